@@ -5,7 +5,7 @@
 
 use std::hint::black_box;
 
-use api::sns::filter::{FilterPolicy, Matcher, Published, Scope};
+use api::sns::filter::{FilterInput, FilterMatcher, FilterPolicy, FilterScope};
 use api::sqs::message_attributes::MessageAttribute;
 use criterion::{Criterion, criterion_group, criterion_main};
 
@@ -33,10 +33,10 @@ fn operator(number: usize) -> String {
     format!(r#"{{"tenant": [{operator}]}}"#)
 }
 
-fn matcher(scope: Scope, policy: fn(usize) -> String) -> Matcher<usize> {
+fn matcher(scope: FilterScope, policy: fn(usize) -> String) -> FilterMatcher<usize> {
     let policies = (0..POLICIES).map(|number| FilterPolicy::parse(&policy(number), scope).unwrap());
     let policies = policies.collect::<Vec<_>>();
-    Matcher::new(policies.iter().enumerate())
+    FilterMatcher::new(policies.iter().enumerate())
 }
 
 fn filtering(criterion: &mut Criterion) {
@@ -62,8 +62,8 @@ fn filtering(criterion: &mut Criterion) {
                 "items": [{{"id": 1, "name": "{}"}}]}}"#,
             "x".repeat(500)
         );
-        let message = Published { attributes: &attributes, body: body.as_bytes() };
-        for scope in [Scope::MessageAttributes, Scope::MessageBody] {
+        let message = FilterInput { attributes: &attributes, body: body.as_bytes() };
+        for scope in [FilterScope::MessageAttributes, FilterScope::MessageBody] {
             let matcher = matcher(scope, policy);
             group.bench_function(format!("{scope}, {name}"), |bench| {
                 bench.iter(|| matcher.matching(black_box(&message)));

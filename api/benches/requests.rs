@@ -5,7 +5,7 @@
 
 use std::hint::black_box;
 
-use api::protocol::Recognised;
+use api::protocol::RecognisedRequest;
 use api::services::recognise;
 use api::sqs::SendMessage;
 use bytes::Bytes;
@@ -31,7 +31,7 @@ fn decoding(criterion: &mut Criterion) {
         group.bench_function(name, |bench| {
             bench.iter(|| {
                 let call = recognise(black_box(&head), black_box(&body));
-                let call = call.and_then(Recognised::authenticate).unwrap();
+                let call = call.and_then(RecognisedRequest::authenticate).unwrap();
                 call.decode::<SendMessage>().unwrap()
             });
         });

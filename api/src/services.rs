@@ -7,7 +7,9 @@ use bytes::Bytes;
 use http::HeaderName;
 use http::request::Parts;
 
-use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected};
+use crate::protocol::{
+    self, Framing, OperationSpec, RecognisedRequest, RejectedRequest, ServiceEntry,
+};
 use crate::{
     admin, analytics, autoscaling, cloudwatch, dynamodb, ec2, firehose, glue, iam, kinesis, kms,
     lambda, logs, sns, sqs, sts, video,
@@ -15,7 +17,7 @@ use crate::{
 
 /// An operation of any service that is served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Operation {
+pub enum AnyOperation {
     /// An SQS operation.
     Sqs(sqs::Operation),
     /// An SNS operation.
@@ -52,39 +54,39 @@ pub enum Operation {
     Admin(admin::Operation),
 }
 
-impl protocol::Operation for Operation {
+impl protocol::ServiceOperation for AnyOperation {
     #[inline]
     fn spec(self) -> &'static OperationSpec {
         match self {
-            Operation::Sqs(operation) => operation.spec(),
-            Operation::Sns(operation) => operation.spec(),
-            Operation::Kinesis(operation) => operation.spec(),
-            Operation::Firehose(operation) => operation.spec(),
-            Operation::Analytics(operation) => operation.spec(),
-            Operation::Video(operation) => operation.spec(),
-            Operation::Glue(operation) => operation.spec(),
-            Operation::DynamoDb(operation) => operation.spec(),
-            Operation::CloudWatch(operation) => operation.spec(),
-            Operation::AutoScaling(operation) => operation.spec(),
-            Operation::Ec2(operation) => operation.spec(),
-            Operation::Iam(operation) => operation.spec(),
-            Operation::Kms(operation) => operation.spec(),
-            Operation::Lambda(operation) => operation.spec(),
-            Operation::Logs(operation) => operation.spec(),
-            Operation::Sts(operation) => operation.spec(),
-            Operation::Admin(operation) => operation.spec(),
+            AnyOperation::Sqs(operation) => operation.spec(),
+            AnyOperation::Sns(operation) => operation.spec(),
+            AnyOperation::Kinesis(operation) => operation.spec(),
+            AnyOperation::Firehose(operation) => operation.spec(),
+            AnyOperation::Analytics(operation) => operation.spec(),
+            AnyOperation::Video(operation) => operation.spec(),
+            AnyOperation::Glue(operation) => operation.spec(),
+            AnyOperation::DynamoDb(operation) => operation.spec(),
+            AnyOperation::CloudWatch(operation) => operation.spec(),
+            AnyOperation::AutoScaling(operation) => operation.spec(),
+            AnyOperation::Ec2(operation) => operation.spec(),
+            AnyOperation::Iam(operation) => operation.spec(),
+            AnyOperation::Kms(operation) => operation.spec(),
+            AnyOperation::Lambda(operation) => operation.spec(),
+            AnyOperation::Logs(operation) => operation.spec(),
+            AnyOperation::Sts(operation) => operation.spec(),
+            AnyOperation::Admin(operation) => operation.spec(),
         }
     }
 }
 
 /// A request whose operation and caller are known.
-pub type Call = protocol::Call<Operation>;
+pub type AnyCall = protocol::ApiCall<AnyOperation>;
 
 /// Decompresses a request body.
 ///
 /// # Errors
 /// If it cannot be unpacked, or is longer than `bytes_max` then.
-pub fn decompress(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Rejected> {
+pub fn decompress(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, RejectedRequest> {
     protocol::decompress(SERVICES, head, body, bytes_max)
 }
 
@@ -95,7 +97,7 @@ pub fn decompress(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, 
 pub fn recognise<'a>(
     head: &'a Parts,
     body: &'a Bytes,
-) -> Result<Recognised<'a, Operation>, Rejected> {
+) -> Result<RecognisedRequest<'a, AnyOperation>, RejectedRequest> {
     protocol::recognise(SERVICES, head, body).map_err(|mut rejected| {
         if let Some(error) = target(head).and_then(analytics::errors::not_served) {
             rejected.error = error;
@@ -135,73 +137,73 @@ pub fn puts_records(head: &Parts) -> bool {
 }
 
 /// All services. The first one gets the requests that name none.
-static SERVICES: &[Entry<Operation>] = &[
-    Entry {
+static SERVICES: &[ServiceEntry<AnyOperation>] = &[
+    ServiceEntry {
         service: sqs::SERVICE,
-        operation: |name| sqs::Operation::named(name).map(Operation::Sqs),
+        operation: |name| sqs::Operation::named(name).map(AnyOperation::Sqs),
     },
-    Entry {
+    ServiceEntry {
         service: sns::SERVICE,
-        operation: |name| sns::Operation::named(name).map(Operation::Sns),
+        operation: |name| sns::Operation::named(name).map(AnyOperation::Sns),
     },
-    Entry {
+    ServiceEntry {
         service: dynamodb::SERVICE,
-        operation: |name| dynamodb::Operation::named(name).map(Operation::DynamoDb),
+        operation: |name| dynamodb::Operation::named(name).map(AnyOperation::DynamoDb),
     },
-    Entry {
+    ServiceEntry {
         service: cloudwatch::SERVICE,
-        operation: |name| cloudwatch::Operation::named(name).map(Operation::CloudWatch),
+        operation: |name| cloudwatch::Operation::named(name).map(AnyOperation::CloudWatch),
     },
-    Entry {
+    ServiceEntry {
         service: kinesis::SERVICE,
-        operation: |name| kinesis::Operation::named(name).map(Operation::Kinesis),
+        operation: |name| kinesis::Operation::named(name).map(AnyOperation::Kinesis),
     },
-    Entry {
+    ServiceEntry {
         service: firehose::SERVICE,
-        operation: |name| firehose::Operation::named(name).map(Operation::Firehose),
+        operation: |name| firehose::Operation::named(name).map(AnyOperation::Firehose),
     },
-    Entry {
+    ServiceEntry {
         service: glue::SERVICE,
-        operation: |name| glue::Operation::named(name).map(Operation::Glue),
+        operation: |name| glue::Operation::named(name).map(AnyOperation::Glue),
     },
-    Entry {
+    ServiceEntry {
         service: sts::SERVICE,
-        operation: |name| sts::Operation::named(name).map(Operation::Sts),
+        operation: |name| sts::Operation::named(name).map(AnyOperation::Sts),
     },
-    Entry {
+    ServiceEntry {
         service: iam::SERVICE,
-        operation: |name| iam::Operation::named(name).map(Operation::Iam),
+        operation: |name| iam::Operation::named(name).map(AnyOperation::Iam),
     },
-    Entry {
+    ServiceEntry {
         service: kms::SERVICE,
-        operation: |name| kms::Operation::named(name).map(Operation::Kms),
+        operation: |name| kms::Operation::named(name).map(AnyOperation::Kms),
     },
-    Entry {
+    ServiceEntry {
         service: logs::SERVICE,
-        operation: |name| logs::Operation::named(name).map(Operation::Logs),
+        operation: |name| logs::Operation::named(name).map(AnyOperation::Logs),
     },
-    Entry {
+    ServiceEntry {
         service: autoscaling::SERVICE,
-        operation: |name| autoscaling::Operation::named(name).map(Operation::AutoScaling),
+        operation: |name| autoscaling::Operation::named(name).map(AnyOperation::AutoScaling),
     },
-    Entry {
+    ServiceEntry {
         service: ec2::SERVICE,
-        operation: |name| ec2::Operation::named(name).map(Operation::Ec2),
+        operation: |name| ec2::Operation::named(name).map(AnyOperation::Ec2),
     },
-    Entry {
+    ServiceEntry {
         service: lambda::SERVICE,
-        operation: |name| lambda::Operation::named(name).map(Operation::Lambda),
+        operation: |name| lambda::Operation::named(name).map(AnyOperation::Lambda),
     },
-    Entry {
+    ServiceEntry {
         service: analytics::SERVICE,
-        operation: |name| analytics::Operation::named(name).map(Operation::Analytics),
+        operation: |name| analytics::Operation::named(name).map(AnyOperation::Analytics),
     },
-    Entry {
+    ServiceEntry {
         service: video::SERVICE,
-        operation: |name| video::Operation::named(name).map(Operation::Video),
+        operation: |name| video::Operation::named(name).map(AnyOperation::Video),
     },
-    Entry {
+    ServiceEntry {
         service: admin::SERVICE,
-        operation: |name| admin::Operation::named(name).map(Operation::Admin),
+        operation: |name| admin::Operation::named(name).map(AnyOperation::Admin),
     },
 ];

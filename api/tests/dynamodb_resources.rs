@@ -2,8 +2,8 @@
 //! for DynamoDB. One object has the members of all operations.
 
 use api::dynamodb::{self, Operation};
-use api::protocol::Input;
-use api::services::{self, Call, recognise};
+use api::protocol::OperationInput;
+use api::services::{self, AnyCall, recognise};
 use bytes::Bytes;
 use serde_json::{Value, json};
 
@@ -36,8 +36,8 @@ fn body(operation: Operation) -> Value {
     })
 }
 
-fn named(call: &Call, operation: Operation) -> Option<String> {
-    fn of<I: Input>(call: &Call) -> Option<String> {
+fn named(call: &AnyCall, operation: Operation) -> Option<String> {
+    fn of<I: OperationInput>(call: &AnyCall) -> Option<String> {
         let input: I = call.decode().unwrap();
         input.resource(&call.caller).map(|arn| arn.to_string())
     }
@@ -77,7 +77,7 @@ fn each_input_names_its_resource() {
         let (head, ()) = request.body(()).unwrap().into_parts();
         let body = Bytes::from(body(*operation).to_string());
         let call = recognise(&head, &body).unwrap().authenticate().unwrap();
-        assert_eq!(call.operation, services::Operation::DynamoDb(*operation));
+        assert_eq!(call.operation, services::AnyOperation::DynamoDb(*operation));
         // These may be about several tables, or about all of them.
         let expected = match operation {
             BatchGetItem | BatchWriteItem | ListTables | TransactGetItems | TransactWriteItems => {

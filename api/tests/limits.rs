@@ -1,14 +1,14 @@
 //! Limits that are too large for a transcript, and values that no transcript shows.
 
 use api::error::ApiError;
-use api::protocol::Input;
-use api::services::{Call, decompress, recognise};
+use api::protocol::OperationInput;
+use api::services::{AnyCall, decompress, recognise};
 use api::sqs::attributes::{QueueSettings, complete};
 use api::sqs::message::SentBy;
 use api::sqs::receipt::ReceiptHandle;
 use api::sqs::sequence_number::SequenceNumber;
 use api::sqs::{SendMessage, SendMessageBatch, errors};
-use api::text::Text;
+use api::text::SharedText;
 use api::types::{Blob, MessageId};
 use bytes::Bytes;
 use flate2::Compression;
@@ -17,13 +17,13 @@ use std::io::Write;
 
 const MIB: usize = 1 << 20;
 
-fn call(operation: &str, body: String) -> Call {
+fn call(operation: &str, body: String) -> AnyCall {
     let request = http::Request::post("/").header("x-amz-target", format!("AmazonSQS.{operation}"));
     let (head, ()) = request.body(()).unwrap().into_parts();
     recognise(&head, &Bytes::from(body)).unwrap().authenticate().unwrap()
 }
 
-fn decode<I: Input>(operation: &str, body: String) -> Result<I, ApiError> {
+fn decode<I: OperationInput>(operation: &str, body: String) -> Result<I, ApiError> {
     call(operation, body).decode()
 }
 
@@ -42,13 +42,13 @@ fn batch(bytes: [usize; 2]) -> String {
 }
 
 /// What `decompress` makes of a body of a service, of at most 100 bytes.
-fn plain(service: &str, encoding: &str, body: &[u8]) -> Result<Bytes, u16> {
+fn decompressed(service: &str, encoding: &str, body: &[u8]) -> Result<Bytes, u16> {
     let credential = format!("AWS4-HMAC-SHA256 Credential=a/20260101/r/{service}/aws4_request");
     let request = http::Request::post("/").header("authorization", credential);
     let request = request.header("content-encoding", encoding);
     let (head, ()) = request.body(()).unwrap().into_parts();
-    let plain = decompress(&head, Bytes::copy_from_slice(body), 100);
-    plain.map_err(|rejected| rejected.respond("an-id").status().as_u16())
+    let decompressed = decompress(&head, Bytes::copy_from_slice(body), 100);
+    decompressed.map_err(|rejected| rejected.respond("an-id").status().as_u16())
 }
 
 #[test]
@@ -59,13 +59,13 @@ fn bodies_are_unpacked_where_clients_may_compress_them() {
         packed.finish().unwrap()
     };
     let body = packed(100);
-    assert_eq!(plain("monitoring", "gzip", &body), Ok(vec![b'x'; 100].into()));
-    assert_eq!(plain("monitoring", "gzip", &packed(101)), Err(413));
-    assert_eq!(plain("monitoring", "gzip", &packed(50_000_000)), Err(413));
-    assert_eq!(plain("monitoring", "gzip", b"no gzip"), Err(400));
+    assert_eq!(decompressed("monitoring", "gzip", &body), Ok(vec![b'x'; 100].into()));
+    assert_eq!(decompressed("monitoring", "gzip", &packed(101)), Err(413));
+    assert_eq!(decompressed("monitoring", "gzip", &packed(50_000_000)), Err(413));
+    assert_eq!(decompressed("monitoring", "gzip", b"no gzip"), Err(400));
     // What others send stays as it is, and is rejected once the operation is known.
-    assert_eq!(plain("sqs", "gzip", &body), Ok(body.clone().into()));
-    assert_eq!(plain("monitoring", "br", &body), Ok(body.clone().into()));
+    assert_eq!(decompressed("sqs", "gzip", &body), Ok(body.clone().into()));
+    assert_eq!(decompressed("monitoring", "br", &body), Ok(body.clone().into()));
     let (head, ()) = http::Request::post("/")
         .header("x-amz-target", "AmazonSQS.ListQueues")
         .header("content-encoding", "gzip")
@@ -127,5 +127,5 @@ fn json<T: serde::Serialize>(value: &T) -> String {
 fn texts_blobs_and_ids_have_one_form() {
     assert_eq!(json(&MessageId([0xab; 16])), r#""abababab-abab-abab-abab-abababababab""#);
     assert_eq!(json(&Blob(Bytes::from_static(b"\xff\xfe"))), r#""//4=""#);
-    assert_eq!(json(&Text(Bytes::from_static("é\n".as_bytes()))), r#""é\n""#);
+    assert_eq!(json(&SharedText(Bytes::from_static("é\n".as_bytes()))), r#""é\n""#);
 }

@@ -1,14 +1,14 @@
 //! The resource that each operation's input names, which is what policies are asked about.
 
-use api::protocol::{Input, Operation as _};
-use api::services::{Call, recognise};
+use api::protocol::{OperationInput, ServiceOperation as _};
+use api::services::{AnyCall, recognise};
 use api::sqs::{self, Operation};
 use bytes::Bytes;
 
 const QUEUE: &str = r#""QueueUrl":"http://localhost:4566/111122223333/orders""#;
 const ORDERS: Option<&str> = Some("arn:aws:sqs:eu-west-1:111122223333:orders");
 /// The caller's own.
-const MINE: Option<&str> = Some("arn:aws:sqs:eu-west-1:000000000000:orders");
+const OWN_ARN: Option<&str> = Some("arn:aws:sqs:eu-west-1:000000000000:orders");
 const SOURCE: &str = r#""SourceArn":"arn:aws:sqs:eu-west-1:111122223333:orders""#;
 /// A task that moves messages from `ORDERS`.
 const TASK: &str = "eyJ0YXNrSWQiOiIwMTIzNDU2Ny04OWFiLWNkZWYtMDEyMy00NTY3ODlhYmNkZWYiLCJzb3VyY2VBcm4iOiJhcm46YXdzOnNxczpldS13ZXN0LTE6MTExMTIyMjIzMzMzOm9yZGVycyJ9";
@@ -24,7 +24,7 @@ fn row(operation: Operation) -> (String, Option<&'static str>) {
         CancelMessageMoveTask => (format!(r#"{{"TaskHandle":"{TASK}"}}"#), ORDERS),
         ChangeMessageVisibility => of_queue(r#","ReceiptHandle":"r","VisibilityTimeout":1"#),
         ChangeMessageVisibilityBatch => of_queue(r#","Entries":[{"Id":"a"}]"#),
-        CreateQueue => (r#"{"QueueName":"orders"}"#.to_owned(), MINE),
+        CreateQueue => (r#"{"QueueName":"orders"}"#.to_owned(), OWN_ARN),
         DeleteMessage => of_queue(r#","ReceiptHandle":"r""#),
         DeleteMessageBatch => of_queue(r#","Entries":[{"Id":"a"}]"#),
         DeleteQueue => of_queue(""),
@@ -48,7 +48,7 @@ fn row(operation: Operation) -> (String, Option<&'static str>) {
     }
 }
 
-fn named(call: &Call) -> Option<String> {
+fn named(call: &AnyCall) -> Option<String> {
     use Operation::*;
     match Operation::named(call.operation.spec().name).unwrap() {
         AddPermission => of::<sqs::AddQueuePermission>(call),
@@ -77,7 +77,7 @@ fn named(call: &Call) -> Option<String> {
     }
 }
 
-fn of<I: Input>(call: &Call) -> Option<String> {
+fn of<I: OperationInput>(call: &AnyCall) -> Option<String> {
     let input: I = call.decode().unwrap();
     input.resource(&call.caller).map(|arn| arn.to_string())
 }

@@ -1,8 +1,8 @@
 //! The resource that each operation's input names, which is what policies are asked about: the same
 //! for SNS. One form has the members of all operations.
 
-use api::protocol::Input;
-use api::services::{self, Call, recognise};
+use api::protocol::OperationInput;
+use api::services::{self, AnyCall, recognise};
 use api::sns::page::AccountListing;
 use api::sns::platform::*;
 use api::sns::sms::*;
@@ -11,7 +11,7 @@ use bytes::Bytes;
 
 const TOPIC: &str = "arn:aws:sns:eu-west-1:111122223333:news";
 /// The caller's own.
-const MINE: &str = "arn:aws:sns:eu-west-1:000000000000:news";
+const OWN_ARN: &str = "arn:aws:sns:eu-west-1:000000000000:news";
 const MY_APPLICATION: &str = "arn:aws:sns:eu-west-1:000000000000:app/APNS/shop";
 const APPLICATION: &str = "arn:aws:sns:eu-west-1:111122223333:app/GCM/shop";
 const ENDPOINT: &str =
@@ -58,7 +58,7 @@ fn device_form(operation: Operation) -> String {
     form
 }
 
-fn named(call: &Call, operation: Operation) -> Option<String> {
+fn named(call: &AnyCall, operation: Operation) -> Option<String> {
     use Operation::*;
     match operation {
         AddPermission => of::<TopicGrant>(call),
@@ -86,7 +86,7 @@ fn named(call: &Call, operation: Operation) -> Option<String> {
     }
 }
 
-fn named_by_device(call: &Call, operation: Operation) -> Option<String> {
+fn named_by_device(call: &AnyCall, operation: Operation) -> Option<String> {
     use Operation::*;
     match operation {
         CheckIfPhoneNumberIsOptedOut => {
@@ -120,7 +120,7 @@ fn named_by_device(call: &Call, operation: Operation) -> Option<String> {
     }
 }
 
-fn of<I: Input>(call: &Call) -> Option<String> {
+fn of<I: OperationInput>(call: &AnyCall) -> Option<String> {
     let input: I = call.decode().unwrap();
     input.resource(&call.caller).map(|arn| arn.to_string())
 }
@@ -129,7 +129,7 @@ fn of<I: Input>(call: &Call) -> Option<String> {
 fn expected(operation: Operation) -> (Option<&'static str>, bool) {
     use Operation::*;
     match operation {
-        CreateTopic => (Some(MINE), false),
+        CreateTopic => (Some(OWN_ARN), false),
         ListSubscriptions | ListTopics => (None, false),
         CreatePlatformApplication => (Some(MY_APPLICATION), true),
         CreatePlatformEndpoint
@@ -166,7 +166,7 @@ fn each_input_names_its_resource() {
         let form = if of_device { device_form } else { form };
         let body = Bytes::from(form(*operation));
         let call = recognise(&head, &body).unwrap().authenticate().unwrap();
-        assert_eq!(call.operation, services::Operation::Sns(*operation));
+        assert_eq!(call.operation, services::AnyOperation::Sns(*operation));
         assert_eq!(named(&call, *operation).as_deref(), resource, "{operation:?}");
     }
 }

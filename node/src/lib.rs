@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use futures::future::BoxFuture;
-use node_core::config::Config;
+use node_core::config::NodeConfig;
 use raft::env::Env;
 use tokio_util::sync::CancellationToken;
 
@@ -26,10 +26,10 @@ pub use services::ServicesConfig;
 /// # Errors
 /// If it cannot start, its cluster rejects it, or its disk fails.
 pub fn run(
-    config: Config,
+    config: NodeConfig,
     services: ServicesConfig,
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
-    node_cluster::run(config, Arc::new(services), env, node_cluster::Handle::new(stop))
+    node_cluster::run(config, Arc::new(services), env, node_cluster::NodeHandle::new(stop))
 }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use clap::CommandFactory;
-use node::command::{Cli, Command};
-use node_cli::telemetry::watchdog::Reporter;
+use node::command::{Cli, MainCommand};
+use node_cli::telemetry::watchdog::StallReporter;
 use node_client::stop_on_signal;
 use node_core::config::errors::ConfigErrors;
 use raft::env::Env;
@@ -26,20 +26,20 @@ fn main() -> ExitCode {
             Err(error) => return ExitCode::from(node_client::report(&error)),
         },
     };
-    let mut wrong = ConfigErrors::default();
-    node_cli::telemetry::start(cli.log_format, &mut wrong);
+    let mut errors = ConfigErrors::default();
+    node_cli::telemetry::start(cli.log_format, &mut errors);
     cli.note_if_unoptimised();
     // This count respects the process's CPU affinity and its cgroup's CPU limit.
     let cpus = std::thread::available_parallelism().map_or(1, usize::from);
-    let threads = cli.threads(&mut wrong).unwrap_or_else(|| cli.default_threads(cpus));
+    let threads = cli.threads(&mut errors).unwrap_or_else(|| cli.default_threads(cpus));
     let mut builder = match threads {
         // Without work stealing, one thread serves about 4 % more requests.
         1 => Builder::new_current_thread(),
         _ => Builder::new_multi_thread(),
     };
     let watchdog = Watchdog::install(builder.worker_threads(threads).enable_all());
-    let mut reporter = Reporter::default();
-    if let Err(error) = watchdog.start(move |still| reporter.tell(&still)) {
+    let mut reporter = StallReporter::default();
+    if let Err(error) = watchdog.start(move |stall| reporter.report(&stall)) {
         tracing::warn!(%error, "could not start the watchdog for runtime threads");
     }
     let runtime = match builder.build() {
@@ -50,7 +50,7 @@ fn main() -> ExitCode {
         }
     };
     let descriptors = raise_descriptor_limit();
-    match block_on(&runtime, execute(cli.command, wrong, descriptors, watchdog)) {
+    match block_on(&runtime, execute(cli.command, errors, descriptors, watchdog)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => ExitCode::from(node_client::report(&error)),
     }
@@ -93,21 +93,21 @@ fn raise_descriptor_limit() -> usize {
 
 /// Runs the command, unless it or the global settings are invalid.
 async fn execute(
-    command: Command,
-    mut wrong: ConfigErrors,
+    command: MainCommand,
+    mut errors: ConfigErrors,
     descriptors: usize,
     watchdog: Arc<Watchdog>,
 ) -> anyhow::Result<()> {
-    if let Command::Dev(dev) = &command {
-        dev.check(&mut wrong);
+    if let MainCommand::Dev(dev) = &command {
+        dev.check(&mut errors);
     }
     // A server reports these errors together with its own.
-    if !matches!(command, Command::Server(_)) {
-        std::mem::take(&mut wrong).end()?;
+    if !matches!(command, MainCommand::Server(_)) {
+        std::mem::take(&mut errors).finish()?;
     }
     let mut env = Env::real().context("cannot get random numbers from the operating system")?;
     env.host = Arc::new(LinuxHost { watchdog: Some(watchdog) });
-    if matches!(command, Command::Dev(_) | Command::Server(_)) {
+    if matches!(command, MainCommand::Dev(_) | MainCommand::Server(_)) {
         // A node's files hold messages and secrets, so other users must not read them.
         let given = rustix::process::umask(rustix::fs::Mode::RWXO);
         rustix::process::umask(given | rustix::fs::Mode::RWXO);
@@ -115,11 +115,11 @@ async fn execute(
     // Only the binary names this crate, so the simulation does not link it.
     let formats = Arc::new(node_formats::AllFormats);
     match command {
-        Command::Dev(dev) => {
+        MainCommand::Dev(dev) => {
             node::dev::run(dev, formats, descriptors, env, stop_on_signal()?).await
         }
-        Command::Server(server) => {
-            let (mut config, mut services) = server.resolve(wrong)?;
+        MainCommand::Server(server) => {
+            let (mut config, mut services) = server.resolve(errors)?;
             services.firehose.formats = formats;
             if config.limits.fit_descriptors(descriptors) {
                 tracing::info!(
@@ -137,13 +137,13 @@ async fn execute(
             node::server::secure_clients(&env, &mut config)?;
             node::run(config, services, env.with_test_clock(), stop_on_signal()?).await
         }
-        Command::Function(flags) => node::command::functions::run(flags, env).await,
-        Command::Flink(command) => command.run(env).await,
-        Command::Completions { shell } => {
+        MainCommand::Function(flags) => node::command::functions::run(flags, env).await,
+        MainCommand::Flink(command) => command.run(env).await,
+        MainCommand::Completions { shell } => {
             node_cli::help::print_completions(shell, Cli::command());
             Ok(())
         }
-        Command::Sql(flags) => node_sql::run(flags, env).await,
-        Command::Client(command) => node_cli::run(command, env).await,
+        MainCommand::Sql(flags) => node_sql::run(flags, env).await,
+        MainCommand::Client(command) => node_cli::run(command, env).await,
     }
 }

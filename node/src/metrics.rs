@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 pub use node_cluster::metrics::OF_GROUPS;
-pub use node_core::metrics::{Declaration, Kind};
+pub use node_core::metrics::{MetricDeclaration, MetricKind};
 
 pub use crate::services::ALL;
 
@@ -33,13 +33,13 @@ pub fn table() -> String {
     format!("{HEAD}\n## `/metrics`\n{}{GROUPS}{}", rows(&ALL), rows(OF_GROUPS))
 }
 
-fn rows(metrics: &[&Declaration]) -> String {
+fn rows(metrics: &[&MetricDeclaration]) -> String {
     let mut text = "\n| Name | Type | Labels | Meaning |\n|---|---|---|---|\n".to_owned();
     for metric in metrics {
         let kind = match metric.kind {
-            Kind::Counter => "counter",
-            Kind::Gauge => "gauge",
-            Kind::Histogram => "histogram",
+            MetricKind::Counter => "counter",
+            MetricKind::Gauge => "gauge",
+            MetricKind::Histogram => "histogram",
         };
         let labels = metric.labels.join(", ");
         let _ = writeln!(text, "| `{}` | {kind} | {labels} | {} |", metric.name, metric.help);
@@ -53,14 +53,14 @@ mod tests {
     use std::fs;
     use std::path::PathBuf;
 
-    use node_core::metrics::Unit;
+    use node_core::metrics::DeclaredUnit;
     use serde_json::Value;
 
     use super::*;
 
     const FILES: &str = "helm/millrace/files";
     /// Labels that Prometheus itself gives, and histograms' buckets.
-    const GIVEN: [&str; 3] = ["instance", "job", "le"];
+    const BUILT_IN_LABELS: [&str; 3] = ["instance", "job", "le"];
 
     fn deploy(path: &str) -> PathBuf {
         PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../deploy").join(path)
@@ -71,16 +71,16 @@ mod tests {
     }
 
     /// The names of a metric's series.
-    fn series(metric: &Declaration) -> Vec<String> {
+    fn series(metric: &MetricDeclaration) -> Vec<String> {
         let named = |suffix: &str| format!("{}{suffix}", metric.name);
         match metric.kind {
-            Kind::Counter | Kind::Gauge => vec![named("")],
-            Kind::Histogram => vec![named("_bucket"), named("_sum"), named("_count")],
+            MetricKind::Counter | MetricKind::Gauge => vec![named("")],
+            MetricKind::Histogram => vec![named("_bucket"), named("_sum"), named("_count")],
         }
     }
 
     /// The metric of a series.
-    fn metric(series_name: &str) -> Option<&'static Declaration> {
+    fn metric(series_name: &str) -> Option<&'static MetricDeclaration> {
         let all = ALL.iter().chain(OF_GROUPS).copied();
         all.into_iter().find(|metric| series(metric).iter().any(|name| name == series_name))
     }
@@ -114,7 +114,8 @@ mod tests {
             let metric =
                 metric(name).unwrap_or_else(|| panic!("{file}: there is no metric {name}"));
             for label in labels(matchers) {
-                let is_known = metric.labels.contains(&&*label) || GIVEN.contains(&&*label);
+                let is_known =
+                    metric.labels.contains(&&*label) || BUILT_IN_LABELS.contains(&&*label);
                 assert!(is_known, "{file}: {name} has no label {label}");
             }
         }
@@ -129,13 +130,13 @@ mod tests {
             let is_snake = name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '_'));
             assert!(is_snake, "{name}");
             assert!(name.starts_with("millrace_") || name.starts_with("process_"), "{name}");
-            assert_eq!(name.ends_with("_total"), metric.kind == Kind::Counter, "{name}");
+            assert_eq!(name.ends_with("_total"), metric.kind == MetricKind::Counter, "{name}");
             let stem = name.trim_end_matches("_total");
-            let of_unit = |unit: Unit, suffix: &str| {
+            let of_unit = |unit: DeclaredUnit, suffix: &str| {
                 assert_eq!(stem.ends_with(suffix), metric.unit == unit, "{name}");
             };
-            of_unit(Unit::Seconds, "_seconds");
-            of_unit(Unit::Bytes, "_bytes");
+            of_unit(DeclaredUnit::Seconds, "_seconds");
+            of_unit(DeclaredUnit::Bytes, "_bytes");
             assert!(
                 metric.help.ends_with('.') && !metric.help.contains(['\n', '|', '\\']),
                 "{name}"

@@ -2,13 +2,13 @@
 
 use std::sync::{Arc, LazyLock};
 
-use api::protocol::{Framing, Operation as _, Rejected};
+use api::protocol::{Framing, RejectedRequest, ServiceOperation as _};
 use bytes::Bytes;
 use http::request::Parts;
-use node_core::metrics::Declaration;
+use node_core::metrics::MetricDeclaration;
 use node_core::routing::kinds::KindHandlers;
 use node_core::routing::queue::QueueHandler;
-use node_core::service::{Backend, Call, Operation, Registry, Service};
+use node_core::service::{Backend, DynOperation, Service, ServiceApiCall, ServiceRegistry};
 use node_firehose::FirehoseConfig;
 use node_kinesis::config::KinesisConfig;
 use node_s3::S3Config;
@@ -17,21 +17,22 @@ use node_sts::StsConfig;
 use raft::machine::MachineKind;
 
 /// A service's metrics and its constructor.
-type Entry = (&'static [&'static Declaration], fn(&Backend, &ServicesConfig) -> Box<dyn Service>);
+type Entry =
+    (&'static [&'static MetricDeclaration], fn(&Backend, &ServicesConfig) -> Box<dyn Service>);
 
 /// Workers start in this order, and metrics are shown in it.
 #[rustfmt::skip]
 static SERVICES: &[Entry] = &[
     (node_sqs::METRICS, |backend, config| Box::new(node_sqs::Sqs::new(backend, config.sqs))),
     (node_sns::METRICS, |backend, config| Box::new(node_sns::Sns::new(backend, &config.sns))),
-    (node_kinesis::METRICS, |_, config| Box::new(node_kinesis::Kinesis::new(config.kinesis))),
+    (node_kinesis::METRICS, |_, config| Box::new(node_kinesis::KinesisService::new(config.kinesis))),
     (node_firehose::METRICS, |backend, config| {
-        Box::new(node_firehose::Firehose::new(backend, &config.firehose, &config.s3))
+        Box::new(node_firehose::FirehoseService::new(backend, &config.firehose, &config.s3))
     }),
-    (&[], |_, _| Box::new(node_glue::Glue)),
-    (node_logs::METRICS, |_, config| Box::new(node_logs::Logs::new(config.logs))),
+    (&[], |_, _| Box::new(node_glue::GlueService)),
+    (node_logs::METRICS, |_, config| Box::new(node_logs::LogsService::new(config.logs))),
     (&[], |_, _| Box::new(node_dynamodb::DynamoDb)),
-    (&[], |backend, _| Box::new(node_kms::Kms::new(backend))),
+    (&[], |backend, _| Box::new(node_kms::KmsService::new(backend))),
     (node_cloudwatch::METRICS, |_, config| {
         let policies = Arc::new(node_autoscaling::AlarmActions);
         Box::new(node_cloudwatch::CloudWatch::new(config.cloudwatch).with_policies(policies))
@@ -39,24 +40,24 @@ static SERVICES: &[Entry] = &[
     (node_autoscaling::METRICS, |_, config| {
         Box::new(node_autoscaling::AutoScaling::new(&config.scaling))
     }),
-    (&[], |_, _| Box::new(node_autoscaling::Ec2)),
-    (&[], |_, _| Box::new(node_iam::Iam)),
-    (&[], |backend, config| Box::new(node_sts::Sts::new(backend, &config.sts))),
-    (node_s3::METRICS, |backend, config| Box::new(node_s3::S3::new(backend, &config.s3))),
+    (&[], |_, _| Box::new(node_autoscaling::Ec2Service)),
+    (&[], |_, _| Box::new(node_iam::IamService)),
+    (&[], |backend, config| Box::new(node_sts::StsService::new(backend, &config.sts))),
+    (node_s3::METRICS, |backend, config| Box::new(node_s3::S3Service::new(backend, &config.s3))),
     (node_lambda::METRICS, |backend, config| {
-        Box::new(node_lambda::Lambda::new(backend, &config.lambda, &config.s3))
+        Box::new(node_lambda::LambdaService::new(backend, &config.lambda, &config.s3))
     }),
     (node_analytics::METRICS, |backend, config| {
-        Box::new(node_analytics::Analytics::new(backend, &config.analytics, &config.s3))
+        Box::new(node_analytics::AnalyticsService::new(backend, &config.analytics, &config.s3))
     }),
     (node_video::METRICS, |backend, config| {
-        Box::new(node_video::Video::new(backend, &config.video))
+        Box::new(node_video::VideoService::new(backend, &config.video))
     }),
-    (&[], |backend, config| Box::new(node_admin::Admin::new(backend, &config.admin, &config.s3))),
+    (&[], |backend, config| Box::new(node_admin::AdminService::new(backend, &config.admin, &config.s3))),
 ];
 
 /// The metrics of `/metrics`.
-pub static ALL: LazyLock<Vec<&Declaration>> = LazyLock::new(|| {
+pub static ALL: LazyLock<Vec<&MetricDeclaration>> = LazyLock::new(|| {
     let of_services = SERVICES.iter().flat_map(|(metrics, _)| *metrics);
     let all = node_core::metrics::METRICS.iter().chain(of_services);
     all.chain(node_object_store::METRICS).chain(node_cluster::metrics::METRICS).copied().collect()
@@ -72,11 +73,11 @@ pub struct ServicesConfig {
     /// Shard throughput settings.
     pub kinesis: KinesisConfig,
     /// The limits on metrics.
-    pub cloudwatch: node_cloudwatch::Limits,
+    pub cloudwatch: node_cloudwatch::MetricLimits,
     /// The bounds of log groups.
     pub logs: node_logs::LogsConfig,
     /// The launch templates of Auto Scaling.
-    pub scaling: node_autoscaling::Templates,
+    pub scaling: node_autoscaling::LaunchTemplates,
     /// Delivery stream settings.
     pub firehose: FirehoseConfig,
     /// The identity providers that may be reached.
@@ -93,7 +94,7 @@ pub struct ServicesConfig {
     pub s3: S3Config,
 }
 
-impl Registry for ServicesConfig {
+impl ServiceRegistry for ServicesConfig {
     fn start(&self, backend: &Backend) -> Vec<Box<dyn Service>> {
         SERVICES.iter().map(|(_, new)| new(backend, self)).collect()
     }
@@ -109,13 +110,13 @@ impl Registry for ServicesConfig {
         ])
     }
 
-    fn metrics(&self) -> &'static [&'static Declaration] {
+    fn metrics(&self) -> &'static [&'static MetricDeclaration] {
         &ALL
     }
 
-    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Rejected> {
+    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<ServiceApiCall, RejectedRequest> {
         let call = api::services::recognise(head, body)?.authenticate()?;
-        let operation = Operation(call.operation.spec());
+        let operation = DynOperation(call.operation.spec());
         Ok(call.with_operation(operation))
     }
 
@@ -123,7 +124,12 @@ impl Registry for ServicesConfig {
         api::services::framing_of(head)
     }
 
-    fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Rejected> {
+    fn decompress(
+        &self,
+        head: &Parts,
+        body: Bytes,
+        bytes_max: usize,
+    ) -> Result<Bytes, RejectedRequest> {
         api::services::decompress(head, body, bytes_max)
     }
 

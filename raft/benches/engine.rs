@@ -11,13 +11,13 @@ use std::sync::mpsc;
 use bytes::Bytes;
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use prost::Message as _;
-use raft::command::Batch;
-use raft::command::queue::{Configure, QueueCommand, QueueOp, Send, SendEntry};
+use raft::command::CommandBatch;
+use raft::command::queue::{ConfigureQueue, QueueCommand, QueueOp, SendEntry, SendMessages};
 use raft::command::shard::{self, PutRecords, RecordEntry, ShardCommand, ShardOp};
 use raft::env::Env;
-use raft::feature_level::Level;
-use raft::group::entry::{Entry, decode_entry, encode_entry};
-use raft::group::types::{Payload, log_id};
+use raft::feature_level::FeatureLevel;
+use raft::group::entry::{RaftLogEntry, decode_entry, encode_entry};
+use raft::group::types::{BatchPayload, log_id};
 use raft::machine::{Machine, MachineKind};
 use raft::types::{GroupId, LogIndex};
 use raft::wal::{Wal, WalOptions};
@@ -31,19 +31,19 @@ fn command(op: QueueOp) -> Bytes {
     command.encode_to_vec().into()
 }
 
-fn batch(commands: Vec<Bytes>) -> Batch {
-    Batch { now_ms: 1_000, seed: 1, commands }
+fn batch(commands: Vec<Bytes>) -> CommandBatch {
+    CommandBatch { now_ms: 1_000, seed: 1, commands }
 }
 
-fn sends() -> Batch {
+fn sends() -> CommandBatch {
     let entry = SendEntry { body: Bytes::from_static(BODY), ..SendEntry::default() };
-    let send = || command(QueueOp::Send(Send { entries: vec![entry.clone()] }));
+    let send = || command(QueueOp::Send(SendMessages { entries: vec![entry.clone()] }));
     batch((0..MESSAGES).map(|_| send()).collect())
 }
 
-fn entry(index: u64) -> Entry {
-    let payload = Payload::new(sends().encode_to_vec().into(), Level::LATEST);
-    Entry { log_id: log_id(1, index), payload: openraft::EntryPayload::Normal(payload) }
+fn entry(index: u64) -> RaftLogEntry {
+    let payload = BatchPayload::new(sends().encode_to_vec().into(), FeatureLevel::LATEST);
+    RaftLogEntry { log_id: log_id(1, index), payload: openraft::EntryPayload::Normal(payload) }
 }
 
 fn encoding(criterion: &mut Criterion) {
@@ -58,7 +58,7 @@ fn encoding(criterion: &mut Criterion) {
             let openraft::EntryPayload::Normal(payload) = entry.payload else {
                 panic!("another kind of entry")
             };
-            Batch::decode(payload.batch()).unwrap()
+            CommandBatch::decode(payload.batch()).unwrap()
         });
     });
     group.finish();
@@ -67,7 +67,8 @@ fn encoding(criterion: &mut Criterion) {
 fn applying(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("queue");
     group.throughput(Throughput::Elements(MESSAGES));
-    let configure = Configure { version: 1, retention_ms: 1_000_000, ..Configure::default() };
+    let configure =
+        ConfigureQueue { version: 1, retention_ms: 1_000_000, ..ConfigureQueue::default() };
     let first = batch(vec![command(QueueOp::Configure(configure))]);
     let new = || {
         let mut machine = Machine::new(MachineKind::Queue);
@@ -88,10 +89,10 @@ fn putting(criterion: &mut Criterion) {
     let put = command(ShardOp::Put(PutRecords { entries: vec![entry] }));
     let mut puts = batch(vec![put.encode_to_vec().into(); MESSAGES as usize]);
     // The short retention drops blocks as fast as they are written, so the state stays small.
-    let settings = command(ShardOp::Configure(shard::Configure {
+    let settings = command(ShardOp::Configure(shard::ConfigureShard {
         version: 1,
         retention_ms: 1_000,
-        ..shard::Configure::default()
+        ..shard::ConfigureShard::default()
     }));
     let mut machine = Machine::new(MachineKind::Shard);
     machine.apply(&batch(vec![settings.encode_to_vec().into()]));

@@ -13,8 +13,8 @@ use bytes::Bytes;
 use prost::Message;
 use raft::command::queue::{ChangeVisibility, QueueCommand, QueueOp};
 use raft::env::Env;
-use raft::group::{Group, Timing};
-use raft::groups::{Groups, GroupsOptions, InitialMembers, Origin};
+use raft::group::{Group, RaftTiming};
+use raft::groups::{Groups, GroupsOptions, InitialMembers, ReplicaOrigin};
 use raft::machine::MachineKind;
 use raft::peers::Peers;
 use raft::peers::snapshot::SnapshotOptions;
@@ -25,7 +25,7 @@ use raft::wal::WalOptions;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-const ME: NodeId = NodeId(1);
+const NODE_ID: NodeId = NodeId(1);
 
 #[tokio::main]
 async fn main() {
@@ -34,9 +34,9 @@ async fn main() {
     let commands: u64 = numbers.next().unwrap_or(10_000);
     let dir = tempfile::tempdir().expect("a directory");
     let env = Env::real().expect("randomness");
-    let peers = Peers::new(env.clone(), ME);
+    let peers = Peers::new(env.clone(), NODE_ID);
     let options = GroupsOptions {
-        timing: Timing::default(),
+        timing: RaftTiming::default(),
         checkpoint_bytes: 64 << 20,
         wal: WalOptions::default(),
         blobs: BlobOptions::default(),
@@ -48,9 +48,14 @@ async fn main() {
     let empty = resident_bytes();
     let mut open = Vec::new();
     for id in 1..=replicas {
-        let initial = InitialMembers { members: BTreeSet::from([ME]), first: true };
-        let group =
-            groups.open(GroupId(id), MachineKind::Queue, &[ME], None, Origin::Bootstrap(initial));
+        let initial = InitialMembers { members: BTreeSet::from([NODE_ID]), first: true };
+        let group = groups.open(
+            GroupId(id),
+            MachineKind::Queue,
+            &[NODE_ID],
+            None,
+            ReplicaOrigin::Bootstrap(initial),
+        );
         open.push(group.await.expect("a group"));
     }
     for group in &open {

@@ -13,8 +13,8 @@ use std::time::Instant;
 
 use bytes::Bytes;
 use raft::env::Env;
-use raft::machine::{Delta, Row, RowValue};
-use raft::store::{FileStore, FileStoreOptions, Store};
+use raft::machine::{Delta, RowValue, StateRow};
+use raft::store::{CheckpointStore, FileStore, FileStoreOptions};
 use raft::types::GroupId;
 
 /// The product's allocator, because it decides when freed memory returns to the system.
@@ -117,9 +117,9 @@ impl Bench {
     }
 
     /// Builds a row whose value varies with its number and the round.
-    fn row(&self, number: u64, round: usize) -> Row {
+    fn row(&self, number: u64, round: usize) -> StateRow {
         let at = (number as usize * 7 + round * 1_001) % 65_536;
-        Row {
+        StateRow {
             key: key(number),
             value: RowValue::Encoded(self.bodies.slice(at..at + self.row_bytes)),
         }

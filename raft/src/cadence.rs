@@ -30,55 +30,55 @@ impl Cadence {
     /// Returns the cadence of every n-th beat, with the largest n whose gap is at most `gap_max`.
     /// The smallest n is 1.
     #[must_use]
-    pub(crate) fn thinned(self, gap_max: Duration) -> Cadence {
+    pub(crate) fn with_gap_up_to(self, gap_max: Duration) -> Cadence {
         let beats = gap_max.as_nanos() / self.spacing.as_nanos().max(1);
         Cadence { spacing: self.spacing * u32::try_from(beats).unwrap_or(1).max(1), ..self }
     }
 
     /// The last beat at or before `moment`.
-    pub fn last_by(self, moment: Instant) -> Instant {
+    pub fn last_beat_by(self, moment: Instant) -> Instant {
         let since = moment.duration_since(self.first).as_nanos();
         moment - Duration::from_nanos((since % self.spacing.as_nanos().max(1)) as u64)
     }
 
     /// The first beat after now.
-    pub fn next(self) -> Instant {
-        self.last_by(Instant::now()) + self.spacing
+    pub fn next_beat(self) -> Instant {
+        self.last_beat_by(Instant::now()) + self.spacing
     }
 
     /// The last beat within `wait` from now, or the end of `wait` if it has no beat.
-    pub fn within(self, wait: Duration) -> Instant {
+    pub fn beat_within(self, wait: Duration) -> Instant {
         let now = Instant::now();
-        let beat = self.last_by(now + wait);
+        let beat = self.last_beat_by(now + wait);
         if beat > now { beat } else { now + wait }
     }
 
     /// Returns a timer that ticks at once, and then every `period` on average. Ticks fall on beats,
     /// unless `period` is shorter than the spacing of the beats.
-    pub fn every(self, period: Duration) -> Ticks {
-        Ticks { cadence: self, period, due: Instant::now() }
+    pub fn every(self, period: Duration) -> CadenceTimer {
+        CadenceTimer { cadence: self, period, due: Instant::now() }
     }
 }
 
 /// A periodic timer that fires on the beats of a cadence. [`Cadence::every`] creates it.
-pub struct Ticks {
+pub struct CadenceTimer {
     cadence: Cadence,
     period: Duration,
     due: Instant,
 }
 
-impl Ticks {
+impl CadenceTimer {
     /// Waits for the next tick. Several missed ticks count as one. The future is safe to cancel.
     pub async fn tick(&mut self) {
         let is_on_beats = self.period >= self.cadence.spacing;
         let at = match is_on_beats {
-            true => self.cadence.last_by(self.due),
+            true => self.cadence.last_beat_by(self.due),
             false => self.due,
         };
         tokio::time::sleep_until(at).await;
         // Some callers measure time by counting ticks, so a whole period must follow a late tick.
         let from = match is_on_beats && at.elapsed() >= self.cadence.spacing {
-            true => self.cadence.next(),
+            true => self.cadence.next_beat(),
             false => self.due.max(Instant::now()),
         };
         self.due = from + self.period;
@@ -118,8 +118,9 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn thinned_beats_fall_on_beats() {
         let all = Cadence::new(Duration::from_millis(150));
-        let next =
-            |gap_ms| (all.thinned(Duration::from_millis(gap_ms)).next() - all.first).as_millis();
+        let next = |gap_ms| {
+            (all.with_gap_up_to(Duration::from_millis(gap_ms)).next_beat() - all.first).as_millis()
+        };
         assert_eq!([0, 299, 450, 500].map(next), [150, 150, 450, 450]);
     }
 

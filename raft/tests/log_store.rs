@@ -11,26 +11,26 @@ use openraft::storage::{RaftLogStorage, RaftLogStorageExt};
 use openraft::testing::log::{StoreBuilder, Suite};
 use openraft::{EntryPayload, RaftLogReader, StorageError};
 use raft::env::Env;
-use raft::feature_level::Level;
-use raft::group::entry::{Entry, LogId, Vote};
+use raft::feature_level::FeatureLevel;
+use raft::group::entry::{LogId, RaftLogEntry, Vote};
 use raft::group::log::LogStore;
-use raft::group::types::{Payload, TypeConfig};
+use raft::group::types::{BatchPayload, TypeConfig};
 use raft::types::{GroupId, NodeId};
 use raft::wal::{Wal, WalOptions};
 
 use crate::common::applied;
 
-use applied::Applied;
+use applied::MinimalMachine;
 
 struct Builder;
 
-impl StoreBuilder<TypeConfig, LogStore, Applied, tempfile::TempDir> for Builder {
+impl StoreBuilder<TypeConfig, LogStore, MinimalMachine, tempfile::TempDir> for Builder {
     async fn build(
         &self,
-    ) -> Result<(tempfile::TempDir, LogStore, Applied), StorageError<TypeConfig>> {
+    ) -> Result<(tempfile::TempDir, LogStore, MinimalMachine), StorageError<TypeConfig>> {
         let dir = tempfile::tempdir().unwrap();
         let log = log_store(&open(&dir), 3);
-        Ok((dir, log, Applied::default()))
+        Ok((dir, log, MinimalMachine::default()))
     }
 }
 
@@ -52,14 +52,17 @@ async fn openrafts_suite_passes() {
     Suite::test_all(Builder).await.unwrap();
 }
 
-fn entry(term: u64, index: u64, payload: usize) -> Entry {
-    Entry {
+fn entry(term: u64, index: u64, payload: usize) -> RaftLogEntry {
+    RaftLogEntry {
         log_id: LogId::new_term_index(term, index),
-        payload: EntryPayload::Normal(Payload::new(Bytes::from(vec![7; payload]), Level::FIRST)),
+        payload: EntryPayload::Normal(BatchPayload::new(
+            Bytes::from(vec![7; payload]),
+            FeatureLevel::FIRST,
+        )),
     }
 }
 
-async fn append(store: &mut LogStore, entries: Vec<Entry>) {
+async fn append(store: &mut LogStore, entries: Vec<RaftLogEntry>) {
     store.blocking_append(entries).await.unwrap();
 }
 
@@ -86,7 +89,7 @@ async fn everything_survives_a_restart() {
     assert_eq!(state.last_log_id, Some(LogId::new_term_index(2, 16)));
     assert_eq!(store.read_committed().await.unwrap(), Some(LogId::new_term_index(1, 9)));
     let entries = store.try_get_log_entries(..).await.unwrap();
-    let mut expected: Vec<Entry> = (5..15).map(|index| entry(1, index, 50)).collect();
+    let mut expected: Vec<RaftLogEntry> = (5..15).map(|index| entry(1, index, 50)).collect();
     expected.extend([entry(2, 15, 3), entry(2, 16, 3)]);
     assert_eq!(entries, expected);
 }

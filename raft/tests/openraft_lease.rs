@@ -25,17 +25,17 @@ use openraft::raft::{
 };
 use openraft::{AnyError, EmptyNode, Instant, OptionalSend, Raft, ServerState, TokioInstant};
 use raft::env::Env;
-use raft::feature_level::Level;
+use raft::feature_level::FeatureLevel;
 use raft::group::entry::Vote;
 use raft::group::log::LogStore;
-use raft::group::types::{Payload, TypeConfig};
+use raft::group::types::{BatchPayload, TypeConfig};
 use raft::types::{GroupId, NodeId};
 use raft::wal::{Wal, WalOptions};
 use tokio::sync::watch;
 
 use crate::common::applied;
 
-use applied::Applied;
+use applied::MinimalMachine;
 
 /// Makes a failing test end instead of waiting forever.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -44,10 +44,10 @@ const LEADER: NodeId = NodeId(1);
 const FOLLOWERS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 
 /// The phase in which the followers answer every request at once.
-const CALM: u64 = 0;
+const NO_DELAY: u64 = 0;
 /// From this phase on, a follower answers entries only once the phase reaches its node id. It never
 /// answers an empty append.
-const HELD_UP: u64 = 1;
+const DELAYED: u64 = 1;
 
 /// A fake network whose followers accept every request. The test's phase decides when they reply.
 #[derive(Clone)]
@@ -58,7 +58,7 @@ struct Network {
     sent: watch::Sender<Vec<(NodeId, bool)>>,
 }
 
-type Failed = RPCError<TypeConfig>;
+type RpcFailure = RPCError<TypeConfig>;
 
 impl RaftNetworkFactory<TypeConfig> for Network {
     type Network = Network;
@@ -72,18 +72,19 @@ impl Network {
     fn answer(
         &self,
         request: &AppendEntriesRequest<TypeConfig>,
-    ) -> impl Future<Output = Result<StreamAppendResult<TypeConfig>, Failed>> + Send + use<> {
+    ) -> impl Future<Output = Result<StreamAppendResult<TypeConfig>, RpcFailure>> + Send + use<>
+    {
         let is_empty = request.entries.is_empty();
         let last = request.entries.last().map(|entry| entry.log_id);
         let matched = last.or(request.prev_log_id);
         let mut phase = self.phase.clone();
         let now = *phase.borrow();
         let answered_from = match now {
-            CALM => CALM,
+            NO_DELAY => NO_DELAY,
             _ if is_empty => u64::MAX,
             _ => self.target.0,
         };
-        if answered_from != CALM {
+        if answered_from != NO_DELAY {
             self.sent.send_modify(|sent| sent.push((self.target, is_empty)));
         }
         async move {
@@ -101,7 +102,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
         &mut self,
         request: AppendEntriesRequest<TypeConfig>,
         _: RPCOption,
-    ) -> Result<AppendEntriesResponse<TypeConfig>, Failed> {
+    ) -> Result<AppendEntriesResponse<TypeConfig>, RpcFailure> {
         self.answer(&request).await.map(|_| AppendEntriesResponse::Success)
     }
 
@@ -109,7 +110,10 @@ impl RaftNetworkV2<TypeConfig> for Network {
         &'s mut self,
         input: S,
         _: RPCOption,
-    ) -> BoxFuture<'s, Result<BoxStream<'s, Result<StreamAppendResult<TypeConfig>, Failed>>, Failed>>
+    ) -> BoxFuture<
+        's,
+        Result<BoxStream<'s, Result<StreamAppendResult<TypeConfig>, RpcFailure>>, RpcFailure>,
+    >
     where
         S: futures::Stream<Item = AppendEntriesRequest<TypeConfig>>
             + OptionalSend
@@ -126,7 +130,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
         &mut self,
         request: VoteRequest<TypeConfig>,
         _: RPCOption,
-    ) -> Result<VoteResponse<TypeConfig>, Failed> {
+    ) -> Result<VoteResponse<TypeConfig>, RpcFailure> {
         Ok(VoteResponse::new(request.vote, None, true))
     }
 
@@ -142,12 +146,12 @@ impl RaftNetworkV2<TypeConfig> for Network {
     }
 }
 
-async fn in_time<T>(future: impl Future<Output = T>) -> T {
+async fn with_timeout<T>(future: impl Future<Output = T>) -> T {
     tokio::time::timeout(TIMEOUT, future).await.unwrap()
 }
 
 /// Starts a node, and waits until it leads and has applied its first entry.
-async fn leader(dir: &std::path::Path, network: Network) -> Raft<TypeConfig, Applied> {
+async fn leader(dir: &std::path::Path, network: Network) -> Raft<TypeConfig, MinimalMachine> {
     let config = openraft::Config {
         // Without heartbeats, every acknowledgement comes from replication.
         enable_heartbeat: false,
@@ -158,7 +162,7 @@ async fn leader(dir: &std::path::Path, network: Network) -> Raft<TypeConfig, App
     let wal = Wal::open(&env, dir, WalOptions::default()).unwrap();
     let log = LogStore::new(wal.group(GroupId(1)), env.io);
     let config = Arc::new(config.validate().unwrap());
-    let raft = Raft::new(LEADER, config, network, log, Applied::default());
+    let raft = Raft::new(LEADER, config, network, log, MinimalMachine::default());
     let raft = raft.await.unwrap();
     let members = FOLLOWERS.into_iter().chain([LEADER]);
     let members: BTreeMap<_, _> = members.map(|node| (node, EmptyNode {})).collect();
@@ -172,29 +176,29 @@ async fn leader(dir: &std::path::Path, network: Network) -> Raft<TypeConfig, App
 #[tokio::test]
 async fn openraft_counts_a_late_answer_for_what_was_never_answered() {
     let dir = tempfile::tempdir().unwrap();
-    let (phase, phases) = watch::channel(CALM);
+    let (phase, phases) = watch::channel(NO_DELAY);
     let (sent, mut all_sent) = watch::channel(Vec::new());
     let network = Network { target: LEADER, phase: phases, sent };
     let raft = leader(dir.path(), network).await;
 
-    phase.send_replace(HELD_UP);
+    phase.send_replace(DELAYED);
     let writing = raft.clone();
     let write = tokio::spawn(async move {
-        let payload = Payload::new(Bytes::from_static(b"entry"), Level::FIRST);
+        let payload = BatchPayload::new(Bytes::from_static(b"entry"), FeatureLevel::FIRST);
         // The test's state machine sends no replies, so the result is of no interest.
         let _ = writing.client_write(payload).await;
     });
     let both = |sent: &Vec<_>| FOLLOWERS.iter().all(|node| sent.contains(&(*node, false)));
-    in_time(all_sent.wait_for(both)).await.unwrap();
+    with_timeout(all_sent.wait_for(both)).await.unwrap();
     // No request that is sent from now on gets a reply.
     let after_entries = TokioInstant::now();
     phase.send_replace(FOLLOWERS[0].0);
-    let told = |sent: &Vec<_>| sent.contains(&(FOLLOWERS[1], true));
-    in_time(all_sent.wait_for(told)).await.unwrap();
+    let commit_announced = |sent: &Vec<_>| sent.contains(&(FOLLOWERS[1], true));
+    with_timeout(all_sent.wait_for(commit_announced)).await.unwrap();
     phase.send_replace(FOLLOWERS[1].0);
 
     let mut metrics = raft.metrics();
-    in_time(async {
+    with_timeout(async {
         loop {
             let acked = metrics.borrow_watched().last_quorum_acked;
             if acked.is_some_and(|acked| acked.into_inner() >= after_entries) {

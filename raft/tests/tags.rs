@@ -16,7 +16,7 @@ const SOURCES: [(&str, &str); 3] = [
 ];
 
 /// One entry for each tag: the path of its type, its number, and the field's name and encoding.
-type Found = BTreeSet<(String, u32, String)>;
+type TagSet = BTreeSet<(String, u32, String)>;
 
 fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
     if path.is_file() {
@@ -58,7 +58,7 @@ fn number(text: &str) -> Option<u32> {
     }
 }
 
-fn scan_rust(module: &str, source: &str, found: &mut Found) {
+fn scan_rust(module: &str, source: &str, found: &mut TagSet) {
     let mut current = String::new();
     let lines = source.lines().map(str::trim).filter(|line| !line.starts_with("//"));
     let mut lines = lines.peekable();
@@ -86,7 +86,7 @@ fn scan_rust(module: &str, source: &str, found: &mut Found) {
     }
 }
 
-fn scan_proto(source: &str, found: &mut Found) {
+fn scan_proto(source: &str, found: &mut TagSet) {
     // The fields of a oneof belong to the enclosing message.
     let mut open: Vec<String> = Vec::new();
     for line in source.lines() {
@@ -109,9 +109,9 @@ fn scan_proto(source: &str, found: &mut Found) {
     }
 }
 
-fn in_the_sources() -> Found {
+fn in_the_sources() -> TagSet {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut found = Found::new();
+    let mut found = TagSet::new();
     for (source, name) in SOURCES {
         let (source, mut files) = (root.join(source), Vec::new());
         rust_files(&source, &mut files);

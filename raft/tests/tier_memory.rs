@@ -9,11 +9,11 @@ use std::process::Command;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use raft::command::Batch;
-use raft::command::shard::{Configure, PutRecords, RecordEntry, ShardCommand, ShardOp};
+use raft::command::CommandBatch;
+use raft::command::shard::{ConfigureShard, PutRecords, RecordEntry, ShardCommand, ShardOp};
 use raft::env::Env;
-use raft::machine::tier::Policy;
-use raft::machine::{Delta, FromFiles, Machine, MachineKind, Skip};
+use raft::machine::tier::TierPolicy;
+use raft::machine::{Delta, FromFiles, Machine, MachineKind, RecoverySkip};
 use raft::store::{BlobOptions, BlobStore, FileStore, FileStoreOptions};
 use raft::types::{GroupId, Millis};
 
@@ -61,16 +61,20 @@ fn shard_with(objects: u64) -> Machine {
     let mut shard = Machine::new(MachineKind::Shard);
     let apply = |shard: &mut Machine, after_ms: u64, command| {
         let now_ms = shard.now().0 + after_ms;
-        shard.apply(&Batch { now_ms, commands: vec![command], ..Batch::default() });
+        shard.apply(&CommandBatch { now_ms, commands: vec![command], ..CommandBatch::default() });
     };
-    let settings =
-        Configure { version: 1, retention_ms: YEAR_OBJECTS * OBJECT_MS, ..Configure::default() };
-    apply(&mut shard, 1_800_000_000_000, ShardCommand::own(ShardOp::Configure(settings)));
-    let put = ShardCommand::own(ShardOp::Put(PutRecords { entries: vec![RecordEntry::default()] }));
-    let policy = Policy { local: Millis(0), wait: Millis(0), object_bytes: 1 };
+    let settings = ConfigureShard {
+        version: 1,
+        retention_ms: YEAR_OBJECTS * OBJECT_MS,
+        ..ConfigureShard::default()
+    };
+    apply(&mut shard, 1_800_000_000_000, ShardCommand::encoded(ShardOp::Configure(settings)));
+    let put =
+        ShardCommand::encoded(ShardOp::Put(PutRecords { entries: vec![RecordEntry::default()] }));
+    let policy = TierPolicy { local: Millis(0), wait: Millis(0), object_bytes: 1 };
     for nonce in 0..objects {
         apply(&mut shard, OBJECT_MS, put.clone());
-        shard.skip_numbers(Skip::between(0, 1).unwrap());
+        shard.skip_numbers(RecoverySkip::between(0, 1).unwrap());
         let mut upload = shard.due_upload(&policy, shard.now(), nonce, None).unwrap();
         let blocks = upload.next_blocks().unwrap();
         upload.encode(blocks.read().unwrap());

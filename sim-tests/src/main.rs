@@ -9,14 +9,14 @@ use sim_tests::search::trust;
 mod options;
 mod tasks;
 
-use options::{Options, What};
+use options::{SimMode, SimOptions};
 
 /// Runs allocate much, on threads of their own.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> anyhow::Result<ExitCode> {
-    let options = Options::parse();
+    let options = SimOptions::parse();
     // Without the hooks for tests, a seed would give another run.
     anyhow::ensure!(raft::planted::AVAILABLE, "build with `--profile sim`, not with `--release`");
     if let Ok(filter) = std::env::var("SIM_LOG") {
@@ -27,12 +27,12 @@ fn main() -> anyhow::Result<ExitCode> {
         worker::serve()?;
         return Ok(ExitCode::SUCCESS);
     }
-    let is_well = match options.what()? {
-        What::Seeds(exploration) => tasks::explore(&exploration)?,
-        What::Regressions => tasks::regressions(&options)?,
-        What::Planted(bug) => trust::search(bug, options.jobs())?,
-        What::One(scenario) if options.shrink => tasks::shrink(&options, &scenario)?,
-        What::One(scenario) => tasks::play(&options, &scenario)?,
+    let is_well = match options.mode()? {
+        SimMode::Seeds(exploration) => tasks::explore(&exploration)?,
+        SimMode::Regressions => tasks::regressions(&options)?,
+        SimMode::Planted(bug) => trust::search(bug, options.jobs())?,
+        SimMode::One(scenario) if options.shrink => tasks::shrink(&options, &scenario)?,
+        SimMode::One(scenario) => tasks::play(&options, &scenario)?,
     };
     Ok(if is_well { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

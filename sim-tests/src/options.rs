@@ -7,20 +7,20 @@ use std::time::Duration;
 use anyhow::Context;
 use clap::Parser;
 use clap::builder::PossibleValuesParser;
-use raft::planted::Bug;
-use sim_tests::scenario::{Case, Cut, Scenario};
+use raft::planted::PlantedBug;
+use sim_tests::scenario::{ReducedScenario, RegressionCase, Scenario};
 use sim_tests::search::explore::Exploration;
 use sim_tests::search::trust;
 use sim_tests::services::WORKLOADS;
 
 /// The options that change a scenario.
-const SHAPING: [&str; 7] =
+const SCENARIO_OPTIONS: [&str; 7] =
     ["recovery", "workload", "encryption", "damage", "only", "clients", "load"];
 
 /// Plays simulated clusters under faults, and checks what they do. Exits with 1 if a rule is
 /// broken.
 #[derive(Parser)]
-pub(crate) struct Options {
+pub(crate) struct SimOptions {
     /// Plays one seed, and explains what it finds.
     #[arg(long, group = "task")]
     pub(crate) seed: Option<u64>,
@@ -35,7 +35,7 @@ pub(crate) struct Options {
     pub(crate) regressions: bool,
 
     /// Plants each bug in turn, and checks that seeds find it.
-    #[arg(long, group = "task", conflicts_with_all = SHAPING)]
+    #[arg(long, group = "task", conflicts_with_all = SCENARIO_OPTIONS)]
     planted: bool,
 
     /// Plays what standard input holds: see `sim_tests::search::pool`.
@@ -59,7 +59,7 @@ pub(crate) struct Options {
     /// With --seed, plants this bug. With --planted, searches only for this one.
     #[arg(long, conflicts_with_all = ["seeds", "scenario", "regressions"])]
     #[arg(conflicts_with_all = ["recovery", "workload", "encryption", "damage"])]
-    bug: Option<Bug>,
+    bug: Option<PlantedBug>,
     /// Plays the scenario of --bug without the bug.
     #[arg(long, requires_all = ["bug", "seed"])]
     clean: bool,
@@ -100,7 +100,7 @@ pub(crate) struct Options {
 }
 
 /// What is to be done.
-pub(crate) enum What {
+pub(crate) enum SimMode {
     /// One scenario.
     One(Box<Scenario>),
     /// Many.
@@ -108,12 +108,12 @@ pub(crate) enum What {
     /// Those that once failed.
     Regressions,
     /// The search for one planted bug, or for all.
-    Planted(Option<Bug>),
+    Planted(Option<PlantedBug>),
 }
 
-impl Options {
+impl SimOptions {
     /// What is to be done.
-    pub(crate) fn what(&self) -> anyhow::Result<What> {
+    pub(crate) fn mode(&self) -> anyhow::Result<SimMode> {
         if let Some(seed) = self.seed {
             let drawn = Scenario::draw(seed).with_large_cluster_if_due();
             let drawn = drawn.with_encryption_if(self.encryption).with_damage_if(self.damage);
@@ -126,13 +126,13 @@ impl Options {
             } else {
                 drawn
             };
-            return Ok(What::One(Box::new(scenario)));
+            return Ok(SimMode::One(Box::new(scenario)));
         }
         if let Some(path) = &self.scenario {
-            return Ok(What::One(Box::new(Case::read(path)?.scenario)));
+            return Ok(SimMode::One(Box::new(RegressionCase::read(path)?.scenario)));
         }
         if let Some(seeds) = &self.seeds {
-            return Ok(What::Seeds(Exploration {
+            return Ok(SimMode::Seeds(Exploration {
                 seeds: seeds.clone(),
                 limit: self.minutes.map(|minutes| Duration::from_secs(60 * minutes)),
                 jobs: self.jobs(),
@@ -143,13 +143,13 @@ impl Options {
             }));
         }
         if self.planted {
-            return Ok(What::Planted(self.bug));
+            return Ok(SimMode::Planted(self.bug));
         }
         anyhow::ensure!(
             self.regressions,
             "say --seed, --seeds, --scenario, --planted or --regressions"
         );
-        Ok(What::Regressions)
+        Ok(SimMode::Regressions)
     }
 
     /// How many runs at a time.
@@ -159,19 +159,23 @@ impl Options {
     }
 
     /// What to take away.
-    pub(crate) fn cut(&self) -> Cut {
-        Cut { only: self.only.clone(), clients: self.clients.clone(), load_s: self.load }
+    pub(crate) fn cut(&self) -> ReducedScenario {
+        ReducedScenario {
+            only: self.only.clone(),
+            clients: self.clients.clone(),
+            load_s: self.load,
+        }
     }
 
     /// The command that plays the same, with this cut.
-    pub(crate) fn repeat(&self, cut: &Cut) -> String {
-        let what = match (&self.scenario, self.seed) {
+    pub(crate) fn repeat(&self, cut: &ReducedScenario) -> String {
+        let mode = match (&self.scenario, self.seed) {
             (Some(path), _) => format!("--scenario {}", path.display()),
             (None, seed) => format!("--seed {}", seed.unwrap_or_default()),
         };
-        let what = match &self.workload {
-            Some(name) => format!("{what} --workload {name}"),
-            None => what,
+        let mode = match &self.workload {
+            Some(name) => format!("{mode} --workload {name}"),
+            None => mode,
         };
         let bug = self.bug.map(|bug| format!(" --bug {bug:?}")).unwrap_or_default();
         let clean = if self.clean { " --clean" } else { "" };
@@ -179,7 +183,7 @@ impl Options {
         let encryption = if self.encryption { " --encryption" } else { "" };
         let damage = if self.damage { " --damage" } else { "" };
         let flags = format!("{bug}{clean}{recovery}{encryption}{damage}{cut}");
-        format!("cargo run --profile sim -p sim-tests -- {what}{flags}")
+        format!("cargo run --profile sim -p sim-tests -- {mode}{flags}")
     }
 }
 

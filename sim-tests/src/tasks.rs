@@ -5,25 +5,25 @@ use std::path::Path;
 use std::time::Instant;
 
 use sim_tests::explain::explain as story;
-use sim_tests::run::{Outcome, trace, worker};
-use sim_tests::scenario::{Case, Scenario};
+use sim_tests::run::{RunOutcome, trace, worker};
+use sim_tests::scenario::{RegressionCase, Scenario};
 use sim_tests::search::explore::{self, Exploration};
 use sim_tests::search::pool;
-use sim_tests::search::shrink::Shrinking;
+use sim_tests::search::shrink::ShrinkOptions;
 
-use crate::options::Options;
+use crate::options::SimOptions;
 
 /// Many seeds.
-pub(crate) fn explore(what: &Exploration) -> anyhow::Result<bool> {
-    let summary = explore::explore(what)?;
+pub(crate) fn explore(description: &Exploration) -> anyhow::Result<bool> {
+    let summary = explore::explore(description)?;
     println!("{summary}");
-    Ok(summary.broken.is_empty())
+    Ok(summary.seeds_by_rule.is_empty())
 }
 
 /// One scenario.
-pub(crate) fn play(options: &Options, whole: &Scenario) -> anyhow::Result<bool> {
+pub(crate) fn play(options: &SimOptions, whole: &Scenario) -> anyhow::Result<bool> {
     let cut = options.cut();
-    let scenario = whole.clone().cut(&cut);
+    let scenario = whole.clone().reduce(&cut);
     let began = Instant::now();
     let outcome = match &options.trace {
         Some(path) => {
@@ -56,17 +56,17 @@ pub(crate) fn play(options: &Options, whole: &Scenario) -> anyhow::Result<bool> 
 }
 
 /// One scenario, made as small as it goes.
-pub(crate) fn shrink(options: &Options, whole: &Scenario) -> anyhow::Result<bool> {
+pub(crate) fn shrink(options: &SimOptions, whole: &Scenario) -> anyhow::Result<bool> {
     let cut = options.cut();
-    let outcome = worker::play(whole.clone().cut(&cut));
+    let outcome = worker::play(whole.clone().reduce(&cut));
     let Some(violation) = outcome.violations.first() else {
         println!("it does not fail");
         return Ok(true);
     };
     println!("shrinking what breaks {violation}");
-    let shrinking = Shrinking { scenario: whole, rule: &violation.rule, jobs: options.jobs() };
+    let shrinking = ShrinkOptions { scenario: whole, rule: &violation.rule, jobs: options.jobs() };
     let smaller = shrinking.shrink(&cut, violation, &mut |line| eprintln!("{line}"))?;
-    let outcome = worker::play(whole.clone().cut(&smaller));
+    let outcome = worker::play(whole.clone().reduce(&smaller));
     if let Some(violation) = outcome.violations.first() {
         let repeat = options.repeat(&smaller);
         println!("{}", story(&outcome, violation, &repeat, options.timeline));
@@ -78,7 +78,7 @@ pub(crate) fn shrink(options: &Options, whole: &Scenario) -> anyhow::Result<bool
 }
 
 /// What once failed.
-pub(crate) fn regressions(options: &Options) -> anyhow::Result<bool> {
+pub(crate) fn regressions(options: &SimOptions) -> anyhow::Result<bool> {
     // Cargo tells where the package is now; without cargo, it is where it was built.
     let package = std::env::var_os("CARGO_MANIFEST_DIR");
     let package = package.unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
@@ -88,7 +88,8 @@ pub(crate) fn regressions(options: &Options) -> anyhow::Result<bool> {
         .collect::<Result<_, _>>()?;
     paths.retain(|path| path.extension().is_some_and(|end| end == "toml"));
     paths.sort();
-    let cases: Vec<Case> = paths.iter().map(|path| Case::read(path)).collect::<Result<_, _>>()?;
+    let cases: Vec<RegressionCase> =
+        paths.iter().map(|path| RegressionCase::read(path)).collect::<Result<_, _>>()?;
     let mut failed = 0;
     let scenarios = cases.iter().map(|case| case.scenario.clone());
     pool::play(scenarios, options.jobs(), |place, report| {
@@ -104,9 +105,9 @@ pub(crate) fn regressions(options: &Options) -> anyhow::Result<bool> {
     Ok(failed == 0)
 }
 
-fn export(path: &Path, outcome: &Outcome) -> anyhow::Result<()> {
+fn export(path: &Path, outcome: &RunOutcome) -> anyhow::Result<()> {
     let violation = outcome.violations.first();
-    let case = Case {
+    let case = RegressionCase {
         found: violation.map(|v| v.what.clone()).unwrap_or_default(),
         rule: violation.map(|v| v.rule.clone()).unwrap_or_default(),
         scenario: (*outcome.scenario).clone(),
@@ -116,7 +117,7 @@ fn export(path: &Path, outcome: &Outcome) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn facts(outcome: &Outcome, wall: std::time::Duration) -> String {
+fn facts(outcome: &RunOutcome, wall: std::time::Duration) -> String {
     let (simulated, wall) = (outcome.simulated.as_secs_f64(), wall.as_secs_f64());
     format!(
         "seed {}: {} nodes, {} clients, {} faults, {} calls, {} steps {:016x}, {simulated:.1} s simulated in \

@@ -5,13 +5,13 @@ use std::fmt::Write;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::model::{Kind, Member};
-use crate::service::{Scope, Service, Side};
+use crate::model::{ShapeKind, ShapeMember};
+use crate::service::{ResourceScope, ServiceDefinition, Side};
 use crate::types::list;
 use crate::{names, operations, routes};
 
 /// Names that the generated code uses itself.
-const RESERVED: &str = "Box Deserialize Done Operation Option Result Serialize String Vec";
+const RESERVED: &str = "Box Deserialize EmptyOutput Operation Option Result Serialize String Vec";
 
 const HEADER: &str = "\
 //! Do not edit: change `operations.toml`, and run `cargo run -p api-codegen`.
@@ -22,12 +22,10 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 ";
 
-pub(crate) fn file(service: &Service) -> Result<String> {
+pub(crate) fn file(service: &ServiceDefinition) -> Result<String> {
     let uid = &service.model.metadata.uid;
     let mut file = File {
         service,
@@ -54,7 +52,7 @@ pub(crate) fn file(service: &Service) -> Result<String> {
 }
 
 struct File<'a> {
-    service: &'a Service,
+    service: &'a ServiceDefinition,
     out: String,
     /// The paths of the items so far.
     names: BTreeSet<String>,
@@ -130,7 +128,7 @@ macro_rules! with_handlers {
         let (shape, type_name) = (self.service.shape(name), self.service.type_name(name));
         if !self.service.is_validated(name) && !self.service.in_responses.contains(name) {
             // Only hand-written checks see this shape, so it needs no checked form.
-            if shape.kind == Kind::Structure {
+            if shape.kind == ShapeKind::Structure {
                 self.claim(&type_name)?;
                 writeln!(self.out, "\npub use unchecked::{type_name};")?;
             }
@@ -141,7 +139,7 @@ macro_rules! with_handlers {
                 writeln!(self.out, "    {} = {value:?},", names::pascal(value))?;
             }
             writeln!(self.out, "}});")?;
-        } else if shape.kind == Kind::Structure && !shape.eventstream {
+        } else if shape.kind == ShapeKind::Structure && !shape.eventstream {
             self.claim(&type_name)?;
             self.structure(name, &type_name)?;
             if self.service.is_validated(name) {
@@ -200,7 +198,7 @@ macro_rules! with_handlers {
         Ok(())
     }
 
-    fn boxed(&self, structure: &str, member: &Member, rust: String) -> String {
+    fn boxed(&self, structure: &str, member: &ShapeMember, rust: String) -> String {
         match self.service.is_recursive(structure, member) {
             true => format!("Box<{rust}>"),
             false => rust,
@@ -215,7 +213,7 @@ macro_rules! with_handlers {
 impl validation::Validate for {type_name} {{
     type Unchecked = unchecked::{type_name};
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {{"
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {{"
         )?;
         for (field, member) in service.validation_order(name) {
             let presence = if shape.requires(field) { "required" } else { "optional" };
@@ -223,7 +221,7 @@ impl validation::Validate for {type_name} {{
             let at = format!("at.member({:?}){secret}", names::in_message(field));
             let rule = match service.is_recursive(name, member) {
                 true => format!(
-                    "validation::Structure::<Box<{}>>::RULE",
+                    "validation::StructureRule::<Box<{}>>::RULE",
                     service.type_name(&member.shape)
                 ),
                 false => format!("rules::{}", service.rule_name(&member.shape)),
@@ -245,7 +243,7 @@ impl validation::Validate for {type_name} {{
             "
 impl From<{type_name}> for protocol::Event<{type_name}> {{
     fn from(members: {type_name}) -> Self {{
-        protocol::Event {{ name: {event:?}, members }}
+        protocol::StreamEvent {{ name: {event:?}, members }}
     }}
 }}"
         )?)
@@ -274,7 +272,7 @@ impl From<{type_name}> for protocol::Event<{type_name}> {{
             if done.insert((input.clone(), "Request")) {
                 self.request(&input)?;
             }
-            let is_for_account = service.config.operations[name] == Scope::Account;
+            let is_for_account = service.config.operations[name] == ResourceScope::Account;
             if is_for_account && done.insert((input.clone(), "FromRequest")) {
                 writeln!(self.out, "\nimpl validation::FromRequest for {input} {{{AS_IT_IS}}}")?;
             }
@@ -292,7 +290,7 @@ impl From<{type_name}> for protocol::Event<{type_name}> {{
             // Nothing reports a violation, so any error of the service will do.
             rejection = "crate::SERVICE.invalid".to_owned();
         }
-        writeln!(self.out, "\nimpl validation::Request for {input} {{")?;
+        writeln!(self.out, "\nimpl validation::ValidatedRequest for {input} {{")?;
         let constant = "const REJECTION: &'static api_wire::error::ErrorSpec";
         Ok(writeln!(self.out, "    {constant} = {rejection};\n}}")?)
     }
@@ -301,7 +299,7 @@ impl From<{type_name}> for protocol::Event<{type_name}> {{
         let service = self.service;
         writeln!(self.out, "\n/// Requests as they are decoded, before validation.")?;
         writeln!(self.out, "pub mod unchecked {{\n    use serde::Deserialize;")?;
-        let is_structure = |name: &&String| service.shape(name).kind == Kind::Structure;
+        let is_structure = |name: &&String| service.shape(name).kind == ShapeKind::Structure;
         for name in service.in_requests.iter().filter(is_structure) {
             self.unchecked_structure(name)?;
         }
@@ -370,7 +368,7 @@ const NO_RULES: &str = "
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 ";

@@ -17,8 +17,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
-use model::Model;
-use service::Service;
+use model::ServiceModel;
+use service::ServiceDefinition;
 
 const USAGE: &str = "usage:
   api-codegen                               regenerate every generated.rs
@@ -67,13 +67,13 @@ struct Job {
 impl Job {
     fn generate(&self) -> Result<String> {
         let generate = || {
-            let mut model: Model = serde_json::from_str(&read(&self.model)?)?;
+            let mut model: ServiceModel = serde_json::from_str(&read(&self.model)?)?;
             let extension = self.operations.with_file_name("extension.json");
             if extension.exists() {
                 model.extend(serde_json::from_str(&read(&extension)?)?)?;
             }
             let config = toml::from_str(&read(&self.operations)?)?;
-            emit::file(&Service::new(model, config)?)
+            emit::file(&ServiceDefinition::new(model, config)?)
         };
         generate().with_context(|| format!("cannot generate from {}", self.operations.display()))
     }
@@ -105,7 +105,7 @@ fn jobs() -> Result<Vec<Job>> {
     Ok(jobs)
 }
 
-fn read_compressed(path: &str) -> Result<Model> {
+fn read_compressed(path: &str) -> Result<ServiceModel> {
     let file = fs::File::open(path).with_context(|| format!("cannot open {path}"))?;
     let json = std::io::read_to_string(flate2::read::GzDecoder::new(file))?;
     Ok(serde_json::from_str(&json)?)

@@ -9,42 +9,42 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Number, Value};
 
 #[derive(Deserialize)]
-pub(crate) struct Model {
-    pub(crate) metadata: Metadata,
-    pub(crate) operations: BTreeMap<String, Operation>,
+pub(crate) struct ServiceModel {
+    pub(crate) metadata: ModelMetadata,
+    pub(crate) operations: BTreeMap<String, ModelOperation>,
     pub(crate) shapes: BTreeMap<String, Shape>,
 }
 
 /// Operations and shapes that AWS does not have.
 #[derive(Deserialize)]
-pub(crate) struct Extension {
-    operations: BTreeMap<String, Operation>,
+pub(crate) struct ModelExtension {
+    operations: BTreeMap<String, ModelOperation>,
     shapes: BTreeMap<String, Shape>,
 }
 
 #[derive(Deserialize, Serialize)]
-pub(crate) struct Metadata {
+pub(crate) struct ModelMetadata {
     /// The service and the version of its API, such as `kinesis-2013-12-02`.
     pub(crate) uid: String,
     pub(crate) protocols: Vec<String>,
 }
 
 #[derive(Deserialize, Serialize)]
-pub(crate) struct Operation {
+pub(crate) struct ModelOperation {
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) http: Option<Http>,
+    pub(crate) http: Option<HttpTrait>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) input: Option<Member>,
+    pub(crate) input: Option<ShapeMember>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) output: Option<Member>,
+    pub(crate) output: Option<ShapeMember>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(crate) errors: Vec<Member>,
+    pub(crate) errors: Vec<ShapeMember>,
 }
 
 /// The route of a REST operation.
 #[derive(Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Http {
+pub(crate) struct HttpTrait {
     pub(crate) method: String,
     pub(crate) request_uri: String,
     pub(crate) response_code: Option<u16>,
@@ -53,7 +53,7 @@ pub(crate) struct Http {
 /// Where a member of a REST operation travels, if not in the body.
 #[derive(Clone, Copy, PartialEq, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) enum Location {
+pub(crate) enum MemberLocation {
     Uri,
     Querystring,
     Header,
@@ -62,7 +62,7 @@ pub(crate) enum Location {
 
 #[derive(Clone, Copy, Default, PartialEq, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Kind {
+pub(crate) enum ShapeKind {
     #[default]
     Structure,
     List,
@@ -81,23 +81,23 @@ pub(crate) enum Kind {
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Shape {
     #[serde(rename = "type")]
-    pub(crate) kind: Kind,
+    pub(crate) kind: ShapeKind,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) required: Vec<String>,
     /// In the model's order, which is the order on the wire.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[serde(serialize_with = "write_members", deserialize_with = "read_members")]
-    pub(crate) members: Vec<(String, Member)>,
+    pub(crate) members: Vec<(String, ShapeMember)>,
     /// The member that is the whole body in REST.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) payload: Option<String>,
     /// The items of a list.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) member: Option<Member>,
+    pub(crate) member: Option<ShapeMember>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) key: Option<Member>,
+    pub(crate) key: Option<ShapeMember>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) value: Option<Member>,
+    pub(crate) value: Option<ShapeMember>,
     #[serde(rename = "enum", skip_serializing_if = "Vec::is_empty")]
     pub(crate) values: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -130,10 +130,10 @@ pub(crate) struct Shape {
 /// A reference to a shape.
 #[derive(Clone, Default, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Member {
+pub(crate) struct ShapeMember {
     pub(crate) shape: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) location: Option<Location>,
+    pub(crate) location: Option<MemberLocation>,
     /// Its name in forms, in XML or at its location, if that differs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) location_name: Option<String>,
@@ -149,12 +149,12 @@ pub(crate) struct QueryError {
     pub(crate) http_status_code: u16,
 }
 
-impl Model {
+impl ServiceModel {
     pub(crate) fn is_rest(&self) -> bool {
         self.metadata.protocols == ["rest-json"]
     }
 
-    pub(crate) fn extend(&mut self, extension: Extension) -> anyhow::Result<()> {
+    pub(crate) fn extend(&mut self, extension: ModelExtension) -> anyhow::Result<()> {
         for (name, operation) in extension.operations {
             let old = self.operations.insert(name.clone(), operation);
             ensure!(old.is_none(), "the model already has an operation {name}");
@@ -167,7 +167,7 @@ impl Model {
     }
 
     /// Adds another model of the same service. If both have a shape, this model's is kept.
-    pub(crate) fn merge(&mut self, other: Model) {
+    pub(crate) fn merge(&mut self, other: ServiceModel) {
         self.operations.extend(other.operations);
         for (name, shape) in other.shapes {
             self.shapes.entry(name).or_insert(shape);
@@ -226,14 +226,19 @@ fn is_false(flag: &bool) -> bool {
     !flag
 }
 
-fn write_members<S: Serializer>(members: &[(String, Member)], to: S) -> Result<S::Ok, S::Error> {
+fn write_members<S: Serializer>(
+    members: &[(String, ShapeMember)],
+    to: S,
+) -> Result<S::Ok, S::Error> {
     to.collect_map(members.iter().map(|(name, member)| (name, member)))
 }
 
-fn read_members<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(String, Member)>, D::Error> {
+fn read_members<'de, D: Deserializer<'de>>(
+    from: D,
+) -> Result<Vec<(String, ShapeMember)>, D::Error> {
     struct InOrder;
     impl<'de> Visitor<'de> for InOrder {
-        type Value = Vec<(String, Member)>;
+        type Value = Vec<(String, ShapeMember)>;
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             f.write_str("the members of a structure")

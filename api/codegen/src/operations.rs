@@ -5,12 +5,12 @@ use std::fmt::Write;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::model::{Kind, Member, Operation};
-use crate::service::Service;
+use crate::model::{ModelOperation, ShapeKind, ShapeMember};
+use crate::service::ServiceDefinition;
 use crate::types::list;
 
 /// The call of `operations!`, with a row for each operation.
-pub(crate) fn table(service: &Service) -> Result<String> {
+pub(crate) fn table(service: &ServiceDefinition) -> Result<String> {
     let mut out = "\nprotocol::operations! {\n".to_owned();
     for (name, operation) in &service.model.operations {
         let on_resource = service.is_on_resource(name, operation);
@@ -22,9 +22,9 @@ pub(crate) fn table(service: &Service) -> Result<String> {
     Ok(out + "}\n")
 }
 
-impl Service {
+impl ServiceDefinition {
     /// Whether a form may be sent to the URL of the operation's resource.
-    fn is_on_resource(&self, name: &str, operation: &Operation) -> bool {
+    fn is_on_resource(&self, name: &str, operation: &ModelOperation) -> bool {
         let input = operation.input.iter().map(|input| self.shape(&input.shape));
         let mut members = input.flat_map(|shape| &shape.members);
         members.any(|(member, _)| self.config.resource_member.as_ref() == Some(member))
@@ -33,14 +33,14 @@ impl Service {
 
     /// The rows that tell the query protocol how an operation's lists and maps are written.
     /// A name can be a list in the request and a map in the response, and then has two rows.
-    fn query_table(&self, operation: &Operation) -> Result<String> {
+    fn query_table(&self, operation: &ModelOperation) -> Result<String> {
         let request = self.query_members(&operation.input)?;
         let mut response = self.query_members(&operation.output)?;
         response.retain(|name, row| request.get(name) != Some(row));
         Ok(list(request.into_values().chain(response.into_values())))
     }
 
-    fn query_members(&self, root: &Option<Member>) -> Result<BTreeMap<String, String>> {
+    fn query_members(&self, root: &Option<ShapeMember>) -> Result<BTreeMap<String, String>> {
         let mut rows = BTreeMap::new();
         for structure in self.reach(root, |_, _| true) {
             for (name, member) in &self.shape(&structure).members {
@@ -57,12 +57,15 @@ impl Service {
     fn query_row<'a>(
         &self,
         name: &'a str,
-        member: &'a Member,
+        member: &'a ShapeMember,
     ) -> Result<Option<(&'a str, String)>> {
         if self.config.flattened_lists.contains(&member.shape) {
             let item = self.shape(&member.shape).member.as_ref();
             let item = &item.with_context(|| format!("{} is not a list", member.shape))?.shape;
-            return Ok(Some((name, format!("protocol::Member::list({name:?}, {item:?})"))));
+            return Ok(Some((
+                name,
+                format!("protocol::CollectionMember::list({name:?}, {item:?})"),
+            )));
         }
         if !self.speaks_query() {
             return Ok(None);
@@ -71,36 +74,37 @@ impl Service {
         Ok(self.query_member(name, member)?.map(|row| (name, row)))
     }
 
-    fn query_member(&self, name: &str, member: &Member) -> Result<Option<String>> {
+    fn query_member(&self, name: &str, member: &ShapeMember) -> Result<Option<String>> {
         let shape = self.shape(&member.shape);
-        let is_collection = |name: &str| matches!(self.shape(name).kind, Kind::List | Kind::Map);
+        let is_collection =
+            |name: &str| matches!(self.shape(name).kind, ShapeKind::List | ShapeKind::Map);
         if !is_collection(&member.shape) {
             return Ok(None);
         }
         ensure!(!shape.children().any(is_collection), "{name}: forms cannot nest collections");
-        let named = |part: &Option<Member>, default: &str| {
+        let named = |part: &Option<ShapeMember>, default: &str| {
             let own = part.as_ref().and_then(|part| part.location_name.clone());
             own.unwrap_or(default.to_owned())
         };
         let (key, value) = (named(&shape.key, "key"), named(&shape.value, "value"));
         let item = |default| named(&shape.member, default);
         let row = match (shape.kind, shape.flattened || member.flattened) {
-            (Kind::List, true) => format!("::list({name:?}, {:?})", item(name)),
-            (Kind::List, false) if item("member") == "member" => {
+            (ShapeKind::List, true) => format!("::list({name:?}, {:?})", item(name)),
+            (ShapeKind::List, false) if item("member") == "member" => {
                 format!("::wrapped_list({name:?})")
             }
-            (Kind::List, false) => {
-                let flat = format!("protocol::Member::list({name:?}, {:?})", item(name));
+            (ShapeKind::List, false) => {
+                let flat = format!("protocol::CollectionMember::list({name:?}, {:?})", item(name));
                 format!(" {{ wrapped: true, ..{flat} }}")
             }
             (_, true) => format!("::map({name:?}, {name:?}, {key:?}, {value:?})"),
             (_, false) => format!("::wrapped_map({name:?}, {key:?}, {value:?})"),
         };
-        Ok(Some(format!("protocol::Member{row}")))
+        Ok(Some(format!("protocol::CollectionMember{row}")))
     }
 
     /// A member's name on the wire. A struct has only one, whatever the protocol.
-    pub(crate) fn wire_name<'a>(&self, name: &'a str, member: &'a Member) -> Result<&'a str> {
+    pub(crate) fn wire_name<'a>(&self, name: &'a str, member: &'a ShapeMember) -> Result<&'a str> {
         let is_query_only = self.model.metadata.protocols == ["query"];
         // The names of headers and query parameters are in the routes.
         let own = member.location_name.as_deref().filter(|_| member.location.is_none());

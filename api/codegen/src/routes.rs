@@ -4,20 +4,20 @@ use std::fmt::Write;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::model::{Kind, Location, Member};
-use crate::service::Service;
+use crate::model::{MemberLocation, ShapeKind, ShapeMember};
+use crate::service::ServiceDefinition;
 use crate::types::list;
 
 /// The constant `ROUTES`, with a row for each operation.
-pub(crate) fn table(service: &Service) -> Result<String> {
-    let mut out = "\npub(crate) const ROUTES: &[protocol::Route] = &[\n".to_owned();
+pub(crate) fn table(service: &ServiceDefinition) -> Result<String> {
+    let mut out = "\npub(crate) const ROUTES: &[protocol::RestRoute] = &[\n".to_owned();
     for (name, operation) in &service.model.operations {
         let http = operation.http.as_ref().with_context(|| format!("{name} has no route"))?;
         let (method, path) = (&http.method, &http.request_uri);
         ensure!(!path.contains('+'), "{name}: the path {path} is not supported");
         writeln!(
             out,
-            "    protocol::Route {{
+            "    protocol::RestRoute {{
         operation: {name:?}, method: {method:?}, path: {path:?},
         status: {}, body_bytes_max: {:?},
         input: &[{}],
@@ -33,7 +33,7 @@ pub(crate) fn table(service: &Service) -> Result<String> {
 }
 
 /// The members of an input or output that are in neither the path nor the JSON object.
-fn bindings(service: &Service, root: &Option<Member>) -> Result<String> {
+fn bindings(service: &ServiceDefinition, root: &Option<ShapeMember>) -> Result<String> {
     let Some(shape) = root.as_ref().map(|root| service.shape(&root.shape)) else {
         return Ok(String::new());
     };
@@ -45,21 +45,25 @@ fn bindings(service: &Service, root: &Option<Member>) -> Result<String> {
         let place = match member.location {
             None if is_payload => "Payload".to_owned(),
             None => continue,
-            Some(Location::Uri) if own == name && kind == Kind::String => continue,
-            Some(Location::Uri) => bail!("{name}: a label must be a string of the member's name"),
-            Some(Location::Querystring) => format!("Query({own:?})"),
-            Some(Location::Header) => format!("Header({:?})", own.to_ascii_lowercase()),
-            Some(Location::StatusCode) => "Status".to_owned(),
+            Some(MemberLocation::Uri) if own == name && kind == ShapeKind::String => continue,
+            Some(MemberLocation::Uri) => {
+                bail!("{name}: a label must be a string of the member's name")
+            }
+            Some(MemberLocation::Querystring) => format!("Query({own:?})"),
+            Some(MemberLocation::Header) => format!("Header({:?})", own.to_ascii_lowercase()),
+            Some(MemberLocation::StatusCode) => "Status".to_owned(),
         };
         let kind = match (kind, is_payload) {
-            (Kind::Blob, true) | (Kind::String, false) => "Text",
-            (Kind::Integer | Kind::Long, false) => "Integer",
-            (Kind::Boolean, false) => "Boolean",
-            (Kind::List, false) if member.location == Some(Location::Querystring) => "TextList",
+            (ShapeKind::Blob, true) | (ShapeKind::String, false) => "Text",
+            (ShapeKind::Integer | ShapeKind::Long, false) => "Integer",
+            (ShapeKind::Boolean, false) => "Boolean",
+            (ShapeKind::List, false) if member.location == Some(MemberLocation::Querystring) => {
+                "TextList"
+            }
             _ => bail!("{name}: its type is not supported outside the JSON object"),
         };
         rows.push(format!(
-            "protocol::Binding {{ member: {name:?}, place: protocol::Place::{place}, \
+            "protocol::MemberBinding {{ member: {name:?}, place: protocol::BindingLocation::{place}, \
              kind: protocol::BoundType::{kind} }}"
         ));
     }

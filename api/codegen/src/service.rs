@@ -6,13 +6,13 @@ use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 use serde_json::Number;
 
-use crate::model::{Kind, Member, Model, Shape};
+use crate::model::{ServiceModel, Shape, ShapeKind, ShapeMember};
 
 /// The contents of `operations.toml`. `README.md` explains each key.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Config {
-    pub(crate) operations: BTreeMap<String, Scope>,
+pub(crate) struct GeneratorConfig {
+    pub(crate) operations: BTreeMap<String, ResourceScope>,
     #[serde(default)]
     pub(crate) body_bytes_max: BTreeMap<String, usize>,
     pub(crate) region_pattern: Option<String>,
@@ -39,13 +39,13 @@ pub(crate) struct Config {
     #[serde(default)]
     validated_last: Vec<String>,
     #[serde(default)]
-    shapes: BTreeMap<String, Override>,
+    shapes: BTreeMap<String, ShapeOverride>,
 }
 
 /// What an access policy sees as the resource of an operation.
 #[derive(Clone, Copy, PartialEq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Scope {
+pub(crate) enum ResourceScope {
     Account,
     Resource,
 }
@@ -59,7 +59,7 @@ pub(crate) enum Side {
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(crate) struct Override {
+pub(crate) struct ShapeOverride {
     pub(crate) rename: Option<String>,
     request_type: Option<String>,
     response_type: Option<String>,
@@ -71,7 +71,7 @@ pub(crate) struct Override {
     pub(crate) matcher: Option<String>,
     validated_last: Option<Vec<String>>,
     #[serde(rename = "type")]
-    kind: Option<Kind>,
+    kind: Option<ShapeKind>,
     #[serde(rename = "enum")]
     values: Option<Vec<String>>,
     required: Option<Vec<String>>,
@@ -82,7 +82,7 @@ pub(crate) struct Override {
     sensitive: bool,
 }
 
-impl Override {
+impl ShapeOverride {
     fn apply(&self, shape: &mut Shape) -> Result<()> {
         let typed = self.request_types.keys().chain(self.response_types.keys());
         let listed = self.ignored.iter().chain(&self.defaulted).chain(&self.omitted_if_empty);
@@ -108,18 +108,21 @@ impl Override {
     }
 }
 
-pub(crate) struct Service {
+pub(crate) struct ServiceDefinition {
     /// Has only the served operations, and each of them has an input.
-    pub(crate) model: Model,
-    pub(crate) config: Config,
+    pub(crate) model: ServiceModel,
+    pub(crate) config: GeneratorConfig,
     /// The shapes that occur in requests and have no `request_type` there.
     pub(crate) in_requests: BTreeSet<String>,
     /// The shapes that occur in responses and have no `response_type` there, and stored ones.
     pub(crate) in_responses: BTreeSet<String>,
 }
 
-impl Service {
-    pub(crate) fn new(mut model: Model, config: Config) -> Result<Service> {
+impl ServiceDefinition {
+    pub(crate) fn new(
+        mut model: ServiceModel,
+        config: GeneratorConfig,
+    ) -> Result<ServiceDefinition> {
         ensure!(model.metadata.protocols != ["rest-xml"], "REST with XML is not supported");
         for (name, changes) in &config.shapes {
             let shape = model.shapes.get_mut(name);
@@ -141,7 +144,7 @@ impl Service {
             config
                 .stored_shapes
                 .iter()
-                .map(|name| Member { shape: name.clone(), ..Member::default() }),
+                .map(|name| ShapeMember { shape: name.clone(), ..ShapeMember::default() }),
         );
         for shape in model.shapes.values_mut() {
             shape.members.retain(|(name, _)| !config.ignored_members.contains(name));
@@ -157,8 +160,12 @@ impl Service {
                 model.shapes.insert(input.shape.clone(), Shape::default());
             }
         }
-        let mut service =
-            Service { model, config, in_requests: BTreeSet::new(), in_responses: BTreeSet::new() };
+        let mut service = ServiceDefinition {
+            model,
+            config,
+            in_requests: BTreeSet::new(),
+            in_responses: BTreeSet::new(),
+        };
         service.in_requests = service.generated_shapes(Side::Request, &[]);
         service.in_responses = service.generated_shapes(Side::Response, &stored);
         for name in service.in_requests.union(&service.in_responses) {
@@ -173,12 +180,12 @@ impl Service {
         &self.model.shapes[name]
     }
 
-    pub(crate) fn overrides(&self, shape: &str) -> Option<&Override> {
+    pub(crate) fn overrides(&self, shape: &str) -> Option<&ShapeOverride> {
         self.config.shapes.get(shape)
     }
 
     /// The input or the output of an operation, unless it has none or a hand-written one.
-    pub(crate) fn generated_root(&self, name: &str, side: Side) -> Option<&Member> {
+    pub(crate) fn generated_root(&self, name: &str, side: Side) -> Option<&ShapeMember> {
         let operation = &self.model.operations[name];
         let (root, handwritten) = match side {
             Side::Request => (&operation.input, &self.config.handwritten_inputs),
@@ -188,7 +195,7 @@ impl Service {
     }
 
     /// The shapes that the operations and `extra` need on one side, without hand-written ones.
-    fn generated_shapes(&self, side: Side, extra: &[Member]) -> BTreeSet<String> {
+    fn generated_shapes(&self, side: Side, extra: &[ShapeMember]) -> BTreeSet<String> {
         let operations = self.model.operations.keys();
         let roots = operations.filter_map(|name| self.generated_root(name, side));
         self.reach(roots.chain(extra), |parent, child| {
@@ -231,7 +238,7 @@ impl Service {
     }
 
     /// The members of a structure in the order of their violations: by name, but for the last ones.
-    pub(crate) fn validation_order(&self, structure: &str) -> Vec<&(String, Member)> {
+    pub(crate) fn validation_order(&self, structure: &str) -> Vec<&(String, ShapeMember)> {
         let own = self.overrides(structure).and_then(|own| own.validated_last.as_ref());
         let last = own.unwrap_or(&self.config.validated_last);
         let mut members: Vec<_> = self.shape(structure).members.iter().collect();
@@ -242,7 +249,7 @@ impl Service {
     /// The shapes that can be reached from `roots` over the edges that `follows` accepts.
     pub(crate) fn reach<'a>(
         &'a self,
-        roots: impl IntoIterator<Item = &'a Member>,
+        roots: impl IntoIterator<Item = &'a ShapeMember>,
         follows: impl Fn(&str, &str) -> bool,
     ) -> BTreeSet<String> {
         let mut left: Vec<&str> = roots.into_iter().map(|root| root.shape.as_str()).collect();

@@ -2,11 +2,11 @@
 
 use anyhow::Result;
 
-use crate::model::{Kind, Member, Shape};
-use crate::service::{Service, Side};
+use crate::model::{Shape, ShapeKind, ShapeMember};
+use crate::service::{ServiceDefinition, Side};
 use crate::{names, pattern};
 
-impl Service {
+impl ServiceDefinition {
     /// The name of a structure or an enum.
     pub(crate) fn type_name(&self, shape: &str) -> String {
         names::pascal(self.own_name(shape))
@@ -34,16 +34,16 @@ impl Service {
         let shape = self.shape(name);
         let inner = || list(shape.children().map(|child| self.valid_type(name, child)));
         match shape.kind {
-            Kind::Structure => self.type_name(name),
-            Kind::String if !shape.values.is_empty() => self.type_name(name),
-            Kind::String => "String".into(),
-            Kind::List => format!("Vec<{}>", inner()),
-            Kind::Map => format!("std::collections::BTreeMap<{}>", inner()),
-            Kind::Blob => "api_wire::types::Blob".into(),
-            Kind::Boolean => "bool".into(),
-            Kind::Integer | Kind::Long => integer_type(shape).into(),
-            Kind::Float | Kind::Double => "f64".into(),
-            Kind::Timestamp => "api_wire::timestamp::Timestamp".into(),
+            ShapeKind::Structure => self.type_name(name),
+            ShapeKind::String if !shape.values.is_empty() => self.type_name(name),
+            ShapeKind::String => "String".into(),
+            ShapeKind::List => format!("Vec<{}>", inner()),
+            ShapeKind::Map => format!("std::collections::BTreeMap<{}>", inner()),
+            ShapeKind::Blob => "api_wire::types::Blob".into(),
+            ShapeKind::Boolean => "bool".into(),
+            ShapeKind::Integer | ShapeKind::Long => integer_type(shape).into(),
+            ShapeKind::Float | ShapeKind::Double => "f64".into(),
+            ShapeKind::Timestamp => "api_wire::timestamp::Timestamp".into(),
         }
     }
 
@@ -55,11 +55,11 @@ impl Service {
         let shape = self.shape(name);
         let inner = || list(shape.children().map(|child| self.unchecked_type(child)));
         match shape.kind {
-            Kind::String => "String".into(),
-            Kind::List => format!("Vec<{}>", inner()),
-            Kind::Map => format!("std::collections::BTreeMap<{}>", inner()),
-            Kind::Integer | Kind::Long => "api_wire::integer::Integer".into(),
-            Kind::Float | Kind::Double => "api_wire::number::Number".into(),
+            ShapeKind::String => "String".into(),
+            ShapeKind::List => format!("Vec<{}>", inner()),
+            ShapeKind::Map => format!("std::collections::BTreeMap<{}>", inner()),
+            ShapeKind::Integer | ShapeKind::Long => "api_wire::integer::WireInteger".into(),
+            ShapeKind::Float | ShapeKind::Double => "api_wire::number::WireFloat".into(),
             _ => self.generated_type(name),
         }
     }
@@ -69,15 +69,15 @@ impl Service {
         let (shape, valid) = (self.shape(name), self.generated_type(name));
         let inner = || list(shape.children().map(|child| self.rule_type(child)));
         match shape.kind {
-            Kind::Structure => format!("Structure<super::{valid}>"),
-            Kind::String if !shape.values.is_empty() => format!("Enum<super::{valid}>"),
-            Kind::String => "Text".into(),
-            Kind::List => format!("List<{}>", inner()),
-            Kind::Map => format!("Map<{}>", inner()),
-            Kind::Blob => "Binary".into(),
-            Kind::Boolean | Kind::Timestamp => format!("Any<{valid}>"),
-            Kind::Integer | Kind::Long => format!("Whole<{valid}>"),
-            Kind::Float | Kind::Double => "Double".into(),
+            ShapeKind::Structure => format!("StructureRule<super::{valid}>"),
+            ShapeKind::String if !shape.values.is_empty() => format!("EnumRule<super::{valid}>"),
+            ShapeKind::String => "TextRule".into(),
+            ShapeKind::List => format!("ListRule<{}>", inner()),
+            ShapeKind::Map => format!("MapRule<{}>", inner()),
+            ShapeKind::Blob => "BlobRule".into(),
+            ShapeKind::Boolean | ShapeKind::Timestamp => format!("AnyRule<{valid}>"),
+            ShapeKind::Integer | ShapeKind::Long => format!("IntegerRule<{valid}>"),
+            ShapeKind::Float | ShapeKind::Double => "DoubleRule".into(),
         }
     }
 
@@ -87,24 +87,26 @@ impl Service {
         let inner = list(shape.children().map(|child| self.rule_name(child)));
         let length = bounds(shape, "0", "usize::MAX");
         Ok(match shape.kind {
-            Kind::Structure => "Structure::RULE".into(),
-            Kind::String if !shape.values.is_empty() => "Enum::RULE".into(),
-            Kind::String => format!("Text::new({length}){}", self.pattern(name)?),
-            Kind::List => format!("List({inner}, {length})"),
-            Kind::Map => format!("Map({inner}, {length})"),
-            Kind::Blob => format!("Binary({length})"),
-            Kind::Boolean | Kind::Timestamp => "Any::RULE".into(),
-            Kind::Integer => {
+            ShapeKind::Structure => "StructureRule::RULE".into(),
+            ShapeKind::String if !shape.values.is_empty() => "EnumRule::RULE".into(),
+            ShapeKind::String => format!("TextRule::new({length}){}", self.pattern(name)?),
+            ShapeKind::List => format!("ListRule({inner}, {length})"),
+            ShapeKind::Map => format!("MapRule({inner}, {length})"),
+            ShapeKind::Blob => format!("BlobRule({length})"),
+            ShapeKind::Boolean | ShapeKind::Timestamp => "AnyRule::RULE".into(),
+            ShapeKind::Integer => {
                 // Java's integers are signed, even where ours are not.
                 let max = i32::MAX.to_string();
-                format!("Whole({})", bounds(shape, "i32::MIN", &max))
+                format!("IntegerRule({})", bounds(shape, "i32::MIN", &max))
             }
-            Kind::Long => format!("Whole({})", bounds(shape, "i64::MIN", &i64::MAX.to_string())),
-            Kind::Float | Kind::Double => {
+            ShapeKind::Long => {
+                format!("IntegerRule({})", bounds(shape, "i64::MIN", &i64::MAX.to_string()))
+            }
+            ShapeKind::Float | ShapeKind::Double => {
                 let float = |bound: &Option<_>| bound.as_ref().map(|bound| format!("{bound}_f64"));
                 let min = float(&shape.min).unwrap_or("f64::NEG_INFINITY".into());
                 let max = float(&shape.max).unwrap_or("f64::INFINITY".into());
-                format!("Double({min}, {max})")
+                format!("DoubleRule({min}, {max})")
             }
         })
     }
@@ -125,8 +127,8 @@ impl Service {
     }
 
     /// Whether a member contains its own structure other than in a list or a map, and needs a box.
-    pub(crate) fn is_recursive(&self, structure: &str, member: &Member) -> bool {
-        let is_inline = |parent: &str, _: &str| self.shape(parent).kind == Kind::Structure;
+    pub(crate) fn is_recursive(&self, structure: &str, member: &ShapeMember) -> bool {
+        let is_inline = |parent: &str, _: &str| self.shape(parent).kind == ShapeKind::Structure;
         self.reach([member], is_inline).contains(structure)
     }
 
@@ -134,7 +136,7 @@ impl Service {
     pub(crate) fn is_sensitive(&self, name: &str) -> bool {
         let shape = self.shape(name);
         let has_secrets = || shape.children().any(|child| self.is_sensitive(child));
-        shape.sensitive || (shape.kind != Kind::Structure && has_secrets())
+        shape.sensitive || (shape.kind != ShapeKind::Structure && has_secrets())
     }
 
     /// Whether `Debug` must hide the members of a structure.
@@ -147,7 +149,7 @@ impl Service {
     pub(crate) fn has_default(&self, structure: &str) -> bool {
         let shape = self.shape(structure);
         let mut required = shape.members.iter().filter(|(name, _)| shape.requires(name));
-        required.all(|(field, Member { shape: child, .. })| {
+        required.all(|(field, ShapeMember { shape: child, .. })| {
             let own = self.member_type(Side::Response, structure, field);
             let is_replaced = own.or(self.shape_type(Side::Response, structure, child)).is_some();
             !is_replaced && self.shape(child).values.is_empty() && self.has_default(child)
@@ -158,8 +160,8 @@ impl Service {
 /// Integers are unsigned if the model allows no negative value.
 fn integer_type(shape: &Shape) -> &'static str {
     match (shape.kind, shape.min.as_ref().is_some_and(|min| min.is_u64())) {
-        (Kind::Long, true) => "u64",
-        (Kind::Long, false) => "i64",
+        (ShapeKind::Long, true) => "u64",
+        (ShapeKind::Long, false) => "i64",
         (_, true) => "u32",
         (_, false) => "i32",
     }

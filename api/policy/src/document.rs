@@ -8,15 +8,15 @@ pub(crate) const DEFAULT_VERSION: &str = "2008-10-17";
 
 /// A JSON object with at least one statement.
 #[derive(Debug)]
-pub struct Document(pub(crate) Map<String, Value>);
+pub struct PolicyJson(pub(crate) Map<String, Value>);
 
-impl Document {
+impl PolicyJson {
     /// Returns `None` for any other JSON. The caller parses it, within the request's memory budget.
-    pub fn new(json: Value) -> Option<Document> {
+    pub fn new(json: Value) -> Option<PolicyJson> {
         let Value::Object(members) = json else {
             return None;
         };
-        Some(Document(members)).filter(|document| !document.statements().is_empty())
+        Some(PolicyJson(members)).filter(|document| !document.statements().is_empty())
     }
 
     /// The statements, unchecked: they need not even be objects.

@@ -15,7 +15,7 @@ const STATEMENT: &str = "Statement";
 
 /// A policy that is being edited. The default has no members.
 #[derive(Debug, Default)]
-pub struct Editor {
+pub struct PolicyEditor {
     /// All members but the statements.
     members: BTreeMap<String, Box<RawValue>>,
     statements: Vec<Box<RawValue>>,
@@ -23,7 +23,7 @@ pub struct Editor {
 
 /// The arguments of `AddPermission`: accounts may perform actions on a resource.
 #[derive(Debug)]
-pub struct Permission<'a> {
+pub struct PermissionGrant<'a> {
     /// The statement's `Sid`.
     pub label: &'a str,
     /// The partition in the accounts' ARNs.
@@ -38,20 +38,20 @@ pub struct Permission<'a> {
     pub resource: &'a str,
 }
 
-impl Editor {
+impl PolicyEditor {
     /// Returns `None` unless `json` is an object. A single statement needs no list around it.
-    pub fn parse(json: &str) -> Option<Editor> {
+    pub fn parse(json: &str) -> Option<PolicyEditor> {
         let mut members: BTreeMap<String, Box<RawValue>> = serde_json::from_str(json).ok()?;
         let statements = match members.remove(STATEMENT) {
             Some(one) if one.get().starts_with('{') => vec![one],
             Some(list) => serde_json::from_str(list.get()).ok()?,
             None => Vec::new(),
         };
-        Some(Editor { members, statements })
+        Some(PolicyEditor { members, statements })
     }
 
     /// Sets `Version` and `Id` where they are missing.
-    pub fn with_defaults(mut self, id: &str) -> Editor {
+    pub fn with_defaults(mut self, id: &str) -> PolicyEditor {
         for (name, value) in [("Version", DEFAULT_VERSION), ("Id", id)] {
             self.members.entry(name.to_owned()).or_insert_with(|| raw(&value));
         }
@@ -69,8 +69,8 @@ impl Editor {
     }
 
     /// Appends a statement that allows what the permission says.
-    pub fn add(&mut self, permission: &Permission<'_>) {
-        let Permission { partition, service, .. } = *permission;
+    pub fn add(&mut self, permission: &PermissionGrant<'_>) {
+        let PermissionGrant { partition, service, .. } = *permission;
         let root = |id| Arn { partition, ..Arn::iam("", id, "root") }.to_string();
         let roots = permission.accounts.iter().copied().map(root);
         let actions = permission.actions.iter().map(|action| format!("{service}:{action}"));
@@ -120,8 +120,9 @@ mod tests {
 
     #[test]
     fn other_statements_stay_as_they_are() {
-        let mut policy = Editor::parse(r#"{"Statement":{"Z":1.0e0,"Sid":"a"},"Id":"i"}"#).unwrap();
-        policy.add(&Permission {
+        let mut policy =
+            PolicyEditor::parse(r#"{"Statement":{"Z":1.0e0,"Sid":"a"},"Id":"i"}"#).unwrap();
+        policy.add(&PermissionGrant {
             label: "b",
             partition: "aws-cn",
             accounts: vec!["1"],

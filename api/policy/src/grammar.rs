@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value};
 
-use crate::document::{DEFAULT_VERSION, Document, one_or_more};
+use crate::document::{DEFAULT_VERSION, PolicyJson, one_or_more};
 
 const VERSIONS: [&str; 2] = [DEFAULT_VERSION, "2012-10-17"];
 const POLICY_MEMBERS: &str = "Version Id Statement";
@@ -17,28 +17,28 @@ const OPERATORS: &str = "ArnEquals ArnLike ArnNotEquals ArnNotLike BinaryEquals 
 
 /// A policy that follows the grammar.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Policy {
+pub struct ParsedPolicy {
     /// The version of the language. Only `2012-10-17` has variables.
     pub version: &'static str,
     /// At least one, in the document's order.
-    pub statements: Vec<Statement>,
+    pub statements: Vec<ParsedStatement>,
 }
 
 /// One rule of a policy.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Statement {
+pub struct ParsedStatement {
     /// The label, which `RemovePermission` refers to.
     pub sid: Option<String>,
     /// What happens to a request that the statement matches.
     pub effect: Effect,
     /// `Principal` or `NotPrincipal`. Identity-based policies have neither.
-    pub principals: Option<Element<Principal>>,
+    pub principals: Option<PolicyElement<ParsedPrincipal>>,
     /// `Action` or `NotAction`: patterns such as `sqs:Send*`.
-    pub actions: Element<String>,
+    pub actions: PolicyElement<String>,
     /// `Resource` or `NotResource`: patterns of ARNs.
-    pub resources: Option<Element<String>>,
+    pub resources: Option<PolicyElement<String>>,
     /// One for each key of each operator. All must hold.
-    pub conditions: Vec<Condition>,
+    pub conditions: Vec<ParsedCondition>,
 }
 
 /// The element `Effect`.
@@ -52,7 +52,7 @@ pub enum Effect {
 
 /// An element that has a `Not…` form.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Element<T> {
+pub struct PolicyElement<T> {
     /// Whether it matches everything except its values.
     pub negated: bool,
     /// At least one.
@@ -61,7 +61,7 @@ pub struct Element<T> {
 
 /// One principal, as the document writes it.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Principal {
+pub enum ParsedPrincipal {
     /// `"Principal": "*"`.
     Anyone,
     /// An account id, an ARN of IAM or STS, or `*`.
@@ -76,7 +76,7 @@ pub enum Principal {
 
 /// A test of one key of the request's context.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Condition {
+pub struct ParsedCondition {
     /// The operator's prefix, for keys with several values.
     pub quantifier: Option<Quantifier>,
     /// The operator without prefix and suffix, such as `StringLike`.
@@ -98,28 +98,28 @@ pub enum Quantifier {
     ForAnyValue,
 }
 
-impl Policy {
+impl ParsedPolicy {
     /// Returns `None` if the document breaks the grammar.
-    pub fn parse(document: &Document) -> Option<Policy> {
+    pub fn parse(document: &PolicyJson) -> Option<ParsedPolicy> {
         let members = only(&document.0, POLICY_MEMBERS)?;
         optional(members.get("Id"), string)?;
         let version = |given: &Value| VERSIONS.into_iter().find(|version| given == version);
-        Some(Policy {
+        Some(ParsedPolicy {
             version: optional(members.get("Version"), version)?.unwrap_or(DEFAULT_VERSION),
             statements: document
                 .statements()
                 .iter()
-                .map(Statement::parse)
+                .map(ParsedStatement::parse)
                 .collect::<Option<_>>()?,
         })
     }
 }
 
-impl Statement {
+impl ParsedStatement {
     /// Returns `None` if the statement breaks the grammar.
-    pub fn parse(json: &Value) -> Option<Statement> {
+    pub fn parse(json: &Value) -> Option<ParsedStatement> {
         let members = only(json.as_object()?, STATEMENT_MEMBERS)?;
-        Some(Statement {
+        Some(ParsedStatement {
             sid: optional(members.get("Sid"), string)?,
             effect: match members.get("Effect")?.as_str()? {
                 "Allow" => Effect::Allow,
@@ -139,27 +139,27 @@ fn element<T>(
     members: &Map<String, Value>,
     names: [&str; 2],
     parse: fn(&Value) -> Option<Vec<T>>,
-) -> Option<Option<Element<T>>> {
+) -> Option<Option<PolicyElement<T>>> {
     let (negated, json) = match names.map(|name| members.get(name)) {
         [None, None] => return Some(None),
         [Some(json), None] => (false, json),
         [None, Some(json)] => (true, json),
         [Some(_), Some(_)] => return None,
     };
-    parse(json).map(|values| Some(Element { negated, values }))
+    parse(json).map(|values| Some(PolicyElement { negated, values }))
 }
 
-fn principals(json: &Value) -> Option<Vec<Principal>> {
+fn principals(json: &Value) -> Option<Vec<ParsedPrincipal>> {
     if json == "*" {
-        return Some(vec![Principal::Anyone]);
+        return Some(vec![ParsedPrincipal::Anyone]);
     }
     let mut all = Vec::new();
     for (kind, ids) in json.as_object()? {
         let principal = match kind.as_str() {
-            "AWS" => Principal::Aws,
-            "CanonicalUser" => Principal::CanonicalUser,
-            "Federated" => Principal::Federated,
-            "Service" => Principal::Service,
+            "AWS" => ParsedPrincipal::Aws,
+            "CanonicalUser" => ParsedPrincipal::CanonicalUser,
+            "Federated" => ParsedPrincipal::Federated,
+            "Service" => ParsedPrincipal::Service,
             _ => return None,
         };
         all.extend(strings(ids)?.into_iter().map(principal));
@@ -167,7 +167,7 @@ fn principals(json: &Value) -> Option<Vec<Principal>> {
     (!all.is_empty()).then_some(all)
 }
 
-fn conditions(json: &Value) -> Option<Vec<Condition>> {
+fn conditions(json: &Value) -> Option<Vec<ParsedCondition>> {
     let mut all = Vec::new();
     for (name, keys) in json.as_object()? {
         let (quantifier, name) = match name.split_once(':') {
@@ -178,7 +178,7 @@ fn conditions(json: &Value) -> Option<Vec<Condition>> {
         let bare = name.strip_suffix("IfExists").unwrap_or(name);
         let operator = OPERATORS.split(' ').find(|known| *known == bare)?;
         for (key, values) in keys.as_object()? {
-            all.push(Condition {
+            all.push(ParsedCondition {
                 quantifier,
                 operator,
                 if_exists: bare != name,
@@ -224,8 +224,8 @@ mod tests {
 
     use super::*;
 
-    fn parse(json: Value) -> Option<Policy> {
-        Policy::parse(&Document::new(json)?)
+    fn parse(json: Value) -> Option<ParsedPolicy> {
+        ParsedPolicy::parse(&PolicyJson::new(json)?)
     }
 
     /// Judges a valid statement after one member was set, or removed by `null`.
@@ -273,17 +273,17 @@ mod tests {
             "Condition": {"ForAllValues:NumericEqualsIfExists": {"k": [1, "2"]}},
         }}));
         let principals = vec![
-            Principal::Aws("1".into()),
-            Principal::Aws("2".into()),
-            Principal::Service("sns.amazonaws.com".into()),
+            ParsedPrincipal::Aws("1".into()),
+            ParsedPrincipal::Aws("2".into()),
+            ParsedPrincipal::Service("sns.amazonaws.com".into()),
         ];
-        let statement = Statement {
+        let statement = ParsedStatement {
             sid: Some("s".into()),
             effect: Effect::Deny,
-            principals: Some(Element { negated: false, values: principals }),
-            actions: Element { negated: true, values: vec!["sqs:*".into()] },
+            principals: Some(PolicyElement { negated: false, values: principals }),
+            actions: PolicyElement { negated: true, values: vec!["sqs:*".into()] },
             resources: None,
-            conditions: vec![Condition {
+            conditions: vec![ParsedCondition {
                 quantifier: Some(Quantifier::ForAllValues),
                 operator: "NumericEquals",
                 if_exists: true,
@@ -291,7 +291,7 @@ mod tests {
                 values: vec!["1".into(), "2".into()],
             }],
         };
-        let expected = Policy { version: "2012-10-17", statements: vec![statement] };
+        let expected = ParsedPolicy { version: "2012-10-17", statements: vec![statement] };
         assert_eq!(policy, Some(expected));
     }
 }

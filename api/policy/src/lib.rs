@@ -1,8 +1,8 @@
 //! The IAM policy language. Each service adds its own limits and errors.
 //!
-//! - [`Document`] is JSON with statements.
-//! - [`Policy`] is a document that follows the grammar, parsed into its elements.
-//! - [`Editor`] adds and removes statements, for `AddPermission` and `RemovePermission`.
+//! - [`PolicyJson`] is JSON with statements.
+//! - [`ParsedPolicy`] is a document that follows the grammar, parsed into its elements.
+//! - [`PolicyEditor`] adds and removes statements, for `AddPermission` and `RemovePermission`.
 //!
 //! The crate in `engine` decides what a policy permits.
 
@@ -10,6 +10,9 @@ mod document;
 mod editor;
 mod grammar;
 
-pub use document::{Document, one_or_more};
-pub use editor::{Editor, Permission};
-pub use grammar::{Condition, Effect, Element, Policy, Principal, Quantifier, Statement};
+pub use document::{PolicyJson, one_or_more};
+pub use editor::{PermissionGrant, PolicyEditor};
+pub use grammar::{
+    Effect, ParsedCondition, ParsedPolicy, ParsedPrincipal, ParsedStatement, PolicyElement,
+    Quantifier,
+};

@@ -3,21 +3,21 @@
 mod notes;
 
 use api::error::ApiError;
-use api::protocol::{Body, Call, Event, recognise};
+use api::protocol::{ApiCall, Body, StreamEvent, recognise};
 use api::timestamp::Timestamp;
 use api::types::Blob;
 use bytes::Bytes;
 use ciborium::cbor;
 use futures::{FutureExt, StreamExt, stream};
 use http::Response;
-use notes::{NO_SUCH_NOTE, Note, Operation, SERVICES, Wanted};
+use notes::{GetNoteInput, NO_SUCH_NOTE, Operation, SERVICES, TestNote};
 
 const ID: &str = "an-id";
 const JSON_NOTE: &str =
     r#"{"Name":"a b","Content":"//4=","Written":1767225600.25,"Labels":{"k":"v"}}"#;
 
 /// A request: the method and URL, headers one a line, and the body.
-fn call(first: &str, headers: &str, body: impl AsRef<[u8]>) -> Call<Operation> {
+fn call(first: &str, headers: &str, body: impl AsRef<[u8]>) -> ApiCall<Operation> {
     let (method, url) = first.split_once(' ').unwrap();
     let headers = headers.lines().filter_map(|line| line.trim().split_once(": "));
     let request = http::Request::builder().method(method).uri(url);
@@ -27,8 +27,8 @@ fn call(first: &str, headers: &str, body: impl AsRef<[u8]>) -> Call<Operation> {
     recognise(SERVICES, &head, &body).unwrap().authenticate().unwrap()
 }
 
-fn note() -> Note {
-    Note {
+fn note() -> TestNote {
+    TestNote {
         name: "a b".to_owned(),
         content: Blob(Bytes::from_static(b"\xff\xfe")),
         written: Timestamp::parse("2026-01-01T00:00:00.25Z").unwrap(),
@@ -37,26 +37,26 @@ fn note() -> Note {
 }
 
 /// Status, content type and body of a reply.
-fn said(response: &Response<Body>) -> (u16, &str, &[u8]) {
+fn response_parts(response: &Response<Body>) -> (u16, &str, &[u8]) {
     let content_type = response.headers()["content-type"].to_str().unwrap();
     (response.status().as_u16(), content_type, response.body().whole().unwrap())
 }
 
 #[track_caller]
-fn check(call: &Call<Operation>, status: u16, content_type: &str, body: &str) {
+fn check(call: &ApiCall<Operation>, status: u16, content_type: &str, body: &str) {
     assert_eq!(call.operation, Operation::PutNote);
-    assert_eq!(call.decode::<Note>(), Ok(note()));
+    assert_eq!(call.decode::<TestNote>(), Ok(note()));
     let reply = call.reply(&note(), ID);
-    let (found, found_type, found_body) = said(&reply);
+    let (found, found_type, found_body) = response_parts(&reply);
     assert_eq!((found, found_type), (status, content_type));
     assert_eq!(std::str::from_utf8(found_body), Ok(body));
 }
 
 #[track_caller]
-fn check_error(call: &Call<Operation>, status: u16, body: &str) {
+fn check_error(call: &ApiCall<Operation>, status: u16, body: &str) {
     let error = ApiError::new(&NO_SUCH_NOTE, "There is no such note.");
     let reply = call.fail(&error, ID);
-    let (found, _, found_body) = said(&reply);
+    let (found, _, found_body) = response_parts(&reply);
     assert_eq!((found, std::str::from_utf8(found_body)), (status, Ok(body)));
 }
 
@@ -97,13 +97,13 @@ fn rest_json() {
     let put = call("PUT /2026-01-01/notes/a%20b/", "content-type: application/json", body);
     check(&put, 201, "application/json", JSON_NOTE);
     let get = call("GET /2026-01-01/notes/x?edition=7", "x-notes-draft: true", "");
-    let wanted = Wanted { name: Some("x".to_owned()), edition: Some(7), draft: Some(true) };
+    let wanted = GetNoteInput { name: Some("x".to_owned()), edition: Some(7), draft: Some(true) };
     assert_eq!(get.operation, Operation::GetNote);
-    assert_eq!(get.decode::<Wanted>(), Ok(wanted));
+    assert_eq!(get.decode::<GetNoteInput>(), Ok(wanted));
     check_error(&get, 404, r#"{"message":"There is no such note."}"#);
-    let wrong = call("GET /2026-01-01/notes/x?edition=last", "", "");
-    assert!(wrong.decode::<Wanted>().unwrap_err().is(&api::error::SERIALIZATION));
-    let error = wrong.fail(&ApiError::new(&NO_SUCH_NOTE, ""), ID);
+    let invalid = call("GET /2026-01-01/notes/x?edition=last", "", "");
+    assert!(invalid.decode::<GetNoteInput>().unwrap_err().is(&api::error::SERIALIZATION));
+    let error = invalid.fail(&ApiError::new(&NO_SUCH_NOTE, ""), ID);
     assert_eq!(error.headers()["x-amzn-errortype"], "NoSuchNote");
 }
 
@@ -115,14 +115,14 @@ fn cbor() {
     let body = b"\xbf\x64Name\x63a b\x67Content\x42\xff\xfe\
         \x67Written\xc1\x1b\x00\x00\x01\x9b\x76\xda\xa8\xfa\x66Labels\xbf\x61k\x61v\xff\xff";
     let call = call("POST /", CBOR, body);
-    assert_eq!(call.decode::<Note>(), Ok(note()));
+    assert_eq!(call.decode::<TestNote>(), Ok(note()));
     let reply = call.reply(&note(), ID);
     // The same, with lengths.
     let expected = b"\xa4\x64Name\x63a b\x67Content\x42\xff\xfe\
         \x67Written\xc1\x1b\x00\x00\x01\x9b\x76\xda\xa8\xfa\x66Labels\xa1\x61k\x61v";
-    assert_eq!(said(&reply), (200, "application/x-amz-cbor-1.1", &expected[..]));
+    assert_eq!(response_parts(&reply), (200, "application/x-amz-cbor-1.1", &expected[..]));
     let error = call.fail(&ApiError::new(&NO_SUCH_NOTE, "There is no such note."), ID);
-    let (status, _, body) = said(&error);
+    let (status, _, body) = response_parts(&error);
     let body: ciborium::Value = ciborium::from_reader(body).unwrap();
     let expected = cbor!({"__type" => "NoSuchNote", "message" => "There is no such note."});
     assert_eq!((status, body), (400, expected.unwrap()));
@@ -131,14 +131,14 @@ fn cbor() {
 #[test]
 fn cbor_that_is_none_is_rejected() {
     for body in [&b"{}"[..], b"\xa1", b"\xa1\x64Name\x5f", &[0x81; 100_000]] {
-        let error = call("POST /", CBOR, body).decode::<Note>().unwrap_err();
+        let error = call("POST /", CBOR, body).decode::<TestNote>().unwrap_err();
         assert!(error.is(&api::error::SERIALIZATION), "{error}");
     }
 }
 
 /// The messages of a stream that fails after its first event.
-fn stream_of(call: &Call<Operation>) -> Vec<Bytes> {
-    let event = |name| Ok(Event { name, members: note() });
+fn stream_of(call: &ApiCall<Operation>) -> Vec<Bytes> {
+    let event = |name| Ok(StreamEvent { name, members: note() });
     let failure = Err(ApiError::new(&NO_SUCH_NOTE, "There is no such note."));
     // What comes after the error never comes to an end.
     let events = stream::iter([event("Written"), failure]).chain(stream::pending());

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use api::arn::Arn;
 use api::error::{ApiError, ErrorSpec, missing_parameter};
 use api::protocol::{
-    self, Binding, BoundType, Codec, Entry, Member, OperationSpec, Place, Route, Service,
+    self, BindingLocation, BoundType, Codec, CollectionMember, MemberBinding, OperationSpec,
+    RestRoute, ServiceEntry, ServiceSpec,
 };
 use api::sigv4::Caller;
 use api::timestamp::Timestamp;
@@ -13,8 +14,8 @@ use api::types::Blob;
 use serde::{Deserialize, Serialize};
 
 /// The table that has nothing but this service.
-pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
-    service: Service {
+pub(crate) static SERVICES: &[ServiceEntry<Operation>] = &[ServiceEntry {
+    service: ServiceSpec {
         title: "Test Notes",
         signing_name: "notes",
         target_prefix: "Notes_20260101",
@@ -30,7 +31,7 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
         query_compatible: false,
         xml_namespace: "http://notes.example.org/",
         xml_errors_have_detail: true,
-        members: &[Member::map("Labels", "Label", "Key", "Value")],
+        members: &[CollectionMember::map("Labels", "Label", "Key", "Value")],
         query_json_names: &[],
         resource_member: None,
         takes_gzip: false,
@@ -41,7 +42,7 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
         auth_error: None,
         clock_skew_minutes: 15,
         routes: &[
-            Route {
+            RestRoute {
                 operation: "PutNote",
                 method: "PUT",
                 path: "/2026-01-01/notes/{Name}",
@@ -50,7 +51,7 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
                 output: &[],
                 input: &[],
             },
-            Route {
+            RestRoute {
                 operation: "GetNote",
                 method: "GET",
                 path: "/2026-01-01/notes/{Name}",
@@ -58,14 +59,14 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
                 body_bytes_max: None,
                 output: &[],
                 input: &[
-                    Binding {
+                    MemberBinding {
                         member: "Edition",
-                        place: Place::Query("edition"),
+                        place: BindingLocation::Query("edition"),
                         kind: BoundType::Integer,
                     },
-                    Binding {
+                    MemberBinding {
                         member: "Draft",
-                        place: Place::Header("x-notes-draft"),
+                        place: BindingLocation::Header("x-notes-draft"),
                         kind: BoundType::Boolean,
                     },
                 ],
@@ -87,7 +88,7 @@ pub(crate) enum Operation {
     GetNote,
 }
 
-impl protocol::Operation for Operation {
+impl protocol::ServiceOperation for Operation {
     fn spec(self) -> &'static OperationSpec {
         static PUT: OperationSpec = operation("PutNote");
         static GET: OperationSpec = operation("GetNote");
@@ -105,17 +106,17 @@ const fn operation(name: &'static str) -> OperationSpec {
 /// The input of `PutNote`, and the output of both.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct Note {
+pub(crate) struct TestNote {
     pub(crate) name: String,
     pub(crate) content: Blob,
     pub(crate) written: Timestamp,
     pub(crate) labels: BTreeMap<String, String>,
 }
 
-impl protocol::Input for Note {
-    type Wire = Note;
+impl protocol::OperationInput for TestNote {
+    type Wire = TestNote;
 
-    fn check(note: Note, _: &Caller) -> Result<Note, ApiError> {
+    fn check(note: TestNote, _: &Caller) -> Result<TestNote, ApiError> {
         Ok(note)
     }
 
@@ -127,16 +128,16 @@ impl protocol::Input for Note {
 /// The input of `GetNote`.
 #[derive(Debug, Deserialize, PartialEq)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct Wanted {
+pub(crate) struct GetNoteInput {
     pub(crate) name: Option<String>,
     pub(crate) edition: Option<i64>,
     pub(crate) draft: Option<bool>,
 }
 
-impl protocol::Input for Wanted {
-    type Wire = Wanted;
+impl protocol::OperationInput for GetNoteInput {
+    type Wire = GetNoteInput;
 
-    fn check(wanted: Wanted, _: &Caller) -> Result<Wanted, ApiError> {
+    fn check(wanted: GetNoteInput, _: &Caller) -> Result<GetNoteInput, ApiError> {
         let has_name = wanted.name.is_some();
         has_name.then_some(wanted).ok_or_else(|| missing_parameter("Name"))
     }

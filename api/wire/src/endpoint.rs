@@ -11,55 +11,55 @@ pub const REGION_MARK: &str = "queue";
 /// A URL without a slash at its end, such as `http://localhost:4566` or
 /// `https://example.com/queues`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Endpoint(String);
+pub struct EndpointUrl(String);
 
 /// The URL scheme that clients use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scheme {
+pub enum UrlScheme {
     /// Plain HTTP.
     Http,
     /// HTTP over TLS.
     Https,
 }
 
-impl Scheme {
+impl UrlScheme {
     /// The scheme of that name, in any letter case.
-    pub fn parse(name: &str) -> Option<Scheme> {
+    pub fn parse(name: &str) -> Option<UrlScheme> {
         match name.to_ascii_lowercase().as_str() {
-            "http" => Some(Scheme::Http),
-            "https" => Some(Scheme::Https),
+            "http" => Some(UrlScheme::Http),
+            "https" => Some(UrlScheme::Https),
             _ => None,
         }
     }
 
     fn name(self) -> &'static str {
         match self {
-            Scheme::Http => "http",
-            Scheme::Https => "https",
+            UrlScheme::Http => "http",
+            UrlScheme::Https => "https",
         }
     }
 
     /// The port that URLs of this scheme leave out.
     pub fn default_port(self) -> u16 {
         match self {
-            Scheme::Http => 80,
-            Scheme::Https => 443,
+            UrlScheme::Http => 80,
+            UrlScheme::Https => 443,
         }
     }
 }
 
 /// A host as URLs spell it, with its port if one was given.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Host {
+pub struct UrlHost {
     /// A name, an IPv4 address, or an IPv6 address in brackets.
     pub name: String,
     /// Absent where the client relied on the scheme's default port.
     pub port: Option<u16>,
 }
 
-impl Host {
+impl UrlHost {
     /// Reads `name`, `name:port` or `[address]:port`, as a Host header has it.
-    pub fn parse(text: &str) -> Option<Host> {
+    pub fn parse(text: &str) -> Option<UrlHost> {
         let (name, port) = match text.rsplit_once(':') {
             Some((name, port)) if !port.ends_with(']') => (name, Some(port)),
             _ => (text, None),
@@ -75,7 +75,7 @@ impl Host {
             Some(address) => address.parse::<Ipv6Addr>().is_ok(),
             None => !name.is_empty() && name.bytes().all(is_host_byte),
         };
-        is_valid.then(|| Host { name: name.to_owned(), port })
+        is_valid.then(|| UrlHost { name: name.to_owned(), port })
     }
 }
 
@@ -85,22 +85,22 @@ fn is_host_byte(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_')
 }
 
-impl Endpoint {
+impl EndpointUrl {
     /// Builds an endpoint. `path` is the prefix between the host and a resource's own path.
-    pub fn new(scheme: Scheme, host: &Host, path: &str) -> Endpoint {
+    pub fn new(scheme: UrlScheme, host: &UrlHost, path: &str) -> EndpointUrl {
         let (scheme, name, path) = (scheme.name(), &host.name, path.trim_end_matches('/'));
-        Endpoint(match host.port {
+        EndpointUrl(match host.port {
             Some(port) => format!("{scheme}://{name}:{port}{path}"),
             None => format!("{scheme}://{name}{path}"),
         })
     }
 
     /// Reads an `http` or `https` URL without a query.
-    pub fn parse(url: &str) -> Option<Endpoint> {
+    pub fn parse(url: &str) -> Option<EndpointUrl> {
         let (scheme, rest) = url.split_once("://")?;
         let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
         is_path(path).then_some(())?;
-        Some(Endpoint::new(Scheme::parse(scheme)?, &Host::parse(host)?, path))
+        Some(EndpointUrl::new(UrlScheme::parse(scheme)?, &UrlHost::parse(host)?, path))
     }
 }
 
@@ -130,7 +130,7 @@ fn without_region(path: &str) -> &str {
     before.unwrap_or(path)
 }
 
-impl fmt::Display for Endpoint {
+impl fmt::Display for EndpointUrl {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
@@ -142,7 +142,7 @@ mod tests {
 
     #[test]
     fn hosts_are_read_or_rejected() {
-        let parts = |text| Host::parse(text).map(|host| (host.name, host.port));
+        let parts = |text| UrlHost::parse(text).map(|host| (host.name, host.port));
         for (text, name, port) in [
             ("localhost", "localhost", None),
             ("my_queues.example.com:4566", "my_queues.example.com", Some(4566)),
@@ -162,7 +162,7 @@ mod tests {
 
     #[test]
     fn endpoints_are_urls_without_a_query() {
-        let text = |url| Endpoint::parse(url).map(|endpoint| endpoint.to_string());
+        let text = |url| EndpointUrl::parse(url).map(|endpoint| endpoint.to_string());
         for (url, endpoint) in [
             ("https://example.com", "https://example.com"),
             ("HTTP://example.com:8080/", "http://example.com:8080"),

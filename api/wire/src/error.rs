@@ -11,19 +11,19 @@ use crate::json::ErrorMembers;
 
 /// The party at fault. It decides whether SDKs blame the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
+pub enum FaultParty {
     /// The caller's.
     Sender,
     /// The service's.
     Receiver,
 }
 
-impl Fault {
+impl FaultParty {
     /// As `Type` of an XML error and after the `;` of `x-amzn-query-error`.
     pub fn as_str(self) -> &'static str {
         match self {
-            Fault::Sender => "Sender",
-            Fault::Receiver => "Receiver",
+            FaultParty::Sender => "Sender",
+            FaultParty::Receiver => "Receiver",
         }
     }
 }
@@ -42,7 +42,7 @@ pub struct ErrorSpec {
     /// HTTP status in the query protocol and in REST protocols.
     pub query_status: u16,
     /// The party at fault.
-    pub fault: Fault,
+    pub fault: FaultParty,
     /// Whether the shape belongs to the service's own model. Other shapes belong to AWS's common
     /// framework and use its namespace.
     pub modelled: bool,
@@ -59,7 +59,7 @@ impl ErrorSpec {
             query_message: None,
             json_status: 400,
             query_status: 400,
-            fault: Fault::Sender,
+            fault: FaultParty::Sender,
             modelled: true,
             rest_members: &["message"],
         }
@@ -98,7 +98,7 @@ impl ErrorSpec {
 
     /// Marks the error as the service's fault, and sets the status in every protocol.
     pub const fn receiver(mut self, status: u16) -> ErrorSpec {
-        self.fault = Fault::Receiver;
+        self.fault = FaultParty::Receiver;
         self.status(status)
     }
 
@@ -106,7 +106,7 @@ impl ErrorSpec {
     pub const fn common(mut self, status: u16) -> ErrorSpec {
         self.modelled = false;
         if status >= 500 {
-            self.fault = Fault::Receiver;
+            self.fault = FaultParty::Receiver;
         }
         self.status(status)
     }
@@ -335,6 +335,6 @@ pub fn invalid(member: &str, reason: impl fmt::Display) -> ApiError {
 }
 
 /// The message for an account that has reached its quota. `what` is the plural of what is counted.
-pub fn quota_reached(limit: u64, what: &str) -> String {
-    format!("The account has reached its limit of {limit} {what} in this region.")
+pub fn quota_reached(limit: u64, resources: &str) -> String {
+    format!("The account has reached its limit of {limit} {resources} in this region.")
 }

@@ -6,18 +6,18 @@ use serde::Serialize;
 use serde_json::value::{RawValue, to_raw_value};
 
 /// The members of an error beside its message, by name.
-pub type ErrorMembers = BTreeMap<&'static str, Json>;
+pub type ErrorMembers = BTreeMap<&'static str, JsonFragment>;
 
 /// A serialized part of a reply in a JSON protocol. A tree of small values takes up to a hundred
 /// times the memory of its JSON, so replies collect these instead.
 #[derive(Clone, Debug, Serialize)]
 #[serde(transparent)]
-pub struct Json(Box<RawValue>);
+pub struct JsonFragment(Box<RawValue>);
 
-impl Json {
+impl JsonFragment {
     /// Serializes a value whose maps have strings as keys.
-    pub fn of(value: &impl Serialize) -> Json {
-        Json(to_raw_value(value).expect("the keys of maps are strings"))
+    pub fn of(value: &impl Serialize) -> JsonFragment {
+        JsonFragment(to_raw_value(value).expect("the keys of maps are strings"))
     }
 
     /// The value, if it is a string.
@@ -31,10 +31,10 @@ impl Json {
     }
 }
 
-impl PartialEq for Json {
-    fn eq(&self, other: &Json) -> bool {
+impl PartialEq for JsonFragment {
+    fn eq(&self, other: &JsonFragment) -> bool {
         self.0.get() == other.0.get()
     }
 }
 
-impl Eq for Json {}
+impl Eq for JsonFragment {}

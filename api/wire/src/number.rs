@@ -6,27 +6,27 @@ use serde::de::{self, Deserialize, Deserializer, Unexpected, Visitor};
 
 /// A floating-point number. JSON and CBOR may write an integer, and a form writes a string.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Number(pub f64);
+pub struct WireFloat(pub f64);
 
-impl<'de> Deserialize<'de> for Number {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Number, D::Error> {
+impl<'de> Deserialize<'de> for WireFloat {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<WireFloat, D::Error> {
         struct Any;
         impl Visitor<'_> for Any {
-            type Value = Number;
+            type Value = WireFloat;
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str("a number")
             }
-            fn visit_f64<E: de::Error>(self, number: f64) -> Result<Number, E> {
-                Ok(Number(number))
+            fn visit_f64<E: de::Error>(self, number: f64) -> Result<WireFloat, E> {
+                Ok(WireFloat(number))
             }
-            fn visit_i64<E: de::Error>(self, number: i64) -> Result<Number, E> {
-                Ok(Number(number as f64))
+            fn visit_i64<E: de::Error>(self, number: i64) -> Result<WireFloat, E> {
+                Ok(WireFloat(number as f64))
             }
-            fn visit_u64<E: de::Error>(self, number: u64) -> Result<Number, E> {
-                Ok(Number(number as f64))
+            fn visit_u64<E: de::Error>(self, number: u64) -> Result<WireFloat, E> {
+                Ok(WireFloat(number as f64))
             }
-            fn visit_str<E: de::Error>(self, text: &str) -> Result<Number, E> {
-                let number = text.trim().parse().map(Number);
+            fn visit_str<E: de::Error>(self, text: &str) -> Result<WireFloat, E> {
+                let number = text.trim().parse().map(WireFloat);
                 number.map_err(|_| E::invalid_value(Unexpected::Str(text), &self))
             }
         }

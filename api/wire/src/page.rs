@@ -14,7 +14,7 @@ const VERSION: u8 = 1;
 
 /// A list, identified by a checksum of its full name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct List(u32);
+pub struct ListIdentity(u32);
 
 /// The reason why a token is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,10 +25,10 @@ pub enum BadToken {
     WrongList,
 }
 
-impl List {
+impl ListIdentity {
     /// The list identified by these parts.
-    pub fn of(parts: &[&str]) -> List {
-        List(crc32c::crc32c(parts.join("\0").as_bytes()))
+    pub fn of(parts: &[&str]) -> ListIdentity {
+        ListIdentity(crc32c::crc32c(parts.join("\0").as_bytes()))
     }
 
     /// The token for the page that follows `name`.
@@ -47,14 +47,14 @@ impl List {
     }
 }
 
-fn decode(token: &str) -> Option<(List, String)> {
+fn decode(token: &str) -> Option<(ListIdentity, String)> {
     let bytes = URL_SAFE_NO_PAD.decode(token).ok()?;
     let (content, checksum) = bytes.split_last_chunk::<4>()?;
     let (version, rest) = content.split_first()?;
     let (list, name) = rest.split_first_chunk::<4>()?;
     let whole = crc32c::crc32c(content) == u32::from_be_bytes(*checksum);
     let name = String::from_utf8(name.to_vec()).ok()?;
-    (*version == VERSION && whole).then_some((List(u32::from_be_bytes(*list)), name))
+    (*version == VERSION && whole).then_some((ListIdentity(u32::from_be_bytes(*list)), name))
 }
 
 /// Returns at most `size` items, and whether more remain. Reads one extra item.
@@ -70,7 +70,7 @@ mod tests {
 
     #[test]
     fn a_token_is_good_for_its_own_list() {
-        let (topics, others) = (List::of(&["topics", "a"]), List::of(&["topicsa"]));
+        let (topics, others) = (ListIdentity::of(&["topics", "a"]), ListIdentity::of(&["topicsa"]));
         let token = topics.token("news");
         assert_eq!(topics.open(&token).as_deref(), Ok("news"));
         assert_eq!(others.open(&token), Err(BadToken::WrongList));

@@ -20,7 +20,7 @@ pub type Tags = BTreeMap<String, String>;
 /// A tag as an item of a list on the wire.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Tag {
+pub struct WireTag {
     /// Unique within a resource.
     pub key: String,
     /// May be empty.
@@ -28,13 +28,13 @@ pub struct Tag {
 }
 
 /// Tags in the form of a list on the wire.
-pub fn to_list(tags: impl IntoIterator<Item = (String, String)>) -> Vec<Tag> {
-    tags.into_iter().map(|(key, value)| Tag { key, value }).collect()
+pub fn to_list(tags: impl IntoIterator<Item = (String, String)>) -> Vec<WireTag> {
+    tags.into_iter().map(|(key, value)| WireTag { key, value }).collect()
 }
 
 /// A rule for the tags of one request.
 #[derive(Clone, Copy, Debug)]
-pub enum Rule {
+pub enum TagRule {
     /// At most this many tags.
     CountMax(usize),
     /// No key occurs twice.
@@ -55,7 +55,7 @@ pub enum Rule {
 
 /// The location of a violation, for the error message.
 #[derive(Clone, Copy, Debug)]
-pub struct Broken<'a> {
+pub struct TagViolation<'a> {
     /// The key of the first tag that breaks the rule.
     pub key: &'a str,
     /// The name of the resource, as [`check`] got it.
@@ -63,14 +63,14 @@ pub struct Broken<'a> {
 }
 
 /// Rules with their errors. One pass tests all its rules on a tag before it takes the next tag.
-pub type Pass = &'static [(Rule, fn(Broken<'_>) -> ApiError)];
+pub type TagRulePass = &'static [(TagRule, fn(TagViolation<'_>) -> ApiError)];
 
 /// Checks the tags of a request. Each pass visits them in the order of their keys.
 ///
 /// # Errors
 /// The error of the first rule that is broken.
 pub fn check(
-    passes: &[Pass],
+    passes: &[TagRulePass],
     given: impl IntoIterator<Item = (String, String)>,
     resource: &str,
 ) -> Result<Tags, ApiError> {
@@ -78,20 +78,20 @@ pub fn check(
     for (key, value) in given {
         has_duplicates |= tags.insert(key, value).is_some();
     }
-    let holds = |rule: Rule, key: &str, value: &str| match rule {
-        Rule::CountMax(max) => tags.len() <= max,
-        Rule::DistinctKeys => !has_duplicates,
-        Rule::KeyLengthMax(max) => (1..=max).contains(&key.chars().count()),
-        Rule::ValueLengthMax(max) => value.chars().count() <= max,
-        Rule::KeySymbols(symbols) => has_only(key, symbols),
-        Rule::ValueSymbols(symbols) => has_only(value, symbols),
-        Rule::NoReservedPrefix => !key.starts_with("aws:"),
-        Rule::NoReservedPrefixInAnyCase => !key.to_lowercase().starts_with("aws:"),
+    let holds = |rule: TagRule, key: &str, value: &str| match rule {
+        TagRule::CountMax(max) => tags.len() <= max,
+        TagRule::DistinctKeys => !has_duplicates,
+        TagRule::KeyLengthMax(max) => (1..=max).contains(&key.chars().count()),
+        TagRule::ValueLengthMax(max) => value.chars().count() <= max,
+        TagRule::KeySymbols(symbols) => has_only(key, symbols),
+        TagRule::ValueSymbols(symbols) => has_only(value, symbols),
+        TagRule::NoReservedPrefix => !key.starts_with("aws:"),
+        TagRule::NoReservedPrefixInAnyCase => !key.to_lowercase().starts_with("aws:"),
     };
     for pass in passes {
         for (key, value) in &tags {
             if let Some((_, error)) = pass.iter().find(|(rule, _)| !holds(*rule, key, value)) {
-                return Err(error(Broken { key, resource }));
+                return Err(error(TagViolation { key, resource }));
             }
         }
     }
@@ -111,12 +111,12 @@ mod tests {
 
     #[test]
     fn the_first_pass_wins_and_within_it_the_first_key() {
-        const PASSES: &[Pass] = &[
+        const PASSES: &[TagRulePass] = &[
             &[
-                (Rule::KeyLengthMax(3), |at| invalid(at.key, "key")),
-                (Rule::ValueSymbols("-"), |at| invalid(at.key, "value")),
+                (TagRule::KeyLengthMax(3), |at| invalid(at.key, "key")),
+                (TagRule::ValueSymbols("-"), |at| invalid(at.key, "value")),
             ],
-            &[(Rule::DistinctKeys, |at| missing_parameter(at.resource))],
+            &[(TagRule::DistinctKeys, |at| missing_parameter(at.resource))],
         ];
         let of = |tags: [(&str, &str); 2]| {
             check(PASSES, tags.map(|(key, value)| (key.into(), value.into())), "r").err()

@@ -20,9 +20,9 @@ thread_local! {
 
 /// UTF-8 text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Text(pub Bytes);
+pub struct SharedText(pub Bytes);
 
-/// Runs a parser over a request body. A [`Text`] without escapes shares the body's memory. Other
+/// Runs a parser over a request body. A [`SharedText`] without escapes shares the body's memory. Other
 /// strings are copied.
 pub(crate) fn with_request_body<T>(request: &Bytes, read: impl FnOnce() -> T) -> T {
     REQUEST.set(request.clone());
@@ -31,13 +31,13 @@ pub(crate) fn with_request_body<T>(request: &Bytes, read: impl FnOnce() -> T) ->
     value
 }
 
-impl From<String> for Text {
-    fn from(text: String) -> Text {
-        Text(text.into())
+impl From<String> for SharedText {
+    fn from(text: String) -> SharedText {
+        SharedText(text.into())
     }
 }
 
-impl Serialize for Text {
+impl Serialize for SharedText {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let text =
             std::str::from_utf8(&self.0).map_err(|_| S::Error::custom("text is not UTF-8"))?;
@@ -45,8 +45,8 @@ impl Serialize for Text {
     }
 }
 
-impl<'de> Deserialize<'de> for Text {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Text, D::Error> {
+impl<'de> Deserialize<'de> for SharedText {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<SharedText, D::Error> {
         deserializer.deserialize_string(TextVisitor)
     }
 }
@@ -54,28 +54,28 @@ impl<'de> Deserialize<'de> for Text {
 struct TextVisitor;
 
 impl<'de> Visitor<'de> for TextVisitor {
-    type Value = Text;
+    type Value = SharedText;
 
     /// Uses the same wording as `String`.
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a string")
     }
 
-    fn visit_borrowed_str<E>(self, text: &'de str) -> Result<Text, E> {
+    fn visit_borrowed_str<E>(self, text: &'de str) -> Result<SharedText, E> {
         let part = text.as_bytes();
         let shared = REQUEST.with_borrow(|request| {
             let (whole, range) = (request.as_ptr_range(), part.as_ptr_range());
             let is_inside = whole.start <= range.start && range.end <= whole.end;
             is_inside.then(|| request.slice_ref(part))
         });
-        Ok(Text(shared.unwrap_or_else(|| Bytes::copy_from_slice(part))))
+        Ok(SharedText(shared.unwrap_or_else(|| Bytes::copy_from_slice(part))))
     }
 
-    fn visit_str<E>(self, text: &str) -> Result<Text, E> {
+    fn visit_str<E>(self, text: &str) -> Result<SharedText, E> {
         Ok(text.to_owned().into())
     }
 
-    fn visit_string<E>(self, text: String) -> Result<Text, E> {
+    fn visit_string<E>(self, text: String) -> Result<SharedText, E> {
         Ok(text.into())
     }
 }
@@ -103,7 +103,7 @@ pub fn prefix(text: &str, bytes_max: usize) -> &str {
 mod tests {
     use super::*;
 
-    fn read(request: &Bytes) -> Text {
+    fn read(request: &Bytes) -> SharedText {
         with_request_body(request, || serde_json::from_slice(request).unwrap())
     }
 
@@ -121,9 +121,10 @@ mod tests {
     #[test]
     fn text_from_elsewhere_is_copied() {
         let request = Bytes::from_static(b"another request");
-        let text: Text = with_request_body(&request, || serde_json::from_str(r#""body""#).unwrap());
+        let text: SharedText =
+            with_request_body(&request, || serde_json::from_str(r#""body""#).unwrap());
         assert_eq!(text.0, "body");
-        let text: Text = serde_json::from_str(r#""body""#).unwrap();
+        let text: SharedText = serde_json::from_str(r#""body""#).unwrap();
         assert_eq!(text.0, "body");
     }
 }

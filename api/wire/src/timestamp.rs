@@ -121,7 +121,7 @@ impl<'de> Deserialize<'de> for Timestamp {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Timestamp, D::Error> {
         if !deserializer.is_human_readable() {
             if CBOR_HAS_SECONDS.get() {
-                let Captured(_, crate::number::Number(seconds)) =
+                let Captured(_, crate::number::WireFloat(seconds)) =
                     Captured::deserialize(deserializer)?;
                 let invalid =
                     || de::Error::invalid_value(de::Unexpected::Float(seconds), &"a time");

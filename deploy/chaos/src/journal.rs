@@ -16,18 +16,18 @@ pub const FILE: &str = "events.jsonl";
 
 /// One line.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Entry {
+pub struct ChaosLogEntry {
     /// Milliseconds of Unix time.
     pub unix_ms: u64,
     /// What happened.
     #[serde(flatten)]
-    pub event: Event,
+    pub event: ChaosEvent,
 }
 
 /// What happened.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", tag = "event")]
-pub enum Event {
+pub enum ChaosEvent {
     /// Something worth knowing.
     Note {
         /// A sentence.
@@ -79,26 +79,26 @@ pub enum Event {
 }
 
 /// Writes lines, and shows them to whoever started the run.
-pub struct Journal {
+pub struct ChaosLog {
     file: RefCell<File>,
     began_ms: u64,
 }
 
-impl Journal {
+impl ChaosLog {
     /// Begins one.
     ///
     /// # Errors
     /// If the file cannot be made.
-    pub fn create(directory: &Path) -> anyhow::Result<Journal> {
+    pub fn create(directory: &Path) -> anyhow::Result<ChaosLog> {
         let path = directory.join(FILE);
         let file = OpenOptions::new().create_new(true).append(true).open(&path);
         let file = RefCell::new(file.with_context(|| path.display().to_string())?);
-        Ok(Journal { file, began_ms: unix_ms() })
+        Ok(ChaosLog { file, began_ms: unix_ms() })
     }
 
     /// Adds a line. A full disk of the harness is shown, and ends nothing.
-    pub fn add(&self, event: Event) {
-        let entry = Entry { unix_ms: unix_ms(), event };
+    pub fn add(&self, event: ChaosEvent) {
+        let entry = ChaosLogEntry { unix_ms: unix_ms(), event };
         let seconds = entry.unix_ms.saturating_sub(self.began_ms) as f64 / 1000.0;
         eprintln!("{seconds:>8.1} s  {}", entry.event);
         let mut text = serde_json::to_vec(&entry).unwrap_or_default();
@@ -109,30 +109,34 @@ impl Journal {
     }
 
     /// Adds a sentence.
-    pub fn note(&self, what: impl Into<String>) {
-        self.add(Event::Note { what: what.into() });
+    pub fn note(&self, description: impl Into<String>) {
+        self.add(ChaosEvent::Note { what: description.into() });
     }
 
     /// Adds what breaks a rule.
-    pub fn wrong(&self, rule: &str, what: impl Into<String>) {
-        self.add(Event::Wrong { rule: rule.to_owned(), what: what.into() });
+    pub fn add_violation(&self, rule: &str, description: impl Into<String>) {
+        self.add(ChaosEvent::Wrong { rule: rule.to_owned(), what: description.into() });
     }
 }
 
-impl std::fmt::Display for Event {
+impl std::fmt::Display for ChaosEvent {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Event::Note { what } => f.write_str(what),
-            Event::Wrong { rule, what } => write!(f, "WRONG, {rule}: {what}"),
-            Event::Begun { fault, kind, what, .. } => write!(f, "fault {fault} ({kind}): {what}"),
-            Event::Over { fault } => write!(f, "fault {fault} is over"),
-            Event::Healed { fault } => write!(f, "fault {fault} is healed"),
-            Event::Skipped { fault, kind, why } => {
-                write!(f, "fault {fault} ({kind}) is left out: {why}")
+            ChaosEvent::Note { what: description } => f.write_str(description),
+            ChaosEvent::Wrong { rule, what: description } => {
+                write!(f, "WRONG, {rule}: {description}")
             }
-            Event::Loading => f.write_str("clients begin"),
-            Event::Ended => f.write_str("clients have ended"),
-            Event::Interrupted => f.write_str("interrupted"),
+            ChaosEvent::Begun { fault, kind, what: description, .. } => {
+                write!(f, "fault {fault} ({kind}): {description}")
+            }
+            ChaosEvent::Over { fault } => write!(f, "fault {fault} is over"),
+            ChaosEvent::Healed { fault } => write!(f, "fault {fault} is healed"),
+            ChaosEvent::Skipped { fault, kind, why: reason } => {
+                write!(f, "fault {fault} ({kind}) is left out: {reason}")
+            }
+            ChaosEvent::Loading => f.write_str("clients begin"),
+            ChaosEvent::Ended => f.write_str("clients have ended"),
+            ChaosEvent::Interrupted => f.write_str("interrupted"),
         }
     }
 }
@@ -141,7 +145,7 @@ impl std::fmt::Display for Event {
 ///
 /// # Errors
 /// If there is no journal.
-pub fn read(directory: &Path) -> anyhow::Result<Vec<Entry>> {
+pub fn read(directory: &Path) -> anyhow::Result<Vec<ChaosLogEntry>> {
     let path = directory.join(FILE);
     let text = std::fs::read_to_string(&path).with_context(|| path.display().to_string())?;
     Ok(text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect())

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
-use chaos::journal::{self, Event, Journal};
-use chaos::options::{Cli, Command, Run, Where};
-use chaos::plan::Plan;
-use chaos::target::Target;
-use chaos::target::kubernetes::{Kubernetes, Release};
-use chaos::target::local::Local;
+use chaos::journal::{self, ChaosEvent, ChaosLog};
+use chaos::options::{ChaosCommand, Cli, RunFlags, TargetKind};
+use chaos::plan::ChaosPlan;
+use chaos::target::ChaosTarget;
+use chaos::target::kubernetes::{HelmRelease, KubernetesTarget};
+use chaos::target::local::LocalTarget;
 use chaos::{clients, disk_probe, faults, judge, record, report, run, sandbox, schedule};
 use clap::Parser;
 use tokio::task::LocalSet;
@@ -29,30 +29,30 @@ fn main() -> ExitCode {
     }
 }
 
-fn execute(command: Command) -> anyhow::Result<ExitCode> {
+fn execute(command: ChaosCommand) -> anyhow::Result<ExitCode> {
     match command {
-        Command::Run(options) => {
+        ChaosCommand::Run(options) => {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-            let outside = options.target == Where::Local && !sandbox::is_inside();
+            let outside = options.target == TargetKind::Local && !sandbox::is_inside();
             let code = LocalSet::new().block_on(&runtime, async {
-                if outside { sandbox::enter().await } else { whole_run(&options).await }
+                if outside { sandbox::enter().await } else { run_and_judge(&options).await }
             });
             // A thread may still wait for standard input.
             runtime.shutdown_background();
             code
         }
-        Command::Judge { directory } => verdict(&directory),
-        Command::Clients { directory } => clients::run(&directory).map(|()| ExitCode::SUCCESS),
-        Command::Faults => {
+        ChaosCommand::Judge { directory } => verdict(&directory),
+        ChaosCommand::Clients { directory } => clients::run(&directory).map(|()| ExitCode::SUCCESS),
+        ChaosCommand::Faults => {
             for fault in faults::FAULTS {
-                println!("{:<16} {}", fault.name, fault.about);
+                println!("{:<16} {}", fault.name, fault.description);
             }
             Ok(ExitCode::SUCCESS)
         }
     }
 }
 
-async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
+async fn run_and_judge(options: &RunFlags) -> anyhow::Result<ExitCode> {
     let interrupted = sandbox::interrupted()?;
     let mut plan = plan(options)?;
     let directory = options.directory.clone();
@@ -60,13 +60,13 @@ async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
         .unwrap_or_else(|| format!("chaos-run-{}-{}", plan.seed, record::unix_ms() / 1000).into());
     std::fs::create_dir(&directory).with_context(|| directory.display().to_string())?;
     let directory = directory.canonicalize()?;
-    let journal = Rc::new(Journal::create(&directory)?);
+    let journal = Rc::new(ChaosLog::create(&directory)?);
     journal.note(format!("seed {}, directory {}", plan.seed, directory.display()));
     let target = match options.target {
-        Where::Local => {
+        TargetKind::Local => {
             sandbox::hide_namespaces()?;
             let (binary, before) = binaries(options)?;
-            plan.endpoints = Local::endpoints(plan.nodes);
+            plan.endpoints = LocalTarget::endpoints(plan.nodes);
             plan.versions = before
                 .iter()
                 .chain([&binary])
@@ -75,26 +75,32 @@ async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
             plan.write(&directory)?;
             disk_probe::watch(&directory, journal.clone())?;
             let flags = &options.server_flag;
-            let local =
-                Local::launch(&plan, directory.clone(), journal.clone(), binary, before, flags)
-                    .await?;
+            let local = LocalTarget::launch(
+                &plan,
+                directory.clone(),
+                journal.clone(),
+                binary,
+                before,
+                flags,
+            )
+            .await?;
             if options.restore {
                 let scenario = restore(options, &plan, &directory, &local);
                 let code = interrupted.run_until_cancelled(scenario).await;
                 return code.unwrap_or(Ok(ExitCode::from(UNFINISHED)));
             }
-            Target::Local(Box::new(local))
+            ChaosTarget::Local(Box::new(local))
         }
-        Where::Kubernetes => {
-            let kubernetes = Kubernetes::find(Release {
+        TargetKind::Kubernetes => {
+            let kubernetes = KubernetesTarget::find(HelmRelease {
                 name: options.release.clone(),
                 namespace: options.namespace.clone(),
                 partition_hook: options.partition_hook.clone(),
                 image_after: options.image_after.clone(),
             });
-            let target = Target::Kubernetes(kubernetes.await?);
+            let target = ChaosTarget::Kubernetes(kubernetes.await?);
             plan.nodes = target.members().len() as u64;
-            if let Target::Kubernetes(kubernetes) = &target {
+            if let ChaosTarget::Kubernetes(kubernetes) = &target {
                 plan.endpoints.clone_from(&options.endpoint);
                 if plan.endpoints.is_empty() {
                     plan.endpoints = kubernetes.forward()?;
@@ -114,16 +120,16 @@ async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
 }
 
 async fn restore(
-    options: &Run,
-    plan: &Plan,
+    options: &RunFlags,
+    plan: &ChaosPlan,
     directory: &Path,
-    local: &Local,
+    local: &LocalTarget,
 ) -> anyhow::Result<ExitCode> {
     clients::restore::run(plan, directory, local).await?;
     local.end().await?;
     for entry in journal::read(directory)? {
-        if let Event::Wrong { rule, what } = entry.event {
-            anyhow::bail!("{rule}: {what}");
+        if let ChaosEvent::Wrong { rule, what: description } = entry.event {
+            anyhow::bail!("{rule}: {description}");
         }
     }
     if !options.keep_data {
@@ -134,23 +140,23 @@ async fn restore(
     Ok(ExitCode::SUCCESS)
 }
 
-fn remove_data(plan: &Plan, directory: &Path) {
+fn remove_data(plan: &ChaosPlan, directory: &Path) {
     // The disk of the last founder is a mount, which goes with us.
     for node in 1..=plan.nodes + plan.schedule.len() as u64 {
         let _ = std::fs::remove_dir_all(directory.join(format!("node-{node}")));
     }
 }
 
-fn plan(options: &Run) -> anyhow::Result<Plan> {
-    let file = options.schedule.as_deref().map(schedule::File::read).transpose()?;
+fn plan(options: &RunFlags) -> anyhow::Result<ChaosPlan> {
+    let file = options.schedule.as_deref().map(schedule::ScheduleFile::read).transpose()?;
     let from_file = file.as_ref();
     let minutes = options.minutes.map(|minutes| minutes * 60.0);
     let load_s = minutes.or_else(|| from_file?.load_s).unwrap_or(180.0);
     let calm_s = (options.calm as f64).min(load_s / 2.0);
-    let local = options.target == Where::Local;
+    let local = options.target == TargetKind::Local;
     let steady = (1..=options.queues).map(|queue| format!("steady-{queue}"));
     let fifo = (1..=options.queues).map(|queue| format!("steady-{queue}.fifo"));
-    let mut plan = Plan {
+    let mut plan = ChaosPlan {
         seed: options.seed,
         nodes: options.nodes.or_else(|| from_file?.nodes).unwrap_or(3),
         load_ms: (load_s * 1000.0) as u64,
@@ -184,19 +190,20 @@ fn plan(options: &Run) -> anyhow::Result<Plan> {
     Ok(plan)
 }
 
-fn kinds(options: &Run) -> anyhow::Result<Vec<&'static faults::Fault>> {
+fn kinds(options: &RunFlags) -> anyhow::Result<Vec<&'static faults::ChaosFault>> {
     let Some(names) = &options.faults else {
         return Ok(match options.target {
-            Where::Local => faults::DRAWN.to_vec(),
-            Where::Kubernetes => faults::DRAWN_ON_KUBERNETES.to_vec(),
+            TargetKind::Local => faults::DEFAULT_FAULTS.to_vec(),
+            TargetKind::Kubernetes => faults::DEFAULT_KUBERNETES_FAULTS.to_vec(),
         });
     };
-    let known =
-        |name: &String| faults::named(name).with_context(|| format!("there is no fault {name:?}"));
+    let known = |name: &String| {
+        faults::by_name(name).with_context(|| format!("there is no fault {name:?}"))
+    };
     names.iter().map(known).collect()
 }
 
-fn binaries(options: &Run) -> anyhow::Result<(PathBuf, Option<PathBuf>)> {
+fn binaries(options: &RunFlags) -> anyhow::Result<(PathBuf, Option<PathBuf>)> {
     let beside = std::env::current_exe()?.with_file_name("millrace");
     let binary = options.binary.clone().unwrap_or(beside);
     let before = options.binary_before.as_ref().map(|path| path.canonicalize()).transpose()?;

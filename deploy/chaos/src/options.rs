@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
 
-use crate::workloads::Choice;
+use crate::workloads::WorkloadChoice;
 
 /// Inject faults into a real Millrace cluster, and check what its clients saw.
 #[derive(Parser, Debug)]
@@ -12,14 +12,14 @@ use crate::workloads::Choice;
 pub struct Cli {
     /// The subcommand.
     #[command(subcommand)]
-    pub command: Command,
+    pub command: ChaosCommand,
 }
 
 /// The subcommand.
 #[derive(Subcommand, Debug)]
-pub enum Command {
+pub enum ChaosCommand {
     /// Start a cluster, put it under load, inject faults, check the results and write a report.
-    Run(Box<Run>),
+    Run(Box<RunFlags>),
     /// Check a recorded run again, even one that was interrupted.
     Judge {
         /// The run's directory.
@@ -37,7 +37,7 @@ pub enum Command {
 
 /// Where the cluster runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Where {
+pub enum TargetKind {
     /// Processes in network namespaces on this machine.
     Local,
     /// An existing Helm release.
@@ -46,7 +46,7 @@ pub enum Where {
 
 /// Flags of `run`.
 #[derive(Args, Clone, Debug)]
-pub struct Run {
+pub struct RunFlags {
     /// Random seed for the schedule, the load and the settings.
     #[arg(long, default_value_t = 1)]
     pub seed: u64,
@@ -93,7 +93,7 @@ pub struct Run {
     /// Simulation workloads to run alongside the steady load: a count, or names separated by
     /// commas. A service name, such as sns, selects all its workloads.
     #[arg(long, default_value = "6")]
-    pub workloads: Choice,
+    pub workloads: WorkloadChoice,
     /// Seconds without faults at the end of the load.
     #[arg(long, default_value_t = 8)]
     pub calm: u64,
@@ -109,8 +109,8 @@ pub struct Run {
     #[arg(long)]
     pub keep_data: bool,
     /// Where the cluster runs.
-    #[arg(long, value_enum, default_value_t = Where::Local)]
-    pub target: Where,
+    #[arg(long, value_enum, default_value_t = TargetKind::Local)]
+    pub target: TargetKind,
     /// Kubernetes: the StatefulSet's name.
     #[arg(long, default_value = "millrace")]
     pub release: String,

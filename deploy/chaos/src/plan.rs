@@ -7,11 +7,11 @@ use anyhow::Context;
 use serde::{Deserialize, Serialize};
 use sim_tests::rng::Rng;
 
-use crate::workloads::Choice;
+use crate::workloads::WorkloadChoice;
 
 /// One run.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Plan {
+pub struct ChaosPlan {
     /// What was drawn, was drawn from this.
     pub seed: u64,
     /// Nodes that found the cluster.
@@ -49,13 +49,13 @@ pub struct Plan {
     /// Versions of what was tested.
     pub versions: Vec<String>,
     /// What is done to the cluster.
-    pub schedule: Vec<Occurrence>,
+    pub schedule: Vec<PlannedFault>,
 }
 
 /// A fault happens.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Occurrence {
+pub struct PlannedFault {
     /// The name of its kind.
     pub kind: String,
     /// When it begins, after the clients did. It begins later if another one is not healed by then.
@@ -77,9 +77,9 @@ pub struct Occurrence {
 /// The file in a run's directory.
 pub const FILE: &str = "plan.json";
 
-impl Plan {
+impl ChaosPlan {
     /// Draws what differs from run to run, but for the schedule.
-    pub fn draw_load(&mut self, workloads: &Choice) {
+    pub fn draw_load(&mut self, workloads: &WorkloadChoice) {
         let rng = Rng::new(self.seed);
         self.workloads = workloads.names(&mut rng.child("workloads"));
         self.partitions = *rng.child("partitions").pick(&[1, 1, 1, 3]);
@@ -92,7 +92,7 @@ impl Plan {
     ///
     /// # Errors
     /// If there is none.
-    pub fn read(directory: &Path) -> anyhow::Result<Plan> {
+    pub fn read(directory: &Path) -> anyhow::Result<ChaosPlan> {
         let path = directory.join(FILE);
         let text = std::fs::read_to_string(&path).with_context(|| path.display().to_string())?;
         serde_json::from_str(&text).with_context(|| path.display().to_string())

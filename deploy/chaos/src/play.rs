@@ -10,17 +10,22 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until};
 
 use crate::faults;
-use crate::journal::Event;
-use crate::plan::Occurrence;
-use crate::stage::{Occasion, Stage};
-use crate::target::Unsupported;
+use crate::journal::ChaosEvent;
+use crate::plan::PlannedFault;
+use crate::stage::{ChaosStage, FaultContext};
+use crate::target::UnsupportedFault;
 
 /// Between the healing of one fault and the next one: what it cost shall be told apart.
 const SETTLE: Duration = Duration::from_secs(2);
 
 /// Plays it from the moment at which clients began; nothing begins after `time`. Returns once all
 /// is healed.
-pub async fn play(stage: &Rc<Stage>, schedule: &[Occurrence], began: Instant, time: Duration) {
+pub async fn play(
+    stage: &Rc<ChaosStage>,
+    schedule: &[PlannedFault],
+    began: Instant,
+    time: Duration,
+) {
     let mut running: JoinSet<()> = JoinSet::new();
     for (number, occurrence) in schedule.iter().enumerate() {
         let at = began + Duration::from_secs_f64(occurrence.at_s);
@@ -41,39 +46,39 @@ pub async fn play(stage: &Rc<Stage>, schedule: &[Occurrence], began: Instant, ti
             skip(stage, number, occurrence, "there is no time left for it".to_owned());
             continue;
         }
-        running.spawn_local(one(stage.clone(), number, occurrence.clone()));
+        running.spawn_local(run_fault(stage.clone(), number, occurrence.clone()));
     }
     while running.join_next().await.is_some() {}
 }
 
-async fn one(stage: Rc<Stage>, number: usize, occurrence: Occurrence) {
-    let Some(fault) = faults::named(&occurrence.kind) else {
+async fn run_fault(stage: Rc<ChaosStage>, number: usize, occurrence: PlannedFault) {
+    let Some(fault) = faults::by_name(&occurrence.kind) else {
         return skip(&stage, number, &occurrence, "nobody knows it".to_owned());
     };
-    let has_begun = Rc::new(Cell::new(false));
-    let occasion = Occasion {
+    let has_started = Rc::new(Cell::new(false));
+    let context = FaultContext {
         rng: Rng::new(occurrence.seed),
         node: occurrence.node,
         number,
         kind: occurrence.kind.clone(),
-        lasts: Duration::from_secs_f64(occurrence.lasts_s),
+        duration: Duration::from_secs_f64(occurrence.lasts_s),
         journal: stage.journal.clone(),
         interrupted: stage.interrupted.clone(),
-        has_begun: has_begun.clone(),
+        has_started: has_started.clone(),
     };
-    match (fault.run)(stage.clone(), occasion).await {
-        Ok(()) => stage.journal.add(Event::Healed { fault: number }),
-        Err(error) if !has_begun.get() && error.is::<Unsupported>() => {
+    match (fault.run)(stage.clone(), context).await {
+        Ok(()) => stage.journal.add(ChaosEvent::Healed { fault: number }),
+        Err(error) if !has_started.get() && error.is::<UnsupportedFault>() => {
             skip(&stage, number, &occurrence, error.to_string());
         }
         Err(error) => {
-            let what = format!("fault {number} ({}): {error:#}", occurrence.kind);
-            stage.journal.wrong("faults heal", what);
+            let description = format!("fault {number} ({}): {error:#}", occurrence.kind);
+            stage.journal.add_violation("faults heal", description);
         }
     }
 }
 
-fn skip(stage: &Stage, fault: usize, occurrence: &Occurrence, why: String) {
+fn skip(stage: &ChaosStage, fault: usize, occurrence: &PlannedFault, reason: String) {
     let kind = occurrence.kind.clone();
-    stage.journal.add(Event::Skipped { fault, kind, why });
+    stage.journal.add(ChaosEvent::Skipped { fault, kind, why: reason });
 }

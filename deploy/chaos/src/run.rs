@@ -13,29 +13,29 @@ use tokio::process::{Child, ChildStdin, Command};
 use tokio::time::{Instant, timeout};
 use tokio_util::sync::CancellationToken;
 
-use crate::journal::{Event, Journal};
-use crate::plan::Plan;
+use crate::journal::{ChaosEvent, ChaosLog};
+use crate::plan::ChaosPlan;
 use crate::play::play;
-use crate::stage::Stage;
-use crate::target::Target;
+use crate::stage::ChaosStage;
+use crate::target::ChaosTarget;
 
 /// How long clients that were told to end may take.
-const END_LIMIT: Duration = Duration::from_secs(5);
+const STOP_TIMEOUT: Duration = Duration::from_secs(5);
 /// Queues must be made within this time.
-const BEGIN_LIMIT: Duration = Duration::from_secs(20);
+const START_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Plays a plan on a cluster that is up. What it finds is in the directory.
 ///
 /// # Errors
 /// If the harness itself fails; a cluster that fails is an event.
 pub async fn run(
-    plan: &Plan,
+    plan: &ChaosPlan,
     directory: &Path,
-    target: Target,
-    journal: Rc<Journal>,
+    target: ChaosTarget,
+    journal: Rc<ChaosLog>,
     interrupted: CancellationToken,
 ) -> anyhow::Result<()> {
-    let stage = Rc::new(Stage {
+    let stage = Rc::new(ChaosStage {
         target,
         journal: journal.clone(),
         clients: Cell::new(None),
@@ -43,9 +43,9 @@ pub async fn run(
         steady: plan.steady.clone(),
         interrupted: interrupted.clone(),
     });
-    let (mut clients, mut pipe) = begin_clients(directory, &interrupted).await?;
+    let (mut clients, mut pipe) = start_clients(directory, &interrupted).await?;
     stage.clients.set(clients.id().and_then(|id| Pid::from_raw(id.try_into().ok()?)));
-    journal.add(Event::Loading);
+    journal.add(ChaosEvent::Loading);
     let began = Instant::now();
     let load = Duration::from_millis(plan.load_ms);
     let playing = play(
@@ -64,32 +64,32 @@ pub async fn run(
     tokio::select! {
         biased;
         () = interrupted.cancelled() => {
-            journal.add(Event::Interrupted);
-            tell_to_end(&mut clients, pipe.take()).await?;
+            journal.add(ChaosEvent::Interrupted);
+            signal_stop(&mut clients, pipe.take()).await?;
         }
         status = timeout(end.saturating_sub(began.elapsed()), clients.wait()) => match status {
-            Ok(status) if status.as_ref().is_ok_and(std::process::ExitStatus::success) => journal.add(Event::Ended),
+            Ok(status) if status.as_ref().is_ok_and(std::process::ExitStatus::success) => journal.add(ChaosEvent::Ended),
             Ok(status) => bail!("the clients failed: {}", status?),
             Err(_) => {
                 let limit = Duration::from_millis(plan.drain_ms);
-                journal.wrong("comes to an end", format!("not all queues are empty {limit:?} after the load"));
-                tell_to_end(&mut clients, pipe.take()).await?;
+                journal.add_violation("comes to an end", format!("not all queues are empty {limit:?} after the load"));
+                signal_stop(&mut clients, pipe.take()).await?;
             }
         },
     }
     match &stage.target {
-        Target::Local(local) => local.end().await,
-        Target::Kubernetes(_) => Ok(()),
+        ChaosTarget::Local(local) => local.end().await,
+        ChaosTarget::Kubernetes(_) => Ok(()),
     }
 }
 
 /// Starts the clients and waits until they have begun. They end when the pipe does, which a wait
 /// would close.
-async fn begin_clients(
+async fn start_clients(
     directory: &Path,
     interrupted: &CancellationToken,
 ) -> anyhow::Result<(Child, Option<ChildStdin>)> {
-    let own = own_program()?;
+    let own = current_executable()?;
     let mut command = Command::new(own);
     command
         .arg("clients")
@@ -107,19 +107,19 @@ async fn begin_clients(
             line = lines.next_line() => Ok(line?),
         }
     };
-    let first = timeout(BEGIN_LIMIT, first).await.context("the clients do not begin")??;
+    let first = timeout(START_TIMEOUT, first).await.context("the clients do not begin")??;
     anyhow::ensure!(first.as_deref() == Some("loading"), "the clients did not begin: {first:?}");
     let pipe = clients.stdin.take();
     Ok((clients, pipe))
 }
 
-fn own_program() -> anyhow::Result<PathBuf> {
+fn current_executable() -> anyhow::Result<PathBuf> {
     Ok(std::env::current_exe()?)
 }
 
-async fn tell_to_end(clients: &mut Child, pipe: Option<ChildStdin>) -> anyhow::Result<()> {
+async fn signal_stop(clients: &mut Child, pipe: Option<ChildStdin>) -> anyhow::Result<()> {
     drop(pipe);
-    if timeout(END_LIMIT, clients.wait()).await.is_err() {
+    if timeout(STOP_TIMEOUT, clients.wait()).await.is_err() {
         clients.kill().await?;
     }
     Ok(())

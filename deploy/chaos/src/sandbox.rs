@@ -95,8 +95,13 @@ pub fn interrupted() -> anyhow::Result<CancellationToken> {
 /// # Errors
 /// If it cannot be mounted.
 pub fn hide_namespaces() -> anyhow::Result<()> {
-    const PLACE: &str = "/run";
-    let status = std::process::Command::new("mount").args(["-t", "tmpfs", "chaos", PLACE]).status();
-    anyhow::ensure!(status.context("mount cannot be run")?.success(), "{PLACE} cannot be hidden");
+    const NAMESPACE_DIRECTORY: &str = "/run";
+    let status = std::process::Command::new("mount")
+        .args(["-t", "tmpfs", "chaos", NAMESPACE_DIRECTORY])
+        .status();
+    anyhow::ensure!(
+        status.context("mount cannot be run")?.success(),
+        "{NAMESPACE_DIRECTORY} cannot be hidden"
+    );
     Ok(())
 }

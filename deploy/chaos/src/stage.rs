@@ -10,24 +10,24 @@ use rustix::process::{Pid, Signal, kill_process};
 use sim_tests::rng::Rng;
 use tokio_util::sync::CancellationToken;
 
-use crate::journal::{Event, Journal};
-use crate::target::Target;
+use crate::journal::{ChaosEvent, ChaosLog};
+use crate::target::ChaosTarget;
 
 /// A node that is not ready again so long after its fault was mended has not come back.
-const READY_LIMIT: Duration = Duration::from_secs(60);
+const READY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// How long a node may take to apply what others have, while nobody writes.
-const CAUGHT_UP_LIMIT: Duration = Duration::from_secs(60);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(60);
 /// Between two looks at that, and how many in a row must find nothing.
-const LOOK: Duration = Duration::from_millis(200);
-const QUIET_LOOKS: u32 = 5;
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
+const QUIET_POLLS: u32 = 5;
 
 /// The cluster under test.
-pub struct Stage {
+pub struct ChaosStage {
     /// Where it runs.
-    pub target: Target,
+    pub target: ChaosTarget,
     /// What happens is told to it.
-    pub journal: Rc<Journal>,
+    pub journal: Rc<ChaosLog>,
     /// The clients' process, while it runs.
     pub clients: Cell<Option<Pid>>,
     /// How many nodes founded it.
@@ -38,13 +38,14 @@ pub struct Stage {
     pub interrupted: CancellationToken,
 }
 
-impl Stage {
+impl ChaosStage {
     /// Who leads which queue of the steady load, as far as nodes say so.
     pub async fn leaders(&self) -> BTreeMap<String, u64> {
         let mut leaders = BTreeMap::new();
         let members = self.target.members();
-        let asked = members.iter().map(|node| async { (*node, self.target.status(*node).await) });
-        for (node, status) in futures::future::join_all(asked).await {
+        let requests =
+            members.iter().map(|node| async { (*node, self.target.status(*node).await) });
+        for (node, status) in futures::future::join_all(requests).await {
             for replica in status.into_iter().flat_map(|status| status.replicas) {
                 let name = replica.queue.as_deref().and_then(|queue| queue.rsplit('/').next());
                 if let Some(name) = name.filter(|_| replica.leads)
@@ -67,14 +68,14 @@ impl Stage {
     ///
     /// # Errors
     /// If no node says that it leads one.
-    pub async fn any_leader(&self, occasion: &mut Occasion) -> anyhow::Result<(String, u64)> {
+    pub async fn any_leader(&self, context: &mut FaultContext) -> anyhow::Result<(String, u64)> {
         let leaders: Vec<(String, u64)> = self.leaders().await.into_iter().collect();
-        let wanted = leaders.iter().find(|(_, leader)| Some(*leader) == occasion.node);
+        let wanted = leaders.iter().find(|(_, leader)| Some(*leader) == context.node);
         if let Some(found) = wanted {
             return Ok(found.clone());
         }
         anyhow::ensure!(!leaders.is_empty(), "no node says that it leads a queue");
-        Ok(occasion.rng.pick(&leaders).clone())
+        Ok(context.rng.pick(&leaders).clone())
     }
 
     /// All members but one.
@@ -99,7 +100,7 @@ impl Stage {
     pub async fn cut(&self, pairs: &[(u64, u64)]) -> anyhow::Result<()> {
         for (done, (from, to)) in pairs.iter().enumerate() {
             if let Err(error) = self.target.cut(*from, *to).await {
-                self.mend(&pairs[..done]).await?;
+                self.heal(&pairs[..done]).await?;
                 return Err(error);
             }
         }
@@ -110,9 +111,9 @@ impl Stage {
     ///
     /// # Errors
     /// If the target cannot do it.
-    pub async fn mend(&self, pairs: &[(u64, u64)]) -> anyhow::Result<()> {
+    pub async fn heal(&self, pairs: &[(u64, u64)]) -> anyhow::Result<()> {
         for (from, to) in pairs {
-            self.target.mend(*from, *to).await?;
+            self.target.heal(*from, *to).await?;
         }
         Ok(())
     }
@@ -134,19 +135,20 @@ impl Stage {
     /// If it has not in time.
     pub async fn await_caught_up(&self, node: u64) -> anyhow::Result<()> {
         let caught_up = async {
-            let mut looks = 0;
-            while looks < QUIET_LOOKS {
-                let is_quiet = self.nobody_waits().await && self.has_caught_up(node).await;
-                looks = if is_quiet { looks + 1 } else { 0 };
-                tokio::time::sleep(LOOK).await;
+            let mut quiet_polls = 0;
+            while quiet_polls < QUIET_POLLS {
+                let is_quiet =
+                    self.has_no_waiting_receives().await && self.has_caught_up(node).await;
+                quiet_polls = if is_quiet { quiet_polls + 1 } else { 0 };
+                tokio::time::sleep(POLL_INTERVAL).await;
             }
         };
-        let caught_up = tokio::time::timeout(CAUGHT_UP_LIMIT, caught_up).await;
+        let caught_up = tokio::time::timeout(CATCH_UP_TIMEOUT, caught_up).await;
         caught_up
-            .with_context(|| format!("node {node} has not caught up after {CAUGHT_UP_LIMIT:?}"))
+            .with_context(|| format!("node {node} has not caught up after {CATCH_UP_TIMEOUT:?}"))
     }
 
-    async fn nobody_waits(&self) -> bool {
+    async fn has_no_waiting_receives(&self) -> bool {
         let mut waiting = 0;
         for node in self.target.members() {
             waiting += self.target.waiting_receives(node).await.unwrap_or(1);
@@ -179,30 +181,30 @@ impl Stage {
     pub async fn await_ready(&self, nodes: &[u64]) -> anyhow::Result<()> {
         for node in nodes {
             let ready = self.target.await_ready(*node);
-            let ready = tokio::time::timeout(READY_LIMIT, ready).await;
-            ready.with_context(|| format!("node {node} is not ready after {READY_LIMIT:?}"))?;
+            let ready = tokio::time::timeout(READY_TIMEOUT, ready).await;
+            ready.with_context(|| format!("node {node} is not ready after {READY_TIMEOUT:?}"))?;
         }
         Ok(())
     }
 }
 
 /// One occurrence of a fault.
-pub struct Occasion {
+pub struct FaultContext {
     /// What it draws from.
     pub rng: Rng,
     /// The node that it hits, if that is not to be drawn.
     pub node: Option<u64>,
     pub(crate) number: usize,
     pub(crate) kind: String,
-    pub(crate) lasts: Duration,
-    pub(crate) journal: Rc<Journal>,
+    pub(crate) duration: Duration,
+    pub(crate) journal: Rc<ChaosLog>,
     pub(crate) interrupted: CancellationToken,
-    pub(crate) has_begun: Rc<std::cell::Cell<bool>>,
+    pub(crate) has_started: Rc<std::cell::Cell<bool>>,
 }
 
-impl Occasion {
+impl FaultContext {
     /// The node that it hits.
-    pub fn node(&mut self, stage: &Stage) -> u64 {
+    pub fn node(&mut self, stage: &ChaosStage) -> u64 {
         let members = stage.target.members();
         match self.node.filter(|node| members.contains(node)) {
             Some(node) => node,
@@ -216,7 +218,7 @@ impl Occasion {
     }
 
     /// Two groups of the members, neither of them empty.
-    pub fn two_sides(&mut self, stage: &Stage) -> (Vec<u64>, Vec<u64>) {
+    pub fn two_sides(&mut self, stage: &ChaosStage) -> (Vec<u64>, Vec<u64>) {
         let mut all = stage.target.members();
         self.rng.shuffle(&mut all);
         let size = 1 + self.rng.below(all.len().saturating_sub(1).max(1));
@@ -225,22 +227,22 @@ impl Occasion {
     }
 
     /// The fault has begun; `hit` are the queues that were led by nodes it hit.
-    pub fn begun(&mut self, what: String, hit: Vec<String>) {
-        self.has_begun.set(true);
+    pub fn record_start(&mut self, description: String, hit: Vec<String>) {
+        self.has_started.set(true);
         let (fault, kind) = (self.number, self.kind.clone());
-        self.journal.add(Event::Begun { fault, kind, what, hit });
+        self.journal.add(ChaosEvent::Begun { fault, kind, what: description, hit });
     }
 
     /// Waits until its time is over, or the run is to end.
-    pub async fn over(&self) {
-        let time = tokio::time::sleep(self.lasts);
+    pub async fn wait_for_end(&self) {
+        let time = tokio::time::sleep(self.duration);
         // What comes first counts; both together are rare.
         tokio::select! {
             biased;
             () = self.interrupted.cancelled() => {}
             () = time => {}
         }
-        self.journal.add(Event::Over { fault: self.number });
+        self.journal.add(ChaosEvent::Over { fault: self.number });
     }
 
     /// Whether the run is to end.

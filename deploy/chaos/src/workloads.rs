@@ -30,53 +30,53 @@ pub const WORKLOADS: &[&str] = &[
 
 /// What a run is to have of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Choice {
+pub enum WorkloadChoice {
     /// So many, drawn from the seed.
     Drawn(usize),
     /// These, whatever the seed.
     Named(Vec<&'static str>),
 }
 
-impl Choice {
+impl WorkloadChoice {
     /// The names of the workloads.
     pub fn names(&self, rng: &mut Rng) -> Vec<String> {
         let names = match self {
-            Choice::Drawn(count) => {
+            WorkloadChoice::Drawn(count) => {
                 let mut all = WORKLOADS.to_vec();
                 rng.shuffle(&mut all);
                 all.truncate(*count);
                 all
             }
-            Choice::Named(names) => names.clone(),
+            WorkloadChoice::Named(names) => names.clone(),
         };
         names.into_iter().map(str::to_owned).collect()
     }
 }
 
-impl FromStr for Choice {
+impl FromStr for WorkloadChoice {
     type Err = anyhow::Error;
 
     /// A number, or names with commas between them. That of a service stands for all of its
     /// workloads.
-    fn from_str(text: &str) -> anyhow::Result<Choice> {
+    fn from_str(text: &str) -> anyhow::Result<WorkloadChoice> {
         if let Ok(count) = text.parse() {
-            return Ok(Choice::Drawn(count));
+            return Ok(WorkloadChoice::Drawn(count));
         }
         let mut names = Vec::new();
         for word in text.split(',') {
             let before = names.len();
-            names.extend(WORKLOADS.iter().filter(|name| **name == word || is_of(name, word)));
+            names.extend(WORKLOADS.iter().filter(|name| **name == word || belongs_to(name, word)));
             if names.len() == before {
                 let all = WORKLOADS.join(", ");
                 bail!("{word:?} is neither a service nor one of the workloads {all}");
             }
         }
-        Ok(Choice::Named(names))
+        Ok(WorkloadChoice::Named(names))
     }
 }
 
 /// Whether a workload is one of this service.
-fn is_of(workload: &str, service: &str) -> bool {
+fn belongs_to(workload: &str, service: &str) -> bool {
     let services = SERVICES.iter().filter(|one| one.name == service);
     let mut workloads = services.flat_map(|one| one.workloads);
     workloads.any(|one| one.name == workload)
@@ -98,12 +98,12 @@ mod tests {
 
     #[test]
     fn workloads_are_counted_or_named() {
-        let choice = |text: &str| text.parse::<Choice>();
-        assert_eq!(choice("6").unwrap(), Choice::Drawn(6));
-        let named = Choice::Named(vec!["fifo", "fan_out", "fan_out"]);
+        let choice = |text: &str| text.parse::<WorkloadChoice>();
+        assert_eq!(choice("6").unwrap(), WorkloadChoice::Drawn(6));
+        let named = WorkloadChoice::Named(vec!["fifo", "fan_out", "fan_out"]);
         assert_eq!(choice("fifo,fan_out,fan_out").unwrap(), named);
         let topics = ["fan_out", "fifo_topic", "changing_subscriptions", "made_again"];
-        assert_eq!(choice("sns").unwrap(), Choice::Named(topics.to_vec()));
+        assert_eq!(choice("sns").unwrap(), WorkloadChoice::Named(topics.to_vec()));
         for wrong in ["", "topic", "counter", "parked", "sns,"] {
             assert!(choice(wrong).is_err(), "{wrong:?}");
         }
@@ -112,10 +112,10 @@ mod tests {
     #[test]
     fn a_large_run_has_every_service() {
         // So many that those of one service alone are too few.
-        let drawn = Choice::Drawn(13).names(&mut Rng::new(1));
+        let drawn = WorkloadChoice::Drawn(13).names(&mut Rng::new(1));
         assert_eq!(drawn.len(), 13);
         for service in ["sqs", "sns"] {
-            assert!(drawn.iter().any(|name| is_of(name, service)), "{service}");
+            assert!(drawn.iter().any(|name| belongs_to(name, service)), "{service}");
         }
     }
 }

@@ -3,17 +3,17 @@
 use api_wire::timestamp::utc;
 use clap::{ArgGroup, Args, Subcommand};
 use node_client::api::CLOUDWATCH;
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use crate::access::{Shared, items};
-use crate::manage::{ALARM, Create, Delete};
+use crate::access::{SharedAccessFlags, items};
+use crate::manage::{ALARM, CreateFlags, DeleteFlags};
 use crate::parse;
 
 /// The subcommands of `alarm`.
 #[derive(Subcommand, Debug)]
-pub enum Alarm {
+pub enum AlarmCommand {
     /// List the alarms in the region: name, state, time of the last change, and reason.
     List {
         /// List only the alarms in this state.
@@ -29,26 +29,26 @@ pub enum Alarm {
     Create {
         /// The name and further settings.
         #[command(flatten)]
-        create: Create,
+        create: CreateFlags,
         /// The metric and its threshold.
         #[command(flatten)]
-        condition: Box<Condition>,
+        condition: Box<AlarmConditionFlags>,
     },
     /// Delete an alarm.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Alarm {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl AlarmCommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let connection = &mut shared.target.client(env).await?;
         let state = match self {
-            Alarm::List { state } => state,
-            Alarm::Show { alarm } => return ALARM.show(connection, shared, alarm).await,
-            Alarm::Create { create, condition } => {
+            AlarmCommand::List { state } => state,
+            AlarmCommand::Show { alarm } => return ALARM.show(connection, shared, alarm).await,
+            AlarmCommand::Create { create, condition } => {
                 let input = condition.input(connection).await?;
                 return ALARM.create(connection, shared, create, input).await;
             }
-            Alarm::Delete(flags) => return ALARM.delete(connection, shared, flags).await,
+            AlarmCommand::Delete(flags) => return ALARM.delete(connection, shared, flags).await,
         };
         let types = ["MetricAlarm", "CompositeAlarm"];
         let mut input = json!({"AlarmTypes": types, "StateValue": state, "MaxRecords": 100});
@@ -75,7 +75,7 @@ impl Alarm {
 #[derive(Args, Debug)]
 #[command(group(ArgGroup::new("subject").args(["queue", "namespace"]).requires("threshold")))]
 #[command(group(ArgGroup::new("threshold").args(["above", "below"]).requires("subject")))]
-pub struct Condition {
+pub struct AlarmConditionFlags {
     /// Watch the queue with this name. The default --metric is its number of visible messages.
     #[arg(long, required_unless_present_any = ["namespace", "input"])]
     queue: Option<String>,
@@ -109,8 +109,8 @@ pub struct Condition {
     notify: Vec<String>,
 }
 
-impl Condition {
-    async fn input(&self, client: &mut Connection) -> anyhow::Result<Value> {
+impl AlarmConditionFlags {
+    async fn input(&self, client: &mut ApiConnection) -> anyhow::Result<Value> {
         let mut actions = self.notify.clone();
         for topic in actions.iter_mut().filter(|action| !action.starts_with("arn:")) {
             *topic = client.resolve("sns", topic).await?;

@@ -4,12 +4,12 @@ use api_admin::{BucketAssignment, Empty};
 use clap::Subcommand;
 use http::Request;
 use node_client::elements;
-use node_client::exit::Exit;
+use node_client::exit::ExitKind;
 use raft::env::Env;
 use serde_json::json;
 
-use crate::access::Shared;
-use crate::manage::Delete;
+use crate::access::SharedAccessFlags;
+use crate::manage::DeleteFlags;
 use crate::print::fields;
 
 /// The region that S3 leaves unnamed.
@@ -17,7 +17,7 @@ const FIRST_REGION: &str = "us-east-1";
 
 /// The subcommands of `bucket`.
 #[derive(Subcommand, Debug)]
-pub enum Bucket {
+pub enum BucketCommand {
     /// List the account's buckets.
     List,
     /// Show a bucket's region, and where its notifications go.
@@ -41,11 +41,11 @@ pub enum Bucket {
         account: String,
     },
     /// Delete an empty bucket.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Bucket {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl BucketCommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let mut client = shared.target.client(env).await?;
         let region = client.region().to_owned();
         let mut call = async |method: &str, path: String, body: &str| {
@@ -54,12 +54,12 @@ impl Bucket {
             anyhow::Ok(String::from_utf8_lossy(&xml).into_owned())
         };
         match self {
-            Bucket::List => {
+            BucketCommand::List => {
                 let names = Vec::from_iter(elements(&call("GET", "/".into(), "").await?, "Name"));
                 shared.print(&json!(names), names);
                 Ok(())
             }
-            Bucket::Show { bucket } => {
+            BucketCommand::Show { bucket } => {
                 let xml = call("GET", path(bucket)? + "?location", "").await?;
                 let region = elements(&xml, "LocationConstraint").find(|it| !it.is_empty());
                 let xml = call("GET", path(bucket)? + "?notification", "").await?;
@@ -72,24 +72,24 @@ impl Bucket {
                 shared.print(&shown, fields(&shown));
                 Ok(())
             }
-            Bucket::Create { bucket } => {
-                let place = format!(
+            BucketCommand::Create { bucket } => {
+                let location = format!(
                     "<CreateBucketConfiguration><LocationConstraint>{region}\
                      </LocationConstraint></CreateBucketConfiguration>"
                 );
-                call("PUT", path(bucket)?, if region == FIRST_REGION { "" } else { &place })
+                call("PUT", path(bucket)?, if region == FIRST_REGION { "" } else { &location })
                     .await?;
-                shared.done("created the bucket", bucket, json!({}))
+                shared.print_result("created the bucket", bucket, json!({}))
             }
-            Bucket::Assign { bucket, account } => {
+            BucketCommand::Assign { bucket, account } => {
                 let input = BucketAssignment { bucket: bucket.clone(), account: account.clone() };
                 client.admin::<Empty>("AssignBucket", &input).await?;
-                shared.done("assigned the bucket", bucket, json!({}))
+                shared.print_result("assigned the bucket", bucket, json!({}))
             }
-            Bucket::Delete(delete) => {
+            BucketCommand::Delete(delete) => {
                 delete.confirm("bucket")?;
                 call("DELETE", path(&delete.name)?, "").await?;
-                shared.done("deleted the bucket", &delete.name, json!({}))
+                shared.print_result("deleted the bucket", &delete.name, json!({}))
             }
         }
     }
@@ -99,6 +99,6 @@ impl Bucket {
 fn path(bucket: &str) -> anyhow::Result<String> {
     let is_valid = bucket.chars().all(|c| c.is_ascii_alphanumeric() || ".-".contains(c));
     let rule = "a bucket's name consists of letters, digits, dots and hyphens";
-    anyhow::ensure!(is_valid && !bucket.is_empty(), Exit::Usage.because(rule));
+    anyhow::ensure!(is_valid && !bucket.is_empty(), ExitKind::Usage.with_message(rule));
     Ok(format!("/{bucket}"))
 }

@@ -6,8 +6,8 @@ use std::time::Duration;
 use anyhow::Context;
 use clap::Args;
 use http::Uri;
-use node_client::Target;
-use node_client::exit::Exit;
+use node_client::ApiTarget;
+use node_client::exit::ExitKind;
 use node_core::http_client;
 use raft::env::Env;
 use serde::{Deserialize, Serialize};
@@ -44,17 +44,18 @@ impl DevDescription {
     /// Asks the API at `endpoint`. Fails unless that is a `dev`.
     pub(crate) async fn fetch(env: &Env, endpoint: &str, limit: Duration) -> anyhow::Result<Self> {
         let url: Uri = endpoint.parse().with_context(|| format!("{endpoint} is not a URL"))?;
-        let mut target = Target::at(url.clone());
+        let mut target = ApiTarget::at(url.clone());
         target.ca_bundle = variable("AWS_CA_BUNDLE");
-        let asking = async {
+        let request = async {
             let stream = target.open(env, &url).await?;
             let host = url.authority().map_or("", |authority| authority.as_str());
             let response = http_client::get(stream, host, DESCRIPTION_PATH, &[]).await?;
             let description = serde_json::from_slice(response.body()).ok();
             description.ok_or_else(|| NotDev(endpoint.to_owned()).into())
         };
-        let late = Exit::Unreachable.because(format!("{endpoint} did not respond in time"));
-        tokio::time::timeout(limit, asking).await.context(late)?
+        let late =
+            ExitKind::Unreachable.with_message(format!("{endpoint} did not respond in time"));
+        tokio::time::timeout(limit, request).await.context(late)?
     }
 
     /// The shell commands that point clients at this `dev`, and away from any other cluster.
@@ -78,14 +79,14 @@ impl DevDescription {
 
 /// Flags of `env`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct EnvFlags {
     /// The URL of `dev`.
     #[arg(long, alias = "endpoint-url", env = "AWS_ENDPOINT_URL", value_name = "URL")]
     #[arg(default_value = DEFAULT_ENDPOINT)]
     endpoint: String,
 }
 
-pub(crate) async fn print_variables(env: &Env, flags: &Flags) -> anyhow::Result<()> {
+pub(crate) async fn print_variables(env: &Env, flags: &EnvFlags) -> anyhow::Result<()> {
     let dev = DevDescription::fetch(env, &flags.endpoint, TIMEOUT).await?;
     print::lines(dev.variables(flags.endpoint.trim_end_matches('/')));
     Ok(())

@@ -5,30 +5,30 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use clap::{Args, Subcommand};
 use indicatif::HumanBytes;
 use node_client::api::FIREHOSE;
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use crate::access::{Shared, items, role_arn};
-use crate::manage::{Create, DELIVERY_STREAM, Delete};
-use crate::payload::Payloads;
+use crate::access::{SharedAccessFlags, items, role_arn};
+use crate::manage::{CreateFlags, DELIVERY_STREAM, DeleteFlags};
+use crate::payload::InputPayloads;
 
 /// AWS's default. The hints come as a pair.
 const BUFFER_MIB: u32 = 5;
 
 /// The subcommands of `firehose`.
 #[derive(Subcommand, Debug)]
-pub enum Firehose {
+pub enum FirehoseCommand {
     /// List the delivery streams in the region.
     List,
     /// Create a delivery stream (CreateDeliveryStream).
     Create {
         /// The name and further settings.
         #[command(flatten)]
-        create: Create,
+        create: CreateFlags,
         /// The source and the bucket.
         #[command(flatten)]
-        route: Route,
+        route: S3DeliveryFlags,
     },
     /// Show a delivery stream's destination, backlog, next flush and last error.
     Show {
@@ -41,34 +41,34 @@ pub enum Firehose {
         stream: String,
         /// The record's data.
         #[command(flatten)]
-        data: Payloads,
+        data: InputPayloads,
     },
     /// Delete a delivery stream and its undelivered records.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Firehose {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl FirehoseCommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let mut connection = shared.target.client(env).await?;
         match self {
-            Firehose::List => {
+            FirehoseCommand::List => {
                 let names = list(&mut connection).await?;
                 shared.print(&json!(names), names);
             }
-            Firehose::Show { stream } => {
+            FirehoseCommand::Show { stream } => {
                 let input = json!({ "DeliveryStreamName": stream });
                 let mut all = connection.invoke(FIREHOSE, "DescribeDeliveryStream", &input).await?;
                 all["Status"] = connection.invoke(FIREHOSE, "GetDeliveryStatus", &input).await?;
                 shared.print(&all, summary(&all["DeliveryStreamDescription"], &all["Status"]));
             }
-            Firehose::Create { create, route } => {
+            FirehoseCommand::Create { create, route } => {
                 let input = route.input(&mut connection).await?;
                 DELIVERY_STREAM.create(&mut connection, shared, create, input).await?
             }
-            Firehose::Delete(flags) => {
+            FirehoseCommand::Delete(flags) => {
                 DELIVERY_STREAM.delete(&mut connection, shared, flags).await?
             }
-            Firehose::Put { stream, data } => {
+            FirehoseCommand::Put { stream, data } => {
                 let put = async |mut record: Vec<u8>| {
                     // An object is its records, one after another.
                     record.extend(data.lines.then_some(b'\n'));
@@ -87,7 +87,7 @@ impl Firehose {
 
 /// The flags of `create` for a delivery to S3.
 #[derive(Args, Debug)]
-pub struct Route {
+pub struct S3DeliveryFlags {
     /// Deliver to this bucket. Other destinations need --input.
     #[arg(long, required_unless_present = "input", requires = "role")]
     bucket: Option<String>,
@@ -108,8 +108,8 @@ pub struct Route {
     gzip: bool,
 }
 
-impl Route {
-    async fn input(&self, client: &mut Connection) -> anyhow::Result<Value> {
+impl S3DeliveryFlags {
+    async fn input(&self, client: &mut ApiConnection) -> anyhow::Result<Value> {
         let Some((bucket, role)) = self.bucket.as_ref().zip(self.role.clone()) else {
             return Ok(json!({}));
         };
@@ -132,7 +132,7 @@ impl Route {
     }
 }
 
-async fn list(connection: &mut Connection) -> anyhow::Result<Vec<String>> {
+async fn list(connection: &mut ApiConnection) -> anyhow::Result<Vec<String>> {
     let mut names = Vec::new();
     loop {
         let input = json!({ "Limit": 1000, "ExclusiveStartDeliveryStreamName": names.last() });
@@ -150,7 +150,7 @@ fn summary(stream: &Value, status: &Value) -> Vec<String> {
     let http = destination.get("HttpEndpointDestinationDescription");
     let search = destination.get("AmazonopensearchserviceDestinationDescription");
     let own = http.or(search).unwrap_or(&destination["ExtendedS3DestinationDescription"]);
-    let place = match text(&own["BucketARN"]).rsplit_once(':') {
+    let destination_name = match text(&own["BucketARN"]).rsplit_once(':') {
         Some((_, bucket)) => format!("s3://{bucket}/{}", text(&own["Prefix"])),
         None if search.is_some() => {
             format!("index {} at {}", text(&own["IndexName"]), text(&own["ClusterEndpoint"]))
@@ -165,7 +165,7 @@ fn summary(stream: &Value, status: &Value) -> Vec<String> {
     vec![
         format!("ARN:          {}", text(&stream["DeliveryStreamARN"])),
         format!("Source:       {}", source.unwrap_or("direct put")),
-        format!("Destination:  {place}"),
+        format!("Destination:  {destination_name}"),
         format!("Hints:        {} MiB or {} s", hints["SizeInMBs"], hints["IntervalInSeconds"]),
         format!("Buffers:      {}", status["Partitions"]),
         format!("Backlog:      {} records, {bytes}", status["BacklogRecords"]),

@@ -10,15 +10,15 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
 use clap::Subcommand;
 use http::Request;
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use crate::access::{Shared, items};
-use crate::logs::{Logs, printable};
-use crate::manage::{Create, Delete};
-use crate::payload::Payload;
+use crate::access::{SharedAccessFlags, items};
+use crate::logs::{LogsFlags, printable};
+use crate::manage::{CreateFlags, DeleteFlags};
+use crate::payload::PayloadFlags;
 use crate::print::fields;
 
 const FUNCTIONS: &str = "/2015-03-31/functions";
@@ -27,7 +27,7 @@ const INVOKE_TIMEOUT: Duration = Duration::from_secs(16 * 60);
 
 /// The subcommands of `function` that are clients.
 #[derive(Subcommand, Debug)]
-pub enum Function {
+pub enum FunctionClientCommand {
     /// List the functions, and their event source mappings with lag and last error.
     ///
     /// It also says if a runner has no sandbox.
@@ -41,7 +41,7 @@ pub enum Function {
     Create {
         /// The name and further settings.
         #[command(flatten)]
-        create: Create,
+        create: CreateFlags,
         /// A ZIP archive with the code.
         #[arg(long, value_name = "FILE")]
         zip: PathBuf,
@@ -56,7 +56,7 @@ pub enum Function {
         role: String,
     },
     /// Delete a function with its versions and aliases.
-    Delete(Delete),
+    Delete(DeleteFlags),
     /// Invoke a function and print its result. Exits with 1 if the function fails.
     Invoke {
         /// The function's name or ARN, optionally with `:VERSION` or `:ALIAS`.
@@ -74,46 +74,50 @@ pub enum Function {
         function: String,
         /// Which part of it.
         #[command(flatten)]
-        logs: Logs,
+        logs: LogsFlags,
     },
 }
 
-impl Function {
+impl FunctionClientCommand {
     /// Runs the command.
     ///
     /// # Errors
     /// If a call or the invoked function fails.
-    pub async fn run(self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+    pub async fn run(self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let connection = &mut shared.target.client(env).await?;
         match self {
-            Function::List => list(connection, shared).await,
-            Function::Show { function } => {
+            FunctionClientCommand::List => list(connection, shared).await,
+            FunctionClientCommand::Show { function } => {
                 let found = get(connection, &path(&function, "/configuration")).await?;
                 shared.print(&found, fields(&found));
                 Ok(())
             }
-            Function::Create { create, zip, runtime, handler, role } => {
+            FunctionClientCommand::Create { create, zip, runtime, handler, role } => {
                 let zip = BASE64_STANDARD.encode(std::fs::read(zip).context("cannot read --zip")?);
                 let mut input = json!({ "Runtime": runtime, "Handler": handler, "Role": role });
                 input["Code"]["ZipFile"] = zip.into();
                 let input = create.input("FunctionName", input).to_string();
                 let output =
                     connection.send("lambda", Request::post(FUNCTIONS), input.into()).await?;
-                shared.done("created the function", &create.name, serde_json::from_slice(&output)?)
+                shared.print_result(
+                    "created the function",
+                    &create.name,
+                    serde_json::from_slice(&output)?,
+                )
             }
-            Function::Delete(delete) => {
+            FunctionClientCommand::Delete(delete) => {
                 delete.confirm("function")?;
                 let request = Request::delete(path(&delete.name, ""));
                 connection.send("lambda", request, Bytes::new()).await?;
-                shared.done("deleted the function", &delete.name, json!({}))
+                shared.print_result("deleted the function", &delete.name, json!({}))
             }
-            Function::Invoke { function, payload, is_async } => {
+            FunctionClientCommand::Invoke { function, payload, is_async } => {
                 let kind = if is_async { "Event" } else { "RequestResponse" };
                 let invoked =
-                    invoke(connection, &function, kind, Payload::from(payload).read()?.into());
+                    invoke(connection, &function, kind, PayloadFlags::from(payload).read()?.into());
                 tokio::time::timeout(INVOKE_TIMEOUT, invoked).await.context("no response")?
             }
-            Function::Logs { function, logs } => {
+            FunctionClientCommand::Logs { function, logs } => {
                 let found = get(connection, &path(&function, "/configuration")).await?;
                 let group = text(&found["LoggingConfig"]["LogGroup"]);
                 logs.print(env, connection, shared, json!({ "logGroupName": group })).await
@@ -122,7 +126,7 @@ impl Function {
     }
 }
 
-async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+async fn list(connection: &mut ApiConnection, shared: &SharedAccessFlags) -> anyhow::Result<()> {
     let functions = all(connection, FUNCTIONS, "Functions").await?;
     let mappings = all(connection, "/2015-03-31/event-source-mappings", "EventSourceMappings");
     let mut mappings = mappings.await?;
@@ -164,7 +168,7 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
 }
 
 async fn invoke(
-    connection: &mut Connection,
+    connection: &mut ApiConnection,
     function: &str,
     kind: &str,
     payload: Bytes,
@@ -180,7 +184,11 @@ async fn invoke(
 }
 
 /// The items of all pages of a list.
-async fn all(connection: &mut Connection, path: &str, member: &str) -> anyhow::Result<Vec<Value>> {
+async fn all(
+    connection: &mut ApiConnection,
+    path: &str,
+    member: &str,
+) -> anyhow::Result<Vec<Value>> {
     let (mut all, mut next) = (Vec::new(), Some(path.to_owned()));
     while let Some(uri) = next {
         let page = get(connection, &uri).await?;
@@ -190,7 +198,7 @@ async fn all(connection: &mut Connection, path: &str, member: &str) -> anyhow::R
     Ok(all)
 }
 
-async fn get(connection: &mut Connection, uri: &str) -> anyhow::Result<Value> {
+async fn get(connection: &mut ApiConnection, uri: &str) -> anyhow::Result<Value> {
     let body = connection.send("lambda", Request::get(uri), Bytes::new()).await?;
     serde_json::from_slice(&body).context("the response is not JSON")
 }

@@ -15,7 +15,7 @@ const DEFAULT_ADMIN: &str = "127.0.0.1:4568";
 
 /// Flags of `health`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct HealthFlags {
     /// `host:port` of the node's admin listener [default: MILLRACE_ADMIN, the `dev` at
     /// AWS_ENDPOINT_URL, or 127.0.0.1:4568].
     #[arg(long)]
@@ -40,7 +40,7 @@ pub struct Flags {
 ///
 /// # Errors
 /// If the node fails the check or does not answer.
-pub async fn check(env: &Env, flags: &Flags) -> anyhow::Result<()> {
+pub async fn check(env: &Env, flags: &HealthFlags) -> anyhow::Result<()> {
     let limit = Duration::from_secs(flags.timeout_seconds);
     let admin = flags.admin.clone().or(variable("MILLRACE_ADMIN"));
     let dev = match &flags.endpoint {
@@ -65,8 +65,8 @@ pub async fn check(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     }
     let admin = admin.as_deref().unwrap_or(DEFAULT_ADMIN);
     let path = if flags.ready { "/health/ready" } else { "/health/live" };
-    let asking = async { http_client::get(env.net.connect(admin).await?, admin, path, &[]).await };
-    let answer = tokio::time::timeout(limit, asking)
+    let request = async { http_client::get(env.net.connect(admin).await?, admin, path, &[]).await };
+    let answer = tokio::time::timeout(limit, request)
         .await
         .with_context(|| format!("{admin} did not respond in time"))?
         .with_context(|| format!("no response from {admin}"))?;

@@ -3,17 +3,17 @@
 use anyhow::Context;
 use clap::Subcommand;
 use node_client::api::KMS;
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use crate::access::Shared;
-use crate::manage::Delete;
+use crate::access::SharedAccessFlags;
+use crate::manage::DeleteFlags;
 use crate::print::fields;
 
 /// The subcommands of `key`.
 #[derive(Subcommand, Debug)]
-pub enum Key {
+pub enum KeyCommand {
     /// Create a key with the default key policy, and print its ARN.
     Create {
         /// An alias for the key, such as alias/orders.
@@ -27,35 +27,35 @@ pub enum Key {
         key: String,
     },
     /// Disable a key now and delete it in 30 days. What it encrypts becomes unreadable.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Key {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl KeyCommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let mut connection = shared.target.client(env).await?;
         match self {
-            Key::Create { alias } => create(&mut connection, alias.as_deref(), shared).await,
-            Key::Show { key } => {
+            KeyCommand::Create { alias } => create(&mut connection, alias.as_deref(), shared).await,
+            KeyCommand::Show { key } => {
                 let key = describe(&mut connection, key).await?;
                 shared.print(&key, fields(&key));
                 Ok(())
             }
-            Key::Delete(delete) => {
+            KeyCommand::Delete(delete) => {
                 let key = describe(&mut connection, &delete.name).await?;
                 delete.confirm("key")?;
                 let input = json!({ "KeyId": key["Arn"] });
                 let output = connection.invoke(KMS, "ScheduleKeyDeletion", &input).await?;
-                shared.done("scheduled the deletion of the key", &delete.name, output)
+                shared.print_result("scheduled the deletion of the key", &delete.name, output)
             }
-            Key::List => list(&mut connection, shared).await,
+            KeyCommand::List => list(&mut connection, shared).await,
         }
     }
 }
 
 async fn create(
-    connection: &mut Connection,
+    connection: &mut ApiConnection,
     alias: Option<&str>,
-    shared: &Shared,
+    shared: &SharedAccessFlags,
 ) -> anyhow::Result<()> {
     let key = &connection.invoke(KMS, "CreateKey", &json!({})).await?["KeyMetadata"];
     let arn = text(&key["Arn"]);
@@ -69,7 +69,7 @@ async fn create(
     Ok(())
 }
 
-async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+async fn list(connection: &mut ApiConnection, shared: &SharedAccessFlags) -> anyhow::Result<()> {
     let token = ["NextMarker", "Marker"];
     let aliases = connection.list(KMS, "ListAliases", "Aliases", token).await?;
     let mut keys = connection.list(KMS, "ListKeys", "Keys", token).await?;
@@ -85,7 +85,7 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
 }
 
 /// As with `create`, an alias needs no prefix.
-async fn describe(connection: &mut Connection, key: &str) -> anyhow::Result<Value> {
+async fn describe(connection: &mut ApiConnection, key: &str) -> anyhow::Result<Value> {
     let is_id = key.len() == 36 && key.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
     let is_whole = is_id || key.starts_with("arn:") || key.starts_with("alias/");
     let prefix = if is_whole { "" } else { "alias/" };

@@ -3,7 +3,7 @@
 
 use clap::{Args, Subcommand, ValueEnum};
 use futures::future::LocalBoxFuture;
-use node_client::{Target, stop_on_signal};
+use node_client::{ApiTarget, stop_on_signal};
 use raft::env::Env;
 
 #[macro_use]
@@ -43,23 +43,23 @@ pub mod topic;
 pub mod video;
 pub mod workers;
 
-use cluster::command::Cluster;
+use cluster::command::ClusterFlags;
 pub use kubernetes::find_zone;
 
 /// A command that runs no node.
 #[derive(Subcommand, Debug)]
-pub enum Command {
+pub enum ClientCommand {
     /// Show the cluster's nodes, groups, leaders, lag and problems.
     ///
     /// Exits with 1 if no node responds, 3 if a group has no leader, 4 if a group cannot survive
     /// another failure, 8 if writes are throttled or tiered storage has trouble, and 0 otherwise.
-    Status(Status),
+    Status(StatusFlags),
     /// Show recent events from all nodes: leader changes, moves, throttling, management calls.
     ///
     /// Nodes that do not respond are listed on standard error, and their events are missing.
-    Events(cluster::events::Flags),
+    Events(cluster::events::EventsFlags),
     /// Add, drain and remove nodes, and transfer leadership.
-    Cluster(Cluster),
+    Cluster(ClusterFlags),
     /// Copy a running cluster, or some of its resources, to a directory or a bucket.
     ///
     /// The backup has everything that was acknowledged before it began. It reuses the messages and
@@ -81,81 +81,81 @@ pub enum Command {
     /// stay unreadable. The certificate needs the role operate.
     RepairTier(Box<backup::RepairTierFlags>),
     /// Check whether a node is alive or ready. Exits with 0 if it is.
-    Health(health::Flags),
+    Health(health::HealthFlags),
     /// Print the variables that point clients at `millrace dev`.
     ///
     /// Set them in a POSIX shell with: eval "$(millrace env)"
-    Env(dev::Flags),
+    Env(dev::EnvFlags),
     /// Test a cluster by sending and receiving a message.
-    Smoke(smoke::Flags),
+    Smoke(smoke::SmokeFlags),
     /// Show how messages flow between resources. Exits with 8 if it finds trouble.
-    Map(access::Shared),
+    Map(access::SharedAccessFlags),
     /// Manage queues, look at their messages, find out why they are stuck, and redrive.
-    Queue(Box<access::Flags<queue::Queue>>),
+    Queue(Box<access::AccessFlags<queue::QueueSubcommand>>),
     /// Manage topics, publish messages, subscribe, and test filters.
-    Topic(access::Flags<topic::Topic>),
+    Topic(access::AccessFlags<topic::TopicSubcommand>),
     /// Manage streams, and put and read records.
-    Stream(access::Flags<stream::Stream>),
+    Stream(access::AccessFlags<stream::StreamSubcommand>),
     /// Manage video streams, record cameras, save clips and play.
-    Video(access::Flags<video::Video>),
+    Video(access::AccessFlags<video::VideoSubcommand>),
     /// Manage S3 buckets.
-    Bucket(access::Flags<bucket::Bucket>),
+    Bucket(access::AccessFlags<bucket::BucketCommand>),
     /// Manage DynamoDB tables.
-    Table(access::Flags<table::Table>),
+    Table(access::AccessFlags<table::TableSubcommand>),
     /// Manage delivery streams, and put records.
-    Firehose(access::Flags<firehose::Firehose>),
+    Firehose(access::AccessFlags<firehose::FirehoseCommand>),
     /// Manage applications that process streams on Apache Flink.
-    Analytics(access::Flags<analytics::Analytics>),
+    Analytics(access::AccessFlags<analytics::AnalyticsCommand>),
     /// Show the user or role that your credentials belong to.
-    Whoami(access::Shared),
+    Whoami(access::SharedAccessFlags),
     /// Manage Auto Scaling groups.
-    Scaling(access::Flags<scaling::Scaling>),
+    Scaling(access::AccessFlags<scaling::ScalingCommand>),
     /// Create and list accounts. Needs the cluster's root credentials.
-    Account(access::Flags<access::Account>),
+    Account(access::AccessFlags<access::AccountCommand>),
     /// Find out why a call is allowed or denied.
-    Policy(access::Flags<access::Policy>),
+    Policy(access::AccessFlags<access::PolicyCommand>),
     /// Manage KMS keys.
-    Key(access::Flags<key::Key>),
+    Key(access::AccessFlags<key::KeyCommand>),
     /// Manage CloudWatch alarms.
-    Alarm(access::Flags<alarm::Alarm>),
+    Alarm(access::AccessFlags<alarm::AlarmCommand>),
     /// Run an Auto Scaling group's workers as processes on this machine.
     ///
     /// Several machines can share a group. Each worker gets MILLRACE_INSTANCE_ID and
     /// MILLRACE_SCALING_GROUP. It is restarted if it ends, and gets SIGTERM when it should stop.
-    Workers(workers::Flags),
+    Workers(workers::WorkersFlags),
     /// Create and update the resources that a TOML file declares. Deletes nothing.
-    Apply(resources::Apply),
+    Apply(resources::ApplyFlags),
     /// Print the account's resources in one region as a file for `apply`.
-    Export(Target),
+    Export(ApiTarget),
     /// Measure a cluster's throughput and latency.
-    Bench(bench::Flags),
+    Bench(bench::BenchFlags),
     /// Create certificates for nodes, operators and the AWS API.
-    Certs(certs::Certs),
+    Certs(certs::CertsFlags),
     /// Run Kubernetes lifecycle hooks.
     #[command(subcommand)]
-    Kubernetes(kubernetes::Command),
+    Kubernetes(kubernetes::KubernetesCommand),
 }
 
 /// Flags of `status`.
 #[derive(Args, Debug)]
-pub struct Status {
+pub struct StatusFlags {
     /// `host:port` of any node's admin listener, instead of --server.
     #[arg(long, conflicts_with_all = ["wait", "endpoint"], help_heading = "Connection")]
     pub admin: Option<String>,
     /// The node to call.
     #[command(flatten)]
-    pub operator: operator::Operator,
+    pub operator: operator::OperatorFlags,
     /// Whether to wait.
     #[command(flatten)]
-    pub look: cluster::status::Flags,
+    pub look: cluster::status::StatusWaitFlags,
     /// Output format.
     #[arg(long, value_enum, default_value_t)]
-    pub output: Output,
+    pub output: OutputFormat,
 }
 
 /// Output formats.
 #[derive(Clone, Copy, Debug, Default, ValueEnum)]
-pub enum Output {
+pub enum OutputFormat {
     /// Human-readable text.
     #[default]
     Table,
@@ -167,41 +167,41 @@ pub enum Output {
 ///
 /// # Errors
 /// If the command fails. [`node_client::report`] has the exit code for the error.
-pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result<()>> {
+pub fn run(command: ClientCommand, env: Env) -> LocalBoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async move {
         match command {
-            Command::Cluster(cluster) => cluster::command::run(&env, cluster).await,
-            Command::Status(Status { admin, operator, look, output }) => {
+            ClientCommand::Cluster(cluster) => cluster::command::run(&env, cluster).await,
+            ClientCommand::Status(StatusFlags { admin, operator, look, output }) => {
                 cluster::status::run(&env, &operator, admin.as_deref(), &look, output).await
             }
-            Command::Backup(flags) => backup::backup(&env, *flags).await,
-            Command::Restore(flags) => backup::restore(&env, *flags).await,
-            Command::RepairTier(flags) => backup::repair_tier(&env, *flags).await,
-            Command::Events(flags) => cluster::events::run(&env, flags).await,
-            Command::Health(flags) => health::check(&env, &flags).await,
-            Command::Env(flags) => dev::print_variables(&env, &flags).await,
-            Command::Smoke(flags) => smoke::run(&env, &flags).await,
-            Command::Map(shared) => map::run(&env, &shared).await,
-            Command::Queue(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Topic(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Stream(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Video(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Bucket(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Table(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Firehose(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Analytics(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Whoami(shared) => access::whoami(&env, &shared).await,
-            Command::Scaling(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Account(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Policy(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Key(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Alarm(flags) => flags.command.run(&env, &flags.shared).await,
-            Command::Workers(flags) => workers::run(&env, &flags, stop_on_signal()?).await,
-            Command::Bench(flags) => bench::run(&env, &flags, stop_on_signal()?).await,
-            Command::Apply(flags) => resources::apply(&env, flags).await,
-            Command::Export(target) => resources::export(&env, &target).await,
-            Command::Certs(certs) => certs::run(&certs),
-            Command::Kubernetes(command) => kubernetes::run(&env, &command).await,
+            ClientCommand::Backup(flags) => backup::backup(&env, *flags).await,
+            ClientCommand::Restore(flags) => backup::restore(&env, *flags).await,
+            ClientCommand::RepairTier(flags) => backup::repair_tier(&env, *flags).await,
+            ClientCommand::Events(flags) => cluster::events::run(&env, flags).await,
+            ClientCommand::Health(flags) => health::check(&env, &flags).await,
+            ClientCommand::Env(flags) => dev::print_variables(&env, &flags).await,
+            ClientCommand::Smoke(flags) => smoke::run(&env, &flags).await,
+            ClientCommand::Map(shared) => map::run(&env, &shared).await,
+            ClientCommand::Queue(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Topic(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Stream(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Video(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Bucket(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Table(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Firehose(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Analytics(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Whoami(shared) => access::whoami(&env, &shared).await,
+            ClientCommand::Scaling(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Account(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Policy(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Key(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Alarm(flags) => flags.command.run(&env, &flags.shared).await,
+            ClientCommand::Workers(flags) => workers::run(&env, &flags, stop_on_signal()?).await,
+            ClientCommand::Bench(flags) => bench::run(&env, &flags, stop_on_signal()?).await,
+            ClientCommand::Apply(flags) => resources::apply(&env, flags).await,
+            ClientCommand::Export(target) => resources::export(&env, &target).await,
+            ClientCommand::Certs(certs) => certs::run(&certs),
+            ClientCommand::Kubernetes(command) => kubernetes::run(&env, &command).await,
         }
     })
 }

@@ -5,11 +5,11 @@ use std::time::Duration;
 use api_wire::timestamp::utc;
 use clap::Args;
 use node_client::api::LOGS;
-use node_client::{Connection, is_not_found, text};
+use node_client::{ApiConnection, is_not_found, text};
 use raft::env::Env;
 use serde_json::Value;
 
-use crate::access::{Shared, items};
+use crate::access::{SharedAccessFlags, items};
 
 /// `--follow` misses an event that arrives this much later than a newer one.
 const LATE_MS: u64 = 30_000;
@@ -17,7 +17,7 @@ const LATE_MS: u64 = 30_000;
 /// Flags of each `logs`.
 #[derive(Args, Debug)]
 #[group(skip)]
-pub struct Logs {
+pub struct LogsFlags {
     /// Start this many minutes ago.
     #[arg(long, default_value_t = 10)]
     minutes: u32,
@@ -26,13 +26,13 @@ pub struct Logs {
     follow: bool,
 }
 
-impl Logs {
+impl LogsFlags {
     /// `source` has the members of FilterLogEvents that name the group and its streams.
     pub(crate) async fn print(
         &self,
         env: &Env,
-        connection: &mut Connection,
-        shared: &Shared,
+        connection: &mut ApiConnection,
+        shared: &SharedAccessFlags,
         source: Value,
     ) -> anyhow::Result<()> {
         let mut tail = Tail {
@@ -58,8 +58,8 @@ struct Tail {
 impl Tail {
     async fn print_new(
         &mut self,
-        connection: &mut Connection,
-        shared: &Shared,
+        connection: &mut ApiConnection,
+        shared: &SharedAccessFlags,
     ) -> anyhow::Result<()> {
         let mut input = self.source.clone();
         input["startTime"] = self.start_ms.into();

@@ -4,23 +4,23 @@ use std::io::IsTerminal;
 
 use anyhow::{Context, ensure};
 use clap::Args;
-use node_client::api::{self, Api};
-use node_client::exit::Exit;
-use node_client::{Connection, is_not_found};
+use node_client::api::{self, ServiceApi};
+use node_client::exit::ExitKind;
+use node_client::{ApiConnection, is_not_found};
 use serde_json::{Value, json};
 
-use crate::access::Shared;
+use crate::access::SharedAccessFlags;
 use crate::{parse, print};
 use node_client::{self};
 
 /// An operation, and its input for a resource's identifier.
 type Call = (&'static str, fn(Value) -> Value);
 
-pub(crate) struct Kind {
+pub(crate) struct ManagedKind {
     noun: &'static str,
     /// The command that has this kind's subcommands.
     command: &'static str,
-    api: Api,
+    api: ServiceApi,
     /// The operation, and the member that takes the name.
     create: (&'static str, &'static str),
     describe: Call,
@@ -29,7 +29,7 @@ pub(crate) struct Kind {
     delete: Call,
 }
 
-pub(crate) const QUEUE: Kind = Kind {
+pub(crate) const QUEUE: ManagedKind = ManagedKind {
     noun: "queue",
     command: "queue",
     api: api::SQS,
@@ -38,7 +38,7 @@ pub(crate) const QUEUE: Kind = Kind {
     description: &["/Attributes"],
     delete: ("DeleteQueue", |id| json!({ "QueueUrl": id })),
 };
-pub(crate) const TOPIC: Kind = Kind {
+pub(crate) const TOPIC: ManagedKind = ManagedKind {
     noun: "topic",
     command: "topic",
     api: api::SNS,
@@ -47,7 +47,7 @@ pub(crate) const TOPIC: Kind = Kind {
     description: &["/Attributes"],
     delete: ("DeleteTopic", |id| json!({ "TopicArn": id })),
 };
-pub(crate) const STREAM: Kind = Kind {
+pub(crate) const STREAM: ManagedKind = ManagedKind {
     noun: "stream",
     command: "stream",
     api: api::KINESIS,
@@ -56,7 +56,7 @@ pub(crate) const STREAM: Kind = Kind {
     description: &["/StreamDescriptionSummary"],
     delete: ("DeleteStream", |id| json!({ "StreamARN": id })),
 };
-pub(crate) const VIDEO_STREAM: Kind = Kind {
+pub(crate) const VIDEO_STREAM: ManagedKind = ManagedKind {
     noun: "video stream",
     command: "video",
     api: api::VIDEO,
@@ -65,7 +65,7 @@ pub(crate) const VIDEO_STREAM: Kind = Kind {
     description: &["/StreamInfo"],
     delete: ("DeleteStream", |id| json!({ "StreamARN": id })),
 };
-pub(crate) const DELIVERY_STREAM: Kind = Kind {
+pub(crate) const DELIVERY_STREAM: ManagedKind = ManagedKind {
     noun: "delivery stream",
     command: "firehose",
     api: api::FIREHOSE,
@@ -74,7 +74,7 @@ pub(crate) const DELIVERY_STREAM: Kind = Kind {
     description: &["/DeliveryStreamDescription"],
     delete: ("DeleteDeliveryStream", |id| json!({ "DeliveryStreamName": id })),
 };
-pub(crate) const ALARM: Kind = Kind {
+pub(crate) const ALARM: ManagedKind = ManagedKind {
     noun: "alarm",
     command: "alarm",
     api: api::CLOUDWATCH,
@@ -86,7 +86,7 @@ pub(crate) const ALARM: Kind = Kind {
     description: &["/MetricAlarms/0", "/CompositeAlarms/0"],
     delete: ("DeleteAlarms", |id| json!({ "AlarmNames": [id] })),
 };
-pub(crate) const SCALING_GROUP: Kind = Kind {
+pub(crate) const SCALING_GROUP: ManagedKind = ManagedKind {
     noun: "group",
     command: "scaling",
     api: api::AUTOSCALING,
@@ -98,7 +98,7 @@ pub(crate) const SCALING_GROUP: Kind = Kind {
         |id| json!({ "AutoScalingGroupName": id, "ForceDelete": true }),
     ),
 };
-pub(crate) const TABLE: Kind = Kind {
+pub(crate) const TABLE: ManagedKind = ManagedKind {
     noun: "table",
     command: "table",
     api: api::DYNAMODB,
@@ -108,11 +108,11 @@ pub(crate) const TABLE: Kind = Kind {
     delete: ("DeleteTable", |id| json!({ "TableName": id })),
 };
 
-impl Kind {
+impl ManagedKind {
     /// What the service's operations take in place of a name.
     pub(crate) async fn identify(
         &self,
-        client: &mut Connection,
+        client: &mut ApiConnection,
         name: &str,
     ) -> anyhow::Result<Value> {
         Ok(Value::String(match self.api.service() {
@@ -133,22 +133,22 @@ impl Kind {
 
     pub(crate) async fn describe(
         &self,
-        client: &mut Connection,
+        client: &mut ApiConnection,
         name: &str,
     ) -> anyhow::Result<Value> {
         let (operation, input) = self.describe;
         let input = input(self.identify(client, name).await?);
         let output = client.invoke(self.api, operation, &input).await?;
         let found = self.description.iter().find_map(|pointer| output.pointer(pointer));
-        let Kind { noun, command, .. } = self;
+        let ManagedKind { noun, command, .. } = self;
         let problem = format!("the {noun} {name} does not exist; see `millrace {command} list`");
-        found.cloned().context(Exit::NotFound.because(problem))
+        found.cloned().context(ExitKind::NotFound.with_message(problem))
     }
 
     pub(crate) async fn show(
         &self,
-        client: &mut Connection,
-        shared: &Shared,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
         name: &str,
     ) -> anyhow::Result<()> {
         let description = self.describe(client, name).await?;
@@ -158,21 +158,21 @@ impl Kind {
 
     pub(crate) async fn create(
         &self,
-        client: &mut Connection,
-        shared: &Shared,
-        flags: &Create,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
+        flags: &CreateFlags,
         defaults: Value,
     ) -> anyhow::Result<()> {
         let (operation, member) = self.create;
         let output = client.invoke(self.api, operation, &flags.input(member, defaults)).await?;
-        shared.done(&format!("created the {}", self.noun), &flags.name, output)
+        shared.print_result(&format!("created the {}", self.noun), &flags.name, output)
     }
 
     pub(crate) async fn delete(
         &self,
-        client: &mut Connection,
-        shared: &Shared,
-        flags: &Delete,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
+        flags: &DeleteFlags,
     ) -> anyhow::Result<()> {
         // Some services report success for a misspelled name.
         match self.describe(client, &flags.name).await {
@@ -182,14 +182,14 @@ impl Kind {
         let (operation, input) = self.delete;
         let input = input(self.identify(client, &flags.name).await?);
         let output = client.invoke(self.api, operation, &input).await?;
-        shared.done(&format!("deleted the {}", self.noun), &flags.name, output)
+        shared.print_result(&format!("deleted the {}", self.noun), &flags.name, output)
     }
 }
 
 /// Flags of each `create`.
 #[derive(Args, Debug)]
 #[group(skip)]
-pub struct Create {
+pub struct CreateFlags {
     /// The name.
     pub(crate) name: String,
     /// More members for AWS's operation, as a JSON object or @FILE. They override other flags.
@@ -197,7 +197,7 @@ pub struct Create {
     input: Option<Value>,
 }
 
-impl Create {
+impl CreateFlags {
     /// Adds `--input` to an object, and the name as `member`.
     pub(crate) fn input(&self, member: &str, mut defaults: Value) -> Value {
         if let Some(input) = &self.input {
@@ -217,7 +217,7 @@ fn merge(into: &mut Value, from: &Value) {
 
 /// Flags of each `delete`.
 #[derive(Args, Debug)]
-pub struct Delete {
+pub struct DeleteFlags {
     /// The name.
     pub(crate) name: String,
     /// Do not ask for confirmation. Only a terminal is ever asked.
@@ -225,7 +225,7 @@ pub struct Delete {
     yes: bool,
 }
 
-impl Delete {
+impl DeleteFlags {
     pub(crate) fn confirm(&self, noun: &str) -> anyhow::Result<()> {
         if !self.yes && std::io::stdin().is_terminal() {
             eprint!("Delete the {noun} {}? [y/N] ", self.name);

@@ -3,19 +3,19 @@
 use std::collections::BTreeMap;
 
 use api_admin::{Kind, Overview, OverviewInput, Resource, Severity, Verdict};
-use node_client::Connection;
-use node_client::exit::Exit;
+use node_client::ApiConnection;
+use node_client::exit::ExitKind;
 use raft::env::Env;
 use serde_json::json;
 
-use crate::access::Shared;
+use crate::access::SharedAccessFlags;
 use crate::print::{age, rate, table, word};
 
-pub(crate) async fn run(env: &Env, shared: &Shared) -> anyhow::Result<()> {
+pub(crate) async fn run(env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
     let all = overview(&mut shared.target.client(env).await?, None).await?;
     let label = |it: &Resource| format!("{} {}", word(it.kind), it.name);
     let labels = BTreeMap::from_iter(all.resources.iter().map(|it| (&it.arn, label(it))));
-    let (mut rows, mut trouble) = (Vec::new(), Vec::new());
+    let (mut rows, mut problems) = (Vec::new(), Vec::new());
     for resource in &all.resources {
         let from = label(resource);
         rows.push([
@@ -25,26 +25,26 @@ pub(crate) async fn run(env: &Env, shared: &Shared) -> anyhow::Result<()> {
             details(resource, all.time),
         ]);
         if let Some(verdict) = resource.trouble.as_ref().filter(|it| it.severity != Severity::Ok) {
-            trouble.extend(explain(&from, verdict));
+            problems.extend(explain(&from, verdict));
         }
         for link in all.links.iter().filter(|link| link.from == resource.arn) {
             let to = labels.get(&link.to).unwrap_or(&link.to);
             let details = format!("{} {}", word(link.kind), link.filter.as_deref().unwrap_or(""));
             rows.push([format!("  -> {to}"), String::new(), rate(link.rate), details]);
-            trouble.extend(link.trouble.iter().map(|text| format!("{from} -> {to}: {text}")));
+            problems.extend(link.trouble.iter().map(|text| format!("{from} -> {to}: {text}")));
         }
     }
     let mut lines = table(["RESOURCE", "IN/S", "OUT/S", "DETAILS"], rows);
-    let has_trouble = !trouble.is_empty();
-    lines.extend(has_trouble.then(String::new).into_iter().chain(trouble));
+    let has_problems = !problems.is_empty();
+    lines.extend(has_problems.then(String::new).into_iter().chain(problems));
     shared.print(&json!(all), lines);
-    anyhow::ensure!(!has_trouble, Exit::Trouble.because("some resources need attention"));
+    anyhow::ensure!(!has_problems, ExitKind::Trouble.with_message("some resources need attention"));
     Ok(())
 }
 
 /// The resources in the region, by kind and name.
 pub(crate) async fn overview(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     kinds: Option<Vec<Kind>>,
 ) -> anyhow::Result<Overview> {
     let mut all: Overview = client.admin("GetOverview", &OverviewInput { kinds }).await?;

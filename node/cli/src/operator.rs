@@ -25,7 +25,7 @@ const DEFAULT_ENDPOINT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The flags that select a node.
 #[derive(Args, Debug)]
 #[group(skip)]
-pub struct Operator {
+pub struct OperatorFlags {
     /// `host:port` of any node's peer listener. Backups take several, with commas between them
     /// [default: MILLRACE_SERVER, the `dev` at AWS_ENDPOINT_URL, or 127.0.0.1:4567].
     #[arg(long, global = true, help_heading = "Connection")]
@@ -38,7 +38,7 @@ pub struct Operator {
     pub(crate) proof: OperatorTls,
 }
 
-impl Operator {
+impl OperatorFlags {
     /// An environment with the operator's certificate, and the address of a peer listener.
     pub(crate) async fn locate(&self, env: &Env) -> anyhow::Result<(Env, String)> {
         let found = match (&self.endpoint, self.named_server()) {
@@ -47,13 +47,13 @@ impl Operator {
                 let dev = dev.map_err(|error| anyhow!("{error:#}; for servers, use --server"))?;
                 Some(self.running_node(env, url, &dev).await?)
             }
-            (None, Some(server)) => return Ok((self.proof.bring(env)?, server)),
+            (None, Some(server)) => return Ok((self.proof.with_certificate(env)?, server)),
             (None, None) => match dev_of_variable(env, DEFAULT_SERVER, TIMEOUT).await? {
                 Some((url, dev)) => Some(self.running_node(env, &url, &dev).await?),
                 None => self.node_of_default_dev(env).await,
             },
         };
-        found.map_or_else(|| Ok((self.proof.bring(env)?, DEFAULT_SERVER.to_owned())), Ok)
+        found.map_or_else(|| Ok((self.proof.with_certificate(env)?, DEFAULT_SERVER.to_owned())), Ok)
     }
 
     /// The flags override the variable.
@@ -81,7 +81,7 @@ impl Operator {
             format!("cannot reach the nodes of the `dev` at {url}; run this command where it runs")
         };
         let proof = OperatorTls { tls_dir: tls_dir.filter(|_| dev.is_enforcing) };
-        let env = proof.bring(env).with_context(elsewhere)?;
+        let env = proof.with_certificate(env).with_context(elsewhere)?;
         let mut error = anyhow!("no node runs");
         for (peer, admin) in dev.ports.iter().take(3) {
             error = match fetch_node(&env, &format!("127.0.0.1:{admin}")).await {

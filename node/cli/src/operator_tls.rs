@@ -6,7 +6,7 @@ use std::sync::Arc;
 use anyhow::Context;
 use clap::Args;
 use raft::env::Env;
-use raft::env::tls::{SecureNet, Side};
+use raft::env::tls::{SecureNet, TlsSide};
 
 /// The flag for an operator's certificate.
 #[derive(Args, Clone, Debug, Default)]
@@ -22,12 +22,12 @@ impl OperatorTls {
     ///
     /// # Errors
     /// If a directory is given and its certificate is unusable.
-    pub(crate) fn bring(&self, env: &Env) -> anyhow::Result<Env> {
+    pub(crate) fn with_certificate(&self, env: &Env) -> anyhow::Result<Env> {
         let directory = self.tls_dir.as_ref().filter(|directory| !directory.as_os_str().is_empty());
         let Some(directory) = directory else {
             return Ok(env.clone());
         };
-        let net = SecureNet::open(env.net.clone(), directory.clone(), Side::Operator)
+        let net = SecureNet::open(env.net.clone(), directory.clone(), TlsSide::Operator)
             .with_context(|| {
                 format!("the certificate in {} cannot be used", directory.display())
             })?;

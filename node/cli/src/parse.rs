@@ -3,18 +3,18 @@
 use clap::Args;
 use serde_json::{Map, Value, json};
 
-use crate::payload::{Payloads, utf8};
+use crate::payload::{InputPayloads, utf8};
 
 /// A message's attributes.
 #[derive(Args, Debug)]
-pub struct Attributes {
+pub struct OutgoingAttributes {
     /// A message attribute. Its type is String, unless you write NAME:Number=VALUE or
     /// NAME:String.Array=VALUE. Can be repeated.
     #[arg(long = "attribute", value_name = "NAME=VALUE", value_parser = pair)]
     attributes: Vec<(String, String)>,
 }
 
-impl Attributes {
+impl OutgoingAttributes {
     pub(crate) fn to_json(&self) -> Value {
         Value::from_iter(self.attributes.iter().map(|(name, value)| {
             let (name, kind) = name.split_once(':').unwrap_or((name, "String"));
@@ -25,11 +25,11 @@ impl Attributes {
 
 /// A message to send or publish.
 #[derive(Args, Debug)]
-pub struct Outgoing {
+pub struct MessageFlags {
     #[command(flatten)]
-    pub(crate) bodies: Payloads,
+    pub(crate) bodies: InputPayloads,
     #[command(flatten)]
-    attributes: Attributes,
+    attributes: OutgoingAttributes,
     /// The message group id, which FIFO queues and topics require.
     #[arg(long)]
     group: Option<String>,
@@ -38,7 +38,7 @@ pub struct Outgoing {
     deduplication_id: Option<String>,
 }
 
-impl Outgoing {
+impl MessageFlags {
     /// The members that SendMessage and Publish share. They differ in the body's `member`.
     pub(crate) fn input(&self, member: &str, body: Vec<u8>) -> anyhow::Result<Value> {
         Ok(json!({

@@ -5,10 +5,10 @@ use std::io::{BufRead, BufReader, Read};
 
 use anyhow::{Context, ensure};
 use clap::Args;
-use node_client::exit::Exit;
+use node_client::exit::ExitKind;
 use serde_json::Value;
 
-use crate::access::Shared;
+use crate::access::SharedAccessFlags;
 
 /// No service takes more than a stream's largest record.
 const BYTES_MAX: usize = 10 << 20;
@@ -17,7 +17,7 @@ const UNREADABLE: &str = "cannot read the data";
 /// Where the data comes from.
 #[derive(Args, Debug)]
 #[group(skip)]
-pub struct Payload {
+pub struct PayloadFlags {
     /// The data, or - to read standard input.
     #[arg(required_unless_present = "file")]
     data: Option<String>,
@@ -26,13 +26,13 @@ pub struct Payload {
     file: Option<String>,
 }
 
-impl From<String> for Payload {
-    fn from(argument: String) -> Payload {
-        Payload { data: Some(argument), file: None }
+impl From<String> for PayloadFlags {
+    fn from(argument: String) -> PayloadFlags {
+        PayloadFlags { data: Some(argument), file: None }
     }
 }
 
-impl Payload {
+impl PayloadFlags {
     /// All of the data, unchanged.
     pub(crate) fn read(&self) -> anyhow::Result<Vec<u8>> {
         let mut data = Vec::new();
@@ -56,19 +56,19 @@ impl Payload {
 /// The data of one message or record, or of one for each line.
 #[derive(Args, Debug)]
 #[group(skip)]
-pub struct Payloads {
+pub struct InputPayloads {
     #[command(flatten)]
-    payload: Payload,
+    payload: PayloadFlags,
     /// Send each line on its own, in order, without its line end. Empty lines are skipped.
     #[arg(long)]
     pub(crate) lines: bool,
 }
 
-impl Payloads {
+impl InputPayloads {
     /// Calls `send` for each payload, and prints the output or the line that it returns.
     pub(crate) async fn send(
         &self,
-        shared: &Shared,
+        shared: &SharedAccessFlags,
         mut send: impl AsyncFnMut(Vec<u8>) -> anyhow::Result<(Value, String)>,
     ) -> anyhow::Result<()> {
         if !self.lines {
@@ -86,13 +86,14 @@ impl Payloads {
             };
             let (output, line) = match sent {
                 Err(error) if has_sent => {
-                    let place = format!("stopped at line {number}; the earlier lines were sent");
-                    return Err(error.context(Exit::Partial.because(place)));
+                    let position = format!("stopped at line {number}; the earlier lines were sent");
+                    return Err(error.context(ExitKind::Partial.with_message(position)));
                 }
                 sent => sent?,
             };
             has_sent = true;
-            let closed = || Exit::ClosedPipe.because(format!("stopped after line {number}"));
+            let closed =
+                || ExitKind::ClosedPipe.with_message(format!("stopped after line {number}"));
             ensure!(shared.print_item(&output, &line), closed());
         }
         Ok(())

@@ -5,13 +5,13 @@ use std::time::Duration;
 use api_admin::{Message, Page, Peek};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, value_parser};
-use node_client::Connection;
-use node_client::progress::Progress;
-use node_client::terminal::Table;
+use node_client::ApiConnection;
+use node_client::progress::ProgressDisplay;
+use node_client::terminal::TerminalTable;
 use serde_json::json;
 
-use crate::Output;
-use crate::access::Shared;
+use crate::OutputFormat;
+use crate::access::SharedAccessFlags;
 use crate::print::{self, cell};
 
 const LIMIT_DEFAULT: u64 = 50;
@@ -22,7 +22,7 @@ const PREVIEW_CHARS_MAX: usize = 120;
 /// Selects messages. All conditions must hold.
 #[derive(Args, Debug)]
 #[command(next_help_heading = "Selection")]
-pub struct Selector {
+pub struct SelectorFlags {
     /// A message id, or a record's sequence number. Can be repeated.
     #[arg(long = "id", value_name = "ID")]
     ids: Vec<String>,
@@ -49,7 +49,7 @@ pub struct Selector {
     limit: Option<u64>,
 }
 
-impl Selector {
+impl SelectorFlags {
     /// The limit of the result applies to all pages together.
     pub(crate) fn of(&self, arn: String) -> Peek {
         Peek {
@@ -68,31 +68,40 @@ impl Selector {
 }
 
 /// Reads the pages of a selection.
-pub(crate) struct Scan {
+pub(crate) struct PeekScan {
     peek: Peek,
     left: u64,
     scanned: u64,
     pub(crate) at_end: bool,
-    progress: Progress,
+    progress: ProgressDisplay,
 }
 
-impl Scan {
-    pub(crate) fn new(peek: Peek, limit: u64) -> Scan {
-        Scan { peek, left: limit, scanned: 0, at_end: false, progress: Progress::delayed() }
+impl PeekScan {
+    pub(crate) fn new(peek: Peek, limit: u64) -> PeekScan {
+        PeekScan {
+            peek,
+            left: limit,
+            scanned: 0,
+            at_end: false,
+            progress: ProgressDisplay::delayed(),
+        }
     }
 
     pub(crate) fn is_done(&self) -> bool {
         self.at_end || self.left == 0
     }
 
-    pub(crate) async fn next(&mut self, client: &mut Connection) -> anyhow::Result<Vec<Message>> {
+    pub(crate) async fn next(
+        &mut self,
+        client: &mut ApiConnection,
+    ) -> anyhow::Result<Vec<Message>> {
         self.peek.limit = Some(self.left.min(PAGE_MESSAGES_MAX));
         let page: Page = client.admin("PeekMessages", &self.peek).await?;
         self.left = self.left.saturating_sub(page.messages.len() as u64);
         self.scanned += page.scanned;
         (self.peek.next_token, self.at_end) = (Some(page.next_token), page.at_end);
         if !self.is_done() {
-            self.progress.say(format!("searched {} messages", self.scanned));
+            self.progress.print_line(format!("searched {} messages", self.scanned));
         }
         Ok(page.messages)
     }
@@ -100,32 +109,32 @@ impl Scan {
 
 /// Flags of each `peek`.
 #[derive(Args, Debug)]
-pub struct Viewer {
+pub struct PeekFlags {
     /// Keep printing new messages. JSON output then has one message on each line.
     #[arg(long, short)]
     follow: bool,
 }
 
-impl Viewer {
+impl PeekFlags {
     pub(crate) async fn run(
         &self,
-        client: &mut Connection,
-        shared: &Shared,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
         peek: Peek,
     ) -> anyhow::Result<()> {
         let limit = peek.limit.unwrap_or(if self.follow { u64::MAX } else { LIMIT_DEFAULT });
-        let (mut scan, mut all, mut listing) = (Scan::new(peek, limit), Vec::new(), None);
+        let (mut scan, mut all, mut listing) = (PeekScan::new(peek, limit), Vec::new(), None);
         while !scan.is_done() || (self.follow && scan.left > 0) {
             if scan.at_end {
                 tokio::time::sleep(FOLLOW_PAUSE).await;
             }
             let messages = scan.next(client).await?;
             match shared.output {
-                Output::Table => list(&mut listing, &messages),
-                Output::Json if self.follow => {
+                OutputFormat::Table => list(&mut listing, &messages),
+                OutputFormat::Json if self.follow => {
                     messages.iter().for_each(|it| print::json(&json!(it).to_string()));
                 }
-                Output::Json => all.extend(messages),
+                OutputFormat::Json => all.extend(messages),
             }
         }
         if !self.follow {
@@ -159,14 +168,14 @@ const COLUMNS: [Column; 11] = [
 ];
 
 /// Prints the columns that have had a value. A new column starts a new table.
-fn list(listing: &mut Option<(Vec<&'static str>, Table)>, messages: &[Message]) {
-    let (shown, table) = listing.get_or_insert_with(|| (Vec::new(), Table::new(&[])));
+fn list(listing: &mut Option<(Vec<&'static str>, TerminalTable)>, messages: &[Message]) {
+    let (shown, table) = listing.get_or_insert_with(|| (Vec::new(), TerminalTable::new(&[])));
     let is_used = |(name, value): &Column| {
         shown.contains(name) || messages.iter().any(|it| value(it).is_some())
     };
     let (names, values): (Vec<_>, Vec<_>) = COLUMNS.into_iter().filter(is_used).unzip();
     if names != *shown {
-        (*table, *shown) = (Table::new(&names), names);
+        (*table, *shown) = (TerminalTable::new(&names), names);
     }
     let row = |message| Vec::from_iter(values.iter().map(|value| cell(value(message))));
     print::lines(table.lines(messages.iter().map(row)));

@@ -3,7 +3,7 @@
 //! The macros replace the standard ones in this crate, because those panic on a closed pipe.
 
 use node_client::flatten;
-use node_client::terminal::{Table, escape, escape_json};
+use node_client::terminal::{TerminalTable, escape, escape_json};
 use serde_json::Value;
 
 macro_rules! print {
@@ -33,7 +33,7 @@ pub(crate) fn table<const N: usize>(
     header: [&str; N],
     rows: impl IntoIterator<Item = [String; N]>,
 ) -> Vec<String> {
-    Table::new(&header).lines(rows)
+    TerminalTable::new(&header).lines(rows)
 }
 
 /// A table that follows other output.

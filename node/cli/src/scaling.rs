@@ -1,17 +1,17 @@
 //! `millrace scaling`: Auto Scaling groups from the command line.
 
 use clap::Subcommand;
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use crate::access::{Shared, items};
-use crate::manage::{Create, Delete, SCALING_GROUP};
+use crate::access::{SharedAccessFlags, items};
+use crate::manage::{CreateFlags, DeleteFlags, SCALING_GROUP};
 use crate::print::table;
 
 /// The subcommands of `scaling`.
 #[derive(Subcommand, Debug)]
-pub enum Scaling {
+pub enum ScalingCommand {
     /// List the groups in the region, with their capacities.
     List,
     /// Show a group's capacity, workers and policies, and the reason for each change.
@@ -23,7 +23,7 @@ pub enum Scaling {
     Create {
         /// The name and further settings.
         #[command(flatten)]
-        create: Create,
+        create: CreateFlags,
         /// A back end that the nodes have as a --scaling-template.
         #[arg(long)]
         template: String,
@@ -35,24 +35,26 @@ pub enum Scaling {
         max: u32,
     },
     /// Stop a group's workers, and delete the group.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Scaling {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl ScalingCommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let connection = &mut shared.target.client(env).await?;
         let mut groups = match self {
-            Scaling::Show { group: Some(name) } => {
+            ScalingCommand::Show { group: Some(name) } => {
                 vec![SCALING_GROUP.describe(connection, name).await?]
             }
-            Scaling::Show { group: None } => all(connection).await?,
-            Scaling::List => return list(connection, shared).await,
-            Scaling::Create { create, template, min, max } => {
+            ScalingCommand::Show { group: None } => all(connection).await?,
+            ScalingCommand::List => return list(connection, shared).await,
+            ScalingCommand::Create { create, template, min, max } => {
                 let template = json!({ "LaunchTemplateName": template });
                 let input = json!({ "LaunchTemplate": template, "MinSize": min, "MaxSize": max });
                 return SCALING_GROUP.create(connection, shared, create, input).await;
             }
-            Scaling::Delete(flags) => return SCALING_GROUP.delete(connection, shared, flags).await,
+            ScalingCommand::Delete(flags) => {
+                return SCALING_GROUP.delete(connection, shared, flags).await;
+            }
         };
         for group in &mut groups {
             for (operation, list) in [
@@ -68,12 +70,12 @@ impl Scaling {
     }
 }
 
-async fn all(connection: &mut Connection) -> anyhow::Result<Vec<Value>> {
+async fn all(connection: &mut ApiConnection) -> anyhow::Result<Vec<Value>> {
     let found = describe(connection, "DescribeAutoScalingGroups", None).await?;
     Ok(items(&found["AutoScalingGroups"]).cloned().collect())
 }
 
-async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+async fn list(connection: &mut ApiConnection, shared: &SharedAccessFlags) -> anyhow::Result<()> {
     let groups = all(connection).await?;
     let rows = groups.iter().map(|group| {
         [
@@ -89,7 +91,7 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
 
 /// The service's limits make each of these lists fit on one page.
 async fn describe(
-    connection: &mut Connection,
+    connection: &mut ApiConnection,
     operation: &str,
     only: Option<(&str, &str)>,
 ) -> anyhow::Result<Value> {

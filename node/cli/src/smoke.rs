@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use anyhow::Context;
 use clap::Args;
 use futures::future::BoxFuture;
-use node_client::{Connection, Target};
+use node_client::{ApiConnection, ApiTarget};
 use raft::env::Env;
 use serde_json::{Value, json};
 
@@ -17,10 +17,10 @@ const WAIT_SECONDS: u32 = 10;
 
 /// Flags of `smoke`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct SmokeFlags {
     /// The endpoint to test.
     #[command(flatten)]
-    pub target: Target,
+    pub target: ApiTarget,
 }
 
 /// Creates a queue of its own, sends, receives and deletes a message, and deletes the queue. Prints
@@ -28,11 +28,11 @@ pub struct Flags {
 ///
 /// # Errors
 /// If a step fails, or the received message differs from the one sent.
-pub fn run<'a>(env: &'a Env, flags: &'a Flags) -> BoxFuture<'a, anyhow::Result<()>> {
+pub fn run<'a>(env: &'a Env, flags: &'a SmokeFlags) -> BoxFuture<'a, anyhow::Result<()>> {
     Box::pin(smoke(env, flags))
 }
 
-async fn smoke(env: &Env, flags: &Flags) -> anyhow::Result<()> {
+async fn smoke(env: &Env, flags: &SmokeFlags) -> anyhow::Result<()> {
     let mut client = Client(flags.target.connect(env).await?);
     let name = format!("millrace-smoke-{:016x}", env.random.next_u64());
     let queue = client.call("CreateQueue", json!({ "QueueName": name })).await?;
@@ -62,16 +62,16 @@ async fn send_and_receive(client: &mut Client, queue: &str, body: &str) -> anyho
 }
 
 /// Prints how long each call took.
-struct Client(Connection);
+struct Client(ApiConnection);
 
 impl Client {
     async fn call(&mut self, operation: &str, input: Value) -> anyhow::Result<Value> {
-        let begun = Instant::now();
-        let answer = tokio::time::timeout(CALL_TIMEOUT, self.0.ask(operation, &input))
+        let started_at = Instant::now();
+        let answer = tokio::time::timeout(CALL_TIMEOUT, self.0.call_sqs(operation, &input))
             .await
             .with_context(|| format!("{operation}: request timed out"))?
             .with_context(|| format!("{operation} failed"))?;
-        println!("{operation:<15} {:>6} ms", begun.elapsed().as_millis());
+        println!("{operation:<15} {:>6} ms", started_at.elapsed().as_millis());
         Ok(answer)
     }
 }

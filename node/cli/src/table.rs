@@ -6,12 +6,12 @@ use node_client::text;
 use raft::env::Env;
 use serde_json::json;
 
-use crate::access::Shared;
-use crate::manage::{Create, Delete, TABLE};
+use crate::access::SharedAccessFlags;
+use crate::manage::{CreateFlags, DeleteFlags, TABLE};
 
 /// The subcommands of `table`.
 #[derive(Subcommand, Debug)]
-pub enum Table {
+pub enum TableSubcommand {
     /// List the tables in the region.
     List,
     /// Show a table's keys, indexes and size.
@@ -23,27 +23,27 @@ pub enum Table {
     Create {
         /// The name and further settings.
         #[command(flatten)]
-        create: Create,
+        create: CreateFlags,
         /// The name of the partition key, which is a string.
         #[arg(long, default_value = "id")]
         key: String,
     },
     /// Delete a table and its items.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Table {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl TableSubcommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let client = &mut shared.target.client(env).await?;
         match self {
-            Table::List => {
+            TableSubcommand::List => {
                 let token = ["LastEvaluatedTableName", "ExclusiveStartTableName"];
                 let names = client.list(DYNAMODB, "ListTables", "TableNames", token).await?;
                 shared.print(&json!(names), names.iter().map(|name| text(name).to_owned()));
                 Ok(())
             }
-            Table::Show { table } => TABLE.show(client, shared, table).await,
-            Table::Create { create, key } => {
+            TableSubcommand::Show { table } => TABLE.show(client, shared, table).await,
+            TableSubcommand::Create { create, key } => {
                 let defaults = json!({
                     "BillingMode": "PAY_PER_REQUEST",
                     "KeySchema": [{ "AttributeName": key, "KeyType": "HASH" }],
@@ -51,7 +51,7 @@ impl Table {
                 });
                 TABLE.create(client, shared, create, defaults).await
             }
-            Table::Delete(delete) => TABLE.delete(client, shared, delete).await,
+            TableSubcommand::Delete(delete) => TABLE.delete(client, shared, delete).await,
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, ensure};
-use raft::env::tls::{Role, role_name};
+use raft::env::tls::{CertificateRole, role_name};
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,
@@ -19,26 +19,26 @@ const SELF_SIGNED_DAYS: u32 = 3_650;
 const AUTHORITY: &str = "ca";
 
 /// A CA and its key.
-pub struct Ca {
+pub struct CertificateAuthority {
     cluster: String,
     certificate: String,
     issuer: Issuer<'static, KeyPair>,
 }
 
 /// A certificate to issue. One without a role is a server certificate for the AWS API.
-pub struct Leaf<'a> {
+pub struct LeafCertificate<'a> {
     /// Host names and IP addresses.
     pub hosts: &'a [String],
-    pub roles: &'a [Role],
+    pub roles: &'a [CertificateRole],
     pub days: u32,
 }
 
-impl Ca {
+impl CertificateAuthority {
     /// Creates the CA of a new cluster.
     ///
     /// # Errors
     /// If the cluster's name is not valid in a DNS name.
-    pub fn new(cluster: &str, days: u32) -> anyhow::Result<Ca> {
+    pub fn new(cluster: &str, days: u32) -> anyhow::Result<CertificateAuthority> {
         let is_label = |label: &str| {
             let is_good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
             !label.is_empty() && label.len() <= 63 && label.chars().all(is_good)
@@ -55,19 +55,27 @@ impl Ca {
         params.distinguished_name.push(DnType::CommonName, name);
         let key = KeyPair::generate()?;
         let certificate = params.self_signed(&key)?.pem();
-        Ok(Ca { cluster: cluster.to_owned(), certificate, issuer: Issuer::new(params, key) })
+        Ok(CertificateAuthority {
+            cluster: cluster.to_owned(),
+            certificate,
+            issuer: Issuer::new(params, key),
+        })
     }
 
     /// Loads a CA from its certificate and key.
     ///
     /// # Errors
-    /// If the CA was not created by [`Ca::new`].
-    pub fn read(certificate: String, key: &str) -> anyhow::Result<Ca> {
+    /// If the CA was not created by [`CertificateAuthority::new`].
+    pub fn read(certificate: String, key: &str) -> anyhow::Result<CertificateAuthority> {
         let cluster = cluster_of(&certificate).context(
             "ca.crt was not created by `millrace certs ca`; ask that CA to sign your certificates",
         )?;
         let key = KeyPair::from_pem(key).context("ca.key contains no key")?;
-        Ok(Ca { cluster, issuer: Issuer::from_ca_cert_pem(&certificate, key)?, certificate })
+        Ok(CertificateAuthority {
+            cluster,
+            issuer: Issuer::from_ca_cert_pem(&certificate, key)?,
+            certificate,
+        })
     }
 
     /// The CA's certificate, as PEM.
@@ -84,20 +92,20 @@ impl Ca {
     /// # Errors
     /// If the host is neither a name nor an address.
     pub fn issue_server(&self, host: &str, days: u32) -> anyhow::Result<(String, String)> {
-        self.issue(&Leaf { hosts: &[host.to_owned()], roles: &[], days })
+        self.issue(&LeafCertificate { hosts: &[host.to_owned()], roles: &[], days })
     }
 
     /// Issues a certificate and its key.
     ///
     /// # Errors
     /// If a host is neither a name nor an address.
-    pub fn issue(&self, leaf: &Leaf<'_>) -> anyhow::Result<(String, String)> {
+    pub fn issue(&self, leaf: &LeafCertificate<'_>) -> anyhow::Result<(String, String)> {
         let mut names = leaf.hosts.to_vec();
         let mut uses = Vec::new();
         if !leaf.roles.is_empty() {
             uses.push(ExtendedKeyUsagePurpose::ClientAuth);
         }
-        if leaf.roles.is_empty() || leaf.roles.contains(&Role::Node) {
+        if leaf.roles.is_empty() || leaf.roles.contains(&CertificateRole::Node) {
             uses.push(ExtendedKeyUsagePurpose::ServerAuth);
         }
         names.extend(leaf.roles.iter().map(|role| role_name(role.name(), &self.cluster)));

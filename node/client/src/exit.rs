@@ -1,4 +1,4 @@
-//! Exit codes. An error carries its code as a [`Failure`], either as its cause or as its context.
+//! Exit codes. An error carries its code as a [`ExitFailure`], either as its cause or as its context.
 
 /// The part of `millrace --help` that lists the codes.
 pub const HELP: &str = "Exit codes:
@@ -16,7 +16,7 @@ pub const HELP: &str = "Exit codes:
 
 /// A kind of failure that scripts can tell from others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Exit {
+pub enum ExitKind {
     Other = 1,
     Usage = 2,
     Unserved = 3,
@@ -33,18 +33,18 @@ pub enum Exit {
 /// A message with an exit code.
 #[derive(Debug, thiserror::Error)]
 #[error("{message}")]
-pub struct Failure {
-    pub(crate) exit: Exit,
+pub struct ExitFailure {
+    pub(crate) exit: ExitKind,
     message: String,
 }
 
-impl Exit {
-    pub fn because(self, message: impl Into<String>) -> Failure {
-        Failure { exit: self, message: message.into() }
+impl ExitKind {
+    pub fn with_message(self, message: impl Into<String>) -> ExitFailure {
+        ExitFailure { exit: self, message: message.into() }
     }
 }
 
 /// An error that ends the process as an invalid command line does.
 pub fn usage(message: &str) -> anyhow::Error {
-    Exit::Usage.because(message).into()
+    ExitKind::Usage.with_message(message).into()
 }

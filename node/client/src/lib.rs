@@ -1,4 +1,4 @@
-//! A small AWS client, for the command line, SQL and the runners. Start at [`Target`].
+//! A small AWS client, for the command line, SQL and the runners. Start at [`ApiTarget`].
 //!
 //! The crate also has what those programs share as processes: exit codes, safe terminal output,
 //! signals, child processes and a CA. It has no commands.
@@ -14,8 +14,8 @@ pub mod terminal;
 mod time;
 
 pub use connection::{
-    ANSWER_BYTES_MAX, Connection, ServiceError, Target, beside, elements, exit_of, flatten,
-    has_code, in_time, is_not_found, report, text,
+    ANSWER_BYTES_MAX, ApiConnection, ApiTarget, ServiceError, elements, exit_of, flatten, has_code,
+    is_not_found, report, sibling_arn, text, with_timeout,
 };
 pub use signals::stop_on_signal;
 pub use time::parse_time;

@@ -9,29 +9,32 @@ use tokio::time::Instant;
 use crate::terminal::note;
 
 /// The pause between lines that differ.
-const NEWS_PAUSE: Duration = Duration::from_secs(2);
+const CHANGED_LINE_PAUSE: Duration = Duration::from_secs(2);
 /// The pause between identical lines.
-const SAME_PAUSE: Duration = Duration::from_secs(30);
+const SAME_LINE_PAUSE: Duration = Duration::from_secs(30);
 
 /// Shows progress on standard error.
 #[derive(Default)]
-pub struct Progress {
+pub struct ProgressDisplay {
     bar: Option<ProgressBar>,
-    most: u64,
+    total: u64,
     printed: Option<(Instant, String)>,
 }
 
-impl Progress {
+impl ProgressDisplay {
     /// Prints no line for work that ends soon.
-    pub fn delayed() -> Progress {
-        Progress { printed: Some((Instant::now(), String::new())), ..Progress::default() }
+    pub fn delayed() -> ProgressDisplay {
+        ProgressDisplay {
+            printed: Some((Instant::now(), String::new())),
+            ..ProgressDisplay::default()
+        }
     }
 
     /// Reports that `left` items of `what` remain.
-    pub fn left(&mut self, left: u64, what: &str) {
-        self.most = self.most.max(left);
+    pub fn set_remaining(&mut self, left: u64, label: &str) {
+        self.total = self.total.max(left);
         if !std::io::stderr().is_terminal() {
-            self.say(format!("{left} of {} left: {what}", self.most));
+            self.print_line(format!("{left} of {} left: {label}", self.total));
             return;
         }
         let bar = self.bar.get_or_insert_with(|| {
@@ -39,16 +42,16 @@ impl Progress {
             let style = ProgressStyle::with_template("{wide_bar} {pos}/{len} {msg}");
             bar.with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
         });
-        bar.set_length(self.most);
-        bar.set_position(self.most - left);
-        bar.set_message(what.to_owned());
+        bar.set_length(self.total);
+        bar.set_position(self.total - left);
+        bar.set_message(label.to_owned());
     }
 
     /// Prints a line, unless another one was printed just now.
-    pub fn say(&mut self, line: String) {
+    pub fn print_line(&mut self, line: String) {
         let now = Instant::now();
         let is_due = self.printed.as_ref().is_none_or(|(at, before)| {
-            let pause = if *before == line { SAME_PAUSE } else { NEWS_PAUSE };
+            let pause = if *before == line { SAME_LINE_PAUSE } else { CHANGED_LINE_PAUSE };
             now.duration_since(*at) >= pause
         });
         if is_due {

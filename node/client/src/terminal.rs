@@ -2,18 +2,18 @@
 
 use std::io::{ErrorKind, Write};
 
-use crate::exit::Exit;
+use crate::exit::ExitKind;
 
 /// Writes to standard output, and ends the process if that fails.
 pub fn write(text: &str) {
     match std::io::stdout().write_all(text.as_bytes()) {
         Ok(()) => {}
         Err(error) if error.kind() == ErrorKind::BrokenPipe => {
-            std::process::exit(Exit::ClosedPipe as i32)
+            std::process::exit(ExitKind::ClosedPipe as i32)
         }
         Err(error) => {
             note(&format!("millrace: cannot write the output: {error}"));
-            std::process::exit(Exit::Other as i32)
+            std::process::exit(ExitKind::Other as i32)
         }
     }
 }
@@ -55,15 +55,15 @@ pub fn escape_json(encoded: &str) -> String {
 }
 
 /// A table whose rows may come in batches. Columns only grow.
-pub struct Table {
+pub struct TerminalTable {
     header: Option<Vec<String>>,
     widths: Vec<usize>,
 }
 
-impl Table {
+impl TerminalTable {
     /// A table with these column names.
-    pub fn new(header: &[&str]) -> Table {
-        Table {
+    pub fn new(header: &[&str]) -> TerminalTable {
+        TerminalTable {
             header: Some(header.iter().map(|name| name.to_string()).collect()),
             widths: vec![0; header.len()],
         }

@@ -11,5 +11,5 @@ pub mod metrics;
 mod placement;
 mod workers;
 
-pub use lifecycle::{Handle, open_store, run};
+pub use lifecycle::{NodeHandle, open_store, run};
 pub use placement::candidates::CatalogHandler;

@@ -19,13 +19,18 @@ pub trait KeyService: Send + Sync {
     /// Resolves a key id, key ARN, alias or alias ARN to a key's ARN, in an account and a region.
     /// An AWS managed key, such as `alias/aws/sqs`, is created on first use. Neither the key's
     /// state nor any policy is checked.
-    fn resolve<'a>(&'a self, account: &'a str, region: &'a str, id: &'a str) -> Asked<'a, String>;
+    fn resolve<'a>(
+        &'a self,
+        account: &'a str,
+        region: &'a str,
+        id: &'a str,
+    ) -> KeyFuture<'a, String>;
 
     /// Makes a data key. The requester needs `kms:GenerateDataKey`.
-    fn generate_data_key<'a>(&'a self, usage: KeyUse<'a>) -> Asked<'a, DataKey>;
+    fn generate_data_key<'a>(&'a self, usage: KeyUse<'a>) -> KeyFuture<'a, DataKey>;
 
     /// Decrypts [`DataKey::wrapped`]. The requester needs `kms:Decrypt`.
-    fn decrypt<'a>(&'a self, usage: KeyUse<'a>, wrapped: &'a [u8]) -> Asked<'a, DataKey>;
+    fn decrypt<'a>(&'a self, usage: KeyUse<'a>, wrapped: &'a [u8]) -> KeyFuture<'a, DataKey>;
 
     /// How the service of this name in ARNs uses data keys. `None` if it seals nothing.
     fn sealing_rules(&self, service: &str) -> Option<SealingRules>;
@@ -41,7 +46,7 @@ pub struct SealingRules {
 }
 
 /// The future result of a [`KeyService`] call.
-pub type Asked<'a, T> = BoxFuture<'a, Result<T, KeyError>>;
+pub type KeyFuture<'a, T> = BoxFuture<'a, Result<T, KeyError>>;
 
 /// Who uses a key, and for what.
 #[derive(Clone, Copy)]
@@ -90,9 +95,9 @@ pub enum KeyError {
 
 /// A handle to the node's [`KeyService`], which is set after startup. Workers may keep a clone.
 #[derive(Clone, Default)]
-pub struct KmsHandle(Arc<OnceLock<Arc<dyn KeyService>>>);
+pub struct KeyServiceHandle(Arc<OnceLock<Arc<dyn KeyService>>>);
 
-impl KmsHandle {
+impl KeyServiceHandle {
     /// Sets the implementation. Only the first call counts.
     pub fn provide(&self, service: Arc<dyn KeyService>) {
         let _ = self.0.set(service);

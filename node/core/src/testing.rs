@@ -14,11 +14,11 @@ use std::time::Duration;
 use bytes::Bytes;
 use prost::Message;
 use raft::command::queue::{
-    Configure, QueueAnswer, QueueCommand, QueueOp, QueueReply, Send, SendEntry,
+    ConfigureQueue, QueueAnswer, QueueCommand, QueueOp, QueueReply, SendEntry, SendMessages,
 };
 use raft::env::{Clock, Env};
-use raft::group::{Group, Timing};
-use raft::groups::{Groups, GroupsOptions, InitialMembers, Origin};
+use raft::group::{Group, RaftTiming};
+use raft::groups::{Groups, GroupsOptions, InitialMembers, ReplicaOrigin};
 use raft::machine::MachineKind;
 use raft::peers::Peers;
 use raft::peers::snapshot::SnapshotOptions;
@@ -26,36 +26,36 @@ use raft::store::{BlobOptions, MemoryStore};
 use raft::types::{GroupId, Millis, NodeId};
 use raft::wal::WalOptions;
 
-const ME: NodeId = NodeId(1);
+const NODE_ID: NodeId = NodeId(1);
 /// The retention period of the queues that [`open`] creates.
 pub const RETENTION_MS: u64 = 60_000;
 /// The limit on a test's waits, so that a failing test ends.
 pub const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A manual clock that starts at 1 s.
-pub struct Hand(AtomicU64);
+pub struct HandSetClock(AtomicU64);
 
-impl Hand {
+impl HandSetClock {
     /// Sets the time.
     pub fn set(&self, now_ms: u64) {
         self.0.store(now_ms, Ordering::Relaxed);
     }
 }
 
-impl Clock for Hand {
+impl Clock for HandSetClock {
     fn now(&self) -> Millis {
         Millis(self.0.load(Ordering::Relaxed))
     }
 }
 
 /// Starts a node with no groups.
-pub fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
-    let clock = Arc::new(Hand(AtomicU64::new(1_000)));
+pub fn start(dir: &Path) -> (Arc<HandSetClock>, Arc<Groups>) {
+    let clock = Arc::new(HandSetClock(AtomicU64::new(1_000)));
     let env = Env { clock: clock.clone(), ..Env::real().unwrap() };
-    let peers = Peers::new(env.clone(), ME);
+    let peers = Peers::new(env.clone(), NODE_ID);
     peers.set_cluster("test");
     let options = GroupsOptions {
-        timing: Timing { heartbeat_ms: 100, election_min_ms: 200, election_max_ms: 400 },
+        timing: RaftTiming { heartbeat_ms: 100, election_min_ms: 200, election_max_ms: 400 },
         checkpoint_bytes: 1 << 20,
         wal: WalOptions::default(),
         blobs: BlobOptions::default(),
@@ -67,9 +67,9 @@ pub fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
 
 /// Opens a queue partition with one replica, and waits until that replica leads.
 pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
-    let initial = InitialMembers { members: BTreeSet::from([ME]), first: true };
-    let origin = Origin::Bootstrap(initial);
-    let opened = groups.open(GroupId(id), MachineKind::Queue, &[ME], None, origin);
+    let initial = InitialMembers { members: BTreeSet::from([NODE_ID]), first: true };
+    let origin = ReplicaOrigin::Bootstrap(initial);
+    let opened = groups.open(GroupId(id), MachineKind::Queue, &[NODE_ID], None, origin);
     let group = opened.await.unwrap();
     let leads = async {
         while !group.leads_with_lease() {
@@ -81,7 +81,8 @@ pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
         }
     };
     tokio::time::timeout(TIMEOUT, leads).await.unwrap();
-    let configure = Configure { version: 1, retention_ms: RETENTION_MS, ..Configure::default() };
+    let configure =
+        ConfigureQueue { version: 1, retention_ms: RETENTION_MS, ..ConfigureQueue::default() };
     propose(&group, QueueOp::Configure(configure)).await;
     group
 }
@@ -99,5 +100,5 @@ pub async fn send(group: &Group, messages: usize, message_group: &str) {
     let entry =
         SendEntry { body: "m".into(), group: message_group.to_owned(), ..SendEntry::default() };
     let entries = vec![entry; messages];
-    propose(group, QueueOp::Send(Send { entries })).await;
+    propose(group, QueueOp::Send(SendMessages { entries })).await;
 }

@@ -15,7 +15,7 @@ const FIELDS_MAX: usize = 6;
 /// The category of an event. Each kind has its own bounds, so it cannot displace the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Kind {
+pub enum JournalKind {
     /// A node started, stopped, became unreachable or came back.
     Node,
     /// A group has a new leader.
@@ -40,56 +40,58 @@ pub enum Kind {
     Journal,
 }
 
-impl Kind {
+impl JournalKind {
     /// Every kind, in the order of declaration.
-    pub const ALL: [Kind; 11] = [
-        Kind::Node,
-        Kind::Leader,
-        Kind::Move,
-        Kind::Quarantine,
-        Kind::Throttle,
-        Kind::Worker,
-        Kind::Admin,
-        Kind::Api,
-        Kind::Unsigned,
-        Kind::Denied,
-        Kind::Journal,
+    pub const ALL: [JournalKind; 11] = [
+        JournalKind::Node,
+        JournalKind::Leader,
+        JournalKind::Move,
+        JournalKind::Quarantine,
+        JournalKind::Throttle,
+        JournalKind::Worker,
+        JournalKind::Admin,
+        JournalKind::Api,
+        JournalKind::Unsigned,
+        JournalKind::Denied,
+        JournalKind::Journal,
     ];
 
     /// The name that users see. It is also part of the stored key, so it must not change.
     pub fn name(self) -> &'static str {
         match self {
-            Kind::Node => "node",
-            Kind::Leader => "leader",
-            Kind::Move => "move",
-            Kind::Quarantine => "quarantine",
-            Kind::Throttle => "throttle",
-            Kind::Worker => "worker",
-            Kind::Admin => "admin",
-            Kind::Api => "api",
-            Kind::Unsigned => "unsigned",
-            Kind::Denied => "denied",
-            Kind::Journal => "journal",
+            JournalKind::Node => "node",
+            JournalKind::Leader => "leader",
+            JournalKind::Move => "move",
+            JournalKind::Quarantine => "quarantine",
+            JournalKind::Throttle => "throttle",
+            JournalKind::Worker => "worker",
+            JournalKind::Admin => "admin",
+            JournalKind::Api => "api",
+            JournalKind::Unsigned => "unsigned",
+            JournalKind::Denied => "denied",
+            JournalKind::Journal => "journal",
         }
     }
 }
 
-impl FromStr for Kind {
+impl FromStr for JournalKind {
     type Err = String;
 
-    fn from_str(name: &str) -> Result<Kind, String> {
-        let kind = Kind::ALL.into_iter().find(|kind| kind.name() == name);
-        kind.ok_or_else(|| format!("expected one of: {}", Kind::ALL.map(Kind::name).join(", ")))
+    fn from_str(name: &str) -> Result<JournalKind, String> {
+        let kind = JournalKind::ALL.into_iter().find(|kind| kind.name() == name);
+        kind.ok_or_else(|| {
+            format!("expected one of: {}", JournalKind::ALL.map(JournalKind::name).join(", "))
+        })
     }
 }
 
 /// One entry of the journal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Event {
+pub struct JournalEvent {
     /// Milliseconds since the Unix epoch, by the system clock that also stamps the node's log.
     pub time_ms: u64,
     /// The event's category.
-    pub kind: Kind,
+    pub kind: JournalKind,
     /// What happened, such as `elected` or `CreateQueue`.
     pub action: String,
     /// What it happened to, such as a resource or a node. May be empty.
@@ -98,10 +100,10 @@ pub struct Event {
     pub fields: BTreeMap<String, String>,
 }
 
-impl Event {
-    pub(crate) fn now(kind: Kind) -> Event {
+impl JournalEvent {
+    pub(crate) fn now(kind: JournalKind) -> JournalEvent {
         let since_epoch = std::time::UNIX_EPOCH.elapsed().unwrap_or_default();
-        Event {
+        JournalEvent {
             time_ms: u64::try_from(since_epoch.as_millis()).unwrap_or(u64::MAX),
             kind,
             action: String::new(),
@@ -111,7 +113,7 @@ impl Event {
     }
 
     /// Sets the action and the subject. Long strings are truncated.
-    pub fn of(mut self, action: &str, subject: impl Display) -> Event {
+    pub fn of(mut self, action: &str, subject: impl Display) -> JournalEvent {
         self.action = printable(action, VALUE_BYTES_MAX);
         self.subject = printable(&subject.to_string(), SUBJECT_BYTES_MAX);
         self
@@ -119,7 +121,7 @@ impl Event {
 
     /// Adds a field, unless there are six already. A long value is truncated. Never pass a message
     /// body or a secret.
-    pub fn with(mut self, name: &'static str, value: impl Display) -> Event {
+    pub fn with(mut self, name: &'static str, value: impl Display) -> JournalEvent {
         if self.fields.len() < FIELDS_MAX {
             let value = printable(&value.to_string(), VALUE_BYTES_MAX);
             self.fields.insert(name.to_owned(), value);
@@ -141,11 +143,11 @@ fn printable(string: &str, bytes_max: usize) -> String {
 
 /// Selects events.
 #[derive(Clone, Debug)]
-pub struct Filter {
-    /// The range of [`Event::time_ms`].
+pub struct JournalFilter {
+    /// The range of [`JournalEvent::time_ms`].
     pub time_ms: std::ops::Range<u64>,
     /// The kinds to return. Empty means all.
-    pub kinds: Vec<Kind>,
+    pub kinds: Vec<JournalKind>,
     /// A string that the subject must contain.
     pub subject: String,
     /// The subject must equal one of these, unless there are none.
@@ -154,12 +156,12 @@ pub struct Filter {
     pub limit: usize,
 }
 
-impl Filter {
-    pub(crate) fn includes(&self, kind: Kind) -> bool {
+impl JournalFilter {
+    pub(crate) fn includes(&self, kind: JournalKind) -> bool {
         self.kinds.is_empty() || self.kinds.contains(&kind)
     }
 
-    pub(crate) fn matches(&self, event: &Event) -> bool {
+    pub(crate) fn matches(&self, event: &JournalEvent) -> bool {
         self.time_ms.contains(&event.time_ms)
             && event.subject.contains(&self.subject)
             && (self.subjects.is_empty() || self.subjects.contains(&event.subject))

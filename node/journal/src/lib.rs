@@ -23,8 +23,8 @@ mod supervisor;
 #[cfg(test)]
 mod tests;
 
-pub use event::{Event, Filter, Kind};
-use supervisor::{Message, Supervisor};
+pub use event::{JournalEvent, JournalFilter, JournalKind};
+use supervisor::{JournalRequest, JournalSupervisor};
 
 /// Events of one kind that may wait for the next write. This bounds the cost of a storm.
 const QUEUED_MAX: u64 = 500;
@@ -38,7 +38,7 @@ pub struct Journal(Option<Arc<Handle>>);
 
 struct Handle {
     /// Bounded by `Counters::queued` and `reads`.
-    queue: mpsc::Sender<Message>,
+    queue: mpsc::Sender<JournalRequest>,
     reads: Arc<Semaphore>,
     counters: Arc<Counters>,
 }
@@ -46,8 +46,8 @@ struct Handle {
 /// Shared with the supervisor. The arrays are indexed by kind.
 #[derive(Default)]
 struct Counters {
-    queued: [AtomicU64; Kind::ALL.len()],
-    dropped: [AtomicU64; Kind::ALL.len()],
+    queued: [AtomicU64; JournalKind::ALL.len()],
+    dropped: [AtomicU64; JournalKind::ALL.len()],
     written: AtomicU64,
     resets: AtomicU64,
     disk_bytes: AtomicU64,
@@ -55,7 +55,7 @@ struct Counters {
 
 /// A journal's metrics. Counts start at zero with the process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Stats {
+pub struct JournalStats {
     /// Events written to disk.
     pub written: u64,
     /// Events lost because the queue was full or a write failed.
@@ -86,7 +86,7 @@ impl Journal {
     pub fn start(directory: PathBuf, cipher: Cipher) -> io::Result<Journal> {
         let (queue, messages) = mpsc::channel();
         let counters = Arc::<Counters>::default();
-        let supervisor = Supervisor::new(directory, cipher, counters.clone());
+        let supervisor = JournalSupervisor::new(directory, cipher, counters.clone());
         let thread = std::thread::Builder::new().name("journal".to_owned());
         thread.spawn(move || supervisor.run(&messages))?;
         Ok(Journal(Some(Arc::new(Handle {
@@ -98,12 +98,12 @@ impl Journal {
 
     /// Queues an event without blocking. `describe` fills it in, and is not called if the event is
     /// dropped.
-    pub fn record(&self, kind: Kind, describe: impl FnOnce(Event) -> Event) {
+    pub fn record(&self, kind: JournalKind, describe: impl FnOnce(JournalEvent) -> JournalEvent) {
         let Some(handle) = &self.0 else { return };
         let Counters { queued, dropped, .. } = &*handle.counters;
         let reserve = |count| (count < QUEUED_MAX).then_some(count + 1);
         let is_queued = queued[kind as usize].fetch_update(Relaxed, Relaxed, reserve).is_ok()
-            && handle.queue.send(Message::Record(describe(Event::now(kind)))).is_ok();
+            && handle.queue.send(JournalRequest::Record(describe(JournalEvent::now(kind)))).is_ok();
         if !is_queued {
             dropped[kind as usize].fetch_add(1, Relaxed);
         }
@@ -113,12 +113,16 @@ impl Journal {
     ///
     /// # Errors
     /// See [`ReadError`].
-    pub async fn read(&self, filter: Filter, timeout: Duration) -> Result<Vec<Event>, ReadError> {
+    pub async fn read(
+        &self,
+        filter: JournalFilter,
+        timeout: Duration,
+    ) -> Result<Vec<JournalEvent>, ReadError> {
         let handle = self.0.as_ref().ok_or(ReadError::Unavailable)?;
         let reading = async {
             let permit = handle.reads.clone().acquire_owned().await.ok()?;
             let (reply, events) = oneshot::channel();
-            handle.queue.send(Message::Read(filter, reply, permit)).ok()?;
+            handle.queue.send(JournalRequest::Read(filter, reply, permit)).ok()?;
             events.await.ok()
         };
         let events = tokio::time::timeout(timeout, reading).await;
@@ -129,16 +133,16 @@ impl Journal {
     pub async fn close(&self, timeout: Duration) {
         let Some(handle) = &self.0 else { return };
         let (reply, closed) = oneshot::channel();
-        if handle.queue.send(Message::Close(reply)).is_ok() {
+        if handle.queue.send(JournalRequest::Close(reply)).is_ok() {
             drop(tokio::time::timeout(timeout, closed).await);
         }
     }
 
     /// Returns the current metrics without waiting for the journal's threads.
-    pub fn stats(&self) -> Stats {
-        self.0.as_ref().map_or_else(Stats::default, |handle| {
+    pub fn stats(&self) -> JournalStats {
+        self.0.as_ref().map_or_else(JournalStats::default, |handle| {
             let counters = &handle.counters;
-            Stats {
+            JournalStats {
                 written: counters.written.load(Relaxed),
                 dropped: counters.dropped.iter().map(|count| count.load(Relaxed)).sum(),
                 resets: counters.resets.load(Relaxed),

@@ -12,9 +12,9 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use std::{fs, io};
 
-use raft_env::encryption::{Cipher, Context, Purpose};
+use raft_env::encryption::{Cipher, CipherContext, CipherPurpose};
 
-use crate::{Event, Filter, Kind};
+use crate::{JournalEvent, JournalFilter, JournalKind};
 
 /// Databases that are kept for inspection after they were set aside.
 pub(crate) const SET_ASIDE_MAX: usize = 2;
@@ -28,7 +28,7 @@ const LOCK_RETRY_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The bounds of one database.
 #[derive(Clone, Copy)]
-pub(crate) struct Limits {
+pub(crate) struct JournalLimits {
     pub(crate) events_per_kind: u64,
     /// Counts values only.
     pub(crate) bytes_per_kind: usize,
@@ -36,13 +36,13 @@ pub(crate) struct Limits {
     pub(crate) disk_bytes: u64,
 }
 
-impl Limits {
-    pub(crate) const DEFAULT: Limits =
-        Limits { events_per_kind: 5_000, bytes_per_kind: 1 << 20, disk_bytes: 64 << 20 };
+impl JournalLimits {
+    pub(crate) const DEFAULT: JournalLimits =
+        JournalLimits { events_per_kind: 5_000, bytes_per_kind: 1 << 20, disk_bytes: 64 << 20 };
 }
 
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum StoreError {
+pub(crate) enum JournalError {
     /// The disk is full, the process has no file descriptors left, or the directory cannot be
     /// used. The database may be intact.
     #[error("{0}")]
@@ -51,42 +51,42 @@ pub(crate) enum StoreError {
     Damaged(String),
 }
 
-impl From<io::Error> for StoreError {
-    fn from(error: io::Error) -> StoreError {
+impl From<io::Error> for JournalError {
+    fn from(error: io::Error) -> JournalError {
         const ENFILE: i32 = 23;
         const EMFILE: i32 = 24;
         match (error.kind(), error.raw_os_error()) {
             (io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded, _)
             | (io::ErrorKind::ReadOnlyFilesystem, _)
-            | (_, Some(ENFILE | EMFILE)) => StoreError::Exhausted(error),
-            _ => StoreError::Damaged(error.to_string()),
+            | (_, Some(ENFILE | EMFILE)) => JournalError::Exhausted(error),
+            _ => JournalError::Damaged(error.to_string()),
         }
     }
 }
 
-impl From<sled::Error> for StoreError {
-    fn from(error: sled::Error) -> StoreError {
+impl From<sled::Error> for JournalError {
+    fn from(error: sled::Error) -> JournalError {
         match error {
             sled::Error::Io(error) => error.into(),
-            other => StoreError::Damaged(other.to_string()),
+            other => JournalError::Damaged(other.to_string()),
         }
     }
 }
 
-impl From<serde_json::Error> for StoreError {
-    fn from(error: serde_json::Error) -> StoreError {
-        StoreError::Damaged(format!("invalid event: {error}"))
+impl From<serde_json::Error> for JournalError {
+    fn from(error: serde_json::Error) -> JournalError {
+        JournalError::Damaged(format!("invalid event: {error}"))
     }
 }
 
 /// An open database.
-pub(crate) struct Store {
+pub(crate) struct JournalStore {
     db: sled::Db,
     cipher: Cipher,
     path: PathBuf,
-    limits: Limits,
+    limits: JournalLimits,
     /// Indexed by kind.
-    usage: [Usage; Kind::ALL.len()],
+    usage: [Usage; JournalKind::ALL.len()],
 }
 
 /// The stored events of one kind.
@@ -97,37 +97,41 @@ struct Usage {
     next_sequence: u64,
 }
 
-impl Store {
+impl JournalStore {
     /// Opens the current database, and creates it if there is none.
     pub(crate) fn open(
         directory: &Path,
-        limits: Limits,
+        limits: JournalLimits,
         cipher: Cipher,
-    ) -> Result<Store, StoreError> {
-        let mut numbers = numbers(directory).map_err(StoreError::Exhausted)?;
+    ) -> Result<JournalStore, JournalError> {
+        let mut numbers = numbers(directory).map_err(JournalError::Exhausted)?;
         let current = numbers.pop().unwrap_or(1);
-        Store::open_at(database_path(directory, current), limits, cipher)
+        JournalStore::open_at(database_path(directory, current), limits, cipher)
     }
 
     /// Sets the current database aside and creates an empty one.
     pub(crate) fn replace(
         directory: &Path,
-        limits: Limits,
+        limits: JournalLimits,
         cipher: Cipher,
-    ) -> Result<Store, StoreError> {
+    ) -> Result<JournalStore, JournalError> {
         let numbers = numbers(directory)?;
         for old in numbers.iter().rev().skip(SET_ASIDE_MAX) {
             let path = database_path(directory, *old);
             fs::remove_dir_all(&path).or_else(|_| fs::remove_file(&path))?;
         }
         let next = numbers.last().map_or(1, |current| current.saturating_add(1));
-        Store::open_at(database_path(directory, next), limits, cipher)
+        JournalStore::open_at(database_path(directory, next), limits, cipher)
     }
 
-    fn open_at(path: PathBuf, limits: Limits, cipher: Cipher) -> Result<Store, StoreError> {
+    fn open_at(
+        path: PathBuf,
+        limits: JournalLimits,
+        cipher: Cipher,
+    ) -> Result<JournalStore, JournalError> {
         let db = open_sled(&path)?;
-        let mut usage: [Usage; Kind::ALL.len()] = Default::default();
-        for (kind, usage) in Kind::ALL.into_iter().zip(&mut usage) {
+        let mut usage: [Usage; JournalKind::ALL.len()] = Default::default();
+        for (kind, usage) in JournalKind::ALL.into_iter().zip(&mut usage) {
             for row in db.scan_prefix(prefix(kind)) {
                 let (key, value) = row?;
                 usage.next_sequence = sequence(&key)? + 1;
@@ -135,11 +139,11 @@ impl Store {
                 usage.bytes += value.len();
             }
         }
-        Ok(Store { db, cipher, path, limits, usage })
+        Ok(JournalStore { db, cipher, path, limits, usage })
     }
 
     /// Appends events durably and evicts the oldest of their kinds. Returns the size on disk.
-    pub(crate) fn append(&mut self, events: &[Event]) -> Result<u64, StoreError> {
+    pub(crate) fn append(&mut self, events: &[JournalEvent]) -> Result<u64, JournalError> {
         for chunk in events.chunks(FLUSH_EVENTS) {
             chunk.iter().try_for_each(|event| self.insert(event))?;
             self.db.flush()?;
@@ -150,7 +154,7 @@ impl Store {
         Ok(self.db.size_on_disk()?)
     }
 
-    fn insert(&mut self, event: &Event) -> Result<(), StoreError> {
+    fn insert(&mut self, event: &JournalEvent) -> Result<(), JournalError> {
         let (usage, mut value) = (&mut self.usage[event.kind as usize], serde_json::to_vec(event)?);
         self.cipher.encrypt(context(usage.next_sequence), &mut value, 0);
         let prefix = prefix(event.kind);
@@ -162,7 +166,8 @@ impl Store {
         while usage.events > self.limits.events_per_kind || usage.bytes > self.limits.bytes_per_kind
         {
             let oldest = self.db.remove(key(usage.next_sequence - usage.events))?;
-            let oldest = oldest.ok_or_else(|| StoreError::Damaged("an event is missing".into()))?;
+            let oldest =
+                oldest.ok_or_else(|| JournalError::Damaged("an event is missing".into()))?;
             usage.events -= 1;
             usage.bytes -= oldest.len();
         }
@@ -171,7 +176,7 @@ impl Store {
 
     /// Copies the events into new files, because sled does not promise to reclaim space. The old
     /// files go first, to stay within the bound. A crash in between loses events.
-    fn rewrite(&mut self) -> Result<(), StoreError> {
+    fn rewrite(&mut self) -> Result<(), JournalError> {
         let rows = self.db.iter().collect::<Result<Vec<_>, _>>()?;
         fs::remove_dir_all(&self.path)?;
         self.db = open_sled(&self.path)?;
@@ -182,19 +187,19 @@ impl Store {
             self.db.flush()?;
         }
         match self.db.size_on_disk()? > self.limits.disk_bytes {
-            true => Err(StoreError::Damaged("too large even after a rewrite".into())),
+            true => Err(JournalError::Damaged("too large even after a rewrite".into())),
             false => Ok(()),
         }
     }
 
     /// Returns the newest events that match, oldest first.
-    pub(crate) fn read(&self, filter: &Filter) -> Result<Vec<Event>, StoreError> {
+    pub(crate) fn read(&self, filter: &JournalFilter) -> Result<Vec<JournalEvent>, JournalError> {
         let mut events = Vec::new();
         // The console polls, so only the events that may match are parsed.
         let quoted = filter.subjects.iter().map(serde_json::to_string);
         let quoted = quoted.collect::<Result<Vec<String>, _>>()?;
         let lacks_subject = |json: &str| !quoted.iter().any(|subject| json.contains(subject));
-        for kind in Kind::ALL.into_iter().filter(|kind| filter.includes(*kind)) {
+        for kind in JournalKind::ALL.into_iter().filter(|kind| filter.includes(*kind)) {
             let first = events.len();
             for row in self.db.scan_prefix(prefix(kind)).rev() {
                 if events.len() - first == filter.limit {
@@ -220,16 +225,16 @@ impl Store {
     }
 }
 
-fn sequence(key: &[u8]) -> Result<u64, StoreError> {
+fn sequence(key: &[u8]) -> Result<u64, JournalError> {
     let sequence = key.last_chunk().copied().map(u64::from_be_bytes);
-    sequence.ok_or_else(|| StoreError::Damaged("invalid key".into()))
+    sequence.ok_or_else(|| JournalError::Damaged("invalid key".into()))
 }
 
-fn context(sequence: u64) -> Context {
-    Context(Purpose::Journal, [sequence, 0, 0, 0])
+fn context(sequence: u64) -> CipherContext {
+    CipherContext(CipherPurpose::Journal, [sequence, 0, 0, 0])
 }
 
-fn prefix(kind: Kind) -> String {
+fn prefix(kind: JournalKind) -> String {
     format!("{}/", kind.name())
 }
 

@@ -14,8 +14,8 @@ use std::time::{Duration, Instant};
 use raft_env::encryption::Cipher;
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 
-use crate::store::{Limits, Store, StoreError};
-use crate::{Counters, Event, Filter, Kind};
+use crate::store::{JournalError, JournalLimits, JournalStore};
+use crate::{Counters, JournalEvent, JournalFilter, JournalKind};
 
 /// The shortest time between two writes, unless a read needs one sooner.
 const WRITE_INTERVAL: Duration = Duration::from_secs(1);
@@ -26,18 +26,18 @@ const RETRY_INTERVAL: Duration = Duration::from_secs(10);
 /// With this many abandoned threads still running, the journal stays off.
 pub(crate) const ABANDONED_MAX: usize = 3;
 
-pub(crate) enum Message {
-    Record(Event),
-    Read(Filter, oneshot::Sender<Vec<Event>>, OwnedSemaphorePermit),
+pub(crate) enum JournalRequest {
+    Record(JournalEvent),
+    Read(JournalFilter, oneshot::Sender<Vec<JournalEvent>>, OwnedSemaphorePermit),
     /// The sender is dropped when the database is closed.
     Close(oneshot::Sender<()>),
 }
 
-pub(crate) struct Supervisor {
+pub(crate) struct JournalSupervisor {
     directory: PathBuf,
     cipher: Cipher,
     counters: Arc<Counters>,
-    pub(crate) limits: Limits,
+    pub(crate) limits: JournalLimits,
     pub(crate) job_timeout: Duration,
     pub(crate) retry_interval: Duration,
     database: Option<Database>,
@@ -47,16 +47,20 @@ pub(crate) struct Supervisor {
     /// Set while the journal is failing.
     retry_at: Option<Instant>,
     /// The values of `Counters::dropped` that the journal's own events account for.
-    reported_drops: [u64; Kind::ALL.len()],
+    reported_drops: [u64; JournalKind::ALL.len()],
 }
 
-impl Supervisor {
-    pub(crate) fn new(directory: PathBuf, cipher: Cipher, counters: Arc<Counters>) -> Supervisor {
-        Supervisor {
+impl JournalSupervisor {
+    pub(crate) fn new(
+        directory: PathBuf,
+        cipher: Cipher,
+        counters: Arc<Counters>,
+    ) -> JournalSupervisor {
+        JournalSupervisor {
             directory,
             cipher,
             counters,
-            limits: Limits::DEFAULT,
+            limits: JournalLimits::DEFAULT,
             job_timeout: JOB_TIMEOUT,
             retry_interval: RETRY_INTERVAL,
             database: None,
@@ -68,7 +72,7 @@ impl Supervisor {
     }
 
     /// Runs until the journal is closed or all its handles are dropped.
-    pub(crate) fn run(mut self, messages: &Receiver<Message>) {
+    pub(crate) fn run(mut self, messages: &Receiver<JournalRequest>) {
         let (mut batch, mut write_at) = (Vec::new(), Instant::now());
         let _closed = loop {
             let message = match batch.is_empty() {
@@ -76,8 +80,8 @@ impl Supervisor {
                 false => messages.recv_timeout(write_at.saturating_duration_since(Instant::now())),
             };
             match message {
-                Ok(Message::Record(event)) => batch.push(event),
-                Ok(Message::Read(filter, reply, _permit)) => {
+                Ok(JournalRequest::Record(event)) => batch.push(event),
+                Ok(JournalRequest::Read(filter, reply, _permit)) => {
                     self.write(mem::take(&mut batch));
                     if let Some(events) = self.execute(move |store| store.read(&filter)) {
                         drop(reply.send(events));
@@ -87,7 +91,7 @@ impl Supervisor {
                     self.write(mem::take(&mut batch));
                     write_at = Instant::now() + WRITE_INTERVAL;
                 }
-                Ok(Message::Close(reply)) => break Some(reply),
+                Ok(JournalRequest::Close(reply)) => break Some(reply),
                 Err(RecvTimeoutError::Disconnected) => break None,
             }
         };
@@ -98,7 +102,7 @@ impl Supervisor {
     }
 
     /// Writes a batch, and an event for each kind that has lost events since the last write.
-    fn write(&mut self, mut batch: Vec<Event>) {
+    fn write(&mut self, mut batch: Vec<JournalEvent>) {
         if batch.is_empty() {
             return;
         }
@@ -108,10 +112,10 @@ impl Supervisor {
             counters.queued[*kind].fetch_sub(1, Relaxed);
         }
         let drops = counters.dropped.each_ref().map(|count| count.load(Relaxed));
-        for kind in Kind::ALL {
+        for kind in JournalKind::ALL {
             let count = drops[kind as usize] - self.reported_drops[kind as usize];
             if count > 0 {
-                let gap = Event::now(Kind::Journal).of("dropped", kind.name());
+                let gap = JournalEvent::now(JournalKind::Journal).of("dropped", kind.name());
                 batch.push(gap.with("count", count));
             }
         }
@@ -132,7 +136,7 @@ impl Supervisor {
     /// Runs a job on the database. If that is damaged or stuck, replaces it and retries once.
     pub(crate) fn execute<T: Send + 'static>(
         &mut self,
-        job: impl Fn(&mut Store) -> Result<T, StoreError> + Send + Sync + 'static,
+        job: impl Fn(&mut JournalStore) -> Result<T, JournalError> + Send + Sync + 'static,
     ) -> Option<T> {
         if self.retry_at.is_some_and(|at| Instant::now() < at) {
             return None;
@@ -143,7 +147,7 @@ impl Supervisor {
             self.attempt(move |store| job(store))
         };
         let result = match attempt() {
-            Err(StoreError::Damaged(_)) => attempt(),
+            Err(JournalError::Damaged(_)) => attempt(),
             result => result,
         };
         match (&result, self.retry_at) {
@@ -159,14 +163,14 @@ impl Supervisor {
 
     fn attempt<T: Send + 'static>(
         &mut self,
-        job: impl FnOnce(&mut Store) -> Result<T, StoreError> + Send + 'static,
-    ) -> Result<T, StoreError> {
+        job: impl FnOnce(&mut JournalStore) -> Result<T, JournalError> + Send + 'static,
+    ) -> Result<T, JournalError> {
         let timeout = self.job_timeout;
         let result = self.open().and_then(|database| database.call(job, timeout));
         if let Err(error) = &result {
             // sled rejects all further calls after an I/O error, so it has to be reopened.
             self.abandoned.extend(self.database.take().map(Database::stop));
-            if let StoreError::Damaged(reason) = error {
+            if let JournalError::Damaged(reason) = error {
                 self.damage.get_or_insert_with(|| reason.clone());
             }
         }
@@ -174,22 +178,22 @@ impl Supervisor {
     }
 
     /// Returns the database, after opening or replacing it if necessary.
-    fn open(&mut self) -> Result<&Database, StoreError> {
+    fn open(&mut self) -> Result<&Database, JournalError> {
         if let Some(database) = self.database.take() {
             return Ok(self.database.insert(database));
         }
         self.abandoned.retain(|thread| !thread.is_finished());
         if self.abandoned.len() >= ABANDONED_MAX {
-            return Err(StoreError::Exhausted(std::io::Error::other("too many stuck threads")));
+            return Err(JournalError::Exhausted(std::io::Error::other("too many stuck threads")));
         }
         let (directory, limits, damage) =
             (self.directory.clone(), self.limits, self.damage.clone());
         let cipher = self.cipher.clone();
         let (database, opened) = Database::spawn(move || match damage {
-            None => Store::open(&directory, limits, cipher),
+            None => JournalStore::open(&directory, limits, cipher),
             Some(reason) => {
-                let mut store = Store::replace(&directory, limits, cipher)?;
-                let reset = Event::now(Kind::Journal).of("reset", "");
+                let mut store = JournalStore::replace(&directory, limits, cipher)?;
+                let reset = JournalEvent::now(JournalKind::Journal).of("reset", "");
                 store.append(&[reset.with("reason", reason)])?;
                 Ok(store)
             }
@@ -204,10 +208,10 @@ impl Supervisor {
     }
 }
 
-type Job = Box<dyn FnOnce(&mut Store) + Send>;
-type Reply<T> = Receiver<Result<T, StoreError>>;
+type Job = Box<dyn FnOnce(&mut JournalStore) + Send>;
+type Reply<T> = Receiver<Result<T, JournalError>>;
 
-/// The thread that owns a [`Store`].
+/// The thread that owns a [`JournalStore`].
 struct Database {
     jobs: mpsc::Sender<Job>,
     thread: JoinHandle<()>,
@@ -216,8 +220,8 @@ struct Database {
 impl Database {
     /// Starts the thread. The reply tells whether `open` succeeded.
     fn spawn(
-        open: impl FnOnce() -> Result<Store, StoreError> + Send + 'static,
-    ) -> Result<(Database, Reply<()>), StoreError> {
+        open: impl FnOnce() -> Result<JournalStore, JournalError> + Send + 'static,
+    ) -> Result<(Database, Reply<()>), JournalError> {
         let ((jobs, queued), (reply, opened)) = (mpsc::channel::<Job>(), mpsc::channel());
         let serve = move || {
             // A panic leaks the store. Dropping it flushes, and a second panic would abort.
@@ -230,15 +234,15 @@ impl Database {
             drop(ManuallyDrop::into_inner(store));
         };
         let thread = thread::Builder::new().name("journal-db".to_owned()).spawn(serve);
-        let thread = thread.map_err(StoreError::Exhausted)?;
+        let thread = thread.map_err(JournalError::Exhausted)?;
         Ok((Database { jobs, thread }, opened))
     }
 
     fn call<T: Send + 'static>(
         &self,
-        job: impl FnOnce(&mut Store) -> Result<T, StoreError> + Send + 'static,
+        job: impl FnOnce(&mut JournalStore) -> Result<T, JournalError> + Send + 'static,
         timeout: Duration,
-    ) -> Result<T, StoreError> {
+    ) -> Result<T, JournalError> {
         let (reply, result) = mpsc::channel();
         // If the thread is gone, `reply` is dropped and `wait` reports it.
         drop(self.jobs.send(Box::new(move |store| drop(reply.send(job(store))))));
@@ -251,9 +255,9 @@ impl Database {
     }
 }
 
-fn wait<T>(reply: &Reply<T>, timeout: Duration) -> Result<T, StoreError> {
+fn wait<T>(reply: &Reply<T>, timeout: Duration) -> Result<T, JournalError> {
     reply.recv_timeout(timeout).unwrap_or_else(|error| {
-        Err(StoreError::Damaged(match error {
+        Err(JournalError::Damaged(match error {
             RecvTimeoutError::Timeout => format!("no response for {timeout:?}"),
             RecvTimeoutError::Disconnected => "the database thread panicked".to_owned(),
         }))

@@ -3,14 +3,14 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Mutex, RwLock};
 
 use super::*;
-use crate::store::{Limits, SET_ASIDE_MAX, Store, StoreError};
+use crate::store::{JournalError, JournalLimits, JournalStore, SET_ASIDE_MAX};
 use crate::supervisor::ABANDONED_MAX;
 
 /// Long enough for an overloaded machine.
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-fn all() -> Filter {
-    Filter {
+fn all() -> JournalFilter {
+    JournalFilter {
         time_ms: 0..u64::MAX,
         kinds: Vec::new(),
         subject: String::new(),
@@ -19,16 +19,16 @@ fn all() -> Filter {
     }
 }
 
-fn event(kind: Kind, time_ms: u64) -> Event {
-    let event = Event::now(kind).of("tested", format_args!("queue-{time_ms}"));
-    Event { time_ms, ..event }
+fn event(kind: JournalKind, time_ms: u64) -> JournalEvent {
+    let event = JournalEvent::now(kind).of("tested", format_args!("queue-{time_ms}"));
+    JournalEvent { time_ms, ..event }
 }
 
-fn times(store: &Store, filter: &Filter) -> Vec<u64> {
+fn times(store: &JournalStore, filter: &JournalFilter) -> Vec<u64> {
     store.read(filter).unwrap().iter().map(|event| event.time_ms).collect()
 }
 
-fn actions(events: &[Event]) -> Vec<&str> {
+fn actions(events: &[JournalEvent]) -> Vec<&str> {
     let mut actions: Vec<&str> = events.iter().map(|event| event.action.as_str()).collect();
     actions.sort_unstable();
     actions
@@ -39,11 +39,12 @@ fn databases(directory: &Path) -> usize {
 }
 
 /// A supervisor whose database holds one event, and which retries without a pause.
-fn supervisor(directory: &Path) -> (Supervisor, Arc<Counters>) {
+fn supervisor(directory: &Path) -> (JournalSupervisor, Arc<Counters>) {
     let counters = Arc::<Counters>::default();
-    let mut supervisor = Supervisor::new(directory.to_owned(), Cipher::default(), counters.clone());
+    let mut supervisor =
+        JournalSupervisor::new(directory.to_owned(), Cipher::default(), counters.clone());
     supervisor.retry_interval = Duration::ZERO;
-    supervisor.execute(|store| store.append(&[event(Kind::Api, 1)])).unwrap();
+    supervisor.execute(|store| store.append(&[event(JournalKind::Api, 1)])).unwrap();
     (supervisor, counters)
 }
 
@@ -55,7 +56,7 @@ async fn events_survive_a_restart_and_an_unused_journal_touches_nothing() {
     assert!(!directory.exists());
     for action in ["first", "second"] {
         let journal = Journal::start(directory.clone(), Cipher::default()).unwrap();
-        journal.record(Kind::Api, |event| event.of(action, "orders"));
+        journal.record(JournalKind::Api, |event| event.of(action, "orders"));
         journal.close(TIMEOUT).await;
         assert_eq!(journal.stats().written, 1);
     }
@@ -67,10 +68,16 @@ async fn events_survive_a_restart_and_an_unused_journal_touches_nothing() {
 #[test]
 fn filters_select_the_newest_matches_in_order_of_time() {
     let directory = tempfile::tempdir().unwrap();
-    let mut store = Store::open(directory.path(), Limits::DEFAULT, Cipher::default()).unwrap();
-    let events = [(Kind::Api, 30), (Kind::Leader, 20), (Kind::Api, 10), (Kind::Node, 41)];
+    let mut store =
+        JournalStore::open(directory.path(), JournalLimits::DEFAULT, Cipher::default()).unwrap();
+    let events = [
+        (JournalKind::Api, 30),
+        (JournalKind::Leader, 20),
+        (JournalKind::Api, 10),
+        (JournalKind::Node, 41),
+    ];
     store.append(&events.map(|(kind, time)| event(kind, time))).unwrap();
-    let select = |change: fn(&mut Filter)| {
+    let select = |change: fn(&mut JournalFilter)| {
         let mut filter = all();
         change(&mut filter);
         times(&store, &filter)
@@ -78,14 +85,14 @@ fn filters_select_the_newest_matches_in_order_of_time() {
     assert_eq!(select(|_| {}), [10, 20, 30, 41]);
     assert_eq!(select(|filter| filter.limit = 2), [30, 41]);
     assert_eq!(select(|filter| filter.time_ms = 20..41), [20, 30]);
-    assert_eq!(select(|filter| filter.kinds = vec![Kind::Api]), [10, 30]);
+    assert_eq!(select(|filter| filter.kinds = vec![JournalKind::Api]), [10, 30]);
     assert_eq!(select(|filter| filter.subject = "-4".into()), [41]);
 }
 
 #[test]
 fn the_largest_event_is_small_and_printable() {
     let long = "\u{1b}é".repeat(100_000);
-    let mut event = Event::now(Kind::Api).of(&long, &long);
+    let mut event = JournalEvent::now(JournalKind::Api).of(&long, &long);
     for name in ["a", "b", "c", "d", "e", "f", "g", "h"] {
         event = event.with(name, &long);
     }
@@ -96,29 +103,30 @@ fn the_largest_event_is_small_and_printable() {
 #[test]
 fn a_kind_evicts_only_its_own_events_and_the_files_stay_bounded() {
     let directory = tempfile::tempdir().unwrap();
-    let limits = Limits { events_per_kind: 50, bytes_per_kind: 10_000, disk_bytes: 1 << 20 };
-    let mut store = Store::open(directory.path(), limits, Cipher::default()).unwrap();
-    store.append(&[event(Kind::Quarantine, 0)]).unwrap();
-    let large = |time| event(Kind::Api, time).of("tested", "x".repeat(1000));
+    let limits = JournalLimits { events_per_kind: 50, bytes_per_kind: 10_000, disk_bytes: 1 << 20 };
+    let mut store = JournalStore::open(directory.path(), limits, Cipher::default()).unwrap();
+    store.append(&[event(JournalKind::Quarantine, 0)]).unwrap();
+    let large = |time| event(JournalKind::Api, time).of("tested", "x".repeat(1000));
     for start in (1..3000).step_by(100) {
-        let both = (start..start + 100).flat_map(|time| [event(Kind::Leader, time), large(time)]);
+        let both =
+            (start..start + 100).flat_map(|time| [event(JournalKind::Leader, time), large(time)]);
         assert!(store.append(&both.collect::<Vec<_>>()).unwrap() <= limits.disk_bytes);
     }
     drop(store);
-    let mut store = Store::open(directory.path(), limits, Cipher::default()).unwrap();
-    store.append(&[event(Kind::Leader, 3001)]).unwrap();
+    let mut store = JournalStore::open(directory.path(), limits, Cipher::default()).unwrap();
+    store.append(&[event(JournalKind::Leader, 3001)]).unwrap();
     let of = |kind| {
         let kinds = vec![kind];
-        times(&store, &Filter { kinds, ..all() })
+        times(&store, &JournalFilter { kinds, ..all() })
     };
-    assert_eq!(of(Kind::Quarantine), [0]);
-    assert_eq!(of(Kind::Leader), Vec::from_iter(2952..=3001));
+    assert_eq!(of(JournalKind::Quarantine), [0]);
+    assert_eq!(of(JournalKind::Leader), Vec::from_iter(2952..=3001));
     let fitting = limits.bytes_per_kind / serde_json::to_vec(&large(3000)).unwrap().len();
-    assert_eq!(of(Kind::Api), Vec::from_iter(3001 - fitting as u64..=3000));
+    assert_eq!(of(JournalKind::Api), Vec::from_iter(3001 - fitting as u64..=3000));
 }
 
 /// A journal whose supervisor has not started, as if it were stuck.
-fn stalled() -> (Journal, mpsc::Receiver<Message>, Arc<Counters>) {
+fn stalled() -> (Journal, mpsc::Receiver<JournalRequest>, Arc<Counters>) {
     let ((queue, messages), counters) = (mpsc::channel(), Arc::<Counters>::default());
     let handle =
         Handle { queue, reads: Arc::new(Semaphore::new(READS_MAX)), counters: counters.clone() };
@@ -129,18 +137,22 @@ fn stalled() -> (Journal, mpsc::Receiver<Message>, Arc<Counters>) {
 async fn a_storm_is_cut_short_and_leaves_room_for_other_kinds() {
     let (directory, (journal, messages, counters)) = (tempfile::tempdir().unwrap(), stalled());
     for group in 0..10_000 {
-        journal.record(Kind::Leader, |event| event.of("elected", group));
+        journal.record(JournalKind::Leader, |event| event.of("elected", group));
     }
-    journal.record(Kind::Api, |event| event.of("CreateQueue", "orders"));
+    journal.record(JournalKind::Api, |event| event.of("CreateQueue", "orders"));
     assert_eq!(journal.stats().dropped, 10_000 - QUEUED_MAX);
-    let supervisor = Supervisor::new(directory.path().to_owned(), Cipher::default(), counters);
+    let supervisor =
+        JournalSupervisor::new(directory.path().to_owned(), Cipher::default(), counters);
     std::thread::spawn(move || supervisor.run(&messages));
     let events = journal.read(all(), TIMEOUT).await.unwrap();
     let of = |kind| events.iter().filter(move |event| event.kind == kind);
-    assert_eq!((of(Kind::Leader).count() as u64, of(Kind::Api).count()), (QUEUED_MAX, 1));
-    let gap = of(Kind::Journal).next().unwrap();
+    assert_eq!(
+        (of(JournalKind::Leader).count() as u64, of(JournalKind::Api).count()),
+        (QUEUED_MAX, 1)
+    );
+    let gap = of(JournalKind::Journal).next().unwrap();
     assert_eq!((&*gap.subject, &*gap.fields["count"]), ("leader", "9500"));
-    journal.record(Kind::Leader, |event| event.of("elected", "later"));
+    journal.record(JournalKind::Leader, |event| event.of("elected", "later"));
     journal.close(TIMEOUT).await;
     assert_eq!(journal.stats().written, QUEUED_MAX + 2);
 }
@@ -160,7 +172,7 @@ async fn damaged_databases_are_set_aside_and_only_a_few_are_kept() {
     let directory = tempfile::tempdir().unwrap();
     for number in 1..=5 {
         let journal = Journal::start(directory.path().to_owned(), Cipher::default()).unwrap();
-        journal.record(Kind::Node, |event| event.of("started", ""));
+        journal.record(JournalKind::Node, |event| event.of("started", ""));
         let events = journal.read(all(), TIMEOUT).await.unwrap();
         journal.close(TIMEOUT).await;
         if number > 1 {
@@ -192,7 +204,7 @@ fn a_panic_replaces_the_database_and_the_job_is_retried() {
 fn a_full_disk_keeps_the_history() {
     let directory = tempfile::tempdir().unwrap();
     let (mut supervisor, counters) = supervisor(directory.path());
-    let full = || StoreError::from(sled::Error::Io(io::ErrorKind::StorageFull.into()));
+    let full = || JournalError::from(sled::Error::Io(io::ErrorKind::StorageFull.into()));
     assert_eq!(supervisor.execute::<()>(move |_| Err(full())), None);
     let events = supervisor.execute(|store| store.read(&all()));
     assert_eq!(actions(&events.unwrap()), ["tested"]);
@@ -232,13 +244,13 @@ fn stuck_threads_are_abandoned_up_to_a_bound() {
 
 #[test]
 fn a_full_journal_needs_well_under_its_disk_bound() {
-    let (directory, limits) = (tempfile::tempdir().unwrap(), Limits::DEFAULT);
-    let mut store = Store::open(directory.path(), limits, Cipher::default()).unwrap();
-    let large = event(Kind::Api, 1).of("tested", "x".repeat(1000));
+    let (directory, limits) = (tempfile::tempdir().unwrap(), JournalLimits::DEFAULT);
+    let mut store = JournalStore::open(directory.path(), limits, Cipher::default()).unwrap();
+    let large = event(JournalKind::Api, 1).of("tested", "x".repeat(1000));
     let count = limits.bytes_per_kind / serde_json::to_vec(&large).unwrap().len();
     let mut disk_bytes = 0;
-    for kind in Kind::ALL {
-        let event = Event { kind, ..large.clone() };
+    for kind in JournalKind::ALL {
+        let event = JournalEvent { kind, ..large.clone() };
         disk_bytes = store.append(&vec![event; count]).unwrap();
     }
     println!("{disk_bytes} bytes on disk");
@@ -250,8 +262,10 @@ fn a_full_journal_needs_well_under_its_disk_bound() {
 fn damage_anywhere_in_the_file_leaves_a_working_journal() {
     for sixteenth in 0..16 {
         let directory = tempfile::tempdir().unwrap();
-        let mut store = Store::open(directory.path(), Limits::DEFAULT, Cipher::default()).unwrap();
-        store.append(&Vec::from_iter((0..100).map(|time| event(Kind::Api, time)))).unwrap();
+        let mut store =
+            JournalStore::open(directory.path(), JournalLimits::DEFAULT, Cipher::default())
+                .unwrap();
+        store.append(&Vec::from_iter((0..100).map(|time| event(JournalKind::Api, time)))).unwrap();
         drop(store);
         let path = directory.path().join("db-1/db");
         let mut bytes = std::fs::read(&path).unwrap();

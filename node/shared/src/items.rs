@@ -8,21 +8,21 @@ use api_wire::error::{ApiError, service_unavailable};
 use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use node_core::routing::catalog::{Partition, View};
+use node_core::routing::catalog::{Partition, ResourceView};
 use node_core::service::client::unexpected_reply;
 use node_core::service::update::ConflictPauses;
-use node_core::service::{Backend, Request};
+use node_core::service::{Backend, ServiceRequest};
 use parking_lot::Mutex;
 use raft::command::items::{
-    Announce, EventCause, Found, Item, ItemEvent, ItemsAnswer, ItemsOp, PutItem, ReadItems,
-    RemoveItem,
+    AnnounceEvent, EventCause, FoundItems, ItemEvent, ItemsAnswer, ItemsOp, PutItem, ReadItems,
+    RemoveItem, StoredItem,
 };
 use raft::types::GroupId;
 
 type Result<T> = std::result::Result<T, ApiError>;
 
 /// Computes an item's new content from the current item. `None` leaves the item as it is.
-pub type ItemChange<'a> = &'a (dyn Fn(Option<&Item>) -> Result<Option<ItemContent>> + Sync);
+pub type ItemChange<'a> = &'a (dyn Fn(Option<&StoredItem>) -> Result<Option<ItemContent>> + Sync);
 
 /// One group of items. Reads are linearizable, and fail with `ServiceUnavailable` while the group
 /// has no leader.
@@ -30,7 +30,7 @@ pub type ItemChange<'a> = &'a (dyn Fn(Option<&Item>) -> Result<Option<ItemConten
 pub enum ItemStore<'a> {
     /// The items of a resource, for a call. If the resource is deleted meanwhile, reads find
     /// nothing and writes fail with `ServiceUnavailable`.
-    OfResource(&'a Request<'a>, &'a Partition),
+    OfResource(&'a ServiceRequest<'a>, &'a Partition),
     /// The items of a group, for a worker or for a resource that is never deleted.
     OfGroup(&'a Backend, GroupId),
 }
@@ -47,34 +47,34 @@ pub struct ItemContent {
 
 /// The result of a write.
 pub enum PutOutcome {
-    Written(Item),
+    Written(StoredItem),
     /// The item has another version. This is the item now, if it exists.
-    Changed(Option<Item>),
+    Changed(Option<StoredItem>),
     /// This other item has the alias.
-    AliasTaken(Item),
+    AliasTaken(StoredItem),
 }
 
 impl<'a> ItemStore<'a> {
     /// The items in a resource's only partition.
-    pub fn of<R>(request: &'a Request<'a>, resource: &'a View<R>) -> Self {
+    pub fn of<R>(request: &'a ServiceRequest<'a>, resource: &'a ResourceView<R>) -> Self {
         ItemStore::OfResource(request, resource.partition(0))
     }
 
-    pub async fn get(self, key: &[u8; 16]) -> Result<Option<Item>> {
+    pub async fn get(self, key: &[u8; 16]) -> Result<Option<StoredItem>> {
         let read = ReadItems { key: Bytes::copy_from_slice(key), ..ReadItems::default() };
         Ok(self.read(ItemsOp::Read(read)).await?.items.pop())
     }
 
     /// Reads an item from this node's replica, which may be stale. The outer `None` means that this
     /// node has no open replica.
-    pub fn get_here(self, key: &[u8; 16]) -> Option<Option<Item>> {
+    pub fn get_here(self, key: &[u8; 16]) -> Option<Option<StoredItem>> {
         let (backend, group) = self.location();
         Some(backend.groups.get(group)?.replica().read(|m| m.as_items()?.get(key).cloned()))
     }
 
     /// Reads up to `max` items whose numbers are above `after`, oldest first. The group may return
     /// fewer, so only an empty page is the end.
-    pub async fn page(self, after: u64, max: u32) -> Result<Vec<Item>> {
+    pub async fn page(self, after: u64, max: u32) -> Result<Vec<StoredItem>> {
         let read = ReadItems { after, max, ..ReadItems::default() };
         Ok(self.read(ItemsOp::Read(read)).await?.items)
     }
@@ -116,7 +116,7 @@ impl<'a> ItemStore<'a> {
         event: ItemEvent,
         cause: EventCause,
     ) -> Result<Option<ItemsAnswer>> {
-        match self.execute(ItemsOp::Announce(Announce { event, cause: Some(cause) })).await? {
+        match self.execute(ItemsOp::Announce(AnnounceEvent { event, cause: Some(cause) })).await? {
             Some(ItemsAnswer::Full(_)) => {
                 let message = "Too many events of this resource wait for their topics.";
                 Err(ApiError::new(self.throttled().spec(), message))
@@ -134,7 +134,7 @@ impl<'a> ItemStore<'a> {
         self,
         key: [u8; 16],
         change: ItemChange<'a>,
-    ) -> BoxFuture<'a, Result<Option<Item>>> {
+    ) -> BoxFuture<'a, Result<Option<StoredItem>>> {
         let attempt = move || async move {
             let before = self.get(&key).await?;
             let Some(content) = change(before.as_ref())? else {
@@ -151,11 +151,11 @@ impl<'a> ItemStore<'a> {
         })
     }
 
-    pub(crate) async fn read(self, op: ItemsOp) -> Result<Found> {
+    pub(crate) async fn read(self, op: ItemsOp) -> Result<FoundItems> {
         match self.execute(op).await? {
             Some(ItemsAnswer::Found(found)) => Ok(found),
             Some(other) => Err(unexpected_reply(&other)),
-            None => Ok(Found::default()),
+            None => Ok(FoundItems::default()),
         }
     }
 

@@ -18,6 +18,6 @@ impl KindHandler for ItemsHandler {
         if !group.leads_with_lease() {
             return None;
         }
-        group.replica().read(|machine| machine.as_items()?.look(command)).map(answered)
+        group.replica().read(|machine| machine.as_items()?.query(command)).map(answered)
     }
 }

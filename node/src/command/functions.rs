@@ -1,16 +1,16 @@
 //! `millrace function`, which joins the runner and the client's commands.
 
 use clap::Subcommand;
-use node_cli::access::Flags;
+use node_cli::access::AccessFlags;
 use node_client::stop_on_signal;
 use raft::env::Env;
 
 /// The subcommands of `function`.
 #[derive(Subcommand, Debug)]
-pub enum Command {
+pub enum FunctionCommand {
     /// The commands that call the API.
     #[command(flatten)]
-    Client(node_cli::function::Function),
+    Client(node_cli::function::FunctionClientCommand),
     /// Install what Python, Node.js and Java need to run functions on this machine.
     ///
     /// Downloads pinned runtime clients and SDKs for each interpreter on the PATH, with pip, npm
@@ -20,19 +20,23 @@ pub enum Command {
     ///
     /// Needs credentials of the operator's account. Use a machine or container that has no node's
     /// data, and install bubblewrap there for the sandbox.
-    Run(node_runner::Flags),
+    Run(node_runner::FunctionRunFlags),
 }
 
 /// Runs a subcommand.
 ///
 /// # Errors
 /// If it fails.
-pub async fn run(Flags { shared, command }: Flags<Command>, env: Env) -> anyhow::Result<()> {
+pub async fn run(
+    AccessFlags { shared, command }: AccessFlags<FunctionCommand>,
+    env: Env,
+) -> anyhow::Result<()> {
     match command {
-        Command::Client(command) => command.run(&env, &shared).await,
-        Command::Install(flags) => node_runner::install(&flags).await,
-        Command::Run(flags) => {
-            let config = node_runner::Config { flags, target: shared.target, key: None };
+        FunctionCommand::Client(command) => command.run(&env, &shared).await,
+        FunctionCommand::Install(flags) => node_runner::install(&flags).await,
+        FunctionCommand::Run(flags) => {
+            let config =
+                node_runner::FunctionRunnerConfig { flags, target: shared.target, key: None };
             let stop = stop_on_signal()?;
             let second_signal = async {
                 stop.cancelled().await;

@@ -7,8 +7,8 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use node_cli::telemetry::LogFormat;
 use node_core::config::errors::ConfigErrors;
 
-use crate::dev::Dev;
-use crate::server::{Server, file};
+use crate::dev::DevSettings;
+use crate::server::{ServerSettings, file};
 
 pub mod functions;
 #[cfg(test)]
@@ -31,7 +31,7 @@ pub struct Cli {
     pub worker_threads: Option<usize>,
     /// The subcommand.
     #[command(subcommand)]
-    pub command: Command,
+    pub command: MainCommand,
 }
 
 impl Cli {
@@ -57,8 +57,10 @@ impl Cli {
     /// profiles, only the unoptimised ones have debug assertions in this crate.
     pub fn note_if_unoptimised(&self) {
         const NOTE: &str = "this build is unoptimised and slow; for real speed, use `cargo build --release -p node`";
-        let is_bench = matches!(self.command, Command::Client(node_cli::Command::Bench(_)));
-        let needs_speed = is_bench || matches!(self.command, Command::Dev(_) | Command::Server(_));
+        let is_bench =
+            matches!(self.command, MainCommand::Client(node_cli::ClientCommand::Bench(_)));
+        let needs_speed =
+            is_bench || matches!(self.command, MainCommand::Dev(_) | MainCommand::Server(_));
         if cfg!(debug_assertions) && needs_speed {
             match self.log_format {
                 LogFormat::Text => node_client::terminal::note(&format!("note: {NOTE}")),
@@ -68,9 +70,9 @@ impl Cli {
     }
 
     /// The requested number of threads.
-    pub fn threads(&self, wrong: &mut ConfigErrors) -> Option<usize> {
+    pub fn threads(&self, errors: &mut ConfigErrors) -> Option<usize> {
         let threads =
-            wrong.within("--worker-threads", self.worker_threads?, 1..=WORKER_THREADS_MAX);
+            errors.within("--worker-threads", self.worker_threads?, 1..=WORKER_THREADS_MAX);
         Some(threads.clamp(1, WORKER_THREADS_MAX))
     }
 
@@ -79,7 +81,9 @@ impl Cli {
     /// processors, a second thread cost 22 to 31 % more CPU for each send.
     pub fn default_threads(&self, cpus: usize) -> usize {
         match &self.command {
-            Command::Server(server) if !server.shares_machine() => cpus.saturating_sub(1).max(1),
+            MainCommand::Server(server) if !server.shares_machine() => {
+                cpus.saturating_sub(1).max(1)
+            }
             _ => cpus.div_ceil(2),
         }
     }
@@ -102,25 +106,25 @@ fn with_process_flags(root: clap::Command) -> clap::Command {
 /// The subcommand.
 #[derive(Subcommand, Debug)]
 #[expect(clippy::large_enum_variant, reason = "a process has one")]
-pub enum Command {
+pub enum MainCommand {
     /// Run a three-node cluster in this process, for development and CI.
-    Dev(Dev),
+    Dev(DevSettings),
     /// Run one node of a cluster.
-    Server(Box<Server>),
+    Server(Box<ServerSettings>),
     /// Manage and invoke Lambda functions, show their logs, or run them on this machine.
     #[command(visible_alias = "functions")]
-    Function(node_cli::access::Flags<functions::Command>),
+    Function(node_cli::access::AccessFlags<functions::FunctionCommand>),
     /// Query the records of streams with SQL.
     ///
     /// Each stream is a table with the columns shard, sequence_number, partition_key, arrived and
     /// data. The dialect is SQLite's.
-    Sql(node_sql::Flags),
+    Sql(node_sql::SqlFlags),
     /// Install Apache Flink, or run the cluster's analytics applications.
     #[command(subcommand)]
-    Flink(node_flink::Command),
+    Flink(node_flink::FlinkCommand),
     /// The commands that run no node.
     #[command(flatten)]
-    Client(node_cli::Command),
+    Client(node_cli::ClientCommand),
     /// Print a script that makes a shell complete commands and flags.
     Completions {
         /// The shell.

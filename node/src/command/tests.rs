@@ -1,6 +1,6 @@
 use clap::Command as Help;
-use node_core::access::Mode;
-use node_core::config::{Config, Origins};
+use node_core::access::AccessMode;
+use node_core::config::{AllowedOrigins, NodeConfig};
 
 use super::*;
 use crate::ServicesConfig;
@@ -9,13 +9,15 @@ const FLAGS_MAX: usize = 40;
 const REQUIRED: &str =
     "node_id = 1\ndata_dir = 'data'\ninsecure_peers = true\naccess.auth = 'off'\n";
 
-fn server(file: &str, flags: &[&str]) -> anyhow::Result<(Config, ServicesConfig)> {
+fn server(file: &str, flags: &[&str]) -> anyhow::Result<(NodeConfig, ServicesConfig)> {
     let directory = tempfile::tempdir()?;
     let path = directory.path().join("node.toml");
     std::fs::write(&path, format!("{REQUIRED}{file}"))?;
     let mut arguments = vec!["millrace".into(), "server".into(), "--config".into(), path.into()];
     arguments.extend(flags.iter().map(OsString::from));
-    let Command::Server(server) = Cli::load(&arguments)?.command else { panic!("not a server") };
+    let MainCommand::Server(server) = Cli::load(&arguments)?.command else {
+        panic!("not a server")
+    };
     server.resolve(ConfigErrors::default())
 }
 
@@ -95,7 +97,7 @@ fn each_flag_of_server_has_a_variable_of_its_name() {
 
 #[test]
 fn only_dev_is_open_by_default() {
-    for (command, mode) in [("server", Mode::Enforce), ("dev", Mode::Off)] {
+    for (command, mode) in [("server", AccessMode::Enforce), ("dev", AccessMode::Off)] {
         assert_eq!(declared(command).get_matches_from([command]).get_one("auth"), Some(&mode));
     }
 }
@@ -111,18 +113,21 @@ fn flags_override_the_file_which_overrides_the_defaults() {
     assert_eq!(config.seeds, ["b:1", "c:1"]);
     let quotas = config.limits.quotas;
     assert_eq!((quotas.queues, quotas.topics, quotas.tables), (7, 9, 2_500));
-    assert_eq!((config.listen.as_str(), config.http.origins), ("0.0.0.0:4566", Origins::Auto));
+    assert_eq!(
+        (config.listen.as_str(), config.http.origins),
+        ("0.0.0.0:4566", AllowedOrigins::Auto)
+    );
 }
 
 #[test]
 fn values_of_the_file_are_taken_as_they_are() {
     let file = "cors_origins = ['a,b', 'c']\napi_tls_dir = ''\n[s3]\ndomain = ['s3.example.com']";
     let (config, services) = server(file, &[]).unwrap();
-    assert_eq!(config.http.origins, Origins::These(vec!["a,b".into(), "c".into()]));
+    assert_eq!(config.http.origins, AllowedOrigins::These(vec!["a,b".into(), "c".into()]));
     assert_eq!(config.http.tls.dir, None);
     assert_eq!(services.s3.domains, ["s3.example.com"]);
     let (config, _) = server("cors_origins = []", &[]).unwrap();
-    assert_eq!(config.http.origins, Origins::These(Vec::new()));
+    assert_eq!(config.http.origins, AllowedOrigins::These(Vec::new()));
 }
 
 #[test]

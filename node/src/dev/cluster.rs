@@ -9,27 +9,27 @@ use std::time::Duration;
 use anyhow::Context;
 use futures::FutureExt;
 use http::StatusCode;
-use node_cli::resources::Declarations;
-use node_client::Target;
-use node_cluster::Handle;
+use node_cli::resources::ResourceFile;
+use node_client::ApiTarget;
+use node_cluster::NodeHandle;
 use node_runner::failover::KeySource;
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-use super::demo::Shop;
-use super::routes::{Change, Failure, Order, Routes};
-use super::setup::Setup;
-use super::{NODES, until};
+use super::demo::DemoShop;
+use super::routes::{DevChange, DevFailure, DevRequest, DevRoutes};
+use super::setup::DevSetup;
+use super::{NODES, wait_until};
 use crate::ServicesConfig;
 
 /// How long a node that was stopped may take to serve again.
 const START_TIMEOUT: Duration = Duration::from_secs(60);
 
-pub(super) struct Cluster<'a> {
-    setup: &'a Setup,
-    init: Option<Declarations>,
-    routes: &'a Routes,
+pub(super) struct DevCluster<'a> {
+    setup: &'a DevSetup,
+    init: Option<ResourceFile>,
+    routes: &'a DevRoutes,
     /// Ends `dev`. A node that fails cancels it.
     stop: CancellationToken,
     services: Arc<ServicesConfig>,
@@ -40,14 +40,14 @@ pub(super) struct Cluster<'a> {
     pub(super) about_demo: String,
 }
 
-impl<'a> Cluster<'a> {
+impl<'a> DevCluster<'a> {
     pub(super) fn new(
-        setup: &'a Setup,
-        init: Option<Declarations>,
-        routes: &'a Routes,
+        setup: &'a DevSetup,
+        init: Option<ResourceFile>,
+        routes: &'a DevRoutes,
         stop: CancellationToken,
     ) -> Self {
-        Cluster {
+        DevCluster {
             setup,
             init,
             routes,
@@ -63,7 +63,7 @@ impl<'a> Cluster<'a> {
     pub(super) async fn start(&mut self) -> anyhow::Result<()> {
         self.services = Arc::new(self.setup.services()?);
         (0..NODES).for_each(|index| self.start_node(index));
-        until(|| (0..NODES).all(|index| self.routes.ready(index).is_some())).await;
+        wait_until(|| (0..NODES).all(|index| self.routes.ready(index).is_some())).await;
         if self.setup.runs_functions() {
             self.start_runners()?;
         }
@@ -74,7 +74,7 @@ impl<'a> Cluster<'a> {
                 .context("cannot apply the file of --init")?;
         }
         if let Some(ledger) = self.routes.ledger.clone() {
-            let opened = Shop::open(self.setup, ledger).await;
+            let opened = DemoShop::open(self.setup, ledger).await;
             let (shop, about) = opened.context("cannot open the shop of --demo")?;
             let stop = self.stop.child_token();
             let running = stop.clone().run_until_cancelled_owned(shop.run());
@@ -88,13 +88,16 @@ impl<'a> Cluster<'a> {
     }
 
     /// Makes changes until one fails halfway. A caller that disconnects interrupts none.
-    pub(super) async fn serve(&mut self, mut orders: mpsc::Receiver<Order>) -> anyhow::Result<()> {
+    pub(super) async fn serve(
+        &mut self,
+        mut orders: mpsc::Receiver<DevRequest>,
+    ) -> anyhow::Result<()> {
         while let Some((change, reply)) = orders.recv().await {
-            let outcome = match self.objection(change) {
-                Some(reason) => Err(Failure(StatusCode::CONFLICT, reason.to_owned())),
+            let outcome = match self.rejection_reason(change) {
+                Some(reason) => Err(DevFailure(StatusCode::CONFLICT, reason.to_owned())),
                 None => match self.reread_init(change) {
                     Ok(()) => Ok(self.make(change).await?),
-                    Err(error) => Err(Failure(StatusCode::CONFLICT, format!("{error:#}"))),
+                    Err(error) => Err(DevFailure(StatusCode::CONFLICT, format!("{error:#}"))),
                 },
             };
             let _ = reply.send(outcome);
@@ -116,20 +119,20 @@ impl<'a> Cluster<'a> {
     }
 
     /// A reset applies the file as it is now. It deletes nothing if the file cannot be parsed.
-    fn reread_init(&mut self, change: Change) -> anyhow::Result<()> {
-        if let (Change::Reset, Some(path)) = (change, &self.setup.dev.init) {
-            self.init = Some(Declarations::read(path)?);
+    fn reread_init(&mut self, change: DevChange) -> anyhow::Result<()> {
+        if let (DevChange::Reset, Some(path)) = (change, &self.setup.dev.init) {
+            self.init = Some(ResourceFile::read(path)?);
         }
         Ok(())
     }
 
-    fn objection(&self, change: Change) -> Option<&'static str> {
+    fn rejection_reason(&self, change: DevChange) -> Option<&'static str> {
         let running = (0..NODES).filter(|index| self.routes.node(*index).is_some());
         match change {
-            Change::Stop(index) if running.eq([index]) => {
+            DevChange::Stop(index) if running.eq([index]) => {
                 Some("The last running node serves the console. Start another node first.")
             }
-            Change::Reset if !self.setup.data.is_owned() => Some(
+            DevChange::Reset if !self.setup.data.is_owned() => Some(
                 "The data directory may hold files that dev did not create. Start dev with an \
                  empty --data-dir, or with --ephemeral.",
             ),
@@ -137,32 +140,32 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    async fn make(&mut self, change: Change) -> anyhow::Result<()> {
-        let Setup { data, env, .. } = self.setup;
+    async fn make(&mut self, change: DevChange) -> anyhow::Result<()> {
+        let DevSetup { data, env, .. } = self.setup;
         match change {
-            Change::Stop(index) => {
+            DevChange::Stop(index) => {
                 let node = self.routes.state.lock().nodes.remove(&index);
                 node.iter().for_each(|node| node.stop.cancel());
                 self.routes.ledger.iter().for_each(|ledger| ledger.lock().node_stopped());
                 self.node_ended(index).await
             }
-            Change::Start(index) if self.routes.node(index).is_some() => Ok(()),
-            Change::Start(index) => {
-                data.released(index, env).await?;
+            DevChange::Start(index) if self.routes.node(index).is_some() => Ok(()),
+            DevChange::Start(index) => {
+                data.wait_until_released(index, env).await?;
                 self.start_node(index);
                 let ready = tokio::time::timeout(
                     START_TIMEOUT,
-                    until(|| self.routes.ready(index).is_some()),
+                    wait_until(|| self.routes.ready(index).is_some()),
                 );
                 ready.await.context("a restarted node did not become ready")
             }
-            Change::Reset => {
+            DevChange::Reset => {
                 tracing::info!("resetting: deleting all resources");
                 let old = std::mem::take(&mut *self.routes.state.lock());
-                old.nodes.values().for_each(Handle::abort);
+                old.nodes.values().for_each(NodeHandle::abort);
                 self.ended().await?;
                 for index in 0..NODES {
-                    data.released(index, env).await?;
+                    data.wait_until_released(index, env).await?;
                 }
                 data.clear().context("cannot delete the data")?;
                 self.start().await
@@ -171,7 +174,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn start_node(&mut self, index: u16) {
-        let handle = Handle::new(self.stop.child_token());
+        let handle = NodeHandle::new(self.stop.child_token());
         self.routes.state.lock().nodes.insert(index, handle.clone());
         let (config, env) = (self.setup.config(index), self.setup.env.clone());
         let node = node_cluster::run(config, self.services.clone(), env, handle);
@@ -195,20 +198,24 @@ impl<'a> Cluster<'a> {
 
     /// The runners wait for the first function and the first application.
     fn start_runners(&mut self) -> anyhow::Result<()> {
-        let Setup { dev, data, env, .. } = self.setup;
+        let DevSetup { dev, data, env, .. } = self.setup;
         let (access, stop) = (dev.shared.access.clone(), self.stop.child_token());
         let key: KeySource =
             Arc::new(move || access.root_key().map(|(id, secret)| (id, secret, None)));
-        let target = Target::at(self.setup.endpoint().parse()?);
-        let config = node_flink::Config::for_dev(target.clone(), key.clone(), &data.flink_state());
+        let target = ApiTarget::at(self.setup.endpoint().parse()?);
+        let config = node_flink::FlinkRunnerConfig::for_dev(
+            target.clone(),
+            key.clone(),
+            &data.flink_state(),
+        );
         let applications = node_flink::run(config, env.clone(), stop.clone());
-        let config = node_runner::Config {
-            flags: node_runner::Flags::for_dev(dev.sandbox),
+        let config = node_runner::FunctionRunnerConfig {
+            flags: node_runner::FunctionRunFlags::for_dev(dev.sandbox),
             target,
             key: Some(key),
         };
         let functions = node_runner::run(config, env.clone(), stop.clone());
-        for (what, runner, needed) in [
+        for (label, runner, needed) in [
             ("functions", functions, &self.services.lambda.coordinating),
             ("applications", applications, &self.services.analytics.needed),
         ] {
@@ -217,7 +224,7 @@ impl<'a> Cluster<'a> {
                 if stopping.run_until_cancelled(needed.notified()).await.is_some()
                     && let Err(error) = runner.await
                 {
-                    tracing::error!("cannot run {what}: {error:#}");
+                    tracing::error!("cannot run {label}: {error:#}");
                 }
             });
             self.runners.push((stop.clone(), task));

@@ -5,7 +5,7 @@ use std::time::Duration;
 use std::{fs, io};
 
 use anyhow::{Context, ensure};
-use node_cluster::cluster::identity::Identity;
+use node_cluster::cluster::identity::NodeIdentity;
 use node_runner::directory::temporary_root;
 use raft::env::Env;
 
@@ -35,7 +35,7 @@ impl DataDir {
         let path = data.path.display();
         ensure!(!data.has("node.json"), "{path} belongs to a server: run `millrace server`");
         if !data.has(RESETTING) {
-            (0..super::NODES).try_for_each(|index| Identity::check(env, &data.node(index)))?;
+            (0..super::NODES).try_for_each(|index| NodeIdentity::check(env, &data.node(index)))?;
         }
         data.prepare().with_context(|| format!("cannot write to {path}"))?;
         Ok(data)
@@ -98,11 +98,11 @@ impl DataDir {
     }
 
     /// Waits until no task of a stopped node holds its log.
-    pub(super) async fn released(&self, index: u16, env: &Env) -> anyhow::Result<()> {
+    pub(super) async fn wait_until_released(&self, index: u16, env: &Env) -> anyhow::Result<()> {
         let lock = self.node(index).join("wal/LOCK");
         let is_held = |error: io::Error| error.kind() == io::ErrorKind::WouldBlock;
-        let released = super::until(|| !env.disk.lock(&lock).is_err_and(is_held));
-        tokio::time::timeout(RELEASE_TIMEOUT, released)
+        let wait_until_released = super::wait_until(|| !env.disk.lock(&lock).is_err_and(is_held));
+        tokio::time::timeout(RELEASE_TIMEOUT, wait_until_released)
             .await
             .with_context(|| format!("{} is still locked", lock.display()))
     }

@@ -7,7 +7,7 @@ use clap::Args;
 use node_core::config::errors::ConfigErrors;
 
 use super::ports::PORT_MAX;
-use crate::settings::{Shared, help};
+use crate::settings::{SharedSettings, help};
 
 /// The flags in `dev -h`.
 pub(crate) const MAIN_FLAGS: &[&str] = &[
@@ -33,7 +33,7 @@ pub(crate) const MAIN_FLAGS: &[&str] = &[
 #[command(next_help_heading = "Data", after_help = help::MORE, after_long_help = PRECEDENCE)]
 #[command(mut_args = |arg| help::arrange(arg, MAIN_FLAGS))]
 #[command(mut_arg("auth", |arg| arg.default_value("off")))]
-pub struct Dev {
+pub struct DevSettings {
     /// Data directory [default: millrace-dev].
     #[arg(long, env = "MILLRACE_DATA_DIR", value_name = "DIR")]
     pub(super) data_dir: Option<PathBuf>,
@@ -77,7 +77,7 @@ pub struct Dev {
     #[arg(long, env = "MILLRACE_PRIVATE_ENDPOINTS", help_heading = "Security")]
     pub(super) private_endpoints: bool,
     #[command(flatten)]
-    pub(super) shared: Shared,
+    pub(super) shared: SharedSettings,
 }
 
 const PRECEDENCE: &str = "A flag overrides its variable.";
@@ -89,30 +89,30 @@ fn listen_address(text: &str) -> Result<(IpAddr, Option<u16>), &'static str> {
         .map_err(|_| "expected an address such as 0.0.0.0 or 0.0.0.0:4566")
 }
 
-impl Dev {
+impl DevSettings {
     pub(super) fn port(&self) -> u16 {
         self.listen.1.or(self.port).unwrap_or(4566)
     }
 
     /// Validates the flags.
-    pub fn check(&self, wrong: &mut ConfigErrors) {
-        wrong.within("--port", self.port(), 1..=PORT_MAX);
-        wrong.ensure(self.port.is_none_or(|port| port == self.port()), || {
+    pub fn check(&self, errors: &mut ConfigErrors) {
+        errors.within("--port", self.port(), 1..=PORT_MAX);
+        errors.ensure(self.port.is_none_or(|port| port == self.port()), || {
             "--listen and --port name different ports".to_owned()
         });
         // The image sets the variable, so only the flag conflicts.
         let inherited = std::env::var_os("MILLRACE_DATA_DIR").map(PathBuf::from);
-        wrong.ensure(!self.ephemeral || self.data_dir == inherited, || {
+        errors.ensure(!self.ephemeral || self.data_dir == inherited, || {
             "--ephemeral cannot be used with --data-dir".to_owned()
         });
         // A container that was meant to be a server must not start without access control.
         for name in ["MILLRACE_NODE_ID", "MILLRACE_SEEDS", "MILLRACE_CONFIG"] {
-            wrong.ensure(std::env::var_os(name).is_none(), || {
+            errors.ensure(std::env::var_os(name).is_none(), || {
                 format!("{name} is for servers: unset it, or run `millrace server`")
             });
         }
-        self.shared.timing.checked(wrong);
-        self.shared.http(wrong);
-        self.shared.services(true, wrong);
+        self.shared.timing.checked(errors);
+        self.shared.http(errors);
+        self.shared.services(true, errors);
     }
 }

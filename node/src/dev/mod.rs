@@ -6,16 +6,16 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use api::firehose::formats::Formats;
+use api::firehose::formats::OutputFormats;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use node_cli::dev::DevDescription;
-use node_cli::resources::Declarations;
-use node_core::access::Mode;
+use node_cli::resources::ResourceFile;
+use node_core::access::AccessMode;
 use node_core::config::errors::ConfigErrors;
-use node_core::config::{HttpOptions, Limits};
-use node_core::edge::http::{Gate, Port, Stop, relay};
-use raft::env::{Acceptor, Budget, Env};
+use node_core::config::{ClientLimits, HttpOptions};
+use node_core::edge::http::{HttpPort, RequestGate, ShutdownSignals, relay};
+use raft::env::{Acceptor, Env, PortBudget};
 use tokio_util::sync::CancellationToken;
 
 mod cluster;
@@ -26,11 +26,11 @@ mod ports;
 mod routes;
 mod setup;
 
-use cluster::Cluster;
+use cluster::DevCluster;
 use data::DataDir;
-pub use flags::Dev;
-use routes::Routes;
-use setup::Setup;
+pub use flags::DevSettings;
+use routes::DevRoutes;
+use setup::DevSetup;
 
 /// How many nodes run in the process.
 const NODES: u16 = 3;
@@ -43,31 +43,32 @@ const POLL_INTERVAL: Duration = Duration::from_millis(10);
 /// # Errors
 /// If a node cannot start or fails.
 pub fn run(
-    dev: Dev,
-    formats: Arc<dyn Formats>,
+    dev: DevSettings,
+    formats: Arc<dyn OutputFormats>,
     descriptors: usize,
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
     let mut limits = dev.shared.limits();
     limits.fit_descriptors(descriptors / usize::from(NODES));
-    Box::pin(live(dev, formats, limits, env, stop.child_token()))
+    Box::pin(run_cluster(dev, formats, limits, env, stop.child_token()))
 }
 
-async fn live(
-    dev: Dev,
-    formats: Arc<dyn Formats>,
-    limits: Limits,
+async fn run_cluster(
+    dev: DevSettings,
+    formats: Arc<dyn OutputFormats>,
+    limits: ClientLimits,
     env: Env,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
     let access = dev.shared.access.open()?;
-    let mut wrong = ConfigErrors::default();
-    let (master_keys, mut http) = (dev.shared.master_keys(&mut wrong), dev.shared.http(&mut wrong));
-    wrong.end()?;
-    let init = dev.init.as_deref().map(Declarations::read).transpose()?;
+    let mut errors = ConfigErrors::default();
+    let (master_keys, mut http) =
+        (dev.shared.master_keys(&mut errors), dev.shared.http(&mut errors));
+    errors.finish()?;
+    let init = dev.init.as_deref().map(ResourceFile::read).transpose()?;
     let (net, listeners) =
-        ports::Reserved::bind_all(env.net.clone(), dev.listen.0, dev.port()).await?;
+        ports::ReservedPorts::bind_all(env.net.clone(), dev.listen.0, dev.port()).await?;
     let env = Env { net: Arc::new(net), ..env };
     let directory = dev.data_dir.as_deref().unwrap_or(Path::new("millrace-dev"));
     let data = DataDir::open((!dev.ephemeral).then_some(directory), &env)?;
@@ -76,10 +77,10 @@ async fn live(
     let (tls, certificate) = setup::certify(&env, http.tls.dir.take(), &data.path)?;
     http.tls.server = Some(tls.clone());
     let (sender, orders) = tokio::sync::mpsc::channel(ORDERS_MAX);
-    let routes = Arc::new(Routes {
+    let routes = Arc::new(DevRoutes {
         env: env.clone(),
         access: access.clone(),
-        gate: Gate::new(&http, access.mode, "127.0.0.1"),
+        gate: RequestGate::new(&http, access.mode, "127.0.0.1"),
         endpoints: (0..NODES).map(|index| endpoint(&dev, &http, index)).collect(),
         port: dev.port(),
         tls_dir: peer_tls(access.mode, &data).filter(|_| dev.listen.0.is_loopback()),
@@ -87,17 +88,17 @@ async fn live(
         ledger: dev.demo.then(Arc::default),
         state: Default::default(),
     });
-    let closing = Stop { drain: stop.clone(), end: CancellationToken::new() };
+    let closing = ShutdownSignals { drain: stop.clone(), end: CancellationToken::new() };
     let _close_with_this_function = closing.end.clone().drop_guard();
     for (index, listener) in listeners {
-        let budget = Budget::new(limits.connections, env.host.memory_limit());
-        let port = Port::new(Acceptor::new(listener, budget), Some(tls.clone()));
+        let budget = PortBudget::new(limits.connections, env.host.memory_limit());
+        let port = HttpPort::new(Acceptor::new(listener, budget), Some(tls.clone()));
         let routes = routes.clone();
         let answer = move |request| routes.clone().answer(index, request).boxed();
         tokio::spawn(relay::serve(port, closing.clone(), Arc::new(answer)));
     }
-    let setup = Setup { dev, env, data, access, master_keys, formats, limits, http };
-    let mut cluster = Cluster::new(&setup, init, &routes, stop.clone());
+    let setup = DevSetup { dev, env, data, access, master_keys, formats, limits, http };
+    let mut cluster = DevCluster::new(&setup, init, &routes, stop.clone());
     let serving = async {
         cluster.start().await?;
         announce(&setup, &certificate, &routes, &cluster.about_demo);
@@ -108,14 +109,14 @@ async fn live(
     cluster.ended().await.and(served.unwrap_or(Ok(())))
 }
 
-async fn until(mut is_so: impl FnMut() -> bool) {
-    while !is_so() {
+async fn wait_until(mut condition: impl FnMut() -> bool) {
+    while !condition() {
         tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
 /// The URL of a node, as users see it.
-fn endpoint(dev: &Dev, http: &HttpOptions, index: u16) -> String {
+fn endpoint(dev: &DevSettings, http: &HttpOptions, index: u16) -> String {
     let mut address = ports::address(dev.port(), 0, index);
     if !dev.listen.0.is_unspecified() {
         address.set_ip(dev.listen.0);
@@ -125,16 +126,16 @@ fn endpoint(dev: &Dev, http: &HttpOptions, index: u16) -> String {
 }
 
 /// The directory of the operator's certificate, if commands need one.
-fn peer_tls(mode: Mode, data: &DataDir) -> Option<PathBuf> {
-    let directory = (mode == Mode::Enforce).then(|| data.peer_tls())?;
+fn peer_tls(mode: AccessMode, data: &DataDir) -> Option<PathBuf> {
+    let directory = (mode == AccessMode::Enforce).then(|| data.peer_tls())?;
     Some(std::path::absolute(&directory).unwrap_or(directory))
 }
 
 /// Prints the banner. Testcontainers waits for its last line.
-fn announce(setup: &Setup, certificate: &Path, routes: &Routes, demo: &str) {
+fn announce(setup: &DevSetup, certificate: &Path, routes: &DevRoutes, demo: &str) {
     let (endpoints, tls_dir) = (&routes.endpoints, peer_tls(setup.access.mode, &setup.data));
     let variables = DevDescription { tls_dir, ..routes.describe() }.variables(&endpoints[0]);
-    let place = if setup.dev.ephemeral {
+    let location = if setup.dev.ephemeral {
         "deleted on exit".to_owned()
     } else {
         setup.data.path.display().to_string()
@@ -153,7 +154,7 @@ fn announce(setup: &Setup, certificate: &Path, routes: &Routes, demo: &str) {
         "Topics and Firehose deliver to private addresses only with --private-endpoints.\n"
     };
     println!(
-        "\nMillrace is ready: three nodes, every write on the disks of at least two. Data: {place}
+        "\nMillrace is ready: three nodes, every write on the disks of at least two. Data: {location}
 Any node can serve any request. The other nodes are at {}. Stop with Ctrl-C.
 They also accept https://, with the certificate in {certificate}.
 Without a gateway, emails and SMS messages are stored at {endpoint}{inbox}

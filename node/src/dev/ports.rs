@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
-use raft::env::{Listener, Net, Stream};
+use raft::env::{Listener, Net, NetStream};
 
 use super::NODES;
 
@@ -29,19 +29,19 @@ pub(super) fn address(port: u16, offset: u16, index: u16) -> SocketAddr {
 type ApiListeners = Vec<(u16, Box<dyn Listener>)>;
 
 /// A network whose listeners are already bound. Each node takes its own when it starts.
-pub(super) struct Reserved {
+pub(super) struct ReservedPorts {
     net: Arc<dyn Net>,
     port: u16,
     listeners: Mutex<BTreeMap<String, Box<dyn Listener>>>,
 }
 
-impl Reserved {
+impl ReservedPorts {
     /// Binds all ports, or none. Only the API listens on `ip`, and it is always on loopback too.
     pub(super) async fn bind_all(
         net: Arc<dyn Net>,
         ip: IpAddr,
         port: u16,
-    ) -> anyhow::Result<(Reserved, ApiListeners)> {
+    ) -> anyhow::Result<(ReservedPorts, ApiListeners)> {
         let (mut api, mut listeners) = (Vec::new(), BTreeMap::new());
         for index in 0..NODES {
             let local = address(port, 0, index);
@@ -54,7 +54,7 @@ impl Reserved {
             }
         }
         let listeners = Mutex::new(listeners);
-        Ok((Reserved { net, port, listeners }, api))
+        Ok((ReservedPorts { net, port, listeners }, api))
     }
 }
 
@@ -75,7 +75,7 @@ async fn bind(net: &dyn Net, address: SocketAddr, first: u16) -> anyhow::Result<
 struct Relayed(String);
 
 impl Listener for Relayed {
-    fn accept(&self) -> BoxFuture<'_, io::Result<(Box<dyn Stream>, String)>> {
+    fn accept(&self) -> BoxFuture<'_, io::Result<(Box<dyn NetStream>, String)>> {
         Box::pin(std::future::pending())
     }
 
@@ -84,8 +84,8 @@ impl Listener for Relayed {
     }
 }
 
-impl Net for Reserved {
-    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+impl Net for ReservedPorts {
+    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn NetStream>>> {
         self.net.connect(address)
     }
 

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use api_admin::{DevNode, DevState, FailedCall};
 use api_wire::error::ApiError;
-use api_wire::protocol::{Body, Service};
-use api_wire::signature::{AuthError, Head, SignedRequest, SigningKey, payload_hash};
+use api_wire::protocol::{Body, ServiceSpec};
+use api_wire::signature::{AuthError, SignedHead, SignedRequest, SigningKey, payload_hash};
 use api_wire::sigv4::{Caller, Signature};
 use api_wire::types::AccountId;
 use http::header::{ACCEPT, AUTHORIZATION, CACHE_CONTROL, CONTENT_TYPE};
@@ -16,10 +16,10 @@ use http::request::Parts;
 use http::{HeaderValue, Method, Response, StatusCode};
 use http_body_util::{BodyExt, Limited};
 use node_cli::dev::{DESCRIPTION_PATH, DevDescription};
-use node_cluster::Handle;
-use node_core::access::{AccessConfig, Credentials, Mode, Principal};
-use node_core::edge::http::relay::{FailedOperation, Request};
-use node_core::edge::http::{Frontend, Gate};
+use node_cluster::NodeHandle;
+use node_core::access::{AccessConfig, AccessKeyCredentials, AccessMode, Principal};
+use node_core::edge::http::relay::{FailedOperation, RelayedRequest};
+use node_core::edge::http::{ApiFrontend, RequestGate};
 use node_core::edge::not_ready;
 use node_core::service::{Backend, Service as _};
 use parking_lot::Mutex;
@@ -29,8 +29,8 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use super::demo::Ledger;
-use super::{NODES, ports, until};
+use super::demo::OrderLedger;
+use super::{NODES, ports, wait_until};
 use crate::ServicesConfig;
 
 /// How many failed calls are kept.
@@ -46,33 +46,33 @@ const SERVICES: &str = "autoscaling cloudwatch dynamodb firehose glue iam kinesi
 const RUNNERS_POLLS: [&str; 2] = ["PollInvocations", "RunnerHeartbeat"];
 
 /// What the API ports share with the cluster.
-pub(super) struct Routes {
+pub(super) struct DevRoutes {
     pub(super) env: Env,
     pub(super) access: AccessConfig,
-    pub(super) gate: Gate,
+    pub(super) gate: RequestGate,
     /// The URL of each node.
     pub(super) endpoints: Vec<String>,
     /// The first API port.
     pub(super) port: u16,
     /// The operator's certificate, if every caller may learn where it is.
     pub(super) tls_dir: Option<PathBuf>,
-    pub(super) orders: mpsc::Sender<Order>,
+    pub(super) orders: mpsc::Sender<DevRequest>,
     /// The counts of the shop, with `--demo`.
-    pub(super) ledger: Option<Arc<Mutex<Ledger>>>,
-    pub(super) state: Mutex<State>,
+    pub(super) ledger: Option<Arc<Mutex<OrderLedger>>>,
+    pub(super) state: Mutex<DevState>,
 }
 
 #[derive(Default)]
-pub(super) struct State {
+pub(super) struct DevState {
     /// The running nodes, by index.
-    pub(super) nodes: BTreeMap<u16, Handle>,
+    pub(super) nodes: BTreeMap<u16, NodeHandle>,
     /// Whether all nodes have been ready, and the init file is applied.
     pub(super) is_initialized: bool,
     /// Failed calls, newest first.
     pub(super) errors: VecDeque<FailedCall>,
 }
 
-impl State {
+impl DevState {
     /// Why the cluster cannot serve.
     fn problem(&self) -> Option<&'static str> {
         match (self.is_initialized, self.nodes.len() > usize::from(NODES / 2)) {
@@ -85,20 +85,24 @@ impl State {
 
 /// A change of the cluster. Nodes are named by index.
 #[derive(Clone, Copy)]
-pub(super) enum Change {
+pub(super) enum DevChange {
     Reset,
     Stop(u16),
     Start(u16),
 }
 
-pub(super) type Order = (Change, oneshot::Sender<Result<(), Failure>>);
+pub(super) type DevRequest = (DevChange, oneshot::Sender<Result<(), DevFailure>>);
 
 /// An error's status and message.
-pub(super) struct Failure(pub(super) StatusCode, pub(super) String);
+pub(super) struct DevFailure(pub(super) StatusCode, pub(super) String);
 
-impl Routes {
+impl DevRoutes {
     /// Answers a request at the port of the node with this index.
-    pub(super) async fn answer(self: Arc<Self>, index: u16, request: Request) -> Response<Body> {
+    pub(super) async fn answer(
+        self: Arc<Self>,
+        index: u16,
+        request: RelayedRequest,
+    ) -> Response<Body> {
         let (head, body) = request.into_parts();
         if let Err(error) = self.gate.check(&head) {
             return respond(StatusCode::FORBIDDEN, &json!({ "message": error.message() }));
@@ -125,11 +129,11 @@ impl Routes {
         {
             Err(failure)
         } else {
-            return self.relay(index, Request::from_parts(head, body)).await;
+            return self.relay(index, RelayedRequest::from_parts(head, body)).await;
         };
         match outcome {
             Ok(value) => respond(StatusCode::OK, &value),
-            Err(Failure(status, message)) => respond(status, &json!({ "message": message })),
+            Err(DevFailure(status, message)) => respond(status, &json!({ "message": message })),
         }
     }
 
@@ -143,25 +147,25 @@ impl Routes {
             cluster: cluster.unwrap_or_default(),
             ports: state.nodes.keys().map(|index| (port(1, *index), port(2, *index))).collect(),
             problem: state.problem().map(str::to_owned),
-            is_enforcing: self.access.mode == Mode::Enforce,
+            is_enforcing: self.access.mode == AccessMode::Enforce,
             tls_dir: self.tls_dir.clone(),
         }
     }
 
-    pub(super) fn node(&self, index: u16) -> Option<Handle> {
+    pub(super) fn node(&self, index: u16) -> Option<NodeHandle> {
         self.state.lock().nodes.get(&index).cloned()
     }
 
     /// The frontend of a node that serves.
-    pub(super) fn ready(&self, index: u16) -> Option<(Arc<Frontend>, CancellationToken)> {
+    pub(super) fn ready(&self, index: u16) -> Option<(Arc<ApiFrontend>, CancellationToken)> {
         let (frontend, end) = self.node(index)?.frontend()?;
         frontend.serving().is_some().then_some((frontend, end))
     }
 
     /// The frontend of this node if it serves, or else of another.
-    async fn frontend(&self, index: u16) -> Option<(Arc<Frontend>, CancellationToken)> {
+    async fn frontend(&self, index: u16) -> Option<(Arc<ApiFrontend>, CancellationToken)> {
         let mut found = None;
-        let search = until(|| {
+        let search = wait_until(|| {
             found = (index..index + NODES).find_map(|next| self.ready(next % NODES));
             found.is_some()
         });
@@ -169,13 +173,13 @@ impl Routes {
         found
     }
 
-    async fn relay(&self, index: u16, request: Request) -> Response<Body> {
+    async fn relay(&self, index: u16, request: RelayedRequest) -> Response<Body> {
         let Some((frontend, end)) = self.frontend(index).await else {
             return not_ready::answer(&self.env, &ServicesConfig::default(), &self.gate, request);
         };
         let response = frontend.relay(request, end).await;
         if let Some(FailedOperation(operation)) = response.extensions().get()
-            && let Some((service, error)) = response.extensions().get::<(&Service, ApiError)>()
+            && let Some((service, error)) = response.extensions().get::<(&ServiceSpec, ApiError)>()
             && !is_routine(operation, error)
         {
             let errors = &mut self.state.lock().errors;
@@ -221,7 +225,7 @@ impl Routes {
     }
 
     /// Makes the requested change, if any, and describes the cluster.
-    async fn control(&self, head: &Parts, body: &[u8]) -> Result<Value, Failure> {
+    async fn control(&self, head: &Parts, body: &[u8]) -> Result<Value, DevFailure> {
         self.authorize(head, body).await?;
         if let Some(change) = change_of(head)? {
             let (reply, outcome) = oneshot::channel();
@@ -240,12 +244,13 @@ impl Routes {
         Ok(json!(DevState { nodes: nodes.collect(), errors: state.errors.clone().into(), demo }))
     }
 
-    async fn authorize(&self, head: &Parts, body: &[u8]) -> Result<(), Failure> {
+    async fn authorize(&self, head: &Parts, body: &[u8]) -> Result<(), DevFailure> {
         let frontend = self.frontend(0).await;
         let backend = frontend.as_ref().and_then(|(frontend, _)| frontend.serving());
         let starting = || failure(StatusCode::SERVICE_UNAVAILABLE, "Millrace is starting.");
         let backend = backend.ok_or_else(starting)?;
-        if self.access.mode == Mode::Enforce && self.verify_root(backend, head, body).is_err() {
+        if self.access.mode == AccessMode::Enforce && self.verify_root(backend, head, body).is_err()
+        {
             let message = "Sign this call with the root's key, for the service millrace.";
             return Err(failure(StatusCode::FORBIDDEN, message));
         }
@@ -257,7 +262,7 @@ impl Routes {
         let header = head.headers.get(AUTHORIZATION).and_then(|value| value.to_str().ok());
         let root = Caller::of(&Signature::of(header, None)).ok().and_then(|caller| {
             let id = caller.access_key?;
-            match Head::from(head).session_token() {
+            match SignedHead::from(head).session_token() {
                 Some(token) => root_session(backend, &id, &token),
                 None => self.access.root.credentials(&id, caller.region.as_str()),
             }
@@ -268,37 +273,41 @@ impl Routes {
 }
 
 /// Temporary credentials of the cluster's root that have not expired. The console signs with those.
-fn root_session(backend: &Backend, access_key_id: &str, token: &str) -> Option<Credentials> {
-    let session = node_iam::Iam.credentials(backend, access_key_id, Some(token))?;
+fn root_session(
+    backend: &Backend,
+    access_key_id: &str,
+    token: &str,
+) -> Option<AccessKeyCredentials> {
+    let session = node_iam::IamService.credentials(backend, access_key_id, Some(token))?;
     let principal = &session.identity.principal;
     let is_root = matches!(principal, Principal::Root { .. })
         && principal.account() == Some(AccountId::default_account().as_str());
     (is_root && backend.env.clock.now() < session.expires?).then_some(session)
 }
 
-fn change_of(head: &Parts) -> Result<Option<Change>, Failure> {
+fn change_of(head: &Parts) -> Result<Option<DevChange>, DevFailure> {
     let index = |id: &str| {
         let found = (0..NODES).find(|index| id.parse() == Ok(index + 1));
         found.ok_or_else(|| failure(StatusCode::NOT_FOUND, "The node ids are 1, 2 and 3."))
     };
     let change = match head.uri.path().split('/').skip(1).collect::<Vec<_>>()[..] {
         ["_millrace", "dev"] => None,
-        ["_millrace", "reset"] | ["_localstack", "state", "reset"] => Some(Change::Reset),
-        ["_millrace", "dev", "nodes", id, "stop"] => Some(Change::Stop(index(id)?)),
-        ["_millrace", "dev", "nodes", id, "start"] => Some(Change::Start(index(id)?)),
+        ["_millrace", "reset"] | ["_localstack", "state", "reset"] => Some(DevChange::Reset),
+        ["_millrace", "dev", "nodes", id, "stop"] => Some(DevChange::Stop(index(id)?)),
+        ["_millrace", "dev", "nodes", id, "start"] => Some(DevChange::Start(index(id)?)),
         _ => {
             return Err(failure(StatusCode::NOT_FOUND, "Millrace does not serve this path."));
         }
     };
     let method = change.map_or(Method::GET, |_| Method::POST);
     if head.method != method {
-        return Err(Failure(StatusCode::METHOD_NOT_ALLOWED, format!("Use {method}.")));
+        return Err(DevFailure(StatusCode::METHOD_NOT_ALLOWED, format!("Use {method}.")));
     }
     Ok(change)
 }
 
-fn failure(status: StatusCode, message: &str) -> Failure {
-    Failure(status, message.to_owned())
+fn failure(status: StatusCode, message: &str) -> DevFailure {
+    DevFailure(status, message.to_owned())
 }
 
 /// Scripts search LocalStack's answers for text such as `"sqs": "running"`, with the space.

@@ -4,18 +4,18 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::Context;
-use api::firehose::formats::Formats;
-use node_core::access::{AccessConfig, Mode};
-use node_core::admission::Marks;
+use api::firehose::formats::OutputFormats;
+use node_core::access::{AccessConfig, AccessMode};
+use node_core::admission::WatermarkConfig;
 use node_core::config::errors::ConfigErrors;
 use node_core::config::{
-    CHECKPOINT_BYTES, Config, HttpOptions, Limits, PARK_AFTER, Partitions, PeerSecurity,
-    REPLACE_AFTER,
+    CHECKPOINT_BYTES, ClientLimits, HttpOptions, NodeConfig, PARK_AFTER, PartitionConfig,
+    PeerSecurity, REPLACE_AFTER,
 };
-use node_object_store::{Directory, StoreConfig};
+use node_object_store::{DirectoryStore, StoreConfig};
 use raft::env::Env;
 use raft::env::encryption::MasterKeys;
-use raft::env::tls::{SecureNet, ServerTls, Side};
+use raft::env::tls::{SecureNet, ServerTls, TlsSide};
 use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
@@ -24,7 +24,7 @@ use raft::wal::WalOptions;
 
 use super::data::DataDir;
 use super::ports::address;
-use super::{Dev, NODES};
+use super::{DevSettings, NODES};
 use crate::ServicesConfig;
 use crate::settings::{api_tls, ffmpeg};
 
@@ -38,18 +38,18 @@ const SEGMENT_BYTES: u64 = 1 << 20;
 const LIVE_SEGMENTS: usize = 128;
 
 /// Everything that stays the same across resets.
-pub(super) struct Setup {
-    pub(super) dev: Dev,
+pub(super) struct DevSetup {
+    pub(super) dev: DevSettings,
     pub(super) env: Env,
     pub(super) data: DataDir,
     pub(super) access: AccessConfig,
     pub(super) master_keys: Option<MasterKeys>,
-    pub(super) formats: Arc<dyn Formats>,
-    pub(super) limits: Limits,
+    pub(super) formats: Arc<dyn OutputFormats>,
+    pub(super) limits: ClientLimits,
     pub(super) http: HttpOptions,
 }
 
-impl Setup {
+impl DevSetup {
     /// The URL for clients in this process.
     pub(super) fn endpoint(&self) -> String {
         format!("http://{}", address(self.dev.port(), 0, 0))
@@ -57,7 +57,7 @@ impl Setup {
 
     /// Whether other machines may be able to call without credentials.
     pub(super) fn is_open(&self) -> bool {
-        !self.dev.listen.0.is_loopback() && self.access.mode != Mode::Enforce
+        !self.dev.listen.0.is_loopback() && self.access.mode != AccessMode::Enforce
     }
 
     /// The built-in runner executes the code of every caller.
@@ -84,16 +84,16 @@ impl Setup {
         services.video.ffmpeg = ffmpeg::find("ffmpeg".as_ref());
         // Without `--s3-endpoint`, the nodes share a directory.
         if let StoreConfig::None = services.s3.store {
-            let store = Directory::open(self.data.s3(), &self.env);
+            let store = DirectoryStore::open(self.data.s3(), &self.env);
             services.s3.store =
                 StoreConfig::Custom(Arc::new(store.context("cannot open the S3 directory")?));
         }
         Ok(services)
     }
 
-    pub(super) fn config(&self, index: u16) -> Config {
+    pub(super) fn config(&self, index: u16) -> NodeConfig {
         let address = |offset: u16, index: u16| address(self.dev.port(), offset, index).to_string();
-        Config {
+        NodeConfig {
             node_id: NodeId(u64::from(index) + 1),
             renumber: false,
             data_dir: self.data.node(index),
@@ -106,7 +106,7 @@ impl Setup {
             bootstrap_expect: Some(usize::from(NODES)),
             zone: String::new(),
             zone_from_kubernetes_node: None,
-            partitions: Partitions::default(),
+            partitions: PartitionConfig::default(),
             replace_after: REPLACE_AFTER,
             await_restore: false,
             keeps_journal: true,
@@ -121,7 +121,7 @@ impl Setup {
             checkpoint_bytes: CHECKPOINT_BYTES,
             snapshots: SnapshotOptions::default(),
             scrub: ScrubOptions::default(),
-            marks: Marks::default(),
+            marks: WatermarkConfig::default(),
             limits: self.limits,
             http: self.http.clone(),
             access: self.access.clone(),
@@ -131,12 +131,12 @@ impl Setup {
 }
 
 /// With `--auth enforce`, makes the peer and admin ports require a certificate, as a server's do.
-pub(super) fn secure_peers(env: Env, mode: Mode, data: &DataDir) -> anyhow::Result<Env> {
-    if mode != Mode::Enforce {
+pub(super) fn secure_peers(env: Env, mode: AccessMode, data: &DataDir) -> anyhow::Result<Env> {
+    if mode != AccessMode::Enforce {
         return Ok(env);
     }
     node_cli::certs::issue_for_dev(&data.peer_tls(), HOST)?;
-    let side = Side::Node { host: HOST.to_owned(), or_plain: false };
+    let side = TlsSide::Node { host: HOST.to_owned(), allows_plaintext: false };
     let net = SecureNet::open(env.net.clone(), data.peer_tls(), side)?;
     Ok(Env { net: Arc::new(net), ..env })
 }

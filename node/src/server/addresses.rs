@@ -7,7 +7,7 @@ use node_core::config::errors::{ConfigErrors, host_and_port};
 #[derive(Args, Debug)]
 #[group(skip)]
 #[command(next_help_heading = "Network")]
-pub(super) struct Addresses {
+pub(super) struct AddressSettings {
     /// Listen address for the AWS API.
     #[arg(long, env = "MILLRACE_LISTEN", value_name = "HOST:PORT", default_value = "0.0.0.0:4566")]
     pub(super) listen: String,
@@ -37,15 +37,15 @@ pub(super) struct Addresses {
     join: bool,
 }
 
-impl Addresses {
+impl AddressSettings {
     /// Returns the host by which others reach this node, and how many nodes bootstrap a cluster
     /// together. That number is `None` if this node only joins one.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> (String, Option<usize>) {
-        wrong.address("--listen", &self.listen);
-        wrong.address("--peer-listen", &self.peer_listen);
-        wrong.address("--admin-listen", &self.admin_listen);
+    pub(super) fn checked(&self, errors: &mut ConfigErrors) -> (String, Option<usize>) {
+        errors.address("--listen", &self.listen);
+        errors.address("--peer-listen", &self.peer_listen);
+        errors.address("--admin-listen", &self.admin_listen);
         let advertise = self.advertise.as_deref().unwrap_or(host_of(&self.peer_listen));
-        let is_unspecified = check_advertised(advertise, &self.seeds, wrong);
+        let is_unspecified = check_advertised(advertise, &self.seeds, errors);
         let policy = BootstrapPolicy {
             join: self.join,
             expect: self.bootstrap_expect,
@@ -54,14 +54,14 @@ impl Addresses {
             peer_listen: &self.peer_listen,
         };
         let host = if is_unspecified { "127.0.0.1" } else { advertise };
-        (host.to_owned(), policy.expected(wrong))
+        (host.to_owned(), policy.expected(errors))
     }
 }
 
 /// Validates the advertised address and the seeds. Returns whether the node is unreachable for
 /// others, which is fine for a single node.
-fn check_advertised(advertise: &str, seeds: &[String], wrong: &mut ConfigErrors) -> bool {
-    wrong.ensure(
+fn check_advertised(advertise: &str, seeds: &[String], errors: &mut ConfigErrors) -> bool {
+    errors.ensure(
         host_and_port(advertise).is_err() && !advertise.contains("://"),
         || {
             format!(
@@ -71,9 +71,9 @@ fn check_advertised(advertise: &str, seeds: &[String], wrong: &mut ConfigErrors)
     );
     let is_unspecified = ["0.0.0.0", "[::]", ""].contains(&advertise);
     for seed in seeds {
-        wrong.address("--seeds", seed);
+        errors.address("--seeds", seed);
     }
-    wrong.ensure(!is_unspecified || seeds.is_empty(), || {
+    errors.ensure(!is_unspecified || seeds.is_empty(), || {
         format!("--advertise is missing: other nodes cannot connect to {advertise}")
     });
     is_unspecified

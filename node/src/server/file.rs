@@ -15,7 +15,7 @@ use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Args, Command};
 use toml::{Table, Value};
 
-use super::Server;
+use super::ServerSettings;
 
 /// The values of each flag, by its id. clap needs defaults that live as long as the process.
 type Defaults = BTreeMap<String, Vec<&'static str>>;
@@ -24,7 +24,7 @@ type Defaults = BTreeMap<String, Vec<&'static str>>;
 pub(crate) fn read(path: &Path, given: &ArgMatches) -> anyhow::Result<Defaults> {
     let name = path.display();
     let text = std::fs::read_to_string(path).with_context(|| format!("cannot read {name}"))?;
-    let server = Server::augment_args(Command::new("server"));
+    let server = ServerSettings::augment_args(Command::new("server"));
     let mut defaults =
         parse(&server, &text).with_context(|| format!("{name} is not a valid configuration"))?;
     defaults

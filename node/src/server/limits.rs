@@ -1,8 +1,8 @@
 //! How much of a node's disk, memory and connections clients may use.
 
 use clap::Args;
-use node_core::admission::Marks;
-use node_core::config::Limits;
+use node_core::admission::WatermarkConfig;
+use node_core::config::ClientLimits;
 use node_core::config::errors::ConfigErrors;
 
 /// With less, a node could store almost nothing.
@@ -19,7 +19,7 @@ pub(super) struct LimitFlags {
     /// The largest accounts or resources are throttled above it, if less than 8 GiB is free. All
     /// are throttled once half of the remainder is used.
     #[arg(long, env = "MILLRACE_DISK_HIGH_PERCENT", value_name = "PERCENT")]
-    #[arg(default_value_t = Marks::default().disk_high_percent)]
+    #[arg(default_value_t = WatermarkConfig::default().disk_high_percent)]
     disk_high_percent: u64,
     /// Stop throttling when disk usage falls below this percentage [default: --disk-high-percent
     /// minus 5].
@@ -39,35 +39,35 @@ pub(super) struct LimitFlags {
     ///
     /// Each takes at least 32 KiB of the quarter of the memory that clients may use.
     #[arg(long, env = "MILLRACE_MAX_CONNECTIONS", value_name = "COUNT")]
-    #[arg(default_value_t = Limits::default().connections)]
+    #[arg(default_value_t = ClientLimits::default().connections)]
     max_connections: usize,
     /// Maximum number of concurrent requests. Further requests are throttled.
     #[arg(long, env = "MILLRACE_MAX_REQUESTS", value_name = "COUNT")]
-    #[arg(default_value_t = Limits::default().requests)]
+    #[arg(default_value_t = ClientLimits::default().requests)]
     max_requests: usize,
     /// Maximum number of waiting long polls. Further receives are throttled.
     ///
     /// A poll counts at each partition that this node leads. Polls that share the wait of another
     /// count only towards --max-requests.
     #[arg(long, env = "MILLRACE_MAX_POLLS", value_name = "COUNT")]
-    #[arg(default_value_t = Limits::default().polls)]
+    #[arg(default_value_t = ClientLimits::default().polls)]
     max_polls: usize,
     /// Number of queues with their own metrics on this node, about ten series each. The busiest and
     /// deepest are chosen; 0 means all.
     #[arg(long, env = "MILLRACE_QUEUES_IN_METRICS", value_name = "COUNT")]
-    #[arg(default_value_t = Limits::default().queues_in_metrics)]
+    #[arg(default_value_t = ClientLimits::default().queues_in_metrics)]
     queues_in_metrics: usize,
 }
 
 impl LimitFlags {
-    pub(super) fn marks(&self, wrong: &mut ConfigErrors) -> Marks {
-        let high = wrong.within("--disk-high-percent", self.disk_high_percent, 10..=98);
+    pub(super) fn marks(&self, errors: &mut ConfigErrors) -> WatermarkConfig {
+        let high = errors.within("--disk-high-percent", self.disk_high_percent, 10..=98);
         let low = self.disk_low_percent.unwrap_or(high.saturating_sub(5));
-        wrong.ensure(low < high, || {
+        errors.ensure(low < high, || {
             "--disk-low-percent must be less than --disk-high-percent".to_owned()
         });
-        let memory = |bytes| wrong.at_least("--memory-limit-bytes", bytes, MEMORY_BYTES_MIN);
-        Marks {
+        let memory = |bytes| errors.at_least("--memory-limit-bytes", bytes, MEMORY_BYTES_MIN);
+        WatermarkConfig {
             disk_high_percent: high,
             disk_low_percent: low,
             bulk_disk_bytes: self.video_disk_bytes,
@@ -76,11 +76,11 @@ impl LimitFlags {
     }
 
     /// Adds these flags to the `shared` limits.
-    pub(super) fn limits(&self, shared: Limits, wrong: &mut ConfigErrors) -> Limits {
-        Limits {
-            connections: wrong.within("--max-connections", self.max_connections, 1..=CLIENTS_MAX),
-            requests: wrong.within("--max-requests", self.max_requests, 1..=CLIENTS_MAX),
-            polls: wrong.within("--max-polls", self.max_polls, 1..=CLIENTS_MAX),
+    pub(super) fn limits(&self, shared: ClientLimits, errors: &mut ConfigErrors) -> ClientLimits {
+        ClientLimits {
+            connections: errors.within("--max-connections", self.max_connections, 1..=CLIENTS_MAX),
+            requests: errors.within("--max-requests", self.max_requests, 1..=CLIENTS_MAX),
+            polls: errors.within("--max-polls", self.max_polls, 1..=CLIENTS_MAX),
             queues_in_metrics: match self.queues_in_metrics {
                 0 => usize::MAX,
                 count => count,

@@ -6,13 +6,13 @@
 use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, Args};
-use node_core::config::Config;
+use node_core::config::NodeConfig;
 use node_core::config::errors::ConfigErrors;
 use raft::store::BlobOptions;
 use raft::types::NodeId;
 
 use crate::ServicesConfig;
-use crate::settings::{Shared, ffmpeg, help};
+use crate::settings::{SharedSettings, ffmpeg, help};
 
 mod addresses;
 pub(crate) mod file;
@@ -64,7 +64,7 @@ pub(crate) const MAIN_FLAGS: &[&str] = &[
 #[group(skip)]
 #[command(next_help_heading = "Node", after_help = help::MORE, after_long_help = PRECEDENCE)]
 #[command(mut_args = |arg| help::arrange(with_optional_value(arg), MAIN_FLAGS))]
-pub struct Server {
+pub struct ServerSettings {
     /// TOML file with further settings.
     ///
     /// Its keys are the flags' names, written with underscores. Some belong in a table: see
@@ -94,17 +94,17 @@ pub struct Server {
     #[arg(long, env = "MILLRACE_AWAIT_RESTORE")]
     await_restore: bool,
     #[command(flatten)]
-    addresses: addresses::Addresses,
+    addresses: addresses::AddressSettings,
     #[command(flatten)]
-    security: security::Security,
+    security: security::SecuritySettings,
     #[command(flatten)]
-    partitioning: partitions::Partitioning,
+    partitioning: partitions::PartitionSettings,
     #[command(flatten)]
     limits: limits::LimitFlags,
     #[command(flatten)]
-    storage: storage::Storage,
+    storage: storage::StorageSettings,
     #[command(flatten)]
-    streams: partitions::Streams,
+    streams: partitions::StreamFlags,
     /// Allow subscribers and identity providers at private, loopback and link-local addresses. Any
     /// subscriber can then make nodes send requests into your network.
     #[arg(long, env = "MILLRACE_PRIVATE_ENDPOINTS", help_heading = "Topics")]
@@ -116,7 +116,7 @@ pub struct Server {
     #[command(flatten)]
     tier: tier::TierFlags,
     #[command(flatten)]
-    shared: Shared,
+    shared: SharedSettings,
 }
 
 const PRECEDENCE: &str = "A flag overrides its variable, and a variable overrides the file.";
@@ -131,7 +131,7 @@ fn with_optional_value(arg: Arg) -> Arg {
     arg.hide_default_value(true).hide_possible_values(true)
 }
 
-impl Server {
+impl ServerSettings {
     /// Whether other nodes run on this machine, as a seed on loopback shows.
     pub(crate) fn shares_machine(&self) -> bool {
         let is_loopback = |seed: &String| {
@@ -145,22 +145,23 @@ impl Server {
     ///
     /// # Errors
     /// If settings are missing or out of range. All invalid settings are listed.
-    pub fn resolve(self, mut wrong: ConfigErrors) -> anyhow::Result<(Config, ServicesConfig)> {
-        let resolved = (self.node(&mut wrong), self.services(&mut wrong));
-        wrong.end()?;
+    pub fn resolve(self, mut errors: ConfigErrors) -> anyhow::Result<(NodeConfig, ServicesConfig)> {
+        let resolved = (self.node(&mut errors), self.services(&mut errors));
+        errors.finish()?;
         Ok(resolved)
     }
 
-    fn node(&self, wrong: &mut ConfigErrors) -> Config {
-        let Server { addresses, security, partitioning, limits, storage, shared, .. } = self;
+    fn node(&self, errors: &mut ConfigErrors) -> NodeConfig {
+        let ServerSettings { addresses, security, partitioning, limits, storage, shared, .. } =
+            self;
         let node_id = match self.node_id {
-            Some(number) => wrong.at_least("--node-id", number, 1),
-            None => wrong.required("--node-id", None),
+            Some(number) => errors.at_least("--node-id", number, 1),
+            None => errors.required("--node-id", None),
         };
-        let data_dir = wrong.required("--data-dir", self.data_dir.clone());
-        let (advertise, bootstrap_expect) = addresses.checked(wrong);
+        let data_dir = errors.required("--data-dir", self.data_dir.clone());
+        let (advertise, bootstrap_expect) = addresses.checked(errors);
         let kubernetes_node = self.zone_from_kubernetes_node.clone();
-        Config {
+        NodeConfig {
             node_id: NodeId(node_id),
             renumber: self.renumber,
             data_dir,
@@ -174,35 +175,35 @@ impl Server {
             seeds: addresses.seeds.clone(),
             advertise,
             bootstrap_expect,
-            peer_security: security.peers(wrong),
-            http: security.http(shared, wrong),
-            master_keys: shared.master_keys(wrong),
+            peer_security: security.peers(errors),
+            http: security.http(shared, errors),
+            master_keys: shared.master_keys(errors),
             access: shared
                 .access
                 .open()
-                .map_err(|error| wrong.add(format!("{error:#}")))
+                .map_err(|error| errors.add(format!("{error:#}")))
                 .unwrap_or_default(),
-            partitions: partitioning.partitions(wrong),
-            replace_after: partitioning.replace_after(wrong),
-            park_after: partitioning.park_after(wrong),
-            marks: limits.marks(wrong),
-            limits: limits.limits(shared.limits(), wrong),
-            timing: shared.timing.checked(wrong),
-            wal: storage.wal(wrong),
+            partitions: partitioning.partitions(errors),
+            replace_after: partitioning.replace_after(errors),
+            park_after: partitioning.park_after(errors),
+            marks: limits.marks(errors),
+            limits: limits.limits(shared.limits(), errors),
+            timing: shared.timing.checked(errors),
+            wal: storage.wal(errors),
             blobs: BlobOptions::default(),
-            checkpoint_bytes: storage.checkpoint_bytes(wrong),
+            checkpoint_bytes: storage.checkpoint_bytes(errors),
             snapshots: storage.snapshots(),
-            scrub: storage.scrub(wrong),
+            scrub: storage.scrub(errors),
         }
     }
 
-    fn services(&self, wrong: &mut ConfigErrors) -> ServicesConfig {
-        let mut services = self.shared.services(self.private_endpoints, wrong);
-        services.kinesis = self.streams.checked(wrong);
-        services.s3.tier = self.tier.checked(wrong);
+    fn services(&self, errors: &mut ConfigErrors) -> ServicesConfig {
+        let mut services = self.shared.services(self.private_endpoints, errors);
+        services.kinesis = self.streams.checked(errors);
+        services.s3.tier = self.tier.checked(errors);
         services.video.ffmpeg = self.ffmpeg.as_deref().and_then(ffmpeg::find);
         if let (Some(name), None) = (&self.ffmpeg, &services.video.ffmpeg) {
-            wrong.add(format!("--ffmpeg: {} is not an executable file", name.display()));
+            errors.add(format!("--ffmpeg: {} is not an executable file", name.display()));
         }
         services
     }

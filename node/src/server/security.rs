@@ -6,16 +6,16 @@ use std::sync::Arc;
 use anyhow::Context;
 use clap::Args;
 use node_core::config::errors::ConfigErrors;
-use node_core::config::{Config, HttpOptions, PeerSecurity};
+use node_core::config::{HttpOptions, NodeConfig, PeerSecurity};
 use raft::env::Env;
-use raft::env::tls::{SecureNet, Side};
+use raft::env::tls::{SecureNet, TlsSide};
 
-use crate::settings::Shared;
+use crate::settings::SharedSettings;
 
 #[derive(Args, Debug)]
 #[group(skip)]
 #[command(next_help_heading = "Security")]
-pub(super) struct Security {
+pub(super) struct SecuritySettings {
     /// Directory with this node's certificate for mutual TLS, from `millrace certs`.
     ///
     /// It holds ca.crt, tls.crt and tls.key. Changed files are reloaded automatically.
@@ -39,11 +39,11 @@ pub(super) struct Security {
     trust_forwarded: bool,
 }
 
-impl Security {
+impl SecuritySettings {
     /// A cluster without authentication requires an explicit opt-in.
-    pub(super) fn peers(&self, wrong: &mut ConfigErrors) -> PeerSecurity {
+    pub(super) fn peers(&self, errors: &mut ConfigErrors) -> PeerSecurity {
         let tls_dir = self.peer_tls_dir.clone().filter(|dir| !dir.as_os_str().is_empty());
-        wrong.ensure(tls_dir.is_some() || self.insecure_peers, || {
+        errors.ensure(tls_dir.is_some() || self.insecure_peers, || {
             "--peer-tls-dir is missing; create certificates with `millrace certs`. To run without \
              TLS, use --insecure-peers. Anyone who can connect to --peer-listen can then read and \
              change everything"
@@ -52,9 +52,9 @@ impl Security {
         PeerSecurity { tls_dir, insecure: self.insecure_peers, open_metrics: self.open_metrics }
     }
 
-    pub(super) fn http(&self, shared: &Shared, wrong: &mut ConfigErrors) -> HttpOptions {
-        let mut http = shared.http(wrong);
-        wrong.ensure(!self.api_tls_required || http.tls.dir.is_some(), || {
+    pub(super) fn http(&self, shared: &SharedSettings, errors: &mut ConfigErrors) -> HttpOptions {
+        let mut http = shared.http(errors);
+        errors.ensure(!self.api_tls_required || http.tls.dir.is_some(), || {
             "--api-tls-required needs --api-tls-dir: clients cannot verify a self-signed certificate"
                 .to_owned()
         });
@@ -68,7 +68,7 @@ impl Security {
 ///
 /// # Errors
 /// If the certificates cannot be used.
-pub fn secure(env: &mut Env, config: &Config) -> anyhow::Result<()> {
+pub fn secure(env: &mut Env, config: &NodeConfig) -> anyhow::Result<()> {
     let PeerSecurity { tls_dir, insecure, .. } = &config.peer_security;
     if *insecure {
         tracing::warn!(
@@ -80,7 +80,7 @@ pub fn secure(env: &mut Env, config: &Config) -> anyhow::Result<()> {
     let Some(directory) = tls_dir else {
         return Ok(());
     };
-    let side = Side::Node { host: config.advertise.clone(), or_plain: *insecure };
+    let side = TlsSide::Node { host: config.advertise.clone(), allows_plaintext: *insecure };
     let net = SecureNet::open(env.net.clone(), directory.clone(), side)
         .with_context(|| format!("the certificates in {} cannot be used", directory.display()))?;
     let net = Arc::new(net);

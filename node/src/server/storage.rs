@@ -16,7 +16,7 @@ const SEGMENT_BYTES: RangeInclusive<u64> = 4 << 20..=1 << 30;
 #[derive(Args, Debug)]
 #[group(skip)]
 #[command(next_help_heading = "Storage")]
-pub(super) struct Storage {
+pub(super) struct StorageSettings {
     /// Bytes of log that a group writes between checkpoints. Shards use at most 32 MiB.
     #[arg(long, env = "MILLRACE_CHECKPOINT_BYTES", value_name = "BYTES")]
     #[arg(default_value_t = CHECKPOINT_BYTES)]
@@ -45,9 +45,9 @@ pub(super) struct Storage {
     snapshot_bytes_per_second: u64,
 }
 
-impl Storage {
-    pub(super) fn wal(&self, wrong: &mut ConfigErrors) -> WalOptions {
-        let segment_bytes = wrong.within("--segment-bytes", self.segment_bytes, SEGMENT_BYTES);
+impl StorageSettings {
+    pub(super) fn wal(&self, errors: &mut ConfigErrors) -> WalOptions {
+        let segment_bytes = errors.within("--segment-bytes", self.segment_bytes, SEGMENT_BYTES);
         WalOptions {
             segment_bytes,
             headroom_bytes: segment_bytes / 2,
@@ -56,8 +56,8 @@ impl Storage {
         }
     }
 
-    pub(super) fn checkpoint_bytes(&self, wrong: &mut ConfigErrors) -> u64 {
-        wrong.at_least("--checkpoint-bytes", self.checkpoint_bytes, 4096)
+    pub(super) fn checkpoint_bytes(&self, errors: &mut ConfigErrors) -> u64 {
+        errors.at_least("--checkpoint-bytes", self.checkpoint_bytes, 4096)
     }
 
     pub(super) fn snapshots(&self) -> SnapshotOptions {
@@ -65,8 +65,8 @@ impl Storage {
         SnapshotOptions { bytes_per_second, ..SnapshotOptions::default() }
     }
 
-    pub(super) fn scrub(&self, wrong: &mut ConfigErrors) -> ScrubOptions {
-        let pause = wrong.at_least("--scrub-pause-seconds", self.scrub_pause_seconds, 1);
+    pub(super) fn scrub(&self, errors: &mut ConfigErrors) -> ScrubOptions {
+        let pause = errors.at_least("--scrub-pause-seconds", self.scrub_pause_seconds, 1);
         ScrubOptions {
             bytes_per_second: self.scrub_bytes_per_second,
             pause: Duration::from_secs(pause),

@@ -55,16 +55,16 @@ pub(super) struct TierFlags {
 
 impl TierFlags {
     /// Validates the flags, and reads the credentials. An empty URL turns tiering off.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> Option<TierConfig> {
-        wrong.ensure(self.tier_url.is_some() || *self == DEFAULTS, || {
+    pub(super) fn checked(&self, errors: &mut ConfigErrors) -> Option<TierConfig> {
+        errors.ensure(self.tier_url.is_some() || *self == DEFAULTS, || {
             "the flags of tiered storage need --tier-url".to_owned()
         });
         let url = self.tier_url.as_deref().filter(|url| !url.is_empty())?;
         let (region, file) = (self.tier_region.as_deref(), self.tier_credentials_file.as_deref());
         let prefix = PrefixConfig::from_flags("tier", url, region, file);
-        let prefix = prefix.map_err(|message| wrong.add(message)).ok()?;
+        let prefix = prefix.map_err(|message| errors.add(message)).ok()?;
         let mut number =
-            |flag: &str, given, range| wrong.within(&format!("--tier-{flag}"), given, range);
+            |flag: &str, given, range| errors.within(&format!("--tier-{flag}"), given, range);
         let mut time = |flag, given| Duration::from_secs(number(flag, given, 0..=3650 * DAY));
         Some(TierConfig {
             prefix,

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, bail, ensure};
 use api_wire::types::Region;
 use clap::Args;
-use node_core::access::{AccessConfig, AuditLog, Mode, RootKeys};
+use node_core::access::{AccessConfig, AccessMode, AuditLog, RootKeys};
 
 /// These have no flags, because other users of a machine can see a process's arguments.
 const ROOT_KEY_ID: &str = "MILLRACE_ROOT_ACCESS_KEY_ID";
@@ -29,7 +29,7 @@ pub(crate) struct AccessFlags {
         value_name = "off|audit|enforce",
         default_value = "enforce"
     )]
-    auth: Mode,
+    auth: AccessMode,
     /// File with the root's credentials, one ACCESS_KEY_ID:SECRET on each line.
     ///
     /// Changes are reloaded automatically [default: the variables MILLRACE_ROOT_ACCESS_KEY_ID and
@@ -79,7 +79,7 @@ impl AccessFlags {
                     checked_key(&id, &secret).context("the root's credentials are invalid")?;
                 root.replace(warn_if_weak([key].into()));
             }
-            (None, None, None) if mode == Mode::Off => {}
+            (None, None, None) if mode == AccessMode::Off => {}
             (None, ..) => bail!(
                 "access control needs root credentials: set {ROOT_KEY_ID} and {ROOT_SECRET}, or \
                  --root-credentials-file. On a trusted network, --auth off accepts any credentials"

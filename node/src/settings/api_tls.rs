@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use node_client::ca::self_signed;
-use node_core::config::Config;
+use node_core::config::NodeConfig;
 use raft::env::Env;
 use raft::env::tls::ServerTls;
 
@@ -41,7 +41,7 @@ pub(crate) fn make(host: Option<&str>) -> anyhow::Result<(Arc<ServerTls>, String
 ///
 /// # Errors
 /// If the certificate cannot be used.
-pub fn secure_clients(env: &Env, config: &mut Config) -> anyhow::Result<()> {
+pub fn secure_clients(env: &Env, config: &mut NodeConfig) -> anyhow::Result<()> {
     let tls = match &config.http.tls.dir {
         Some(directory) => open(env, directory)?,
         None => {

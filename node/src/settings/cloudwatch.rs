@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use clap::{Args, value_parser};
-use node_cloudwatch::Limits;
+use node_cloudwatch::MetricLimits;
 use node_logs::LogsConfig;
 
 #[derive(Args, Clone, Debug)]
@@ -17,7 +17,7 @@ pub(super) struct CloudWatchFlags {
         env = "MILLRACE_CLOUDWATCH_CUSTOM_SERIES_MAX",
         value_name = "COUNT"
     )]
-    #[arg(default_value_t = Limits::default().custom_series)]
+    #[arg(default_value_t = MetricLimits::default().custom_series)]
     custom_series_max: u64,
     /// Approximate limit on the cluster's active metrics in the AWS/ namespaces.
     #[arg(
@@ -25,7 +25,7 @@ pub(super) struct CloudWatchFlags {
         env = "MILLRACE_CLOUDWATCH_SERVICE_SERIES_MAX",
         value_name = "COUNT"
     )]
-    #[arg(default_value_t = Limits::default().service_series)]
+    #[arg(default_value_t = MetricLimits::default().service_series)]
     service_series_max: u64,
     /// Bytes of stored data points, for custom and for AWS/ metrics each. At the limit, custom
     /// points are rejected and the oldest AWS/ points are dropped.
@@ -34,7 +34,7 @@ pub(super) struct CloudWatchFlags {
         env = "MILLRACE_CLOUDWATCH_HISTORY_BYTES_MAX",
         value_name = "BYTES"
     )]
-    #[arg(default_value_t = Limits::default().bytes)]
+    #[arg(default_value_t = MetricLimits::default().bytes)]
     history_bytes_max: u64,
     /// How long a log group that a service has created keeps events, until a client configures it.
     #[arg(long, env = "MILLRACE_LOGS_RETENTION_SECONDS", value_name = "SECONDS")]
@@ -56,8 +56,8 @@ impl CloudWatchFlags {
         }
     }
 
-    pub(super) fn metrics(&self) -> Limits {
-        Limits {
+    pub(super) fn metrics(&self) -> MetricLimits {
+        MetricLimits {
             custom_series: self.custom_series_max,
             service_series: self.service_series_max,
             bytes: self.history_bytes_max,

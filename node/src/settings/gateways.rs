@@ -2,8 +2,8 @@
 
 use clap::Args;
 use node_core::config::errors::ConfigErrors;
-use node_core::http_client::{Functions, is_http};
-use node_sns::config::{Gateways, Mail};
+use node_core::http_client::{FunctionEndpoints, is_http};
+use node_sns::config::{GatewayConfig, SmtpConfig};
 
 #[derive(Args, Clone, Debug)]
 #[group(id = "gateways")]
@@ -45,11 +45,11 @@ pub(super) struct GatewayFlags {
 
 impl GatewayFlags {
     /// Validates the flags. An empty string in an environment variable means unset.
-    pub(super) fn checked(self, wrong: &mut ConfigErrors) -> Gateways {
+    pub(super) fn checked(self, errors: &mut ConfigErrors) -> GatewayConfig {
         let mut url = |flag: &str, url: Option<String>| {
             let url = url.filter(|url| !url.is_empty())?;
             // The error omits the URL, which may hold a password.
-            wrong.ensure(is_http(&url), || {
+            errors.ensure(is_http(&url), || {
                 format!("{flag} must be a URL such as https://example.com")
             });
             Some(url.trim_end_matches('/').to_owned())
@@ -59,34 +59,34 @@ impl GatewayFlags {
         let apns = url("--apns-endpoint", self.apns_endpoint);
         let smtp = self.smtp_url.filter(|url| !url.is_empty());
         let from = self.email_from.filter(|from| !from.is_empty());
-        wrong.ensure(smtp.is_none() || from.is_some(), || {
+        errors.ensure(smtp.is_none() || from.is_some(), || {
             "--smtp-url needs --email-from".to_owned()
         });
         let is_smtp = |url: &String| url.starts_with("smtp://") || url.starts_with("smtps://");
-        wrong.ensure(smtp.as_ref().is_none_or(is_smtp), || {
+        errors.ensure(smtp.as_ref().is_none_or(is_smtp), || {
             "--smtp-url must be a URL such as smtps://user:password@smtp.example.com".to_owned()
         });
         let sender = from.as_ref().map(|from| from.parse::<lettre::message::Mailbox>());
-        wrong.ensure(sender.is_none_or(|sender| sender.is_ok()), || {
+        errors.ensure(sender.is_none_or(|sender| sender.is_ok()), || {
             "--email-from must be an address such as Orders <orders@example.com>".to_owned()
         });
-        let mut functions = Functions::default();
-        let places = self.lambda_endpoint.into_iter();
-        for place in places.filter(|place| !place.is_empty()) {
-            wrong.ensure(functions.add_endpoint(&place).is_some(), || {
+        let mut functions = FunctionEndpoints::default();
+        let endpoints = self.lambda_endpoint.into_iter();
+        for endpoint in endpoints.filter(|endpoint| !endpoint.is_empty()) {
+            errors.ensure(functions.add_endpoint(&endpoint).is_some(), || {
                 format!(
-                    "--lambda-endpoint must be a URL such as http://localhost:3001, not {place}"
+                    "--lambda-endpoint must be a URL such as http://localhost:3001, not {endpoint}"
                 )
             });
         }
         let limits = self.lambda_concurrency.into_iter();
         for limit in limits.filter(|limit| !limit.is_empty()) {
-            wrong.ensure(functions.add_limit(&limit).is_some(), || {
+            errors.ensure(functions.add_limit(&limit).is_some(), || {
                 format!("--lambda-concurrency must be a limit such as 1 or orders=4, not {limit}")
             });
         }
-        Gateways {
-            mail: smtp.zip(from).map(|(url, from)| Mail { url, from }),
+        GatewayConfig {
+            mail: smtp.zip(from).map(|(url, from)| SmtpConfig { url, from }),
             texts,
             inbox: None,
             functions,

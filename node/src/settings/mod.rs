@@ -2,12 +2,12 @@
 
 use std::path::PathBuf;
 
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use clap::{ArgAction, Args};
 use node_admin::AdminConfig;
 use node_core::config::errors::ConfigErrors;
-use node_core::config::{ApiTls, HttpOptions, Limits};
-use node_sns::config::{Signatures, SnsConfig};
+use node_core::config::{ApiTls, ClientLimits, HttpOptions};
+use node_sns::config::{SignatureConfig, SnsConfig};
 use node_sts::{PrivateIssuer, StsConfig};
 use raft::env::encryption::MasterKeys;
 
@@ -30,7 +30,7 @@ mod timing;
 
 #[derive(Args, Debug)]
 #[group(skip)]
-pub(crate) struct Shared {
+pub(crate) struct SharedSettings {
     /// Prefix of queue URLs and of links in SNS messages, such as `https://queues.example.com`.
     ///
     /// Without it, queue URLs have the address that the client used.
@@ -90,12 +90,12 @@ pub(crate) struct Shared {
     accounts: quotas::AccountFlags,
 }
 
-impl Shared {
+impl SharedSettings {
     /// An empty string means unset.
-    pub(crate) fn http(&self, wrong: &mut ConfigErrors) -> HttpOptions {
+    pub(crate) fn http(&self, errors: &mut ConfigErrors) -> HttpOptions {
         let public_url = self.public_url.as_ref().filter(|url| !url.is_empty()).and_then(|url| {
-            let parsed = Endpoint::parse(url);
-            wrong.ensure(parsed.is_some(), || {
+            let parsed = EndpointUrl::parse(url);
+            errors.ensure(parsed.is_some(), || {
                 format!("--public-url must be a URL such as https://queues.example.com, not {url}")
             });
             parsed
@@ -110,38 +110,43 @@ impl Shared {
     }
 
     /// The error omits the path, because a common mistake is to pass the key itself.
-    pub(crate) fn master_keys(&self, wrong: &mut ConfigErrors) -> Option<MasterKeys> {
+    pub(crate) fn master_keys(&self, errors: &mut ConfigErrors) -> Option<MasterKeys> {
         let keys = MasterKeys::read(self.master_key_file.as_deref()?);
-        keys.map_err(|error| wrong.add(format!("--master-key-file cannot be used: {error}"))).ok()
+        keys.map_err(|error| errors.add(format!("--master-key-file cannot be used: {error}"))).ok()
     }
 
-    pub(crate) fn limits(&self) -> Limits {
+    pub(crate) fn limits(&self) -> ClientLimits {
         let (quotas, accounts) = (self.quotas.resolve(), self.accounts.resolve());
-        Limits { service_metrics: self.service_metrics, quotas, accounts, ..Limits::default() }
+        ClientLimits {
+            service_metrics: self.service_metrics,
+            quotas,
+            accounts,
+            ..ClientLimits::default()
+        }
     }
 
     /// With `private_endpoints`, services may call private addresses.
     pub(crate) fn services(
         &self,
         private_endpoints: bool,
-        wrong: &mut ConfigErrors,
+        errors: &mut ConfigErrors,
     ) -> ServicesConfig {
         let unsigned_for_queues = self.unsigned_queue_notifications;
         let sns = SnsConfig {
             private_endpoints,
-            signatures: Signatures { unsigned_for_queues, cryptography: None },
-            gateways: self.gateways.clone().checked(wrong),
+            signatures: SignatureConfig { unsigned_for_queues, cryptography: None },
+            gateways: self.gateways.clone().checked(errors),
         };
-        let sso = self.sso.checked(wrong);
+        let sso = self.sso.checked(errors);
         let of_console = sso.as_ref().map(|sso| PrivateIssuer {
             url: sso.issuer.clone(),
             ca_file: None,
             token_file: None,
         });
         // The first entry for a URL counts, so --oidc-ca-file can serve the console's provider too.
-        let private_issuers = self.oidc.checked(wrong).into_iter().chain(of_console).collect();
+        let private_issuers = self.oidc.checked(errors).into_iter().chain(of_console).collect();
         ServicesConfig {
-            scaling: self.scaling.checked(wrong),
+            scaling: self.scaling.checked(errors),
             cloudwatch: self.cloudwatch.metrics(),
             logs: self.cloudwatch.logs(),
             firehose: self.firehose.resolve(&sns),
@@ -149,7 +154,7 @@ impl Shared {
             sns,
             sts: StsConfig { private_endpoints, private_issuers },
             admin: AdminConfig { sso, ..AdminConfig::default() },
-            s3: self.s3.checked(wrong),
+            s3: self.s3.checked(errors),
             ..ServicesConfig::default()
         }
     }

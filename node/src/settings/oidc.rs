@@ -25,19 +25,19 @@ pub(super) struct OidcFlags {
 
 impl OidcFlags {
     /// Validates the flags.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> Option<PrivateIssuer> {
+    pub(super) fn checked(&self, errors: &mut ConfigErrors) -> Option<PrivateIssuer> {
         let OidcFlags { issuer, ca_file, token_file } = self.clone();
         // The token goes wherever the discovery document points, so its CA must be a chosen one.
         if token_file.is_some() && ca_file.is_none() {
-            wrong.add("--oidc-token-file needs --oidc-ca-file");
+            errors.add("--oidc-token-file needs --oidc-ca-file");
         }
         for (flag, path) in [("--oidc-ca-file", &ca_file), ("--oidc-token-file", &token_file)] {
             let Some(path) = path else { continue };
-            wrong.ensure(issuer.is_some(), || format!("{flag} needs --oidc-issuer"));
-            wrong.ensure(path.is_file(), || format!("{flag} {} is not a file", path.display()));
+            errors.ensure(issuer.is_some(), || format!("{flag} needs --oidc-issuer"));
+            errors.ensure(path.is_file(), || format!("{flag} {} is not a file", path.display()));
         }
         let url = issuer.filter(|url| !url.is_empty())?;
-        wrong.ensure(url.starts_with("https://"), || {
+        errors.ensure(url.starts_with("https://"), || {
             format!("--oidc-issuer must start with https://, not {url}")
         });
         Some(PrivateIssuer { url, ca_file, token_file })

@@ -35,7 +35,7 @@ pub(super) struct S3Flags {
 
 impl S3Flags {
     /// Validates the flags, and reads the credentials. An empty string means unset.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> S3Config {
+    pub(super) fn checked(&self, errors: &mut ConfigErrors) -> S3Config {
         let store = match self.s3_endpoint.as_deref() {
             None | Some("") => Ok(StoreConfig::None),
             Some(endpoint) => {
@@ -47,14 +47,14 @@ impl S3Flags {
         let domains = self.s3_domain.iter().filter(|domain| !domain.is_empty());
         let domains = Vec::from_iter(domains.map(|domain| domain.to_ascii_lowercase()));
         for domain in &domains {
-            wrong.ensure(!domain.contains([':', '/']), || {
+            errors.ensure(!domain.contains([':', '/']), || {
                 format!("--s3-domain takes names such as s3.example.com, not {domain}")
             });
         }
-        let store = store.map_err(|message| wrong.add(message)).unwrap_or_default();
+        let store = store.map_err(|message| errors.add(message)).unwrap_or_default();
         let reserved_buckets = self.s3_reserved_buckets.clone();
         for name in &reserved_buckets {
-            wrong.ensure(!name.contains([':', '/', ' ']), || {
+            errors.ensure(!name.contains([':', '/', ' ']), || {
                 format!("--s3-reserved-buckets takes names such as backups, not {name}")
             });
         }

@@ -1,7 +1,7 @@
 //! Flags for Auto Scaling.
 
 use clap::Args;
-use node_autoscaling::Templates;
+use node_autoscaling::LaunchTemplates;
 use node_core::config::errors::ConfigErrors;
 
 #[derive(Args, Clone, Debug)]
@@ -22,11 +22,11 @@ pub(super) struct ScalingFlags {
 
 impl ScalingFlags {
     /// Validates the flags.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> Templates {
-        let mut templates = Templates::default();
+    pub(super) fn checked(&self, errors: &mut ConfigErrors) -> LaunchTemplates {
+        let mut templates = LaunchTemplates::default();
         for text in self.template.iter().filter(|text| !text.is_empty()) {
             if let Err(reason) = templates.add(text) {
-                wrong.add(format!("--scaling-template {reason}"));
+                errors.add(format!("--scaling-template {reason}"));
             }
         }
         templates

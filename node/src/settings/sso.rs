@@ -1,7 +1,7 @@
 //! Flags for the console's single sign-on.
 
 use api_wire::arn::Arn;
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use clap::Args;
 use node_admin::SingleSignOn;
 use node_core::config::errors::ConfigErrors;
@@ -25,24 +25,25 @@ pub(super) struct SsoFlags {
 
 impl SsoFlags {
     /// Validates the flags. An empty string means unset.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> Option<SingleSignOn> {
+    pub(super) fn checked(&self, errors: &mut ConfigErrors) -> Option<SingleSignOn> {
         let issuer = self.sso_issuer.clone().unwrap_or_default();
         let client_id = self.sso_client_id.clone().unwrap_or_default();
         let roles = Vec::from_iter(self.sso_roles.iter().filter(|arn| !arn.is_empty()).cloned());
         let missing = [issuer.is_empty(), client_id.is_empty(), roles.is_empty()];
         if missing.contains(&true) {
-            wrong.ensure(!missing.contains(&false), || {
+            errors.ensure(!missing.contains(&false), || {
                 "single sign-on needs all of --sso-issuer, --sso-client-id and --sso-roles".into()
             });
             return None;
         }
         // The host goes into the content security policy, so it must have no special characters.
-        wrong.ensure(issuer.starts_with("https://") && Endpoint::parse(&issuer).is_some(), || {
-            format!("--sso-issuer must be a URL such as https://id.example.com, not {issuer}")
-        });
+        errors.ensure(
+            issuer.starts_with("https://") && EndpointUrl::parse(&issuer).is_some(),
+            || format!("--sso-issuer must be a URL such as https://id.example.com, not {issuer}"),
+        );
         for role in &roles {
             let is_role = |arn: Arn<'_>| arn.service == "iam" && arn.resource.starts_with("role/");
-            wrong.ensure(Arn::parse(role).is_some_and(is_role), || {
+            errors.ensure(Arn::parse(role).is_some_and(is_role), || {
                 format!("--sso-roles needs ARNs such as arn:aws:iam::ACCOUNT:role/NAME, not {role}")
             });
         }

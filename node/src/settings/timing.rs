@@ -2,7 +2,7 @@
 
 use clap::Args;
 use node_core::config::errors::ConfigErrors;
-use raft::group::Timing;
+use raft::group::RaftTiming;
 
 #[derive(Args, Debug)]
 #[group(skip)]
@@ -10,28 +10,28 @@ use raft::group::Timing;
 pub(crate) struct TimingFlags {
     /// Interval between a leader's heartbeats, in milliseconds.
     #[arg(long, env = "MILLRACE_HEARTBEAT_MS", value_name = "MS")]
-    #[arg(default_value_t = Timing::default().heartbeat_ms)]
+    #[arg(default_value_t = RaftTiming::default().heartbeat_ms)]
     heartbeat_ms: u64,
     /// Minimum election timeout, counted from the end of the leader's lease, in milliseconds.
     #[arg(long, env = "MILLRACE_ELECTION_MIN_MS", value_name = "MS")]
-    #[arg(default_value_t = Timing::default().election_min_ms)]
+    #[arg(default_value_t = RaftTiming::default().election_min_ms)]
     election_min_ms: u64,
     /// Maximum election timeout, and the length of a leader's lease, in milliseconds. Raise both
     /// timeouts if an overloaded machine causes elections.
     #[arg(long, env = "MILLRACE_ELECTION_MAX_MS", value_name = "MS")]
-    #[arg(default_value_t = Timing::default().election_max_ms)]
+    #[arg(default_value_t = RaftTiming::default().election_max_ms)]
     election_max_ms: u64,
 }
 
 impl TimingFlags {
-    pub(crate) fn checked(&self, wrong: &mut ConfigErrors) -> Timing {
+    pub(crate) fn checked(&self, errors: &mut ConfigErrors) -> RaftTiming {
         let TimingFlags { heartbeat_ms, election_min_ms, election_max_ms } = *self;
-        wrong.ensure(heartbeat_ms < election_min_ms && election_min_ms < election_max_ms, || {
+        errors.ensure(heartbeat_ms < election_min_ms && election_min_ms < election_max_ms, || {
             "--heartbeat-ms, --election-min-ms and --election-max-ms must be in increasing order"
                 .to_owned()
         });
-        wrong.at_least("--heartbeat-ms", heartbeat_ms, 1);
-        wrong.within("--election-max-ms", election_max_ms, 1..=60_000);
-        Timing { heartbeat_ms, election_min_ms, election_max_ms }
+        errors.at_least("--heartbeat-ms", heartbeat_ms, 1);
+        errors.within("--election-max-ms", election_max_ms, 1..=60_000);
+        RaftTiming { heartbeat_ms, election_min_ms, election_max_ms }
     }
 }

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use harness::root::{self, Keys};
-use harness::{Cluster, millrace_command, poll, run};
+use harness::root::{self, TestCredentials};
+use harness::{TestCluster, millrace_command, poll, run};
 use serde_json::{Value, json};
 
 const LIMIT: Duration = Duration::from_secs(60);
@@ -12,7 +12,7 @@ const TOPIC: &str = "arn:aws:sns:us-east-1:000000000000:news";
 
 #[test]
 fn commands_work_in_enforce_mode() {
-    let cluster = Cluster::start_enforcing(1, &[]);
+    let cluster = TestCluster::start_enforcing(1, &[]);
     let admin = Shell { cluster: &cluster, keys: None };
     assert_eq!(admin.ok("whoami"), "arn:aws:iam::000000000000:root");
     accounts_are_created_and_reset(&admin);
@@ -29,12 +29,12 @@ fn commands_work_in_enforce_mode() {
 fn accounts_are_created_and_reset(admin: &Shell<'_>) {
     let shop = admin.with(root::keys(&admin.json("account create shop --id 111111111111")));
     assert_eq!(shop.ok("whoami"), "arn:aws:iam::111111111111:root");
-    assert_says(&admin.ok("account list"), "111111111111  shop");
-    assert_says(&shop.run("account create").unwrap_err(), "AccessDenied");
+    assert_output_contains(&admin.ok("account list"), "111111111111  shop");
+    assert_output_contains(&shop.run("account create").unwrap_err(), "AccessDenied");
 
     let renewed = admin.with(root::keys(&admin.json("account reset-keys 111111111111")));
     assert_eq!(renewed.json("whoami")["Account"], "111111111111");
-    assert_says(&shop.run("whoami").unwrap_err(), "InvalidClientTokenId");
+    assert_output_contains(&shop.run("whoami").unwrap_err(), "InvalidClientTokenId");
 }
 
 fn explanations_name_the_statement(admin: &Shell<'_>) {
@@ -57,13 +57,13 @@ fn explanations_name_the_statement(admin: &Shell<'_>) {
     let explain =
         |words: &str| admin.ok(&format!("policy explain --principal user/ada {words} {QUEUE}"));
     let allowed = explain("sqs:SendMessage");
-    assert_says(&allowed, "Allowed: ");
-    assert_says(&allowed, "statement 2 (Orders) of the user policy user_ada_rights");
-    assert_says(&allowed, "aws:SourceIp was treated as absent");
+    assert_output_contains(&allowed, "Allowed: ");
+    assert_output_contains(&allowed, "statement 2 (Orders) of the user policy user_ada_rights");
+    assert_output_contains(&allowed, "aws:SourceIp was treated as absent");
     let denied = explain("sqs:SendMessage --context aws:SourceIp=10.9.1.1");
-    assert_says(&denied, "Denied: ");
-    assert_says(&denied, "statement 1 (NoGuests) of the resource policy");
-    assert_says(&explain("sqs:PurgeQueue"), "no identity-based policy allows");
+    assert_output_contains(&denied, "Denied: ");
+    assert_output_contains(&denied, "statement 1 (NoGuests) of the resource policy");
+    assert_output_contains(&explain("sqs:PurgeQueue"), "no identity-based policy allows");
 }
 
 fn topics_get_access_to_their_queues(shell: &Shell<'_>) {
@@ -74,7 +74,7 @@ fn topics_get_access_to_their_queues(shell: &Shell<'_>) {
     let url = format!("{}/000000000000/orders", shell.cluster.endpoint(0));
     let members = [("QueueUrl", url.as_str()), ("AttributeName.1", "Policy")];
     let policy = shell.call("sqs", "GetQueueAttributes", &members).to_string();
-    assert_says(&policy, "NoGuests");
+    assert_output_contains(&policy, "NoGuests");
     assert_eq!(policy.matches(TOPIC).count(), 1, "{policy}");
 
     let mut tail = shell.command("topic tail news --count 1");
@@ -89,25 +89,28 @@ fn topics_get_access_to_their_queues(shell: &Shell<'_>) {
 
 fn the_benchmark_uses_a_key(shell: &Shell<'_>) {
     let key = shell.ok("key create bench");
-    assert_says(&shell.ok("key list"), &format!("{key}  alias/bench"));
+    assert_output_contains(&shell.ok("key list"), &format!("{key}  alias/bench"));
     let bench = "bench receive --messages 10 --connections 2 --seconds 120 --kms-key";
     assert_eq!(shell.json(&format!("{bench} alias/bench"))["messages"], 10);
-    assert_says(&shell.run(&format!("{bench} alias/absent")).unwrap_err(), "alias/absent");
+    assert_output_contains(
+        &shell.run(&format!("{bench} alias/absent")).unwrap_err(),
+        "alias/absent",
+    );
 }
 
 #[track_caller]
-fn assert_says(printed: &str, words: &str) {
+fn assert_output_contains(printed: &str, words: &str) {
     assert!(printed.contains(words), "no {words:?} in: {printed}");
 }
 
 /// Runs commands with these keys, or as the root user.
 struct Shell<'a> {
-    cluster: &'a Cluster,
-    keys: Option<Keys>,
+    cluster: &'a TestCluster,
+    keys: Option<TestCredentials>,
 }
 
 impl Shell<'_> {
-    fn with(&self, keys: Keys) -> Self {
+    fn with(&self, keys: TestCredentials) -> Self {
         Self { cluster: self.cluster, keys: Some(keys) }
     }
 

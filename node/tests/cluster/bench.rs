@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use harness::{Authority, Cluster, millrace_command, poll, run};
+use harness::{Authority, TestCluster, millrace_command, poll, run};
 use serde_json::Value;
 
 #[test]
 fn receive_takes_each_message_that_the_queues_were_filled_with() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let flags = "bench receive --messages 600 --batch 10 --queues 2 --connections 4 --seconds 120";
     let mut bench = millrace_command();
     bench.args(flags.split(' '));
@@ -18,7 +18,7 @@ fn receive_takes_each_message_that_the_queues_were_filled_with() {
 
 #[test]
 fn publish_works_with_each_kind_of_topic_and_leaves_none_behind() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let millrace = |words: &str| {
         let mut command = millrace_command();
         command.env("AWS_ENDPOINT_URL", cluster.endpoint(0));
@@ -38,7 +38,7 @@ fn publish_works_with_each_kind_of_topic_and_leaves_none_behind() {
 
 #[test]
 fn fan_out_waits_for_deliveries_that_other_nodes_help_to_sign() {
-    let cluster = Cluster::start(3);
+    let cluster = TestCluster::start(3);
     let sum = |name: &str| (0..3).map(|node| cluster.metric(node, name)).sum::<u64>();
     let signed = |by: &str| sum(&format!("millrace_notification_signatures_total{{by=\"{by}\"}}"));
     let flags = "bench fan-out --queues 2 --batch 10 --connections 64 --size 16 --seconds 1";
@@ -62,7 +62,7 @@ fn https_needs_a_certificate_that_is_trusted() {
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
     let flags = ["--api-tls-required", "--api-tls-dir", certificate.to_str().unwrap()];
-    let cluster = Cluster::start_with(1, &flags);
+    let cluster = TestCluster::start_with(1, &flags);
     let mut bench = millrace_command();
     bench.args("bench receive --messages 10 --connections 2 --seconds 120".split(' '));
     bench.args(["--endpoint", &format!("https://{}", cluster.addresses()[0])]);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use aws_sdk_sqs::Client;
-use harness::{Balancer, Cluster, client_within, poll};
+use harness::{Balancer, TestCluster, client_with_timeout, poll};
 
 const DAY_MS: i64 = 86_400_000;
 /// As many times as SQS keeps messages by default.
@@ -14,17 +14,17 @@ const LIMIT: Duration = Duration::from_secs(60);
 const QUEUE: &str = "kept";
 
 /// A cluster whose clocks the test sets, all right at first.
-fn start(size: usize) -> Cluster {
-    let mut cluster = Cluster::describe_only(size);
+fn start(size: usize) -> TestCluster {
+    let mut cluster = TestCluster::describe_only(size);
     (0..size).for_each(|i| cluster.shift_clock(i, 0));
     cluster.restart(&(0..size).collect::<Vec<_>>());
     cluster
 }
 
-async fn reach(cluster: &Cluster) -> (Client, Balancer) {
+async fn reach(cluster: &TestCluster) -> (Client, Balancer) {
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     let client =
-        client_within(balancer.endpoint(), Duration::from_secs(10), Duration::from_secs(60));
+        client_with_timeout(balancer.endpoint(), Duration::from_secs(10), Duration::from_secs(60));
     (client, balancer)
 }
 
@@ -57,12 +57,12 @@ async fn receive_all(client: &Client, url: &str, sent: &BTreeMap<String, String>
 }
 
 /// Has a node lead the queue.
-fn lead(cluster: &mut Cluster, node: usize) {
+fn lead(cluster: &mut TestCluster, node: usize) {
     let status = cluster.status(node);
     let groups = status["groups"].as_array().unwrap();
-    let ours =
+    let is_match =
         |group: &&serde_json::Value| group["queue"].as_str().is_some_and(|q| q.ends_with(QUEUE));
-    let group = groups.iter().find(ours).unwrap()["id"].to_string();
+    let group = groups.iter().find(is_match).unwrap()["id"].to_string();
     let number = (node + 1).to_string();
     poll::until(LIMIT, "the node to lead", || {
         // While leadership is on its way, another move may have to be waited for.
@@ -73,12 +73,13 @@ fn lead(cluster: &mut Cluster, node: usize) {
 }
 
 /// Waits until node `i` says that its clock is so far off, give or take a minute.
-fn await_offset(cluster: &Cluster, i: usize, offset_ms: i64) {
+fn await_offset(cluster: &TestCluster, i: usize, offset_ms: i64) {
     poll::until(LIMIT, "the offset to be told", || {
         let status = cluster.status(i);
         let nodes = status["nodes"].as_array()?;
-        let told = nodes.iter().find(|node| node["id"] == i + 1)?["clock_offset_ms"].as_i64()?;
-        ((told - offset_ms).abs() < 60_000).then_some(())
+        let reported =
+            nodes.iter().find(|node| node["id"] == i + 1)?["clock_offset_ms"].as_i64()?;
+        ((reported - offset_ms).abs() < 60_000).then_some(())
     })
     .unwrap();
 }

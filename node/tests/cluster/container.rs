@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, millrace_command, poll};
+use harness::{TestCluster, millrace_command, poll};
 
 /// How long a node may take to notice that it is alone.
 const ALONE_LIMIT: Duration = Duration::from_secs(30);
@@ -26,7 +26,7 @@ fn run(arguments: &[&str]) -> Result<String, String> {
 
 #[test]
 fn health_tells_a_node_that_is_alone_from_one_that_is_dead() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let admin = cluster.admin(0).to_string();
     let live = || run(&["health", "--admin", &admin]);
     let ready = || run(&["health", "--ready", "--admin", &admin]);
@@ -45,10 +45,11 @@ fn health_tells_a_node_that_is_alone_from_one_that_is_dead() {
 
 #[test]
 fn smoke_sends_receives_and_leaves_nothing_behind() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let endpoint = cluster.endpoint(1);
-    let said = run(&["smoke", "--endpoint", &endpoint]).unwrap();
-    let steps: Vec<&str> = said.lines().filter_map(|line| line.split_whitespace().next()).collect();
+    let output = run(&["smoke", "--endpoint", &endpoint]).unwrap();
+    let steps: Vec<&str> =
+        output.lines().filter_map(|line| line.split_whitespace().next()).collect();
     let all = ["CreateQueue", "SendMessage", "ReceiveMessage", "DeleteMessage", "DeleteQueue"];
     assert_eq!(steps, all);
     let only_the_catalog = || {

@@ -4,14 +4,14 @@ use std::net::SocketAddr;
 use std::sync::Barrier;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use harness::{Cluster, raw};
+use harness::{TestCluster, raw};
 use serde_json::{Value, json};
 
 const WRITERS: usize = 20;
 
 #[test]
 fn concurrent_changes_all_take_effect_once() {
-    let cluster = Cluster::start(3);
+    let cluster = TestCluster::start(3);
     let nodes = cluster.addresses();
     // Each call is repeated on another node, as an SDK does after a lost reply.
     let contend = |call: &(dyn Fn(usize) -> Call + Sync)| {
@@ -75,7 +75,7 @@ fn concurrent_changes_all_take_effect_once() {
 /// Deleting a user first rewrites the policies that name it. A retry must not do that again.
 #[test]
 fn a_repeated_deletion_leaves_a_new_user_of_that_name_alone() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let node = cluster.addresses()[0];
     let iam = |action: &str| Call::query("2010-05-08", &format!("{action}&UserName=bob"));
     let sqs =

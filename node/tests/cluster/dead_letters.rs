@@ -8,21 +8,21 @@ use std::time::Duration;
 
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::{QueueAttributeName, SendMessageBatchRequestEntry};
-use harness::{Balancer, Cluster, FAILOVER, Load, client};
+use harness::{Balancer, FAILOVER, TestCluster, TestLoad, client};
 
 const MESSAGES: usize = 600;
 /// Messages a second, so that the task outlives its leader's death.
 const RATE: i32 = 150;
 /// How long messages may take to move, a leader's death included.
-const MOVING_LIMIT: Duration = Duration::from_secs(90);
-const ASKING_INTERVAL: Duration = Duration::from_millis(100);
+const MOVE_TIMEOUT: Duration = Duration::from_secs(90);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const SOURCE: &str = "move-source";
 const DEAD: &str = "move-dead";
 
 #[tokio::test(flavor = "multi_thread")]
 async fn dead_letters_survive_their_leader_on_both_ways() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_with(3, &FAILOVER);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_with(3, &FAILOVER);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     let sqs = client(balancer.endpoint());
     let dead = create(&sqs, DEAD, None).await;
@@ -31,7 +31,7 @@ async fn dead_letters_survive_their_leader_on_both_ways() {
     let source = create(&sqs, SOURCE, Some(&policy)).await;
     send(&sqs, &source).await;
 
-    let killed = die(&sqs, &mut cluster, &source).await;
+    let killed = move_to_dead_letters(&sqs, &mut cluster, &source).await;
     cluster.restart(&[killed]);
     let (dead_letters, handles) = receive_all(&sqs, &dead).await;
     assert_each_once(&dead_letters);
@@ -69,7 +69,7 @@ async fn send(sqs: &Client, url: &str) {
 
 /// Receives each message once, which makes it a dead letter for the next receive, until none comes;
 /// kills the leader on the way. Returns who was killed.
-async fn die(sqs: &Client, cluster: &mut Cluster, url: &str) -> usize {
+async fn move_to_dead_letters(sqs: &Client, cluster: &mut TestCluster, url: &str) -> usize {
     let mut received = 0;
     let mut killed = None;
     loop {
@@ -121,12 +121,12 @@ fn assert_each_once(bodies: &BTreeMap<String, usize>) {
 /// Waits until a move task has moved so many messages, which are all there are if it has ended. The
 /// only way to hear of it is to ask.
 async fn await_moved(sqs: &Client, arn: &str, count: i64) {
-    let moved = tokio::time::timeout(MOVING_LIMIT, ask_until_moved(sqs, arn, count));
-    moved.await.unwrap_or_else(|_| panic!("{count} messages have not moved in {MOVING_LIMIT:?}"));
+    let moved = tokio::time::timeout(MOVE_TIMEOUT, poll_until_moved(sqs, arn, count));
+    moved.await.unwrap_or_else(|_| panic!("{count} messages have not moved in {MOVE_TIMEOUT:?}"));
 }
 
-async fn ask_until_moved(sqs: &Client, arn: &str, count: i64) {
-    let mut interval = tokio::time::interval(ASKING_INTERVAL);
+async fn poll_until_moved(sqs: &Client, arn: &str, count: i64) {
+    let mut interval = tokio::time::interval(POLL_INTERVAL);
     loop {
         interval.tick().await;
         let list = sqs.list_message_move_tasks().source_arn(arn);

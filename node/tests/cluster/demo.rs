@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use harness::calls::LIMIT;
-use harness::{Dev, Load, Ports, poll, raw};
+use harness::{Dev, PortBlock, TestLoad, poll, raw};
 use serde_json::{Value, json};
 
 /// S3 is recognised by the signature's scope. The signature is not checked.
@@ -29,8 +29,8 @@ impl Shop {
     }
 
     /// Waits for counts that satisfy `is_so`. No count on the way may exceed `lost_max`.
-    fn until(&self, what: &str, lost_max: u64, is_so: impl Fn(&Value) -> bool) -> Value {
-        let counts = poll::until(LIMIT, what, || {
+    fn until(&self, description: &str, lost_max: u64, is_so: impl Fn(&Value) -> bool) -> Value {
+        let counts = poll::until(LIMIT, description, || {
             let answer = raw(self.0, "GET", "/_millrace/dev", &[], b"").ok()?;
             let counts = serde_json::from_str::<Value>(&answer.body).ok()?["Demo"].take();
             assert!(counts["Lost"].as_u64() <= Some(lost_max), "{counts}");
@@ -57,8 +57,8 @@ impl Shop {
 
 #[test]
 fn outages_and_restarts_lose_nothing_but_a_thief_is_noticed() {
-    Load::Busy.reserve();
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    TestLoad::Busy.reserve();
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     let shop = Shop(ports.address(0));
     let start = || Dev::start(directory.path(), shop.0.port(), &["--demo", "--no-runner"]);
     let (dev, banner) = start();

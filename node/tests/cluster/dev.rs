@@ -3,21 +3,24 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use harness::{Dev, Load, Ports, client, millrace_command};
+use harness::{Dev, PortBlock, TestLoad, client, millrace_command};
 
-use crate::front::https::Http2;
+use crate::front::https::Http2Client;
 use crate::recovery::{create, receive_exactly, send_each};
 
 /// A newcomer reads every line, so none may be a false alarm.
 #[tokio::test(flavor = "multi_thread")]
 async fn it_starts_and_ends_without_an_alarm() {
-    Load::Busy.reserve();
-    let ports = Ports::reserve().unwrap();
+    TestLoad::Busy.reserve();
+    let ports = PortBlock::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
-    let (dev, said) = Dev::start(directory.path(), ports.address(0).port(), &[]);
-    assert!(said.contains("Data: millrace-dev"), "{said}");
+    let (dev, output) = Dev::start(directory.path(), ports.address(0).port(), &[]);
+    assert!(output.contains("Data: millrace-dev"), "{output}");
     let certificate = "millrace-dev/tls.crt";
-    assert!(said.contains(&format!("https://, with the certificate in {certificate}")), "{said}");
+    assert!(
+        output.contains(&format!("https://, with the certificate in {certificate}")),
+        "{output}"
+    );
     // A second one on the same ports neither claims to be ready nor replaces the certificate.
     let mut second = millrace_command();
     second.args(["dev", "--port", &ports.address(0).port().to_string()]);
@@ -26,7 +29,7 @@ async fn it_starts_and_ends_without_an_alarm() {
     assert!(!second.status.success() && errors.contains("--port"), "{errors}");
     assert_eq!(String::from_utf8_lossy(&second.stdout), "");
     let trusted = directory.path().join(certificate);
-    let mut secure = Http2::connect(ports.address(0), &trusted).await.unwrap();
+    let mut secure = Http2Client::connect(ports.address(0), &trusted).await.unwrap();
     let answer = secure.get("/?Action=CreateQueue&QueueName=secure").await.unwrap();
     assert!(answer.contains("<QueueUrl>https://"), "{answer}");
     drop(secure);
@@ -47,7 +50,7 @@ async fn it_starts_and_ends_without_an_alarm() {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_data_comes_up_on_any_port() {
     const LAST_ROUND: u16 = 3;
-    let blocks = [Ports::reserve().unwrap(), Ports::reserve().unwrap()];
+    let blocks = [PortBlock::reserve().unwrap(), PortBlock::reserve().unwrap()];
     let directory = tempfile::tempdir().unwrap();
     let mut sent = BTreeMap::new();
     for round in 0..=LAST_ROUND {

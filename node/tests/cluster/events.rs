@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, client, millrace_command, poll};
+use harness::{TestCluster, client, millrace_command, poll};
 use serde_json::Value;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-fn events(cluster: &Cluster, asked: usize, flags: &str) -> Value {
-    let server = cluster.peer(asked).to_string();
+fn events(cluster: &TestCluster, via_node: usize, flags: &str) -> Value {
+    let server = cluster.peer(via_node).to_string();
     let mut command = millrace_command();
     command.args(["events", "--output", "json", "--server", &server]);
     let output = command.args(flags.split_whitespace()).output().unwrap();
@@ -17,10 +17,10 @@ fn events(cluster: &Cluster, asked: usize, flags: &str) -> Value {
 }
 
 /// Waits until the selected events have exactly these actions, and returns the reply.
-fn await_actions(cluster: &Cluster, asked: usize, flags: &str, actions: &[&str]) -> Value {
+fn await_actions(cluster: &TestCluster, via_node: usize, flags: &str, actions: &[&str]) -> Value {
     let mut reply = Value::Null;
     let found = poll::until(TIMEOUT, flags, || {
-        reply = events(cluster, asked, flags);
+        reply = events(cluster, via_node, flags);
         let events = reply["events"].as_array().unwrap().iter();
         let mut found: Vec<_> = events.map(|event| event["action"].as_str().unwrap()).collect();
         // An SDK may have retried a call.
@@ -32,7 +32,7 @@ fn await_actions(cluster: &Cluster, asked: usize, flags: &str, actions: &[&str])
 }
 
 /// Kills and restarts the leader of `orders`. Returns whether the election was recorded.
-fn killed_leader_is_replaced_on_record(cluster: &mut Cluster) -> bool {
+fn killed_leader_is_replaced_on_record(cluster: &mut TestCluster) -> bool {
     let leader = cluster.leader_of("orders");
     let (id, survivor) = (leader + 1, (leader + 1) % 3);
     cluster.kill(leader);
@@ -50,7 +50,7 @@ fn killed_leader_is_replaced_on_record(cluster: &mut Cluster) -> bool {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn events_are_merged_and_survive_a_restart() {
-    let mut cluster = Cluster::start_with(3, &["--park-after-seconds", "3600"]);
+    let mut cluster = TestCluster::start_with(3, &["--park-after-seconds", "3600"]);
     let sqs = client(&cluster.endpoint(0));
     let url = sqs.create_queue().queue_name("orders").send().await.unwrap().queue_url.unwrap();
     sqs.send_message().queue_url(&url).message_body("secret").send().await.unwrap();
@@ -90,7 +90,7 @@ async fn events_are_merged_and_survive_a_restart() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_damaged_journal_is_replaced_and_the_node_serves() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     await_actions(&cluster, 0, "--kind node", &["started"]);
     cluster.kill(0);
     for file in ["conf", "db"] {
@@ -101,5 +101,5 @@ async fn a_damaged_journal_is_replaced_and_the_node_serves() {
     sqs.create_queue().queue_name("orders").send().await.unwrap();
     await_actions(&cluster, 0, "--kind journal", &["reset"]);
     await_actions(&cluster, 0, "--kind api", &["CreateQueue"]);
-    assert!(cluster.admin_says(0, "/metrics").1.contains("millrace_journal_resets_total 1"));
+    assert!(cluster.admin_get(0, "/metrics").1.contains("millrace_journal_resets_total 1"));
 }

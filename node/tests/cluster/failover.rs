@@ -3,17 +3,18 @@
 use std::time::Duration;
 
 use harness::traffic::{
-    self, ATTEMPT_LIMIT, CALL_LIMIT, Queue, Recorder, Traffic, VISIBILITY, progress, violations,
+    self, ATTEMPT_LIMIT, CALL_LIMIT, QueueTraffic, TrafficQueue, TrafficRecorder, VISIBILITY,
+    progress, violations,
 };
-use harness::{Balancer, Cluster, Load, client, client_within, poll};
+use harness::{Balancer, TestCluster, TestLoad, client, client_with_timeout, poll};
 
 /// The whole cluster loses power: what was acknowledged is on disk.
 #[tokio::test(flavor = "multi_thread")]
 async fn all_nodes_die_at_once() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let sender = client(&cluster.endpoint(0));
-    let queue = Queue::create(&sender, "blackout.fifo", VISIBILITY).await;
-    let recorder = Recorder::new(VISIBILITY);
+    let queue = TrafficQueue::create(&sender, "blackout.fifo", VISIBILITY).await;
+    let recorder = TrafficRecorder::new(VISIBILITY);
     for number in 0..100 {
         traffic::send(
             &sender,
@@ -35,12 +36,12 @@ async fn all_nodes_die_at_once() {
 /// Nodes stop politely one by one, as in an upgrade; the queue serves all the while.
 #[tokio::test(flavor = "multi_thread")]
 async fn nodes_are_restarted_one_by_one() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start(3);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start(3);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
-    let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
-    let queue = Queue::create(&client, "upgraded", VISIBILITY).await;
-    let traffic = [Traffic::start(&client, &queue)];
+    let client = client_with_timeout(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
+    let queue = TrafficQueue::create(&client, "upgraded", VISIBILITY).await;
+    let traffic = [QueueTraffic::start(&client, &queue)];
     for i in 0..3 {
         progress(&traffic).await;
         cluster.terminate(i);
@@ -54,7 +55,7 @@ async fn nodes_are_restarted_one_by_one() {
 /// A group that returned to its preferred leader would lose that leader a moment later.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_stopping_node_gets_no_leadership_back_until_it_has_restarted() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let client = client(&cluster.endpoint(1));
     let use_queues = async |prefix: &str| {
         for number in 0..6 {
@@ -66,16 +67,17 @@ async fn a_stopping_node_gets_no_leadership_back_until_it_has_restarted() {
     use_queues("first").await;
     cluster.terminate(0);
     cluster.restart(&[0]);
-    poll::until(Duration::from_secs(60), "a leadership to return", || returned(&cluster)).unwrap();
+    poll::until(Duration::from_secs(60), "a leadership to return", || transfer_back_line(&cluster))
+        .unwrap();
 
     // The groups that have just returned would not move again so soon.
     use_queues("second").await;
     cluster.terminate(0);
-    assert_eq!(returned(&cluster), None);
+    assert_eq!(transfer_back_line(&cluster), None);
 }
 
 /// The log line of a transfer to the first node, after it last gave up its leaderships.
-fn returned(cluster: &Cluster) -> Option<String> {
+fn transfer_back_line(cluster: &TestCluster) -> Option<String> {
     let (own, others) = (cluster.log(0), cluster.log(1) + &cluster.log(2));
     let gave_up = own.lines().rfind(|line| line.contains("transferred this node's")).unwrap();
     // Each line starts with its time.

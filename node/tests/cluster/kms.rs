@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, poll, raw};
+use harness::{TestCluster, poll, raw};
 use serde_json::{Value, json};
 
 const DAY_MS: i64 = 86_400_000;
 const LIMIT: Duration = Duration::from_secs(60);
 
 /// Calls node `i`, and retries while it is unavailable.
-fn call(cluster: &Cluster, i: usize, operation: &str, input: &Value) -> Value {
+fn call(cluster: &TestCluster, i: usize, operation: &str, input: &Value) -> Value {
     let (target, body) = (format!("TrentService.{operation}"), input.to_string());
     let headers =
         [("x-amz-target", target.as_str()), ("content-type", "application/x-amz-json-1.1")];
@@ -19,14 +19,14 @@ fn call(cluster: &Cluster, i: usize, operation: &str, input: &Value) -> Value {
 }
 
 /// Calls SNS or SQS on the first node. Returns the reply's XML, which may be an error.
-fn query(cluster: &Cluster, form: &str) -> String {
+fn query(cluster: &TestCluster, form: &str) -> String {
     let attempt = || raw(cluster.addresses()[0], "GET", &format!("/?Action={form}"), &[], b"").ok();
     poll::until(LIMIT, form, || attempt().filter(|answer| answer.status < 500)).unwrap().body
 }
 
 #[test]
 fn a_message_under_a_deleted_key_does_not_block_its_topic() {
-    let mut cluster = Cluster::describe_only(1);
+    let mut cluster = TestCluster::describe_only(1);
     cluster.shift_clock(0, 0);
     cluster.restart(&[0]);
     let kms = |operation, input: Value| call(&cluster, 0, operation, &input);
@@ -67,7 +67,7 @@ fn a_message_under_a_deleted_key_does_not_block_its_topic() {
 
 #[test]
 fn keys_survive_a_lost_node_and_keep_their_dates() {
-    let mut cluster = Cluster::describe_only(3);
+    let mut cluster = TestCluster::describe_only(3);
     (0..3).for_each(|i| cluster.shift_clock(i, 0));
     cluster.restart(&[0, 1, 2]);
     let first = |operation: &str, input: &Value| call(&cluster, 0, operation, input);

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::QueueAttributeName;
-use harness::{Cluster, client, poll, raw};
-use node::metrics::{ALL, Declaration, Kind, OF_GROUPS};
+use harness::{TestCluster, client, poll, raw};
+use node::metrics::{ALL, MetricDeclaration, MetricKind, OF_GROUPS};
 
 /// How long numbers may take to follow what happened.
 const LIMIT: Duration = Duration::from_secs(30);
@@ -16,7 +16,7 @@ const LIMIT: Duration = Duration::from_secs(30);
 struct Values(BTreeMap<String, f64>);
 
 impl Values {
-    fn of(cluster: &Cluster, node: usize, path: &str) -> Option<Values> {
+    fn of(cluster: &TestCluster, node: usize, path: &str) -> Option<Values> {
         let text = text(cluster, node, path)?;
         let values = text.lines().filter(|line| !line.starts_with('#'));
         let values = values.filter_map(|line| line.rsplit_once(' '));
@@ -38,7 +38,7 @@ impl Values {
     }
 }
 
-fn text(cluster: &Cluster, node: usize, path: &str) -> Option<String> {
+fn text(cluster: &TestCluster, node: usize, path: &str) -> Option<String> {
     let answer = raw(cluster.admin(node), "GET", path, &[], b"").ok()?;
     assert_eq!(answer.status, 200, "{}", answer.body);
     assert!(answer.head.contains("content-type: application/openmetrics-text"), "{}", answer.head);
@@ -46,15 +46,15 @@ fn text(cluster: &Cluster, node: usize, path: &str) -> Option<String> {
 }
 
 /// The sum over all nodes that answer.
-fn sum(cluster: &Cluster, name: &str, labels: &[&str]) -> f64 {
+fn sum(cluster: &TestCluster, name: &str, labels: &[&str]) -> f64 {
     let nodes = (0..3).filter_map(|node| Values::of(cluster, node, "/metrics"));
     nodes.map(|values| values.sum(name, labels)).sum()
 }
 
-fn await_sum(cluster: &Cluster, name: &str, labels: &[&str], expected: f64) {
-    let what = format!("{name} {labels:?} to be {expected}");
+fn await_sum(cluster: &TestCluster, name: &str, labels: &[&str], expected: f64) {
+    let description = format!("{name} {labels:?} to be {expected}");
     let reached =
-        poll::until(LIMIT, &what, || (sum(cluster, name, labels) == expected).then_some(()));
+        poll::until(LIMIT, &description, || (sum(cluster, name, labels) == expected).then_some(()));
     reached.unwrap_or_else(|reason| panic!("{reason}; it is {}", sum(cluster, name, labels)));
 }
 
@@ -66,7 +66,7 @@ async fn create(sqs: &Client, name: &str) -> String {
 
 /// Sends five messages, receives two and deletes one of these; asks for a queue that is not there;
 /// and waits for a message in vain at each node, so that some leader is asked from elsewhere.
-async fn traffic(cluster: &Cluster) {
+async fn traffic(cluster: &TestCluster) {
     let sqs = client(&cluster.endpoint(0));
     let url = create(&sqs, "measured").await;
     for n in 0..5 {
@@ -90,23 +90,23 @@ async fn traffic(cluster: &Cluster) {
     }
 }
 
-fn is_whole(cluster: &Cluster, node: usize, path: &str, declared: &[&Declaration]) {
+fn is_whole(cluster: &TestCluster, node: usize, path: &str, declared: &[&MetricDeclaration]) {
     let text = text(cluster, node, path).unwrap();
     assert!(text.ends_with("# EOF\n"));
-    let mut told = BTreeMap::new();
+    let mut reported = BTreeMap::new();
     for line in text.lines().filter_map(|line| line.strip_prefix("# TYPE ")) {
         let (name, kind) = line.split_once(' ').unwrap();
-        assert!(told.insert(name, kind).is_none(), "{name} is there twice");
+        assert!(reported.insert(name, kind).is_none(), "{name} is there twice");
     }
     for metric in declared {
         let (name, kind) = match metric.kind {
-            Kind::Counter => (metric.name.strip_suffix("_total").unwrap(), "counter"),
-            Kind::Gauge => (metric.name, "gauge"),
-            Kind::Histogram => (metric.name, "histogram"),
+            MetricKind::Counter => (metric.name.strip_suffix("_total").unwrap(), "counter"),
+            MetricKind::Gauge => (metric.name, "gauge"),
+            MetricKind::Histogram => (metric.name, "histogram"),
         };
-        assert_eq!(told.remove(name), Some(kind), "{name}");
+        assert_eq!(reported.remove(name), Some(kind), "{name}");
     }
-    assert!(told.is_empty(), "not declared: {told:?}");
+    assert!(reported.is_empty(), "not declared: {reported:?}");
     let series: Vec<&str> = text
         .lines()
         .filter(|l| !l.starts_with('#'))
@@ -119,7 +119,7 @@ fn is_whole(cluster: &Cluster, node: usize, path: &str, declared: &[&Declaration
 
 #[tokio::test(flavor = "multi_thread")]
 async fn metrics_follow_what_happens() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let before: Vec<Values> =
         (0..3).map(|node| Values::of(&cluster, node, "/metrics").unwrap()).collect();
     traffic(&cluster).await;
@@ -135,7 +135,7 @@ async fn metrics_follow_what_happens() {
 }
 
 /// What a node counts never falls, and has grown where each node does some work.
-fn has_worked(cluster: &Cluster, node: usize, before: &Values) {
+fn has_worked(cluster: &TestCluster, node: usize, before: &Values) {
     let after = Values::of(cluster, node, "/metrics").unwrap();
     for (line, value) in &before.0 {
         let rises = line.contains("_total") || line.contains("_count") || line.contains("_bucket");
@@ -155,7 +155,7 @@ fn has_worked(cluster: &Cluster, node: usize, before: &Values) {
     assert_eq!(after.sum("millrace_catalog_queues", &[]), 2.0);
 }
 
-fn queues_follow(cluster: &Cluster) {
+fn queues_follow(cluster: &TestCluster) {
     let of_queue = ["account=\"000000000000\"", "region=\"us-east-1\"", "queue=\"measured\""];
     await_sum(cluster, "millrace_queue_messages_visible", &of_queue, 3.0);
     await_sum(cluster, "millrace_queue_messages_in_flight", &of_queue, 1.0);
@@ -166,7 +166,7 @@ fn queues_follow(cluster: &Cluster) {
     assert!(sum(cluster, "millrace_queue_oldest_message_age_seconds", &of_queue) > 0.0);
 }
 
-fn requests_follow(cluster: &Cluster) {
+fn requests_follow(cluster: &TestCluster) {
     let sent = ["operation=\"SendMessage\"", "status=\"200\""];
     await_sum(cluster, "millrace_requests_total", &sent, 5.0);
     let missing = ["operation=\"GetQueueUrl\"", "status=\"400\"", "code=\"QueueDoesNotExist\""];
@@ -178,7 +178,7 @@ fn requests_follow(cluster: &Cluster) {
     assert!(waited > 2.0, "three receives waited for a second each: {waited}");
 }
 
-fn groups_follow(cluster: &Cluster) {
+fn groups_follow(cluster: &TestCluster) {
     // The catalog and one queue. The other one never had a message.
     await_sum(cluster, "millrace_raft_groups", &[], 6.0);
     await_sum(cluster, "millrace_raft_groups_parked", &[], 3.0);
@@ -193,13 +193,13 @@ fn groups_follow(cluster: &Cluster) {
     );
 }
 
-fn a_lost_node_is_seen(cluster: &mut Cluster) {
+fn a_lost_node_is_seen(cluster: &mut TestCluster) {
     let terms = sum(cluster, "millrace_raft_terms_total", &[]);
-    let away = cluster.leader_of("measured");
-    cluster.kill(away);
+    let stopped_node = cluster.leader_of("measured");
+    cluster.kill(stopped_node);
     await_sum(cluster, "millrace_raft_groups_led", &[], 2.0);
     await_sum(cluster, "millrace_raft_groups_critical", &[], 2.0);
-    let peer = format!("peer=\"{}\"", away + 1);
+    let peer = format!("peer=\"{}\"", stopped_node + 1);
     await_sum(cluster, "millrace_peer_connected", &[&peer], 0.0);
     assert!(sum(cluster, "millrace_peer_calls_unanswered_total", &[&peer]) > 0.0);
     assert!(sum(cluster, "millrace_raft_terms_total", &[]) > terms);

@@ -6,12 +6,12 @@ use std::time::Duration;
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::QueueAttributeName;
 use futures::{StreamExt, stream};
-use harness::{Cluster, FAILOVER, Load, client, poll};
+use harness::{FAILOVER, TestCluster, TestLoad, client, poll};
 use serde_json::Value;
 
 const FLAGS: [&str; 3] = ["--park-after-seconds=1", FAILOVER[0], FAILOVER[1]];
 /// How long groups may take to be parked.
-const PARK_LIMIT: Duration = Duration::from_secs(60);
+const PARK_TIMEOUT: Duration = Duration::from_secs(60);
 
 async fn create(client: &Client, name: &str, attributes: &[(&str, &str)]) -> String {
     let mut request = client.create_queue().queue_name(name);
@@ -41,8 +41,8 @@ async fn drain(client: &Client, url: &str) -> Vec<String> {
 }
 
 /// How many bytes each group has that is parked on a node.
-fn parked_on(cluster: &Cluster, node: usize) -> Vec<u64> {
-    let (_, text) = cluster.admin_says(node, "/status");
+fn parked_on(cluster: &TestCluster, node: usize) -> Vec<u64> {
+    let (_, text) = cluster.admin_get(node, "/status");
     let status: Value = serde_json::from_str(&text).unwrap_or_default();
     let replicas = status["replicas"].as_array().into_iter().flatten();
     let parked = replicas.filter(|replica| replica["parked"] == true);
@@ -50,28 +50,28 @@ fn parked_on(cluster: &Cluster, node: usize) -> Vec<u64> {
 }
 
 /// How many groups are parked on each node.
-fn parked(cluster: &Cluster) -> Vec<usize> {
+fn parked(cluster: &TestCluster) -> Vec<usize> {
     (0..3).map(|node| parked_on(cluster, node).len()).collect()
 }
 
 /// What a client is told of the number of messages.
 async fn count(client: &Client, url: &str) -> String {
     let name = QueueAttributeName::ApproximateNumberOfMessages;
-    let asked = client.get_queue_attributes().queue_url(url);
-    let told = asked.attribute_names(name.clone()).send().await.unwrap();
-    told.attributes.unwrap()[&name].clone()
+    let request = client.get_queue_attributes().queue_url(url);
+    let reported = request.attribute_names(name.clone()).send().await.unwrap();
+    reported.attributes.unwrap()[&name].clone()
 }
 
-fn await_parked(cluster: &Cluster, groups: usize) {
-    let what = format!("{groups} groups to be parked on each node");
+fn await_parked(cluster: &TestCluster, groups: usize) {
+    let description = format!("{groups} groups to be parked on each node");
     let all = || (parked(cluster) == [groups; 3]).then_some(());
-    poll::until(PARK_LIMIT, &what, all).unwrap_or_else(|reason| panic!("{reason}"));
+    poll::until(PARK_TIMEOUT, &description, all).unwrap_or_else(|reason| panic!("{reason}"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_queue_that_nobody_uses_is_parked_and_there_with_the_next_call() {
-    Load::Idle.reserve();
-    let mut cluster = Cluster::start_with(3, &FLAGS);
+    TestLoad::Idle.reserve();
+    let mut cluster = TestCluster::start_with(3, &FLAGS);
     let clients: Vec<Client> = cluster.endpoints().iter().map(|url| client(url)).collect();
     let plain = create(&clients[0], "plain", &[]).await;
     let new = create(&clients[0], "never-used", &[]).await;
@@ -121,17 +121,18 @@ async fn a_queue_that_nobody_uses_is_parked_and_there_with_the_next_call() {
 
 /// How many messages are visible, in flight and delayed.
 async fn places(client: &Client, url: &str) -> [String; 3] {
-    let asked = client.get_queue_attributes().queue_url(url);
-    let told = asked.attribute_names(QueueAttributeName::All).send().await;
-    let told = told.unwrap().attributes.unwrap();
-    let number = |place| told[&format!("ApproximateNumberOfMessages{place}")[..].into()].clone();
+    let request = client.get_queue_attributes().queue_url(url);
+    let reported = request.attribute_names(QueueAttributeName::All).send().await;
+    let reported = reported.unwrap().attributes.unwrap();
+    let number =
+        |place| reported[&format!("ApproximateNumberOfMessages{place}")[..].into()].clone();
     ["", "NotVisible", "Delayed"].map(number)
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_queue_is_parked_with_messages_that_are_delayed_or_in_flight() {
-    Load::Idle.reserve();
-    let mut cluster = Cluster::start_with(3, &FLAGS);
+    TestLoad::Idle.reserve();
+    let mut cluster = TestCluster::start_with(3, &FLAGS);
     let client = client(&cluster.endpoints()[1]);
     let url = create(&client, "slow-jobs", &[("VisibilityTimeout", "3600")]).await;
     let send = |body| client.send_message().queue_url(&url).message_body(body);
@@ -152,21 +153,21 @@ async fn a_queue_is_parked_with_messages_that_are_delayed_or_in_flight() {
     change.visibility_timeout(15).send().await.unwrap();
     await_parked(&cluster, 1);
     let is_visible = |node| {
-        let (_, page) = cluster.admin_says(node, "/metrics");
+        let (_, page) = cluster.admin_get(node, "/metrics");
         let mut lines = page.lines();
         lines.any(|l| l.starts_with("millrace_queue_messages_visible{") && l.ends_with("} 1"))
     };
     let shown = || (0..3).any(is_visible).then_some(());
-    poll::until(PARK_LIMIT, "the message to be visible in the metrics", shown).unwrap();
+    poll::until(PARK_TIMEOUT, "the message to be visible in the metrics", shown).unwrap();
     assert_eq!(places(&client, &url).await, ["1", "0", "1"]);
     assert_eq!(drain(&client, &url).await, ["taken"]);
 }
 
 /// The groups of the first node's replicas.
-fn replicas_by_page(cluster: &Cluster) -> Vec<u64> {
+fn replicas_by_page(cluster: &TestCluster) -> Vec<u64> {
     let (mut from, mut groups) = (Some(0), Vec::new());
     while let Some(group) = from {
-        let (_, text) = cluster.admin_says(0, &format!("/status?from={group}&limit=700"));
+        let (_, text) = cluster.admin_get(0, &format!("/status?from={group}&limit=700"));
         let page: Value = serde_json::from_str(&text).unwrap();
         let replicas = page["replicas"].as_array().unwrap();
         assert!(replicas.len() <= 700);
@@ -178,8 +179,8 @@ fn replicas_by_page(cluster: &Cluster) -> Vec<u64> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn thousands_of_queues_are_found_after_a_restart_and_listed_by_page() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start(1);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start(1);
     let client = client(&cluster.endpoint(0));
     // More than `cluster status` asks for at a time.
     let creates = (0..2_100).map(|number| {
@@ -193,17 +194,17 @@ async fn thousands_of_queues_are_found_after_a_restart_and_listed_by_page() {
     cluster.kill(0);
     cluster.restart(&[0]);
     let has_all = || Some(replicas_by_page(&cluster)).filter(|groups| groups.len() >= 2_101);
-    let groups = poll::until(PARK_LIMIT, "all replicas in the status", has_all).unwrap();
+    let groups = poll::until(PARK_TIMEOUT, "all replicas in the status", has_all).unwrap();
     assert_eq!(groups.len(), 2_101);
     assert_eq!(cluster.status(0)["groups"].as_array().unwrap().len(), 2_101);
     assert!(groups.is_sorted_by(|one, next| one < next));
-    assert_eq!(cluster.admin_says(0, "/status?limit=all").0, 400);
+    assert_eq!(cluster.admin_get(0, "/status?limit=all").0, 400);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn messages_of_a_parked_queue_become_too_old() {
-    Load::Idle.reserve();
-    let cluster = Cluster::start_with(3, &FLAGS);
+    TestLoad::Idle.reserve();
+    let cluster = TestCluster::start_with(3, &FLAGS);
     let client = client(&cluster.endpoints()[0]);
     let url = create(&client, "forgotten", &[("MessageRetentionPeriod", "60")]).await;
     let send = client.send_message().queue_url(&url).message_body("nobody comes");
@@ -211,24 +212,24 @@ async fn messages_of_a_parked_queue_become_too_old() {
     await_parked(&cluster, 1);
     assert_eq!(count(&client, &url).await, "1");
     let has = |messages: u64| {
-        let (_, page) = cluster.admin_says(0, "/metrics");
-        let (_, others) = cluster.admin_says(1, "/metrics");
-        let (_, third) = cluster.admin_says(2, "/metrics");
+        let (_, page) = cluster.admin_get(0, "/metrics");
+        let (_, others) = cluster.admin_get(1, "/metrics");
+        let (_, third) = cluster.admin_get(2, "/metrics");
         let pages = [page, others, third].concat();
         let line = format!("queue=\"forgotten\"}} {messages}\n");
         let mut lines = pages.lines().filter(|l| l.starts_with("millrace_queue_messages_visible{"));
         lines.any(|l| format!("{l}\n").ends_with(&line)).then_some(())
     };
-    poll::until(PARK_LIMIT, "the parked message in the metrics", || has(1)).unwrap();
-    poll::until(2 * PARK_LIMIT, "the queue to be opened and emptied", || has(0)).unwrap();
+    poll::until(PARK_TIMEOUT, "the parked message in the metrics", || has(1)).unwrap();
+    poll::until(2 * PARK_TIMEOUT, "the queue to be opened and emptied", || has(0)).unwrap();
     await_parked(&cluster, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_consumer_that_waits_keeps_no_queue_awake_and_gets_the_next_message() {
-    Load::Idle.reserve();
+    TestLoad::Idle.reserve();
     const QUEUES: usize = 4;
-    let mut cluster = Cluster::start_with(3, &FLAGS);
+    let mut cluster = TestCluster::start_with(3, &FLAGS);
     let clients: Vec<Client> = cluster.endpoints().iter().map(|url| client(url)).collect();
     let mut waiting = Vec::new();
     for i in 0..QUEUES {
@@ -255,8 +256,8 @@ async fn a_consumer_that_waits_keeps_no_queue_awake_and_gets_the_next_message() 
     }
     await_parked(&cluster, QUEUES);
     // For longer than each receive waits.
-    let begun = std::time::Instant::now();
-    while begun.elapsed() < Duration::from_secs(6) {
+    let started = std::time::Instant::now();
+    while started.elapsed() < Duration::from_secs(6) {
         assert_eq!(parked(&cluster), [QUEUES; 3], "a receive has opened a queue");
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
@@ -271,14 +272,14 @@ async fn a_consumer_that_waits_keeps_no_queue_awake_and_gets_the_next_message() 
         }
         let send = clients[(i + 1) % 2].send_message().queue_url(&url).message_body("next");
         send.send().await.unwrap();
-        let got = tokio::time::timeout(PARK_LIMIT, consumer).await;
+        let got = tokio::time::timeout(PARK_TIMEOUT, consumer).await;
         assert_eq!(got.expect("the message does not come").unwrap(), "next");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn queues_are_parked_while_a_node_is_away_and_it_catches_up_without_a_call() {
-    let mut cluster = Cluster::start_with(3, &FLAGS);
+    let mut cluster = TestCluster::start_with(3, &FLAGS);
     let client = client(&cluster.endpoints()[1]);
     let send = |url: &str| client.send_message().queue_url(url).message_body("kept").send();
     let used = create(&client, "used", &[]).await;
@@ -287,13 +288,13 @@ async fn queues_are_parked_while_a_node_is_away_and_it_catches_up_without_a_call
     await_parked(&cluster, 2);
     cluster.kill(0);
     let new = create(&client, "new", &[]).await;
-    let await_equal = |cluster: &Cluster, nodes: &[usize]| {
+    let await_equal = |cluster: &TestCluster, nodes: &[usize]| {
         let equal = || {
             let bytes = parked_on(cluster, 1);
             let has_all = bytes.len() == 3 && !bytes.contains(&0);
             (has_all && nodes.iter().all(|node| parked_on(cluster, *node) == bytes)).then_some(())
         };
-        poll::until(2 * PARK_LIMIT, "equal parked replicas", equal).unwrap();
+        poll::until(2 * PARK_TIMEOUT, "equal parked replicas", equal).unwrap();
     };
     // The second time, the leaders start from purged logs.
     for _ in 0..2 {
@@ -311,7 +312,7 @@ async fn queues_are_parked_while_a_node_is_away_and_it_catches_up_without_a_call
 
 #[tokio::test(flavor = "multi_thread")]
 async fn parked_queues_answer_while_any_one_node_is_frozen() {
-    let cluster = Cluster::start_with(3, &FLAGS);
+    let cluster = TestCluster::start_with(3, &FLAGS);
     let clients: Vec<Client> = cluster.endpoints().iter().map(|url| client(url)).collect();
     let url = create(&clients[0], "asleep", &[]).await;
     // One of them led the queue last, and is asked first.

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use harness::{Cluster, client, raw};
+use harness::{TestCluster, client, raw};
 
 /// A receive that waits already is told of what comes to the new partition, too.
 #[tokio::test(flavor = "multi_thread")]
 async fn receives_wait_at_all_partitions() {
-    let cluster = Cluster::start_with(3, &["--partitions", "3"]);
+    let cluster = TestCluster::start_with(3, &["--partitions", "3"]);
     let nodes = [0, 1, 2].map(|node| client(&cluster.endpoint(node)));
     let url = nodes[0].create_queue().queue_name("wide").send().await.unwrap();
     let url = url.queue_url.unwrap();
@@ -30,7 +30,7 @@ async fn receives_wait_at_all_partitions() {
 /// Most of these receives wait behind the first two, and ask no partition until messages come.
 #[tokio::test(flavor = "multi_thread")]
 async fn receives_that_share_their_waits_all_get_messages() {
-    let cluster = Cluster::start_with(3, &["--partitions", "3"]);
+    let cluster = TestCluster::start_with(3, &["--partitions", "3"]);
     let nodes = [0, 1].map(|node| client(&cluster.endpoint(node)));
     let url = nodes[0].create_queue().queue_name("shared").send().await.unwrap();
     let url = url.queue_url.unwrap();
@@ -56,7 +56,7 @@ async fn receives_that_share_their_waits_all_get_messages() {
 /// What is spread over partitions comes in one receive, as far as it may have so many.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_receive_gives_what_partitions_have_together() {
-    let cluster = Cluster::start_with(3, &["--partitions", "3"]);
+    let cluster = TestCluster::start_with(3, &["--partitions", "3"]);
     let nodes = [0, 1, 2].map(|node| client(&cluster.endpoint(node)));
     let url = nodes[0].create_queue().queue_name("spread").send().await.unwrap();
     let url = url.queue_url.unwrap();
@@ -84,7 +84,7 @@ async fn a_receive_gives_what_partitions_have_together() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_topic_fills_every_partition_of_a_standard_queue() {
-    let cluster = Cluster::start_with(1, &["--partitions", "3"]);
+    let cluster = TestCluster::start_with(1, &["--partitions", "3"]);
     let sqs = client(&cluster.endpoint(0));
     let url = sqs.create_queue().queue_name("filled").send().await.unwrap();
     let url = url.queue_url.unwrap();
@@ -120,8 +120,8 @@ async fn a_topic_fills_every_partition_of_a_standard_queue() {
 }
 
 /// How many partitions of a queue have messages on the first node.
-fn filled_partitions(cluster: &Cluster, suffix: &str) -> usize {
-    let (_, text) = cluster.admin_says(0, "/status");
+fn filled_partitions(cluster: &TestCluster, suffix: &str) -> usize {
+    let (_, text) = cluster.admin_get(0, "/status");
     let status: serde_json::Value = serde_json::from_str(&text).unwrap();
     let replicas = status["replicas"].as_array().unwrap().iter();
     let filled = replicas.filter(|replica| replica["bytes"].as_u64() > Some(0));

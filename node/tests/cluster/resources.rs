@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, Load, client, poll, raw};
+use harness::{TestCluster, TestLoad, client, poll, raw};
 use serde_json::{Value, json};
 
 use crate::recovery::{create, receive_exactly};
@@ -11,7 +11,7 @@ const LIMIT: Duration = Duration::from_secs(60);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_checkpoint_waits_for_a_descriptor() {
-    let mut cluster = Cluster::start_with(1, &["--checkpoint-bytes", "4096"]);
+    let mut cluster = TestCluster::start_with(1, &["--checkpoint-bytes", "4096"]);
     let sqs = client(&cluster.endpoint(0));
     let url = create(&sqs, "kept", 30).await;
     let send = async |body: String| {
@@ -27,11 +27,11 @@ async fn a_checkpoint_waits_for_a_descriptor() {
     cluster.limit_descriptors(0, before);
     cluster.await_checkpoint(0, "kept", 3);
     receive_exactly(&sqs, &url, &[first, second.unwrap()].into()).await;
-    assert!(cluster.runs(0));
+    assert!(cluster.is_running(0));
 }
 
 /// Whether a call succeeds. Throttling is the only error that it may get.
-fn is_taken(cluster: &Cluster, target: &str, body: &Value) -> bool {
+fn is_taken(cluster: &TestCluster, target: &str, body: &Value) -> bool {
     let headers = [("x-amz-target", target), ("content-type", "application/x-amz-json-1.1")];
     let body = body.to_string();
     let answer = raw(cluster.addresses()[0], "POST", "/", &headers, body.as_bytes()).unwrap();
@@ -40,24 +40,24 @@ fn is_taken(cluster: &Cluster, target: &str, body: &Value) -> bool {
 }
 
 /// Waits until the memory that the node counts is as `is_so` wants it.
-fn await_memory(cluster: &Cluster, what: &str, is_so: impl Fn(f64) -> bool) {
+fn await_memory(cluster: &TestCluster, description: &str, is_so: impl Fn(f64) -> bool) {
     let counted = || {
         let page = raw(cluster.admin(0), "GET", "/metrics", &[], b"").ok()?.body;
         let mut lines = page.lines();
         let value = lines.find_map(|line| line.strip_prefix("millrace_memory_stored_bytes "))?;
         is_so(value.parse().unwrap()).then_some(())
     };
-    poll::until(LIMIT, what, counted).unwrap();
+    poll::until(LIMIT, description, counted).unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_backlog_of_large_messages_leaves_memory() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     const MEMORY: usize = 64 << 20;
     const MESSAGE: usize = 1 << 20;
     // A parked queue would give its memory back, too.
     let flags = ["--memory-limit-bytes", &MEMORY.to_string(), "--park-after-seconds", "3600"];
-    let cluster = Cluster::start_with(1, &flags);
+    let cluster = TestCluster::start_with(1, &flags);
     let sqs = client(&cluster.endpoint(0));
     let url = create(&sqs, "large", 30).await;
     let body = "x".repeat(MESSAGE);
@@ -75,7 +75,7 @@ async fn a_backlog_of_large_messages_leaves_memory() {
 #[test]
 fn open_replicas_count_as_memory() {
     const SHARDS: u128 = 20;
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let stream = json!({"StreamName": "tiny", "ShardCount": SHARDS as u64});
     assert!(is_taken(&cluster, "Kinesis_20131202.CreateStream", &stream));
     let records = (0..SHARDS).map(|shard| {

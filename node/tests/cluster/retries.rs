@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use harness::{Cluster, raw};
+use harness::{TestCluster, raw};
 use serde_json::{Value, json};
 
 fn sqs(node: SocketAddr, operation: &str, input: &Value, invocation: u32) -> Value {
@@ -20,7 +20,7 @@ fn sqs(node: SocketAddr, operation: &str, input: &Value, invocation: u32) -> Val
 
 #[test]
 fn a_repeated_send_gets_its_first_reply_from_any_node_and_after_a_restart() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let nodes = cluster.addresses();
     let url = &sqs(nodes[0], "CreateQueue", &json!({"QueueName": "once"}), 1)["QueueUrl"];
     let input = json!({"QueueUrl": url, "MessageBody": "same"});

@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
-use harness::{Cluster, Load, poll, raw};
+use harness::{TestCluster, TestLoad, poll, raw};
 use serde_json::{Value, json};
 
 const MESSAGES: u64 = 400_000;
@@ -16,9 +16,9 @@ const LIMIT: Duration = Duration::from_secs(120);
 
 #[test]
 fn a_long_backlog_takes_little_memory() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     // A parked queue would give its memory back, too.
-    let mut cluster = Cluster::start_with(1, &["--park-after-seconds=3600"]);
+    let mut cluster = TestCluster::start_with(1, &["--park-after-seconds=3600"]);
     let url = &call(&cluster, "CreateQueue", &json!({"QueueName": "long"}))["QueueUrl"];
     let empty = resident_bytes(&cluster);
     fill(cluster.addresses()[0], url);
@@ -41,7 +41,7 @@ fn a_long_backlog_takes_little_memory() {
 }
 
 /// A checkpoint needs more memory for a moment.
-fn await_little_growth(cluster: &Cluster, empty: u64) {
+fn await_little_growth(cluster: &TestCluster, empty: u64) {
     let mut growth = 0;
     let shrunk = poll::until(LIMIT, "little resident memory", || {
         growth = resident_bytes(cluster).saturating_sub(empty);
@@ -51,7 +51,7 @@ fn await_little_growth(cluster: &Cluster, empty: u64) {
     shrunk.unwrap();
 }
 
-fn resident_bytes(cluster: &Cluster) -> u64 {
+fn resident_bytes(cluster: &TestCluster) -> u64 {
     cluster.metric(0, "process_resident_memory_bytes")
 }
 
@@ -99,7 +99,7 @@ fn exchange(stream: &mut BufReader<TcpStream>, request: &str) -> bool {
     is_ok
 }
 
-fn call(cluster: &Cluster, operation: &str, input: &Value) -> Value {
+fn call(cluster: &TestCluster, operation: &str, input: &Value) -> Value {
     let (target, input) = (format!("AmazonSQS.{operation}"), input.to_string());
     let headers = [("content-type", "application/x-amz-json-1.0"), ("x-amz-target", &target)];
     let answer = poll::until(LIMIT, operation, || {

@@ -7,7 +7,7 @@ use std::path::Path;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use harness::calls::{LIMIT, kinesis};
 use harness::streams::{STREAM, create_stream};
-use harness::{Cluster, poll};
+use harness::{TestCluster, poll};
 use serde_json::json;
 
 const REPAIRED: &str = "millrace_payloads_repaired_total";
@@ -95,8 +95,8 @@ fn survive_flipped_bits(storage: Storage, records: u64, flips: u64) {
 fn lost_files_are_replaced() {
     let mut cluster = start(false);
     fill(&cluster, 2);
-    let letters = NODES.map(|node| cluster.data(node).join("letters"));
-    let await_copies = |cluster: &Cluster, node: usize, copies: usize| {
+    let payload_directories = NODES.map(|node| cluster.data(node).join("letters"));
+    let await_copies = |cluster: &TestCluster, node: usize, copies: usize| {
         let count = || cluster.log(node).matches("restored lost payloads").count();
         poll::until(LIMIT, "a new copy", || (count() >= copies).then_some(())).unwrap();
     };
@@ -107,25 +107,25 @@ fn lost_files_are_replaced() {
         cluster.set_flag(node, "--park-after-seconds", Some("3600"));
     }
     // The group is parked, so only the scrubber can notice this.
-    fs::remove_dir_all(&letters[2]).unwrap();
+    fs::remove_dir_all(&payload_directories[2]).unwrap();
     cluster.restart(&NODES);
     await_copies(&cluster, 2, 1);
     read_all(&cluster, 2);
 
     // Two open replicas must not wait for each other.
-    for file in letters[..2].iter().flat_map(|path| open_all(path)) {
+    for file in payload_directories[..2].iter().flat_map(|path| open_all(path)) {
         file.set_len(1_000).unwrap();
     }
     (0..2).for_each(|node| await_copies(&cluster, node, 1));
     read_all(&cluster, 2);
 
     // An open replica can still read a file that was deleted.
-    fs::remove_dir_all(&letters[2]).unwrap();
+    fs::remove_dir_all(&payload_directories[2]).unwrap();
     await_copies(&cluster, 2, 2);
     read_all(&cluster, 2);
 }
 
-fn fill(cluster: &Cluster, records: u64) {
+fn fill(cluster: &TestCluster, records: u64) {
     create_stream(cluster.addresses()[0], 1);
     for number in 0..records {
         let put = json!({"StreamName": STREAM, "PartitionKey": "key", "Data": data(number)});
@@ -135,8 +135,8 @@ fn fill(cluster: &Cluster, records: u64) {
     await_parked(cluster);
 }
 
-fn start(is_encrypted: bool) -> Cluster {
-    let mut cluster = Cluster::describe_only(3);
+fn start(is_encrypted: bool) -> TestCluster {
+    let mut cluster = TestCluster::describe_only(3);
     cluster.set_environment(&[("MILLRACE_UNLIMITED_SHARDS", "true")]);
     for node in NODES {
         cluster.set_flag(node, SCRUB_RATE, Some("0"));
@@ -157,7 +157,7 @@ fn data(number: u64) -> String {
     format!("{number:04}").repeat(RECORD_BYTES as usize / 3)
 }
 
-fn read_all(cluster: &Cluster, records: u64) {
+fn read_all(cluster: &TestCluster, records: u64) {
     let node = cluster.addresses()[0];
     let from = json!({
         "StreamName": STREAM,
@@ -217,7 +217,7 @@ fn flip_in_record(data_dir: &Path, number: u64) {
     panic!("no file has record {number}");
 }
 
-fn await_parked(cluster: &Cluster) {
+fn await_parked(cluster: &TestCluster) {
     let is_parked = |node: &usize| cluster.metric(*node, "millrace_raft_groups_parked") > 0;
     poll::until(LIMIT, "a parked shard", || NODES.iter().all(is_parked).then_some(())).unwrap();
 }

@@ -6,13 +6,14 @@ use std::time::{Duration, Instant};
 use aws_sdk_sqs::Client;
 use futures::StreamExt;
 use harness::traffic::{
-    ATTEMPT_LIMIT, CALL_LIMIT, Queue, Traffic, VISIBILITY, failed_sends, progress, violations,
+    ATTEMPT_LIMIT, CALL_LIMIT, QueueTraffic, TrafficQueue, VISIBILITY, failed_sends, progress,
+    violations,
 };
-use harness::{Balancer, Cluster, Load, client_within, poll};
+use harness::{Balancer, TestCluster, TestLoad, client_with_timeout, poll};
 use serde_json::Value;
 
 /// How long replicas and leaders may take to be placed evenly.
-const EVEN_LIMIT: Duration = Duration::from_secs(120);
+const BALANCE_TIMEOUT: Duration = Duration::from_secs(120);
 /// Sizes of groups are told every 5 s, and count once they have lasted for 10 s.
 const REST: Duration = Duration::from_secs(16);
 /// What large queues have.
@@ -32,16 +33,16 @@ const QUEUES: [&str; 8] = [
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_joins_and_another_leaves_under_load() {
-    Load::Heavy.reserve();
-    let mut cluster = Cluster::start(3);
+    TestLoad::Heavy.reserve();
+    let mut cluster = TestCluster::start(3);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
-    let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
+    let client = client_with_timeout(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
     let mut queues = Vec::new();
     for name in QUEUES {
-        queues.push(Queue::create(&client, name, VISIBILITY).await);
+        queues.push(TrafficQueue::create(&client, name, VISIBILITY).await);
     }
-    let traffic: Vec<Traffic> =
-        [0, 4].iter().map(|n| Traffic::start(&client, &queues[*n])).collect();
+    let traffic: Vec<QueueTraffic> =
+        [0, 4].iter().map(|n| QueueTraffic::start(&client, &queues[*n])).collect();
     progress(&traffic).await;
 
     // The balancer has the place after the third node.
@@ -57,7 +58,7 @@ async fn a_node_joins_and_another_leaves_under_load() {
     let line = node(&drained, 1);
     assert_eq!((&line["draining"], &line["placed"]), (&true.into(), &0.into()), "{line}");
     assert_eq!(line["catalog_voter"], false, "{line}");
-    poll::until(EVEN_LIMIT, "node 1 to close its replicas", || {
+    poll::until(BALANCE_TIMEOUT, "node 1 to close its replicas", || {
         let status = cluster.operate(1, &["status"]).ok()?;
         // The catalog's remains as long as it is a node.
         (node(&status, 1)["replicas"] == 1).then_some(())
@@ -71,7 +72,7 @@ async fn a_node_joins_and_another_leaves_under_load() {
 
     // It is gone for good.
     cluster.launch(0);
-    let status = cluster.await_end(0, EVEN_LIMIT);
+    let status = cluster.await_exit(0, BALANCE_TIMEOUT);
     assert_eq!(status.code(), Some(1));
     let log = cluster.log(0);
     let last = log.lines().last().unwrap();
@@ -89,11 +90,11 @@ async fn a_node_joins_and_another_leaves_under_load() {
 /// was taken out, is a new node.
 #[tokio::test(flavor = "multi_thread")]
 async fn who_lost_its_disk_or_was_taken_out_joins_under_another_number() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_with(3, &["--renumber"]);
-    let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
-    let queue = Queue::create(&client, "renumbered", VISIBILITY).await;
-    let traffic = [Traffic::start(&client, &queue)];
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_with(3, &["--renumber"]);
+    let client = client_with_timeout(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
+    let queue = TrafficQueue::create(&client, "renumbered", VISIBILITY).await;
+    let traffic = [QueueTraffic::start(&client, &queue)];
     progress(&traffic).await;
 
     cluster.kill(2);
@@ -126,11 +127,11 @@ async fn who_lost_its_disk_or_was_taken_out_joins_under_another_number() {
 /// A node that is dead for good is replaced by hand at once, or by itself after a while.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dead_node_is_replaced() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_with(4, &["--replace-after-seconds", "3"]);
-    let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
-    let queue = Queue::create(&client, "bereaved.fifo", VISIBILITY).await;
-    let traffic = [Traffic::start(&client, &queue)];
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_with(4, &["--replace-after-seconds", "3"]);
+    let client = client_with_timeout(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
+    let queue = TrafficQueue::create(&client, "bereaved.fifo", VISIBILITY).await;
+    let traffic = [QueueTraffic::start(&client, &queue)];
     progress(&traffic).await;
     let status = cluster.operate(0, &["status"]).unwrap();
     let replicas = replicas(&status, "bereaved.fifo");
@@ -142,11 +143,12 @@ async fn a_dead_node_is_replaced() {
         "it still answers"
     );
     cluster.kill(dead as usize - 1);
-    poll::until(EVEN_LIMIT, "its replica to be placed elsewhere", || {
+    poll::until(BALANCE_TIMEOUT, "its replica to be placed elsewhere", || {
         let status = cluster.operate(0, &["status"]).ok()?;
         let now = self::replicas(&status, "bereaved.fifo");
-        let is_there = now.len() == 3 && !now.contains(&dead) && node(&status, dead)["placed"] == 0;
-        is_there.then_some(())
+        let is_replaced =
+            now.len() == 3 && !now.contains(&dead) && node(&status, dead)["placed"] == 0;
+        is_replaced.then_some(())
     })
     .unwrap();
     let rejected = cluster.operate(0, &["transfer", "1", &dead.to_string()]).unwrap_err();
@@ -165,9 +167,9 @@ async fn a_dead_node_is_replaced() {
 /// The only node is also the catalog's only voter, so no voter can take over its leadership.
 #[tokio::test(flavor = "multi_thread")]
 async fn the_only_node_is_replaced_by_three() {
-    let mut cluster = Cluster::start(1);
-    let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
-    let queue = Queue::create(&client, "moved", VISIBILITY).await;
+    let mut cluster = TestCluster::start(1);
+    let client = client_with_timeout(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
+    let queue = TrafficQueue::create(&client, "moved", VISIBILITY).await;
     let send = client.send_message().queue_url(&queue.url);
     send.message_body("kept").send().await.unwrap();
 
@@ -178,7 +180,7 @@ async fn the_only_node_is_replaced_by_three() {
     assert!(stuck.contains("too few other"), "{stuck}");
     let others = [cluster.add(&[]), cluster.add(&[])];
     cluster.restart(&others);
-    poll::until(EVEN_LIMIT, "node 1 to have no replica and no vote", || {
+    poll::until(BALANCE_TIMEOUT, "node 1 to have no replica and no vote", || {
         let line = node(&cluster.operate(new, &["status"]).ok()?, 1);
         (line["placed"] == 0 && line["catalog_voter"] == false).then_some(())
     })
@@ -186,17 +188,17 @@ async fn the_only_node_is_replaced_by_three() {
     cluster.operate(new, &["remove", "1"]).unwrap();
     cluster.kill(0);
 
-    let client = client_within(&cluster.endpoint(new), ATTEMPT_LIMIT, CALL_LIMIT);
-    Queue::create(&client, "later", VISIBILITY).await;
+    let client = client_with_timeout(&cluster.endpoint(new), ATTEMPT_LIMIT, CALL_LIMIT);
+    TrafficQueue::create(&client, "later", VISIBILITY).await;
     let received = client.receive_message().queue_url(&queue.url).send().await.unwrap();
     assert_eq!(received.messages()[0].body(), Some("kept"));
 }
 
 #[test]
 fn a_drain_fails_if_no_node_can_take_the_vote() {
-    let cluster = Cluster::start(3);
+    let cluster = TestCluster::start(3);
     cluster.operate(1, &["drain", "2"]).unwrap();
-    poll::until(EVEN_LIMIT, "the drain to be stuck", || {
+    poll::until(BALANCE_TIMEOUT, "the drain to be stuck", || {
         (node(&cluster.operate(1, &["status"]).ok()?, 2)["stuck"] == true).then_some(())
     })
     .unwrap();
@@ -206,9 +208,9 @@ fn a_drain_fails_if_no_node_can_take_the_vote() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_nobody_can_replace_keeps_what_it_has() {
-    let mut cluster = Cluster::start(3);
-    let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
-    Queue::create(&client, "kept", VISIBILITY).await;
+    let mut cluster = TestCluster::start(3);
+    let client = client_with_timeout(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
+    TrafficQueue::create(&client, "kept", VISIBILITY).await;
     cluster.leader_of("kept");
     let rejected = cluster.operate(0, &["remove", "2"]).unwrap_err();
     assert!(rejected.contains("still has 1 replicas"), "{rejected}");
@@ -227,7 +229,7 @@ async fn a_node_that_nobody_can_replace_keeps_what_it_has() {
     let leader = group_leader(&status, "kept");
     let other = leader % 3 + 1;
     cluster.operate(0, &["transfer", &group, &other.to_string()]).unwrap();
-    poll::until(EVEN_LIMIT, "the other node to lead", || {
+    poll::until(BALANCE_TIMEOUT, "the other node to lead", || {
         let status = cluster.operate(0, &["status"]).ok()?;
         (group_leader(&status, "kept") == other).then_some(())
     })
@@ -238,16 +240,16 @@ async fn a_node_that_nobody_can_replace_keeps_what_it_has() {
 /// stays where it is.
 #[tokio::test(flavor = "multi_thread")]
 async fn large_queues_are_spread_over_nodes() {
-    Load::Busy.reserve();
-    let cluster = Cluster::start_with(4, &["--replicas", "1", "--partitions-max", "1"]);
-    let client = client_within(&cluster.endpoint(0), EVEN_LIMIT, EVEN_LIMIT);
+    TestLoad::Busy.reserve();
+    let cluster = TestCluster::start_with(4, &["--replicas", "1", "--partitions-max", "1"]);
+    let client = client_with_timeout(&cluster.endpoint(0), BALANCE_TIMEOUT, BALANCE_TIMEOUT);
     let mut queues = Vec::new();
     for name in QUEUES {
-        queues.push(Queue::create(&client, name, VISIBILITY).await);
+        queues.push(TrafficQueue::create(&client, name, VISIBILITY).await);
     }
     let status =
         await_rest(&cluster, |status| (1..=4).all(|number| node(status, number)["placed"] == 2));
-    let at = |status: &Value, queue: &Queue| replicas(status, queue.name)[0];
+    let at = |status: &Value, queue: &TrafficQueue| replicas(status, queue.name)[0];
     let first = &queues[0];
     let others = queues[1..].iter();
     let second = others.clone().find(|other| at(&status, other) == at(&status, first));
@@ -268,7 +270,7 @@ async fn large_queues_are_spread_over_nodes() {
 }
 
 /// Puts a long backlog into a queue.
-async fn fill(client: &Client, queue: &Queue) {
+async fn fill(client: &Client, queue: &TrafficQueue) {
     let body = "m".repeat(BODY_BYTES as usize);
     let sends = futures::stream::iter(0..BACKLOG_BYTES.div_ceil(BODY_BYTES)).map(|n| {
         let send = client.send_message().queue_url(&queue.url).message_body(&body);
@@ -281,9 +283,9 @@ async fn fill(client: &Client, queue: &Queue) {
 
 /// Waits until the cluster is as it should be, nothing is on its way, and nothing is to change for
 /// some looks of the planner.
-fn await_rest(cluster: &Cluster, is_so: impl Fn(&Value) -> bool) -> Value {
+fn await_rest(cluster: &TestCluster, is_so: impl Fn(&Value) -> bool) -> Value {
     let mut since = None;
-    let seen = poll::until(EVEN_LIMIT, "the cluster to come to rest", || {
+    let seen = poll::until(BALANCE_TIMEOUT, "the cluster to come to rest", || {
         let status = cluster.operate(0, &["status"]).ok()?;
         let mut groups = status["groups"].as_array().into_iter().flatten();
         let has_arrived = groups.all(|group| group["moving"].as_array().is_none_or(Vec::is_empty));
@@ -300,8 +302,8 @@ fn await_rest(cluster: &Cluster, is_so: impl Fn(&Value) -> bool) -> Value {
 }
 
 /// Waits until a node has so many replicas of queues, and leads at least so many groups.
-fn await_share(cluster: &Cluster, number: u64, replicas: u64, leads: u64) {
-    poll::until(EVEN_LIMIT, "the new node to have its share", || {
+fn await_share(cluster: &TestCluster, number: u64, replicas: u64, leads: u64) {
+    poll::until(BALANCE_TIMEOUT, "the new node to have its share", || {
         let status = cluster.operate(0, &["status"]).ok()?;
         let line = node(&status, number);
         let has = |name: &str| line[name].as_u64().unwrap_or(0);
@@ -318,10 +320,10 @@ fn node(status: &Value, number: u64) -> Value {
 
 fn group(status: &Value, queue: &str) -> Value {
     let mut groups = status["groups"].as_array().into_iter().flatten();
-    let is_ours = |group: &&Value| {
+    let is_match = |group: &&Value| {
         group["queue"].as_str().is_some_and(|name| name.ends_with(&format!("/{queue}")))
     };
-    groups.find(is_ours).cloned().unwrap_or_default()
+    groups.find(is_match).cloned().unwrap_or_default()
 }
 
 fn replicas(status: &Value, queue: &str) -> Vec<u64> {

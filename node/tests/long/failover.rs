@@ -2,9 +2,10 @@
 //! go through a load balancer that also loses replies.
 
 use harness::traffic::{
-    ATTEMPT_LIMIT, CALL_LIMIT, Queue, Traffic, VISIBILITY, failed_sends, progress, violations,
+    ATTEMPT_LIMIT, CALL_LIMIT, QueueTraffic, TrafficQueue, VISIBILITY, failed_sends, progress,
+    violations,
 };
-use harness::{Balancer, Cluster, FAILOVER, Load, client_within};
+use harness::{Balancer, FAILOVER, TestCluster, TestLoad, client_with_timeout};
 
 /// Leaders that die, one after the other.
 const KILLS: usize = 4;
@@ -15,15 +16,16 @@ const SHOWN: usize = 20;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn leaders_die_under_load() {
-    Load::Heavy.reserve();
-    let mut cluster = Cluster::start_with(3, &FAILOVER);
-    let balancer = Balancer::losing(cluster.spare_address(), cluster.addresses(), LOSE_EVERY).await;
-    let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
+    TestLoad::Heavy.reserve();
+    let mut cluster = TestCluster::start_with(3, &FAILOVER);
+    let balancer =
+        Balancer::start_lossy(cluster.spare_address(), cluster.addresses(), LOSE_EVERY).await;
+    let client = client_with_timeout(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
     let queues = [
-        Queue::create(&client, "survivor", VISIBILITY).await,
-        Queue::create(&client, "survivor.fifo", VISIBILITY).await,
+        TrafficQueue::create(&client, "survivor", VISIBILITY).await,
+        TrafficQueue::create(&client, "survivor.fifo", VISIBILITY).await,
     ];
-    let traffic = queues.each_ref().map(|queue| Traffic::start(&client, queue));
+    let traffic = queues.each_ref().map(|queue| QueueTraffic::start(&client, queue));
 
     for round in 0..KILLS {
         progress(&traffic).await;

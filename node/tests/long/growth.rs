@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex};
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::SendMessageBatchRequestEntry;
 use futures::StreamExt;
-use harness::{Balancer, Cluster, Load, client};
+use harness::{Balancer, TestCluster, TestLoad, client};
 
 /// Calls at a time: together far more bytes than the log takes at once.
 const AT_ONCE: usize = 48;
@@ -26,13 +26,13 @@ const LOSE_EVERY: usize = 40;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_saturated_queue_grows() {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     let at_once = ["--grow-after-seconds", "1", "--grow-at-percent", "5"];
     let flags = [&at_once[..], &["--partitions-max", "2"]].concat();
-    let cluster = Cluster::start_with(3, &flags);
+    let cluster = TestCluster::start_with(3, &flags);
     let listen: SocketAddr = cluster.spare_address();
     let nodes = cluster.addresses();
-    let balancer = Balancer::losing(listen, nodes, LOSE_EVERY).await;
+    let balancer = Balancer::start_lossy(listen, nodes, LOSE_EVERY).await;
     let sqs = client(balancer.endpoint());
     let url = sqs.create_queue().queue_name("growing").send().await.unwrap();
     let url = url.queue_url.unwrap();
@@ -55,7 +55,7 @@ async fn a_saturated_queue_grows() {
 /// Sends as much as it can until the queue has so many partitions and messages are in each; gives
 /// what was sent.
 pub(crate) async fn saturate(
-    cluster: &Cluster,
+    cluster: &TestCluster,
     sqs: &Client,
     url: &str,
     name: &str,

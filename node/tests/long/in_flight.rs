@@ -8,7 +8,7 @@ use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::QueueAttributeName;
 use bytes::Bytes;
 use futures::StreamExt;
-use harness::{Cluster, Load, client};
+use harness::{TestCluster, TestLoad, client};
 use http_body_util::{BodyExt, Full};
 use hyper_util::client::legacy;
 use hyper_util::rt::TokioExecutor;
@@ -20,9 +20,9 @@ const AT_ONCE: usize = 48;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn no_more_than_120_000_messages_are_in_flight() {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     // One replica, because two more would only triple the work.
-    let mut cluster = Cluster::start_with(3, &["--replicas", "1"]);
+    let mut cluster = TestCluster::start_with(3, &["--replicas", "1"]);
     let sqs = client(&cluster.endpoint(0));
     let create = sqs.create_queue().queue_name("in-flight");
     let create = create.attributes(QueueAttributeName::VisibilityTimeout, "43200");
@@ -32,16 +32,17 @@ async fn no_more_than_120_000_messages_are_in_flight() {
     let entries = (0..10).map(|n| json!({"Id": n.to_string(), "MessageBody": "m"}));
     let ten = json!({"QueueUrl": url, "Entries": entries.collect::<Vec<_>>()});
     // A few more than may be in flight.
-    call_often(node, "SendMessageBatch", &ten, LIMIT / 10 + AT_ONCE).await;
+    call_repeatedly(node, "SendMessageBatch", &ten, LIMIT / 10 + AT_ONCE).await;
     let poll = json!({"QueueUrl": url, "MaxNumberOfMessages": 10, "WaitTimeSeconds": 20});
-    let replies = call_often(node, "ReceiveMessage", &poll, LIMIT / 10).await;
+    let replies = call_repeatedly(node, "ReceiveMessage", &poll, LIMIT / 10).await;
     let handles = replies.iter().flat_map(|reply| reply.split(r#""ReceiptHandle":""#).skip(1));
     let handles: Vec<&str> = handles.map(|rest| rest.split_once('"').unwrap().0).collect();
     assert_eq!(handles.len(), LIMIT, "so many may be in flight");
-    let mut why = harness::millrace_command();
-    harness::root::sign_in(&mut why).env("AWS_ENDPOINT_URL", cluster.endpoint(0));
-    let why = why.args(["queue", "why", "in-flight", "--output", "json"]).output().unwrap();
-    assert!(String::from_utf8_lossy(&why.stdout).contains("InFlightLimit"), "{why:?}");
+    let mut diagnosis = harness::millrace_command();
+    harness::root::sign_in(&mut diagnosis).env("AWS_ENDPOINT_URL", cluster.endpoint(0));
+    let diagnosis =
+        diagnosis.args(["queue", "why", "in-flight", "--output", "json"]).output().unwrap();
+    assert!(String::from_utf8_lossy(&diagnosis.stdout).contains("InFlightLimit"), "{diagnosis:?}");
 
     let sqs = client(&cluster.endpoint((leader + 1) % 3));
     let short = sqs.receive_message().queue_url(&url).wait_time_seconds(0);
@@ -57,7 +58,12 @@ async fn no_more_than_120_000_messages_are_in_flight() {
 }
 
 /// Repeats a call, and returns the replies. An unoptimised SDK would take longer than the node.
-async fn call_often(node: SocketAddr, operation: &str, input: &Value, times: usize) -> Vec<String> {
+async fn call_repeatedly(
+    node: SocketAddr,
+    operation: &str,
+    input: &Value,
+    times: usize,
+) -> Vec<String> {
     let http = legacy::Client::builder(TokioExecutor::new()).build_http();
     let body = Bytes::from(input.to_string());
     let calls = futures::stream::iter(0..times).map(async |_| {

@@ -7,28 +7,31 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use harness::traffic::{
-    ATTEMPT_LIMIT, CALL_LIMIT, Facts, Queue, Traffic, VISIBILITY, failed_sends, progress,
-    violations,
+    ATTEMPT_LIMIT, CALL_LIMIT, QueueHistory, QueueTraffic, TrafficQueue, VISIBILITY, failed_sends,
+    progress, violations,
 };
-use harness::{Balancer, Cluster, Load, Ports, Release, client_within, millrace_command, poll};
-use raft::feature_level::Level;
+use harness::{
+    Balancer, PortBlock, Release, TestCluster, TestLoad, client_with_timeout, millrace_command,
+    poll,
+};
+use raft::feature_level::FeatureLevel;
 use serde_json::Value;
 
 /// How long levels may take to be everywhere.
-const LEVEL_LIMIT: Duration = Duration::from_secs(60);
+const LEVEL_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a node may take to find out that it is rejected.
-const REJECTED_LIMIT: Duration = Duration::from_secs(60);
+const REJECTION_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// `millrace cluster upgrade`, asked of node `i`.
-fn levels(cluster: &Cluster, i: usize, flags: &[&str]) -> Value {
+fn levels(cluster: &TestCluster, i: usize, flags: &[&str]) -> Value {
     let arguments: Vec<&str> = std::iter::once("upgrade").chain(flags.iter().copied()).collect();
     cluster.operate(i, &arguments).unwrap_or_else(|reason| panic!("{reason}"))
 }
 
 /// Waits until the cluster and all its groups have a level.
-fn await_level(cluster: &Cluster, level: u32) {
+fn await_level(cluster: &TestCluster, level: u32) {
     let mut seen = Value::Null;
-    let risen = poll::until(LEVEL_LIMIT, "the level to rise", || {
+    let risen = poll::until(LEVEL_TIMEOUT, "the level to rise", || {
         seen = levels(cluster, 0, &[]);
         (seen["level"] == level && seen["groups_below"] == 0).then_some(())
     });
@@ -36,7 +39,7 @@ fn await_level(cluster: &Cluster, level: u32) {
 }
 
 /// Restarts the nodes one by one with another version, under load.
-async fn roll(cluster: &mut Cluster, release: Release, traffic: &[Traffic], hold: bool) {
+async fn roll(cluster: &mut TestCluster, release: Release, traffic: &[QueueTraffic], hold: bool) {
     for i in 0..3 {
         progress(traffic).await;
         cluster.terminate(i);
@@ -52,7 +55,7 @@ async fn roll(cluster: &mut Cluster, release: Release, traffic: &[Traffic], hold
 }
 
 /// Each node leads each queue once, so that each has to be right about their states.
-async fn lead_in_turn(cluster: &Cluster, queues: &[Queue], traffic: &[Traffic]) {
+async fn lead_in_turn(cluster: &TestCluster, queues: &[TrafficQueue], traffic: &[QueueTraffic]) {
     for node in 0..3 {
         for queue in queues {
             let status = cluster.status(node);
@@ -63,7 +66,7 @@ async fn lead_in_turn(cluster: &Cluster, queues: &[Queue], traffic: &[Traffic]) 
                 .filter(|group| group["queue"].as_str().is_some_and(|full| full.ends_with(&name)));
             for group in of_queue {
                 let (id, to) = (group["id"].to_string(), (node + 1).to_string());
-                poll::until(LEVEL_LIMIT, "a leader to be moved", || {
+                poll::until(LEVEL_TIMEOUT, "a leader to be moved", || {
                     cluster.operate(0, &["transfer", &id, &to]).ok()
                 })
                 .unwrap_or_else(|reason| panic!("{reason}"));
@@ -75,34 +78,34 @@ async fn lead_in_turn(cluster: &Cluster, queues: &[Queue], traffic: &[Traffic]) 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn nodes_are_upgraded_and_rolled_back_under_load() {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     // Small, so that states travel and checkpoints are written by both versions.
     let flags = ["--checkpoint-bytes", "65536"];
-    let mut cluster = Cluster::start_as(Release::Current, 3, &flags);
+    let mut cluster = TestCluster::start_as(Release::Current, 3, &flags);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
-    let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
+    let client = client_with_timeout(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
     let queues = [
-        Queue::create(&client, "rolled", VISIBILITY).await,
-        Queue::create(&client, "rolled.fifo", VISIBILITY).await,
+        TrafficQueue::create(&client, "rolled", VISIBILITY).await,
+        TrafficQueue::create(&client, "rolled.fifo", VISIBILITY).await,
     ];
-    let traffic = queues.each_ref().map(|queue| Traffic::start(&client, queue));
+    let traffic = queues.each_ref().map(|queue| QueueTraffic::start(&client, queue));
 
     // There and back again while the level is held, and there once more.
     roll(&mut cluster, Release::Next, &traffic, true).await;
     let held = levels(&cluster, 2, &[]);
     assert_eq!(
         (&held["level"], &held["held"]),
-        (&Level::LATEST.0.into(), &true.into()),
+        (&FeatureLevel::LATEST.0.into(), &true.into()),
         "{held:#}"
     );
     lead_in_turn(&cluster, &queues, &traffic).await;
     roll(&mut cluster, Release::Current, &traffic, false).await;
     roll(&mut cluster, Release::Next, &traffic, true).await;
-    assert_eq!(levels(&cluster, 1, &[])["level"], Level::LATEST.0);
+    assert_eq!(levels(&cluster, 1, &[])["level"], FeatureLevel::LATEST.0);
 
     // Released, it rises by itself, in all groups.
     levels(&cluster, 1, &["--release"]);
-    await_level(&cluster, Level::NEXT.0);
+    await_level(&cluster, FeatureLevel::NEXT.0);
     progress(&traffic).await;
     lead_in_turn(&cluster, &queues, &traffic).await;
 
@@ -119,15 +122,18 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
 }
 
 /// This version does not start on what the next one wrote, and takes no backup of it.
-fn this_version_rejects(cluster: &mut Cluster, node: usize) {
+fn this_version_rejects(cluster: &mut TestCluster, node: usize) {
     cluster.terminate(node);
     cluster.run_as(node, Release::Current);
     cluster.launch(node);
-    let ended = cluster.await_end(node, REJECTED_LIMIT);
+    let ended = cluster.await_exit(node, REJECTION_TIMEOUT);
     assert!(!ended.success(), "a version that cannot read the directory has started");
     let log = cluster.log(node);
-    let own =
-        format!("has level {}, and this node knows levels up to {}", Level::NEXT, Level::LATEST);
+    let own = format!(
+        "has level {}, and this node knows levels up to {}",
+        FeatureLevel::NEXT,
+        FeatureLevel::LATEST
+    );
     assert!(log.contains(&own), "{log}");
 
     let (server, place) = (format!("--server={}", cluster.peer(0)), cluster.directory().join("b"));
@@ -140,7 +146,7 @@ fn this_version_rejects(cluster: &mut Cluster, node: usize) {
 }
 
 /// No send failed beyond the SDK's retries, and no guarantee was broken.
-fn is_served_well(history: &Facts, queue: &Queue) {
+fn is_served_well(history: &QueueHistory, queue: &TrafficQueue) {
     let failed = failed_sends(history);
     eprintln!(
         "{}: {} sends, {failed} failed beyond the SDK's retries, {} deliveries",
@@ -154,7 +160,7 @@ fn is_served_well(history: &Facts, queue: &Queue) {
 
 #[test]
 fn dev_leaves_the_directory_of_an_earlier_build_untouched() {
-    let (directory, ports) = (tempfile::tempdir().unwrap(), Ports::reserve().unwrap());
+    let (directory, ports) = (tempfile::tempdir().unwrap(), PortBlock::reserve().unwrap());
     let data = directory.path();
     std::fs::create_dir(data.join("node-3")).unwrap();
     std::fs::write(data.join("node-3/node.json"), r#"{"format": 2}"#).unwrap();
@@ -168,7 +174,7 @@ fn dev_leaves_the_directory_of_an_earlier_build_untouched() {
 /// Earlier builds wrote no second copy, and some of them had a level 1 too.
 #[test]
 fn a_data_directory_of_an_earlier_build_is_rejected_and_left_untouched() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     // A start would repair the log of a killed node.
     cluster.kill(0);
     std::fs::remove_file(cluster.data(0).join("node.json.copy")).unwrap();
@@ -180,7 +186,7 @@ fn a_data_directory_of_an_earlier_build_is_rejected_and_left_untouched() {
         let before = contents(cluster.data(0));
         assert!(before.keys().any(|path| path.extension().is_some_and(|end| end == "wal")));
         cluster.launch(0);
-        assert!(!cluster.await_end(0, REJECTED_LIMIT).success());
+        assert!(!cluster.await_exit(0, REJECTION_TIMEOUT).success());
         let log = cluster.log(0);
         assert!(
             log.contains(&format!("has format {format}, and this version of Millrace")),
@@ -192,7 +198,7 @@ fn a_data_directory_of_an_earlier_build_is_rejected_and_left_untouched() {
 
 #[test]
 fn backups_of_an_earlier_build_are_rejected_and_left_untouched() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let place = cluster.directory().join("backups");
     std::fs::create_dir(&place).unwrap();
     std::fs::write(place.join("millrace.json"), r#"{"format": 1, "key": null}"#).unwrap();

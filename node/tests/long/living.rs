@@ -4,17 +4,17 @@ use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
 use futures::StreamExt;
-use harness::{Cluster, Load, client_within, poll};
+use harness::{TestCluster, TestLoad, client_with_timeout, poll};
 use serde_json::Value;
 
 use crate::growth::saturate;
 
 /// How long an attempt, and a call with all its attempts, may take. A partition without a majority
 /// never answers.
-const ATTEMPT_LIMIT: Duration = Duration::from_secs(10);
-const CALL_LIMIT: Duration = Duration::from_secs(60);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(10);
+const CALL_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long the groups of dead nodes may take to be placed elsewhere.
-const REPLACED_LIMIT: Duration = Duration::from_secs(120);
+const REPLACEMENT_TIMEOUT: Duration = Duration::from_secs(120);
 /// Queues that are made after the deaths, and how many at a time.
 const NEW: usize = 100;
 const AT_ONCE: usize = 10;
@@ -23,7 +23,7 @@ const AT_ONCE: usize = 10;
 /// places for whatever is new.
 #[tokio::test(flavor = "multi_thread")]
 async fn new_queues_and_partitions_go_to_nodes_that_answer() {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     let flags = [
         "--replace-after-seconds",
         "3",
@@ -34,8 +34,8 @@ async fn new_queues_and_partitions_go_to_nodes_that_answer() {
         "--partitions-max",
         "2",
     ];
-    let mut cluster = Cluster::start_with(5, &flags);
-    let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
+    let mut cluster = TestCluster::start_with(5, &flags);
+    let client = client_with_timeout(&cluster.endpoint(0), ATTEMPT_TIMEOUT, CALL_TIMEOUT);
     for n in 0..5 {
         send(&client, &format!("before-{n}")).await.unwrap();
     }
@@ -77,8 +77,8 @@ const STEADY_LIMIT: Duration = Duration::from_secs(60);
 /// reason, and handed over each time it reached the age for replacement.
 #[test]
 fn a_quiet_catalog_keeps_its_leader() {
-    Load::Idle.reserve();
-    let cluster = Cluster::start_with(3, &["--replace-after-seconds", "1"]);
+    TestLoad::Idle.reserve();
+    let cluster = TestCluster::start_with(3, &["--replace-after-seconds", "1"]);
     let mut last = (None, Instant::now());
     let steady = poll::until(STEADY_LIMIT, "the catalog to stay in one term", || {
         let status = cluster.operate(0, &["status"]).ok()?;
@@ -92,7 +92,7 @@ fn a_quiet_catalog_keeps_its_leader() {
 }
 
 /// Longer than a node without a catalog once went on, which was 40 s.
-const AWAY: Duration = Duration::from_secs(50);
+const DOWNTIME: Duration = Duration::from_secs(50);
 /// The time between two sends.
 const PACE: Duration = Duration::from_millis(250);
 
@@ -100,9 +100,9 @@ const PACE: Duration = Duration::from_millis(250);
 /// three replicas on the others goes on, by way of both.
 #[tokio::test(flavor = "multi_thread")]
 async fn messages_go_on_while_the_catalog_is_away() {
-    Load::Idle.reserve();
-    let mut cluster = Cluster::start(5);
-    let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
+    TestLoad::Idle.reserve();
+    let mut cluster = TestCluster::start(5);
+    let client = client_with_timeout(&cluster.endpoint(0), ATTEMPT_TIMEOUT, CALL_TIMEOUT);
     send(&client, "kept-on").await.unwrap();
     let url = client.get_queue_url().queue_name("kept-on").send().await.unwrap();
     let url = url.queue_url.unwrap();
@@ -112,8 +112,9 @@ async fn messages_go_on_while_the_catalog_is_away() {
         groups.find(|group| group["queue"].as_str().is_some_and(|name| name.ends_with("/kept-on")));
     let replicas = group.unwrap()["replicas"].as_array().unwrap().iter();
     let replicas: Vec<usize> = replicas.map(|node| node.as_u64().unwrap() as usize - 1).collect();
-    let clients =
-        [0, 1].map(|n| client_within(&cluster.endpoint(replicas[n]), ATTEMPT_LIMIT, CALL_LIMIT));
+    let clients = [0, 1].map(|n| {
+        client_with_timeout(&cluster.endpoint(replicas[n]), ATTEMPT_TIMEOUT, CALL_TIMEOUT)
+    });
     // Who knows of a later queue knows the first one too.
     send(&client, "later").await.unwrap();
     for client in &clients {
@@ -125,7 +126,7 @@ async fn messages_go_on_while_the_catalog_is_away() {
     let began = Instant::now();
     let mut turns = 0..;
     let mut pace = tokio::time::interval(PACE);
-    while began.elapsed() < AWAY {
+    while began.elapsed() < DOWNTIME {
         pace.tick().await;
         let turn: usize = turns.next().unwrap();
         let client = &clients[turn % 2];
@@ -153,8 +154,8 @@ async fn send(client: &Client, name: &str) -> Result<(), String> {
 }
 
 /// Waits until nothing is placed on a node any more.
-fn await_replaced(cluster: &Cluster, dead: u64) {
-    poll::until(REPLACED_LIMIT, "a dead node's replicas to be placed elsewhere", || {
+fn await_replaced(cluster: &TestCluster, dead: u64) {
+    poll::until(REPLACEMENT_TIMEOUT, "a dead node's replicas to be placed elsewhere", || {
         let status = cluster.operate(0, &["status"]).ok()?;
         let mut nodes = status["nodes"].as_array().into_iter().flatten();
         let is_left = |node: &Value| node["id"] == dead && node["placed"] != 0;

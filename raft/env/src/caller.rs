@@ -5,35 +5,35 @@
 
 use std::sync::Arc;
 
-use super::tls::{Certificate, Role};
+use super::tls::{CertificateRole, ClusterCertificate};
 
 /// The identity of a connection's client.
 #[derive(Clone, Debug)]
-pub enum Caller {
+pub enum ConnectionCaller {
     /// TLS is not required here, so every client has all permissions.
     Unrestricted,
     /// The caller has no certificate, and must learn nothing.
     Unauthenticated,
     /// The caller has a certificate of this cluster.
-    Certified(Arc<Certificate>),
+    Certified(Arc<ClusterCertificate>),
 }
 
-impl Caller {
+impl ConnectionCaller {
     /// Whether the caller may make the calls of this role.
-    pub fn has(&self, role: Role) -> bool {
+    pub fn has(&self, role: CertificateRole) -> bool {
         match self {
-            Caller::Unrestricted => true,
-            Caller::Unauthenticated => false,
-            Caller::Certified(certificate) => certificate.has(role),
+            ConnectionCaller::Unrestricted => true,
+            ConnectionCaller::Unauthenticated => false,
+            ConnectionCaller::Certified(certificate) => certificate.has(role),
         }
     }
 
     /// Whether the caller may be the node that is reached at `address` (`host:port`).
     pub fn is_at(&self, address: &str) -> bool {
         match self {
-            Caller::Unrestricted => true,
-            Caller::Unauthenticated => false,
-            Caller::Certified(certificate) => certificate.is_for(address),
+            ConnectionCaller::Unrestricted => true,
+            ConnectionCaller::Unauthenticated => false,
+            ConnectionCaller::Certified(certificate) => certificate.is_for(address),
         }
     }
 }

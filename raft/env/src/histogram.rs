@@ -51,7 +51,7 @@ impl<const FIRST: u64, const BUCKETS: usize> Histogram<FIRST, BUCKETS> {
     }
 
     /// Copies the counts. Concurrent updates may be included only in part.
-    pub fn counted(&self) -> HistogramSnapshot {
+    pub fn snapshot(&self) -> HistogramSnapshot {
         let bounds = (0..BUCKETS).map(|bucket| match bucket {
             last if last + 1 == BUCKETS => u64::MAX,
             bucket => FIRST << bucket,
@@ -74,9 +74,9 @@ mod tests {
         for value in [0, 1, 10, 11, 20, 21, 40, 41, 80, 81, 1_000_000] {
             histogram.count(value);
         }
-        let counted = histogram.counted();
-        assert_eq!(counted.buckets, [(10, 3), (20, 2), (40, 2), (80, 2), (u64::MAX, 2)]);
-        assert_eq!((counted.count(), counted.sum), (11, 1_000_305));
+        let snapshot = histogram.snapshot();
+        assert_eq!(snapshot.buckets, [(10, 3), (20, 2), (40, 2), (80, 2), (u64::MAX, 2)]);
+        assert_eq!((snapshot.count(), snapshot.sum), (11, 1_000_305));
     }
 
     #[test]
@@ -84,7 +84,7 @@ mod tests {
         let histogram = Histogram::<1_000, 3>::default();
         histogram.count_time(Duration::from_micros(2));
         histogram.count_time(Duration::from_nanos(u64::MAX));
-        let counts: Vec<u64> = histogram.counted().buckets.iter().map(|b| b.1).collect();
+        let counts: Vec<u64> = histogram.snapshot().buckets.iter().map(|b| b.1).collect();
         assert_eq!(counts, [0, 1, 1]);
     }
 }

@@ -9,17 +9,17 @@ use std::time::Duration;
 use crate::histogram::HistogramSnapshot;
 
 /// The operating system. Each method returns `None` if the figure is unavailable.
-pub trait Host: Send + Sync {
+pub trait HostResources: Send + Sync {
     /// The resource usage of this process.
     fn process(&self) -> Option<ProcessUsage>;
     /// The capacity of the file system that `path` is on.
-    fn space(&self, path: &Path) -> Option<Space>;
+    fn space(&self, path: &Path) -> Option<DiskSpace>;
     /// The memory limit in bytes: the lower of the control group's and the machine's.
     fn memory_limit(&self) -> Option<u64>;
     /// The disk usage of a directory tree, in bytes. Blocks.
     fn occupied(&self, directory: &Path) -> Option<u64>;
     /// Stalls of runtime threads, if a watchdog is running.
-    fn standstills(&self) -> Option<StallStats> {
+    fn stalls(&self) -> Option<StallStats> {
         None
     }
 }
@@ -56,7 +56,7 @@ pub struct ProcessUsage {
 
 /// The capacity of a file system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Space {
+pub struct DiskSpace {
     /// The total size.
     pub total_bytes: u64,
     /// The space available to this process.
@@ -66,12 +66,12 @@ pub struct Space {
 /// Reports nothing. Real figures would make a simulation non-deterministic.
 pub struct NoHost;
 
-impl Host for NoHost {
+impl HostResources for NoHost {
     fn process(&self) -> Option<ProcessUsage> {
         None
     }
 
-    fn space(&self, _: &Path) -> Option<Space> {
+    fn space(&self, _: &Path) -> Option<DiskSpace> {
         None
     }
 

@@ -15,11 +15,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raft_types::Millis;
-use raft_types::feature_level::Level;
+use raft_types::feature_level::FeatureLevel;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use crate::encryption::Cipher;
-use crate::probe::Probe;
+use crate::probe::ReplicaProbe;
 
 mod acceptor;
 mod backoff;
@@ -33,13 +33,14 @@ mod rate_limiter;
 pub mod real;
 pub mod tls;
 
-pub use self::io::{Blocking, Io, Job, READS_MAX, ReadStats};
+pub use self::io::{BlockingJob, BlockingPool, IoPool, READS_MAX, ReadStats};
 pub use acceptor::{
-    Accepted, Acceptor, BUFFER_BYTES_MAX, Budget, Charge, Connection, EvictionSignal, Share,
+    AcceptedConnection, Acceptor, BUFFER_BYTES_MAX, ConnectionMeter, EvictionSignal, MemoryCharge,
+    MemoryShare, PortBudget,
 };
 pub use backoff::Backoff;
-pub use caller::Caller;
-pub use host::{Host, NoHost, ProcessUsage, Space, StallStats};
+pub use caller::ConnectionCaller;
+pub use host::{DiskSpace, HostResources, NoHost, ProcessUsage, StallStats};
 pub use raft_types::DiskFile;
 pub use rate_limiter::RateLimiter;
 
@@ -51,7 +52,7 @@ pub struct Env {
     /// The monotonic clock for leases.
     pub uptime: Arc<dyn Uptime>,
     /// Randomness for identifiers and jitter; never secrets.
-    pub random: Arc<dyn Random>,
+    pub random: Arc<dyn RandomSource>,
     /// The node's file system.
     pub disk: Arc<dyn Disk>,
     /// Encrypts what goes into files. It has no key until a node has unlocked its data directory.
@@ -61,13 +62,13 @@ pub struct Env {
     /// Runs the blocking loops of the WAL and the checkpoint store.
     pub workers: Arc<dyn Workers>,
     /// The pool for blocking reads.
-    pub io: Io,
+    pub io: IoPool,
     /// Resource usage of the process and its disk.
-    pub host: Arc<dyn Host>,
+    pub host: Arc<dyn HostResources>,
     /// The highest feature level that the node supports. Tests raise it to act as the next release.
-    pub level: Level,
+    pub level: FeatureLevel,
     /// Observes the replicas in tests; `None` in production.
-    pub probe: Option<Arc<dyn Probe>>,
+    pub probe: Option<Arc<dyn ReplicaProbe>>,
 }
 
 /// Wall time, which may jump. Only leaders stamp entries with it.
@@ -93,7 +94,7 @@ pub trait Uptime: Send + Sync {
 }
 
 /// A source of random numbers.
-pub trait Random: Send + Sync {
+pub trait RandomSource: Send + Sync {
     /// 64 uniformly distributed bits.
     fn next_u64(&self) -> u64;
 }
@@ -131,8 +132,8 @@ pub trait Disk: Send + Sync {
 }
 
 /// A byte stream between two hosts.
-pub trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
-impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
+pub trait NetStream: AsyncRead + AsyncWrite + Send + Unpin {}
+impl<T: AsyncRead + AsyncWrite + Send + Unpin> NetStream for T {}
 
 /// A boxed future, for the traits that must be object safe.
 pub type BoxFuture<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
@@ -143,7 +144,10 @@ pub type BoxFuture<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
 /// [`Net::connect_node`] and accepted by [`Net::identify`].
 pub trait Net: Send + Sync {
     /// Connects, without a timeout: callers have deadlines.
-    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, std::io::Result<Box<dyn Stream>>>;
+    fn connect<'a>(
+        &'a self,
+        address: &'a str,
+    ) -> BoxFuture<'a, std::io::Result<Box<dyn NetStream>>>;
     /// Resolves `host:port`, for callers that check the addresses before connecting.
     fn resolve<'a>(&'a self, _address: &'a str) -> BoxFuture<'a, std::io::Result<Vec<SocketAddr>>> {
         Box::pin(std::future::ready(Err(std::io::ErrorKind::Unsupported.into())))
@@ -156,16 +160,16 @@ pub trait Net: Send + Sync {
     fn connect_node<'a>(
         &'a self,
         address: &'a str,
-    ) -> BoxFuture<'a, std::io::Result<Box<dyn Stream>>> {
+    ) -> BoxFuture<'a, std::io::Result<Box<dyn NetStream>>> {
         self.connect(address)
     }
 
     /// Authenticates an incoming connection, without a timeout.
     fn identify<'a>(
         &'a self,
-        stream: Box<dyn Stream>,
-    ) -> BoxFuture<'a, std::io::Result<(Box<dyn Stream>, Caller)>> {
-        Box::pin(std::future::ready(Ok((stream, Caller::Unrestricted))))
+        stream: Box<dyn NetStream>,
+    ) -> BoxFuture<'a, std::io::Result<(Box<dyn NetStream>, ConnectionCaller)>> {
+        Box::pin(std::future::ready(Ok((stream, ConnectionCaller::Unrestricted))))
     }
 
     /// When this node's certificate expires, if it has one.
@@ -177,7 +181,7 @@ pub trait Net: Send + Sync {
 /// A listening socket.
 pub trait Listener: Send + Sync {
     /// The next connection and its peer's address.
-    fn accept<'a>(&'a self) -> BoxFuture<'a, std::io::Result<(Box<dyn Stream>, String)>>;
+    fn accept<'a>(&'a self) -> BoxFuture<'a, std::io::Result<(Box<dyn NetStream>, String)>>;
     /// Where it listens, with the port that was chosen if port 0 was asked for.
     fn local_address(&self) -> std::io::Result<String>;
 }
@@ -186,14 +190,14 @@ pub trait Listener: Send + Sync {
 /// In simulation each is a task, because turmoil's state is bound to one thread.
 pub trait Workers: Send + Sync {
     /// Runs `step` after each [`WorkerWaker::wake`], until the waker and its clones are dropped.
-    fn run(&self, name: &str, step: Box<dyn FnMut() + Send>) -> Waker;
+    fn run(&self, name: &str, step: Box<dyn FnMut() + Send>) -> WorkerWaker;
 }
 
 /// Wakes a worker; clones share it.
 #[derive(Clone)]
-pub struct Waker(pub Arc<dyn Fn() + Send + Sync>);
+pub struct WorkerWaker(pub Arc<dyn Fn() + Send + Sync>);
 
-impl Waker {
+impl WorkerWaker {
     /// Makes the worker's step run at least once more from now on.
     #[inline]
     pub fn wake(&self) {

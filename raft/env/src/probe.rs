@@ -28,7 +28,7 @@ pub struct RecoveredState {
 }
 
 /// Observes the steps of all replicas of a node, in order. Calls must be quick.
-pub trait Probe: Send + Sync {
+pub trait ReplicaProbe: Send + Sync {
     /// A vote for `candidate` is durable and not yet answered. `granted_by_majority` means that it
     /// leads `term`.
     fn voted(&self, group: GroupId, term: u64, candidate: NodeId, granted_by_majority: bool);

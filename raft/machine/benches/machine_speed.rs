@@ -11,11 +11,11 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use prost::Message;
-use raft_machine::Reply;
-use raft_machine::command::Batch;
+use raft_machine::MachineReply;
+use raft_machine::command::CommandBatch;
 use raft_machine::command::queue::{
-    Configure, Delete, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt, Receive, Send,
-    SendEntry,
+    ConfigureQueue, DeleteMessages, DeliveryReceipt, QueueAnswer, QueueCommand, QueueOp,
+    QueueReply, ReceiveMessages, SendEntry, SendMessages,
 };
 use raft_machine::{Machine, MachineKind};
 use raft_types::Millis;
@@ -55,21 +55,25 @@ impl Bench {
     fn new(fifo: bool, groups: u64) -> Bench {
         let mut bench =
             Bench { machine: Machine::new(MachineKind::Queue), fifo, groups, now: 1, made: 0 };
-        let settings =
-            Configure { version: 1, fifo, retention_ms: 345_600_000, ..Configure::default() };
+        let settings = ConfigureQueue {
+            version: 1,
+            fifo,
+            retention_ms: 345_600_000,
+            ..ConfigureQueue::default()
+        };
         bench.apply(vec![QueueOp::Configure(settings)]);
         bench
     }
 
     /// Applies operations as one batch, and returns the elapsed time and the replies.
-    fn apply(&mut self, ops: Vec<QueueOp>) -> (Duration, Vec<Reply>) {
+    fn apply(&mut self, ops: Vec<QueueOp>) -> (Duration, Vec<MachineReply>) {
         self.now += 1;
         let commands = ops.into_iter().map(|op| {
             self.made += 1;
             let key = [self.made.to_be_bytes(), self.now.to_be_bytes()].concat();
             QueueCommand { invocation: key.into(), op: Some(op) }.encode_to_vec().into()
         });
-        let batch = Batch { now_ms: self.now, seed: self.now, commands: commands.collect() };
+        let batch = CommandBatch { now_ms: self.now, seed: self.now, commands: commands.collect() };
         let begin = Instant::now();
         let replies = self.machine.apply(&batch);
         (begin.elapsed(), replies)
@@ -86,7 +90,7 @@ impl Bench {
             deduplication_id: if self.fifo { format!("dedup-{number}") } else { String::new() },
             ..SendEntry::default()
         };
-        QueueOp::Send(Send { entries: vec![entry] })
+        QueueOp::Send(SendMessages { entries: vec![entry] })
     }
 
     /// Sends `count` messages, and returns the mean time for one.
@@ -109,12 +113,13 @@ fn speed(fifo: bool, groups: u64) {
     let (mut receiving, mut deleting) = (Duration::ZERO, Duration::ZERO);
     let commands = MEASURED / 10;
     for _ in 0..commands {
-        let receive = Receive { max: 10, visibility_ms: 30_000, ..Receive::default() };
+        let receive =
+            ReceiveMessages { max: 10, visibility_ms: 30_000, ..ReceiveMessages::default() };
         let (spent, replies) = bench.apply(vec![QueueOp::Receive(receive)]);
         receiving += spent;
         let receipts = receipts(&replies);
         assert_eq!(receipts.len(), 10);
-        deleting += bench.apply(vec![QueueOp::Delete(Delete { receipts })]).0;
+        deleting += bench.apply(vec![QueueOp::Delete(DeleteMessages { receipts })]).0;
     }
     println!("  receive 10: {:?}", receiving / commands as u32);
     println!("  delete 10:  {:?}", deleting / commands as u32);
@@ -131,8 +136,8 @@ fn speed(fifo: bool, groups: u64) {
     println!("  visible_count {visible:?}: {:?}", begin.elapsed());
 }
 
-fn receipts(replies: &[Reply]) -> Vec<Receipt> {
-    let answers = replies.iter().map(Reply::message::<QueueReply>);
+fn receipts(replies: &[MachineReply]) -> Vec<DeliveryReceipt> {
+    let answers = replies.iter().map(MachineReply::message::<QueueReply>);
     let answers: Vec<_> =
         answers.map(|reply| reply.and_then(|reply| reply.answer.as_ref())).collect();
     match *answers {

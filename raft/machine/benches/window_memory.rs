@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use prost::Message;
-use raft_machine::command::Batch;
+use raft_machine::command::CommandBatch;
 use raft_machine::command::queue::{ChangeVisibility, QueueCommand, QueueOp};
 use raft_machine::{Machine, MachineKind};
 
@@ -23,20 +23,20 @@ const BATCH: u64 = 1_000;
 fn main() {
     let mut machine = Machine::new(MachineKind::Queue);
     let before = resident_bytes();
-    let mut remembered = 0;
+    let mut cached = 0;
     for millions in [1, 2, 4] {
         let mut longest = Duration::ZERO;
-        while remembered < millions * 1_000_000 {
+        while cached < millions * 1_000_000 {
             // A command without entries leaves only its cached reply.
             let ops = (0..BATCH).map(|_| QueueOp::ChangeVisibility(ChangeVisibility::default()));
-            longest = longest.max(apply(&mut machine, remembered, ops));
-            remembered += BATCH;
+            longest = longest.max(apply(&mut machine, cached, ops));
+            cached += BATCH;
         }
         let resident = resident_bytes().saturating_sub(before);
         println!(
             "{millions} million calls: {} bytes resident and {} by its own account for each, longest batch {longest:?}",
-            resident / remembered,
-            machine.remembered().bytes / remembered,
+            resident / cached,
+            machine.reply_cache_stats().bytes / cached,
         );
     }
 }
@@ -50,7 +50,7 @@ fn apply(machine: &mut Machine, first: u64, ops: impl Iterator<Item = QueueOp>) 
         };
         command.encode_to_vec().into()
     });
-    let batch = Batch { now_ms: 1, commands: commands.collect(), ..Batch::default() };
+    let batch = CommandBatch { now_ms: 1, commands: commands.collect(), ..CommandBatch::default() };
     let begin = Instant::now();
     machine.apply(&batch);
     begin.elapsed()

@@ -9,24 +9,24 @@
 use bytes::Bytes;
 
 use super::catalog::Catalog;
-use super::events::Events;
-use super::items::Items;
+use super::events::EventsMachine;
+use super::items::ItemsMachine;
 use super::queue::Queue;
-use super::series::Series;
+use super::series::SeriesMachine;
 use super::shard::Shard;
 use super::topic::Topic;
-use super::video::Video;
-use super::{Chunk, LoadError, StateMachine};
+use super::video::VideoMachine;
+use super::{LoadError, PayloadChunk, StateMachine};
 use crate::command::catalog::{GroupRecord, ResourceKey, ResourceType};
 
 /// The rows of a state, as keys and encoded values.
 type Rows<'a> = &'a mut dyn Iterator<Item = (Bytes, Bytes)>;
 
 /// Builds a machine from rows, and from payloads in files.
-type Load = fn(Rows<'_>, Vec<Chunk>) -> Result<Box<dyn StateMachine>, LoadError>;
+type Load = fn(Rows<'_>, Vec<PayloadChunk>) -> Result<Box<dyn StateMachine>, LoadError>;
 
 /// The constructors of one kind of machine.
-pub(crate) struct Kind {
+pub(crate) struct KindSpec {
     pub(crate) number: MachineKind,
     /// The name shown to operators.
     name: &'static str,
@@ -36,15 +36,15 @@ pub(crate) struct Kind {
     pub(crate) load: Load,
 }
 
-static KINDS: &[Kind] = &[
-    Kind {
+static KINDS: &[KindSpec] = &[
+    KindSpec {
         number: MachineKind::Catalog,
         name: "catalog",
         resources: &[],
         new: || Box::new(Catalog::new()),
         load: |rows, _| Ok(Box::new(Catalog::load(rows)?)),
     },
-    Kind {
+    KindSpec {
         number: MachineKind::Queue,
         name: "queue",
         resources: &[
@@ -57,14 +57,14 @@ static KINDS: &[Kind] = &[
         new: || Box::new(Queue::new()),
         load: |rows, chunks| Ok(Box::new(Queue::load(rows, chunks)?)),
     },
-    Kind {
+    KindSpec {
         number: MachineKind::Topic,
         name: "topic",
         resources: &[ResourceType::Topic],
         new: || Box::new(Topic::new()),
         load: |rows, chunks| Ok(Box::new(Topic::load(rows, chunks)?)),
     },
-    Kind {
+    KindSpec {
         number: MachineKind::Items,
         name: "items",
         resources: &[
@@ -74,10 +74,10 @@ static KINDS: &[Kind] = &[
             ResourceType::Alarms,
             ResourceType::FunctionCoordinators,
         ],
-        new: || Box::new(Items::new()),
-        load: |rows, _| Ok(Box::new(Items::load(rows)?)),
+        new: || Box::new(ItemsMachine::new()),
+        load: |rows, _| Ok(Box::new(ItemsMachine::load(rows)?)),
     },
-    Kind {
+    KindSpec {
         number: MachineKind::Shard,
         name: "shard",
         resources: &[
@@ -90,31 +90,31 @@ static KINDS: &[Kind] = &[
         new: || Box::new(Shard::new()),
         load: |rows, chunks| Ok(Box::new(Shard::load(rows, chunks)?)),
     },
-    Kind {
+    KindSpec {
         number: MachineKind::Events,
         name: "events",
         resources: &[ResourceType::BucketEvents],
-        new: || Box::new(Events::new()),
-        load: |rows, _| Ok(Box::new(Events::load(rows)?)),
+        new: || Box::new(EventsMachine::new()),
+        load: |rows, _| Ok(Box::new(EventsMachine::load(rows)?)),
     },
-    Kind {
+    KindSpec {
         number: MachineKind::Series,
         name: "series",
         resources: &[ResourceType::Metrics],
-        new: || Box::new(Series::new()),
-        load: |rows, chunks| Ok(Box::new(Series::load(rows, chunks)?)),
+        new: || Box::new(SeriesMachine::new()),
+        load: |rows, chunks| Ok(Box::new(SeriesMachine::load(rows, chunks)?)),
     },
-    Kind {
+    KindSpec {
         number: MachineKind::Video,
         name: "video",
         resources: &[ResourceType::VideoStream],
-        new: || Box::new(Video::default()),
-        load: |rows, chunks| Ok(Box::new(Video::load(rows, chunks)?)),
+        new: || Box::new(VideoMachine::default()),
+        load: |rows, chunks| Ok(Box::new(VideoMachine::load(rows, chunks)?)),
     },
 ];
 
-impl Kind {
-    pub(crate) fn of(number: MachineKind) -> &'static Kind {
+impl KindSpec {
+    pub(crate) fn of(number: MachineKind) -> &'static KindSpec {
         let found = KINDS.iter().find(|kind| kind.number == number);
         found.expect("every number of a kind has its line")
     }
@@ -145,7 +145,7 @@ pub enum MachineKind {
 impl MachineKind {
     /// The name shown to operators.
     pub fn name(self) -> &'static str {
-        Kind::of(self).name
+        KindSpec::of(self).name
     }
 
     /// The kind of machine that a group runs.

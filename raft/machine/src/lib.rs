@@ -18,7 +18,7 @@
 //!                                  key-value rows ---> checkpoints, snapshots, digests
 //! ```
 //!
-//! - A log entry holds a [`Batch`]. The leader stamps it with a time and a random seed, which are a
+//! - A log entry holds a [`CommandBatch`]. The leader stamps it with a time and a random seed, which are a
 //!   machine's only sources of time and randomness.
 //! - A machine exports its state as *rows*. The first byte of a row's key names its table
 //!   ([`tables`]). A *delta* holds the rows that changed since the previous delta. A checkpoint
@@ -44,9 +44,9 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 use raft_types::Millis;
 
-use command::Batch;
-use feature_level::Level;
-use kind::Kind;
+use command::CommandBatch;
+use feature_level::FeatureLevel;
+use kind::KindSpec;
 
 mod base;
 pub mod catalog;
@@ -67,24 +67,24 @@ pub mod topic;
 pub mod video;
 mod wake;
 
-pub use base::chunk::{Bits, Chunk, ChunkWriter};
-pub use base::garbage::Garbage;
+pub use base::chunk::{BitSet, ChunkWriter, PayloadChunk};
+pub use base::garbage::RemovedData;
 pub use base::message_row::MessageRow;
-pub use base::origin::{LogEntry, Origin, Piece};
-pub use base::payload::Stored;
+pub use base::origin::{BlockOrigin, OriginPiece, TracedEntry};
+pub use base::payload::StoredPayload;
 pub use base::row;
-pub use base::row::{DeferredRows, Delta, LoadError, Row, RowValue};
-pub use base::run::Run;
-pub use base::skip::Skip;
+pub use base::row::{DeferredRows, Delta, LoadError, RowValue, StateRow};
+pub use base::run::BlockRun;
+pub use base::skip::RecoverySkip;
 pub use base::summary::ChunkSummary;
 pub use base::tier;
 pub use base::window::WindowStats;
 pub use kind::MachineKind;
 pub use log_policy::LogPolicy;
 pub use parked::ParkedMessages;
-pub use reply::{Answer, AnswerMessage, FromFiles, PendingReply, Reply};
-pub use scan::{Position, ScanCursor};
-pub use wake::Wake;
+pub use reply::{AnswerMessage, FromFiles, MachineAnswer, MachineReply, PendingReply};
+pub use scan::{ScanCursor, SlicePosition};
+pub use wake::WorkerWake;
 
 /// The state of one replica of one group. It hides the kind of machine from the engine.
 pub struct Machine(Box<dyn StateMachine>);
@@ -92,7 +92,7 @@ pub struct Machine(Box<dyn StateMachine>);
 impl Machine {
     /// An empty machine.
     pub fn new(kind: MachineKind) -> Machine {
-        Machine((Kind::of(kind).new)())
+        Machine((KindSpec::of(kind).new)())
     }
 
     /// The latest time of any applied batch.
@@ -108,7 +108,7 @@ impl Machine {
 
     /// The feature level that the machine follows. A node must know this level to read the rows.
     #[inline]
-    pub fn level(&self) -> Level {
+    pub fn level(&self) -> FeatureLevel {
         self.0.level()
     }
 
@@ -128,7 +128,7 @@ impl Machine {
     }
 
     #[inline]
-    pub fn as_items(&self) -> Option<&items::Items> {
+    pub fn as_items(&self) -> Option<&items::ItemsMachine> {
         self.downcast()
     }
 
@@ -138,17 +138,17 @@ impl Machine {
     }
 
     #[inline]
-    pub fn as_events(&self) -> Option<&events::Events> {
+    pub fn as_events(&self) -> Option<&events::EventsMachine> {
         self.downcast()
     }
 
     #[inline]
-    pub fn as_series(&self) -> Option<&series::Series> {
+    pub fn as_series(&self) -> Option<&series::SeriesMachine> {
         self.downcast()
     }
 
     #[inline]
-    pub fn as_video(&self) -> Option<&video::Video> {
+    pub fn as_video(&self) -> Option<&video::VideoMachine> {
         self.downcast()
     }
 
@@ -166,51 +166,51 @@ impl Machine {
     /// `None` if the group still has work, such as messages for other groups.
     pub fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
         let mut messages = self.0.parked_messages(now)?;
-        let oldest = self.candidates().and_then(|mut blocks| blocks.next());
+        let oldest = self.upload_candidates().and_then(|mut blocks| blocks.next());
         messages.untiered_ms = oldest.map_or(0, |(block, _)| block.newest_ms);
         Some(messages)
     }
 
     /// Applies a batch, and returns one reply per command, in order. An undecodable command changes
-    /// nothing and gets [`Reply::Unintelligible`].
-    pub fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    /// nothing and gets [`MachineReply::Unintelligible`].
+    pub fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         self.0.apply(batch)
     }
 
     /// Names the log entry that the next batch was decoded from. New blocks then record their
-    /// [`Origin`], so the store can refer to the log instead of writing their bytes again.
-    pub fn trace(&mut self, entry: LogEntry) {
-        self.0.trace(entry);
+    /// [`BlockOrigin`], so the store can refer to the log instead of writing their bytes again.
+    pub fn set_current_entry(&mut self, entry: TracedEntry) {
+        self.0.set_current_entry(entry);
     }
 
     /// Raises every counter whose numbers other groups or clients remember, after a recovery.
-    pub fn skip_numbers(&mut self, skip: Skip) {
+    pub fn skip_numbers(&mut self, skip: RecoverySkip) {
         self.0.skip_numbers(skip);
     }
 
     /// Takes the rows that changed since the last delta. The cost is proportional to the changes,
     /// and no bodies are copied.
     pub fn take_delta(&mut self) -> Delta {
-        let (delta, later) = self.cut();
-        later.add_to(delta)
+        let (delta, deferred) = self.take_delta_deferred();
+        deferred.add_to(delta)
     }
 
     /// Takes about `rows_max` changed rows, so that a large delta can be taken in short steps.
     /// Returns `None` once [`Machine::take_delta_deferred`] should take the rest.
     ///
     /// [`Delta::merge_all`] merges the parts. A row that changes again appears in a later part.
-    pub fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
-        self.0.cut_some(rows_max)
+    pub fn take_partial_delta(&mut self, rows_max: usize) -> Option<Delta> {
+        self.0.take_partial_delta(rows_max)
     }
 
     /// Like [`Machine::take_delta`], but defers rows that are slow to build, such as cached replies
     /// after a purge.
-    pub fn cut(&mut self) -> (Delta, DeferredRows) {
-        self.0.cut()
+    pub fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
+        self.0.take_delta_deferred()
     }
 
     /// The whole state, sorted by key. Copies no bodies.
-    pub fn rows(&self) -> Vec<Row> {
+    pub fn rows(&self) -> Vec<StateRow> {
         self.0.rows()
     }
 
@@ -222,16 +222,20 @@ impl Machine {
     /// Returns about `bytes_max` of a scan's next rows: at least one, and none at the end. The scan
     /// covers the rows that existed at the last delta, with their current values. Entries may be
     /// applied between calls; the next delta has their changes.
-    pub fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+    pub fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
         self.0.next_rows(cursor, bytes_max)
     }
 
     /// Returns about `bytes_max` of the current rows from `at` on, and the position of the next
     /// slice. Replicas that applied the same entries return the same slice, so they can be
     /// compared.
-    pub fn slice(&self, at: Position, bytes_max: usize) -> (Vec<Row>, Option<Position>) {
+    pub fn slice(
+        &self,
+        at: SlicePosition,
+        bytes_max: usize,
+    ) -> (Vec<StateRow>, Option<SlicePosition>) {
         let mut cursor = self.scan();
-        cursor.go_to(at);
+        cursor.seek(at);
         let rows = self.next_rows(&mut cursor, bytes_max);
         (rows, cursor.position())
     }
@@ -249,33 +253,33 @@ impl Machine {
     pub fn load_with(
         kind: MachineKind,
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
-        chunks: Vec<Chunk>,
+        chunks: Vec<PayloadChunk>,
     ) -> Result<Machine, LoadError> {
-        let load = Kind::of(kind).load;
+        let load = KindSpec::of(kind).load;
         load(&mut rows.into_iter(), chunks).map(Machine)
     }
 
     /// Drops from memory the payloads that a checkpoint has written to files. The payloads of the
     /// first `front` sequences stay, because they are read next.
-    pub fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
-        self.0.release(stored, front);
+    pub fn evict_payloads(&mut self, stored: Vec<(u64, StoredPayload)>, front: u64) {
+        self.0.evict_payloads(stored, front);
     }
 
     /// Takes removed data, which the caller should drop in the background.
     #[inline]
-    pub fn take_garbage(&mut self) -> Option<Garbage> {
+    pub fn take_garbage(&mut self) -> Option<RemovedData> {
         self.0.take_garbage()
     }
 
     /// Takes the reasons to wake workers that have arisen since the last call.
     #[inline]
-    pub fn take_wakes(&mut self) -> BTreeSet<Wake> {
+    pub fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
         self.0.take_wakes()
     }
 
     /// The size of the reply cache (`base/idempotency.rs`).
-    pub fn remembered(&self) -> WindowStats {
-        self.0.remembered()
+    pub fn reply_cache_stats(&self) -> WindowStats {
+        self.0.reply_cache_stats()
     }
 
     /// Whether a command would store more data. Only such commands are throttled when nodes are
@@ -332,13 +336,13 @@ impl Machine {
 trait StateMachine: Any + Send + Sync {
     fn kind(&self) -> MachineKind;
     fn now(&self) -> Millis;
-    fn level(&self) -> Level;
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply>;
-    fn cut(&mut self) -> (Delta, DeferredRows);
-    fn rows(&self) -> Vec<Row>;
+    fn level(&self) -> FeatureLevel;
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply>;
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows);
+    fn rows(&self) -> Vec<StateRow>;
     fn scan(&self) -> ScanCursor;
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row>;
-    fn remembered(&self) -> WindowStats;
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow>;
+    fn reply_cache_stats(&self) -> WindowStats;
     fn parked_messages(&self, now: Millis) -> Option<ParkedMessages>;
 
     /// This has no default, so that no kind escapes throttling. Match operations without a
@@ -347,7 +351,7 @@ trait StateMachine: Any + Send + Sync {
     fn stored_bytes(&self) -> u64;
 
     /// This has no default: a kind that reused a number after a recovery would lose data silently.
-    fn skip_numbers(&mut self, skip: Skip);
+    fn skip_numbers(&mut self, skip: RecoverySkip);
 
     /// Kinds whose payloads go to files override this.
     fn log_policy(&self) -> LogPolicy {
@@ -360,28 +364,28 @@ trait StateMachine: Any + Send + Sync {
     }
 
     /// Kinds whose blocks may stay in the log's files override this.
-    fn trace(&mut self, _entry: LogEntry) {}
+    fn set_current_entry(&mut self, _entry: TracedEntry) {}
 
     /// Kinds that have background workers override this.
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
+    fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
         BTreeSet::new()
     }
 
     /// Kinds whose deltas may be too large to take in one step override this.
-    fn cut_some(&mut self, _rows_max: usize) -> Option<Delta> {
+    fn take_partial_delta(&mut self, _rows_max: usize) -> Option<Delta> {
         None
     }
 
     /// Kinds whose payloads go to files override this.
-    fn release(&mut self, _stored: Vec<(u64, Stored)>, _front: u64) {}
+    fn evict_payloads(&mut self, _stored: Vec<(u64, StoredPayload)>, _front: u64) {}
 
     /// Kinds whose blocks may move to a bucket override this.
-    fn tiered(&self) -> Option<&dyn tier::Tiered> {
+    fn tiered(&self) -> Option<&dyn tier::TieredMachine> {
         None
     }
 
     /// Kinds that remove much data in one command override this.
-    fn take_garbage(&mut self) -> Option<Garbage> {
+    fn take_garbage(&mut self) -> Option<RemovedData> {
         None
     }
 

@@ -42,7 +42,7 @@ pub struct ParkedMessages {
 impl ParkedMessages {
     /// The summary at `now`. All messages count until the newest has expired.
     pub fn at(self, now: Millis) -> ParkedMessages {
-        match self.end().is_some_and(|end| end <= now) {
+        match self.last_expiry().is_some_and(|end| end <= now) {
             true => ParkedMessages::default(),
             false => self,
         }
@@ -64,7 +64,7 @@ impl ParkedMessages {
     }
 
     /// When the newest message expires.
-    fn end(&self) -> Option<Millis> {
+    fn last_expiry(&self) -> Option<Millis> {
         let end = self.newest_sent_ms.saturating_add(self.retention_ms);
         (self.count > 0).then_some(Millis(end))
     }
@@ -76,7 +76,7 @@ impl ParkedMessages {
     pub fn opens_at(&self) -> Option<Millis> {
         let late = self.retention_ms.saturating_add(self.retention_ms / 100);
         let first = Millis(self.oldest_sent_ms.saturating_add(late));
-        let expiry = self.end()?.min(first);
+        let expiry = self.last_expiry()?.min(first);
         Some(self.due().map_or(expiry, |due| due.min(expiry)))
     }
 }

@@ -1,7 +1,7 @@
 //! A machine's reply to a command, in a form that does not depend on the kind of machine.
 //!
 //! Each kind answers with its own protobuf message. The engine carries that message without knowing
-//! its type, and the caller recovers it with [`Reply::into_message`].
+//! its type, and the caller recovers it with [`MachineReply::into_message`].
 //!
 //! Applying an entry never reads a file. So a reply that needs evicted payloads is *pending*, and
 //! the leader completes it afterwards. [`FromFiles`] does the same for reads that bypass the log.
@@ -16,9 +16,9 @@ use crate::tier::RemoteRead;
 
 /// The reply to one command.
 #[derive(Debug)]
-pub enum Reply {
+pub enum MachineReply {
     /// A complete answer.
-    Answer(Answer),
+    Answer(MachineAnswer),
     /// An answer that still needs data from files. It never leaves this node.
     Pending(Box<dyn PendingReply>),
     /// The command cannot be decoded, or sets a level that the leader does not know. It changed
@@ -27,9 +27,9 @@ pub enum Reply {
 }
 
 /// A machine's answer. Every replica produces one and few are sent, so it is encoded lazily.
-pub struct Answer(Form);
+pub struct MachineAnswer(AnswerForm);
 
-enum Form {
+enum AnswerForm {
     Message(Box<dyn AnswerMessage>),
     Encoded(Bytes),
 }
@@ -51,7 +51,7 @@ pub trait PendingReply: Debug + Send + Sync {
     ///
     /// # Errors
     /// If a file cannot be read.
-    fn read(&self) -> io::Result<Reply>;
+    fn read(&self) -> io::Result<MachineReply>;
 }
 
 /// A read result that still needs data from files. A clone is read again after a repair.
@@ -60,7 +60,7 @@ pub trait FromFiles: Clone + Send + 'static {
     type Output: Send;
 
     /// Whether all data is in memory, so that `read` does not touch the disk.
-    fn has_all(&self) -> bool;
+    fn has_all_data(&self) -> bool;
 
     /// The part of the data that is in a bucket. The caller must fetch it before calling `read`.
     fn remote(&mut self) -> Option<&mut RemoteRead> {
@@ -74,35 +74,35 @@ pub trait FromFiles: Clone + Send + 'static {
     fn read(self) -> io::Result<Self::Output>;
 }
 
-impl Reply {
+impl MachineReply {
     /// Wraps a local machine's answer, without encoding it.
-    pub fn of(message: impl AnswerMessage) -> Reply {
-        Reply::Answer(Answer(Form::Message(Box::new(message))))
+    pub fn of(message: impl AnswerMessage) -> MachineReply {
+        MachineReply::Answer(MachineAnswer(AnswerForm::Message(Box::new(message))))
     }
 
     /// Wraps an encoded answer that came from another node.
-    pub fn encoded(bytes: Bytes) -> Reply {
-        Reply::Answer(Answer(Form::Encoded(bytes)))
+    pub fn encoded(bytes: Bytes) -> MachineReply {
+        MachineReply::Answer(MachineAnswer(AnswerForm::Encoded(bytes)))
     }
 
     /// Returns the answer as an `M`. Returns `None` if there is no answer, or it is not an `M`.
     pub fn into_message<M: prost::Message + Default + 'static>(self) -> Option<M> {
-        let Reply::Answer(Answer(form)) = self else {
+        let MachineReply::Answer(MachineAnswer(form)) = self else {
             return None;
         };
         match form {
-            Form::Message(message) => {
+            AnswerForm::Message(message) => {
                 let message: Box<dyn Any> = message;
                 message.downcast().ok().map(|message| *message)
             }
-            Form::Encoded(bytes) => M::decode(bytes).ok(),
+            AnswerForm::Encoded(bytes) => M::decode(bytes).ok(),
         }
     }
 
     /// Borrows a local machine's answer as an `M`. Returns `None` for an encoded answer.
     pub fn message<M: 'static>(&self) -> Option<&M> {
         match self {
-            Reply::Answer(Answer(Form::Message(message))) => {
+            MachineReply::Answer(MachineAnswer(AnswerForm::Message(message))) => {
                 let message: &dyn Any = &**message;
                 message.downcast_ref()
             }
@@ -111,21 +111,21 @@ impl Reply {
     }
 }
 
-impl Answer {
+impl MachineAnswer {
     /// Encodes the answer for another node.
     pub fn into_bytes(self) -> Bytes {
         match self.0 {
-            Form::Message(message) => message.to_bytes(),
-            Form::Encoded(bytes) => bytes,
+            AnswerForm::Message(message) => message.to_bytes(),
+            AnswerForm::Encoded(bytes) => bytes,
         }
     }
 }
 
-impl Debug for Answer {
+impl Debug for MachineAnswer {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match &self.0 {
-            Form::Message(message) => message.fmt(f),
-            Form::Encoded(bytes) => write!(f, "{} encoded bytes", bytes.len()),
+            AnswerForm::Message(message) => message.fmt(f),
+            AnswerForm::Encoded(bytes) => write!(f, "{} encoded bytes", bytes.len()),
         }
     }
 }

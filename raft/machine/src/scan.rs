@@ -8,12 +8,12 @@
 //! A scan first reads the rows without numbers, such as the counters. It then reads each numbered
 //! table in order. A *slice* is one such part at a given position, used to compare replicas.
 
-use crate::Row;
+use crate::StateRow;
 use crate::command::catalog::ResourceKey;
 
 /// The position at which a slice of a state begins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Position {
+pub struct SlicePosition {
     /// The numbered table, counting from 1. Position 0 stands for all rows without numbers.
     pub table: u64,
     /// The first number in that table.
@@ -30,19 +30,19 @@ pub struct ScanCursor {
     /// For each numbered table, one more than its highest number at the last delta.
     pub(crate) ends: Vec<u64>,
     /// The catalog's next named row, if the previous part ended before it.
-    pub(crate) named: Option<RowName>,
-    /// Whether reading has to end at a [`Position`].
+    pub(crate) next_name: Option<RowName>,
+    /// Whether reading has to end at a [`SlicePosition`].
     pub(crate) is_slice: bool,
 }
 
 impl ScanCursor {
     /// A cursor over numbered tables with these ends.
     pub(crate) fn of(ends: Vec<u64>) -> ScanCursor {
-        ScanCursor { table: 0, next: 0, ends, named: None, is_slice: false }
+        ScanCursor { table: 0, next: 0, ends, next_name: None, is_slice: false }
     }
 
     /// Moves to a position. From there the cursor reads all current rows, even the newest.
-    pub(crate) fn go_to(&mut self, at: Position) {
+    pub(crate) fn seek(&mut self, at: SlicePosition) {
         let last = self.ends.len() + 1;
         self.table = usize::try_from(at.table).map_or(last, |table| table.min(last));
         self.next = at.next;
@@ -51,9 +51,9 @@ impl ScanCursor {
     }
 
     /// The next position; `None` at the end.
-    pub(crate) fn position(&self) -> Option<Position> {
+    pub(crate) fn position(&self) -> Option<SlicePosition> {
         let (table, next) = (self.table as u64, self.next);
-        (!self.is_done()).then_some(Position { table, next })
+        (!self.is_done()).then_some(SlicePosition { table, next })
     }
 
     /// Whether everything was read.
@@ -62,7 +62,10 @@ impl ScanCursor {
     }
 
     /// Returns the rows without numbers, which `read` builds. Later calls in a scan return nothing.
-    pub(crate) fn take_whole(&mut self, read: impl FnOnce() -> Vec<Row>) -> Vec<Row> {
+    pub(crate) fn take_unnumbered(
+        &mut self,
+        read: impl FnOnce() -> Vec<StateRow>,
+    ) -> Vec<StateRow> {
         if self.table > 0 {
             return Vec::new();
         }
@@ -74,20 +77,20 @@ impl ScanCursor {
     /// current table's rows from `next` on. When it ends, the cursor moves to the next table.
     pub(crate) fn take_numbered(
         &mut self,
-        numbered: impl Iterator<Item = (u64, Row)>,
-        rows: &mut Vec<Row>,
+        numbered: impl Iterator<Item = (u64, StateRow)>,
+        rows: &mut Vec<StateRow>,
         bytes: &mut usize,
         bytes_max: usize,
     ) {
-        self.take_weighed(numbered, Row::approximate_bytes, rows, bytes, bytes_max);
+        self.take_weighed(numbered, StateRow::approximate_bytes, rows, bytes, bytes_max);
     }
 
     /// Like `take_numbered`, but `weigh` gives the bytes of a row.
     pub(crate) fn take_weighed(
         &mut self,
-        numbered: impl Iterator<Item = (u64, Row)>,
-        weigh: impl Fn(&Row) -> usize,
-        rows: &mut Vec<Row>,
+        numbered: impl Iterator<Item = (u64, StateRow)>,
+        weigh: impl Fn(&StateRow) -> usize,
+        rows: &mut Vec<StateRow>,
         bytes: &mut usize,
         bytes_max: usize,
     ) {

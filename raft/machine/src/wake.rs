@@ -8,7 +8,7 @@ use raft_types::GroupId;
 
 /// A reason for the leader's node to check a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Wake {
+pub enum WorkerWake {
     /// The group may have another leader: the first entry of a term was applied, or the replica was
     /// opened. Every worker is woken, to continue the work of the last leader.
     NewLeader,
@@ -32,18 +32,18 @@ pub enum Wake {
     MoveTask(GroupId),
 }
 
-impl Wake {
+impl WorkerWake {
     /// The group to check, given the group whose entry caused the wake.
-    pub fn group(self, own: GroupId) -> GroupId {
+    pub fn group(self, own_group: GroupId) -> GroupId {
         match self {
-            Wake::NewLeader
-            | Wake::Outbox
-            | Wake::Arrived
-            | Wake::Published
-            | Wake::Buffered
-            | Wake::WorkItem
-            | Wake::Settings => own,
-            Wake::Placement(group) | Wake::MoveTask(group) => group,
+            WorkerWake::NewLeader
+            | WorkerWake::Outbox
+            | WorkerWake::Arrived
+            | WorkerWake::Published
+            | WorkerWake::Buffered
+            | WorkerWake::WorkItem
+            | WorkerWake::Settings => own_group,
+            WorkerWake::Placement(group) | WorkerWake::MoveTask(group) => group,
         }
     }
 }
@@ -56,7 +56,7 @@ mod tests {
     use prost::Message as _;
 
     use super::*;
-    use crate::command::Batch;
+    use crate::command::CommandBatch;
     use crate::command::catalog::{
         CatalogCommand, CatalogOp, CreateResource, NodeRecord, ResourceKey,
     };
@@ -83,23 +83,23 @@ mod tests {
         })
     }
 
-    fn wakes(catalog: &mut Machine, op: CatalogOp) -> BTreeSet<Wake> {
+    fn wakes(catalog: &mut Machine, op: CatalogOp) -> BTreeSet<WorkerWake> {
         let command = CatalogCommand::new(Bytes::new(), op);
-        catalog.apply(&Batch {
+        catalog.apply(&CommandBatch {
             now_ms: 1_000,
             commands: vec![command.encode_to_vec().into()],
-            ..Batch::default()
+            ..CommandBatch::default()
         });
         catalog.take_wakes()
     }
 
     #[test]
-    fn the_catalog_wakes_the_leaders_of_groups_that_are_to_change() {
+    fn the_catalog_wakes_the_leaders_of_groups_that_must_change() {
         let mut catalog = Machine::new(MachineKind::Catalog);
         let node = NodeRecord { node_id: 1, ..NodeRecord::default() };
         let none = BTreeSet::new();
         assert_eq!(wakes(&mut catalog, CatalogOp::RegisterNode(node)), none);
-        let placed = |groups: [u64; 2]| groups.map(|id| Wake::Placement(GroupId(id))).into();
+        let placed = |groups: [u64; 2]| groups.map(|id| WorkerWake::Placement(GroupId(id))).into();
         assert_eq!(wakes(&mut catalog, create("dead", &[])), placed([1, 2]));
         let arn = "arn:aws:sqs:us-east-1:000000000000:dead";
         let policy = format!(r#"{{"deadLetterTargetArn":"{arn}","maxReceiveCount":1}}"#);
@@ -111,7 +111,7 @@ mod tests {
             tasks_max: 1,
             ..StartMoveTask::default()
         });
-        let parts = [1, 2].map(|id| Wake::MoveTask(GroupId(id)));
+        let parts = [1, 2].map(|id| WorkerWake::MoveTask(GroupId(id)));
         assert_eq!(wakes(&mut catalog, start.clone()), parts.into());
         assert_eq!(wakes(&mut catalog, start), none, "one runs already");
     }

@@ -30,9 +30,9 @@ use openraft::async_runtime::WatchReceiver;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-use super::replica::Replica;
-use super::shortages::{FreeSpace, Shortages};
-use super::{Group, GroupDeps, Metrics, RaftHandle};
+use super::replica::LocalReplica;
+use super::shortages::{FreeSpace, NodeShortages};
+use super::{Group, GroupDeps, MetricsReceiver, RaftHandle};
 use crate::machine::Machine;
 use crate::node_liveness::NodeLiveness;
 use crate::peers::{Peers, pb};
@@ -54,7 +54,7 @@ const LAG_MAX: Duration = Duration::from_secs(3);
 
 /// Whether a leader may propose a command that adds bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Growth {
+pub enum GrowthDecision {
     /// A majority of the voters has space.
     Allowed,
     /// This node is full, but a majority has space. One of those nodes is about to take over.
@@ -74,7 +74,7 @@ impl ReplicaSize {
     fn of(machine: &Machine) -> ReplicaSize {
         ReplicaSize {
             stored_bytes: machine.stored_bytes(),
-            reply_bytes: machine.remembered().bytes,
+            reply_bytes: machine.reply_cache_stats().bytes,
         }
     }
 
@@ -89,16 +89,16 @@ impl ReplicaSize {
 /// Applies the nodes' shortages to the replication of one group.
 pub(super) struct Backpressure {
     group: GroupId,
-    shortages: Shortages,
+    shortages: NodeShortages,
     peers: Arc<Peers>,
     liveness: Arc<NodeLiveness>,
-    pub(super) replica: Arc<Replica>,
+    pub(super) replica: Arc<LocalReplica>,
     log: GroupLog,
     /// Set once openraft has started.
-    metrics: OnceLock<Metrics>,
+    metrics: OnceLock<MetricsReceiver>,
     /// The size of each full follower's replica and the end of its log, from its last reply.
     followers: Mutex<BTreeMap<NodeId, (ReplicaSize, LogIndex)>>,
-    laggards: Mutex<Laggards>,
+    laggards: Mutex<LagTracker>,
     /// Set if a full follower needs a snapshot, which openraft sends only in place of purged
     /// entries.
     wants_purge: AtomicBool,
@@ -109,7 +109,7 @@ pub(super) struct Backpressure {
 impl Backpressure {
     pub(super) fn new(
         deps: &GroupDeps,
-        replica: &Arc<Replica>,
+        replica: &Arc<LocalReplica>,
         log: &GroupLog,
     ) -> Arc<Backpressure> {
         Arc::new(Backpressure {
@@ -132,13 +132,13 @@ impl Backpressure {
     }
 
     /// Whether this node's WAL has space for `bytes` of this group's entries.
-    pub(super) fn log_takes(&self, bytes: usize) -> bool {
+    pub(super) fn log_has_space_for(&self, bytes: usize) -> bool {
         self.group == GroupId::CATALOG || self.log.has_space_for(bytes as u64)
     }
 
     /// The size of this replica, if its node is full. Replies to the leader carry it.
     pub(super) fn size_if_full(&self) -> Option<ReplicaSize> {
-        let is_full = self.shortages.is_full(self.peers.me());
+        let is_full = self.shortages.is_full(self.peers.node_id());
         is_full.then(|| self.replica.read(ReplicaSize::of))
     }
 
@@ -155,7 +155,7 @@ impl Backpressure {
     }
 
     /// Whether the entries from `first` on must be withheld from a follower for now.
-    pub(super) fn holds_back_entries(&self, follower: NodeId, first: LogIndex) -> bool {
+    pub(super) fn withholds_entries(&self, follower: NodeId, first: LogIndex) -> bool {
         let Some(mut catch_up) = self.catch_up(follower) else {
             return false;
         };
@@ -167,12 +167,12 @@ impl Backpressure {
             self.wants_purge.store(true, Ordering::Relaxed);
             self.replica.note_update();
         }
-        catch_up.waits()
+        catch_up.must_wait()
     }
 
     /// Whether a snapshot must be withheld from a follower for now.
-    pub(super) fn holds_back_snapshot(&self, follower: NodeId) -> bool {
-        self.catch_up(follower).is_some_and(|catch_up| catch_up.only_lacking().waits())
+    pub(super) fn withholds_snapshot(&self, follower: NodeId) -> bool {
+        self.catch_up(follower).is_some_and(|catch_up| catch_up.by_minimal_snapshot().must_wait())
     }
 
     /// Whether a full follower has needed a snapshot since the last call.
@@ -199,14 +199,14 @@ impl Backpressure {
             free_bytes,
             leader_bytes: leader.stored_bytes,
             follower_bytes: size.map(|size| size.stored_bytes),
-            is_spared: self.spares_full_nodes(),
+            has_majority_without_full: self.has_majority_without_full(),
             frees_memory: is_parking && lacks_only_memory,
             drops_replies: lacks_only_memory
                 && size.is_some_and(|it| it.has_expired_replies(leader)),
         })
     }
 
-    fn spares_full_nodes(&self) -> bool {
+    fn has_majority_without_full(&self) -> bool {
         self.has_majority(|node| !self.shortages.is_full(node))
     }
 
@@ -223,7 +223,7 @@ impl Backpressure {
             (members, metrics.replication.clone(), metrics.current_term, end)
         };
         let keeps_up = |node: NodeId| match replication.as_ref().and_then(|all| all.get(&node)) {
-            Some(matched) if node != self.peers.me() => {
+            Some(matched) if node != self.peers.node_id() => {
                 self.laggards.lock().keeps_up(node, term, matched.next_index(), end)
             }
             _ => true,
@@ -241,26 +241,26 @@ impl Backpressure {
 
 impl Group {
     /// Whether this leader may propose commands that [add bytes](Machine::adds_bytes).
-    pub fn growth(&self) -> Growth {
+    pub fn growth(&self) -> GrowthDecision {
         if self.deps.env.clock.is_held() {
             // The clock is held after a restore. New data would get the backup's time, and expire
             // early.
-            return Growth::Throttled;
+            return GrowthDecision::Throttled;
         }
         let shortages = &self.deps.shortages;
-        let stops = |node| shortages.stops(node, self.id);
+        let stops = |node| shortages.blocks_growth(node, self.id);
         // A full node is not counted here, because entries are withheld from it.
         let stops_bulk = |node| stops(node) && !shortages.is_full(node);
         if !shortages.are_any() || !self.raft.voter_ids().any(stops) {
-            Growth::Allowed
+            GrowthDecision::Allowed
         } else if !self.backpressure.has_majority(|node| !stops(node))
             || (self.log_policy().is_bulk && self.raft.voter_ids().any(stops_bulk))
         {
-            Growth::Throttled
-        } else if shortages.is_full(self.me) {
-            Growth::UnderAnotherLeader
+            GrowthDecision::Throttled
+        } else if shortages.is_full(self.node_id) {
+            GrowthDecision::UnderAnotherLeader
         } else {
-            Growth::Allowed
+            GrowthDecision::Allowed
         }
     }
 
@@ -277,9 +277,9 @@ impl Group {
     /// Whether this node is full, and the group could accept more commands if `other` led it.
     pub fn has_more_room_on(&self, other: NodeId) -> bool {
         let free_bytes = |node| self.deps.shortages.free_bytes_if_full(node);
-        match (free_bytes(self.me), free_bytes(other)) {
+        match (free_bytes(self.node_id), free_bytes(other)) {
             (None, _) => false,
-            (Some(own), None) => own == 0 || self.backpressure.spares_full_nodes(),
+            (Some(own), None) => own == 0 || self.backpressure.has_majority_without_full(),
             (Some(own), Some(others)) => own == 0 && others > 0,
         }
     }
@@ -299,7 +299,7 @@ pub(super) struct CatchUp {
     pub(super) leader_bytes: u64,
     pub(super) follower_bytes: Option<u64>,
     /// Whether the group has a majority without full nodes.
-    pub(super) is_spared: bool,
+    pub(super) has_majority_without_full: bool,
     /// Whether the group waits to be parked, and the follower is short of memory only.
     pub(super) frees_memory: bool,
     /// Whether the follower is short of memory only, and holds many replies that have expired.
@@ -308,7 +308,7 @@ pub(super) struct CatchUp {
 
 impl CatchUp {
     /// Whether the catch-up must wait.
-    pub(super) fn waits(self) -> bool {
+    pub(super) fn must_wait(self) -> bool {
         // Entries are written twice: to the log, and to a checkpoint. A catch-up that stopped
         // halfway would leave no room for the checkpoint that frees space.
         let fits = self.bytes.saturating_mul(2) <= self.free_bytes;
@@ -317,7 +317,12 @@ impl CatchUp {
         // An empty group can be parked, which frees memory, once all replicas have caught up.
         let is_empty = self.leader_bytes == 0;
         let parks = self.frees_memory && self.bytes <= BEFORE_PARKING_BYTES_MAX;
-        !fits || (self.is_spared && !shrinks && !is_empty && !parks && !self.drops_replies)
+        !fits
+            || (self.has_majority_without_full
+                && !shrinks
+                && !is_empty
+                && !parks
+                && !self.drops_replies)
     }
 
     /// The same catch-up with a snapshot in place of entries.
@@ -327,7 +332,7 @@ impl CatchUp {
 
     /// The smallest catch-up by snapshot, in which the follower keeps its payloads. The follower
     /// learns the real size during the transfer, and checks it (`snapshot/room.rs`).
-    fn only_lacking(self) -> CatchUp {
+    fn by_minimal_snapshot(self) -> CatchUp {
         let grown = self.leader_bytes.saturating_sub(self.follower_bytes.unwrap_or(0));
         CatchUp { bytes: grown.max(UNCHECKED_BYTES).min(self.leader_bytes), ..self }
     }
@@ -335,23 +340,23 @@ impl CatchUp {
     /// Whether the entries have to wait, but a snapshot would not.
     fn needs_snapshot(self) -> bool {
         // Even an empty snapshot takes some space.
-        self.waits() && self.free_bytes > 0 && !self.by_snapshot().waits()
+        self.must_wait() && self.free_bytes > 0 && !self.by_snapshot().must_wait()
     }
 }
 
 /// The followers that were behind at the last check. Only entries count, not heartbeats, so a
 /// follower of a quiet group keeps up.
 #[derive(Default)]
-pub(super) struct Laggards(BTreeMap<NodeId, Awaited>);
+pub(super) struct LagTracker(BTreeMap<NodeId, LagStart>);
 
 /// The end of the leader's log when a follower was found behind.
-struct Awaited {
+struct LagStart {
     term: u64,
     end: u64,
     since: Instant,
 }
 
-impl Laggards {
+impl LagTracker {
     /// Whether a follower that has `matched` of the leader's `end` entries keeps up. Its lag is
     /// timed from the first check that finds it behind.
     fn keeps_up(&mut self, node: NodeId, term: u64, matched: u64, end: u64) -> bool {
@@ -365,7 +370,7 @@ impl Laggards {
                 since.duration_since(awaited.since) < LAG_MAX
             }
             _ => {
-                self.0.insert(node, Awaited { term, end, since });
+                self.0.insert(node, LagStart { term, end, since });
                 true
             }
         }
@@ -381,7 +386,7 @@ mod tests {
         free_bytes: 100,
         leader_bytes: 1_000,
         follower_bytes: Some(1_000),
-        is_spared: true,
+        has_majority_without_full: true,
         frees_memory: false,
         drops_replies: false,
     };
@@ -407,9 +412,9 @@ mod tests {
             frees_memory: true,
             ..BEHIND
         };
-        assert!(!idle.waits());
+        assert!(!idle.must_wait());
         let far = CatchUp { bytes: idle.bytes + 1, ..idle };
-        assert!(far.waits() && far.needs_snapshot());
+        assert!(far.must_wait() && far.needs_snapshot());
     }
 
     #[test]
@@ -420,25 +425,25 @@ mod tests {
         assert!(!size(1_000).has_expired_replies(size(0)), "too little to matter");
         // Even if the backlog has grown meanwhile.
         let grown = CatchUp { leader_bytes: 2_000, ..BEHIND };
-        assert!(grown.waits() && !CatchUp { drops_replies: true, ..grown }.waits());
+        assert!(grown.must_wait() && !CatchUp { drops_replies: true, ..grown }.must_wait());
     }
 
     #[test]
     fn a_full_follower_gets_what_fits_if_it_is_needed_or_shrinks() {
-        assert!(BEHIND.waits());
-        let needed = CatchUp { is_spared: false, ..BEHIND };
+        assert!(BEHIND.must_wait());
+        let needed = CatchUp { has_majority_without_full: false, ..BEHIND };
         let shrinks = CatchUp { leader_bytes: 999, ..BEHIND };
         let unknown = CatchUp { follower_bytes: None, ..BEHIND };
         let empty = CatchUp { leader_bytes: 0, follower_bytes: Some(0), ..BEHIND };
         for sent in [needed, shrinks, unknown, empty] {
-            assert!(!sent.waits());
-            assert!(CatchUp { bytes: 51, ..sent }.waits());
+            assert!(!sent.must_wait());
+            assert!(CatchUp { bytes: 51, ..sent }.must_wait());
         }
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_follower_keeps_up_unless_it_lacks_the_same_entry_for_long() {
-        let mut laggards = Laggards::default();
+        let mut laggards = LagTracker::default();
         let [quiet, busy, stuck] = [1, 2, 3].map(NodeId);
         for round in 0..3 {
             let end = 10 + round;

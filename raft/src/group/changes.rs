@@ -10,11 +10,11 @@
 
 use std::io;
 
-use super::replica::Replica;
+use super::replica::LocalReplica;
 use super::state_machine::cut;
 use super::types::SnapshotMeta;
-use crate::env::Io;
-use crate::feature_level::Level;
+use crate::env::IoPool;
+use crate::feature_level::FeatureLevel;
 use crate::machine::Delta;
 
 /// The rows that are taken each time the state is locked. That takes about a millisecond.
@@ -25,27 +25,27 @@ const PORTION_ROWS: usize = 4096;
 const KEPT_BYTES_MAX: usize = 64 << 20;
 
 /// The delta of one checkpoint, with the metadata and feature level of the state that it leads to.
-pub(super) struct Changes {
+pub(super) struct CheckpointChanges {
     pub(super) meta: SnapshotMeta,
-    pub(super) level: Level,
+    pub(super) level: FeatureLevel,
     pub(super) delta: Delta,
     /// A copy to keep if the write fails.
-    pub(super) copy: Unwritten,
+    pub(super) copy: UnwrittenChanges,
 }
 
 /// Takes the changed rows, and merges them onto the `kept` delta of a failed attempt. No other
 /// delta may be taken meanwhile.
-pub(super) async fn changes(
-    replica: &Replica,
-    io: &Io,
+pub(super) async fn collect_changes(
+    replica: &LocalReplica,
+    io: &IoPool,
     kept: Option<Delta>,
-) -> io::Result<Changes> {
+) -> io::Result<CheckpointChanges> {
     let mut portions: Vec<Delta> = kept.into_iter().collect();
     // A running snapshot transfer must see every change, and portions bypass it. A transfer that
     // starts later reads the earlier portions as part of the state.
     let take = || {
         replica.update(None, |s| match replica.senders().is_empty() {
-            true => s.machine.cut_some(PORTION_ROWS),
+            true => s.machine.take_partial_delta(PORTION_ROWS),
             false => None,
         })
     };
@@ -57,16 +57,16 @@ pub(super) async fn changes(
         replica.update(None, |s| (s.machine.level(), cut(replica, s)))?;
     let gather = move || {
         portions.push(later.add_to(delta));
-        let delta = Delta::of_portions(portions);
-        (Unwritten::copy(&delta), delta)
+        let delta = Delta::merge_all(portions);
+        (UnwrittenChanges::copy(&delta), delta)
     };
     let (copy, delta) = io.run(gather).await?;
-    Ok(Changes { meta, level, delta, copy })
+    Ok(CheckpointChanges { meta, level, delta, copy })
 }
 
 /// Changes that were taken from the machine, but are in no checkpoint yet.
 #[derive(Default)]
-pub(super) enum Unwritten {
+pub(super) enum UnwrittenChanges {
     /// The last checkpoint has all changes that were taken.
     #[default]
     Nothing,
@@ -76,18 +76,18 @@ pub(super) enum Unwritten {
     Lost,
 }
 
-impl Unwritten {
+impl UnwrittenChanges {
     /// Takes the changes. They count as lost until they are put back.
-    pub(super) fn take(&mut self) -> Unwritten {
-        std::mem::replace(self, Unwritten::Lost)
+    pub(super) fn take(&mut self) -> UnwrittenChanges {
+        std::mem::replace(self, UnwrittenChanges::Lost)
     }
 
     /// Copies a delta before it is written, in case the write fails. The copy shares all large
     /// buffers. Returns `Lost` if the delta is too large to keep.
-    pub(super) fn copy(delta: &Delta) -> Unwritten {
+    pub(super) fn copy(delta: &Delta) -> UnwrittenChanges {
         match delta.memory_bytes() <= KEPT_BYTES_MAX {
-            true => Unwritten::Kept(delta.clone()),
-            false => Unwritten::Lost,
+            true => UnwrittenChanges::Kept(delta.clone()),
+            false => UnwrittenChanges::Lost,
         }
     }
 }

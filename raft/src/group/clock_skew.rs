@@ -17,7 +17,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 
 use super::Group;
-use super::replica::Replica;
+use super::replica::LocalReplica;
 use crate::env::Env;
 use crate::machine::Machine;
 use crate::types::Millis;
@@ -28,16 +28,16 @@ pub(crate) const AHEAD_MS_MAX: u64 = 60_000;
 
 /// The clock of a group that is far ahead of the cluster's time.
 #[derive(Default)]
-pub(super) struct SkewedClock(Mutex<Option<Since>>);
+pub(super) struct SkewedClock(Mutex<Option<TimeAnchor>>);
 
 /// The group's time at a given uptime.
 #[derive(Clone, Copy)]
-struct Since {
+struct TimeAnchor {
     time: Millis,
     uptime: Duration,
 }
 
-impl Since {
+impl TimeAnchor {
     fn at(self, uptime: Duration) -> Millis {
         let passed = uptime.saturating_sub(self.uptime).as_millis();
         self.time.after(Millis(u64::try_from(passed).unwrap_or(u64::MAX)))
@@ -56,20 +56,20 @@ impl SkewedClock {
             Some(kept) => kept,
             None => {
                 let time = latest;
-                *since = Some(Since { time, uptime });
+                *since = Some(TimeAnchor { time, uptime });
                 time
             }
         }
     }
 }
 
-impl Replica {
+impl LocalReplica {
     /// This group's current time, given the cluster's time `agreed`.
     pub(super) fn time(&self, machine: &Machine, agreed: Millis, env: &Env) -> Millis {
         if env.clock.is_held() && machine.as_catalog().is_none() {
             return machine.now();
         }
-        self.pace().time(machine.now(), agreed, env.uptime.uptime())
+        self.skewed_clock().time(machine.now(), agreed, env.uptime.uptime())
     }
 }
 
@@ -103,44 +103,44 @@ mod tests {
     const DAY: u64 = 86_400_000;
     const NOW: u64 = 20_000 * DAY;
 
-    fn at(pace: &SkewedClock, latest: u64, agreed: u64, uptime_s: u64) -> u64 {
+    fn at(clock: &SkewedClock, latest: u64, agreed: u64, uptime_s: u64) -> u64 {
         let uptime = Duration::from_secs(uptime_s);
-        pace.time(Millis(latest), Millis(agreed), uptime).0
+        clock.time(Millis(latest), Millis(agreed), uptime).0
     }
 
     #[test]
     fn a_group_that_is_not_ahead_goes_by_the_agreed_time() {
-        let pace = SkewedClock::default();
+        let clock = SkewedClock::default();
         for latest in [0, NOW - DAY, NOW, NOW + AHEAD_MS_MAX] {
-            assert_eq!(at(&pace, latest, NOW, 5), NOW);
+            assert_eq!(at(&clock, latest, NOW, 5), NOW);
         }
-        assert!(pace.0.lock().is_none());
+        assert!(clock.0.lock().is_none());
     }
 
     #[test]
     fn a_group_that_is_ahead_goes_on_at_the_pace_of_the_uptime() {
-        let (pace, ahead) = (SkewedClock::default(), NOW + 400 * DAY);
-        assert_eq!(at(&pace, ahead, NOW, 100), ahead);
-        assert_eq!(at(&pace, ahead, NOW + 3_000, 103), ahead + 3_000);
+        let (clock, ahead) = (SkewedClock::default(), NOW + 400 * DAY);
+        assert_eq!(at(&clock, ahead, NOW, 100), ahead);
+        assert_eq!(at(&clock, ahead, NOW + 3_000, 103), ahead + 3_000);
         // Jumps of the cluster's time make no difference.
-        assert_eq!(at(&pace, ahead, NOW + 300 * DAY, 104), ahead + 4_000);
-        assert_eq!(at(&pace, ahead, NOW - 300 * DAY, 105), ahead + 5_000);
+        assert_eq!(at(&clock, ahead, NOW + 300 * DAY, 104), ahead + 4_000);
+        assert_eq!(at(&clock, ahead, NOW - 300 * DAY, 105), ahead + 5_000);
         // Another leader stamped a little more, or a little less.
-        assert_eq!(at(&pace, ahead + 5_500, NOW, 105), ahead + 5_500);
-        assert_eq!(at(&pace, ahead + 5_500, NOW, 107), ahead + 7_500);
-        assert_eq!(at(&pace, ahead + 7_000, NOW, 107), ahead + 7_500);
+        assert_eq!(at(&clock, ahead + 5_500, NOW, 105), ahead + 5_500);
+        assert_eq!(at(&clock, ahead + 5_500, NOW, 107), ahead + 7_500);
+        assert_eq!(at(&clock, ahead + 7_000, NOW, 107), ahead + 7_500);
     }
 
     #[test]
     fn clocks_that_have_caught_up_count_and_a_later_setback_moves_nothing() {
-        let (pace, ahead) = (SkewedClock::default(), NOW + 400 * DAY);
-        assert_eq!(at(&pace, ahead, NOW, 100), ahead);
+        let (clock, ahead) = (SkewedClock::default(), NOW + 400 * DAY);
+        assert_eq!(at(&clock, ahead, NOW, 100), ahead);
         let agreed = ahead + 9_000;
-        assert_eq!(at(&pace, ahead, agreed, 101), agreed);
-        assert_eq!(at(&pace, agreed, NOW, 101), agreed);
-        assert_eq!(at(&pace, agreed, NOW, 102), agreed + 1_000);
+        assert_eq!(at(&clock, ahead, agreed, 101), agreed);
+        assert_eq!(at(&clock, agreed, NOW, 101), agreed);
+        assert_eq!(at(&clock, agreed, NOW, 102), agreed + 1_000);
         // A time at the end of the range does not overflow.
-        assert_eq!(at(&pace, u64::MAX, NOW, 103), u64::MAX);
-        assert_eq!(at(&pace, u64::MAX, NOW, 104), u64::MAX);
+        assert_eq!(at(&clock, u64::MAX, NOW, 103), u64::MAX);
+        assert_eq!(at(&clock, u64::MAX, NOW, 104), u64::MAX);
     }
 }

@@ -35,19 +35,19 @@ impl DirtyGroups {
 /// The dirty flag of one replica.
 pub(crate) struct DirtyFlag {
     group: GroupId,
-    is_noted: AtomicBool,
+    is_marked: AtomicBool,
     all: DirtyGroups,
 }
 
 impl DirtyFlag {
     pub(super) fn new(group: GroupId, all: DirtyGroups) -> Arc<DirtyFlag> {
-        let is_noted = AtomicBool::new(false);
-        Arc::new(DirtyFlag { group, is_noted, all })
+        let is_marked = AtomicBool::new(false);
+        Arc::new(DirtyFlag { group, is_marked, all })
     }
 
     /// Sets the flag. Call it after the change.
-    pub(crate) fn note(&self) {
-        if !self.is_noted.swap(true, Ordering::AcqRel) {
+    pub(crate) fn mark(&self) {
+        if !self.is_marked.swap(true, Ordering::AcqRel) {
             self.all.add(self.group);
         }
     }
@@ -55,7 +55,7 @@ impl DirtyFlag {
     /// Clears the flag. Call it before checking the replica, so that concurrent changes set it
     /// again.
     pub(crate) fn clear(&self) {
-        self.is_noted.store(false, Ordering::Release);
+        self.is_marked.store(false, Ordering::Release);
     }
 }
 
@@ -64,17 +64,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_replica_is_looked_at_once_for_all_that_has_happened_and_again_for_what_happens_then() {
+    fn a_replica_is_listed_once_until_its_flag_is_cleared() {
         let all = DirtyGroups::default();
         let dirty_flag = DirtyFlag::new(GroupId(7), all.clone());
-        dirty_flag.note();
-        dirty_flag.note();
+        dirty_flag.mark();
+        dirty_flag.mark();
         assert_eq!(all.list(), [GroupId(7)]);
         assert_eq!(all.take(), [GroupId(7)]);
-        dirty_flag.note();
+        dirty_flag.mark();
         assert_eq!(all.take(), [], "nobody has looked yet");
         dirty_flag.clear();
-        dirty_flag.note();
+        dirty_flag.mark();
         assert_eq!(all.take(), [GroupId(7)]);
     }
 }

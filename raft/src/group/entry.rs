@@ -12,14 +12,14 @@ use openraft::vote::RaftLeaderId;
 use openraft::{EmptyNode, EntryPayload, Membership, RaftTypeConfig};
 use prost::Message;
 
-use super::types::{Payload, TypeConfig};
-use crate::feature_level::Level;
+use super::types::{BatchPayload, TypeConfig};
+use crate::feature_level::FeatureLevel;
 use crate::machine::ParkedMessages;
 use crate::machine::queue::GroupLock;
 use crate::types::NodeId;
 
 /// A log entry of any group.
-pub type Entry = <TypeConfig as RaftTypeConfig>::Entry;
+pub type RaftLogEntry = <TypeConfig as RaftTypeConfig>::Entry;
 /// An entry's term and index.
 pub type LogId = openraft::LogId<CommittedLeaderId>;
 /// The node that a replica voted for, or follows.
@@ -34,7 +34,7 @@ const VERSION: u32 = 2;
 
 /// Bytes that are not a valid entry, vote or log id, or are from a newer version.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum DecodeError {
+pub enum EntryDecodeError {
     /// The bytes are not a valid record.
     #[error("a log record cannot be decoded: {0}")]
     Malformed(String),
@@ -43,14 +43,14 @@ pub enum DecodeError {
     Version(u32),
 }
 
-impl From<prost::DecodeError> for DecodeError {
-    fn from(error: prost::DecodeError) -> DecodeError {
-        DecodeError::Malformed(error.to_string())
+impl From<prost::DecodeError> for EntryDecodeError {
+    fn from(error: prost::DecodeError) -> EntryDecodeError {
+        EntryDecodeError::Malformed(error.to_string())
     }
 }
 
-impl From<DecodeError> for io::Error {
-    fn from(error: DecodeError) -> io::Error {
+impl From<EntryDecodeError> for io::Error {
+    fn from(error: EntryDecodeError) -> io::Error {
         io::Error::new(io::ErrorKind::InvalidData, error)
     }
 }
@@ -133,7 +133,7 @@ struct VoteRecord {
 }
 
 /// Encodes an entry for the WAL or for a peer.
-pub fn encode_entry(entry: &Entry) -> Bytes {
+pub fn encode_entry(entry: &RaftLogEntry) -> Bytes {
     let payload = match &entry.payload {
         EntryPayload::Normal(payload) => return encode_normal(&entry.log_id, payload),
         EntryPayload::Blank => PayloadRecord::Blank(BlankRecord {}),
@@ -147,7 +147,7 @@ pub fn encode_entry(entry: &Entry) -> Bytes {
 
 /// Encodes the batch directly into the entry's buffer, which saves a copy. This works because
 /// concatenated protobuf messages merge into one.
-fn encode_normal(log_id: &LogId, payload: &Payload) -> Bytes {
+fn encode_normal(log_id: &LogId, payload: &BatchPayload) -> Bytes {
     if let Some(encoded) = payload.entry(log_id) {
         return encoded;
     }
@@ -172,23 +172,26 @@ fn head(log_id: &LogId) -> EntryRecord {
 ///
 /// # Errors
 /// `InvalidData` with a [`EntryDecodeError`].
-pub fn decode_entry(bytes: Bytes) -> io::Result<Entry> {
-    let record = EntryRecord::decode(bytes.clone()).map_err(DecodeError::from)?;
+pub fn decode_entry(bytes: Bytes) -> io::Result<RaftLogEntry> {
+    let record = EntryRecord::decode(bytes.clone()).map_err(EntryDecodeError::from)?;
     if record.version != VERSION {
-        return Err(DecodeError::Version(record.version).into());
+        return Err(EntryDecodeError::Version(record.version).into());
     }
     let log_id = LogId::new_term_index(record.term, record.index);
     let payload = match record.payload {
         Some(PayloadRecord::Blank(_)) => EntryPayload::Blank,
-        Some(PayloadRecord::Normal(batch)) => {
-            EntryPayload::Normal(Payload::of_entry(batch, Level(record.level), log_id, bytes))
-        }
+        Some(PayloadRecord::Normal(batch)) => EntryPayload::Normal(BatchPayload::of_entry(
+            batch,
+            FeatureLevel(record.level),
+            log_id,
+            bytes,
+        )),
         Some(PayloadRecord::Membership(membership)) => {
             EntryPayload::Membership(membership.try_into()?)
         }
-        None => return Err(DecodeError::Malformed("an entry without payload".into()).into()),
+        None => return Err(EntryDecodeError::Malformed("an entry without payload".into()).into()),
     };
-    Ok(Entry { log_id, payload })
+    Ok(RaftLogEntry { log_id, payload })
 }
 
 /// Encodes a log id, for the WAL's purge marks and commit hints.
@@ -230,7 +233,7 @@ pub(crate) fn decode_locks(bytes: Bytes) -> Vec<GroupLock> {
 }
 
 /// Decodes the result of [`encode_log_id`], and ignores any summary of a parked group.
-pub fn decode_log_id(bytes: Bytes) -> Result<LogId, DecodeError> {
+pub fn decode_log_id(bytes: Bytes) -> Result<LogId, EntryDecodeError> {
     let record = LogIdRecord::decode(bytes)?;
     Ok(LogId::new_term_index(record.term, record.index))
 }
@@ -246,7 +249,7 @@ pub fn encode_vote(vote: &Vote) -> Bytes {
 }
 
 /// Decodes the result of [`encode_vote`].
-pub(crate) fn decode_vote(bytes: Bytes) -> Result<Vote, DecodeError> {
+pub(crate) fn decode_vote(bytes: Bytes) -> Result<Vote, EntryDecodeError> {
     let record = VoteRecord::decode(bytes)?;
     let node = NodeId(record.node);
     Ok(if record.committed {
@@ -269,9 +272,9 @@ impl From<&Membership<NodeId, EmptyNode>> for MembershipRecord {
 }
 
 impl TryFrom<MembershipRecord> for Membership<NodeId, EmptyNode> {
-    type Error = DecodeError;
+    type Error = EntryDecodeError;
 
-    fn try_from(record: MembershipRecord) -> Result<Self, DecodeError> {
+    fn try_from(record: MembershipRecord) -> Result<Self, EntryDecodeError> {
         let nodes = record.nodes.into_iter();
         let nodes: BTreeMap<NodeId, EmptyNode> =
             nodes.map(|node| (NodeId(node), EmptyNode::default())).collect();
@@ -284,34 +287,35 @@ impl TryFrom<MembershipRecord> for Membership<NodeId, EmptyNode> {
         if configs.is_empty() && nodes.is_empty() {
             return Ok(Membership::default());
         }
-        Membership::new(configs, nodes).map_err(|error| DecodeError::Malformed(error.to_string()))
+        Membership::new(configs, nodes)
+            .map_err(|error| EntryDecodeError::Malformed(error.to_string()))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::command::Batch;
+    use crate::command::CommandBatch;
 
-    fn payload(batch: Bytes, level: Level) -> Payload {
-        Payload::new(batch, level)
+    fn payload(batch: Bytes, level: FeatureLevel) -> BatchPayload {
+        BatchPayload::new(batch, level)
     }
 
-    fn entry(payload: EntryPayload<Payload, NodeId, EmptyNode>) -> Entry {
+    fn entry(payload: EntryPayload<BatchPayload, NodeId, EmptyNode>) -> RaftLogEntry {
         let log_id = LogId::new_term_index(3, 8);
-        Entry { log_id, payload }
+        RaftLogEntry { log_id, payload }
     }
 
     #[test]
-    fn entries_come_back() {
+    fn entries_round_trip() {
         let voters = |nodes: &[u64]| nodes.iter().copied().map(NodeId).collect::<BTreeSet<_>>();
         let joint = vec![voters(&[1, 2, 3]), voters(&[2, 3, 4])];
         let membership = Membership::new_with_defaults(joint, [NodeId(9)]);
         for payload in [
             EntryPayload::Blank,
-            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level::FIRST)),
-            EntryPayload::Normal(payload(Bytes::new(), Level::FIRST)),
-            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level::NEXT)),
+            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), FeatureLevel::FIRST)),
+            EntryPayload::Normal(payload(Bytes::new(), FeatureLevel::FIRST)),
+            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), FeatureLevel::NEXT)),
             EntryPayload::Membership(membership),
             EntryPayload::Membership(Membership::default()),
         ] {
@@ -322,14 +326,14 @@ mod tests {
 
     #[test]
     fn a_batch_is_encoded_with_its_entry() {
-        let batch = Batch {
+        let batch = CommandBatch {
             now_ms: 5,
             seed: 6,
             commands: vec![Bytes::from(vec![7; 1_000]), Bytes::new(), Bytes::from_static(b"x")],
         };
-        for level in [Level::FIRST, Level::NEXT] {
+        for level in [FeatureLevel::FIRST, FeatureLevel::NEXT] {
             let encoded = payload(batch.encode_to_vec().into(), level);
-            let formed = Payload::formed(batch.clone(), level);
+            let formed = BatchPayload::unencoded(batch.clone(), level);
             let bytes = encode_entry(&entry(EntryPayload::Normal(formed.clone())));
             assert_eq!(bytes, encode_entry(&entry(EntryPayload::Normal(encoded))));
             assert_eq!(decode_entry(bytes).unwrap().payload, EntryPayload::Normal(formed));
@@ -338,7 +342,7 @@ mod tests {
 
     #[test]
     fn decoding_shares_the_payload() {
-        let payload = payload(Bytes::from(vec![7; 1_000]), Level::FIRST);
+        let payload = payload(Bytes::from(vec![7; 1_000]), FeatureLevel::FIRST);
         let bytes = encode_entry(&entry(EntryPayload::Normal(payload)));
         let range = bytes.as_ptr_range();
         let EntryPayload::Normal(payload) = decode_entry(bytes.clone()).unwrap().payload else {
@@ -348,8 +352,8 @@ mod tests {
     }
 
     #[test]
-    fn what_was_read_is_not_encoded_again_unless_it_becomes_another_entry() {
-        let payload = payload(Bytes::from(vec![7; 1_000]), Level::FIRST);
+    fn a_decoded_entry_reuses_its_bytes_unless_its_log_id_changes() {
+        let payload = payload(Bytes::from(vec![7; 1_000]), FeatureLevel::FIRST);
         let bytes = encode_entry(&entry(EntryPayload::Normal(payload)));
         let mut read = decode_entry(bytes.clone()).unwrap();
         assert_eq!(encode_entry(&read).as_ptr(), bytes.as_ptr());
@@ -367,7 +371,7 @@ mod tests {
     }
 
     #[test]
-    fn votes_and_log_ids_come_back() {
+    fn votes_and_log_ids_round_trip() {
         for vote in [Vote::new(4, NodeId(2)), Vote::new_committed(u64::MAX, NodeId(7))] {
             assert_eq!(decode_vote(encode_vote(&vote)), Ok(vote));
         }

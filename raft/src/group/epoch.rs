@@ -23,11 +23,11 @@ use openraft::storage::{RaftLogStorage, RaftLogStorageExt};
 use tokio::sync::watch;
 
 use super::log::LogStore;
-use super::open::{OpenError, accept_losses, cut_contradiction, load};
-use super::types::{Entry, LeaderId, LogId, Membership, Vote, log_id};
+use super::open::{OpenError, accept_losses, load, truncate_conflicting_tail};
+use super::types::{LeaderId, LogId, Membership, RaftLogEntry, Vote, log_id};
 use super::{Group, GroupDeps, members, peer_logs, wire};
-use crate::machine::{Machine, MachineKind, Skip};
-use crate::planted::{Bug, planted};
+use crate::machine::{Machine, MachineKind, RecoverySkip};
+use crate::planted::{PlantedBug, planted};
 use crate::types::{GroupId, NodeId};
 
 /// The bit at which the epoch begins in a term.
@@ -50,7 +50,9 @@ fn first_term(epoch: u64) -> u64 {
 pub(super) fn skip_numbers(machine: &mut Machine, before: Option<LogId>, entry: LogId) {
     let before = before.map_or(0, |id| of_term(*id.leader_id));
     let after = of_term(*entry.leader_id);
-    if let Some(skip) = Skip::between(before, after).filter(|_| !planted(Bug::NumbersReused)) {
+    if let Some(skip) =
+        RecoverySkip::between(before, after).filter(|_| !planted(PlantedBug::NumbersReused))
+    {
         machine.skip_numbers(skip);
     }
 }
@@ -71,19 +73,19 @@ pub(crate) fn superseding(error: &io::Error) -> Option<u64> {
 }
 
 /// Publishes a later epoch to [`Group::superseded`].
-pub(super) fn note(superseded: &watch::Sender<u64>, epoch: u64) {
+pub(super) fn note_superseded(superseded: &watch::Sender<u64>, epoch: u64) {
     superseded.send_if_modified(|known| {
-        let is_news = epoch > *known;
+        let is_later = epoch > *known;
         *known = epoch.max(*known);
-        is_news
+        is_later
     });
 }
 
 impl Group {
     /// Records the group's epoch as another node reports it. A later epoch supersedes this replica.
-    pub fn heard_of_epoch(&self, epoch: u64) {
+    pub fn note_epoch(&self, epoch: u64) {
         if self.epoch().is_some_and(|own| own < epoch) {
-            note(&self.superseded, epoch);
+            note_superseded(&self.superseded, epoch);
         }
     }
 
@@ -95,8 +97,8 @@ impl Group {
         };
         let applied = self.replica.view(|s| s.applied.map(|id| *id.leader_id));
         let is_new = vote == 0 && last.is_none() && applied.is_none();
-        let told = (!is_new).then(|| of_term(vote.max(applied.unwrap_or(0))));
-        told.max(self.opened_in)
+        let current = (!is_new).then(|| of_term(vote.max(applied.unwrap_or(0))));
+        current.max(self.opened_in)
     }
 
     /// Rejects a term of another epoch. A later epoch also supersedes this replica.
@@ -112,7 +114,7 @@ impl Group {
             return Ok(());
         };
         if theirs > own {
-            note(&self.superseded, theirs);
+            note_superseded(&self.superseded, theirs);
         }
         let group = self.id;
         Err(io::Error::other(OtherEpoch { group, own, theirs }))
@@ -136,14 +138,14 @@ impl Group {
 
 /// The end of a replica's log and its vote, as they are on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct OnDisk {
+pub struct LogOnDisk {
     /// Index of the last entry, and its term.
     pub last: (u64, u64),
     /// The term of the vote.
     pub vote: u64,
 }
 
-impl OnDisk {
+impl LogOnDisk {
     /// The higher of the last entry's term and the vote's term.
     pub fn term(&self) -> u64 {
         self.last.1.max(self.vote)
@@ -161,10 +163,10 @@ impl OnDisk {
 }
 
 /// Reads a group's log from disk; `None` if it has none.
-pub(crate) async fn on_disk(deps: &GroupDeps, id: GroupId) -> io::Result<Option<OnDisk>> {
+pub(crate) async fn on_disk(deps: &GroupDeps, id: GroupId) -> io::Result<Option<LogOnDisk>> {
     let log = deps.wal.group(id);
     let (vote, last, _) = deps.env.io.run(move || peer_logs::end(&log)).await??;
-    Ok(last.map(|last| OnDisk { last: (last.index, *last.leader_id), vote }))
+    Ok(last.map(|last| LogOnDisk { last: (last.index, *last.leader_id), vote }))
 }
 
 /// Durably starts an epoch with this closed replica as the only member. The call is safe to retry.
@@ -185,18 +187,18 @@ pub(crate) async fn begin(
         if let Some(applied) = replica.and_then(|replica| replica.view(|s| s.applied)) {
             log.purge(applied).await?;
         } else if !founders.is_empty() {
-            members::begin(&mut log, founders).await?;
+            members::append_first_entry(&mut log, founders).await?;
         }
     }
     let Some(had) = on_disk(deps, id).await? else {
-        return Err(nothing(id, "no log"));
+        return Err(missing_data_error(id, "no log"));
     };
     if had.has_begun(epoch) {
         return Ok(());
     }
-    let me = deps.peers.me();
+    let node_id = deps.peers.node_id();
     let log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
-    let mut log = log.watched(deps.env.probe.clone());
+    let mut log = log.with_probe(deps.env.probe.clone());
     if of_term(had.last.1) < epoch {
         accept_losses(deps, kind, &mut log, epoch).await.map_err(|error| match error {
             OpenError::NoState(_) => io::ErrorKind::StorageFull.into(),
@@ -207,19 +209,19 @@ pub(crate) async fn begin(
         let applied = applied.and_then(|replica| replica.view(|s| s.applied));
         let mut last = log.get_log_state().await?.last_log_id.map_or(0, |last| last.index);
         if let Some(applied) = applied {
-            cut_contradiction(&mut log, &applied).await.map_err(io::Error::other)?;
+            truncate_conflicting_tail(&mut log, &applied).await.map_err(io::Error::other)?;
             if applied.index > last {
                 log.purge(applied).await?;
             }
             last = log.get_log_state().await?.last_log_id.map_or(last, |last| last.index);
             last = last.max(applied.index);
         }
-        log.blocking_append([first_entry([me].into(), epoch, last + 1)]).await?;
+        log.blocking_append([first_entry([node_id].into(), epoch, last + 1)]).await?;
     }
     // The new epoch skips the numbers that a lost end may have issued.
     log.wal().end_doubt()?;
     // The vote comes last, so that a log without the entry never seems to be in the new epoch.
-    save_first_vote(&mut log, me, epoch).await?;
+    save_first_vote(&mut log, node_id, epoch).await?;
     tracing::warn!(group = %id, epoch, from = had.last.0 + 1, "this replica continues as the only member in a new epoch");
     Ok(())
 }
@@ -237,18 +239,19 @@ pub(crate) async fn begin_restored(
     let mut log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
     let mut last = 0;
     if header.is_empty() {
-        members::begin(&mut log, &voters).await?;
+        members::append_first_entry(&mut log, &voters).await?;
     } else {
-        let applied = wire::header_from(&header, deps.env.level)?.0.last_log_id;
+        let applied = wire::decode_header(&header, deps.env.level)?.0.last_log_id;
         let applied = applied.filter(|applied| of_term(*applied.leader_id) < epoch);
-        let applied = applied.ok_or_else(|| nothing(id, "no state of an earlier epoch"))?;
+        let applied =
+            applied.ok_or_else(|| missing_data_error(id, "no state of an earlier epoch"))?;
         let committed = deps.checkpointer.commit(id, header, kind).await;
         committed.map_err(io::Error::other)?;
         log.purge(applied).await?;
         last = applied.index;
     }
     log.blocking_append([first_entry(voters, epoch, last + 1)]).await?;
-    save_first_vote(&mut log, deps.peers.me(), epoch).await
+    save_first_vote(&mut log, deps.peers.node_id(), epoch).await
 }
 
 /// Writes the missing vote if a crash interrupted the start of an epoch after its first entry.
@@ -257,29 +260,29 @@ pub(super) async fn finish(
     log: &mut LogStore,
     last: Option<&LogId>,
     vote: Option<&Vote>,
-    me: NodeId,
+    node_id: NodeId,
 ) -> io::Result<bool> {
     let of_log = last.map_or(0, |last| of_term(*last.leader_id));
     let of_vote = vote.map_or(0, |vote| of_term(vote.leader_id.term));
     if of_log > of_vote {
-        save_first_vote(log, me, of_log).await?;
+        save_first_vote(log, node_id, of_log).await?;
     }
     Ok(of_log > of_vote)
 }
 
-async fn save_first_vote(log: &mut LogStore, me: NodeId, epoch: u64) -> io::Result<()> {
-    let leader_id = LeaderId { term: first_term(epoch), voted_for: me };
+async fn save_first_vote(log: &mut LogStore, node_id: NodeId, epoch: u64) -> io::Result<()> {
+    let leader_id = LeaderId { term: first_term(epoch), voted_for: node_id };
     let committed = false;
     log.save_vote(&Vote { leader_id, committed }).await
 }
 
-fn nothing(id: GroupId, what: &str) -> io::Error {
+fn missing_data_error(id: GroupId, what: &str) -> io::Error {
     let reason = format!("{id} has {what} here that it could go on from");
     io::Error::new(io::ErrorKind::NotFound, reason)
 }
 
-fn first_entry(members: BTreeSet<NodeId>, epoch: u64, index: u64) -> Entry {
+fn first_entry(members: BTreeSet<NodeId>, epoch: u64, index: u64) -> RaftLogEntry {
     let membership = Membership::new_with_defaults(vec![members.clone()], members);
     let id = log_id(first_term(epoch), index);
-    Entry::new(id, EntryPayload::Membership(membership))
+    RaftLogEntry::new(id, EntryPayload::Membership(membership))
 }

@@ -17,20 +17,20 @@ use crate::types::NodeId;
 
 /// The acknowledgements of one group's followers. Times are [`crate::env::Uptime`].
 #[derive(Default)]
-pub(super) struct LeaderLease(Mutex<Acknowledged>);
+pub(super) struct LeaderLease(Mutex<Acknowledgements>);
 
 #[derive(Default)]
-struct Acknowledged {
+struct Acknowledgements {
     term: u64,
     /// The send time of the latest request that each follower has answered.
     sent: BTreeMap<NodeId, Duration>,
     matched: BTreeMap<NodeId, Matched>,
-    granted: BTreeMap<NodeId, Granted>,
+    granted: BTreeMap<NodeId, FollowerGrant>,
 }
 
 /// A follower's lease grant to this leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Granted {
+pub(super) struct FollowerGrant {
     /// The liveness epoch of the follower's node.
     pub(super) epoch: u64,
     /// The number of entries that the follower knows to be committed.
@@ -47,11 +47,11 @@ struct Matched {
 
 /// The finding that a follower lacks an entry that it had acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Lost {
+pub(super) struct LostEntries {
     /// The index of the last entry that the follower acknowledged.
     pub(super) had: u64,
     /// Whether this is the first report of the loss.
-    pub(super) is_news: bool,
+    pub(super) is_first_report: bool,
 }
 
 impl LeaderLease {
@@ -59,7 +59,7 @@ impl LeaderLease {
     pub(super) fn record(&self, term: u64, follower: NodeId, sent: Duration) {
         let mut known = self.0.lock();
         if term > known.term {
-            *known = Acknowledged { term, ..Acknowledged::default() };
+            *known = Acknowledgements { term, ..Acknowledgements::default() };
         }
         if term == known.term {
             let latest = known.sent.entry(follower).or_default();
@@ -68,7 +68,7 @@ impl LeaderLease {
     }
 
     /// Records a follower's grant, unless it is for another term.
-    pub(super) fn record_grant(&self, term: u64, follower: NodeId, granted: Granted) {
+    pub(super) fn record_grant(&self, term: u64, follower: NodeId, granted: FollowerGrant) {
         let mut known = self.0.lock();
         if term == known.term {
             known.granted.insert(follower, granted);
@@ -76,7 +76,7 @@ impl LeaderLease {
     }
 
     /// A follower's latest grant, of any epoch.
-    pub(super) fn granted(&self, term: u64, follower: NodeId) -> Option<Granted> {
+    pub(super) fn granted(&self, term: u64, follower: NodeId) -> Option<FollowerGrant> {
         let known = self.0.lock();
         let granted = known.granted.get(&follower).copied();
         granted.filter(|_| known.term == term)
@@ -95,7 +95,7 @@ impl LeaderLease {
     }
 
     /// Records that a follower has everything up to `index`.
-    pub(super) fn matches(&self, term: u64, follower: NodeId, index: u64) {
+    pub(super) fn record_match(&self, term: u64, follower: NodeId, index: u64) {
         let mut known = self.0.lock();
         if term == known.term {
             let last = known.matched.entry(follower).or_default();
@@ -107,22 +107,27 @@ impl LeaderLease {
     }
 
     /// Whether a follower has acknowledged an entry, and not lost it since.
-    pub(super) fn has(&self, term: u64, follower: NodeId, index: u64) -> bool {
+    pub(super) fn has_acknowledged(&self, term: u64, follower: NodeId, index: u64) -> bool {
         let known = self.0.lock();
         let matched = known.matched.get(&follower);
         term == known.term && matched.is_some_and(|last| !last.is_lost && index <= last.index)
     }
 
     /// Records that a follower lacks an entry. Returns the loss if it had acknowledged it.
-    pub(super) fn lacks(&self, term: u64, follower: NodeId, index: u64) -> Option<Lost> {
+    pub(super) fn record_missing(
+        &self,
+        term: u64,
+        follower: NodeId,
+        index: u64,
+    ) -> Option<LostEntries> {
         let mut known = self.0.lock();
         if term != known.term {
             return None;
         }
         let last = known.matched.get_mut(&follower)?;
-        let (had, is_news) = (last.index, !last.is_lost);
+        let (had, is_first_report) = (last.index, !last.is_lost);
         last.is_lost |= index <= had;
-        (index <= had).then_some(Lost { had, is_news })
+        (index <= had).then_some(LostEntries { had, is_first_report })
     }
 
     /// Returns the latest time at which a majority of each voter set is known to have followed this
@@ -131,14 +136,14 @@ impl LeaderLease {
     pub(super) fn followed_since(
         &self,
         term: u64,
-        me: NodeId,
+        node_id: NodeId,
         voters: &[BTreeSet<NodeId>],
         now: Duration,
         renewed: impl Fn(NodeId, u64) -> Option<Duration>,
     ) -> Option<Duration> {
         let known = self.0.lock();
         let of = |node: &NodeId| {
-            if *node == me {
+            if *node == node_id {
                 return Some(now);
             }
             let granted = known.granted.get(node);
@@ -171,28 +176,28 @@ mod tests {
         Duration::from_secs(seconds)
     }
 
-    fn unpledged(_: NodeId, _: u64) -> Option<Duration> {
+    fn never_renewed(_: NodeId, _: u64) -> Option<Duration> {
         None
     }
 
     #[test]
-    fn a_follower_that_lacks_the_commit_index_loses_only_its_own_pledge() {
+    fn a_follower_that_lacks_the_commit_index_loses_only_its_own_grant() {
         let acks = LeaderLease::default();
         for (node, committed) in [(2, 4), (3, 5)] {
             acks.record(3, NodeId(node), at(10));
-            acks.record_grant(3, NodeId(node), Granted { epoch: 8, committed });
+            acks.record_grant(3, NodeId(node), FollowerGrant { epoch: 8, committed });
         }
         acks.forget_grants_before(5);
         assert_eq!([2, 3].map(|node| acks.granted(3, NodeId(node)).is_some()), [false, true]);
     }
 
     #[test]
-    fn a_pledge_counts_for_as_long_as_its_epoch_is_renewed() {
+    fn a_grant_counts_while_its_epoch_is_renewed() {
         let acks = LeaderLease::default();
         let of_epoch = |epoch| move |_, granted| (granted == epoch).then_some(at(70));
         let since = |epoch| acks.followed_since(3, ME, &[set(&[1, 2, 3])], NOW, of_epoch(epoch));
         acks.record(3, NodeId(2), at(10));
-        let granted = |epoch| Granted { epoch, committed: 5 };
+        let granted = |epoch| FollowerGrant { epoch, committed: 5 };
         acks.record_grant(3, NodeId(2), granted(8));
         assert_eq!((since(8), since(9)), (Some(at(70)), Some(at(10))));
         acks.record_grant(2, NodeId(2), granted(9));
@@ -209,9 +214,9 @@ mod tests {
     }
 
     #[test]
-    fn it_is_a_majority_that_counts() {
+    fn the_lease_needs_a_majority() {
         let acks = LeaderLease::default();
-        let since = |nodes: &[u64]| acks.followed_since(3, ME, &[set(nodes)], NOW, unpledged);
+        let since = |nodes: &[u64]| acks.followed_since(3, ME, &[set(nodes)], NOW, never_renewed);
         assert_eq!(since(&[1]), Some(NOW));
         assert_eq!(since(&[1, 2, 3]), None);
         acks.record(3, NodeId(2), at(10));
@@ -232,40 +237,40 @@ mod tests {
         acks.record(3, NodeId(4), at(20));
         acks.record(3, NodeId(5), at(10));
         let joint = [set(&[1, 2, 3]), set(&[1, 4, 5])];
-        assert_eq!(acks.followed_since(3, ME, &joint, NOW, unpledged), Some(at(20)));
+        assert_eq!(acks.followed_since(3, ME, &joint, NOW, never_renewed), Some(at(20)));
         let joint = [set(&[1, 2, 3]), set(&[1, 6, 7])];
-        assert_eq!(acks.followed_since(3, ME, &joint, NOW, unpledged), None);
+        assert_eq!(acks.followed_since(3, ME, &joint, NOW, never_renewed), None);
     }
 
     #[test]
-    fn a_follower_that_lost_what_it_had_is_news_once() {
+    fn a_lost_entry_is_reported_once() {
         let acks = LeaderLease::default();
         acks.record(3, NodeId(2), at(1));
-        assert_eq!(acks.lacks(3, NodeId(2), 7), None);
-        acks.matches(3, NodeId(2), 9);
-        acks.matches(3, NodeId(2), 8);
+        assert_eq!(acks.record_missing(3, NodeId(2), 7), None);
+        acks.record_match(3, NodeId(2), 9);
+        acks.record_match(3, NodeId(2), 8);
         // Lacking an entry that was never acknowledged is not a loss.
-        assert_eq!(acks.lacks(3, NodeId(2), 10), None);
-        assert_eq!(acks.lacks(2, NodeId(2), 9), None);
-        assert_eq!(acks.lacks(3, NodeId(3), 9), None);
-        let lost = |had, is_news| Some(Lost { had, is_news });
-        assert_eq!(acks.lacks(3, NodeId(2), 9), lost(9, true));
+        assert_eq!(acks.record_missing(3, NodeId(2), 10), None);
+        assert_eq!(acks.record_missing(2, NodeId(2), 9), None);
+        assert_eq!(acks.record_missing(3, NodeId(3), 9), None);
+        let lost = |had, is_first_report| Some(LostEntries { had, is_first_report });
+        assert_eq!(acks.record_missing(3, NodeId(2), 9), lost(9, true));
         // openraft searches backwards for the follower's last entry.
-        assert_eq!(acks.lacks(3, NodeId(2), 9), lost(9, false));
-        assert_eq!(acks.lacks(3, NodeId(2), 4), lost(9, false));
-        acks.matches(3, NodeId(2), 3);
-        assert_eq!(acks.lacks(3, NodeId(2), 4), None);
-        assert_eq!(acks.lacks(3, NodeId(2), 2), lost(3, true));
+        assert_eq!(acks.record_missing(3, NodeId(2), 9), lost(9, false));
+        assert_eq!(acks.record_missing(3, NodeId(2), 4), lost(9, false));
+        acks.record_match(3, NodeId(2), 3);
+        assert_eq!(acks.record_missing(3, NodeId(2), 4), None);
+        assert_eq!(acks.record_missing(3, NodeId(2), 2), lost(3, true));
         // A new term discards all acknowledgements.
-        acks.matches(3, NodeId(2), 9);
+        acks.record_match(3, NodeId(2), 9);
         acks.record(4, NodeId(2), at(2));
-        assert_eq!(acks.lacks(4, NodeId(2), 9), None);
+        assert_eq!(acks.record_missing(4, NodeId(2), 9), None);
     }
 
     #[test]
-    fn answers_count_by_when_their_request_left_and_for_their_term() {
+    fn replies_count_from_their_send_time_and_only_in_their_term() {
         let acks = LeaderLease::default();
-        let since = |term| acks.followed_since(term, ME, &[set(&[1, 2])], NOW, unpledged);
+        let since = |term| acks.followed_since(term, ME, &[set(&[1, 2])], NOW, never_renewed);
         acks.record(3, NodeId(2), at(10));
         // Late replies to earlier requests, or from an earlier term, do not move the lease.
         acks.record(3, NodeId(2), at(5));

@@ -17,7 +17,7 @@ use openraft::{ReadPolicy, ServerState};
 use tokio::time::Instant;
 
 use super::{Group, ProposeError, types};
-use crate::planted::{Bug, planted};
+use crate::planted::{PlantedBug, planted};
 use crate::types::NodeId;
 
 /// After this long without a reply, another round of heartbeats is sent.
@@ -43,7 +43,7 @@ impl Group {
             term: metrics.vote.leader_id.term,
             leader: metrics.current_leader,
             leads: metrics.state == ServerState::Leader
-                && metrics.current_leader == Some(self.me)
+                && metrics.current_leader == Some(self.node_id)
                 && !self.replica.has_ended(),
         }
     }
@@ -83,7 +83,7 @@ impl Group {
     /// Whether this node leads and has applied an entry of its own term, and so everything that
     /// earlier leaders acknowledged.
     pub fn is_ready_leader(&self) -> bool {
-        self.elected_term().is_some_and(|term| self.has_all_of(term))
+        self.elected_term().is_some_and(|term| self.has_applied_term(term))
     }
 
     /// The term in which this node was elected, unless it has heard of a later one.
@@ -92,7 +92,7 @@ impl Group {
         let vote = metrics.vote;
         // A replica that led before it was opened still has the vote of that term.
         let is_leader = metrics.state == ServerState::Leader;
-        let leads = is_leader && vote.committed && vote.leader_id.voted_for == self.me;
+        let leads = is_leader && vote.committed && vote.leader_id.voted_for == self.node_id;
         leads.then_some(vote.leader_id.term)
     }
 
@@ -103,15 +103,15 @@ impl Group {
         if self.is_parking.load(Ordering::Acquire) {
             return None;
         }
-        if self.followed_for(term).is_some_and(|age| age < self.lease) {
+        if self.lease_age(term).is_some_and(|age| age < self.lease) {
             return Some(true);
         }
-        let needs_others = self.raft.voter_ids().any(|node| node != self.me);
+        let needs_others = self.raft.voter_ids().any(|node| node != self.node_id);
         needs_others.then_some(false)
     }
 
     /// Whether the last applied entry is of `term`, and the replica is still running.
-    fn has_all_of(&self, term: u64) -> bool {
+    fn has_applied_term(&self, term: u64) -> bool {
         let applied_term = self.replica.view(|s| s.applied.map(|id| *id.leader_id));
         applied_term == Some(term) && !self.replica.has_ended()
     }
@@ -122,19 +122,19 @@ impl Group {
         let Some(term) = self.elected_term() else {
             return false;
         };
-        if !self.has_all_of(term) {
+        if !self.has_applied_term(term) {
             return false;
         }
-        if planted(Bug::StaleRead) {
+        if planted(PlantedBug::StaleRead) {
             return true;
         }
-        let has_given_up = self.given_up.load(Ordering::Acquire) == term;
-        let age = self.followed_for(term);
+        let has_given_up = self.transferred_term.load(Ordering::Acquire) == term;
+        let age = self.lease_age(term);
         !has_given_up && age.is_some_and(|age| age < self.lease)
     }
 
     /// The age of the latest request that a majority answered in this term.
-    fn followed_for(&self, term: u64) -> Option<Duration> {
+    fn lease_age(&self, term: u64) -> Option<Duration> {
         let now = self.deps.env.uptime.uptime();
         let metrics = self.metrics.borrow_watched();
         let voters = metrics.membership_config.membership().get_joint_config();
@@ -142,7 +142,7 @@ impl Group {
         // count.
         let liveness = (!self.grant.is_voting()).then_some(&self.deps.liveness);
         let renewed = |node, epoch| liveness?.renewed(node, epoch);
-        let since = self.acks.followed_since(term, self.me, voters, now, renewed)?;
+        let since = self.acks.followed_since(term, self.node_id, voters, now, renewed)?;
         Some(now.saturating_sub(since))
     }
 
@@ -163,12 +163,12 @@ impl Group {
     ///
     /// # Errors
     /// If the replica has stopped.
-    pub async fn hand_over(&self, to: NodeId) -> Result<(), ProposeError> {
+    pub async fn transfer_leadership(&self, to: NodeId) -> Result<(), ProposeError> {
         let term = self.leadership().term;
         let now = Instant::now();
         {
-            let mut asked = self.handed_over.lock();
-            let is_again = self.given_up.fetch_max(term, Ordering::AcqRel) == term;
+            let mut asked = self.last_transfer.lock();
+            let is_again = self.transferred_term.fetch_max(term, Ordering::AcqRel) == term;
             let last = asked.filter(|last| is_again && now.duration_since(*last) < 2 * self.lease);
             if last.is_some() {
                 return Ok(());
@@ -177,7 +177,7 @@ impl Group {
         }
         self.await_successor();
         let asked = self.raft.trigger().transfer_leader(to).await;
-        self.dirty_flag.note();
+        self.dirty_flag.mark();
         asked.map_err(|_| ProposeError::Stopped)
     }
 
@@ -195,7 +195,7 @@ impl Group {
         };
         self.has_had_election.store(true, Ordering::Release);
         let asked = self.raft.trigger().elect(true).await;
-        self.dirty_flag.note();
+        self.dirty_flag.mark();
         asked.map_err(|_| ProposeError::Stopped)
     }
 
@@ -228,7 +228,7 @@ impl Group {
                 let seen = self.leadership();
                 // The stored vote names the leader of the last term, which may be gone.
                 let is_known =
-                    seen.term > self.opened_term || self.has_heard.load(Ordering::Relaxed);
+                    seen.term > self.opened_term || self.has_heard_leader.load(Ordering::Relaxed);
                 let follows = !seen.leads && seen.leader.is_some() && is_known;
                 // A new leader has no lease until a majority has its first entry. Each command
                 // would have to wait for that.
@@ -297,7 +297,7 @@ impl Group {
     /// # Errors
     /// [`ProposeError::NotLeader`] with the leader, if known; [`ProposeError::Stopped`] if the
     /// replica stops before.
-    pub async fn confirmed(&self) -> Result<(), ProposeError> {
+    pub async fn confirm_leadership(&self) -> Result<(), ProposeError> {
         let index = self.read_index().await?;
         self.wait_applied(index).await
     }

@@ -15,12 +15,12 @@ use openraft::storage::{IOFlushed, LogState, RaftLogStorage};
 use openraft::{OptionalSend, RaftLogReader};
 use tokio::sync::oneshot;
 
-use super::entry::{Entry, LogId, decode_entry, decode_log_id};
-use crate::env::Io;
+use super::entry::{LogId, RaftLogEntry, decode_entry, decode_log_id};
+use crate::env::IoPool;
 use crate::group::entry::{Vote, decode_vote, encode_entry, encode_log_id, encode_vote};
 use crate::group::types::TypeConfig;
-use crate::planted::{Bug, planted};
-use crate::probe::{EntryMark, Probe};
+use crate::planted::{PlantedBug, planted};
+use crate::probe::{EntryMark, ReplicaProbe};
 use crate::types::LogIndex;
 use crate::wal::{GroupLog, WalError};
 
@@ -31,19 +31,19 @@ const READ_BYTES_MAX: usize = 1024 * 1024;
 #[derive(Clone)]
 pub struct LogStore {
     log: GroupLog,
-    io: Io,
-    probe: Option<Arc<dyn Probe>>,
+    io: IoPool,
+    probe: Option<Arc<dyn ReplicaProbe>>,
 }
 
 impl LogStore {
     /// Wraps a group's part of the WAL. Entries that have left the WAL's cache are read through
     /// `io`.
-    pub fn new(log: GroupLog, io: Io) -> LogStore {
+    pub fn new(log: GroupLog, io: IoPool) -> LogStore {
         LogStore { log, io, probe: None }
     }
 
     /// Attaches the probe through which the simulation observes the log.
-    pub(super) fn watched(self, probe: Option<Arc<dyn Probe>>) -> LogStore {
+    pub(super) fn with_probe(self, probe: Option<Arc<dyn ReplicaProbe>>) -> LogStore {
         LogStore { probe, ..self }
     }
 
@@ -59,7 +59,7 @@ impl LogStore {
     }
 
     /// Truncates everything after `last`, or the whole log.
-    pub(super) fn cut_after(&self, last: Option<LogIndex>) -> io::Result<()> {
+    pub(super) fn truncate(&self, last: Option<LogIndex>) -> io::Result<()> {
         if let Some(probe) = &self.probe {
             probe.truncated(self.log.id(), last);
         }
@@ -74,7 +74,12 @@ impl LogStore {
         }
     }
 
-    async fn entries(&self, start: u64, end: u64, max_bytes: usize) -> io::Result<Vec<Entry>> {
+    async fn entries(
+        &self,
+        start: u64,
+        end: u64,
+        max_bytes: usize,
+    ) -> io::Result<Vec<RaftLogEntry>> {
         let run = match self.log.read_from_memory(start..end, max_bytes) {
             Some(run) => run,
             None => {
@@ -170,7 +175,8 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         };
         let hint = decode_log_id(hint)?;
         let purged = self.last_purged()?;
-        if planted(Bug::HintAhead) || purged.is_some_and(|purged| hint.index <= purged.index) {
+        if planted(PlantedBug::HintAhead) || purged.is_some_and(|purged| hint.index <= purged.index)
+        {
             return Ok(Some(hint));
         }
         let named = self.entries(hint.index, hint.index + 1, usize::MAX).await?.pop();
@@ -187,7 +193,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         callback: IOFlushed<TypeConfig>,
     ) -> Result<(), io::Error>
     where
-        I: IntoIterator<Item = Entry> + OptionalSend,
+        I: IntoIterator<Item = RaftLogEntry> + OptionalSend,
         I::IntoIter: OptionalSend,
     {
         let mut first = None;
@@ -217,7 +223,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
             }
             callback.io_completed(result.map_err(io::Error::from));
         };
-        if planted(Bug::AckBeforeWrite) {
+        if planted(PlantedBug::AckBeforeWrite) {
             self.log.append(LogIndex(first), bodies, Box::new(drop))?;
             answer(Ok(()));
             return Ok(());
@@ -226,7 +232,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     }
 
     async fn truncate_after(&mut self, last_log_id: Option<LogId>) -> Result<(), io::Error> {
-        self.cut_after(last_log_id.map(|last| LogIndex(last.index())))
+        self.truncate(last_log_id.map(|last| LogIndex(last.index())))
     }
 
     async fn purge(&mut self, log_id: LogId) -> Result<(), io::Error> {
@@ -253,7 +259,7 @@ impl RaftLogReader<TypeConfig> for LogStore {
     async fn try_get_log_entries<RB: RangeBounds<u64> + Clone + Debug + OptionalSend>(
         &mut self,
         range: RB,
-    ) -> Result<Vec<Entry>, io::Error> {
+    ) -> Result<Vec<RaftLogEntry>, io::Error> {
         let (start, end) = bounds(&range);
         self.entries(start, end, usize::MAX).await
     }
@@ -263,7 +269,7 @@ impl RaftLogReader<TypeConfig> for LogStore {
     async fn entries_stream<RB: RangeBounds<u64> + Clone + Debug + OptionalSend>(
         &mut self,
         range: RB,
-    ) -> impl Stream<Item = Result<Entry, io::Error>> + OptionalSend {
+    ) -> impl Stream<Item = Result<RaftLogEntry, io::Error>> + OptionalSend {
         let (start, end) = bounds(&range);
         let state = (self.clone(), start, Vec::new().into_iter());
         stream::try_unfold(state, move |(store, next, mut piece)| async move {
@@ -290,7 +296,7 @@ impl RaftLogReader<TypeConfig> for LogStore {
         &mut self,
         start: u64,
         end: u64,
-    ) -> Result<Vec<Entry>, io::Error> {
+    ) -> Result<Vec<RaftLogEntry>, io::Error> {
         self.entries(start, end, READ_BYTES_MAX).await
     }
 }

@@ -21,7 +21,7 @@ const DISK_BYTES_MAX: u64 = 4 << 20;
 
 /// How urgently the WAL needs the space of a group's oldest entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Pressure {
+pub(crate) enum LogPressure {
     None,
     /// The disk is nearly full.
     Disk,
@@ -38,8 +38,8 @@ impl Group {
     /// # Errors
     /// If the replica has stopped.
     pub async fn checkpoint(&self) -> Result<(), ProposeError> {
-        let has_news = *self.replica.applied().borrow() > self.replica.checkpointed();
-        if !has_news || self.replica.is_checkpointing() || !self.replica.may_have_space() {
+        let has_changes = *self.replica.applied().borrow() > self.replica.checkpointed();
+        if !has_changes || self.replica.is_checkpointing() || !self.replica.may_have_space() {
             return Ok(());
         }
         self.replica.note_role(!self.leadership().leads);
@@ -74,14 +74,14 @@ impl Group {
         let senders = self.replica.senders();
         if !is_critical
             && self.leadership().leads
-            && let Some(needed) = senders.needs()
+            && let Some(needed) = senders.first_needed()
         {
             first = first.min(LogIndex(needed));
         }
         if first.0 <= self.log.range().start {
             return Ok(());
         }
-        if senders.log_begins(first.0) {
+        if senders.drop_before(first.0) {
             tracing::warn!(group = %self.id, "the log cannot keep the entries that follow a snapshot in transfer");
         }
         // At the start, the state may be ahead of its checkpoint, and openraft regards that state
@@ -119,7 +119,7 @@ impl Group {
     pub(crate) async fn limit_log(
         &self,
         checkpoint_bytes: u64,
-        pressure: Pressure,
+        pressure: LogPressure,
     ) -> Result<(), ProposeError> {
         self.tick_senders();
         if self.keeps_uploaded_blocks() {
@@ -127,10 +127,10 @@ impl Group {
         }
         let is_requested = self.backpressure.take_purge_request();
         let pressure = match (is_requested, pressure) {
-            (true, Pressure::None | Pressure::Disk) => Pressure::Some,
+            (true, LogPressure::None | LogPressure::Disk) => LogPressure::Some,
             _ => pressure,
         };
-        if pressure == Pressure::Disk {
+        if pressure == LogPressure::Disk {
             self.purge_checkpointed(0, false).await?;
             if self.uncovered_bytes() > DISK_BYTES_MAX {
                 self.checkpoint().await?;
@@ -138,16 +138,16 @@ impl Group {
             return Ok(());
         }
         let policy = self.log_policy();
-        if pressure != Pressure::None {
+        if pressure != LogPressure::None {
             // Bulk data keeps the WAL at its budget. If it purged everything, a follower that was
             // restarting just then would need a snapshot.
             let keep_bytes = match pressure {
-                Pressure::Some if policy.is_bulk && !is_requested => {
+                LogPressure::Some if policy.is_bulk && !is_requested => {
                     self.log.bytes_before(LogIndex(self.replica.checkpointed())) / 4 * 3
                 }
                 _ => 0,
             };
-            self.purge_checkpointed(keep_bytes, pressure == Pressure::Critical).await?;
+            self.purge_checkpointed(keep_bytes, pressure == LogPressure::Critical).await?;
             return self.checkpoint().await;
         }
         if policy.wants_checkpoint {

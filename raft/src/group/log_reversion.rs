@@ -11,14 +11,14 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use parking_lot::Mutex;
 
 use super::RaftHandle;
-use super::leader_lease::Lost;
+use super::leader_lease::LostEntries;
 use crate::types::{GroupId, NodeId};
 
 /// Counts followers that lost entries, in all groups that this node led.
 #[derive(Clone, Default)]
-pub(crate) struct Reversions(Arc<AtomicU64>);
+pub(crate) struct ReversionCounter(Arc<AtomicU64>);
 
-impl Reversions {
+impl ReversionCounter {
     pub(crate) fn count(&self) -> u64 {
         self.0.load(Ordering::Relaxed)
     }
@@ -26,16 +26,16 @@ impl Reversions {
 
 /// Restarts replication to the followers of one group that have lost entries.
 #[derive(Default)]
-pub(super) struct Repair {
+pub(super) struct ReversionHandler {
     /// Set only while the replica is open. openraft owns the connections that own this value, so a
     /// permanent handle would form a reference cycle.
     raft: Mutex<Option<RaftHandle>>,
-    reversions: Reversions,
+    reversions: ReversionCounter,
 }
 
-impl Repair {
-    pub(super) fn new(reversions: Reversions) -> Repair {
-        Repair { raft: Mutex::default(), reversions }
+impl ReversionHandler {
+    pub(super) fn new(reversions: ReversionCounter) -> ReversionHandler {
+        ReversionHandler { raft: Mutex::default(), reversions }
     }
 
     /// Stores the handle, once openraft has started.
@@ -50,8 +50,14 @@ impl Repair {
 
     /// Handles a reply that shows a follower to lack an acknowledged entry. Returns once openraft
     /// permits the reversion, so each such reply must pass through here before openraft sees it.
-    pub(super) async fn found(&self, group: GroupId, follower: NodeId, lost: Lost, lacks: u64) {
-        if lost.is_news {
+    pub(super) async fn handle_loss(
+        &self,
+        group: GroupId,
+        follower: NodeId,
+        lost: LostEntries,
+        lacks: u64,
+    ) {
+        if lost.is_first_report {
             self.reversions.0.fetch_add(1, Ordering::Relaxed);
             tracing::error!(%group, node = %follower, had = lost.had, lacks,
                 "a follower has lost log entries that it had acknowledged; do not trust its disk");

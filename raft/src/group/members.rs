@@ -16,10 +16,10 @@ use openraft::{ChangeMembers, EmptyNode, EntryPayload};
 use super::Group;
 use super::log::LogStore;
 use super::proposer::with_lease;
-use super::types::{Entry, Membership, log_id};
+use super::types::{Membership, RaftLogEntry, log_id};
 use crate::types::NodeId;
 
-type Changes = ChangeMembers<NodeId, EmptyNode>;
+type MemberChanges = ChangeMembers<NodeId, EmptyNode>;
 
 impl Group {
     /// Voters and learners, as this replica knows them.
@@ -39,12 +39,12 @@ impl Group {
     pub(super) fn may_lead(&self) -> bool {
         let metrics = self.raft.server_metrics();
         let committed = metrics.borrow_watched().committed_membership_config.clone();
-        self.votes() || committed.voter_ids().any(|id| id == self.me)
+        self.is_voter() || committed.voter_ids().any(|id| id == self.node_id)
     }
 
     /// Whether this replica is a voter, as far as it knows.
-    pub fn votes(&self) -> bool {
-        self.raft.voter_ids().any(|id| id == self.me)
+    pub fn is_voter(&self) -> bool {
+        self.raft.voter_ids().any(|id| id == self.node_id)
     }
 
     /// The members, if all are voters and no membership change is in progress.
@@ -91,7 +91,7 @@ impl Group {
         self.change(ChangeMembers::RemoveNodes(nodes), false).await
     }
 
-    async fn change(&self, changes: Changes, retain: bool) -> Result<(), String> {
+    async fn change(&self, changes: MemberChanges, retain: bool) -> Result<(), String> {
         let changed = with_lease(&self.raft, |raft| {
             let changes = changes.clone();
             async move { raft.change_membership(changes, retain).await }
@@ -101,7 +101,7 @@ impl Group {
 }
 
 /// How a node starts a replica for which it has no data.
-pub enum Origin {
+pub enum ReplicaOrigin {
     /// The node is one of the group's initial members.
     Bootstrap(InitialMembers),
     /// The group is moving to this node. The node may have had a replica before, and has forgotten
@@ -122,14 +122,17 @@ pub struct InitialMembers {
 }
 
 /// The entry that each member of a new group begins its log with.
-fn first_entry(members: &BTreeSet<NodeId>) -> Entry {
+fn first_entry(members: &BTreeSet<NodeId>) -> RaftLogEntry {
     let voters = vec![members.clone()];
     let membership = Membership::new_with_defaults(voters, members.clone());
-    Entry::new(log_id(0, 0), EntryPayload::Membership(membership))
+    RaftLogEntry::new(log_id(0, 0), EntryPayload::Membership(membership))
 }
 
 /// Appends the first entry, without waiting for the disk. That is safe, because any vote follows
 /// the entry in the WAL, and counts only once both are durable.
-pub(super) async fn begin(log: &mut LogStore, members: &BTreeSet<NodeId>) -> io::Result<()> {
+pub(super) async fn append_first_entry(
+    log: &mut LogStore,
+    members: &BTreeSet<NodeId>,
+) -> io::Result<()> {
     log.append([first_entry(members)], IOFlushed::noop()).await
 }

@@ -66,10 +66,10 @@ use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use crate::machine::{FromFiles, Machine, MachineKind, Reply};
+use crate::machine::{FromFiles, Machine, MachineKind, MachineReply};
 use crate::node_liveness::LeaseGrant;
 use crate::peers::pb;
-use crate::quarantine::{Broken, Cause};
+use crate::quarantine::{QuarantineCause, ReplicaFailure};
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::GroupLog;
 
@@ -109,36 +109,36 @@ mod wakes;
 mod wire;
 
 use backpressure::Backpressure;
-pub use backpressure::Growth;
-pub(crate) use damage::Doubts;
-pub use damage::{Damage, Loss};
+pub use backpressure::GrowthDecision;
+pub(crate) use damage::LogDoubts;
+pub use damage::{ReplicaDamage, ReplicaLoss};
 use dirty::DirtyFlag;
 pub(crate) use dirty::DirtyGroups;
 use leader_lease::LeaderLease;
 pub use leadership::Leadership;
-pub(crate) use log_compaction::Pressure;
-use log_reversion::Repair;
-pub(crate) use log_reversion::Reversions;
-pub use members::{InitialMembers, Origin};
-pub(crate) use open::{Closed, GroupDeps, assess, open};
-pub use open::{OpenError, Timing};
+pub(crate) use log_compaction::LogPressure;
+pub(crate) use log_reversion::ReversionCounter;
+use log_reversion::ReversionHandler;
+pub use members::{InitialMembers, ReplicaOrigin};
+pub(crate) use open::{CloseReason, GroupDeps, assess_losses, open};
+pub use open::{OpenError, RaftTiming};
 pub use park::LastEntry;
 pub(crate) use park::last_parked;
 pub(crate) use payloads::closed_payloads;
-pub(crate) use peer_logs::{Others, describe};
-pub use progress::{Follower, Progress};
-pub(crate) use proposer::InFlight;
-pub use proposer::{COMMAND_BYTES_MAX, Load, Proposals};
-pub(crate) use quiescence::Role;
-pub use replica::Replica;
-pub use shortages::{FreeSpace, Shortage, Shortages};
-pub(crate) use snapshot::Fetches;
-use state_machine::StateMachine;
-pub use tiering::{Bucket, DamagedObject, TierHealth};
+pub(crate) use peer_logs::{PeerReplicas, describe_log};
+pub use progress::{FollowerProgress, ReplicaProgress};
+pub(crate) use proposer::NodeBatchCounters;
+pub use proposer::{COMMAND_BYTES_MAX, ProposalStats, ProposerLoad};
+pub(crate) use quiescence::ReplicaRole;
+pub use replica::LocalReplica;
+pub use shortages::{FreeSpace, NodeShortage, NodeShortages};
+pub(crate) use snapshot::SnapshotFetches;
+use state_machine::StateMachineAdapter;
+pub use tiering::{DamagedObject, TierHealth, TierReader};
 use types::TypeConfig;
-pub(crate) use updated::{Unseen, Updated};
-pub use verify::{Pass, Verification};
-pub(crate) use wakes::{WakeListener, Wakes, Woken};
+pub(crate) use updated::{PendingUpdates, UpdatedGroups};
+pub use verify::{VerificationPass, VerificationStatus};
+pub(crate) use wakes::{WakeDispatcher, WakeListener, WokenGroups};
 
 /// The memory for the tasks, channels and openraft state of a newly opened replica. In a
 /// measurement, 3,000 shards with one tiny record took 154 KiB each.
@@ -149,21 +149,21 @@ const ENTRY_BYTES: u64 = 384;
 /// The full size of openraft's queues (`benches/replica_memory.rs`).
 const QUEUES_BYTES: u64 = 1_536 << 10;
 
-type RaftHandle = openraft::Raft<TypeConfig, StateMachine>;
+type RaftHandle = openraft::Raft<TypeConfig, StateMachineAdapter>;
 /// A receiver that always has openraft's latest metrics.
-type Metrics = WatchReceiverOf<TypeConfig, RaftMetrics<TypeConfig>>;
+type MetricsReceiver = WatchReceiverOf<TypeConfig, RaftMetrics<TypeConfig>>;
 
 /// Returns commands that a leader puts before its next batch: see [`crate::groups::Groups::open`].
-pub type Prelude = dyn Fn(&Machine) -> Vec<Bytes> + Send + Sync;
+pub type BatchPrelude = dyn Fn(&Machine) -> Vec<Bytes> + Send + Sync;
 
 /// This node's replica of one group.
 pub struct Group {
     id: GroupId,
     kind: MachineKind,
-    me: NodeId,
+    node_id: NodeId,
     lease: Duration,
     acks: Arc<LeaderLease>,
-    repair: Arc<Repair>,
+    reversion_handler: Arc<ReversionHandler>,
     backpressure: Arc<Backpressure>,
     /// The uptime until which this replica honours a lease that it granted before its restart.
     restart_lease_until: Option<Duration>,
@@ -171,7 +171,7 @@ pub struct Group {
     /// When this replica last heard from a leader, voted or opened, in milliseconds of uptime.
     heard_ms: AtomicU64,
     /// Whether this replica has heard from a leader since it opened.
-    has_heard: AtomicBool,
+    has_heard_leader: AtomicBool,
     /// Notified when `has_heard_leader` is set.
     first_heard: Notify,
     /// Whether this replica has campaigned, or was asked for its vote, since it opened.
@@ -181,19 +181,19 @@ pub struct Group {
     /// The term of this replica's vote when it opened.
     opened_term: u64,
     /// The last term in which this node began a leadership transfer.
-    given_up: Arc<AtomicU64>,
+    transferred_term: Arc<AtomicU64>,
     /// Since when followers have lacked the commit index of the last entry.
     unsent_commit: network::UnsentCommit,
     /// When a client used the group here, in milliseconds of uptime.
     used_ms: AtomicU64,
     /// When this node last began a leadership transfer.
-    handed_over: Mutex<Option<Instant>>,
+    last_transfer: Mutex<Option<Instant>>,
     last_upload: Mutex<tiering::LastUpload>,
     dirty_flag: Arc<DirtyFlag>,
     raft: RaftHandle,
     /// The receiver is kept, because creating one costs more than reading it.
-    metrics: Metrics,
-    replica: Arc<Replica>,
+    metrics: MetricsReceiver,
+    replica: Arc<LocalReplica>,
     log: GroupLog,
     proposer: proposer::Proposer,
     deps: GroupDeps,
@@ -217,8 +217,8 @@ impl Group {
     }
 
     /// The node of this replica.
-    pub fn me(&self) -> NodeId {
-        self.me
+    pub fn node_id(&self) -> NodeId {
+        self.node_id
     }
 
     /// The kind of its state machine.
@@ -227,7 +227,7 @@ impl Group {
     }
 
     /// This node's copy of the state.
-    pub fn replica(&self) -> &Arc<Replica> {
+    pub fn replica(&self) -> &Arc<LocalReplica> {
         &self.replica
     }
 
@@ -236,12 +236,12 @@ impl Group {
     pub fn propose(
         &self,
         command: Bytes,
-    ) -> impl Future<Output = Result<Reply, ProposeError>> + Send + use<> {
+    ) -> impl Future<Output = Result<MachineReply, ProposeError>> + Send + use<> {
         self.proposer.propose(command)
     }
 
     /// Counts the batches that this replica has proposed since it opened.
-    pub fn load(&self) -> Load {
+    pub fn load(&self) -> ProposerLoad {
         self.proposer.load()
     }
 
@@ -271,7 +271,7 @@ impl Group {
         if let Some(read) = found.remote() {
             self.read_remote(read).await?;
         }
-        if found.has_all() {
+        if found.has_all_data() {
             return found.read().map_err(|_| ProposeError::Stopped);
         }
         let io = &self.deps.env.io;
@@ -282,27 +282,27 @@ impl Group {
     }
 
     /// The result of comparing this replica's state with its leader's.
-    pub fn verification(&self) -> Verification {
+    pub fn verification(&self) -> VerificationStatus {
         self.replica.ledger().status()
     }
 
     /// Waits until [`Group::verification`] satisfies `condition`.
     pub async fn wait_for_verification(
         &self,
-        is_so: impl Fn(&Verification) -> bool,
-    ) -> Verification {
-        self.replica.ledger().wait_for_status(is_so).await
+        condition: impl Fn(&VerificationStatus) -> bool,
+    ) -> VerificationStatus {
+        self.replica.ledger().wait_for_status(condition).await
     }
 
     /// Frees the state of a replica that was shut down. Later readers see an empty machine.
     pub(crate) fn drop_state(&self) {
-        state_machine::discard(&self.deps.env.io, self.replica.take_machine());
+        state_machine::drop_in_background(&self.deps.env.io, self.replica.take_machine());
     }
 
     /// Ends the replica's tasks.
     pub async fn shutdown(&self) {
         self.closing.cancel();
-        self.repair.close();
+        self.reversion_handler.close();
         if let Err(error) = self.raft.shutdown().await {
             tracing::warn!(group = %self.id, %error, "the replica's task had failed");
         }
@@ -321,19 +321,25 @@ impl Group {
     }
 
     /// The replica's fault, if it has one.
-    pub fn fault(&self) -> Option<Fault> {
+    pub fn fault(&self) -> Option<ReplicaFault> {
         if let Some(broken) = self.replica.broken() {
-            return Some(Fault::Broken(broken.clone()));
+            return Some(ReplicaFault::Broken(broken.clone()));
         }
         let metrics = self.metrics.borrow_watched();
         match &metrics.running_state {
-            Err(Fatal::Panicked) => Some(Fault::task_ended("its Raft task has panicked")),
+            Err(Fatal::Panicked) => Some(ReplicaFault::task_ended("its Raft task has panicked")),
             Err(fault) if !self.log.damaged().is_empty() => {
                 let reason = format!("its log is damaged: {fault}");
-                Some(Fault::Broken(Broken { cause: Cause::Damage, index: None, reason }))
+                Some(ReplicaFault::Broken(ReplicaFailure {
+                    cause: QuarantineCause::Damage,
+                    index: None,
+                    reason,
+                }))
             }
-            Err(fault) => Some(Fault::Storage(fault.to_string())),
-            Ok(()) if self.replica.has_ended() => Some(Fault::task_ended("its task has ended")),
+            Err(fault) => Some(ReplicaFault::Storage(fault.to_string())),
+            Ok(()) if self.replica.has_ended() => {
+                Some(ReplicaFault::task_ended("its task has ended"))
+            }
             Ok(()) => None,
         }
     }
@@ -357,22 +363,26 @@ impl Drop for Group {
     /// Drops the handle that openraft's own connections hold, because openraft ends only with its
     /// last handle.
     fn drop(&mut self) {
-        self.repair.close();
+        self.reversion_handler.close();
     }
 }
 
 /// The reason why a replica stopped, or must stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fault {
+pub enum ReplicaFault {
     /// Only this group is affected: its replica is quarantined, and the node continues.
-    Broken(Broken),
+    Broken(ReplicaFailure),
     /// The log or the store has failed: the node must stop.
     Storage(String),
 }
 
-impl Fault {
-    fn task_ended(reason: &str) -> Fault {
-        Fault::Broken(Broken { cause: Cause::Entry, index: None, reason: reason.to_owned() })
+impl ReplicaFault {
+    fn task_ended(reason: &str) -> ReplicaFault {
+        ReplicaFault::Broken(ReplicaFailure {
+            cause: QuarantineCause::Entry,
+            index: None,
+            reason: reason.to_owned(),
+        })
     }
 }
 

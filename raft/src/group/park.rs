@@ -32,8 +32,11 @@ pub struct LastEntry {
 impl LastEntry {
     /// Returns the last entry that a snapshot includes, or `None` if its header is invalid or above
     /// `level`.
-    pub fn of_header(header: &[u8], level: crate::feature_level::Level) -> Option<LastEntry> {
-        let id = super::wire::header_from(header, level).ok()?.0.last_log_id?;
+    pub fn of_header(
+        header: &[u8],
+        level: crate::feature_level::FeatureLevel,
+    ) -> Option<LastEntry> {
+        let id = super::wire::decode_header(header, level).ok()?.0.last_log_id?;
         let (index, term) = (id.index, *id.leader_id);
         Some(LastEntry { index, term })
     }
@@ -42,20 +45,20 @@ impl LastEntry {
 impl Group {
     /// Returns the last entry if the replica is ready to park. Then all entries are applied and
     /// checkpointed, and the machine has no pending work.
-    pub(crate) fn at_rest(&self) -> Option<LastEntry> {
+    pub(crate) fn ready_to_park(&self) -> Option<LastEntry> {
         let last = self.last_if_applied()?;
         (self.replica.checkpointed() == last.index + 1).then_some(last)
     }
 
     /// Like `ready_to_park`, but starts a checkpoint if only that is missing.
-    pub(crate) async fn rest(&self) -> Option<LastEntry> {
+    pub(crate) async fn prepare_to_park(&self) -> Option<LastEntry> {
         self.last_if_applied()?;
         self.backpressure.note_parking();
-        if self.at_rest().is_none() {
+        if self.ready_to_park().is_none() {
             // The fault check finds a stopped replica.
             let _ = self.checkpoint().await;
         }
-        self.at_rest()
+        self.ready_to_park()
     }
 
     fn last_if_applied(&self) -> Option<LastEntry> {
@@ -125,7 +128,7 @@ impl Group {
         if !are_sent {
             self.acks.forget_grants(None);
         }
-        self.dirty_flag.note();
+        self.dirty_flag.mark();
     }
 
     /// Closes the replica, and marks its log as parked with the summary `messages`. Returns false,

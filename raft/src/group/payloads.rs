@@ -13,13 +13,13 @@ use futures::stream::{FuturesUnordered, Stream};
 use tonic::Status;
 
 use super::entry::decode_log_id;
-use super::peer_logs::WANTED_MAX;
+use super::peer_logs::REQUESTED_MAX;
 use super::{Group, GroupDeps, epoch, wire};
 use crate::machine::row::numbered_key;
-use crate::machine::{Machine, MessageRow, Position, RowValue, tables};
+use crate::machine::{Machine, MessageRow, RowValue, SlicePosition, tables};
 use crate::peers::pb;
-use crate::peers::snapshot::Connection;
-use crate::store::ANSWER_BYTES;
+use crate::peers::snapshot::SnapshotClient;
+use crate::store::RESPONSE_BYTES;
 use crate::types::{GroupId, NodeId};
 
 /// The timeout for a peer's copy. The peer may have to open its replica first.
@@ -44,7 +44,7 @@ impl Group {
         request: pb::PayloadRequest,
     ) -> Result<pb::PayloadReply, Status> {
         let before = self.applied_epoch();
-        let rows = request.numbers.iter().take(WANTED_MAX).map(|number| self.payload(*number));
+        let rows = request.numbers.iter().take(REQUESTED_MAX).map(|number| self.payload(*number));
         let rows = rows.collect::<Result<Vec<_>, _>>()?;
         if [before, self.applied_epoch()] != [request.epoch; 2] {
             return Err(other_epoch());
@@ -53,7 +53,7 @@ impl Group {
             let mut bytes = 0;
             let records = rows.into_iter().map_while(|row| {
                 let record =
-                    (bytes < ANSWER_BYTES).then(|| row?.record().ok())?.unwrap_or_default();
+                    (bytes < RESPONSE_BYTES).then(|| row?.record().ok())?.unwrap_or_default();
                 bytes += record.len();
                 Some(Bytes::from(record))
             });
@@ -85,14 +85,14 @@ impl Group {
             group: self.id.0,
             cluster: self.deps.peers.cluster(),
             to: node.0,
-            from: self.me.0,
+            from: self.node_id.0,
             numbers: vec![number],
             epoch: self.applied_epoch(),
         };
-        if node == self.me {
+        if node == self.node_id {
             return self.serve_payloads(request).await;
         }
-        Connection::to(&self.deps.peers, node).await?.read_payloads(request).await
+        SnapshotClient::to(&self.deps.peers, node).await?.read_payloads(request).await
     }
 
     fn applied_epoch(&self) -> u64 {
@@ -106,10 +106,11 @@ pub(crate) async fn closed_payloads(
     mut request: pb::PayloadRequest,
 ) -> Result<pb::PayloadReply, Status> {
     let id = GroupId(request.group);
-    request.numbers.truncate(WANTED_MAX);
-    let (header, records) = deps.checkpointer.remains(&deps.env, id, request.numbers).await?;
+    request.numbers.truncate(REQUESTED_MAX);
+    let (header, records) =
+        deps.checkpointer.read_surviving_payloads(&deps.env, id, request.numbers).await?;
     let applied = match (header, deps.wal.find(id).and_then(|log| log.purged())) {
-        (Some(header), _) => wire::header_from(&header, deps.env.level)?.0.last_log_id,
+        (Some(header), _) => wire::decode_header(&header, deps.env.level)?.0.last_log_id,
         (None, Some((_, purged))) => Some(decode_log_id(purged).map_err(io::Error::from)?),
         (None, None) => None,
     };
@@ -123,7 +124,7 @@ pub(crate) async fn closed_payloads(
 /// be waiting for it.
 async fn paced(deps: &GroupDeps, records: Vec<Bytes>) -> pb::PayloadReply {
     if records.len() > 1 {
-        deps.throttle.pass(records.iter().map(Bytes::len).sum()).await;
+        deps.throttle.acquire(records.iter().map(Bytes::len).sum()).await;
     }
     pb::PayloadReply { records }
 }
@@ -134,8 +135,8 @@ fn other_epoch() -> Status {
 
 fn find(machine: &Machine, number: u64) -> Option<MessageRow> {
     let key = numbered_key(tables::MESSAGES, number);
-    let mut rows =
-        (1..=TABLES_MAX).flat_map(|table| machine.slice(Position { table, next: number }, 1).0);
+    let mut rows = (1..=TABLES_MAX)
+        .flat_map(|table| machine.slice(SlicePosition { table, next: number }, 1).0);
     match rows.find(|row| row.key == key)?.value {
         RowValue::Message(row) => Some(row),
         RowValue::Encoded(value) => MessageRow::from_encoded(value).ok(),

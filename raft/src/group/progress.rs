@@ -14,7 +14,7 @@ use crate::types::NodeId;
 
 /// The extent of a replica's log, and how much of it is applied and checkpointed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Progress {
+pub struct ReplicaProgress {
     /// Index after the last log entry.
     pub last: u64,
     /// Index after the last applied entry.
@@ -41,25 +41,25 @@ impl Group {
 
     /// Returns how long ago each other replica last answered, if it ever did. The list is empty
     /// unless this node leads.
-    pub fn heard(&self) -> Vec<(NodeId, Option<Duration>)> {
+    pub fn last_contacts(&self) -> Vec<(NodeId, Option<Duration>)> {
         let metrics = self.metrics.borrow_watched();
         let Some(heartbeat) = &metrics.heartbeat else {
             return Vec::new();
         };
         let term = metrics.current_term;
         // openraft lists the leader too, with the time of its own last heartbeat.
-        let others = heartbeat.iter().filter(|(node, _)| **node != self.me);
+        let others = heartbeat.iter().filter(|(node, _)| **node != self.node_id);
         let heard = others.map(|(node, at)| {
             let answered = at.as_ref().map(|at| at.elapsed());
-            (*node, latest(answered, self.heard_by_node(term, *node)))
+            (*node, min_age(answered, self.node_heartbeat_age(term, *node)))
         });
         heard.collect()
     }
 
     /// Returns this replica's position in its log.
-    pub fn progress(&self) -> Progress {
+    pub fn progress(&self) -> ReplicaProgress {
         let metrics = self.metrics.borrow_watched();
-        Progress {
+        ReplicaProgress {
             last: metrics.last_log_index.map_or(0, |i| i + 1),
             applied: *self.replica.applied().borrow(),
             checkpointed: self.replica.checkpointed(),
@@ -90,7 +90,7 @@ impl Group {
     }
 
     /// Returns the progress of the other replicas. The list is empty unless this node leads.
-    pub fn followers(&self) -> Vec<Follower> {
+    pub fn followers(&self) -> Vec<FollowerProgress> {
         let metrics = self.metrics.borrow_watched();
         let (Some(replication), Some(heartbeat)) = (&metrics.replication, &metrics.heartbeat)
         else {
@@ -99,23 +99,23 @@ impl Group {
         let last = metrics.last_log_index.map_or(0, |index| index + 1);
         let membership = metrics.membership_config.membership();
         let voters: Vec<NodeId> = membership.voter_ids().collect();
-        let others = replication.iter().filter(|(node, _)| **node != self.me);
+        let others = replication.iter().filter(|(node, _)| **node != self.node_id);
         let heard = |node| {
             let answered = heartbeat.get(&node).copied().flatten().map(|at| at.elapsed());
-            latest(answered, self.heard_by_node(metrics.current_term, node))
+            min_age(answered, self.node_heartbeat_age(metrics.current_term, node))
         };
-        let followers = others.map(|(node, matched)| Follower {
+        let followers = others.map(|(node, matched)| FollowerProgress {
             node: *node,
             votes: voters.contains(node),
             lag: matched.as_ref().map(|matched| last.saturating_sub(matched.index + 1)),
-            heard: heard(*node),
+            last_contact: heard(*node),
         });
         followers.collect()
     }
 
     /// Returns the age of the last node heartbeat that a follower's node has answered, if the
     /// follower's lease grant is still valid.
-    fn heard_by_node(&self, term: u64, node: NodeId) -> Option<Duration> {
+    fn node_heartbeat_age(&self, term: u64, node: NodeId) -> Option<Duration> {
         let granted = self.acks.granted(term, node)?;
         let sent = self.deps.liveness.renewed(node, granted.epoch)?;
         Some(self.deps.env.uptime.uptime().saturating_sub(sent))
@@ -123,14 +123,14 @@ impl Group {
 
     /// Returns the time of the latest request for a snapshot chunk and the id of its transfer, if
     /// one is running.
-    pub fn last_asked_for_state(&self) -> Option<(tokio::time::Instant, u64)> {
+    pub fn last_snapshot_request(&self) -> Option<(tokio::time::Instant, u64)> {
         self.replica.senders().used()
     }
 }
 
 /// Another replica as the leader sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Follower {
+pub struct FollowerProgress {
     /// The follower's node.
     pub node: NodeId,
     /// Whether the follower is a voter, and not a learner.
@@ -139,10 +139,10 @@ pub struct Follower {
     pub lag: Option<u64>,
     /// The age of the last request that it acknowledged; unknown until its first reply. Node
     /// heartbeats count too.
-    pub heard: Option<Duration>,
+    pub last_contact: Option<Duration>,
 }
 
 /// Returns the smaller of two ages, or the one that is known.
-pub(super) fn latest(one: Option<Duration>, other: Option<Duration>) -> Option<Duration> {
+pub(super) fn min_age(one: Option<Duration>, other: Option<Duration>) -> Option<Duration> {
     one.into_iter().chain(other).min()
 }

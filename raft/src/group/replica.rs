@@ -13,69 +13,69 @@ use parking_lot::{Mutex, MutexGuard, RwLock};
 use tokio::sync::{Semaphore, watch};
 use tokio::time::Instant;
 
-use super::changes::Unwritten;
+use super::changes::UnwrittenChanges;
 use super::clock_skew::SkewedClock;
 use super::snapshot::SnapshotSenders;
 use super::types::{LogId, SnapshotMeta, StoredMembership};
-use super::updated::Flag;
+use super::updated::UpdateFlag;
 use super::verify::SLICES_MAX;
-use super::verify::ledger::Ledger;
-use crate::env::{Backoff, Io};
+use super::verify::ledger::VerificationLedger;
+use crate::env::{Backoff, IoPool};
 use crate::group::ProposeError;
 use crate::machine::{Machine, MachineKind};
-use crate::quarantine::{Broken, Cause, guarded};
-use crate::store::{StoreError, read_repaired};
+use crate::quarantine::{QuarantineCause, ReplicaFailure, catch_panic};
+use crate::store::{CheckpointError, read_repaired};
 
 /// The backoff after checkpoints that failed for lack of space.
 const NO_SPACE: Backoff = Backoff::new(Duration::from_secs(10), Duration::from_secs(160));
 
 /// The state of one replica, shared between openraft and the tasks that read it.
-pub struct Replica {
-    state: RwLock<State>,
+pub struct LocalReplica {
+    state: RwLock<LocalState>,
     applied: watch::Sender<u64>,
     /// The number of applied entries when the replica opened.
     opened_with: u64,
     checkpointed: AtomicU64,
-    checkpoints_under_way: AtomicUsize,
+    running_checkpoints: AtomicUsize,
     /// The end of the pause after a checkpoint found no space, and the machine's size at that time.
     no_space_until: Mutex<Option<(Instant, u64)>>,
-    no_space_times: AtomicU32,
+    no_space_failures: AtomicU32,
     lacks_good_copy: AtomicBool,
     /// Whether this node was a follower when it last started a checkpoint.
     follows: AtomicBool,
-    unwritten: Mutex<Unwritten>,
+    unwritten: Mutex<UnwrittenChanges>,
     has_ended: AtomicBool,
-    broken: OnceLock<Broken>,
-    updated: OnceLock<Arc<Flag>>,
-    pace: SkewedClock,
+    broken: OnceLock<ReplicaFailure>,
+    updated: OnceLock<Arc<UpdateFlag>>,
+    skewed_clock: SkewedClock,
     senders: SnapshotSenders,
-    ledger: Ledger,
+    ledger: VerificationLedger,
     slices: Arc<Semaphore>,
 }
 
-pub(super) struct State {
+pub(super) struct LocalState {
     pub(super) machine: Machine,
     pub(super) applied: Option<LogId>,
     pub(super) membership: StoredMembership,
 }
 
-impl State {
+impl LocalState {
     pub(super) fn meta(&self) -> SnapshotMeta {
         SnapshotMeta { last_log_id: self.applied, last_membership: self.membership.clone() }
     }
 }
 
-impl Replica {
+impl LocalReplica {
     /// A replica that has applied nothing.
-    pub(super) fn empty(kind: MachineKind) -> Replica {
-        Replica::with(Machine::new(kind), SnapshotMeta::default())
+    pub(super) fn empty(kind: MachineKind) -> LocalReplica {
+        LocalReplica::with(Machine::new(kind), SnapshotMeta::default())
     }
 
     /// A replica with the state of a checkpoint.
-    pub(super) fn with(machine: Machine, meta: SnapshotMeta) -> Replica {
+    pub(super) fn with(machine: Machine, meta: SnapshotMeta) -> LocalReplica {
         let applied = next_index(&meta.last_log_id);
-        Replica {
-            state: RwLock::new(State {
+        LocalReplica {
+            state: RwLock::new(LocalState {
                 machine,
                 applied: meta.last_log_id,
                 membership: meta.last_membership,
@@ -83,18 +83,18 @@ impl Replica {
             applied: watch::Sender::new(applied),
             opened_with: applied,
             checkpointed: AtomicU64::new(applied),
-            checkpoints_under_way: AtomicUsize::new(0),
+            running_checkpoints: AtomicUsize::new(0),
             no_space_until: Mutex::new(None),
-            no_space_times: AtomicU32::new(0),
+            no_space_failures: AtomicU32::new(0),
             lacks_good_copy: AtomicBool::new(false),
             follows: AtomicBool::new(false),
             unwritten: Mutex::default(),
             has_ended: AtomicBool::new(false),
             broken: OnceLock::new(),
             updated: OnceLock::new(),
-            pace: SkewedClock::default(),
+            skewed_clock: SkewedClock::default(),
             senders: SnapshotSenders::default(),
-            ledger: Ledger::default(),
+            ledger: VerificationLedger::default(),
             slices: Arc::new(Semaphore::new(SLICES_MAX)),
         }
     }
@@ -104,12 +104,12 @@ impl Replica {
     /// If `read` panics, the replica stops. `read` is then called again on an empty machine, or on
     /// the unchanged machine in the case of the catalog.
     pub fn read<T>(&self, mut read: impl FnMut(&Machine) -> T) -> T {
-        match guarded(|| read(&self.state.read().machine)) {
+        match catch_panic(|| read(&self.state.read().machine)) {
             Ok(value) => value,
             Err(panic) => {
                 let index = self.view(|s| s.applied.map(|id| id.index));
-                self.break_off(
-                    Cause::Entry,
+                self.stop_with_fault(
+                    QuarantineCause::Entry,
                     index,
                     &format!("reading the state panicked: {panic}"),
                 );
@@ -134,7 +134,7 @@ impl Replica {
     }
 
     /// The comparison of this state with the leader's.
-    pub(super) fn ledger(&self) -> &Ledger {
+    pub(super) fn ledger(&self) -> &VerificationLedger {
         &self.ledger
     }
 
@@ -143,11 +143,11 @@ impl Replica {
         &self.slices
     }
 
-    pub(super) fn pace(&self) -> &SkewedClock {
-        &self.pace
+    pub(super) fn skewed_clock(&self) -> &SkewedClock {
+        &self.skewed_clock
     }
 
-    pub(super) fn view<T>(&self, read: impl FnOnce(&State) -> T) -> T {
+    pub(super) fn view<T>(&self, read: impl FnOnce(&LocalState) -> T) -> T {
         read(&self.state.read())
     }
 
@@ -159,9 +159,9 @@ impl Replica {
     pub(super) fn update<T>(
         &self,
         index: Option<u64>,
-        change: impl FnOnce(&mut State) -> T,
+        change: impl FnOnce(&mut LocalState) -> T,
     ) -> std::io::Result<T> {
-        let changed = guarded(|| {
+        let changed = catch_panic(|| {
             let mut state = self.state.write();
             // This is checked under the lock, because a replica that stops replaces its machine.
             (!self.has_ended()).then(|| change(&mut state))
@@ -172,14 +172,14 @@ impl Replica {
             Ok(None) => Err(std::io::Error::other("the replica has stopped")),
             Err(panic) => {
                 let reason = format!("the state machine panicked: {panic}");
-                self.break_off(Cause::Entry, index, &reason);
+                self.stop_with_fault(QuarantineCause::Entry, index, &reason);
                 Err(std::io::Error::other(reason))
             }
         }
     }
 
     /// Raises `flag` with each update from now on.
-    pub(super) fn report_updates(&self, flag: Arc<Flag>) {
+    pub(super) fn report_updates(&self, flag: Arc<UpdateFlag>) {
         self.updated.get_or_init(|| flag);
     }
 
@@ -191,7 +191,7 @@ impl Replica {
     }
 
     /// Publishes the applied index. Call it after [`LocalReplica::update`], outside the lock.
-    pub(super) fn announce(&self) {
+    pub(super) fn publish_applied(&self) {
         let now = self.view(|s| next_index(&s.applied));
         self.applied.send_if_modified(|known| std::mem::replace(known, now) != now);
     }
@@ -212,13 +212,15 @@ impl Replica {
     /// checksum cannot be decoded, the replica stops and is later rebuilt from a snapshot.
     pub(in crate::group) async fn read_files<T: Send + 'static>(
         &self,
-        io: &Io,
+        io: &IoPool,
         read: impl Fn() -> std::io::Result<T> + Send + 'static,
     ) -> Result<T, ProposeError> {
         match read_repaired(io, read).await {
             Ok(read) => Ok(read),
-            Err(StoreError::Unrepaired(_) | StoreError::Reading(_)) => Err(ProposeError::Busy),
-            Err(StoreError::Unreadable(reason)) => {
+            Err(CheckpointError::Unrepaired(_) | CheckpointError::Reading(_)) => {
+                Err(ProposeError::Busy)
+            }
+            Err(CheckpointError::Unreadable(reason)) => {
                 self.fail(&std::io::Error::other(reason));
                 Err(ProposeError::Stopped)
             }
@@ -241,8 +243,8 @@ impl Replica {
 
     /// Stops the replica because its files are unreadable.
     pub fn fail(&self, error: &std::io::Error) {
-        let broken = Broken {
-            cause: Cause::Files,
+        let broken = ReplicaFailure {
+            cause: QuarantineCause::Files,
             index: None,
             reason: format!("cannot read a message's payload: {error}"),
         };
@@ -254,7 +256,11 @@ impl Replica {
 
     /// Stops the replica, so that it fetches its lost payloads when it opens again.
     pub(crate) fn close_for_repair(&self, reason: &str) {
-        let broken = Broken { cause: Cause::Damage, index: None, reason: reason.to_owned() };
+        let broken = ReplicaFailure {
+            cause: QuarantineCause::Damage,
+            index: None,
+            reason: reason.to_owned(),
+        };
         if self.broken.set(broken).is_ok() {
             self.note_update();
         }
@@ -263,8 +269,13 @@ impl Replica {
     /// Stops the replica after its machine failed, possibly halfway through a change. A queue's
     /// state is dropped, and readers see an empty machine. The catalog's state stays, because an
     /// empty one would deny every queue; its node restarts instead.
-    pub(in crate::group) fn break_off(&self, cause: Cause, index: Option<u64>, reason: &str) {
-        let broken = Broken { cause, index, reason: reason.to_owned() };
+    pub(in crate::group) fn stop_with_fault(
+        &self,
+        cause: QuarantineCause,
+        index: Option<u64>,
+        reason: &str,
+    ) {
+        let broken = ReplicaFailure { cause, index, reason: reason.to_owned() };
         if self.broken.set(broken).is_ok() {
             tracing::error!(index, reason, "a replica's state machine has failed");
         }
@@ -291,7 +302,7 @@ impl Replica {
     }
 
     /// The reason why this replica failed, if it did.
-    pub(crate) fn broken(&self) -> Option<&Broken> {
+    pub(crate) fn broken(&self) -> Option<&ReplicaFailure> {
         self.broken.get()
     }
 
@@ -302,7 +313,7 @@ impl Replica {
 
     /// Pauses checkpoints after the disk was full, because each attempt writes a lot.
     pub(in crate::group) fn pause_for_space(&self) {
-        let times = self.no_space_times.fetch_add(1, Ordering::Relaxed);
+        let times = self.no_space_failures.fetch_add(1, Ordering::Relaxed);
         let pause = NO_SPACE.pause(times);
         let bytes = self.read(Machine::stored_bytes);
         *self.no_space_until.lock() = Some((Instant::now() + pause, bytes));
@@ -310,7 +321,7 @@ impl Replica {
 
     /// The changes that were taken for a checkpoint but not written. Only the checkpoint's writer
     /// uses them.
-    pub(in crate::group) fn unwritten(&self) -> MutexGuard<'_, Unwritten> {
+    pub(in crate::group) fn unwritten(&self) -> MutexGuard<'_, UnwrittenChanges> {
         self.unwritten.lock()
     }
 
@@ -335,17 +346,17 @@ impl Replica {
 
     /// Whether a checkpoint is being written.
     pub(in crate::group) fn is_checkpointing(&self) -> bool {
-        self.checkpoints_under_way.load(Ordering::Relaxed) > 0
+        self.running_checkpoints.load(Ordering::Relaxed) > 0
     }
 
     /// Whether a durable checkpoint has everything in `state`. Call it under the state's lock.
-    pub(in crate::group) fn is_checkpointed(&self, state: &State) -> bool {
+    pub(in crate::group) fn is_checkpointed(&self, state: &LocalState) -> bool {
         !self.is_checkpointing() && next_index(&state.applied) == self.checkpointed()
     }
 
     pub(in crate::group) fn set_checkpointed(&self, meta: &SnapshotMeta) {
-        *self.unwritten.lock() = Unwritten::Nothing;
-        self.no_space_times.store(0, Ordering::Relaxed);
+        *self.unwritten.lock() = UnwrittenChanges::Nothing;
+        self.no_space_failures.store(0, Ordering::Relaxed);
         self.checkpointed.fetch_max(next_index(&meta.last_log_id), Ordering::Relaxed);
     }
 }
@@ -355,17 +366,17 @@ fn next_index(last: &Option<LogId>) -> u64 {
 }
 
 /// Marks a checkpoint as in progress until this value is dropped.
-pub(in crate::group) struct Checkpointing(Arc<Replica>);
+pub(in crate::group) struct CheckpointGuard(Arc<LocalReplica>);
 
-impl Checkpointing {
-    pub(in crate::group) fn begin(replica: &Arc<Replica>) -> Checkpointing {
-        replica.checkpoints_under_way.fetch_add(1, Ordering::Relaxed);
-        Checkpointing(replica.clone())
+impl CheckpointGuard {
+    pub(in crate::group) fn begin(replica: &Arc<LocalReplica>) -> CheckpointGuard {
+        replica.running_checkpoints.fetch_add(1, Ordering::Relaxed);
+        CheckpointGuard(replica.clone())
     }
 }
 
-impl Drop for Checkpointing {
+impl Drop for CheckpointGuard {
     fn drop(&mut self) {
-        self.0.checkpoints_under_way.fetch_sub(1, Ordering::Relaxed);
+        self.0.running_checkpoints.fetch_sub(1, Ordering::Relaxed);
     }
 }

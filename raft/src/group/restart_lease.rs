@@ -8,13 +8,13 @@ use openraft::raft::VoteRequest;
 
 use super::Group;
 use super::types::TypeConfig;
-use crate::node_liveness::Ballot;
+use crate::node_liveness::BallotGuard;
 
 impl Group {
     /// Starts a vote, or returns `None` if this replica must reject the request. It must do so
     /// while it has granted a lease or leads with one, or if the candidate lacks an entry that this
     /// replica may have lost.
-    pub(super) fn begin_ballot(&self, request: &VoteRequest<TypeConfig>) -> Option<Ballot> {
+    pub(super) fn begin_ballot(&self, request: &VoteRequest<TypeConfig>) -> Option<BallotGuard> {
         if self.violates_restart_lease(request)
             || request.last_log_id < self.floor
             || (!request.leadership_transfer && self.leads_with_lease())
@@ -22,8 +22,8 @@ impl Group {
             return None;
         }
         let term = request.vote.leader_id.term;
-        let given_up = request.leadership_transfer.then(|| term.saturating_sub(1));
-        self.grant.begin_ballot(&self.deps.liveness, given_up)
+        let transferred_term = request.leadership_transfer.then(|| term.saturating_sub(1));
+        self.grant.begin_ballot(&self.deps.liveness, transferred_term)
     }
 
     /// Whether a vote would violate a lease from before the restart. The leader's chosen successor

@@ -13,7 +13,7 @@ use futures::FutureExt;
 use openraft::raft::{StreamAppendError, VoteResponse};
 use tonic::Status;
 
-use super::{Group, describe, epoch, wire};
+use super::{Group, describe_log, epoch, wire};
 use crate::env::BoxFuture;
 use crate::peers::pb::{self, frame::Body};
 use crate::peers::server::ReplicaService;
@@ -21,7 +21,7 @@ use crate::peers::server::ReplicaService;
 impl ReplicaService for Group {
     fn answer(self: Arc<Self>, message: Body) -> BoxFuture<'static, Body> {
         async move {
-            let is_question = matches!(message, Body::ReadIndex(_));
+            let is_query = matches!(message, Body::ReadIndex(_));
             let answer = match message {
                 Body::Append(append) => self.append(append).await,
                 // The rare calls are boxed, so that they do not enlarge the future of each append.
@@ -31,8 +31,8 @@ impl ReplicaService for Group {
                 Body::ReadIndex(_) => Ok(self.read_index_reply().boxed().await),
                 _ => Err(io::Error::new(io::ErrorKind::Unsupported, "unknown call")),
             };
-            if !is_question {
-                self.dirty_flag.note();
+            if !is_query {
+                self.dirty_flag.mark();
             }
             answer.unwrap_or_else(|error| {
                 Body::Failure(pb::Failure {
@@ -44,27 +44,27 @@ impl ReplicaService for Group {
         .boxed()
     }
 
-    fn give_payloads(
+    fn serve_payload_request(
         self: Arc<Self>,
         request: pb::PayloadRequest,
     ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>> {
         async move { self.serve_payloads(request).await }.boxed()
     }
 
-    fn give_log(
+    fn serve_log_request(
         self: Arc<Self>,
         request: pb::LogRequest,
     ) -> BoxFuture<'static, Result<pb::LogReply, Status>> {
         async move {
             let is_staying = !self.wants_to_close.load(Ordering::SeqCst);
             let is_in_service = is_staying && self.fault().is_none() && self.has_reached_floor();
-            let reply = describe(&self.deps, self.id, request.indexes).await?;
+            let reply = describe_log(&self.deps, self.id, request.indexes).await?;
             Ok(pb::LogReply { is_in_service, ..reply })
         }
         .boxed()
     }
 
-    fn take_offer(
+    fn handle_snapshot_offer(
         self: Arc<Self>,
         offer: pb::SnapshotOffer,
     ) -> BoxFuture<'static, Result<pb::SnapshotTaken, Status>> {
@@ -84,17 +84,17 @@ impl Group {
     async fn append(&self, append: pb::Append) -> io::Result<Body> {
         self.check_epoch(append.vote.as_ref().map(|vote| vote.term))?;
         let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
-        if bytes > 0 && !self.backpressure.log_takes(bytes) {
+        if bytes > 0 && !self.backpressure.log_has_space_for(bytes) {
             // A new leader probes with entries that this log has already. They take no space.
             let first = append.previous.as_ref().map_or(0, |previous| previous.index + 1);
             let known = self.log.range().end.saturating_sub(first) as usize;
             let new: usize = append.entries.iter().skip(known).map(|entry| entry.len()).sum();
-            if new > 0 && !self.backpressure.log_takes(new) {
+            if new > 0 && !self.backpressure.log_has_space_for(new) {
                 return Err(io::ErrorKind::StorageFull.into());
             }
         }
         let deferrable = append.deferrable;
-        let request = wire::append_from(append)?;
+        let request = wire::append_from_pb(append)?;
         let leader = request.vote.leader_id;
         let heartbeat = request.entries.is_empty().then(|| self.heartbeat()).flatten();
         if !request.entries.is_empty() {
@@ -106,12 +106,12 @@ impl Group {
         let result = response.into_stream_result(previous, last);
         if !matches!(result, Err(StreamAppendError::HigherVote(_))) {
             self.note_leader();
-            if !self.has_heard.swap(true, Ordering::Relaxed) {
+            if !self.has_heard_leader.swap(true, Ordering::Relaxed) {
                 self.first_heard.notify_waiters();
             }
         }
         let epoch = match (heartbeat, &result) {
-            (Some(heartbeat), Ok(_)) => self.follow(heartbeat, leader),
+            (Some(heartbeat), Ok(_)) => self.grant_lease(heartbeat, leader),
             _ => 0,
         };
         let size = self.backpressure.size_if_full();
@@ -119,13 +119,13 @@ impl Group {
             bytes_if_full: size.map(|size| size.stored_bytes),
             reply_bytes: size.map_or(0, |size| size.reply_bytes),
             log_end: size.map_or(0, |_| self.log.range().end),
-            ..wire::append_reply_to(&result, epoch, deferrable)
+            ..wire::append_reply_to_pb(&result, epoch, deferrable)
         }))
     }
 
     async fn vote(&self, ballot: pb::Ballot) -> io::Result<Body> {
         self.check_epoch(ballot.vote.as_ref().map(|vote| vote.term))?;
-        let request = wire::ballot_from(ballot)?;
+        let request = wire::ballot_from_pb(ballot)?;
         let Some(_ballot) = self.begin_ballot(&request) else {
             return Ok(self.rejection());
         };
@@ -137,29 +137,29 @@ impl Group {
         if response.vote_granted {
             self.note_leader();
         }
-        Ok(Body::BallotReply(wire::ballot_reply_to(&response)))
+        Ok(Body::BallotReply(wire::ballot_reply_to_pb(&response)))
     }
 
     async fn pre_vote(&self, ballot: pb::Ballot) -> io::Result<Body> {
         self.check_epoch(ballot.vote.as_ref().map(|vote| vote.term))?;
-        let request = wire::ballot_from(ballot)?;
+        let request = wire::ballot_from_pb(ballot)?;
         let Some(_ballot) = self.begin_ballot(&request) else {
             return Ok(self.rejection());
         };
         let response = self.raft.pre_vote(request).await.map_err(io::Error::other)?;
-        Ok(Body::BallotReply(wire::ballot_reply_to(&response)))
+        Ok(Body::BallotReply(wire::ballot_reply_to_pb(&response)))
     }
 
     fn rejection(&self) -> Body {
         let rejected = VoteResponse::new(self.current_vote(), None, false);
-        Body::BallotReply(wire::ballot_reply_to(&rejected))
+        Body::BallotReply(wire::ballot_reply_to_pb(&rejected))
     }
 
     async fn transfer(&self, transfer: pb::Transfer) -> io::Result<Body> {
         self.check_epoch(transfer.from.as_ref().map(|vote| vote.term))?;
-        let given_up = transfer.from.as_ref().map(|vote| vote.term);
-        let request = wire::transfer_from(transfer)?;
-        let Some(_ballot) = self.grant.begin_ballot(&self.deps.liveness, given_up) else {
+        let transferred_term = transfer.from.as_ref().map(|vote| vote.term);
+        let request = wire::transfer_from_pb(transfer)?;
+        let Some(_ballot) = self.grant.begin_ballot(&self.deps.liveness, transferred_term) else {
             // The request is stale: there is another leader.
             return Ok(Body::TransferReply(pb::TransferReply { accepted: false }));
         };

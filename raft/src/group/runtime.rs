@@ -24,9 +24,9 @@ pub fn seed_thread(seed: u64) {
 
 /// Delegates to openraft's tokio runtime, except for [`AsyncRuntime::thread_rng`].
 #[derive(Debug)]
-pub struct Runtime(TokioRuntime);
+pub struct SeededRuntime(TokioRuntime);
 
-impl AsyncRuntime for Runtime {
+impl AsyncRuntime for SeededRuntime {
     type JoinError = <TokioRuntime as AsyncRuntime>::JoinError;
     type JoinHandle<T: OptionalSend + 'static> = <TokioRuntime as AsyncRuntime>::JoinHandle<T>;
     type Sleep = <TokioRuntime as AsyncRuntime>::Sleep;
@@ -83,8 +83,8 @@ impl AsyncRuntime for Runtime {
         this
     }
 
-    fn new(threads: usize) -> Runtime {
-        Runtime(TokioRuntime::new(threads))
+    fn new(threads: usize) -> SeededRuntime {
+        SeededRuntime(TokioRuntime::new(threads))
     }
 
     fn block_on<F, T>(&mut self, future: F) -> T
@@ -103,7 +103,7 @@ mod tests {
     fn a_seeded_thread_draws_the_same_again() {
         let draw = || {
             seed_thread(7);
-            [(); 3].map(|()| rand::Rng::next_u64(&mut Runtime::thread_rng()))
+            [(); 3].map(|()| rand::Rng::next_u64(&mut SeededRuntime::thread_rng()))
         };
         let first = draw();
         assert_eq!(first, draw());

@@ -15,11 +15,11 @@ use tokio::time::Instant;
 use crate::types::{GroupId, NodeId};
 
 /// A report is dropped after this time, so that a removed node does not count forever.
-const FRESH: Duration = Duration::from_secs(5);
+const REPORT_LIFETIME: Duration = Duration::from_secs(5);
 
 /// The severity of a node's shortage.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Shortage {
+pub enum NodeShortage {
     /// The node is above a high watermark, so these groups of its largest resources must not grow
     /// there. Groups of bulk data are also listed once they have used their share of the disk.
     Largest(BTreeSet<GroupId>),
@@ -53,29 +53,29 @@ impl FreeSpace {
 
 /// The latest report of each node that is short of disk or memory. Clones share the table.
 #[derive(Clone, Default)]
-pub struct Shortages(Arc<Reports>);
+pub struct NodeShortages(Arc<ShortageTable>);
 
 #[derive(Default)]
-struct Reports {
-    nodes: RwLock<BTreeMap<NodeId, (Shortage, Instant)>>,
+struct ShortageTable {
+    nodes: RwLock<BTreeMap<NodeId, (NodeShortage, Instant)>>,
     /// Whether any node has a shortage. It lets a send skip the lock in the normal case.
     any: AtomicBool,
     free: RwLock<BTreeMap<NodeId, FreeSpace>>,
     snapshot_room: RwLock<Option<u64>>,
 }
 
-impl Shortages {
+impl NodeShortages {
     /// Records the shortage of this node or of a peer. `None` means that the node has space.
-    pub fn report(&self, node: NodeId, shortage: Option<Shortage>) {
+    pub fn report(&self, node: NodeId, shortage: Option<NodeShortage>) {
         let now = Instant::now();
-        let is_full = |shortage: &Shortage| matches!(shortage, Shortage::Full { .. });
+        let is_full = |shortage: &NodeShortage| matches!(shortage, NodeShortage::Full { .. });
         let after = shortage.as_ref().map(is_full);
         let mut nodes = self.0.nodes.write();
         let before = match shortage {
             Some(shortage) => nodes.insert(node, (shortage, now)),
             None => nodes.remove(&node),
         };
-        nodes.retain(|_, (_, at)| now.duration_since(*at) < FRESH);
+        nodes.retain(|_, (_, at)| now.duration_since(*at) < REPORT_LIFETIME);
         self.0.any.store(!nodes.is_empty(), Ordering::Relaxed);
         drop(nodes);
         match after {
@@ -89,7 +89,7 @@ impl Shortages {
     }
 
     /// The latest report of a node, if it is short of room.
-    pub fn of(&self, node: NodeId) -> Option<Shortage> {
+    pub fn of(&self, node: NodeId) -> Option<NodeShortage> {
         let nodes = self.0.nodes.read();
         nodes.get(&node).map(|(shortage, _)| shortage.clone())
     }
@@ -122,7 +122,7 @@ impl Shortages {
 
     /// Whether a group must not grow on a node, for a reason other than memory alone.
     pub fn lacks_room_for(&self, node: NodeId, group: GroupId) -> bool {
-        self.are_any() && self.stops(node, group) && !self.lacks_only_memory(node)
+        self.are_any() && self.blocks_growth(node, group) && !self.lacks_only_memory(node)
     }
 
     pub(super) fn are_any(&self) -> bool {
@@ -134,20 +134,20 @@ impl Shortages {
             return None;
         }
         match self.0.nodes.read().get(&node)? {
-            (Shortage::Full { free_bytes, .. }, _) => Some(*free_bytes),
-            (Shortage::Largest(_), _) => None,
+            (NodeShortage::Full { free_bytes, .. }, _) => Some(*free_bytes),
+            (NodeShortage::Largest(_), _) => None,
         }
     }
 
     pub(super) fn lacks_only_memory(&self, node: NodeId) -> bool {
-        matches!(self.of(node), Some(Shortage::Full { only_memory, .. }) if only_memory)
+        matches!(self.of(node), Some(NodeShortage::Full { only_memory, .. }) if only_memory)
     }
 
     /// Whether a group must not grow on a node.
-    pub(super) fn stops(&self, node: NodeId, group: GroupId) -> bool {
+    pub(super) fn blocks_growth(&self, node: NodeId, group: GroupId) -> bool {
         match self.0.nodes.read().get(&node) {
-            Some((Shortage::Largest(groups), _)) => groups.contains(&group),
-            Some((Shortage::Full { .. }, _)) => true,
+            Some((NodeShortage::Largest(groups), _)) => groups.contains(&group),
+            Some((NodeShortage::Full { .. }, _)) => true,
             None => false,
         }
     }
@@ -159,16 +159,18 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_report_counts_until_the_next_one_or_until_it_is_old() {
-        let shortages = Shortages::default();
+        let shortages = NodeShortages::default();
         let (one, two) = (NodeId(1), NodeId(2));
-        shortages.report(one, Some(Shortage::Largest([GroupId(7)].into())));
-        shortages.report(two, Some(Shortage::Full { free_bytes: 9, only_memory: false }));
-        assert!(shortages.stops(one, GroupId(7)) && !shortages.stops(one, GroupId(8)));
-        assert!(shortages.stops(two, GroupId(8)));
+        shortages.report(one, Some(NodeShortage::Largest([GroupId(7)].into())));
+        shortages.report(two, Some(NodeShortage::Full { free_bytes: 9, only_memory: false }));
+        assert!(
+            shortages.blocks_growth(one, GroupId(7)) && !shortages.blocks_growth(one, GroupId(8))
+        );
+        assert!(shortages.blocks_growth(two, GroupId(8)));
         assert!(!shortages.is_full(one) && shortages.is_full(two));
         shortages.report(one, None);
-        assert!(shortages.are_any() && !shortages.stops(one, GroupId(7)));
-        tokio::time::advance(FRESH).await;
+        assert!(shortages.are_any() && !shortages.blocks_growth(one, GroupId(7)));
+        tokio::time::advance(REPORT_LIFETIME).await;
         shortages.report(one, None);
         assert!(!shortages.are_any());
     }

@@ -11,7 +11,7 @@ use crate::machine::tier::{ObjectId, ObjectRef, RemoteRead};
 use crate::types::GroupId;
 
 /// Reads the objects of tiered storage.
-pub trait Bucket: Send + Sync {
+pub trait TierReader: Send + Sync {
     /// Fetches the bytes that `read` needs, within seconds. On failure, it logs the reason and
     /// returns [`ProposeError::Bucket`] or [`ProposeError::Damaged`].
     fn complete<'a>(
@@ -75,7 +75,7 @@ impl Group {
             return Ok(());
         };
         // The object may have expired, and been deleted, since the read began.
-        let needed = |machine: &Machine| machine.objects()?.get(read.needs()?.0.id);
+        let needed = |machine: &Machine| machine.objects()?.get(read.next_range()?.0.id);
         Err(self.replica.read(needed).map_or(ProposeError::Bucket, |_| error))
     }
 

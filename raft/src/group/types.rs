@@ -13,9 +13,9 @@ use openraft::impls::leader_id_std;
 use openraft::vote::RaftLeaderIdExt;
 use prost::Message;
 
-use crate::command::Batch;
-use crate::feature_level::Level;
-use crate::machine::Reply;
+use crate::command::CommandBatch;
+use crate::feature_level::FeatureLevel;
+use crate::machine::MachineReply;
 use crate::types::NodeId;
 
 /// The longest varint, and so the longest length prefix of a protobuf message.
@@ -25,28 +25,28 @@ openraft::declare_raft_types!(
     /// The one configuration that all groups of all kinds share. Leader ids follow the Raft paper:
     /// at most one leader a term.
     pub TypeConfig:
-        D = Payload,
-        R = Replies,
+        D = BatchPayload,
+        R = BatchReplies,
         NodeId = NodeId,
         Node = EmptyNode,
         Term = u64,
-        AsyncRuntime = super::runtime::Runtime,
+        AsyncRuntime = super::runtime::SeededRuntime,
         LeaderId = leader_id_std::LeaderId<u64, NodeId>,
 );
 
 /// A batch on its way through the log. Its leader encodes it once, together with its entry; the
 /// log, the wire and the state machine share those bytes.
 #[derive(Clone)]
-pub struct Payload {
-    batch: Form,
+pub struct BatchPayload {
+    batch: BatchForm,
     /// The feature level needed to apply it.
-    pub level: Level,
+    pub level: FeatureLevel,
 }
 
 #[derive(Clone)]
-enum Form {
+enum BatchForm {
     /// The batch as its leader built it.
-    Formed(Arc<Batch>),
+    Formed(Arc<CommandBatch>),
     /// The batch as it was read from the log or from a peer.
     Encoded {
         batch: Bytes,
@@ -56,38 +56,45 @@ enum Form {
     },
 }
 
-impl Payload {
-    /// Wraps an encoded [`Batch`] that needs feature level `level`.
-    pub fn new(batch: Bytes, level: Level) -> Payload {
-        let batch = Form::Encoded { batch, entry: None };
-        Payload { batch, level }
+impl BatchPayload {
+    /// Wraps an encoded [`CommandBatch`] that needs feature level `level`.
+    pub fn new(batch: Bytes, level: FeatureLevel) -> BatchPayload {
+        let batch = BatchForm::Encoded { batch, entry: None };
+        BatchPayload { batch, level }
     }
 
     /// Wraps a batch that is not encoded yet.
-    pub(super) fn formed(batch: Batch, level: Level) -> Payload {
-        let batch = Form::Formed(Arc::new(batch));
-        Payload { batch, level }
+    pub(super) fn unencoded(batch: CommandBatch, level: FeatureLevel) -> BatchPayload {
+        let batch = BatchForm::Formed(Arc::new(batch));
+        BatchPayload { batch, level }
     }
 
     /// Wraps a batch together with the encoded `entry` that contains it.
-    pub(super) fn of_entry(batch: Bytes, level: Level, log_id: LogId, entry: Bytes) -> Payload {
+    pub(super) fn of_entry(
+        batch: Bytes,
+        level: FeatureLevel,
+        log_id: LogId,
+        entry: Bytes,
+    ) -> BatchPayload {
         let entry = Some((log_id, entry));
-        let batch = Form::Encoded { batch, entry };
-        Payload { batch, level }
+        let batch = BatchForm::Encoded { batch, entry };
+        BatchPayload { batch, level }
     }
 
     /// The encoded batch.
     pub fn batch(&self) -> Bytes {
         match &self.batch {
-            Form::Formed(batch) => batch.encode_to_vec().into(),
-            Form::Encoded { batch, .. } => batch.clone(),
+            BatchForm::Formed(batch) => batch.encode_to_vec().into(),
+            BatchForm::Encoded { batch, .. } => batch.clone(),
         }
     }
 
     /// Returns the encoded entry that this batch was read from, if that entry had this log id.
     pub(super) fn entry(&self, log_id: &LogId) -> Option<Bytes> {
         match &self.batch {
-            Form::Encoded { entry: Some((of, entry)), .. } => (of == log_id).then(|| entry.clone()),
+            BatchForm::Encoded { entry: Some((of, entry)), .. } => {
+                (of == log_id).then(|| entry.clone())
+            }
             _ => None,
         }
     }
@@ -95,11 +102,11 @@ impl Payload {
     /// Appends the batch's length and then the encoded batch to `buffer`.
     pub(super) fn write(&self, buffer: &mut BytesMut) {
         let written = match &self.batch {
-            Form::Formed(batch) => {
+            BatchForm::Formed(batch) => {
                 buffer.reserve(batch.encoded_len() + LENGTH_BYTES_MAX);
                 batch.encode_length_delimited(buffer)
             }
-            Form::Encoded { batch, .. } => {
+            BatchForm::Encoded { batch, .. } => {
                 buffer.reserve(batch.len() + LENGTH_BYTES_MAX);
                 let length = prost::encode_length_delimiter(batch.len(), buffer);
                 buffer.extend_from_slice(batch);
@@ -110,25 +117,25 @@ impl Payload {
     }
 }
 
-impl PartialEq for Payload {
-    fn eq(&self, other: &Payload) -> bool {
+impl PartialEq for BatchPayload {
+    fn eq(&self, other: &BatchPayload) -> bool {
         (self.batch(), self.level) == (other.batch(), other.level)
     }
 }
 
-impl Eq for Payload {}
+impl Eq for BatchPayload {}
 
-impl fmt::Display for Payload {
+impl fmt::Display for BatchPayload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let bytes = match &self.batch {
-            Form::Formed(batch) => batch.encoded_len(),
-            Form::Encoded { batch, .. } => batch.len(),
+            BatchForm::Formed(batch) => batch.encoded_len(),
+            BatchForm::Encoded { batch, .. } => batch.len(),
         };
         write!(f, "batch of {bytes} bytes")
     }
 }
 
-impl fmt::Debug for Payload {
+impl fmt::Debug for BatchPayload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
     }
@@ -136,9 +143,9 @@ impl fmt::Debug for Payload {
 
 /// Replies to the commands of a batch, in order; empty for entries that carry none.
 #[derive(Debug, Default)]
-pub struct Replies(pub Vec<Reply>);
+pub struct BatchReplies(pub Vec<MachineReply>);
 
-impl fmt::Display for Replies {
+impl fmt::Display for BatchReplies {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} replies", self.0.len())
     }
@@ -151,7 +158,7 @@ pub type Vote = openraft::alias::VoteOf<TypeConfig>;
 /// An entry's term and index.
 pub type LogId = openraft::alias::LogIdOf<TypeConfig>;
 /// A log entry: a batch, a membership change, or a new leader's blank entry.
-pub type Entry = openraft::alias::EntryOf<TypeConfig>;
+pub type RaftLogEntry = openraft::alias::EntryOf<TypeConfig>;
 /// A group's members.
 pub type Membership = openraft::Membership<NodeId, EmptyNode>;
 /// A membership and the entry it came from.

@@ -14,29 +14,33 @@ use parking_lot::Mutex;
 use crate::types::GroupId;
 
 /// The updated replicas that one worker has not checked yet.
-pub(crate) type Unseen = Mutex<BTreeSet<GroupId>>;
+pub(crate) type PendingUpdates = Mutex<BTreeSet<GroupId>>;
 
 /// The updated replicas of a node. Clones share it.
 #[derive(Clone, Default)]
-pub(crate) struct Updated(Arc<Shared>);
+pub(crate) struct UpdatedGroups(Arc<UpdateRegistry>);
 
 #[derive(Default)]
-struct Shared {
-    raised: Mutex<Vec<Arc<Flag>>>,
-    workers: Mutex<Vec<Weak<Unseen>>>,
+struct UpdateRegistry {
+    raised: Mutex<Vec<Arc<UpdateFlag>>>,
+    workers: Mutex<Vec<Weak<PendingUpdates>>>,
 }
 
 /// Marks one replica as updated. A busy replica usually finds it raised, and then takes no lock.
-pub(super) struct Flag {
+pub(super) struct UpdateFlag {
     group: GroupId,
     is_raised: AtomicBool,
-    node: Weak<Shared>,
+    node: Weak<UpdateRegistry>,
 }
 
-impl Updated {
+impl UpdatedGroups {
     /// The flag for a replica of `group`.
-    pub(super) fn flag(&self, group: GroupId) -> Arc<Flag> {
-        Arc::new(Flag { group, is_raised: AtomicBool::new(false), node: Arc::downgrade(&self.0) })
+    pub(super) fn flag(&self, group: GroupId) -> Arc<UpdateFlag> {
+        Arc::new(UpdateFlag {
+            group,
+            is_raised: AtomicBool::new(false),
+            node: Arc::downgrade(&self.0),
+        })
     }
 
     /// Notes a change of a group that has no open replica.
@@ -45,7 +49,7 @@ impl Updated {
     }
 
     /// Returns a set that receives all further updates, until it is dropped.
-    pub(crate) fn subscribe(&self) -> Arc<Unseen> {
+    pub(crate) fn subscribe(&self) -> Arc<PendingUpdates> {
         let unseen = Arc::default();
         self.0.workers.lock().push(Arc::downgrade(&unseen));
         unseen
@@ -67,7 +71,7 @@ impl Updated {
     }
 }
 
-impl Flag {
+impl UpdateFlag {
     /// Marks the replica as updated. Call it after the update.
     pub(super) fn raise(self: &Arc<Self>) {
         if !self.is_raised.swap(true, Ordering::AcqRel)

@@ -16,7 +16,7 @@ pub(super) const NEEDED_BEATS: u64 = 64;
 
 /// What this node knows about the recipients of its heartbeats.
 #[derive(Default)]
-pub(super) struct Audience(BTreeMap<NodeId, Recipient>);
+pub(super) struct HeartbeatRecipients(BTreeMap<NodeId, Recipient>);
 
 #[derive(Default)]
 struct Recipient {
@@ -30,16 +30,16 @@ struct Recipient {
 
 /// One round of heartbeats.
 #[derive(Clone, Copy)]
-pub(super) struct Beat {
+pub(super) struct HeartbeatRound {
     /// The uptime at which the round is sent.
     pub(super) sent: Duration,
     /// Whether all nodes get this round.
     pub(super) is_for_all: bool,
 }
 
-impl Audience {
+impl HeartbeatRecipients {
     /// Notes that a node follows a group that is led here.
-    pub(super) fn need(&mut self, node: NodeId) {
+    pub(super) fn mark_needed(&mut self, node: NodeId) {
         self.0.entry(node).or_default().beats_left = NEEDED_BEATS;
     }
 
@@ -49,7 +49,7 @@ impl Audience {
         &mut self,
         node: NodeId,
         calls: u64,
-        beat: Beat,
+        beat: HeartbeatRound,
         liveness: &NodeLiveness,
     ) -> bool {
         let recipient = self.0.entry(node).or_default();
@@ -70,21 +70,21 @@ impl Audience {
 mod tests {
     use super::*;
     use crate::env::Uptime;
-    use crate::node_liveness::Received;
+    use crate::node_liveness::ReceivedSupport;
     use crate::node_liveness::tests::liveness;
 
     const NODE: NodeId = NodeId(2);
 
     /// Returns how many of 300 heartbeats a node gets, if every third is for all nodes.
-    fn heartbeats(mut audience: Audience, calls: u64, answers: bool) -> u64 {
+    fn heartbeats(mut audience: HeartbeatRecipients, calls: u64, answers: bool) -> u64 {
         let ((liveness, time), mut count) = (liveness(), 0);
         for number in 0..300_u64 {
-            time.pass(150);
-            let beat = Beat { sent: time.uptime(), is_for_all: number.is_multiple_of(3) };
+            time.advance(150);
+            let beat = HeartbeatRound { sent: time.uptime(), is_for_all: number.is_multiple_of(3) };
             if audience.includes(NODE, calls, beat, &liveness) {
                 count += 1;
                 if answers || number == 0 {
-                    liveness.answered(NODE, Received { epoch: 1, sent: beat.sent });
+                    liveness.record_reply(NODE, ReceivedSupport { epoch: 1, sent: beat.sent });
                 }
             }
         }
@@ -93,12 +93,12 @@ mod tests {
 
     #[test]
     fn only_a_node_that_answers_and_is_not_needed_gets_fewer_heartbeats() {
-        assert_eq!(heartbeats(Audience::default(), 0, true), 100);
-        assert_eq!(heartbeats(Audience::default(), 0, false), 298);
+        assert_eq!(heartbeats(HeartbeatRecipients::default(), 0, true), 100);
+        assert_eq!(heartbeats(HeartbeatRecipients::default(), 0, false), 298);
         // The first 64 beats include 22 of the 100 that all nodes get.
-        assert_eq!(heartbeats(Audience::default(), 1, true), 142);
-        let mut followed = Audience::default();
-        followed.need(NODE);
+        assert_eq!(heartbeats(HeartbeatRecipients::default(), 1, true), 142);
+        let mut followed = HeartbeatRecipients::default();
+        followed.mark_needed(NODE);
         assert_eq!(heartbeats(followed, 0, true), 142);
     }
 }

@@ -12,8 +12,8 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::Updates;
-use crate::env::Random;
+use super::UpdateTracker;
+use crate::env::RandomSource;
 use crate::group::{Group, GroupDeps};
 use crate::types::GroupId;
 
@@ -28,13 +28,18 @@ const WAIT_MS: Range<u64> = 15_000..25_000;
 
 /// The backlogs that are worth writing, and when each is due.
 #[derive(Default)]
-pub(super) struct Backlogs {
+pub(super) struct BacklogSchedule {
     due_at: BTreeMap<GroupId, Instant>,
 }
 
-impl Backlogs {
+impl BacklogSchedule {
     /// Checkpoints the backlogs that are due, and includes the others in the next pass.
-    pub(super) async fn write(&mut self, deps: &GroupDeps, open: &[Arc<Group>], next: &Updates) {
+    pub(super) async fn write(
+        &mut self,
+        deps: &GroupDeps,
+        open: &[Arc<Group>],
+        next: &UpdateTracker,
+    ) {
         let mut unwritten = Vec::new();
         for group in open {
             if group.log_policy().has_backlog
@@ -59,7 +64,7 @@ impl Backlogs {
         &mut self,
         unwritten: &[(GroupId, u64)],
         is_tight: bool,
-        random: &dyn Random,
+        random: &dyn RandomSource,
     ) -> Vec<GroupId> {
         let (known, mut due) = (std::mem::take(&mut self.due_at), Vec::new());
         if unwritten.iter().map(|(_, bytes)| bytes).sum::<u64>() < UNWRITTEN_BYTES_MIN {
@@ -91,7 +96,7 @@ mod tests {
 
     struct Always(u64);
 
-    impl Random for Always {
+    impl RandomSource for Always {
         fn next_u64(&self) -> u64 {
             self.0
         }
@@ -99,7 +104,7 @@ mod tests {
 
     /// Returns the seconds, out of the first 70, in which the backlog is written.
     async fn writes(drawn: u64, is_tight: bool, is_large: fn(u64) -> bool) -> Vec<u64> {
-        let (mut backlogs, mut seconds) = (Backlogs::default(), Vec::new());
+        let (mut backlogs, mut seconds) = (BacklogSchedule::default(), Vec::new());
         for second in 0..70 {
             let unwritten = if is_large(second) { LARGE } else { SMALL };
             if !backlogs.take_due(&unwritten, is_tight, &Always(drawn)).is_empty() {

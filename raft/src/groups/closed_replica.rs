@@ -13,19 +13,19 @@ use tonic::Status;
 
 use super::Groups;
 use crate::env::BoxFuture;
-use crate::group::{Group, closed_payloads, describe};
+use crate::group::{Group, closed_payloads, describe_log};
 use crate::peers::pb::{self, frame::Body};
 use crate::peers::server::ReplicaService;
 use crate::peers::snapshot::BACKUP;
-use crate::planted::{Bug, planted};
+use crate::planted::{PlantedBug, planted};
 use crate::types::{GroupId, NodeId};
 
 /// This node's catalog may learn of a new group slightly later than other nodes. So a missing group
 /// is looked up this many times, with `PAUSE` in between.
-const LOOKS_MAX: usize = 20;
+const LOOKUPS_MAX: usize = 20;
 const PAUSE: Duration = Duration::from_millis(10);
 /// If a replica has not opened after this long, payloads are read from its files instead.
-const WAKE_MAX: Duration = Duration::from_secs(1);
+const WAKE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Stands in for a replica that was not open when a message arrived.
 struct ClosedReplica {
@@ -46,8 +46,8 @@ impl Groups {
 
 impl ClosedReplica {
     async fn open(&self) -> Option<Arc<Group>> {
-        for _ in 0..LOOKS_MAX {
-            if planted(Bug::WakeUnheard) && self.groups.is_parked(self.id) {
+        for _ in 0..LOOKUPS_MAX {
+            if planted(PlantedBug::WakeUnheard) && self.groups.is_parked(self.id) {
                 break;
             }
             if let Some(group) = self.groups.wake(self.id).await {
@@ -77,8 +77,8 @@ impl ReplicaService for ClosedReplica {
     /// leader resends them.
     fn answer(self: Arc<Self>, message: Body) -> BoxFuture<'static, Body> {
         if matches!(message, Body::Append(_)) {
-            if !planted(Bug::WakeUnheard) {
-                self.groups.open_soon(self.id);
+            if !planted(PlantedBug::WakeUnheard) {
+                self.groups.request_wake(self.id);
             }
             return std::future::ready(not_open(self.id)).boxed();
         }
@@ -91,23 +91,23 @@ impl ReplicaService for ClosedReplica {
         .boxed()
     }
 
-    fn give_payloads(
+    fn serve_payload_request(
         self: Arc<Self>,
         request: pb::PayloadRequest,
     ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>> {
         async move {
             // A replica that is being repaired may itself wait for the requesting peer, so this
             // times out.
-            let open = tokio::time::timeout(WAKE_MAX, self.open()).await;
+            let open = tokio::time::timeout(WAKE_TIMEOUT, self.open()).await;
             match open.ok().flatten() {
-                Some(group) => group.give_payloads(request).await,
+                Some(group) => group.serve_payload_request(request).await,
                 None => closed_payloads(&self.groups.deps, request).await,
             }
         }
         .boxed()
     }
 
-    fn give_log(
+    fn serve_log_request(
         self: Arc<Self>,
         request: pb::LogRequest,
     ) -> BoxFuture<'static, Result<pb::LogReply, Status>> {
@@ -115,7 +115,7 @@ impl ReplicaService for ClosedReplica {
             let evicted = &self.groups.evicted_logs;
             let is_evicted = || evicted.file_of(self.id).is_some();
             let was_evicted = is_evicted();
-            let reply = describe(&self.groups.deps, self.id, request.indexes).await?;
+            let reply = describe_log(&self.groups.deps, self.id, request.indexes).await?;
             if was_evicted || is_evicted() {
                 return Err(Status::unavailable("the replica's log is evicted"));
             }
@@ -124,7 +124,7 @@ impl ReplicaService for ClosedReplica {
         .boxed()
     }
 
-    fn take_offer(
+    fn handle_snapshot_offer(
         self: Arc<Self>,
         offer: pb::SnapshotOffer,
     ) -> BoxFuture<'static, Result<pb::SnapshotTaken, Status>> {
@@ -132,9 +132,9 @@ impl ReplicaService for ClosedReplica {
             // A new replica fetches its state itself, but its leader must learn if the disk has no
             // space.
             let deps = &self.groups.deps;
-            deps.fetches.room.check_again(deps, self.id)?;
+            deps.fetches.room.check_cached(deps, self.id)?;
             let group = self.open_for_state().await?;
-            group.take_offer(offer).await
+            group.handle_snapshot_offer(offer).await
         }
         .boxed()
     }
@@ -146,7 +146,8 @@ impl ReplicaService for ClosedReplica {
         async move {
             // Damaged replicas that are opening could wait for each other, so peers time out and
             // retry.
-            let limit = if NodeId(request.from) == BACKUP { Duration::MAX } else { 2 * WAKE_MAX };
+            let limit =
+                if NodeId(request.from) == BACKUP { Duration::MAX } else { 2 * WAKE_TIMEOUT };
             let group = tokio::time::timeout(limit, self.open_for_state()).await;
             let group = group.map_err(|_| Status::not_found("the replica is being opened"))??;
             group.read_snapshot(request).await

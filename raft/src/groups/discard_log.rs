@@ -20,7 +20,7 @@ use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, LogIndex, NodeId};
 
 /// The timeout for a node's report of a group's progress.
-const ANSWER_MAX: Duration = Duration::from_millis(500);
+const REPLY_TIMEOUT: Duration = Duration::from_millis(500);
 /// The note added to the quarantine.
 const NOTE: &str = "the disk had no space, so its log was discarded; a retry fetches a snapshot from another replica";
 
@@ -56,17 +56,17 @@ impl Groups {
     /// unapplied entry does not count: it may be uncommitted.
     async fn has_advanced_without(&self, id: GroupId, last: LogIndex) -> bool {
         let nodes = self.deps.peers.known();
-        let asked = nodes.into_iter().map(|node| self.ask_applied(id, node));
-        let answers = join_all(asked).await;
+        let queries = nodes.into_iter().map(|node| self.query_applied(id, node));
+        let answers = join_all(queries).await;
         // `applied` is a count, so entry `last + 1` is applied only if the count exceeds that
         // index.
         let mut answers = answers.into_iter().flatten();
         answers.any(|applied| applied > last.0 + 1)
     }
 
-    async fn ask_applied(&self, id: GroupId, node: NodeId) -> Option<u64> {
+    async fn query_applied(&self, id: GroupId, node: NodeId) -> Option<u64> {
         let link = self.deps.peers.control(node)?;
-        let answer = link.call(id, Body::ReadIndex(pb::ReadIndex {}), ANSWER_MAX);
+        let answer = link.call(id, Body::ReadIndex(pb::ReadIndex {}), REPLY_TIMEOUT);
         match answer.await {
             Ok(Body::ReadIndexReply(reply)) => reply.applied,
             _ => None,

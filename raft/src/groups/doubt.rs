@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use super::Groups;
-use crate::group::Others;
+use crate::group::PeerReplicas;
 use crate::types::{GroupId, NodeId};
 use crate::wal::WalError;
 
@@ -28,14 +28,15 @@ impl Groups {
         replicas: impl Fn(GroupId) -> Option<Vec<NodeId>>,
     ) -> Result<(), WalError> {
         loop {
-            self.deps.doubts.narrow(&groups);
+            self.deps.doubts.restrict_to(&groups);
             if groups.is_empty() {
                 tracing::info!("every replica has again what the end of the log may have had");
                 return self.deps.wal.end_doubt();
             }
             tokio::time::sleep(PAUSE).await;
             for id in std::mem::take(&mut groups) {
-                let Some(replicas) = replicas(id).filter(|_| self.deps.doubts.has(id)) else {
+                let Some(replicas) = replicas(id).filter(|_| self.deps.doubts.is_in_doubt(id))
+                else {
                     continue;
                 };
                 if !self.is_certain(id, &replicas).await {
@@ -56,9 +57,9 @@ impl Groups {
         if !self.is_parked(id) || !replicas.iter().all(is_connected) {
             return false;
         }
-        let (mut others, mut ends) = (Others::new(&self.deps, id), Vec::new());
+        let (mut others, mut ends) = (PeerReplicas::new(&self.deps, id), Vec::new());
         let mut has_certain = false;
-        for node in [self.me()].iter().chain(replicas) {
+        for node in [self.node_id()].iter().chain(replicas) {
             let Some(reply) = others.log(*node, &[]).await else {
                 return false;
             };
@@ -67,7 +68,7 @@ impl Groups {
         }
         let is_behind = ends.iter().any(|(term, last)| *term > ends[0].0 || *last > ends[0].1);
         if is_behind || !has_certain {
-            self.open_soon(id);
+            self.request_wake(id);
         }
         !is_behind && has_certain
     }

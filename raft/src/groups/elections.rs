@@ -11,21 +11,21 @@ use std::sync::Arc;
 
 use super::Groups;
 use super::heartbeats::STEPS;
-use crate::group::{Group, Timing};
+use crate::group::{Group, RaftTiming};
 use crate::types::GroupId;
 
 /// The limit on concurrent elections. It halves for a group with each of its first three failures,
 /// so groups that cannot elect a leader do not block others.
-const UNDER_WAY_MAX: usize = 32;
+const CONCURRENT_MAX: usize = 32;
 /// The delay between the campaigns of a group's replicas, in steps. It lets the first one win.
-const TURN_STEPS: u64 = 3;
+const STAGGER_STEPS: u64 = 3;
 /// The steps that a returning leader has to resume its groups. Otherwise a briefly paused node
 /// would lose them all, and the elections would cause the next pause.
 const RETURN_STEPS: u64 = 8 * STEPS;
 
 /// The replicas without a leader, and when each campaigns next.
 #[derive(Default)]
-pub(super) struct Elections(BTreeMap<GroupId, Leaderless>);
+pub(super) struct ElectionSchedule(BTreeMap<GroupId, Leaderless>);
 
 struct Leaderless {
     /// The step at which the replica campaigns next.
@@ -34,7 +34,7 @@ struct Leaderless {
     tries: u32,
 }
 
-impl Elections {
+impl ElectionSchedule {
     pub(super) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -46,7 +46,7 @@ impl Elections {
                 true => RETURN_STEPS,
                 false => 0,
             };
-            let due = now + timeout + TURN_STEPS * group.campaign_rank() as u64;
+            let due = now + timeout + STAGGER_STEPS * group.campaign_rank() as u64;
             Leaderless { due, tries: 0 }
         });
     }
@@ -55,8 +55,8 @@ impl Elections {
 impl Groups {
     /// Starts the elections that are due: the catalog's first, then by fewest failures, then by
     /// most recent use.
-    pub(super) fn hold_elections(&self, elections: &mut Elections, now: u64) {
-        let (mut due, mut under_way) = (Vec::new(), 0);
+    pub(super) fn hold_elections(&self, elections: &mut ElectionSchedule, now: u64) {
+        let (mut due, mut running) = (Vec::new(), 0);
         elections.0.retain(|id, of| {
             if of.due > now && of.tries == 0 {
                 return true;
@@ -68,16 +68,16 @@ impl Groups {
                 let others_last = *id != GroupId::CATALOG;
                 due.push(((others_last, of.tries, group.unused_for()), group));
             } else {
-                under_way += 1;
+                running += 1;
             }
             true
         });
         due.sort_by_key(|(order, _)| *order);
         // No replica votes within one lease of a leader's last message, even if it has resigned.
-        let Timing { heartbeat_ms, election_max_ms, .. } = self.deps.timing;
+        let RaftTiming { heartbeat_ms, election_max_ms, .. } = self.deps.timing;
         let lease = (election_max_ms * STEPS).div_ceil(heartbeat_ms);
         for ((_, tries, _), group) in due {
-            if !has_place(group.id(), tries, under_way) {
+            if !has_free_slot(group.id(), tries, running) {
                 continue;
             }
             if !group.reaches_majority() {
@@ -85,8 +85,8 @@ impl Groups {
                 elections.0.insert(group.id(), Leaderless { due, tries });
                 continue;
             }
-            under_way += 1;
-            let due = now + lease + TURN_STEPS * group.campaign_rank() as u64;
+            running += 1;
+            let due = now + lease + STAGGER_STEPS * group.campaign_rank() as u64;
             let tries = tries + 1;
             elections.0.insert(group.id(), Leaderless { due, tries });
             campaign(group);
@@ -96,8 +96,8 @@ impl Groups {
 
 /// Whether a group may start an election while `running` others are in progress. The catalog always
 /// may.
-fn has_place(id: GroupId, tries: u32, under_way: usize) -> bool {
-    id == GroupId::CATALOG || under_way < UNDER_WAY_MAX >> tries.min(3)
+fn has_free_slot(id: GroupId, tries: u32, running: usize) -> bool {
+    id == GroupId::CATALOG || running < CONCURRENT_MAX >> tries.min(3)
 }
 
 /// Campaigns in the background. An error means that the replica has stopped, which `Group::fault`
@@ -111,10 +111,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn groups_that_failed_leave_places_to_others_but_not_the_catalog() {
-        let places = |id, tries| (0..100).filter(|busy| has_place(id, tries, *busy)).count();
-        let of_queue = [0, 1, 2, 3, 50].map(|tries| places(GroupId(7), tries));
+    fn failed_groups_get_fewer_slots_except_the_catalog() {
+        let slots = |id, tries| (0..100).filter(|busy| has_free_slot(id, tries, *busy)).count();
+        let of_queue = [0, 1, 2, 3, 50].map(|tries| slots(GroupId(7), tries));
         assert_eq!(of_queue, [32, 16, 8, 4, 4]);
-        assert_eq!(places(GroupId::CATALOG, 50), 100);
+        assert_eq!(slots(GroupId::CATALOG, 50), 100);
     }
 }

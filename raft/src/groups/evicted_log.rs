@@ -24,8 +24,8 @@ use prost::Message;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
 
-use crate::env::encryption::{Cipher, Context, Purpose};
-use crate::env::{Disk, DiskFile, Env, Io};
+use crate::env::encryption::{Cipher, CipherContext, CipherPurpose};
+use crate::env::{Disk, DiskFile, Env, IoPool};
 use crate::types::{GroupId, LogIndex};
 use crate::wal::{GroupLog, Wal};
 
@@ -43,7 +43,7 @@ const NEW_EXTENSION: &str = "log.new";
 pub(super) struct EvictedLogs {
     disk: Arc<dyn Disk>,
     cipher: Cipher,
-    io: Io,
+    io: IoPool,
     directory: PathBuf,
     known: Mutex<BTreeSet<GroupId>>,
     /// The replicas that are being opened, whose logs must not be evicted.
@@ -92,7 +92,7 @@ impl EvictedLogs {
     }
 
     /// Evicts a replica's log, unless the replica is being opened. Returns whether it did.
-    pub(super) async fn put(&self, wal: &Wal, id: GroupId) -> io::Result<bool> {
+    pub(super) async fn evict(&self, wal: &Wal, id: GroupId) -> io::Result<bool> {
         let opening = self.opening.lock().await;
         let log = wal.group(id);
         if opening.contains(&id) || log.range().is_empty() {
@@ -108,10 +108,11 @@ impl EvictedLogs {
             return Ok(false);
         }
         let bytes = log.bytes_since_purge();
-        let (disk, directory, place) = (self.disk.clone(), self.directory.clone(), self.path(id));
+        let (disk, directory, destination) =
+            (self.disk.clone(), self.directory.clone(), self.path(id));
         let cipher = self.cipher.clone();
         *self.paused_until.lock() = Some(now + PAUSE);
-        self.io.run(move || write(&*disk, &cipher, &directory, &place, &log)).await??;
+        self.io.run(move || write(&*disk, &cipher, &directory, &destination, &log)).await??;
         *self.paused_until.lock() = None;
         self.known.lock().insert(id);
         wal.forget(id).await?;
@@ -121,7 +122,7 @@ impl EvictedLogs {
 
     /// Moves a replica's log back into the WAL, if it was evicted. It is not evicted again before
     /// [`EvictedLogs::finish_opening`].
-    pub(super) async fn take(&self, wal: &Wal, id: GroupId) -> io::Result<()> {
+    pub(super) async fn restore(&self, wal: &Wal, id: GroupId) -> io::Result<()> {
         self.opening.lock().await.insert(id);
         if !self.known.lock().contains(&id) {
             return Ok(());
@@ -130,7 +131,7 @@ impl EvictedLogs {
         wal.forget(id).await?;
         let log = wal.group(id);
         let file = self.disk.open(&self.path(id), false)?;
-        let (mut frames, head) = Frames::begin(self, id, file).await?;
+        let (mut frames, head) = FrameReader::begin(self, id, file).await?;
         if let Some(vote) = head.vote {
             log.save_vote(vote, Box::new(drop))?;
         }
@@ -159,7 +160,7 @@ impl EvictedLogs {
     }
 
     /// Allows eviction again, after an attempt to open the replica has succeeded or failed.
-    pub(super) async fn opened(&self, id: GroupId) {
+    pub(super) async fn finish_opening(&self, id: GroupId) {
         self.opening.lock().await.remove(&id);
     }
 
@@ -216,17 +217,17 @@ fn write(
     disk: &dyn Disk,
     cipher: &Cipher,
     directory: &Path,
-    place: &Path,
+    destination: &Path,
     log: &GroupLog,
 ) -> io::Result<()> {
-    let fresh = place.with_extension(NEW_EXTENSION);
+    let temporary = destination.with_extension(NEW_EXTENSION);
     // An interrupted attempt may have left this file.
-    remove_if_there(disk, &fresh)?;
-    if let Err(error) = write_new(disk, cipher, &fresh, log) {
-        remove_if_there(disk, &fresh)?;
+    remove_if_there(disk, &temporary)?;
+    if let Err(error) = write_new(disk, cipher, &temporary, log) {
+        remove_if_there(disk, &temporary)?;
         return Err(error);
     }
-    disk.rename(&fresh, place)?;
+    disk.rename(&temporary, destination)?;
     disk.sync_dir(directory)
 }
 
@@ -269,11 +270,11 @@ fn write_new(disk: &dyn Disk, cipher: &Cipher, path: &Path, log: &GroupLog) -> i
     file.sync_data()
 }
 
-fn context(group: GroupId, offset: u64) -> Context {
-    Context(Purpose::EvictedLog, [group.0, offset, 0, 0])
+fn context(group: GroupId, offset: u64) -> CipherContext {
+    CipherContext(CipherPurpose::EvictedLog, [group.0, offset, 0, 0])
 }
 
-fn frame(cipher: &Cipher, context: Context, message: &impl Message) -> Vec<u8> {
+fn frame(cipher: &Cipher, context: CipherContext, message: &impl Message) -> Vec<u8> {
     let mut body = message.encode_to_vec();
     cipher.encrypt(context, &mut body, 0);
     let mut bytes = Vec::with_capacity(FRAME_HEAD_BYTES + body.len());
@@ -284,22 +285,27 @@ fn frame(cipher: &Cipher, context: Context, message: &impl Message) -> Vec<u8> {
 }
 
 /// Reads a file's frames.
-struct Frames {
+struct FrameReader {
     group: GroupId,
     cipher: Cipher,
     file: Arc<dyn DiskFile>,
-    io: Io,
+    io: IoPool,
     offset: u64,
 }
 
-impl Frames {
+impl FrameReader {
     async fn begin(
         logs: &EvictedLogs,
         group: GroupId,
         file: Arc<dyn DiskFile>,
-    ) -> io::Result<(Frames, Head)> {
-        let mut frames =
-            Frames { group, cipher: logs.cipher.clone(), file, io: logs.io.clone(), offset: 0 };
+    ) -> io::Result<(FrameReader, Head)> {
+        let mut frames = FrameReader {
+            group,
+            cipher: logs.cipher.clone(),
+            file,
+            io: logs.io.clone(),
+            offset: 0,
+        };
         let start = frames.read(MAGIC.len() + 4).await?;
         if start != [MAGIC.as_slice(), &VERSION.to_le_bytes()].concat() {
             return Err(damaged("it has the wrong magic or format version"));

@@ -14,11 +14,11 @@ use futures::stream::{FuturesUnordered, StreamExt};
 use tokio::time::Instant;
 
 use super::Groups;
-use super::audience::{Audience, Beat, NEEDED_BEATS};
-use super::elections::Elections;
+use super::audience::{HeartbeatRecipients, HeartbeatRound, NEEDED_BEATS};
+use super::elections::ElectionSchedule;
 use crate::cadence::Cadence;
-use crate::group::{Group, Role};
-use crate::node_liveness::Received;
+use crate::group::{Group, ReplicaRole};
+use crate::node_liveness::ReceivedSupport;
 use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, NodeId};
 
@@ -27,7 +27,7 @@ use crate::types::{GroupId, NodeId};
 pub(super) const STEPS: u64 = 3;
 /// The limit on the lease grants that one reply lists. With 3,000 groups, each is listed within 10
 /// seconds.
-const NAMED_MAX: usize = 64;
+const LISTED_GRANTS_MAX: usize = 64;
 /// The limit on the ended leaderships that one heartbeat reports.
 const ENDED_MAX: usize = 4096;
 /// Expired grants are removed after this many heartbeats.
@@ -42,7 +42,7 @@ const SLOW_GAP_MS_MAX: u64 = 500;
 
 /// The heartbeat task's state between beats.
 #[derive(Default)]
-struct Seen {
+struct HeartbeatState {
     /// The state of the links, on which quiet replicas depend.
     link_states: Vec<LinkState>,
     /// The step at which all replicas are checked again.
@@ -51,8 +51,8 @@ struct Seen {
     led: BTreeMap<GroupId, u64>,
     /// The groups that this node no longer leads, and has yet to report to the other nodes.
     ended: BTreeMap<GroupId, u64>,
-    elections: Elections,
-    audience: Audience,
+    elections: ElectionSchedule,
+    audience: HeartbeatRecipients,
     /// The latest slow beat for which heartbeats were sent.
     slow_beat: Option<Instant>,
 }
@@ -63,18 +63,18 @@ struct Seen {
 type LinkState = (NodeId, bool, [Option<u64>; 2]);
 
 /// A node's reply to a heartbeat, and the uptime at which the heartbeat was sent.
-type Answer = (NodeId, Duration, pb::NodeHeartbeatReply);
+type HeartbeatReply = (NodeId, Duration, pb::NodeHeartbeatReply);
 
 /// Sends heartbeats and starts elections, for as long as the node's groups exist.
 pub(super) async fn send(groups: Weak<Groups>, cadence: Cadence) {
     let step = cadence.spacing() / STEPS as u32;
-    let mut seen = Seen::default();
+    let mut state = HeartbeatState::default();
     let mut answers = FuturesUnordered::new();
     let (mut now, mut next_beat, mut next_forget) = (0, 0, 0);
     loop {
         // The steps in between are needed only while a group has no leader.
-        let (steps, next) = match seen.elections.is_empty() {
-            true => (STEPS, cadence.next()),
+        let (steps, next) = match state.elections.is_empty() {
+            true => (STEPS, cadence.next_beat()),
             false => (1, Instant::now() + step),
         };
         now += steps;
@@ -86,21 +86,21 @@ pub(super) async fn send(groups: Weak<Groups>, cadence: Cadence) {
                 () = tokio::time::sleep_until(next) => break,
             };
             let Some(groups) = groups.upgrade() else { return };
-            groups.take_answer(answer, &mut seen.ended);
+            groups.handle_reply(answer, &mut state.ended);
         }
         let Some(groups) = groups.upgrade().filter(|groups| !groups.has_ended()) else {
             return;
         };
         if now >= next_beat {
             next_beat = now + STEPS;
-            groups.look(&mut seen, now);
-            answers.extend(groups.heartbeats(&mut seen));
+            groups.check_replicas(&mut state, now);
+            answers.extend(groups.heartbeats(&mut state));
         }
         if now >= next_forget {
             next_forget = now + STEPS * FORGET_BEATS;
-            groups.deps.liveness.forget();
+            groups.deps.liveness.remove_expired_grants();
         }
-        groups.hold_elections(&mut seen.elections, now);
+        groups.hold_elections(&mut state.elections, now);
     }
 }
 
@@ -115,35 +115,38 @@ impl Groups {
     pub fn slow_cadence(&self) -> Cadence {
         let timing = &self.deps.timing;
         let gap_ms = timing.election_max_ms.saturating_sub(timing.heartbeat_ms);
-        self.deps.cadence.thinned(Duration::from_millis(gap_ms.min(SLOW_GAP_MS_MAX)))
+        self.deps.cadence.with_gap_up_to(Duration::from_millis(gap_ms.min(SLOW_GAP_MS_MAX)))
     }
 
     /// Checks the dirty replicas, or all of them if a link has changed. Leaders send their own
     /// heartbeats where needed.
-    fn look(&self, seen: &mut Seen, now: u64) {
+    fn check_replicas(&self, state: &mut HeartbeatState, now: u64) {
         let mut replicas: BTreeSet<GroupId> = self.deps.dirty_groups.take().into_iter().collect();
         let link_states = self.link_states();
-        if link_states != seen.link_states || now >= seen.next_all {
-            (seen.link_states, seen.next_all) = (link_states, now + ALL_BEATS * STEPS);
+        if link_states != state.link_states || now >= state.next_all {
+            (state.link_states, state.next_all) = (link_states, now + ALL_BEATS * STEPS);
             replicas.extend(self.open.read().keys());
-            replicas.extend(seen.led.keys());
+            replicas.extend(state.led.keys());
         }
         for id in replicas {
             let group = self.get(id);
             let role = group.as_ref().map(|group| group.tick());
-            if let (Some(group), Some(Role::Leaderless)) = (&group, role) {
-                seen.elections.add(group, now);
+            if let (Some(group), Some(ReplicaRole::Leaderless)) = (&group, role) {
+                state.elections.add(group, now);
             }
-            if let (Some(group), Some(Role::Leads(_))) = (&group, role) {
+            if let (Some(group), Some(ReplicaRole::Leads(_))) = (&group, role) {
                 let (voters, learners) = group.members();
-                voters.into_iter().chain(learners).for_each(|node| seen.audience.need(node));
+                voters
+                    .into_iter()
+                    .chain(learners)
+                    .for_each(|node| state.audience.mark_needed(node));
             }
             let (before, term) = match role {
-                Some(Role::Leads(term)) => (seen.led.insert(id, term), Some(term)),
-                _ => (seen.led.remove(&id), None),
+                Some(ReplicaRole::Leads(term)) => (state.led.insert(id, term), Some(term)),
+                _ => (state.led.remove(&id), None),
             };
             let ended = before.filter(|before| Some(*before) != term);
-            seen.ended.extend(ended.map(|term| (id, term)));
+            state.ended.extend(ended.map(|term| (id, term)));
         }
     }
 
@@ -160,7 +163,7 @@ impl Groups {
 
     /// The groups that may have lost their majority: the dirty ones, or all of them after a node
     /// fell silent.
-    pub fn in_doubt(&self) -> Vec<Arc<Group>> {
+    pub fn possibly_without_majority(&self) -> Vec<Arc<Group>> {
         let lease = Duration::from_millis(self.deps.timing.election_max_ms);
         let has_fallen_silent = |silence: &Duration| (lease / 2..lease * 4).contains(silence);
         if self.deps.liveness.silences().iter().any(has_fallen_silent) {
@@ -174,28 +177,28 @@ impl Groups {
     /// replies.
     fn heartbeats(
         &self,
-        seen: &mut Seen,
-    ) -> Vec<impl Future<Output = Option<Answer>> + Send + use<>> {
+        state: &mut HeartbeatState,
+    ) -> Vec<impl Future<Output = Option<HeartbeatReply>> + Send + use<>> {
         let (liveness, peers) = (&self.deps.liveness, &self.deps.peers);
-        let slow_beat = Some(self.slow_cadence().last_by(Instant::now()));
+        let slow_beat = Some(self.slow_cadence().last_beat_by(Instant::now()));
         // A replica that wins an election needs its followers' support at once.
-        let is_for_all = seen.slow_beat != slow_beat || !seen.elections.is_empty();
-        seen.slow_beat = slow_beat;
-        let (ended, audience) = (&mut seen.ended, &mut seen.audience);
-        let told: Vec<(GroupId, u64)> =
+        let is_for_all = state.slow_beat != slow_beat || !state.elections.is_empty();
+        state.slow_beat = slow_beat;
+        let (ended, audience) = (&mut state.ended, &mut state.audience);
+        let reported: Vec<(GroupId, u64)> =
             ended.iter().map(|(id, term)| (*id, *term)).take(ENDED_MAX).collect();
         let heartbeat = pb::NodeHeartbeat {
-            node: self.me().0,
-            run: liveness.run(),
-            groups: told.iter().map(|(id, _)| id.0).collect(),
-            terms: told.iter().map(|(_, term)| *term).collect(),
+            node: self.node_id().0,
+            run: liveness.run_id(),
+            groups: reported.iter().map(|(id, _)| id.0).collect(),
+            terms: reported.iter().map(|(_, term)| *term).collect(),
             stopping: false,
         };
         // Losing this report is harmless: replies list their grants, so it is then sent again.
-        ended.retain(|id, _| told.last().is_some_and(|(last, _)| id > last));
+        ended.retain(|id, _| reported.last().is_some_and(|(last, _)| id > last));
         let deadline = Duration::from_millis(self.deps.timing.election_max_ms);
         let sent = self.deps.env.uptime.uptime();
-        let beat = Beat { sent, is_for_all };
+        let beat = HeartbeatRound { sent, is_for_all };
         let links = peers.known().into_iter().filter_map(|node| {
             let link = peers.control(node).filter(|link| link.is_connected())?;
             audience.includes(node, peers.bulk_calls(node), beat, liveness).then_some((node, link))
@@ -215,7 +218,7 @@ impl Groups {
     /// Tells all reachable nodes that this one is stopping, so that they transfer no leadership to
     /// it. Waits for their answers, for one lease at most.
     pub async fn announce_stop(&self) {
-        let (node, run, peers) = (self.me().0, self.deps.liveness.run(), &self.deps.peers);
+        let (node, run, peers) = (self.node_id().0, self.deps.liveness.run_id(), &self.deps.peers);
         let heartbeat = pb::NodeHeartbeat { node, run, stopping: true, ..Default::default() };
         let timeout = Duration::from_millis(self.deps.timing.election_max_ms);
         let calls = peers.known().into_iter().filter_map(|node| {
@@ -226,16 +229,16 @@ impl Groups {
         futures::future::join_all(calls).await;
     }
 
-    fn take_answer(&self, answer: Option<Answer>, ended: &mut BTreeMap<GroupId, u64>) {
+    fn handle_reply(&self, answer: Option<HeartbeatReply>, ended: &mut BTreeMap<GroupId, u64>) {
         let Some((node, sent, reply)) = answer else {
             return;
         };
         let epoch = reply.epoch;
-        self.deps.liveness.answered(node, Received { epoch, sent });
+        self.deps.liveness.record_reply(node, ReceivedSupport { epoch, sent });
         let terms = reply.terms.into_iter().zip(reply.applied);
         for (id, (term, applied)) in reply.groups.into_iter().map(GroupId).zip(terms) {
             let leads =
-                self.get(id).is_some_and(|group| group.hear_of_follower(node, term, applied));
+                self.get(id).is_some_and(|group| group.handle_grant_report(node, term, applied));
             if !leads {
                 ended.insert(id, term);
             }
@@ -245,7 +248,7 @@ impl Groups {
     /// Answers another node's heartbeat.
     pub fn answer_heartbeat(&self, heartbeat: pb::NodeHeartbeat) -> pb::NodeHeartbeatReply {
         let (liveness, leader) = (&self.deps.liveness, NodeId(heartbeat.node));
-        let epoch = liveness.hear(leader, heartbeat.run);
+        let epoch = liveness.record_heartbeat(leader, heartbeat.run);
         if heartbeat.stopping {
             liveness.note_stopping(leader);
         }
@@ -255,7 +258,7 @@ impl Groups {
             self.deps.dirty_groups.add(GroupId(id));
         }
         let mut reply = pb::NodeHeartbeatReply { epoch, ..Default::default() };
-        for (id, term) in liveness.next_granted(leader, NAMED_MAX) {
+        for (id, term) in liveness.next_granted(leader, LISTED_GRANTS_MAX) {
             let applied = self.get(id).map_or(0, |group| group.progress().applied);
             reply.groups.push(id.0);
             reply.terms.push(term);

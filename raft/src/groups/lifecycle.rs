@@ -14,10 +14,12 @@ use futures::future::BoxFuture;
 use tokio::time::Instant;
 
 use super::{Groups, StartError};
-use crate::group::{Closed, Damage, Group, OpenError, Origin, Prelude, open};
-use crate::machine::{MachineKind, Wake};
-use crate::quarantine::{Broken, Cause};
-use crate::store::StoreError;
+use crate::group::{
+    BatchPrelude, CloseReason, Group, OpenError, ReplicaDamage, ReplicaOrigin, open,
+};
+use crate::machine::{MachineKind, WorkerWake};
+use crate::quarantine::{QuarantineCause, ReplicaFailure};
+use crate::store::CheckpointError;
 use crate::types::{GroupId, NodeId};
 
 /// The pause after a failed repair is this multiple of the attempt's duration, up to the limit
@@ -44,8 +46,8 @@ impl Groups {
         id: GroupId,
         kind: MachineKind,
         replicas: &'a [NodeId],
-        prelude: Option<Arc<Prelude>>,
-        origin: Origin,
+        prelude: Option<Arc<BatchPrelude>>,
+        origin: ReplicaOrigin,
     ) -> BoxFuture<'a, Result<Arc<Group>, OpenError>> {
         Box::pin(self.open_replica(id, kind, replicas, prelude, origin))
     }
@@ -55,8 +57,8 @@ impl Groups {
         id: GroupId,
         kind: MachineKind,
         replicas: &[NodeId],
-        prelude: Option<Arc<Prelude>>,
-        origin: Origin,
+        prelude: Option<Arc<BatchPrelude>>,
+        origin: ReplicaOrigin,
     ) -> Result<Arc<Group>, OpenError> {
         if let Some(group) = self.get(id) {
             return Ok(group);
@@ -64,17 +66,21 @@ impl Groups {
         let (quarantine, begun) = (self.quarantined.get(id), Instant::now());
         let closed = match &quarantine {
             Some(quarantine) => match quarantine.broken.cause {
-                Cause::Files => Closed::Unreadable,
-                Cause::Damage => Closed::Damaged,
-                Cause::Entry | Cause::Level => return Err(quarantine.clone().into()),
+                QuarantineCause::Files => CloseReason::Unreadable,
+                QuarantineCause::Damage => CloseReason::Damaged,
+                QuarantineCause::Entry | QuarantineCause::Level => {
+                    return Err(quarantine.clone().into());
+                }
             },
-            None => self.parked.since(id).map_or(Closed::Unknown, Closed::Parked),
+            None => self.parked.since(id).map_or(CloseReason::Unknown, CloseReason::Parked),
         };
-        if closed == Closed::Damaged && self.damage.read().get(&id).is_some_and(|it| begun < it.1) {
+        if closed == CloseReason::Damaged
+            && self.damage.read().get(&id).is_some_and(|it| begun < it.1)
+        {
             return Err(OpenError::NoState(id));
         }
         let opened = async {
-            self.evicted_logs.take(&self.deps.wal, id).await.map_err(unreadable)?;
+            self.evicted_logs.restore(&self.deps.wal, id).await.map_err(unreadable)?;
             open(&self.deps, id, kind, replicas, prelude, &origin, closed).await
         };
         let opened = opened.await.map(Arc::new);
@@ -85,9 +91,9 @@ impl Groups {
             group.replica().note_update();
             // The replica may lead already, and workers that were woken for that could not find it
             // yet.
-            self.deps.wakes.tell(id, &BTreeSet::from([Wake::NewLeader]));
+            self.deps.wakes.notify(id, &BTreeSet::from([WorkerWake::NewLeader]));
         }
-        self.evicted_logs.opened(id).await;
+        self.evicted_logs.finish_opening(id).await;
         let group = match opened {
             Ok(group) => group,
             Err(OpenError::Broken(broken)) => return Err(self.quarantine(id, broken).into()),
@@ -98,7 +104,9 @@ impl Groups {
             {
                 return Err(OpenError::NoState(id));
             }
-            Err(OpenError::Store(StoreError::Incomplete(_))) => return Err(OpenError::NoState(id)),
+            Err(OpenError::Store(CheckpointError::Incomplete(_))) => {
+                return Err(OpenError::NoState(id));
+            }
             Err(error) => return Err(error),
         };
         self.damage.write().remove(&id);
@@ -111,8 +119,12 @@ impl Groups {
 
     /// Quarantines a damaged replica, and schedules the next repair. The failed attempt started at
     /// `begun`.
-    fn note_damage(&self, id: GroupId, damage: Damage, begun: Instant) -> OpenError {
-        let broken = Broken { cause: Cause::Damage, index: None, reason: damage.reason(id) };
+    fn note_damage(&self, id: GroupId, damage: ReplicaDamage, begun: Instant) -> OpenError {
+        let broken = ReplicaFailure {
+            cause: QuarantineCause::Damage,
+            index: None,
+            reason: damage.reason(id),
+        };
         // If all others have answered, another attempt soon would only repeat the work.
         let factor = if damage.silent.is_empty() { DAMAGE_PAUSE_FACTOR } else { 0 };
         let pause = DAMAGE_PAUSE_MAX.min(begun.elapsed() * factor);
@@ -191,8 +203,8 @@ impl Groups {
 fn unreadable(error: io::Error) -> OpenError {
     match error.kind() {
         io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof | io::ErrorKind::NotFound => {
-            OpenError::Broken(Broken {
-                cause: Cause::Entry,
+            OpenError::Broken(ReplicaFailure {
+                cause: QuarantineCause::Entry,
                 index: None,
                 reason: error.to_string(),
             })

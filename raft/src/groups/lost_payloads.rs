@@ -16,15 +16,15 @@ use tonic::Code;
 
 use super::Groups;
 use crate::group::Group;
-use crate::machine::{MachineKind, Stored};
-use crate::store::{Diagnosis, Location, RepairState};
+use crate::machine::{MachineKind, StoredPayload};
+use crate::store::{DamageDiagnosis, PayloadLocation, RepairState};
 use crate::types::{GroupId, Millis, NodeId};
 
 /// The limits on one search: the files that it reads, and the lost payloads that it returns.
 const FILES_MAX: usize = 8;
 const LOST_MAX: usize = 1_024;
 
-type Attempt<T> = Result<T, Box<dyn Error + Send + Sync>>;
+type RepairResult<T> = Result<T, Box<dyn Error + Send + Sync>>;
 
 /// A payload of which no good copy is left.
 pub struct LostPayload {
@@ -35,8 +35,8 @@ pub struct LostPayload {
     pub indexes: Range<u64>,
     /// The arrival times of the records, or 0 if they are unknown.
     pub times: RangeInclusive<Millis>,
-    location: Location,
-    stored: Stored,
+    location: PayloadLocation,
+    stored: StoredPayload,
 }
 
 impl Groups {
@@ -58,12 +58,14 @@ impl Groups {
         &self,
         id: GroupId,
         without: &[NodeId],
-    ) -> Attempt<Vec<LostPayload>> {
+    ) -> RepairResult<Vec<LostPayload>> {
         let files: BTreeSet<u64> = self.failed_in(id).iter().map(|place| place.file).collect();
         let mut lost = Vec::new();
         for file in files.into_iter().take(FILES_MAX) {
             let group = self.wake(id).await.ok_or("the replica is not open")?;
-            for (number, stored) in self.damaged_in(Location { group: id, file, at: 0 }).await? {
+            for (number, stored) in
+                self.damaged_in(PayloadLocation { group: id, file, at: 0 }).await?
+            {
                 let Some(row) = group.payload(number)? else {
                     continue;
                 };
@@ -73,7 +75,7 @@ impl Groups {
                 let block = group.replica().read(|it| it.as_shard()?.records_of_block(number));
                 let (indexes, times) =
                     block.unwrap_or((number..number + 1, row.sent()..=row.sent()));
-                let location = Location { group: id, file, at: stored.range().start };
+                let location = PayloadLocation { group: id, file, at: stored.range().start };
                 lost.push(LostPayload { number, indexes, times, location, stored });
                 if lost.len() == LOST_MAX {
                     return Ok(lost);
@@ -87,7 +89,7 @@ impl Groups {
     ///
     /// # Errors
     /// If the replica has closed, or the patch cannot be written.
-    pub async fn give_up(&self, lost: &LostPayload) -> Attempt<()> {
+    pub async fn accept_loss(&self, lost: &LostPayload) -> RepairResult<()> {
         let (store, location) = (&self.deps.checkpointer, lost.location);
         let group = self.wake(location.group).await.ok_or("the replica is not open")?;
         if group.kind() == MachineKind::Queue {
@@ -106,9 +108,9 @@ impl Groups {
     ///
     /// # Errors
     /// If the store fails.
-    pub async fn waits_to_close(&self, id: GroupId) -> Attempt<bool> {
+    pub async fn waits_to_close(&self, id: GroupId) -> RepairResult<bool> {
         for location in self.failed_in(id) {
-            if matches!(self.diagnose(location).await?, Diagnosis::ListLost(_)) {
+            if matches!(self.diagnose(location).await?, DamageDiagnosis::ListLost(_)) {
                 return Ok(true);
             }
         }
@@ -123,14 +125,14 @@ impl Groups {
         }
     }
 
-    fn failed_in(&self, id: GroupId) -> Vec<Location> {
+    fn failed_in(&self, id: GroupId) -> Vec<PayloadLocation> {
         let mut failed = self.deps.checkpointer.damage().list(RepairState::Failed);
         failed.retain(|location| location.group == id);
         failed
     }
 
     /// Lists the unreadable payloads of a file.
-    async fn damaged_in(&self, file: Location) -> Attempt<Vec<(u64, Stored)>> {
+    async fn damaged_in(&self, file: PayloadLocation) -> RepairResult<Vec<(u64, StoredPayload)>> {
         let store = &self.deps.checkpointer;
         let contents = store.run(file.group, move |store| store.contents_to_repair(file)).await?;
         let Some(contents) = contents else {
@@ -142,7 +144,12 @@ impl Groups {
 
 /// Whether any member has a good copy. A learner need not answer, because it may be waiting for a
 /// snapshot that contains this very payload.
-async fn has_copy(group: &Group, number: u64, own: &Stored, without: &[NodeId]) -> Attempt<bool> {
+async fn has_copy(
+    group: &Group,
+    number: u64,
+    own: &StoredPayload,
+    without: &[NodeId],
+) -> RepairResult<bool> {
     let ((voters, _), mut copies, mut silent) = (group.members(), group.copies(number), None);
     while let Some((node, copy)) = copies.next().await {
         match copy {

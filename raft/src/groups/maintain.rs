@@ -14,9 +14,9 @@ use std::time::Duration;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-use super::backlogs::Backlogs;
+use super::backlogs::BacklogSchedule;
 use super::{GroupFault, Groups};
-use crate::group::{Group, GroupDeps, Pressure};
+use crate::group::{Group, GroupDeps, LogPressure};
 use crate::types::GroupId;
 use crate::wal::LogSpace;
 
@@ -24,7 +24,7 @@ use crate::wal::LogSpace;
 const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(500);
 /// On a nearly full disk, each changed group gets a checkpoint once in this many checks. Only that
 /// frees the space of deleted messages.
-const DISK_LOOKS: u32 = 6;
+const DISK_PASSES: u32 = 6;
 
 /// The number of groups that are checked before the task yields.
 const GROUPS_AT_ONCE: usize = 256;
@@ -37,32 +37,35 @@ impl Groups {
     /// broken.
     pub async fn maintain(&self, stop: CancellationToken) -> Result<(), GroupFault> {
         let mut interval = self.cadence().every(MAINTENANCE_INTERVAL);
-        let mut backlogs = Backlogs::default();
+        let mut backlogs = BacklogSchedule::default();
         let mut sweeping: Option<JoinHandle<()>> = None;
         let mut updates = self.updates();
         while stop.run_until_cancelled(interval.tick()).await.is_some() {
-            let pressed = self.pressed_groups();
-            pressed.iter().chain(&self.deps.wal.on_damage()).for_each(|id| updates.include(*id));
-            if self.pressed.load(Ordering::Relaxed) {
+            let pressed = self.groups_pinning_wal();
+            pressed
+                .iter()
+                .chain(&self.deps.wal.groups_pinning_damage())
+                .for_each(|id| updates.include(*id));
+            if self.disk_pressure.load(Ordering::Relaxed) {
                 updates.include_all();
             }
-            let look = updates.look(self);
+            let batch = updates.take_batch(self);
             if self.deps.env.clock.stamp().is_none() {
                 // A group that is ahead can start its own clock only once the cluster's time is
                 // known.
                 updates.include_all();
             }
-            self.handle_faults_of(&look.open).await?;
+            self.handle_faults_of(&batch.open).await?;
             // The caller of `Wal::until_failed` notices a failed log.
             let _ = self.deps.wal.tick();
-            self.limit_log_of(&look.open, &pressed).await;
-            backlogs.write(&self.deps, &look.open, &updates).await;
-            for group in &look.open {
+            self.limit_log_of(&batch.open, &pressed).await;
+            backlogs.write(&self.deps, &batch.open, &updates).await;
+            for group in &batch.open {
                 if !group.is_within_limits(self.checkpoint_bytes) {
                     updates.include(group.id());
                 }
             }
-            keep_pace(&look.open).await;
+            track_time(&batch.open).await;
             if sweeping.as_ref().is_none_or(JoinHandle::is_finished) {
                 sweeping = Some(tokio::spawn(sweep(self.deps.clone())));
             }
@@ -71,47 +74,47 @@ impl Groups {
     }
 
     /// Sets whether the disk is nearly full. The WAL then frees all the space that it can.
-    pub fn press(&self, pressed: bool) {
-        self.pressed.store(pressed, Ordering::Relaxed);
+    pub fn set_disk_pressure(&self, pressed: bool) {
+        self.disk_pressure.store(pressed, Ordering::Relaxed);
     }
 
     /// Whether the disk is nearly full. This state begins before any client is throttled.
-    pub fn is_pressed(&self) -> bool {
-        self.pressed.load(Ordering::Relaxed)
+    pub fn has_disk_pressure(&self) -> bool {
+        self.disk_pressure.load(Ordering::Relaxed)
     }
 
     /// Checks all groups once: checkpoints grown logs, and purges what is covered.
     pub async fn limit_log(&self) {
-        self.limit_log_of(&self.list(), &self.pressed_groups()).await;
+        self.limit_log_of(&self.list(), &self.groups_pinning_wal()).await;
     }
 
     /// The groups whose old entries keep the WAL above its budget of segments.
-    fn pressed_groups(&self) -> BTreeSet<GroupId> {
-        self.deps.wal.pressure().into_iter().collect()
+    fn groups_pinning_wal(&self) -> BTreeSet<GroupId> {
+        self.deps.wal.groups_to_purge().into_iter().collect()
     }
 
     async fn limit_log_of(&self, groups: &[Arc<Group>], pressed: &BTreeSet<GroupId>) {
         let wal = &self.deps.wal;
-        let looks = self.looks.fetch_add(1, Ordering::Relaxed);
-        let of_others = match self.pressed.load(Ordering::Relaxed) {
-            true if looks.is_multiple_of(DISK_LOOKS) => Pressure::Some,
-            true => Pressure::Disk,
-            false => Pressure::None,
+        let passes = self.maintenance_passes.fetch_add(1, Ordering::Relaxed);
+        let of_others = match self.disk_pressure.load(Ordering::Relaxed) {
+            true if passes.is_multiple_of(DISK_PASSES) => LogPressure::Some,
+            true => LogPressure::Disk,
+            false => LogPressure::None,
         };
         let in_use = wal.used_bytes();
         let is_short = wal.space() != LogSpace::Ample;
         let pressure = match is_short || in_use > 2 * wal.budget_bytes() {
-            true => Pressure::Critical,
-            false => Pressure::Some,
+            true => LogPressure::Critical,
+            false => LogPressure::Some,
         };
         self.evict_quarantined_logs(pressed).await;
-        let on_damage = BTreeSet::from_iter(wal.on_damage());
-        for some in groups.chunks(GROUPS_AT_ONCE) {
+        let on_damage = BTreeSet::from_iter(wal.groups_pinning_damage());
+        for chunk in groups.chunks(GROUPS_AT_ONCE) {
             // A replica may have been closed since it was listed.
-            for group in some.iter().filter(|group| self.is_open(group)) {
+            for group in chunk.iter().filter(|group| self.is_open(group)) {
                 let pressure = match group.id() {
                     id if pressed.contains(&id) => pressure,
-                    id if on_damage.contains(&id) => Pressure::Some,
+                    id if on_damage.contains(&id) => LogPressure::Some,
                     _ => of_others,
                 };
                 // The next fault check finds a stopped replica.
@@ -125,10 +128,10 @@ impl Groups {
     /// evicts all of them, while there is still space for their files.
     async fn evict_quarantined_logs(&self, pressed: &BTreeSet<GroupId>) {
         let wal = &self.deps.wal;
-        let all = self.pressed.load(Ordering::Relaxed);
-        let in_the_way = self.quarantined().into_iter().map(|quarantine| quarantine.group);
-        for id in in_the_way.filter(|id| all || pressed.contains(id)) {
-            match self.evicted_logs.put(wal, id).await {
+        let all = self.disk_pressure.load(Ordering::Relaxed);
+        let quarantined = self.quarantined().into_iter().map(|quarantine| quarantine.group);
+        for id in quarantined.filter(|id| all || pressed.contains(id)) {
+            match self.evicted_logs.evict(wal, id).await {
                 Ok(true) => continue,
                 Ok(false) => {}
                 // The disk may be full. The next check retries.
@@ -149,11 +152,11 @@ impl Groups {
     pub async fn relieve_memory(&self, used_bytes: u64, limit_bytes: u64) {
         let budget = self.deps.checkpointer.budget();
         budget.set(used_bytes, limit_bytes);
-        let Some(bytes_min) = budget.release_from() else {
+        let Some(bytes_min) = budget.checkpoint_threshold() else {
             return;
         };
-        for some in self.list().chunks(GROUPS_AT_ONCE) {
-            for group in some.iter().filter(|group| group.unwritten_bytes() >= bytes_min) {
+        for chunk in self.list().chunks(GROUPS_AT_ONCE) {
+            for group in chunk.iter().filter(|group| group.unwritten_bytes() >= bytes_min) {
                 // The next fault check finds a stopped replica.
                 let _ = group.checkpoint().await;
             }
@@ -164,9 +167,9 @@ impl Groups {
 
 /// Reads each group's time, so that followers also track the clock of a group that is ahead
 /// (`group/clock_skew.rs`).
-async fn keep_pace(groups: &[Arc<Group>]) {
-    for some in groups.chunks(GROUPS_AT_ONCE) {
-        for group in some {
+async fn track_time(groups: &[Arc<Group>]) {
+    for chunk in groups.chunks(GROUPS_AT_ONCE) {
+        for group in chunk {
             group.replica().read(|machine| group.time(machine));
         }
         tokio::task::yield_now().await;

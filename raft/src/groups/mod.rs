@@ -18,23 +18,25 @@ use parking_lot::RwLock;
 
 use crate::cadence::Cadence;
 use crate::env::Env;
-use crate::group::epoch::{self, OnDisk};
+use crate::group::epoch::{self, LogOnDisk};
 use crate::group::{
-    Damage, DirtyGroups, Doubts, Fetches, Group, GroupDeps, InFlight, Loss, Proposals, Reversions,
-    Shortages, Timing, Updated, Wakes,
+    DirtyGroups, Group, GroupDeps, LogDoubts, NodeBatchCounters, NodeShortages, ProposalStats,
+    RaftTiming, ReplicaDamage, ReplicaLoss, ReversionCounter, SnapshotFetches, UpdatedGroups,
+    WakeDispatcher,
 };
 use crate::machine::{Machine, MachineKind, WindowStats};
 use crate::node_liveness::NodeLiveness;
 use crate::peers::snapshot::SnapshotOptions;
-use crate::peers::{Peers, Throttle};
-use crate::quarantine::Ledger;
+use crate::peers::{ByteThrottle, Peers};
+use crate::quarantine::QuarantineFiles;
 use crate::store::{
-    BlobOptions, BlobStore, CheckpointStats, Checkpointer, DamagedCheckpoint, Store, StoreError,
+    BlobOptions, BlobStore, CheckpointError, CheckpointStats, CheckpointStore, Checkpointer,
+    DamagedCheckpoint,
 };
 use crate::types::{GroupId, NodeId};
 use crate::wal::{Wal, WalError, WalOptions};
 
-pub use crate::group::{InitialMembers, Origin};
+pub use crate::group::{InitialMembers, ReplicaOrigin};
 
 mod audience;
 mod backlogs;
@@ -57,15 +59,15 @@ mod scrub;
 mod updates;
 
 use evicted_log::EvictedLogs;
-pub use listener::{Listener, WakeReason};
+pub use listener::{GroupListener, WakeReason};
 pub use lost_payloads::LostPayload;
-use parked::Parked;
+use parked::ParkedReplicas;
 pub use parked::ReplicaRequest;
-use quarantined::Quarantined;
+use quarantined::QuarantineTable;
 use repair::RepairCounters;
 pub use repair::RepairStats;
 pub use scrub::ScrubOptions;
-pub use updates::{UpdateBatch, Updates};
+pub use updates::{UpdateBatch, UpdateTracker};
 
 /// Why the data directory cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -82,7 +84,7 @@ pub enum StartError {
     DamagedLog(WalError),
     /// The checkpoint store cannot be opened or written.
     #[error(transparent)]
-    Store(#[from] StoreError),
+    Store(#[from] CheckpointError),
     /// The quarantine directory cannot be read or written.
     #[error("cannot use the quarantine directory: {0}")]
     Quarantine(#[from] std::io::Error),
@@ -104,7 +106,7 @@ pub struct GroupFault {
 #[derive(Clone)]
 pub struct GroupsOptions {
     /// Raft's timeouts.
-    pub timing: Timing,
+    pub timing: RaftTiming,
     /// A group writes a checkpoint once its log has grown by this many bytes since the last one.
     /// That bounds both the replay after a restart and the size of a checkpoint.
     pub checkpoint_bytes: u64,
@@ -121,18 +123,18 @@ pub struct Groups {
     deps: GroupDeps,
     checkpoint_bytes: u64,
     open: RwLock<BTreeMap<GroupId, Arc<Group>>>,
-    parked: Parked,
-    quarantined: Quarantined,
+    parked: ParkedReplicas,
+    quarantined: QuarantineTable,
     /// For each replica that is quarantined for damage: what it lacks, and the time of the next
     /// repair.
-    damage: RwLock<BTreeMap<GroupId, (Damage, tokio::time::Instant)>>,
+    damage: RwLock<BTreeMap<GroupId, (ReplicaDamage, tokio::time::Instant)>>,
     repairs: RepairCounters,
     /// The logs of quarantined replicas that were moved from the WAL to files.
     evicted_logs: EvictedLogs,
     /// Whether the disk is nearly full.
-    pressed: AtomicBool,
+    disk_pressure: AtomicBool,
     /// The number of maintenance passes.
-    looks: AtomicU32,
+    maintenance_passes: AtomicU32,
     /// Whether the replicas were shut down.
     ended: AtomicBool,
 }
@@ -146,7 +148,7 @@ impl Groups {
     pub fn start(
         env: Env,
         data_dir: &Path,
-        open_store: impl FnOnce() -> Result<Arc<dyn Store>, StoreError>,
+        open_store: impl FnOnce() -> Result<Arc<dyn CheckpointStore>, CheckpointError>,
         peers: Arc<Peers>,
         options: GroupsOptions,
     ) -> Result<Arc<Groups>, StartError> {
@@ -155,7 +157,7 @@ impl Groups {
             if error.is_damage() { StartError::DamagedLog(error) } else { error.into() }
         })?;
         let quarantine = data_dir.join("quarantine");
-        let (ledger, known) = Ledger::open(&env, &quarantine)?;
+        let (ledger, known) = QuarantineFiles::open(&env, &quarantine)?;
         let evicted_logs = EvictedLogs::open(&env, &quarantine).map_err(StartError::Quarantine)?;
         let (disk, directory) = (env.disk.clone(), data_dir.join("letters"));
         let store = BlobStore::open(open_store()?, disk, &directory, blobs)?;
@@ -176,36 +178,36 @@ impl Groups {
         let liveness = NodeLiveness::new(&env, Duration::from_millis(timing.election_max_ms));
         let deps = GroupDeps {
             env,
-            doubts: Doubts::new(wal.clone()),
+            doubts: LogDoubts::new(wal.clone()),
             wal,
             checkpointer,
             peers,
             timing,
             cadence: Cadence::new(Duration::from_millis(timing.heartbeat_ms)),
             front: blobs.front,
-            in_flight: InFlight::default(),
-            reversions: Reversions::default(),
-            wakes: Wakes::default(),
-            fetches: Fetches::default(),
-            shortages: Shortages::default(),
+            in_flight: NodeBatchCounters::default(),
+            reversions: ReversionCounter::default(),
+            wakes: WakeDispatcher::default(),
+            fetches: SnapshotFetches::default(),
+            shortages: NodeShortages::default(),
             bucket: Arc::default(),
             liveness,
             dirty_groups: DirtyGroups::default(),
-            updated: Updated::default(),
+            updated: UpdatedGroups::default(),
             snapshots,
-            throttle: Arc::new(Throttle::new(snapshots.bytes_per_second)),
+            throttle: Arc::new(ByteThrottle::new(snapshots.bytes_per_second)),
         };
         let groups = Arc::new(Groups {
             deps,
             checkpoint_bytes,
             open: RwLock::default(),
-            parked: Parked::default(),
-            quarantined: Quarantined::new(ledger, known),
+            parked: ParkedReplicas::default(),
+            quarantined: QuarantineTable::new(ledger, known),
             damage: RwLock::default(),
             repairs: RepairCounters::default(),
             evicted_logs,
-            pressed: AtomicBool::new(false),
-            looks: AtomicU32::new(0),
+            disk_pressure: AtomicBool::new(false),
+            maintenance_passes: AtomicU32::new(0),
             ended: AtomicBool::new(false),
         });
         tokio::spawn(heartbeats::send(Arc::downgrade(&groups), groups.cadence()));
@@ -218,18 +220,18 @@ impl Groups {
     }
 
     /// Sets the reader for tiered blocks. Only the first call has an effect.
-    pub fn set_bucket(&self, bucket: Box<dyn crate::group::Bucket>) {
+    pub fn set_bucket(&self, bucket: Box<dyn crate::group::TierReader>) {
         self.deps.bucket.get_or_init(|| bucket);
     }
 
     /// The reader for tiered blocks, once it is set.
-    pub fn bucket(&self) -> Option<&dyn crate::group::Bucket> {
+    pub fn bucket(&self) -> Option<&dyn crate::group::TierReader> {
         self.deps.bucket.get().map(Box::as_ref)
     }
 
     /// This node's id.
-    pub fn me(&self) -> NodeId {
-        self.deps.peers.me()
+    pub fn node_id(&self) -> NodeId {
+        self.deps.peers.node_id()
     }
 
     /// The replica of a group, if it is open here.
@@ -258,7 +260,7 @@ impl Groups {
     ///
     /// # Errors
     /// If the store fails.
-    pub async fn on_disk(&self) -> Result<BTreeSet<GroupId>, StoreError> {
+    pub async fn on_disk(&self) -> Result<BTreeSet<GroupId>, CheckpointError> {
         let mut groups: BTreeSet<GroupId> =
             self.deps.checkpointer.groups().await?.into_iter().collect();
         groups.extend(self.deps.wal.groups());
@@ -272,7 +274,7 @@ impl Groups {
     }
 
     /// The nodes that are short of disk or memory. The caller keeps it current.
-    pub fn shortages(&self) -> &Shortages {
+    pub fn shortages(&self) -> &NodeShortages {
         &self.deps.shortages
     }
 
@@ -282,13 +284,13 @@ impl Groups {
     }
 
     /// Damaged checkpoints that were set aside and not replaced yet.
-    pub fn put_aside(&self) -> Vec<DamagedCheckpoint> {
-        self.deps.checkpointer.aside()
+    pub fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint> {
+        self.deps.checkpointer.damaged_checkpoints()
     }
 
     /// The bytes of snapshots sent to other nodes.
     pub fn snapshot_bytes_sent(&self) -> u64 {
-        self.deps.throttle.passed()
+        self.deps.throttle.total_bytes()
     }
 
     /// The bytes of snapshots that replicas here need, but that do not fit on the disk.
@@ -303,18 +305,18 @@ impl Groups {
     }
 
     /// The bytes and early evictions of the idempotency windows of all open replicas.
-    pub fn remembered(&self) -> WindowStats {
+    pub fn reply_cache_stats(&self) -> WindowStats {
         let mut all = WindowStats::default();
         for group in self.list() {
-            let window = group.replica().read(Machine::remembered);
+            let window = group.replica().read(Machine::reply_cache_stats);
             all.bytes += window.bytes;
-            all.forgotten_early += window.forgotten_early;
+            all.evicted_early += window.evicted_early;
         }
         all
     }
 
     /// Metrics of all replicas' proposals.
-    pub fn proposals(&self) -> Proposals {
+    pub fn proposals(&self) -> ProposalStats {
         self.deps.in_flight.proposals()
     }
 
@@ -322,13 +324,13 @@ impl Groups {
     ///
     /// # Errors
     /// If the log cannot be read.
-    pub async fn log_on_disk(&self, id: GroupId) -> io::Result<Option<OnDisk>> {
+    pub async fn log_on_disk(&self, id: GroupId) -> io::Result<Option<LogOnDisk>> {
         let had = async {
-            self.evicted_logs.take(&self.deps.wal, id).await?;
+            self.evicted_logs.restore(&self.deps.wal, id).await?;
             epoch::on_disk(&self.deps, id).await
         };
         let had = had.await;
-        self.evicted_logs.opened(id).await;
+        self.evicted_logs.finish_opening(id).await;
         had
     }
 
@@ -350,7 +352,7 @@ impl Groups {
     }
 
     /// What a replica lacks, if it is quarantined for damage and has asked the others.
-    pub fn damage_of(&self, id: GroupId) -> Option<Damage> {
+    pub fn damage_of(&self, id: GroupId) -> Option<ReplicaDamage> {
         self.damage.read().get(&id).map(|(damage, _)| damage.clone())
     }
 
@@ -358,7 +360,11 @@ impl Groups {
     ///
     /// # Errors
     /// If the store fails.
-    pub async fn assess(&self, id: GroupId, kind: MachineKind) -> io::Result<Vec<Loss>> {
-        crate::group::assess(&self.deps, id, kind).await.map_err(io::Error::other)
+    pub async fn assess_losses(
+        &self,
+        id: GroupId,
+        kind: MachineKind,
+    ) -> io::Result<Vec<ReplicaLoss>> {
+        crate::group::assess_losses(&self.deps, id, kind).await.map_err(io::Error::other)
     }
 }

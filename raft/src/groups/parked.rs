@@ -77,45 +77,45 @@ pub enum ReplicaRequest {
 impl Groups {
     /// Takes the stream of requests. Only the first caller gets it.
     pub fn replica_requests(&self) -> Option<mpsc::UnboundedReceiver<ReplicaRequest>> {
-        self.parked.unheard.lock().take()
+        self.parked.unclaimed_receiver.lock().take()
     }
 
     /// Whether this node's replica of a group is parked.
     pub fn is_parked(&self, id: GroupId) -> bool {
-        self.parked.places.read().of_groups.contains_key(&id)
+        self.parked.table.read().by_group.contains_key(&id)
     }
 
     /// The number of parked replicas on this node.
     pub fn parked_count(&self) -> usize {
-        self.parked.places.read().of_groups.len()
+        self.parked.table.read().by_group.len()
     }
 
     /// The parked groups with ids in a range.
     pub fn parked_in(&self, ids: RangeInclusive<GroupId>) -> Vec<GroupId> {
-        let places = self.parked.places.read();
-        places.of_groups.range(ids).map(|(id, _)| *id).collect()
+        let table = self.parked.table.read();
+        table.by_group.range(ids).map(|(id, _)| *id).collect()
     }
 
     /// Returns the next `count` parked groups with ids above `after`, each with its summary of
     /// messages.
     pub fn parked_after(&self, after: GroupId, count: usize) -> Vec<(GroupId, ParkedMessages)> {
         let now = self.deps.env.clock.now();
-        let places = self.parked.places.read();
-        let page = places.of_groups.range((Bound::Excluded(after), Bound::Unbounded)).take(count);
-        page.map(|(id, place)| (*id, place.messages.at(now))).collect()
+        let table = self.parked.table.read();
+        let page = table.by_group.range((Bound::Excluded(after), Bound::Unbounded)).take(count);
+        page.map(|(id, entry)| (*id, entry.messages.at(now))).collect()
     }
 
     /// Returns the summary of a group's messages as of now, or `None` if the group is not parked
     /// here.
     pub fn parked_messages(&self, id: GroupId) -> Option<ParkedMessages> {
         let now = self.deps.env.clock.now();
-        self.parked.place(id).map(|place| place.messages.at(now))
+        self.parked.entry(id).map(|entry| entry.messages.at(now))
     }
 
     /// The oldest locks that a parked FIFO partition had when it was parked.
     pub fn parked_locks(&self, id: GroupId) -> Vec<GroupLock> {
-        let place = self.parked.place(id).filter(|place| place.messages.in_flight > 0);
-        let log = place.map(|_| self.deps.wal.group(id));
+        let entry = self.parked.entry(id).filter(|entry| entry.messages.in_flight > 0);
+        let log = entry.map(|_| self.deps.wal.group(id));
         let mark = log.filter(|log| log.range().is_empty()).and_then(|log| log.purged());
         mark.map(|(_, mark)| decode_locks(mark)).unwrap_or_default()
     }
@@ -132,28 +132,28 @@ impl Groups {
     /// Lists the parked groups that have an expired or due message at `now`, each with the time
     /// since which it should be open.
     pub fn overdue(&self, now: Millis) -> Vec<(Millis, GroupId)> {
-        let places = self.parked.places.read();
-        let overdue = places.to_open.iter().take_while(|(since, _)| *since <= now);
+        let table = self.parked.table.read();
+        let overdue = table.to_open.iter().take_while(|(since, _)| *since <= now);
         overdue.copied().collect()
     }
 
     /// Returns the last entry of a parked group, or `None` if it is not parked or was never used.
     pub fn last_parked(&self, id: GroupId) -> Option<LastEntry> {
-        self.parked.place(id)?.last
+        self.parked.entry(id)?.last
     }
 
     /// Like `last_parked`, but returns index and term 0 for a group that was never used. Returns
     /// `None` until the replica is completely parked.
     pub fn parked_at(&self, id: GroupId) -> Option<LastEntry> {
-        let place = self.parked.place(id).filter(|_| self.get(id).is_none())?;
-        let last = place.last.unwrap_or(LastEntry { index: 0, term: 0 });
+        let entry = self.parked.entry(id).filter(|_| self.get(id).is_none())?;
+        let last = entry.last.unwrap_or(LastEntry { index: 0, term: 0 });
         // A replica that is being parked may have taken one more entry.
-        (place.last.is_none() || self.deps.wal.group(id).range().is_empty()).then_some(last)
+        (entry.last.is_none() || self.deps.wal.group(id).range().is_empty()).then_some(last)
     }
 
     /// Reads the values of one table from a parked group's checkpoint, without opening the group.
     pub async fn parked_rows(&self, id: GroupId, table: u8) -> Option<Vec<Bytes>> {
-        match self.parked.place(id)?.last {
+        match self.parked.entry(id)?.last {
             Some(_) => self.deps.checkpointer.peek(id, table).await,
             None => Some(Vec::new()),
         }
@@ -161,17 +161,17 @@ impl Groups {
 
     /// Notes that a parked group answered a query without being opened.
     pub fn note_parked_read(&self, id: GroupId) {
-        if let Some(place) = self.parked.place(id) {
-            place.was_read.store(true, Ordering::Relaxed);
+        if let Some(entry) = self.parked.entry(id) {
+            entry.was_read.store(true, Ordering::Relaxed);
         }
     }
 
     /// The index of a parked group's last entry (0 if it has none), and whether the group was read
     /// since the last call. `None` if it is not parked here.
     pub fn take_parked_use(&self, id: GroupId) -> Option<(u64, bool)> {
-        let place = self.parked.place(id)?;
-        let was_read = place.was_read.swap(false, Ordering::Relaxed);
-        Some((place.last.map_or(0, |last| last.index), was_read))
+        let entry = self.parked.entry(id)?;
+        let was_read = entry.was_read.swap(false, Ordering::Relaxed);
+        Some((entry.last.map_or(0, |last| last.index), was_read))
     }
 
     /// Registers a group that was never used as parked. It needs no files until its first use.
@@ -180,7 +180,7 @@ impl Groups {
     }
 
     /// Registers the replicas whose logs say that they were parked before this node restarted.
-    pub fn park_again(&self) {
+    pub fn restore_parked(&self) {
         let now = self.deps.env.uptime.uptime();
         for id in self.deps.wal.groups() {
             if let Some((last, messages)) = last_parked(&self.deps.wal.group(id))
@@ -207,7 +207,7 @@ impl Groups {
             if let Some(group) = self.get(id) {
                 return Some(group);
             }
-            if !self.parked.left(id, || self.open_soon(id)).await {
+            if !self.parked.wait_until_unparked(id, || self.request_wake(id)).await {
                 // The replica may have been opened since the lookup above.
                 return self.get(id);
             }
@@ -216,13 +216,13 @@ impl Groups {
 
     /// Waits until the replica is not parked, without waking it.
     pub async fn until_woken(&self, id: GroupId) {
-        while self.parked.left(id, || {}).await {}
+        while self.parked.wait_until_unparked(id, || {}).await {}
     }
 
     /// Requests that a parked group be opened, without waiting.
-    pub fn open_soon(&self, id: GroupId) {
-        let place = self.parked.place(id);
-        if place.is_some_and(|place| !place.is_wanted.swap(true, Ordering::AcqRel)) {
+    pub fn request_wake(&self, id: GroupId) {
+        let entry = self.parked.entry(id);
+        if entry.is_some_and(|entry| !entry.is_wake_requested.swap(true, Ordering::AcqRel)) {
             // The receiver is gone only while the node stops.
             let _ = self.parked.replica_requests.send(ReplicaRequest::Wake(id));
         }
@@ -231,8 +231,8 @@ impl Groups {
     /// Requests that a group whose log ends at `last` be parked. Returns whether it was.
     pub(super) async fn request_park(&self, id: GroupId, last: LastEntry) -> bool {
         let (done, parked) = oneshot::channel();
-        let wish = ReplicaRequest::Park { id, last, done };
-        self.parked.replica_requests.send(wish).is_ok() && parked.await.unwrap_or(false)
+        let request = ReplicaRequest::Park { id, last, done };
+        self.parked.replica_requests.send(request).is_ok() && parked.await.unwrap_or(false)
     }
 
     /// Parks a replica, unless its log has advanced past `last`. Called by the task that handles
@@ -244,7 +244,7 @@ impl Groups {
         let Some(group) = self.get(id) else {
             return Ok(self.is_parked(id));
         };
-        if group.at_rest() != Some(last) {
+        if group.ready_to_park() != Some(last) {
             return Ok(false);
         }
         // If an entry is applied from here on, `Group::park` notices and returns false.
@@ -266,42 +266,46 @@ impl Groups {
 }
 
 /// The parked replicas of a node.
-pub(super) struct Parked {
-    pub(super) places: RwLock<Places>,
+pub(super) struct ParkedReplicas {
+    pub(super) table: RwLock<ParkedTable>,
     pub(super) replica_requests: mpsc::UnboundedSender<ReplicaRequest>,
     /// The receiver, until a task takes it.
-    pub(super) unheard: Mutex<Option<mpsc::UnboundedReceiver<ReplicaRequest>>>,
+    pub(super) unclaimed_receiver: Mutex<Option<mpsc::UnboundedReceiver<ReplicaRequest>>>,
 }
 
 #[derive(Default)]
-pub(super) struct Places {
-    pub(super) of_groups: BTreeMap<GroupId, Arc<Place>>,
+pub(super) struct ParkedTable {
+    pub(super) by_group: BTreeMap<GroupId, Arc<ParkedReplica>>,
     /// The times at which groups must be opened, earliest first.
     pub(super) to_open: BTreeSet<(Millis, GroupId)>,
 }
 
 /// All that stays in memory of one parked replica.
-pub(super) struct Place {
+pub(super) struct ParkedReplica {
     /// When the replica was closed, by uptime.
     since: Duration,
     /// The last entry of the log, or `None` if the group was never used.
     pub(super) last: Option<LastEntry>,
     pub(super) messages: ParkedMessages,
     /// Whether a request to open the replica was sent, so that only one is.
-    pub(super) is_wanted: AtomicBool,
+    pub(super) is_wake_requested: AtomicBool,
     was_read: AtomicBool,
     /// Notified when the group is opened or removed.
-    left: Notify,
+    unparked: Notify,
 }
 
-impl Default for Parked {
-    fn default() -> Parked {
-        let (replica_requests, unheard) = mpsc::unbounded_channel();
-        Parked { places: RwLock::default(), replica_requests, unheard: Mutex::new(Some(unheard)) }
+impl Default for ParkedReplicas {
+    fn default() -> ParkedReplicas {
+        let (replica_requests, unclaimed_receiver) = mpsc::unbounded_channel();
+        ParkedReplicas {
+            table: RwLock::default(),
+            replica_requests,
+            unclaimed_receiver: Mutex::new(Some(unclaimed_receiver)),
+        }
     }
 }
 
-impl Parked {
+impl ParkedReplicas {
     pub(super) fn insert(
         &self,
         id: GroupId,
@@ -309,47 +313,47 @@ impl Parked {
         last: Option<LastEntry>,
         messages: ParkedMessages,
     ) {
-        let place = Place {
+        let entry = ParkedReplica {
             since,
             last,
             messages,
-            is_wanted: AtomicBool::new(false),
+            is_wake_requested: AtomicBool::new(false),
             was_read: AtomicBool::new(false),
-            left: Notify::new(),
+            unparked: Notify::new(),
         };
-        self.places.write().insert(id, place);
+        self.table.write().insert(id, entry);
     }
 
     /// Removes all entries and wakes their waiters, when the node stops.
     pub(super) fn clear(&self) {
-        let places = std::mem::take(&mut *self.places.write());
-        for place in places.of_groups.values() {
-            place.left.notify_waiters();
+        let table = std::mem::take(&mut *self.table.write());
+        for entry in table.by_group.values() {
+            entry.unparked.notify_waiters();
         }
     }
 
     /// Removes an entry and wakes its waiters, once the replica is open or deleted.
     pub(super) fn remove(&self, id: GroupId) {
-        let place = self.places.write().remove(id);
-        if let Some(place) = place {
-            place.left.notify_waiters();
+        let entry = self.table.write().remove(id);
+        if let Some(entry) = entry {
+            entry.unparked.notify_waiters();
         }
     }
 
-    pub(super) fn place(&self, id: GroupId) -> Option<Arc<Place>> {
-        self.places.read().of_groups.get(&id).cloned()
+    pub(super) fn entry(&self, id: GroupId) -> Option<Arc<ParkedReplica>> {
+        self.table.read().by_group.get(&id).cloned()
     }
 
     /// Waits until the replica is no longer parked, and returns false if it was not parked. Calls
     /// `then` once the wait is registered, so that no notification is missed.
-    pub(super) async fn left(&self, id: GroupId, then: impl FnOnce()) -> bool {
-        let Some(place) = self.place(id) else {
+    pub(super) async fn wait_until_unparked(&self, id: GroupId, then: impl FnOnce()) -> bool {
+        let Some(entry) = self.entry(id) else {
             return false;
         };
-        let mut left = std::pin::pin!(place.left.notified());
+        let mut left = std::pin::pin!(entry.unparked.notified());
         left.as_mut().enable();
         // The replica may have been opened and parked again before the wait was registered.
-        if self.place(id).is_some_and(|now| Arc::ptr_eq(&now, &place)) {
+        if self.entry(id).is_some_and(|now| Arc::ptr_eq(&now, &entry)) {
             then();
             left.await;
         }
@@ -358,22 +362,22 @@ impl Parked {
 
     /// When the replica was closed, if it is parked.
     pub(super) fn since(&self, id: GroupId) -> Option<Duration> {
-        self.place(id).map(|place| place.since)
+        self.entry(id).map(|entry| entry.since)
     }
 }
 
-impl Places {
-    fn insert(&mut self, id: GroupId, place: Place) {
+impl ParkedTable {
+    fn insert(&mut self, id: GroupId, entry: ParkedReplica) {
         self.remove(id);
-        self.to_open.extend(place.messages.opens_at().map(|opens_at| (opens_at, id)));
-        self.of_groups.insert(id, Arc::new(place));
+        self.to_open.extend(entry.messages.opens_at().map(|opens_at| (opens_at, id)));
+        self.by_group.insert(id, Arc::new(entry));
     }
 
-    fn remove(&mut self, id: GroupId) -> Option<Arc<Place>> {
-        let place = self.of_groups.remove(&id)?;
-        if let Some(opens_at) = place.messages.opens_at() {
+    fn remove(&mut self, id: GroupId) -> Option<Arc<ParkedReplica>> {
+        let entry = self.by_group.remove(&id)?;
+        if let Some(opens_at) = entry.messages.opens_at() {
             self.to_open.remove(&(opens_at, id));
         }
-        Some(place)
+        Some(entry)
     }
 }

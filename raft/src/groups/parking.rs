@@ -23,7 +23,7 @@ use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, NodeId};
 
 /// The timeout for a member's answer.
-const ANSWER_MAX: Duration = Duration::from_secs(2);
+const REPLY_TIMEOUT: Duration = Duration::from_secs(2);
 /// Parking purges the log, so an absent replica that lacks entries will need a snapshot. A group
 /// above this size stays open instead, because its log is usually much cheaper to send.
 const LEFT_BEHIND_BYTES_MAX: u64 = 8 << 20;
@@ -36,10 +36,11 @@ impl Groups {
         let Some(members) = group.settled_members() else {
             return false;
         };
-        let Some(last) = group.rest().await else {
+        let Some(last) = group.prepare_to_park().await else {
             return false;
         };
-        let others: Vec<NodeId> = members.into_iter().filter(|node| *node != self.me()).collect();
+        let others: Vec<NodeId> =
+            members.into_iter().filter(|node| *node != self.node_id()).collect();
         let id = group.id();
         if !self.all_agree(group, last, &others).await {
             return false;
@@ -47,9 +48,9 @@ impl Groups {
         let leads = group.leads_with_lease();
         // A heartbeat would wake the replicas that are parked already.
         group.set_heartbeats(false);
-        let is_used = !leads || group.at_rest() != Some(last);
+        let is_used = !leads || group.ready_to_park() != Some(last);
         if !is_used {
-            join_all(others.iter().map(|node| self.ask_to_park(id, *node, last, true))).await;
+            join_all(others.iter().map(|node| self.send_park(id, *node, last, true))).await;
             if self.request_park(id, last).await {
                 return true;
             }
@@ -61,38 +62,42 @@ impl Groups {
 
     /// Whether all reachable members are ready to park at `last`. A minority may be unreachable.
     async fn all_agree(&self, group: &Group, last: LastEntry, others: &[NodeId]) -> bool {
-        let is_there = |node: &&NodeId| self.deps.peers.is_connected(**node);
-        let (there, away): (Vec<&NodeId>, Vec<&NodeId>) = others.iter().partition(is_there);
+        let is_reachable = |node: &&NodeId| self.deps.peers.is_connected(**node);
+        let (reachable, absent): (Vec<&NodeId>, Vec<&NodeId>) =
+            others.iter().partition(is_reachable);
         let followers = group.followers();
         let has_all = |node: &&NodeId| {
             let mut followers = followers.iter();
             followers.any(|follower| follower.node == **node && follower.lag == Some(0))
         };
-        if away.len() > there.len() || !(away.iter().all(has_all) || may_leave_behind(group)) {
+        if absent.len() > reachable.len()
+            || !(absent.iter().all(has_all) || may_leave_behind(group))
+        {
             return false;
         }
-        let asked = there.into_iter().map(|node| self.ask_to_park(group.id(), *node, last, false));
-        join_all(asked).await.into_iter().all(|agrees| agrees)
+        let request =
+            reachable.into_iter().map(|node| self.send_park(group.id(), *node, last, false));
+        join_all(request).await.into_iter().all(|agrees| agrees)
     }
 
-    async fn ask_to_park(&self, id: GroupId, node: NodeId, last: LastEntry, close: bool) -> bool {
+    async fn send_park(&self, id: GroupId, node: NodeId, last: LastEntry, close: bool) -> bool {
         let Some(link) = self.deps.peers.control(node) else {
             return false;
         };
         let LastEntry { index, term } = last;
         let park = Body::Park(pb::Park { index, term, close });
-        let answer = link.call(id, park, ANSWER_MAX).await;
+        let answer = link.call(id, park, REPLY_TIMEOUT).await;
         matches!(answer, Ok(Body::ParkReply(pb::ParkReply { agrees: true })))
     }
 
     /// Answers the leader of a group that wants to park it.
-    pub async fn answer_park(&self, id: GroupId, asked: pb::Park) -> pb::ParkReply {
-        let pb::Park { index, term, close } = asked;
+    pub async fn answer_park(&self, id: GroupId, request: pb::Park) -> pb::ParkReply {
+        let pb::Park { index, term, close } = request;
         let last = LastEntry { index, term };
         let agrees = match self.get(id) {
             None => self.last_parked(id) == Some(last),
             Some(_) if close => self.request_park(id, last).await,
-            Some(group) => group.rest().await == Some(last),
+            Some(group) => group.prepare_to_park().await == Some(last),
         };
         pb::ParkReply { agrees }
     }

@@ -13,29 +13,33 @@ use parking_lot::RwLock;
 use tokio::sync::watch;
 
 use super::{GroupFault, Groups};
-use crate::group::{Fault, Group};
-use crate::quarantine::{Broken, Cause, Ledger, Quarantine};
+use crate::group::{Group, ReplicaFault};
+use crate::quarantine::{Quarantine, QuarantineCause, QuarantineFiles, ReplicaFailure};
 use crate::types::GroupId;
 
 /// The quarantined replicas of a node, in memory and on disk.
-pub(super) struct Quarantined {
-    ledger: Ledger,
+pub(super) struct QuarantineTable {
+    ledger: QuarantineFiles,
     known: RwLock<BTreeMap<GroupId, Quarantine>>,
     retries: watch::Sender<u64>,
 }
 
-impl Quarantined {
-    pub(super) fn new(ledger: Ledger, known: BTreeMap<GroupId, Quarantine>) -> Quarantined {
-        let (again, known): (BTreeMap<_, _>, BTreeMap<_, _>) =
-            known.into_iter().partition(|(_, quarantine)| quarantine.broken.cause == Cause::Level);
+impl QuarantineTable {
+    pub(super) fn new(
+        ledger: QuarantineFiles,
+        known: BTreeMap<GroupId, Quarantine>,
+    ) -> QuarantineTable {
+        let (to_retry, known): (BTreeMap<_, _>, BTreeMap<_, _>) = known
+            .into_iter()
+            .partition(|(_, quarantine)| quarantine.broken.cause == QuarantineCause::Level);
         for quarantine in known.values() {
             tracing::warn!(%quarantine, "a replica stays closed");
         }
-        for (group, quarantine) in again {
+        for (group, quarantine) in to_retry {
             tracing::info!(%quarantine, "retrying the replica, because the version has changed");
             remove(&ledger, group);
         }
-        Quarantined { ledger, known: RwLock::new(known), retries: watch::Sender::new(0) }
+        QuarantineTable { ledger, known: RwLock::new(known), retries: watch::Sender::new(0) }
     }
 
     pub(super) fn get(&self, group: GroupId) -> Option<Quarantine> {
@@ -67,7 +71,7 @@ impl Quarantined {
 }
 
 /// Removes a quarantine's file. If that fails, the replica is quarantined again at the next start.
-fn remove(ledger: &Ledger, group: GroupId) {
+fn remove(ledger: &QuarantineFiles, group: GroupId) {
     if let Err(error) = ledger.remove(group) {
         tracing::error!(%group, %error, "cannot remove the file of an ended quarantine");
     }
@@ -95,7 +99,7 @@ impl Groups {
         let before = self.quarantined.get(group)?;
         if from_peer {
             let mut quarantine = before.clone();
-            quarantine.broken.cause = Cause::Files;
+            quarantine.broken.cause = QuarantineCause::Files;
             self.quarantined.add(quarantine);
         } else {
             self.quarantined.remove(group);
@@ -111,14 +115,14 @@ impl Groups {
     }
 
     /// Records and logs a new quarantine. The caller closes the replica.
-    pub(super) fn quarantine(&self, group: GroupId, broken: Broken) -> Quarantine {
+    pub(super) fn quarantine(&self, group: GroupId, broken: ReplicaFailure) -> Quarantine {
         let quarantine = Quarantine {
             group,
             broken,
             since: self.deps.env.clock.now(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
         };
-        let Broken { cause, index, reason } = &quarantine.broken;
+        let ReplicaFailure { cause, index, reason } = &quarantine.broken;
         tracing::error!(%group, cause = cause.name(), index, reason,
             "a replica is quarantined; its data is kept");
         self.quarantined.add(quarantine.clone());
@@ -139,9 +143,9 @@ impl Groups {
             let fault = group.fault().filter(|_| self.is_open(group))?;
             Some((group.id(), fault))
         });
-        let faults: Vec<(GroupId, Fault)> = faults.collect();
+        let faults: Vec<(GroupId, ReplicaFault)> = faults.collect();
         for (id, fault) in &faults {
-            if let Fault::Storage(reason) = fault {
+            if let ReplicaFault::Storage(reason) = fault {
                 return Err(GroupFault {
                     group: *id,
                     reason: reason.clone(),
@@ -150,7 +154,7 @@ impl Groups {
             }
         }
         for (id, fault) in faults {
-            let Fault::Broken(broken) = fault else { continue };
+            let ReplicaFault::Broken(broken) = fault else { continue };
             let (reason, cause) = (broken.reason.clone(), broken.cause);
             // The quarantine comes first, so that the replica is always either open or quarantined.
             self.quarantine(id, broken);
@@ -171,7 +175,7 @@ impl Groups {
     /// If there is one.
     pub fn check(&self) -> Result<(), GroupFault> {
         for group in self.list() {
-            if let Some(Fault::Storage(reason)) = group.fault()
+            if let Some(ReplicaFault::Storage(reason)) = group.fault()
                 && self.is_open(&group)
             {
                 return Err(GroupFault { group: group.id(), reason, is_quarantined: false });

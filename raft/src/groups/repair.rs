@@ -18,18 +18,18 @@ use tokio::time::Instant;
 use tonic::{Code, Status};
 
 use super::Groups;
-use crate::group::{Group, GroupDeps, Others, Replica};
-use crate::machine::Stored;
-use crate::planted::{Bug, planted};
-use crate::store::{Diagnosis, Location, RepairState};
+use crate::group::{Group, GroupDeps, LocalReplica, PeerReplicas};
+use crate::machine::StoredPayload;
+use crate::planted::{PlantedBug, planted};
+use crate::store::{DamageDiagnosis, PayloadLocation, RepairState};
 
 /// The pause before failed repairs are retried.
 const RETRY_PAUSE: Duration = Duration::from_secs(5);
 /// Replicas that want to close wait for a multiple of this, by the order of their nodes.
-const TURN_PAUSE: Duration = Duration::from_millis(200);
+const STAGGER_PAUSE: Duration = Duration::from_millis(200);
 const NOT_OPEN: &str = "the replica cannot be opened";
 
-type Attempt<T> = Result<T, Box<dyn Error + Send + Sync>>;
+type RepairResult<T> = Result<T, Box<dyn Error + Send + Sync>>;
 
 /// Metrics of repairs and of the scrubber.
 #[derive(Clone, Copy, Debug)]
@@ -76,7 +76,7 @@ impl Groups {
             if let Some(location) = new.or_else(|| retries.pop()) {
                 let outcome = self.repair(location).await.unwrap_or_else(|error| {
                     if new.is_some() {
-                        let Location { group, file, at } = location;
+                        let PayloadLocation { group, file, at } = location;
                         tracing::error!(%group, file, at, %error,
                             "cannot repair a damaged payload file; retrying. If no good copy is \
                              left, run `millrace cluster accept-loss {}`", group.0);
@@ -95,14 +95,14 @@ impl Groups {
         }
     }
 
-    async fn repair(&self, location: Location) -> Attempt<RepairState> {
+    async fn repair(&self, location: PayloadLocation) -> RepairResult<RepairState> {
         let (id, file, at) = (location.group, location.file, location.at);
         let (store, open) = (&self.deps.checkpointer, self.get(id));
         let (bytes, number) = match self.diagnose(location).await? {
-            Diagnosis::Readable => return Ok(RepairState::Readable),
-            Diagnosis::Obsolete => return Ok(RepairState::Obsolete),
-            Diagnosis::Metadata(bytes) => (bytes.into(), None),
-            Diagnosis::Payload(number, stored) => {
+            DamageDiagnosis::Readable => return Ok(RepairState::Readable),
+            DamageDiagnosis::Obsolete => return Ok(RepairState::Obsolete),
+            DamageDiagnosis::Metadata(bytes) => (bytes.into(), None),
+            DamageDiagnosis::Payload(number, stored) => {
                 let group = self.wake(id).await.ok_or(NOT_OPEN)?;
                 // If the group were parked between retries, each retry would cause an election.
                 group.note_use();
@@ -111,55 +111,66 @@ impl Groups {
                 }
                 (good_copy(&group, number, &stored).await?, Some(number))
             }
-            Diagnosis::ListLost(numbers) => {
+            DamageDiagnosis::ListLost(numbers) => {
                 let Some(group) = open else {
                     // Opening the replica may replace its files, and outdate this diagnosis.
                     self.wake(id).await.ok_or(NOT_OPEN)?.note_use();
                     return Box::pin(self.repair(location)).await;
                 };
                 let reason = "a payload file or both copies of a list are lost";
-                return replace(&self.deps, &group, &numbers, reason, Replica::close_for_repair)
-                    .await;
+                return close_if_spare(
+                    &self.deps,
+                    &group,
+                    &numbers,
+                    reason,
+                    LocalReplica::close_for_repair,
+                )
+                .await;
             }
         };
         if !store.run(id, move |store| store.patch(location, &bytes)).await? {
             let group = self.wake(id).await.ok_or(NOT_OPEN)?;
             let reason = "the replica has too many patches";
-            let close = |replica: &Replica, reason: &str| replica.fail(&io::Error::other(reason));
-            return replace(&self.deps, &group, &[number.ok_or(reason)?], reason, close).await;
+            let close =
+                |replica: &LocalReplica, reason: &str| replica.fail(&io::Error::other(reason));
+            return close_if_spare(&self.deps, &group, &[number.ok_or(reason)?], reason, close)
+                .await;
         }
         tracing::warn!(group = %id, file, at, number, "repaired a damaged payload file");
         self.repairs.repaired.fetch_add(1, Ordering::Relaxed);
-        if at >= Stored::RECIPE.into() {
+        if at >= StoredPayload::RECIPE.into() {
             // These bytes are in a WAL segment, which the log may still use.
             self.repairs.log_suspect.notify_one();
         }
         Ok(RepairState::Readable)
     }
 
-    pub(super) async fn diagnose(&self, location: Location) -> Attempt<Diagnosis> {
+    pub(super) async fn diagnose(
+        &self,
+        location: PayloadLocation,
+    ) -> RepairResult<DamageDiagnosis> {
         let (id, store) = (location.group, &self.deps.checkpointer);
         // A quarantined replica is repaired when it opens.
         if self.quarantine_of(id).is_some() {
-            return Ok(Diagnosis::Obsolete);
+            return Ok(DamageDiagnosis::Obsolete);
         }
         if let Some(numbers) = store.run(id, move |it| Ok(it.lost_with_file(location))).await? {
             return Ok(if numbers.is_empty() {
-                Diagnosis::Obsolete
+                DamageDiagnosis::Obsolete
             } else {
-                Diagnosis::ListLost(numbers)
+                DamageDiagnosis::ListLost(numbers)
             });
         }
         Ok(match store.run(id, move |store| store.contents_to_repair(location)).await? {
             Some(contents) => self.deps.env.io.run(move || contents.diagnose(location.at)).await?,
-            None => Diagnosis::Obsolete,
+            None => DamageDiagnosis::Obsolete,
         })
     }
 }
 
 /// Returns the first member's copy of a payload that matches what is known of the damaged one.
-async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Bytes> {
-    let mut copies = group.copies(number + u64::from(planted(Bug::RepairMisplaced)));
+async fn good_copy(group: &Group, number: u64, damaged: &StoredPayload) -> RepairResult<Bytes> {
+    let mut copies = group.copies(number + u64::from(planted(PlantedBug::RepairMisplaced)));
     let (mut reasons, mut is_final) = (Vec::new(), true);
     while let Some((node, copy)) = copies.next().await {
         let code = copy.as_ref().err().map(Status::code);
@@ -179,24 +190,24 @@ async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Byte
 ///
 /// While a replica checks this, it reports itself as out of service. So if two check at the same
 /// time, at most one closes. Their checks are staggered, so that one can succeed.
-async fn replace(
+async fn close_if_spare(
     deps: &GroupDeps,
     group: &Group,
     numbers: &[u64],
     reason: &str,
-    close: fn(&Replica, &str),
-) -> Attempt<RepairState> {
+    close: fn(&LocalReplica, &str),
+) -> RepairResult<RepairState> {
     let is_needed = |number: &&u64| !matches!(group.payload(**number), Ok(None));
     let Some(&number) = numbers.iter().rfind(is_needed) else {
         return Ok(RepairState::Obsolete);
     };
     let mut voters = group.members().0;
-    tokio::time::sleep(TURN_PAUSE * voters.range(..group.me()).count() as u32).await;
-    voters.remove(&group.me());
+    tokio::time::sleep(STAGGER_PAUSE * voters.range(..group.node_id()).count() as u32).await;
+    voters.remove(&group.node_id());
     let copies: Vec<_> = group.copies(number).collect().await;
     let mut may_close = copies.iter().any(|(node, copy)| voters.contains(node) && copy.is_ok());
     group.wants_to_close.store(may_close, Ordering::SeqCst);
-    let mut others = Others::new(deps, group.id());
+    let mut others = PeerReplicas::new(deps, group.id());
     for node in voters {
         may_close = may_close && others.log(node, &[]).await.is_some_and(|it| it.is_in_service);
     }

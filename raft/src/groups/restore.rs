@@ -11,7 +11,7 @@ use std::io;
 use super::Groups;
 use crate::command::catalog::GroupRecord;
 use crate::group::epoch;
-use crate::machine::{Delta, MachineKind, Row};
+use crate::machine::{Delta, MachineKind, StateRow};
 use crate::peers::pb::SnapshotChunk;
 use crate::types::{GroupId, NodeId};
 
@@ -40,7 +40,9 @@ impl Groups {
             let rows = chunk.rows.into_iter();
             let part = Delta {
                 clear,
-                puts: Vec::from_iter(rows.filter_map(|row| Some(Row::from((row.key, row.value?))))),
+                puts: Vec::from_iter(
+                    rows.filter_map(|row| Some(StateRow::from((row.key, row.value?)))),
+                ),
                 ..Delta::default()
             };
             let staged = self.deps.checkpointer.stage(id, part).await;

@@ -16,9 +16,9 @@ use tokio::time::Instant;
 
 use super::Groups;
 use crate::env::Disk;
-use crate::machine::Stored;
-use crate::peers::Throttle;
-use crate::store::{FileContents, Location, StoreError, read_repaired};
+use crate::machine::StoredPayload;
+use crate::peers::ByteThrottle;
+use crate::store::{CheckpointError, PayloadFileContents, PayloadLocation, read_repaired};
 use crate::types::GroupId;
 use crate::wal::ScrubPosition;
 
@@ -54,7 +54,7 @@ impl Default for ScrubOptions {
 /// The point at which a restarted node resumes scrubbing. Its file is not synced, because losing it
 /// only repeats work.
 #[derive(Clone, Copy, Default)]
-struct Position {
+struct ScrubProgress {
     group: u64,
     file: u64,
     /// When the last pass ended; 0 during a pass.
@@ -69,9 +69,9 @@ impl Groups {
         }
         let (env, path) = (&self.deps.env, data_dir.join("scrub"));
         let (disk, file) = (env.disk.clone(), path.clone());
-        let saved = env.io.run(move || Position::load(&*disk, &file)).await;
+        let saved = env.io.run(move || ScrubProgress::load(&*disk, &file)).await;
         let mut position = saved.ok().flatten().unwrap_or_default();
-        let throttle = Throttle::new(options.bytes_per_second);
+        let throttle = ByteThrottle::new(options.bytes_per_second);
         while env.clock.stamp().is_none() {
             tokio::time::sleep(CLOCK_PAUSE).await;
         }
@@ -83,14 +83,14 @@ impl Groups {
                 Ok(()) => drop(self.repairs.scrub_passes.fetch_add(1, Ordering::Relaxed)),
                 Err(error) => tracing::warn!(%error, "the scrubber cannot list the payload files"),
             }
-            position = Position { ended_ms: env.clock.now().0, ..Position::default() };
+            position = ScrubProgress { ended_ms: env.clock.now().0, ..ScrubProgress::default() };
             self.save(position, &path).await;
             self.pause_scrubber(options.pause, &throttle).await;
         }
     }
 
     /// Waits for `pause`, but scrubs the WAL whenever a repair suggests that it is damaged.
-    async fn pause_scrubber(&self, pause: Duration, throttle: &Throttle) {
+    async fn pause_scrubber(&self, pause: Duration, throttle: &ByteThrottle) {
         let mut over = std::pin::pin!(tokio::time::sleep(pause));
         loop {
             tokio::select! {
@@ -103,7 +103,7 @@ impl Groups {
     }
 
     /// Reads the whole WAL, which retires any segment in which the read finds damage.
-    async fn scrub_log(&self, throttle: &Throttle) {
+    async fn scrub_log(&self, throttle: &ByteThrottle) {
         let mut position = ScrubPosition::default();
         loop {
             let wal = self.deps.wal.clone();
@@ -111,37 +111,41 @@ impl Groups {
             else {
                 return;
             };
-            throttle.pass(bytes as usize).await;
+            throttle.acquire(bytes as usize).await;
             position = next;
         }
     }
 
     /// Verifies a group's checkpoint. An open replica replaces a damaged one from its memory. A
     /// parked replica is woken, and replaces it while it opens.
-    async fn scrub_checkpoint(&self, id: GroupId, throttle: &Throttle) -> Result<(), StoreError> {
+    async fn scrub_checkpoint(
+        &self,
+        id: GroupId,
+        throttle: &ByteThrottle,
+    ) -> Result<(), CheckpointError> {
         let store = &self.deps.checkpointer;
         let reason = match store.run(id, move |store| Ok(store.verify(id))).await? {
             Ok(bytes) => {
-                throttle.pass(LOOKUP_BYTES.max(bytes as usize)).await;
+                throttle.acquire(LOOKUP_BYTES.max(bytes as usize)).await;
                 return Ok(());
             }
             Err(reason) => reason,
         };
         if let Some(group) = self.get(id) {
-            store.put_aside(id, reason).await?;
+            store.set_aside(id, reason).await?;
             group.rewrite_checkpoint().await;
         } else {
-            self.open_soon(id);
+            self.request_wake(id);
         }
         Ok(())
     }
 
     async fn scrub_from(
         &self,
-        from: Position,
+        from: ScrubProgress,
         path: &Path,
-        throttle: &Throttle,
-    ) -> Result<(), StoreError> {
+        throttle: &ByteThrottle,
+    ) -> Result<(), CheckpointError> {
         let (store, mut saved) = (&self.deps.checkpointer, Instant::now());
         let mut groups = store.groups().await?;
         groups.retain(|id| id.0 >= from.group);
@@ -152,13 +156,13 @@ impl Groups {
             files.retain(|file| (id.0, *file) >= (from.group, from.file));
             for file in files {
                 if saved.elapsed() >= SAVE_INTERVAL {
-                    self.save(Position { group: id.0, file, ended_ms: 0 }, path).await;
+                    self.save(ScrubProgress { group: id.0, file, ended_ms: 0 }, path).await;
                     saved = Instant::now();
                 }
                 if let Err(error) = self.scrub_file(id, file, throttle).await {
                     tracing::warn!(group = %id, file, %error, "cannot scrub a payload file");
                     // Loading the replica replaces a checkpoint whose file cannot be opened.
-                    self.open_soon(id);
+                    self.request_wake(id);
                 }
             }
         }
@@ -166,18 +170,18 @@ impl Groups {
     }
 
     /// The numbers of a group's payload files. Missing ones are reported as damage.
-    async fn list_files(&self, id: GroupId) -> Result<BTreeSet<u64>, StoreError> {
+    async fn list_files(&self, id: GroupId) -> Result<BTreeSet<u64>, CheckpointError> {
         let store = &self.deps.checkpointer;
         let list = store.run(id, move |store| store.list_files(id)).await?;
         for file in list.lost {
             tracing::warn!(group = %id, file, "a payload file is missing");
-            let location = Location { group: id, file, at: 0 };
+            let location = PayloadLocation { group: id, file, at: 0 };
             store.damage().report(location, io::ErrorKind::NotFound.into());
         }
         Ok(list.present)
     }
 
-    async fn scrub_file(&self, id: GroupId, file: u64, throttle: &Throttle) -> io::Result<()> {
+    async fn scrub_file(&self, id: GroupId, file: u64, throttle: &ByteThrottle) -> io::Result<()> {
         let contents = self.deps.checkpointer.run(id, move |store| store.contents(id, file));
         let Some(contents) = contents.await.map_err(io::Error::other)?.map(Arc::new) else {
             return Ok(());
@@ -185,7 +189,7 @@ impl Groups {
         let (io, shared) = (&self.deps.env.io, contents.clone());
         io.run(move || shared.uncache()).await?;
         for chunk in 0..contents.chunk_count() {
-            throttle.pass(LOOKUP_BYTES).await;
+            throttle.acquire(LOOKUP_BYTES).await;
             self.scrub_chunk(contents.clone(), chunk, throttle).await?;
         }
         io.run(move || contents.uncache()).await
@@ -195,30 +199,30 @@ impl Groups {
     /// because the repair task logs and retries failures.
     async fn scrub_chunk(
         &self,
-        contents: Arc<FileContents>,
+        contents: Arc<PayloadFileContents>,
         chunk: usize,
-        throttle: &Throttle,
+        throttle: &ByteThrottle,
     ) -> io::Result<()> {
         let (io, shared) = (&self.deps.env.io, contents.clone());
         let _ = read_repaired(io, move || shared.check_metadata(chunk)).await;
         let payloads = io.run(move || contents.payloads(chunk)).await?;
         let mut payloads = payloads.unwrap_or_default().into_iter();
         while payloads.len() > 0 {
-            let (mut some, mut bytes) = (Vec::new(), 0);
+            let (mut batch, mut bytes) = (Vec::new(), 0);
             while bytes < READ_BYTES
                 && let Some((_, stored)) = payloads.next()
             {
                 bytes += stored.range().end - stored.range().start;
-                some.push(stored);
+                batch.push(stored);
             }
-            throttle.pass(bytes as usize).await;
-            let _ = read_repaired(io, move || Stored::check(&some)).await;
+            throttle.acquire(bytes as usize).await;
+            let _ = read_repaired(io, move || StoredPayload::check(&batch)).await;
             self.repairs.scrubbed_bytes.fetch_add(bytes, Ordering::Relaxed);
         }
         Ok(())
     }
 
-    async fn save(&self, position: Position, path: &Path) {
+    async fn save(&self, position: ScrubProgress, path: &Path) {
         let (disk, path) = (self.deps.env.disk.clone(), path.to_owned());
         let write = move || disk.open(&path, true)?.write_all_at(&position.encode(), 0);
         if let Ok(Err(error)) = self.deps.env.io.run(write).await {
@@ -227,7 +231,7 @@ impl Groups {
     }
 }
 
-impl Position {
+impl ScrubProgress {
     /// Encodes the three numbers and their CRC-32C, little-endian.
     fn encode(self) -> Vec<u8> {
         let mut bytes = [self.group, self.file, self.ended_ms].map(u64::to_le_bytes).concat();
@@ -235,10 +239,10 @@ impl Position {
         bytes
     }
 
-    fn load(disk: &dyn Disk, path: &Path) -> Option<Position> {
-        let mut bytes = Position::default().encode();
+    fn load(disk: &dyn Disk, path: &Path) -> Option<ScrubProgress> {
+        let mut bytes = ScrubProgress::default().encode();
         disk.open(path, false).ok()?.read_exact_at(&mut bytes, 0).ok()?;
         let [group, file, ended_ms] = bytes.as_chunks().0.first_chunk()?.map(u64::from_le_bytes);
-        Some(Position { group, file, ended_ms }).filter(|position| position.encode() == bytes)
+        Some(ScrubProgress { group, file, ended_ms }).filter(|position| position.encode() == bytes)
     }
 }

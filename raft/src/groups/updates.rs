@@ -12,13 +12,13 @@ use tokio::time::Instant;
 
 use super::Groups;
 use super::listener::ALL_INTERVAL;
-use crate::group::{Group, Unseen};
+use crate::group::{Group, PendingUpdates};
 use crate::types::GroupId;
 
 /// One worker's pending updates. It suits a worker with a timer, while a [`super::GroupListener`]
 /// wakes a worker that sleeps.
-pub struct Updates {
-    unseen: Arc<Unseen>,
+pub struct UpdateTracker {
+    unseen: Arc<PendingUpdates>,
     next_all: Instant,
 }
 
@@ -33,15 +33,15 @@ pub struct UpdateBatch {
 
 impl Groups {
     /// Returns a tracker for all updates from now on.
-    pub fn updates(&self) -> Updates {
-        Updates { unseen: self.deps.updated.subscribe(), next_all: Instant::now() }
+    pub fn updates(&self) -> UpdateTracker {
+        UpdateTracker { unseen: self.deps.updated.subscribe(), next_all: Instant::now() }
     }
 }
 
-impl Updates {
+impl UpdateTracker {
     /// The updates since the last call. The first call returns all open replicas, and so does one
     /// every 30 seconds.
-    pub fn look(&mut self, groups: &Groups) -> UpdateBatch {
+    pub fn take_batch(&mut self, groups: &Groups) -> UpdateBatch {
         groups.deps.updated.distribute();
         let mut ids: BTreeSet<GroupId> = std::mem::take(&mut self.unseen.lock());
         let (now, open) = (Instant::now(), groups.open.read());

@@ -14,10 +14,10 @@ use crate::types::NodeId;
 
 /// The leader to which one replica has granted a lease, if any, and its votes in progress.
 #[derive(Default)]
-pub(crate) struct LeaseGrant(Mutex<State>);
+pub(crate) struct LeaseGrant(Mutex<GrantState>);
 
 #[derive(Default)]
-struct State {
+struct GrantState {
     to: Option<GrantedTo>,
     /// The number of votes in progress.
     open: usize,
@@ -35,10 +35,10 @@ pub(crate) struct GrantedTo {
 
 /// A moment at which no vote was in progress.
 #[derive(Clone, Copy)]
-pub(crate) struct Mark(u64);
+pub(crate) struct VoteMark(u64);
 
 /// The replica may vote while this value lives.
-pub(crate) struct Ballot(Arc<LeaseGrant>);
+pub(crate) struct BallotGuard(Arc<LeaseGrant>);
 
 impl LeaseGrant {
     /// The grant's holder, even if it has expired.
@@ -62,28 +62,28 @@ impl LeaseGrant {
     pub(crate) fn begin_ballot(
         self: &Arc<Self>,
         liveness: &NodeLiveness,
-        given_up: Option<u64>,
-    ) -> Option<Ballot> {
+        transferred_term: Option<u64>,
+    ) -> Option<BallotGuard> {
         let mut state = self.0.lock();
-        let is_given_up = state.to.is_some_and(|to| given_up >= Some(to.term));
+        let is_given_up = state.to.is_some_and(|to| transferred_term >= Some(to.term));
         if !is_given_up && holds(&state, liveness) {
             return None;
         }
         state.to = None;
         state.open += 1;
         state.begun += 1;
-        Some(Ballot(self.clone()))
+        Some(BallotGuard(self.clone()))
     }
 
     /// Call this before handling a leader's message that may lead to a grant. `None` while a vote
     /// is in progress.
-    pub(crate) fn mark(&self) -> Option<Mark> {
+    pub(crate) fn mark(&self) -> Option<VoteMark> {
         let state = self.0.lock();
-        (state.open == 0).then_some(Mark(state.begun))
+        (state.open == 0).then_some(VoteMark(state.begun))
     }
 
     /// Grants the lease, unless a vote has begun since the mark.
-    pub(crate) fn make(&self, mark: Mark, to: GrantedTo) -> bool {
+    pub(crate) fn try_grant(&self, mark: VoteMark, to: GrantedTo) -> bool {
         let mut state = self.0.lock();
         let is_free = state.open == 0 && state.begun == mark.0;
         if is_free {
@@ -100,11 +100,11 @@ impl LeaseGrant {
     }
 }
 
-fn holds(state: &State, liveness: &NodeLiveness) -> bool {
+fn holds(state: &GrantState, liveness: &NodeLiveness) -> bool {
     state.to.is_some_and(|to| liveness.epoch_for(to.leader) == Some(to.epoch))
 }
 
-impl Drop for Ballot {
+impl Drop for BallotGuard {
     fn drop(&mut self) {
         self.0.0.lock().open -= 1;
     }

@@ -25,26 +25,26 @@ use std::time::Duration;
 
 use parking_lot::{Mutex, RwLock};
 
-use crate::env::{Env, Random, Uptime};
-use crate::planted::{Bug, planted};
+use crate::env::{Env, RandomSource, Uptime};
+use crate::planted::{PlantedBug, planted};
 use crate::types::{GroupId, NodeId};
 
 mod lease_grant;
 #[cfg(test)]
 pub(crate) mod tests;
 
-pub(crate) use lease_grant::{Ballot, GrantedTo, LeaseGrant, Mark};
+pub(crate) use lease_grant::{BallotGuard, GrantedTo, LeaseGrant, VoteMark};
 
 /// The support that a node gives to other nodes and gets from them. Times are [`Uptime`].
 pub(crate) struct NodeLiveness {
     uptime: Arc<dyn Uptime>,
-    random: Arc<dyn Random>,
+    random: Arc<dyn RandomSource>,
     /// The time for which a heartbeat is valid.
     lease: Duration,
     /// A random id of this process, so that peers notice a restart. It is never 0.
-    run: u64,
-    given: Mutex<BTreeMap<NodeId, Given>>,
-    received: RwLock<BTreeMap<NodeId, Received>>,
+    run_id: u64,
+    given: Mutex<BTreeMap<NodeId, GivenSupport>>,
+    received: RwLock<BTreeMap<NodeId, ReceivedSupport>>,
     /// When a heartbeat was last omitted for each node.
     omitted: RwLock<BTreeMap<NodeId, Duration>>,
     /// Grants outlive their replicas, which may be closed and reopened.
@@ -52,7 +52,7 @@ pub(crate) struct NodeLiveness {
 }
 
 /// This node's support for a node whose heartbeats it gets.
-struct Given {
+struct GivenSupport {
     run: u64,
     epoch: u64,
     heard: Duration,
@@ -64,7 +64,7 @@ struct Given {
 
 /// Another node's support for this one, as of its last reply. It may have ended since.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Received {
+pub(crate) struct ReceivedSupport {
     /// The node's current epoch.
     pub(crate) epoch: u64,
     /// The send time of the latest heartbeat that it answered.
@@ -77,7 +77,7 @@ impl NodeLiveness {
             uptime: env.uptime.clone(),
             random: env.random.clone(),
             lease,
-            run: env.random.next_u64().max(1),
+            run_id: env.random.next_u64().max(1),
             given: Mutex::default(),
             received: RwLock::default(),
             omitted: RwLock::default(),
@@ -86,12 +86,12 @@ impl NodeLiveness {
     }
 
     /// The id of this process, for its heartbeats.
-    pub(crate) fn run(&self) -> u64 {
-        self.run
+    pub(crate) fn run_id(&self) -> u64 {
+        self.run_id
     }
 
     /// Records another node's heartbeat, and returns the epoch of this node's support for it.
-    pub(crate) fn hear(&self, leader: NodeId, run: u64) -> u64 {
+    pub(crate) fn record_heartbeat(&self, leader: NodeId, run: u64) -> u64 {
         let mut given = self.given.lock();
         // The time is read under the lock, so that a reader that saw the epoch end never sees it
         // renewed.
@@ -101,7 +101,7 @@ impl NodeLiveness {
         let last = last.filter(|last| heard < last.heard + self.lease);
         let epoch = last.map_or_else(|| self.random.next_u64().max(1), |last| last.epoch);
         let named = last.and_then(|last| last.named);
-        let renewed = Given { run, epoch, heard, named, is_stopping };
+        let renewed = GivenSupport { run, epoch, heard, named, is_stopping };
         given.insert(leader, renewed);
         epoch
     }
@@ -125,7 +125,7 @@ impl NodeLiveness {
 
     /// Records that a follower's node has answered a heartbeat. A reply to an older heartbeat is
     /// ignored.
-    pub(crate) fn answered(&self, follower: NodeId, by: Received) {
+    pub(crate) fn record_reply(&self, follower: NodeId, by: ReceivedSupport) {
         let mut received = self.received.write();
         let last = received.entry(follower).or_insert(by);
         if by.sent > last.sent {
@@ -137,7 +137,7 @@ impl NodeLiveness {
     pub(crate) fn renewed(&self, follower: NodeId, epoch: u64) -> Option<Duration> {
         let received = self.received.read();
         let received = received.get(&follower)?;
-        let holds = received.epoch == epoch || planted(Bug::EpochIgnored);
+        let holds = received.epoch == epoch || planted(PlantedBug::EpochIgnored);
         holds.then_some(received.sent)
     }
 
@@ -159,7 +159,7 @@ impl NodeLiveness {
     }
 
     /// The time since the latest heartbeat to a node that was answered or omitted.
-    fn silence(&self, node: NodeId, by: Received) -> Duration {
+    fn silence(&self, node: NodeId, by: ReceivedSupport) -> Duration {
         let omitted = self.omitted.read().get(&node).copied().unwrap_or_default();
         self.uptime.uptime().saturating_sub(by.sent.max(omitted))
     }
@@ -198,7 +198,7 @@ impl NodeLiveness {
         let Some(last) = last else {
             return Vec::new();
         };
-        let named = self.pledged_to(leader, last, max);
+        let named = self.granted_to(leader, last, max);
         let mut given = self.given.lock();
         if let Some(given) = given.get_mut(&leader) {
             let is_last = named.len() < max;
@@ -207,7 +207,7 @@ impl NodeLiveness {
         named
     }
 
-    fn pledged_to(
+    fn granted_to(
         &self,
         leader: NodeId,
         after: Option<GroupId>,
@@ -224,7 +224,7 @@ impl NodeLiveness {
     }
 
     /// Removes the expired grants of closed replicas.
-    pub(crate) fn forget(&self) {
+    pub(crate) fn remove_expired_grants(&self) {
         let is_open = |grant: &Arc<LeaseGrant>| Arc::strong_count(grant) > 1;
         self.grants.lock().retain(|_, grant| is_open(grant) || grant.holds(self));
     }

@@ -9,8 +9,8 @@
 #[derive(Clone, Debug, Default)]
 pub(super) struct PeerAddresses {
     recorded: Option<String>,
-    said: Option<String>,
-    by_record: bool,
+    announced: Option<String>,
+    prefers_recorded: bool,
 }
 
 impl PeerAddresses {
@@ -18,7 +18,7 @@ impl PeerAddresses {
     pub(super) fn record(&mut self, address: &str) {
         if self.recorded.as_deref() != Some(address) {
             self.recorded = Some(address.to_owned());
-            self.by_record = true;
+            self.prefers_recorded = true;
         }
     }
 
@@ -28,24 +28,24 @@ impl PeerAddresses {
     }
 
     /// Sets the address that the node announced.
-    pub(super) fn say(&mut self, address: &str) {
-        self.said = Some(address.to_owned());
-        self.by_record = false;
+    pub(super) fn announce(&mut self, address: &str) {
+        self.announced = Some(address.to_owned());
+        self.prefers_recorded = false;
     }
 
     /// Notes that connecting to `address` failed, or reached another node.
     pub(super) fn failed(&mut self, address: &str) {
-        if self.current() == Some(address) && self.recorded.is_some() && self.said.is_some() {
-            self.by_record = !self.by_record;
+        if self.current() == Some(address) && self.recorded.is_some() && self.announced.is_some() {
+            self.prefers_recorded = !self.prefers_recorded;
         }
     }
 
     /// The address to try next, if any is known.
     pub(super) fn current(&self) -> Option<&str> {
-        let (first, second) = if self.by_record {
-            (&self.recorded, &self.said)
+        let (first, second) = if self.prefers_recorded {
+            (&self.recorded, &self.announced)
         } else {
-            (&self.said, &self.recorded)
+            (&self.announced, &self.recorded)
         };
         first.as_deref().or(second.as_deref())
     }
@@ -56,12 +56,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_latest_news_comes_first_and_an_old_record_is_no_news() {
+    fn the_newest_address_comes_first_and_an_unchanged_record_is_ignored() {
         let mut node = PeerAddresses::default();
         assert_eq!(node.current(), None);
         node.record("old:1");
         assert_eq!(node.current(), Some("old:1"));
-        node.say("new:1");
+        node.announce("new:1");
         node.record("old:1");
         assert_eq!(node.current(), Some("new:1"), "the catalog was only read again");
         node.record("newest:1");
@@ -74,7 +74,7 @@ mod tests {
         node.record("record:1");
         node.failed("record:1");
         assert_eq!(node.current(), Some("record:1"), "there is no other");
-        node.say("said:1");
+        node.announce("said:1");
         node.failed("record:1");
         assert_eq!(node.current(), Some("said:1"), "that was known already");
         node.failed("said:1");

@@ -6,11 +6,15 @@
 
 use tonic::Status;
 
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::types::NodeId;
 
 /// Rejects a node below the cluster's level.
-pub(super) fn check(node: NodeId, known: Level, required: Level) -> Result<(), Status> {
+pub(super) fn check(
+    node: NodeId,
+    known: FeatureLevel,
+    required: FeatureLevel,
+) -> Result<(), Status> {
     if known >= required {
         return Ok(());
     }
@@ -26,7 +30,7 @@ mod tests {
 
     #[test]
     fn a_node_below_the_required_level_is_rejected() {
-        assert!(check(NodeId(3), Level::LATEST, Level::NEXT).is_err());
-        assert!(check(NodeId(3), Level::NEXT, Level::LATEST).is_ok());
+        assert!(check(NodeId(3), FeatureLevel::LATEST, FeatureLevel::NEXT).is_err());
+        assert!(check(NodeId(3), FeatureLevel::NEXT, FeatureLevel::LATEST).is_ok());
     }
 }

@@ -19,7 +19,7 @@ use std::time::Duration;
 use parking_lot::{Mutex, RwLock};
 
 use crate::env::Env;
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::types::NodeId;
 
 mod address_book;
@@ -39,9 +39,9 @@ pub mod pb {
 
 use address_book::PeerAddresses;
 pub use channel::connect;
-use link::Ends;
-pub use link::{CallError, Link, Unanswered};
-pub use throttle::Throttle;
+use link::LinkEnds;
+pub use link::{PeerCallError, PeerLink, UnansweredCalls};
+pub use throttle::ByteThrottle;
 
 /// The size limit on a message between peers. It leaves a wide margin for a batch of commands or a
 /// snapshot chunk.
@@ -53,19 +53,19 @@ pub(crate) const CONNECT_TIMEOUT: Duration = Duration::from_millis(1000);
 /// The other nodes of the cluster: where they are, and a link to each.
 pub struct Peers {
     env: Env,
-    me: NodeId,
+    node_id: NodeId,
     /// The feature level that peers must support: the cluster's, as far as this node knows.
     required: Arc<AtomicU32>,
-    state: RwLock<State>,
+    state: RwLock<PeersState>,
 }
 
 #[derive(Default)]
-struct State {
+struct PeersState {
     cluster: String,
     own_address: String,
     /// The links share these entries, so they see a new address when they reconnect.
     addresses: BTreeMap<NodeId, Arc<Mutex<PeerAddresses>>>,
-    links: BTreeMap<(NodeId, Lane), Arc<Link>>,
+    links: BTreeMap<(NodeId, Lane), Arc<PeerLink>>,
 }
 
 /// The kind of traffic on a link.
@@ -88,18 +88,18 @@ impl pb::frame::Body {
 
 impl Peers {
     /// Starts without any peers.
-    pub fn new(env: Env, me: NodeId) -> Arc<Peers> {
+    pub fn new(env: Env, node_id: NodeId) -> Arc<Peers> {
         Arc::new(Peers {
             env,
-            me,
-            required: Arc::new(AtomicU32::new(Level::FIRST.0)),
+            node_id,
+            required: Arc::new(AtomicU32::new(FeatureLevel::FIRST.0)),
             state: RwLock::default(),
         })
     }
 
     /// This node's id.
-    pub fn me(&self) -> NodeId {
-        self.me
+    pub fn node_id(&self) -> NodeId {
+        self.node_id
     }
 
     /// The cluster's id; empty before this node belongs to one.
@@ -113,12 +113,12 @@ impl Peers {
     }
 
     /// The level that peers must know.
-    fn required_level(&self) -> Level {
-        Level(self.required.load(Ordering::Relaxed))
+    fn required_level(&self) -> FeatureLevel {
+        FeatureLevel(self.required.load(Ordering::Relaxed))
     }
 
     /// Sets the cluster's level. No new streams are opened with nodes below it.
-    pub fn require_level(&self, level: Level) {
+    pub fn require_level(&self, level: FeatureLevel) {
         self.required.fetch_max(level.0, Ordering::Relaxed);
     }
 
@@ -134,8 +134,8 @@ impl Peers {
     }
 
     /// Sets the address that a node has just announced. It takes precedence.
-    pub fn told_address(&self, node: NodeId, address: &str) {
-        self.addresses(node).lock().say(address);
+    pub fn set_announced_address(&self, node: NodeId, address: &str) {
+        self.addresses(node).lock().announce(address);
     }
 
     fn addresses(&self, node: NodeId) -> Arc<Mutex<PeerAddresses>> {
@@ -151,7 +151,7 @@ impl Peers {
     /// A node's address in the catalog, if known, ignoring what it announced.
     pub(crate) fn recorded_address(&self, node: NodeId) -> Option<String> {
         let state = self.state.read();
-        if node == self.me {
+        if node == self.node_id {
             return Some(state.own_address.clone()).filter(|address| !address.is_empty());
         }
         state.addresses.get(&node)?.lock().recorded()
@@ -160,43 +160,43 @@ impl Peers {
     /// The nodes whose addresses are known, without this one.
     pub fn known(&self) -> Vec<NodeId> {
         let state = self.state.read();
-        state.addresses.keys().copied().filter(|n| *n != self.me).collect()
+        state.addresses.keys().copied().filter(|n| *n != self.node_id).collect()
     }
 
     /// Returns the link to a node for entries and commands, or `None` if its address is unknown.
     /// The link connects in the background.
-    pub fn link(&self, node: NodeId) -> Option<Arc<Link>> {
+    pub fn link(&self, node: NodeId) -> Option<Arc<PeerLink>> {
         self.lane(node, Lane::Bulk)
     }
 
     /// The link to a node for small calls that must not wait behind large ones. Calls of one link
     /// may overtake those of the other.
-    pub fn control(&self, node: NodeId) -> Option<Arc<Link>> {
+    pub fn control(&self, node: NodeId) -> Option<Arc<PeerLink>> {
         self.lane(node, Lane::Control)
     }
 
     /// The link to a node for calls between services.
-    pub fn services(&self, node: NodeId) -> Option<Arc<Link>> {
+    pub fn services(&self, node: NodeId) -> Option<Arc<PeerLink>> {
         self.lane(node, Lane::Services)
     }
 
-    fn lane(&self, node: NodeId, lane: Lane) -> Option<Arc<Link>> {
+    fn lane(&self, node: NodeId, lane: Lane) -> Option<Arc<PeerLink>> {
         if let Some(link) = self.state.read().links.get(&(node, lane)) {
             return Some(link.clone());
         }
         let mut state = self.state.write();
-        let State { cluster, own_address, addresses, links } = &mut *state;
+        let PeersState { cluster, own_address, addresses, links } = &mut *state;
         let address = addresses.get(&node)?;
         let required = self.required.clone();
         let start = || {
-            let ends = Ends {
-                me: self.me,
+            let ends = LinkEnds {
+                node_id: self.node_id,
                 cluster: cluster.clone(),
                 address: own_address.clone(),
                 node,
                 required,
             };
-            Link::start(self.env.clone(), ends, address.clone())
+            PeerLink::start(self.env.clone(), ends, address.clone())
         };
         Some(links.entry((node, lane)).or_insert_with(start).clone())
     }
@@ -211,16 +211,16 @@ impl Peers {
     pub fn is_connected(&self, node: NodeId) -> bool {
         let state = self.state.read();
         let mut links = state.links.range((node, Lane::Bulk)..=(node, Lane::Control));
-        node == self.me || links.any(|(_, link)| link.is_connected())
+        node == self.node_id || links.any(|(_, link)| link.is_connected())
     }
 
     /// Returns for each node that has a link whether all its links are up, and how many calls got
     /// no reply.
-    pub fn links(&self) -> BTreeMap<NodeId, (bool, Unanswered)> {
+    pub fn links(&self) -> BTreeMap<NodeId, (bool, UnansweredCalls)> {
         let mut nodes = BTreeMap::new();
         for ((node, _), link) in &self.state.read().links {
             let (is_connected, unanswered) =
-                nodes.entry(*node).or_insert((true, Unanswered::default()));
+                nodes.entry(*node).or_insert((true, UnansweredCalls::default()));
             *is_connected &= link.is_connected();
             unanswered.add(link.unanswered());
         }

@@ -17,7 +17,7 @@ use crate::types::NodeId;
 pub const BACKUP: NodeId = NodeId(0);
 
 /// The timeout for one chunk.
-const ANSWER_MAX: Duration = Duration::from_secs(15);
+const REPLY_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The settings for snapshot transfers.
 #[derive(Clone, Copy, Debug)]
@@ -44,14 +44,14 @@ impl Default for SnapshotOptions {
 }
 
 /// A gRPC connection to one peer, for snapshots and repairs.
-pub struct Connection(PeersClient<tonic::transport::Channel>);
+pub struct SnapshotClient(PeersClient<tonic::transport::Channel>);
 
-impl Connection {
+impl SnapshotClient {
     /// Connects to a node.
     ///
     /// # Errors
     /// UNAVAILABLE if it cannot be reached.
-    pub async fn to(peers: &Arc<Peers>, node: NodeId) -> Result<Connection, Status> {
+    pub async fn to(peers: &Arc<Peers>, node: NodeId) -> Result<SnapshotClient, Status> {
         let address = peers
             .address(node)
             .ok_or_else(|| Status::unavailable("the node's address is unknown"))?;
@@ -61,7 +61,7 @@ impl Connection {
         let client = PeersClient::new(channel)
             .max_decoding_message_size(MESSAGE_BYTES_MAX)
             .max_encoding_message_size(MESSAGE_BYTES_MAX);
-        Ok(Connection(client))
+        Ok(SnapshotClient(client))
     }
 
     /// Requests a chunk.
@@ -72,21 +72,21 @@ impl Connection {
         &mut self,
         request: pb::SnapshotRequest,
     ) -> Result<pb::SnapshotChunk, Status> {
-        in_time(self.0.read_snapshot(request)).await
+        with_timeout(self.0.read_snapshot(request)).await
     }
 
     pub(crate) async fn read_payloads(
         &mut self,
         request: pb::PayloadRequest,
     ) -> Result<pb::PayloadReply, Status> {
-        in_time(self.0.read_payloads(request)).await
+        with_timeout(self.0.read_payloads(request)).await
     }
 
     pub(crate) async fn read_log(
         &mut self,
         request: pb::LogRequest,
     ) -> Result<pb::LogReply, Status> {
-        in_time(self.0.read_log(request)).await
+        with_timeout(self.0.read_log(request)).await
     }
 
     /// Offers a snapshot, without a timeout.
@@ -102,10 +102,10 @@ impl Connection {
     }
 }
 
-async fn in_time<T>(
+async fn with_timeout<T>(
     call: impl Future<Output = Result<tonic::Response<T>, Status>>,
 ) -> Result<T, Status> {
-    let answer = tokio::time::timeout(ANSWER_MAX, call).await;
+    let answer = tokio::time::timeout(REPLY_TIMEOUT, call).await;
     let answer = answer.map_err(|_| Status::deadline_exceeded("the node does not answer"))?;
     answer.map(tonic::Response::into_inner)
 }

@@ -13,29 +13,29 @@ use tokio::time::Instant;
 use crate::env::RateLimiter;
 
 /// Makes each caller wait until the bytes of earlier callers have drained at the allowed rate.
-pub struct Throttle {
+pub struct ByteThrottle {
     bytes_per_second: u64,
     limiter: Mutex<RateLimiter>,
-    passed: AtomicU64,
+    total_bytes: AtomicU64,
 }
 
-impl Throttle {
+impl ByteThrottle {
     /// Creates a throttle. A rate of 0 means no limit.
-    pub fn new(bytes_per_second: u64) -> Throttle {
-        Throttle { bytes_per_second, limiter: Mutex::default(), passed: AtomicU64::new(0) }
+    pub fn new(bytes_per_second: u64) -> ByteThrottle {
+        ByteThrottle { bytes_per_second, limiter: Mutex::default(), total_bytes: AtomicU64::new(0) }
     }
 
     /// Waits until `bytes` may be sent, in arrival order. A cancelled caller uses up nothing.
-    pub async fn pass(&self, bytes: usize) {
+    pub async fn acquire(&self, bytes: usize) {
         if self.bytes_per_second > 0 {
             self.wait(bytes).await;
         }
-        self.passed.fetch_add(bytes as u64, Ordering::Relaxed);
+        self.total_bytes.fetch_add(bytes as u64, Ordering::Relaxed);
     }
 
     /// The bytes sent so far.
-    pub fn passed(&self) -> u64 {
-        self.passed.load(Ordering::Relaxed)
+    pub fn total_bytes(&self) -> u64 {
+        self.total_bytes.load(Ordering::Relaxed)
     }
 
     async fn wait(&self, bytes: usize) {
@@ -53,23 +53,23 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn what_is_sent_takes_its_time_and_who_goes_away_takes_none() {
-        let throttle = Throttle::new(1_000);
+    async fn bytes_take_their_time_and_a_cancelled_caller_takes_none() {
+        let throttle = ByteThrottle::new(1_000);
         let begun = Instant::now();
-        throttle.pass(500).await;
-        assert_eq!(throttle.passed(), 500);
+        throttle.acquire(500).await;
+        assert_eq!(throttle.total_bytes(), 500);
         for _ in 0..100 {
-            assert!(throttle.pass(60_000).now_or_never().is_none());
+            assert!(throttle.acquire(60_000).now_or_never().is_none());
         }
-        throttle.pass(250).await;
+        throttle.acquire(250).await;
         assert_eq!(begun.elapsed(), Duration::from_millis(500));
-        assert_eq!(throttle.passed(), 750);
-        throttle.pass(0).await;
+        assert_eq!(throttle.total_bytes(), 750);
+        throttle.acquire(0).await;
         assert_eq!(begun.elapsed(), Duration::from_millis(750));
         // An idle period earns no credit.
         tokio::time::sleep(Duration::from_secs(60)).await;
-        throttle.pass(1_000).await;
-        throttle.pass(0).await;
+        throttle.acquire(1_000).await;
+        throttle.acquire(0).await;
         assert_eq!(begun.elapsed(), Duration::from_millis(61_750));
     }
 }

@@ -11,8 +11,8 @@ use std::sync::Arc;
 
 use prost::Message;
 
-use super::{Broken, Cause, Quarantine};
-use crate::env::encryption::{Cipher, Context, Purpose};
+use super::{Quarantine, QuarantineCause, ReplicaFailure};
+use crate::env::encryption::{Cipher, CipherContext, CipherPurpose};
 use crate::env::{Disk, Env};
 use crate::types::{GroupId, Millis};
 
@@ -21,7 +21,7 @@ const VERSION: u32 = 1;
 const HEAD_BYTES: usize = 16;
 
 /// The directory of a node's quarantines.
-pub(crate) struct Ledger {
+pub(crate) struct QuarantineFiles {
     disk: Arc<dyn Disk>,
     cipher: Cipher,
     directory: PathBuf,
@@ -29,7 +29,7 @@ pub(crate) struct Ledger {
 
 /// The body of a file. Tags are permanent.
 #[derive(Clone, PartialEq, Message)]
-struct Record {
+struct QuarantineRecord {
     /// 1 = entry, 2 = files, 3 = level, 4 = damage.
     #[prost(uint32, tag = "1")]
     cause: u32,
@@ -43,7 +43,7 @@ struct Record {
     version: String,
 }
 
-impl Ledger {
+impl QuarantineFiles {
     /// Creates the directory if needed, and reads its quarantines. An unreadable file also counts
     /// as a quarantine, so its group stays closed until an operator retries.
     ///
@@ -52,9 +52,9 @@ impl Ledger {
     pub(crate) fn open(
         env: &Env,
         directory: &Path,
-    ) -> io::Result<(Ledger, BTreeMap<GroupId, Quarantine>)> {
+    ) -> io::Result<(QuarantineFiles, BTreeMap<GroupId, Quarantine>)> {
         env.disk.create_dir_all(directory)?;
-        let ledger = Ledger {
+        let ledger = QuarantineFiles {
             disk: env.disk.clone(),
             cipher: env.cipher.clone(),
             directory: directory.to_owned(),
@@ -65,8 +65,8 @@ impl Ledger {
             let Some(group) = number(&path) else { continue };
             let quarantine = ledger.read(group, &path).unwrap_or_else(|error| Quarantine {
                 group,
-                broken: Broken {
-                    cause: Cause::Entry,
+                broken: ReplicaFailure {
+                    cause: QuarantineCause::Entry,
                     index: None,
                     reason: format!("{}: {error}", path.display()),
                 },
@@ -84,13 +84,13 @@ impl Ledger {
     /// If it cannot be written. Any earlier record stays.
     pub(crate) fn write(&self, quarantine: &Quarantine) -> io::Result<()> {
         let bytes = encode(&self.cipher, quarantine);
-        let place = self.path(quarantine.group);
-        let fresh = place.with_extension("new");
-        let file = self.disk.open(&fresh, true)?;
+        let destination = self.path(quarantine.group);
+        let temporary = destination.with_extension("new");
+        let file = self.disk.open(&temporary, true)?;
         file.allocate(bytes.len() as u64)?;
         file.write_all_at(&bytes, 0)?;
         file.sync_data()?;
-        self.disk.rename(&fresh, &place)?;
+        self.disk.rename(&temporary, &destination)?;
         self.disk.sync_dir(&self.directory)
     }
 
@@ -121,18 +121,18 @@ impl Ledger {
     }
 }
 
-fn context(group: GroupId) -> Context {
-    Context(Purpose::Quarantine, [group.0, 0, 0, 0])
+fn context(group: GroupId) -> CipherContext {
+    CipherContext(CipherPurpose::Quarantine, [group.0, 0, 0, 0])
 }
 
 fn encode(cipher: &Cipher, quarantine: &Quarantine) -> Vec<u8> {
     let Quarantine { broken, since, version, .. } = quarantine;
-    let record = Record {
+    let record = QuarantineRecord {
         cause: match broken.cause {
-            Cause::Entry => 1,
-            Cause::Files => 2,
-            Cause::Level => 3,
-            Cause::Damage => 4,
+            QuarantineCause::Entry => 1,
+            QuarantineCause::Files => 2,
+            QuarantineCause::Level => 3,
+            QuarantineCause::Damage => 4,
         },
         index: broken.index,
         reason: broken.reason.clone(),
@@ -162,15 +162,15 @@ fn decode(cipher: &Cipher, group: GroupId, bytes: &mut [u8]) -> io::Result<Quara
         return Err(damaged("an unsupported format version"));
     }
     let body = cipher.decrypt(context(group), body)?;
-    let record = Record::decode(body).map_err(|error| damaged(&error.to_string()))?;
+    let record = QuarantineRecord::decode(body).map_err(|error| damaged(&error.to_string()))?;
     Ok(Quarantine {
         group,
-        broken: Broken {
+        broken: ReplicaFailure {
             cause: match record.cause {
-                2 => Cause::Files,
-                3 => Cause::Level,
-                4 => Cause::Damage,
-                _ => Cause::Entry,
+                2 => QuarantineCause::Files,
+                3 => QuarantineCause::Level,
+                4 => QuarantineCause::Damage,
+                _ => QuarantineCause::Entry,
             },
             index: record.index,
             reason: record.reason,
@@ -188,12 +188,12 @@ fn number(path: &Path) -> Option<GroupId> {
 mod tests {
     use super::*;
 
-    fn quarantine(group: u64, cause: Cause) -> Quarantine {
+    fn quarantine(group: u64, cause: QuarantineCause) -> Quarantine {
         Quarantine {
             group: GroupId(group),
-            broken: Broken {
+            broken: ReplicaFailure {
                 cause,
-                index: (cause == Cause::Entry).then_some(17),
+                index: (cause == QuarantineCause::Entry).then_some(17),
                 reason: "index out of bounds".to_owned(),
             },
             since: Millis(1_000),
@@ -205,12 +205,14 @@ mod tests {
     fn quarantines_outlive_the_process_and_a_damaged_file_counts() {
         let dir = tempfile::tempdir().unwrap();
         let (env, directory) = (Env::real().unwrap(), dir.path().join("quarantine"));
-        let open = || Ledger::open(&env, &directory).unwrap();
+        let open = || QuarantineFiles::open(&env, &directory).unwrap();
         let (ledger, known) = open();
         assert!(known.is_empty());
-        for noted in
-            [quarantine(3, Cause::Entry), quarantine(6, Cause::Level), quarantine(4, Cause::Files)]
-        {
+        for noted in [
+            quarantine(3, QuarantineCause::Entry),
+            quarantine(6, QuarantineCause::Level),
+            quarantine(4, QuarantineCause::Files),
+        ] {
             ledger.write(&noted).unwrap();
             assert_eq!(open().1[&noted.group], noted);
         }
@@ -221,7 +223,7 @@ mod tests {
         let (_, known) = open();
         assert_eq!(known.keys().map(|group| group.0).collect::<Vec<_>>(), [3, 4, 6]);
         let damaged = &known[&GroupId(4)].broken;
-        assert_eq!(damaged.cause, Cause::Entry);
+        assert_eq!(damaged.cause, QuarantineCause::Entry);
         assert!(damaged.reason.contains("not what was written"), "{damaged:?}");
         for group in [3, 4, 4, 6] {
             ledger.remove(GroupId(group)).unwrap();

@@ -23,14 +23,14 @@ use crate::types::{GroupId, Millis};
 
 mod ledger;
 
-pub(crate) use ledger::Ledger;
+pub(crate) use ledger::QuarantineFiles;
 
 /// The text that replaces a panic message that was formatted at run time.
 const WITHHELD: &str = "the node's log has the message";
 
 /// The cause of a quarantine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub enum QuarantineCause {
     /// A machine panicked, or a log entry or a state could not be decoded.
     Entry,
     /// The files of the replica's checkpoint cannot be read.
@@ -42,31 +42,36 @@ pub enum Cause {
     Damage,
 }
 
-impl Cause {
+impl QuarantineCause {
     /// All causes, so that metrics can list each.
-    pub const ALL: [Cause; 4] = [Cause::Entry, Cause::Files, Cause::Level, Cause::Damage];
+    pub const ALL: [QuarantineCause; 4] = [
+        QuarantineCause::Entry,
+        QuarantineCause::Files,
+        QuarantineCause::Level,
+        QuarantineCause::Damage,
+    ];
 
     /// Whether the node tries to reopen the replica without an operator.
     pub fn ends_by_itself(self) -> bool {
-        matches!(self, Cause::Files | Cause::Damage)
+        matches!(self, QuarantineCause::Files | QuarantineCause::Damage)
     }
 
     /// The cause's name in metrics and in the status.
     pub fn name(self) -> &'static str {
         match self {
-            Cause::Entry => "entry",
-            Cause::Files => "files",
-            Cause::Level => "level",
-            Cause::Damage => "damage",
+            QuarantineCause::Entry => "entry",
+            QuarantineCause::Files => "files",
+            QuarantineCause::Level => "level",
+            QuarantineCause::Damage => "damage",
         }
     }
 }
 
 /// The reason why a replica failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
+pub struct ReplicaFailure {
     /// The kind of failure.
-    pub cause: Cause,
+    pub cause: QuarantineCause,
     /// The index of the log entry that was being applied, if one was.
     pub index: Option<u64>,
     /// The panic message or the error.
@@ -78,7 +83,7 @@ pub struct Broken {
 #[error("the replica of {group} is quarantined: {}", broken.reason)]
 pub struct Quarantine {
     pub group: GroupId,
-    pub broken: Broken,
+    pub broken: ReplicaFailure,
     /// When the quarantine began, by this node's clock.
     pub since: Millis,
     /// The version of the program that failed.
@@ -89,7 +94,7 @@ pub struct Quarantine {
 /// location.
 ///
 /// After a panic, the caller must not use anything that `body` changes.
-pub(crate) fn guarded<T>(body: impl FnOnce() -> T) -> Result<T, String> {
+pub(crate) fn catch_panic<T>(body: impl FnOnce() -> T) -> Result<T, String> {
     catch_unwind(AssertUnwindSafe(body)).map_err(|panic| text(&*panic))
 }
 
@@ -105,10 +110,10 @@ mod tests {
 
     #[test]
     fn a_panic_becomes_its_text_unless_that_can_quote_data() {
-        assert_eq!(guarded(|| 7), Ok(7));
-        assert_eq!(guarded(|| panic!("plain")), Err::<(), _>("plain".to_owned()));
+        assert_eq!(catch_panic(|| 7), Ok(7));
+        assert_eq!(catch_panic(|| panic!("plain")), Err::<(), _>("plain".to_owned()));
         let body = "ü is a secret".to_owned();
-        assert_eq!(guarded(|| body.split_at(1).0), Err(WITHHELD.to_owned()));
-        assert_eq!(guarded(|| panic!("entry {body}")), Err::<(), _>(WITHHELD.to_owned()));
+        assert_eq!(catch_panic(|| body.split_at(1).0), Err(WITHHELD.to_owned()));
+        assert_eq!(catch_panic(|| panic!("entry {body}")), Err::<(), _>(WITHHELD.to_owned()));
     }
 }

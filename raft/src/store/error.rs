@@ -8,12 +8,12 @@ use std::io;
 use std::path::PathBuf;
 
 use crate::env::is_no_space;
-use crate::quarantine::guarded;
+use crate::quarantine::catch_panic;
 use crate::types::GroupId;
 
 /// An error of the checkpoint store. A damaged checkpoint is set aside and reported as missing.
 #[derive(Clone, Debug, thiserror::Error)]
-pub enum StoreError {
+pub enum CheckpointError {
     /// The directory cannot be used: not writable, or in use by another process.
     #[error("cannot open the checkpoints in {}: {reason}", path.display())]
     Open {
@@ -65,29 +65,31 @@ pub enum StoreError {
     Stopped,
 }
 
-impl StoreError {
+impl CheckpointError {
     /// Classifies a failed write.
-    pub(super) fn of_write(what: &str, error: &io::Error) -> StoreError {
+    pub(super) fn from_write_error(what: &str, error: &io::Error) -> CheckpointError {
         let reason = format!("{what}: {error}");
         match is_no_space(error) {
-            true => StoreError::Full(reason),
-            false => StoreError::Failed(reason),
+            true => CheckpointError::Full(reason),
+            false => CheckpointError::Failed(reason),
         }
     }
 
     /// Turns a panic of `body` into an error, so that other groups' checkpoints continue.
-    pub(super) fn guard<T>(body: impl FnOnce() -> Result<T, StoreError>) -> Result<T, StoreError> {
-        guarded(body).unwrap_or_else(|panic| Err(StoreError::Panicked(panic)))
+    pub(super) fn catch_panic<T>(
+        body: impl FnOnce() -> Result<T, CheckpointError>,
+    ) -> Result<T, CheckpointError> {
+        catch_panic(body).unwrap_or_else(|panic| Err(CheckpointError::Panicked(panic)))
     }
 
     /// Whether the error affects only one group, and not the store as a whole.
-    pub(crate) fn is_of_one_group(&self) -> bool {
+    pub(crate) fn affects_one_group(&self) -> bool {
         matches!(
             self,
-            StoreError::Unreadable(_)
-                | StoreError::Incomplete(_)
-                | StoreError::Unrepaired(_)
-                | StoreError::Panicked(_)
+            CheckpointError::Unreadable(_)
+                | CheckpointError::Incomplete(_)
+                | CheckpointError::Unrepaired(_)
+                | CheckpointError::Panicked(_)
         )
     }
 }

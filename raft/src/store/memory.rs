@@ -8,32 +8,32 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{Checkpoint, DamagedCheckpoint, Store, StoreError};
+use super::{Checkpoint, CheckpointError, CheckpointStore, DamagedCheckpoint};
 use crate::machine::Delta;
 use crate::types::GroupId;
 
-type Rows = BTreeMap<Bytes, Bytes>;
+type MemoryRows = BTreeMap<Bytes, Bytes>;
 
 /// Checkpoints in memory.
 #[derive(Default)]
 pub struct MemoryStore {
-    groups: Mutex<BTreeMap<GroupId, (Bytes, Rows)>>,
-    staged: Mutex<BTreeMap<GroupId, Rows>>,
+    groups: Mutex<BTreeMap<GroupId, (Bytes, MemoryRows)>>,
+    staged: Mutex<BTreeMap<GroupId, MemoryRows>>,
     aside: Mutex<BTreeMap<GroupId, Vec<DamagedCheckpoint>>>,
 }
 
-impl Store for MemoryStore {
-    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError> {
+impl CheckpointStore for MemoryStore {
+    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, CheckpointError> {
         let groups = self.groups.lock();
         Ok(groups
             .get(&group)
             .map(|(header, rows)| Checkpoint { header: header.clone(), rows: pairs(rows) }))
     }
 
-    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), CheckpointError> {
         let mut groups = self.groups.lock();
         if !delta.clear && !groups.contains_key(&group) {
-            return Err(StoreError::NoBase(group));
+            return Err(CheckpointError::NoBase(group));
         }
         let (old_header, rows) = groups.entry(group).or_default();
         *old_header = header;
@@ -47,46 +47,46 @@ impl Store for MemoryStore {
         Ok(())
     }
 
-    fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
+    fn stage(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError> {
         let mut staged = self.staged.lock();
         if part.clear {
-            staged.insert(group, Rows::default());
+            staged.insert(group, MemoryRows::default());
         }
-        change(staged.get_mut(&group).ok_or(StoreError::NotStaged(group))?, part);
+        change(staged.get_mut(&group).ok_or(CheckpointError::NotStaged(group))?, part);
         Ok(())
     }
 
-    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
+    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, CheckpointError> {
         let staged = self.staged.lock();
-        let rows = staged.get(&group).ok_or(StoreError::NotStaged(group))?;
+        let rows = staged.get(&group).ok_or(CheckpointError::NotStaged(group))?;
         Ok(pairs(rows))
     }
 
-    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), StoreError> {
+    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), CheckpointError> {
         let rows = self.staged.lock().remove(&group);
-        let rows = rows.ok_or(StoreError::NotStaged(group))?;
+        let rows = rows.ok_or(CheckpointError::NotStaged(group))?;
         self.groups.lock().insert(group, (header, rows));
         self.aside.lock().remove(&group);
         Ok(())
     }
 
-    fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
+    fn unstage(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.staged.lock().remove(&group);
         Ok(())
     }
 
-    fn forget(&self, group: GroupId) -> Result<(), StoreError> {
+    fn forget(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.groups.lock().remove(&group);
         self.aside.lock().remove(&group);
         self.unstage(group)?;
         Ok(())
     }
 
-    fn groups(&self) -> Result<Vec<GroupId>, StoreError> {
+    fn groups(&self) -> Result<Vec<GroupId>, CheckpointError> {
         Ok(self.groups.lock().keys().copied().collect())
     }
 
-    fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
+    fn set_aside(&self, group: GroupId, reason: &str) -> Result<(), CheckpointError> {
         if self.groups.lock().remove(&group).is_some() {
             let put_aside = DamagedCheckpoint {
                 reason: reason.to_owned(),
@@ -97,16 +97,16 @@ impl Store for MemoryStore {
         Ok(())
     }
 
-    fn proven(&self, _: GroupId) -> Result<(), StoreError> {
+    fn confirm_loaded(&self, _: GroupId) -> Result<(), CheckpointError> {
         Ok(())
     }
 
-    fn aside(&self) -> Vec<DamagedCheckpoint> {
+    fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint> {
         self.aside.lock().values().flatten().cloned().collect()
     }
 }
 
-fn change(rows: &mut Rows, delta: Delta) {
+fn change(rows: &mut MemoryRows, delta: Delta) {
     for key in &delta.deletes {
         rows.remove(key);
     }
@@ -115,7 +115,7 @@ fn change(rows: &mut Rows, delta: Delta) {
     }
 }
 
-fn pairs(rows: &Rows) -> Vec<(Bytes, Bytes)> {
+fn pairs(rows: &MemoryRows) -> Vec<(Bytes, Bytes)> {
     let pairs = rows.iter();
     pairs.map(|(key, value)| (key.clone(), value.clone())).collect()
 }

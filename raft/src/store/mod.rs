@@ -54,8 +54,8 @@ use std::path::PathBuf;
 
 use bytes::Bytes;
 
-use crate::env::Io;
-use crate::machine::{Delta, Row};
+use crate::env::IoPool;
+use crate::machine::{Delta, StateRow};
 use crate::types::GroupId;
 
 mod blobs;
@@ -64,14 +64,14 @@ mod error;
 mod files;
 mod memory;
 
-pub(crate) use blobs::Budget;
-pub(crate) use blobs::damage::{DamageReports, Location, RepairState, read_repaired};
-pub(crate) use blobs::inspect::{Diagnosis, FileContents};
-pub(crate) use blobs::remains::ANSWER_BYTES;
-pub(crate) use blobs::restore::Restoring;
-pub use blobs::{BlobOptions, BlobStore, Loaded, Numbers};
+pub(crate) use blobs::PayloadBudget;
+pub(crate) use blobs::damage::{DamageReports, PayloadLocation, RepairState, read_repaired};
+pub(crate) use blobs::inspect::{DamageDiagnosis, PayloadFileContents};
+pub(crate) use blobs::remains::RESPONSE_BYTES;
+pub(crate) use blobs::restore::ChunkRestorer;
+pub use blobs::{BlobOptions, BlobStore, LoadedCheckpoint, PayloadNumbers};
 pub use checkpointer::{CheckpointStats, Checkpointer};
-pub use error::StoreError;
+pub use error::CheckpointError;
 pub(crate) use files::digest::row_hash;
 pub use files::{FileStore, FileStoreOptions};
 pub use memory::MemoryStore;
@@ -86,14 +86,14 @@ pub struct Checkpoint {
 }
 
 /// Stores the rows of each group's checkpoint. Calls block on the disk.
-pub trait Store: Send + Sync {
+pub trait CheckpointStore: Send + Sync {
     /// Loads a group's checkpoint. Returns `None` if it has none, or if it was damaged and set
     /// aside.
     ///
     /// # Errors
     /// [`CheckpointError::TooNew`], [`CheckpointError::TooOld`] and [`CheckpointError::Reading`]
     /// leave everything as it is.
-    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError>;
+    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, CheckpointError>;
 
     /// Like [`CheckpointStore::load`], but does not set a damaged checkpoint aside.
     fn peek(&self, group: GroupId) -> Option<Checkpoint> {
@@ -110,49 +110,54 @@ pub trait Store: Send + Sync {
     ///
     /// A delta without `clear` needs an existing checkpoint. Otherwise the result is
     /// [`CheckpointError::NoBase`], and the caller must write the whole state with `clear` set.
-    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError>;
+    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), CheckpointError>;
 
     /// Like [`CheckpointStore::write`], but durable only after [`CheckpointStore::make_durable`].
     /// Until then no other call may touch this group.
-    fn begin_write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+    fn begin_write(
+        &self,
+        group: GroupId,
+        header: Bytes,
+        delta: Delta,
+    ) -> Result<(), CheckpointError> {
         self.write(group, header, delta)
     }
 
     /// Makes all begun writes durable together. Returns the errors of those that failed.
-    fn make_durable(&self) -> BTreeMap<GroupId, StoreError> {
+    fn make_durable(&self) -> BTreeMap<GroupId, CheckpointError> {
         BTreeMap::new()
     }
 
     /// Adds a part to a staged snapshot: first its `deletes`, then its `puts`. The first part must
     /// have `clear` set, which drops any earlier one; otherwise the result is
     /// [`CheckpointError::NotStaged`]. Nothing is durable yet, and the checkpoint stays current.
-    fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError>;
+    fn stage(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError>;
 
     /// The staged rows, in key order.
-    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError>;
+    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, CheckpointError>;
 
     /// Makes the staged snapshot the checkpoint, atomically and durably.
-    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), StoreError>;
+    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), CheckpointError>;
 
     /// Removes the staged snapshot, if any.
-    fn unstage(&self, group: GroupId) -> Result<(), StoreError>;
+    fn unstage(&self, group: GroupId) -> Result<(), CheckpointError>;
 
     /// Durably removes all checkpoints of a group that has left this node, including staged and
     /// damaged ones.
-    fn forget(&self, group: GroupId) -> Result<(), StoreError>;
+    fn forget(&self, group: GroupId) -> Result<(), CheckpointError>;
 
     /// The groups that have a checkpoint, in order.
-    fn groups(&self) -> Result<Vec<GroupId>, StoreError>;
+    fn groups(&self) -> Result<Vec<GroupId>, CheckpointError>;
 
     /// Sets the loaded checkpoint aside as invalid. The previous one becomes current, if it still
     /// exists.
-    fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError>;
+    fn set_aside(&self, group: GroupId, reason: &str) -> Result<(), CheckpointError>;
 
     /// Confirms that the loaded checkpoint is intact, so that older ones can be removed.
-    fn proven(&self, group: GroupId) -> Result<(), StoreError>;
+    fn confirm_loaded(&self, group: GroupId) -> Result<(), CheckpointError>;
 
     /// The damaged checkpoints that are still kept. Never waits for the disk.
-    fn aside(&self) -> Vec<DamagedCheckpoint>;
+    fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint>;
 }
 
 /// A damaged checkpoint. It is kept until its group has another durable state.
@@ -180,10 +185,13 @@ impl DamagedCheckpoint {
 ///
 /// # Errors
 /// See [`read_repaired`].
-pub(crate) async fn encode(io: &Io, rows: Vec<Row>) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
-    let encode = move || {
+pub(crate) async fn encode_rows(
+    io: &IoPool,
+    rows: Vec<StateRow>,
+) -> Result<Vec<(Bytes, Bytes)>, CheckpointError> {
+    let encode_rows = move || {
         let encoded = rows.iter().map(|row| Ok((row.key.clone(), row.value.try_encode()?)));
         encoded.collect::<io::Result<_>>()
     };
-    read_repaired(io, encode).await
+    read_repaired(io, encode_rows).await
 }

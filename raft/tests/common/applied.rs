@@ -19,30 +19,30 @@ use raft::group::types::TypeConfig;
 use raft::types::NodeId;
 
 type Meta = SnapshotMeta<CommittedLeaderId, NodeId, EmptyNode>;
-type Taken = Snapshot<CommittedLeaderId, NodeId, EmptyNode, ()>;
+type EmptySnapshot = Snapshot<CommittedLeaderId, NodeId, EmptyNode, ()>;
 
 /// A state machine that records only how far it has applied.
 #[derive(Clone, Default)]
-pub(crate) struct Applied {
+pub(crate) struct MinimalMachine {
     pub(crate) last: Arc<Mutex<Option<LogId>>>,
     pub(crate) membership: StoredMembership<CommittedLeaderId, NodeId, EmptyNode>,
     pub(crate) snapshot: Arc<Mutex<Option<Meta>>>,
 }
 
-impl RaftSnapshotBuilder<TypeConfig> for Applied {
+impl RaftSnapshotBuilder<TypeConfig> for MinimalMachine {
     type SnapshotData = ();
 
-    async fn build_snapshot(&mut self) -> Result<Taken, io::Error> {
+    async fn build_snapshot(&mut self) -> Result<EmptySnapshot, io::Error> {
         let meta =
             Meta { last_log_id: *self.last.lock(), last_membership: self.membership.clone() };
         *self.snapshot.lock() = Some(meta.clone());
-        Ok(Taken { meta, snapshot: () })
+        Ok(EmptySnapshot { meta, snapshot: () })
     }
 }
 
-impl RaftStateMachine<TypeConfig> for Applied {
+impl RaftStateMachine<TypeConfig> for MinimalMachine {
     type SnapshotData = ();
-    type SnapshotBuilder = Applied;
+    type SnapshotBuilder = MinimalMachine;
 
     async fn applied_state(
         &mut self,
@@ -65,7 +65,7 @@ impl RaftStateMachine<TypeConfig> for Applied {
         Ok(())
     }
 
-    async fn get_snapshot_builder(&mut self) -> Applied {
+    async fn get_snapshot_builder(&mut self) -> MinimalMachine {
         self.clone()
     }
 
@@ -76,8 +76,8 @@ impl RaftStateMachine<TypeConfig> for Applied {
         Ok(())
     }
 
-    async fn get_current_snapshot(&mut self) -> Result<Option<Taken>, io::Error> {
+    async fn get_current_snapshot(&mut self) -> Result<Option<EmptySnapshot>, io::Error> {
         let meta = self.snapshot.lock().clone();
-        Ok(meta.map(|meta| Taken { meta, snapshot: () }))
+        Ok(meta.map(|meta| EmptySnapshot { meta, snapshot: () }))
     }
 }

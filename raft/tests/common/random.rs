@@ -6,9 +6,9 @@
 #![allow(dead_code, reason = "each test program uses a part")]
 
 /// A splitmix64 generator. The field is its state, which starts as the seed.
-pub(crate) struct Random(pub(crate) u64);
+pub(crate) struct SplitMix64(pub(crate) u64);
 
-impl Random {
+impl SplitMix64 {
     pub(crate) fn bits(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut bits = self.0;

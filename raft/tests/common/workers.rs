@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use parking_lot::Mutex;
-use raft::env::{Waker, Workers};
+use raft::env::{WorkerWaker, Workers};
 
 type WorkerStep = Box<dyn FnMut() + Send>;
 
@@ -15,9 +15,9 @@ type WorkerStep = Box<dyn FnMut() + Send>;
 pub(crate) struct ManualWorkers(Arc<Mutex<Vec<WorkerStep>>>);
 
 impl Workers for ManualWorkers {
-    fn run(&self, _: &str, step: WorkerStep) -> Waker {
+    fn run(&self, _: &str, step: WorkerStep) -> WorkerWaker {
         self.0.lock().push(step);
-        Waker(Arc::new(|| {}))
+        WorkerWaker(Arc::new(|| {}))
     }
 }
 

@@ -10,16 +10,18 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use raft::command::queue::{QueueOp, Send, SendEntry};
-use raft::group::{Group, Loss, OpenError};
+use raft::command::queue::{QueueOp, SendEntry, SendMessages};
+use raft::group::{Group, OpenError, ReplicaLoss};
 use raft::groups::GroupsOptions;
 use raft::machine::MachineKind;
 use raft::store::{BlobOptions, MemoryStore};
 use raft::wal::WalOptions;
 use tempfile::TempDir;
 
-use crate::groups::cluster::{GROUP, NODES, Node, introduce, open, open_led, start_with, stop};
-use crate::groups::node::{configure, messages, options, propose, until};
+use crate::groups::cluster::{
+    GROUP, NODES, TestNode, connect_all, open, open_led, start_with, stop,
+};
+use crate::groups::node::{configure, messages, options, propose, wait_until};
 
 struct Disks {
     dirs: [TempDir; 3],
@@ -32,7 +34,7 @@ fn body(number: u64) -> String {
 
 async fn send(group: &Group, number: u64) {
     let entry = SendEntry { body: body(number).into(), ..SendEntry::default() };
-    propose(group, QueueOp::Send(Send { entries: vec![entry] })).await;
+    propose(group, QueueOp::Send(SendMessages { entries: vec![entry] })).await;
 }
 
 impl Disks {
@@ -47,8 +49,8 @@ impl Disks {
         for number in 1..=6 {
             send(&replicas[0], number).await;
             for (node, replica) in nodes.iter().zip(&replicas) {
-                until("a replica lags", || messages(replica) == number).await;
-                node.groups.press(checkpoints);
+                wait_until("a replica lags", || messages(replica) == number).await;
+                node.groups.set_disk_pressure(checkpoints);
                 while checkpoints && replica.progress().first < replica.progress().applied {
                     replica.checkpoint().await.unwrap();
                     node.groups.limit_log().await;
@@ -60,13 +62,13 @@ impl Disks {
         disks
     }
 
-    async fn start(&self) -> [Node; 3] {
-        let nodes: [Node; 3] = tokio::join!(self.node(0), self.node(1), self.node(2)).into();
-        introduce(&nodes.each_ref());
+    async fn start(&self) -> [TestNode; 3] {
+        let nodes: [TestNode; 3] = tokio::join!(self.node(0), self.node(1), self.node(2)).into();
+        connect_all(&nodes.each_ref());
         nodes
     }
 
-    async fn node(&self, at: usize) -> Node {
+    async fn node(&self, at: usize) -> TestNode {
         let blobs = BlobOptions { bytes_min: 1, front: 0, file_bytes: 1, chunk_span: 8 };
         let wal = WalOptions { segment_bytes: 1 << 20, ..options().wal };
         let options = GroupsOptions { blobs, wal, ..options() };
@@ -83,7 +85,7 @@ impl Disks {
 
     /// Truncates a node's WAL at a message, and removes the outline and manifest that record what
     /// was lost. The log is then in doubt.
-    fn cut(&self, node: usize, number: u64) {
+    fn truncate_log(&self, node: usize, number: u64) {
         let (bytes, body) = (fs::read(self.segment(node)).unwrap(), body(number).into_bytes());
         let at = bytes.windows(body.len()).position(|there| there == body).unwrap();
         fs::write(self.segment(node), &bytes[..at]).unwrap();
@@ -93,7 +95,7 @@ impl Disks {
     }
 
     /// Flips a bit of a message in a node's log.
-    fn rot(&self, node: usize, number: u64) {
+    fn corrupt_entry(&self, node: usize, number: u64) {
         flip(&self.segment(node), number);
     }
 }
@@ -105,15 +107,15 @@ fn flip(file: &PathBuf, number: u64) {
     fs::write(file, bytes).unwrap();
 }
 
-async fn stop_all(nodes: [Node; 3]) {
+async fn stop_all(nodes: [TestNode; 3]) {
     for node in nodes {
         stop(node).await;
     }
 }
 
 /// Waits until a replica leads, and returns the numbers of its messages.
-async fn led(replicas: &[Arc<Group>]) -> Vec<u64> {
-    until("nobody leads", || replicas.iter().any(|group| group.is_ready_leader())).await;
+async fn leader_messages(replicas: &[Arc<Group>]) -> Vec<u64> {
+    wait_until("nobody leads", || replicas.iter().any(|group| group.is_ready_leader())).await;
     let leader = replicas.iter().find(|group| group.is_ready_leader()).unwrap();
     let sequences = (1..10).chain((1..10).map(|sequence| sequence + (1 << 40)));
     let unread = leader.replica().read(|it| it.as_queue().unwrap().peek(sequences.clone()));
@@ -123,7 +125,7 @@ async fn led(replicas: &[Arc<Group>]) -> Vec<u64> {
 }
 
 /// Opens all replicas, one after the other.
-async fn open_all(nodes: &[Node]) -> Vec<Arc<Group>> {
+async fn open_all(nodes: &[TestNode]) -> Vec<Arc<Group>> {
     let mut replicas = Vec::new();
     for node in nodes {
         replicas.push(open(node).await.unwrap());
@@ -132,25 +134,25 @@ async fn open_all(nodes: &[Node]) -> Vec<Arc<Group>> {
 }
 
 /// Asserts that the replica cannot open, and returns what it has lost.
-async fn losses(node: &Node) -> Vec<Loss> {
+async fn losses(node: &TestNode) -> Vec<ReplicaLoss> {
     assert!(matches!(open(node).await, Err(OpenError::NoState(GROUP))));
     let reason = node.groups.quarantine_of(GROUP).unwrap().broken.reason;
     assert!(reason.contains("millrace cluster accept-loss 5"), "{reason}");
     node.groups.damage_of(GROUP).unwrap().losses
 }
 
-async fn go_on_alone(node: &Node) -> Vec<u64> {
+async fn recover_alone(node: &TestNode) -> Vec<u64> {
     node.groups.begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new()).await.unwrap();
-    led(&[open(node).await.unwrap()]).await
+    leader_messages(&[open(node).await.unwrap()]).await
 }
 
 #[tokio::test(start_paused = true)]
 async fn closed_replicas_give_each_other_their_entries() {
     let disks = Disks::filled(false).await;
     for (node, number) in [(0, 2), (1, 2), (1, 4), (2, 4), (2, 6), (0, 6)] {
-        disks.rot(node, number);
+        disks.corrupt_entry(node, number);
     }
-    assert_eq!(led(&open_all(&disks.start().await).await).await, [1, 2, 3, 4, 5, 6]);
+    assert_eq!(leader_messages(&open_all(&disks.start().await).await).await, [1, 2, 3, 4, 5, 6]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -158,11 +160,11 @@ async fn an_entry_that_a_checkpoint_covers_needs_no_other_replica() {
     let disks = Disks::filled(false).await;
     let nodes = disks.start().await;
     let replicas = open_all(&nodes).await;
-    until("it lags", || messages(&replicas[1]) == 6).await;
+    wait_until("it lags", || messages(&replicas[1]) == 6).await;
     replicas[1].checkpoint().await.unwrap();
-    until("no checkpoint is written", || replicas[1].progress().checkpointed > 0).await;
+    wait_until("no checkpoint is written", || replicas[1].progress().checkpointed > 0).await;
     stop_all(nodes).await;
-    disks.rot(1, 3);
+    disks.corrupt_entry(1, 3);
     assert_eq!(messages(&open(&disks.node(1).await).await.unwrap()), 6);
 }
 
@@ -171,7 +173,7 @@ async fn third_lags() -> Disks {
     let disks = Disks::filled(false).await;
     let nodes = disks.start().await;
     let replicas = open_all(&nodes[..2]).await;
-    led(&replicas).await;
+    leader_messages(&replicas).await;
     send(replicas.iter().find(|group| group.is_ready_leader()).unwrap(), 7).await;
     stop_all(nodes).await;
     disks
@@ -180,30 +182,30 @@ async fn third_lags() -> Disks {
 #[tokio::test(start_paused = true)]
 async fn a_replica_that_lost_an_entry_waits_for_the_node_that_has_it() {
     let disks = third_lags().await;
-    disks.rot(1, 7);
+    disks.corrupt_entry(1, 7);
     let (two, three) = (disks.node(1).await, disks.node(2).await);
-    introduce(&[&two, &three]);
-    assert!(matches!(losses(&two).await[..], [Loss::Entries(_)]));
+    connect_all(&[&two, &three]);
+    assert!(matches!(losses(&two).await[..], [ReplicaLoss::Entries(_)]));
     assert_eq!(two.groups.damage_of(GROUP).unwrap().silent, [NODES[0]]);
     let nodes = [disks.node(0).await, two, three];
-    introduce(&nodes.each_ref());
-    assert_eq!(led(&open_all(&nodes[1..]).await).await, [1, 2, 3, 4, 5, 6, 7]);
+    connect_all(&nodes.each_ref());
+    assert_eq!(leader_messages(&open_all(&nodes[1..]).await).await, [1, 2, 3, 4, 5, 6, 7]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_replica_in_doubt_elects_no_shorter_log() {
     let disks = third_lags().await;
-    disks.cut(1, 6);
+    disks.truncate_log(1, 6);
     let (two, three) = (disks.node(1).await, disks.node(2).await);
-    introduce(&[&two, &three]);
-    assert_eq!(losses(&two).await, [Loss::End]);
+    connect_all(&[&two, &three]);
+    assert_eq!(losses(&two).await, [ReplicaLoss::End]);
     let nodes = [disks.node(0).await, two, three];
-    introduce(&nodes.each_ref());
+    connect_all(&nodes.each_ref());
     let mut replicas = open_all(&nodes[1..]).await;
     tokio::time::sleep(Duration::from_secs(60)).await;
     assert!(replicas.iter().all(|group| !group.leadership().leads));
     replicas.push(open(&nodes[0]).await.unwrap());
-    assert_eq!(led(&replicas).await, [1, 2, 3, 4, 5, 6, 7]);
+    assert_eq!(leader_messages(&replicas).await, [1, 2, 3, 4, 5, 6, 7]);
     nodes[1].groups.end_doubt(vec![GROUP], |_| Some(NODES.into())).await.unwrap();
     assert!(!nodes[1].groups.wal().is_in_doubt());
 }
@@ -218,19 +220,19 @@ async fn a_damaged_entry_that_no_other_replica_had_is_dropped() {
     }
     tokio::time::timeout(Duration::from_secs(1), send(&leader, 7)).await.unwrap_err();
     stop_all(nodes).await;
-    disks.rot(0, 7);
-    assert_eq!(led(&open_all(&disks.start().await).await).await, [1, 2, 3, 4, 5, 6]);
+    disks.corrupt_entry(0, 7);
+    assert_eq!(leader_messages(&open_all(&disks.start().await).await).await, [1, 2, 3, 4, 5, 6]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_entry_without_a_copy_costs_only_its_messages() {
     let disks = Disks::filled(false).await;
-    (0..3).for_each(|node| disks.rot(node, 3));
+    (0..3).for_each(|node| disks.corrupt_entry(node, 3));
     let nodes = disks.start().await;
     for node in &nodes {
-        assert!(matches!(losses(node).await[..], [Loss::Entries(_)]));
+        assert!(matches!(losses(node).await[..], [ReplicaLoss::Entries(_)]));
     }
-    assert_eq!(go_on_alone(&nodes[0]).await, [1, 2, 4, 5, 6]);
+    assert_eq!(recover_alone(&nodes[0]).await, [1, 2, 4, 5, 6]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -240,7 +242,7 @@ async fn closed_replicas_give_each_other_their_payloads() {
         fs::remove_file(disks.payloads(node, number)).unwrap();
     }
     let nodes = disks.start().await;
-    assert_eq!(led(&open_all(&nodes).await).await, [1, 2, 3, 4, 5, 6]);
+    assert_eq!(leader_messages(&open_all(&nodes).await).await, [1, 2, 3, 4, 5, 6]);
     assert!(nodes.iter().all(|node| node.groups.checkpoints().installed == 0));
 }
 
@@ -251,10 +253,10 @@ async fn replicas_without_a_checkpoint_keep_and_give_their_payloads() {
     fs::remove_file(disks.payloads(0, 3)).unwrap();
     let nodes = disks.start().await;
     for node in &nodes[1..] {
-        assert!(matches!(losses(node).await[..], [Loss::Checkpoint(_)]));
+        assert!(matches!(losses(node).await[..], [ReplicaLoss::Checkpoint(_)]));
     }
     tokio::time::sleep(Duration::from_secs(30)).await;
-    assert_eq!(led(&open_all(&nodes).await).await, [1, 2, 3, 4, 5, 6]);
+    assert_eq!(leader_messages(&open_all(&nodes).await).await, [1, 2, 3, 4, 5, 6]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -262,19 +264,19 @@ async fn a_payload_file_without_a_copy_costs_only_its_messages() {
     let disks = Disks::filled(true).await;
     (0..3).for_each(|node| fs::remove_file(disks.payloads(node, 3)).unwrap());
     let nodes = disks.start().await;
-    assert_eq!(losses(&nodes[0]).await, [Loss::Payloads(3..4)]);
-    assert_eq!(go_on_alone(&nodes[0]).await, [1, 2, 4, 5, 6]);
+    assert_eq!(losses(&nodes[0]).await, [ReplicaLoss::Payloads(3..4)]);
+    assert_eq!(recover_alone(&nodes[0]).await, [1, 2, 4, 5, 6]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn replicas_that_are_all_in_doubt_go_on_only_in_a_new_epoch() {
     let disks = Disks::filled(false).await;
-    (0..3).for_each(|node| disks.cut(node, 6));
+    (0..3).for_each(|node| disks.truncate_log(node, 6));
     let nodes = disks.start().await;
     for node in &nodes {
-        assert_eq!(losses(node).await, [Loss::End]);
+        assert_eq!(losses(node).await, [ReplicaLoss::End]);
     }
-    assert_eq!(go_on_alone(&nodes[0]).await, [1, 2, 3, 4, 5]);
+    assert_eq!(recover_alone(&nodes[0]).await, [1, 2, 3, 4, 5]);
     stop_all(nodes).await;
     let alone = disks.node(0).await;
     assert!(alone.groups.wal().is_in_doubt());

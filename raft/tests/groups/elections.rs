@@ -9,15 +9,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raft::group::Group;
-use raft::groups::{InitialMembers, Origin};
+use raft::groups::{InitialMembers, ReplicaOrigin};
 use raft::machine::MachineKind;
 use raft::peers::pb::{self, frame::Body};
 use raft::peers::server::ReplicaService;
 use raft::store::MemoryStore;
 use raft::types::GroupId;
 
-use crate::groups::cluster::{NODES, Node, introduce, start, stop};
-use crate::groups::node::{TIMEOUT, until};
+use crate::groups::cluster::{NODES, TestNode, connect_all, start, stop};
+use crate::groups::node::{TIMEOUT, wait_until};
 use crate::groups::quiet::make_lead;
 
 /// The groups that keep a majority. They exceed the limit of 32 concurrent elections.
@@ -25,10 +25,10 @@ const HEALTHY: u64 = 70;
 /// The groups that lose their majority. They exceed that limit too.
 const HOPELESS: u64 = 40;
 
-async fn open(node: &Node, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Group>> {
+async fn open(node: &TestNode, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Group>> {
     let open = ids.map(async |id| {
         let initial = InitialMembers { members: BTreeSet::from(NODES), first };
-        let founded = Origin::Bootstrap(initial);
+        let founded = ReplicaOrigin::Bootstrap(initial);
         let opened = node.groups.open(GroupId(id), MachineKind::Queue, &NODES, None, founded);
         opened.await.unwrap()
     });
@@ -36,11 +36,11 @@ async fn open(node: &Node, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Gr
 }
 
 #[tokio::test(start_paused = true)]
-async fn groups_that_can_elect_nobody_do_not_keep_others_from_it() {
+async fn groups_without_a_majority_do_not_block_other_elections() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let (hopeless, healthy) = (1..HOPELESS + 1, 1_000..1_000 + HEALTHY);
     // The third node has no replicas of the first groups.
     let seconds = open(&two, false, hopeless.clone()).await;
@@ -55,13 +55,14 @@ async fn groups_that_can_elect_nobody_do_not_keep_others_from_it() {
         let rivals: Vec<_> = rivals.filter(|rival| rival.id() == group.id()).cloned().collect();
         make_lead(group, &rivals).await;
     }
-    until("the first node does not lead all", || led.iter().all(is_led)).await;
+    wait_until("the first node does not lead all", || led.iter().all(is_led)).await;
 
     drop(led);
     stop(one).await;
     let is_led_again =
         |(second, third): (&Arc<Group>, &Arc<Group>)| is_led(second) || is_led(third);
-    until("some groups got no other leader", || others.iter().zip(&thirds).all(is_led_again)).await;
+    wait_until("some groups got no other leader", || others.iter().zip(&thirds).all(is_led_again))
+        .await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -69,8 +70,8 @@ async fn a_command_begins_no_election_against_the_candidate_that_its_replica_vot
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
     let (two, three) = tokio::join!(node(1), node(2));
-    introduce(&[&two, &three]);
-    until("no connection", || two.peers.is_connected(NODES[2])).await;
+    connect_all(&[&two, &three]);
+    wait_until("no connection", || two.peers.is_connected(NODES[2])).await;
     open(&three, false, 1..3).await;
     let groups = open(&two, false, 1..3).await;
     let (voted, free) = (&groups[0], &groups[1]);

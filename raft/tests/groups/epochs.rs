@@ -9,12 +9,12 @@ use std::path::Path;
 use std::sync::Arc;
 
 use raft::group::Group;
-use raft::groups::Origin;
+use raft::groups::ReplicaOrigin;
 use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 
 use crate::groups::cluster::{
-    GROUP, NODES, Node, caught_up, introduce, open, open_led, start, stop,
+    GROUP, NODES, TestNode, caught_up, connect_all, open, open_led, start, stop,
 };
 use crate::groups::node::{TIMEOUT, configure, messages, send};
 
@@ -37,13 +37,13 @@ async fn leads(group: &Group) {
     tokio::time::timeout(2 * TIMEOUT, leads).await.unwrap();
 }
 
-async fn again(at: usize, dir: &Path) -> Node {
+async fn start_node(at: usize, dir: &Path) -> TestNode {
     start(NODES[at], dir, Arc::new(MemoryStore::default())).await
 }
 
 /// Continues the group on this node alone, in epoch 1. Also checks that a repeated call changes
 /// nothing.
-async fn goes_on_alone(node: &Node) -> Arc<Group> {
+async fn recover_alone(node: &TestNode) -> Arc<Group> {
     assert!(node.groups.begin_epoch(GROUP, MachineKind::Queue, 0, &BTreeSet::new()).await.is_ok());
     node.groups.close(GROUP).await;
     let before = node.groups.log_on_disk(GROUP).await.unwrap().unwrap();
@@ -59,10 +59,10 @@ async fn goes_on_alone(node: &Node) -> Arc<Group> {
 }
 
 /// Deletes the first node's replica, and adds the node to the group in its new epoch.
-async fn joins_again(one: &Node, third: &Group) -> Arc<Group> {
+async fn rejoin(one: &TestNode, third: &Group) -> Arc<Group> {
     one.groups.leave(GROUP).await.unwrap();
     third.add_learner(NODES[0]).await.unwrap();
-    let joins = one.groups.open(GROUP, MachineKind::Queue, &[NODES[2]], None, Origin::Joins);
+    let joins = one.groups.open(GROUP, MachineKind::Queue, &[NODES[2]], None, ReplicaOrigin::Joins);
     let first = joins.await.unwrap();
     third.set_members(BTreeSet::from([NODES[0], NODES[2]])).await.unwrap();
     first
@@ -71,9 +71,9 @@ async fn joins_again(one: &Node, third: &Group) -> Arc<Group> {
 #[tokio::test(start_paused = true)]
 async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
-    let [one, two, three] = [0, 1, 2].map(|at| again(at, dirs[at].path()));
+    let [one, two, three] = [0, 1, 2].map(|at| start_node(at, dirs[at].path()));
     let (one, two, three) = tokio::join!(one, two, three);
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     for _ in 0..5 {
@@ -84,7 +84,7 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     stop(one).await;
     stop(two).await;
 
-    let third = goes_on_alone(&three).await;
+    let third = recover_alone(&three).await;
     assert_eq!((third.epoch(), messages(&third)), (Some(1), 5));
     assert_eq!(third.members().0, BTreeSet::from([NODES[2]]));
     for _ in 0..3 {
@@ -92,8 +92,8 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     }
 
     // The others return, and are a majority of the old epoch. No entry passes between the epochs.
-    let (one, two) = tokio::join!(again(0, dirs[0].path()), again(1, dirs[1].path()));
-    introduce(&[&one, &two, &three]);
+    let (one, two) = tokio::join!(start_node(0, dirs[0].path()), start_node(1, dirs[1].path()));
+    connect_all(&[&one, &two, &three]);
     let (first, second) = tokio::join!(open(&one), open(&two));
     let (first, second) = (first.unwrap(), second.unwrap());
     let elected = async {
@@ -114,7 +114,7 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
 
     // The first node deletes its replica, and joins the new epoch.
     drop((first, second, old));
-    let first = joins_again(&one, &third).await;
+    let first = rejoin(&one, &third).await;
     send(&third, 100).await;
     caught_up(&first, &third, 10).await;
     assert_eq!(first.epoch(), Some(1));

@@ -11,17 +11,17 @@ use bytes::Bytes;
 use futures::FutureExt;
 use raft::group::ProposeError;
 use raft::machine::Delta;
-use raft::store::{MemoryStore, Store};
+use raft::store::{CheckpointStore, MemoryStore};
 use raft::types::GroupId;
 use tokio_util::sync::CancellationToken;
 
 use crate::groups::node::{TIMEOUT, configure, open, send, start};
-use crate::groups::store::Scripted;
+use crate::groups::store::ScriptedStore;
 
 #[tokio::test]
 async fn a_failed_checkpoint_ends_the_node() {
     let dir = tempfile::tempdir().unwrap();
-    let store = Arc::new(Scripted::default());
+    let store = Arc::new(ScriptedStore::default());
     let groups = start(dir.path(), store.clone());
     let (failing, other) = (open(&groups, 1).await, open(&groups, 2).await);
     configure(&failing).await;
@@ -45,7 +45,7 @@ async fn a_failed_checkpoint_ends_the_node() {
 }
 
 #[tokio::test]
-async fn who_waits_for_another_leader_hears_of_the_end_of_this_one() {
+async fn removing_a_replica_wakes_those_that_wait_for_a_leadership_change() {
     let dir = tempfile::tempdir().unwrap();
     let groups = start(dir.path(), Arc::new(MemoryStore::default()));
     let group = open(&groups, 1).await;

@@ -16,13 +16,13 @@ use crate::groups::node::TIMEOUT;
 
 /// The switch that blocks reads, shared between the test and its disk.
 #[derive(Default)]
-pub(crate) struct Gate {
-    state: Mutex<State>,
+pub(crate) struct ReadGate {
+    state: Mutex<GateState>,
     changed: Condvar,
 }
 
 #[derive(Default)]
-struct State {
+struct GateState {
     /// The directory whose files cannot be read now.
     closed: Option<&'static str>,
     /// The number of reads that are blocked.
@@ -31,7 +31,7 @@ struct State {
     uncached: Vec<PathBuf>,
 }
 
-impl Gate {
+impl ReadGate {
     /// Blocks all further reads of files under a directory with this name.
     pub(crate) fn close(&self, directory: &'static str) {
         self.state.lock().closed = Some(directory);
@@ -56,7 +56,7 @@ impl Gate {
     /// Blocks while the gate is closed for `path`. It times out, because a test whose only thread
     /// is blocked here could never open the gate.
     fn pass(&self, path: &Path) -> io::Result<()> {
-        let is_closed = |state: &mut State| state.closed.is_some_and(|f| is_within(path, f));
+        let is_closed = |state: &mut GateState| state.closed.is_some_and(|f| is_within(path, f));
         let mut state = self.state.lock();
         state.waiting += 1;
         let waited = self.changed.wait_while_for(&mut state, is_closed, TIMEOUT);
@@ -73,12 +73,12 @@ fn is_within(path: &Path, directory: &str) -> bool {
 }
 
 /// The real disk, whose reads pass through a gate.
-pub(crate) struct GatedDisk(pub(crate) Arc<Gate>);
+pub(crate) struct GatedDisk(pub(crate) Arc<ReadGate>);
 
 struct GatedFile {
     file: Arc<dyn DiskFile>,
     path: PathBuf,
-    gate: Arc<Gate>,
+    gate: Arc<ReadGate>,
 }
 
 impl DiskFile for GatedFile {

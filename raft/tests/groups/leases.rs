@@ -11,13 +11,13 @@ use raft::env::Uptime;
 use raft::group::Group;
 use raft::store::MemoryStore;
 
-use crate::groups::cluster::{NODES, Node, introduce, open, open_led, start, start_in, stop};
+use crate::groups::cluster::{NODES, TestNode, connect_all, open, open_led, start, start_in, stop};
 use crate::groups::node::{TIMEOUT, configure, options, send};
 use crate::groups::simulated;
 
 /// Opens the group on three nodes with the first as its leader, and sends a message.
-async fn led_by_first(nodes: &[&Node; 3]) -> Arc<Group> {
-    introduce(nodes);
+async fn led_by_first(nodes: &[&TestNode; 3]) -> Arc<Group> {
+    connect_all(nodes);
     let [one, two, three] = nodes;
     let [leader, _, _] = open_led([one, two, three]).await;
     configure(&leader).await;
@@ -39,7 +39,7 @@ async fn followers_that_restart_elect_nobody_while_their_leader_counts_on_them()
     tokio::join!(stop(two), stop(three));
     let [two, three] = [1, 2].map(|at| start(NODES[at], dirs[at].path(), stores[at].clone()));
     let (two, three) = tokio::join!(two, three);
-    introduce(&[&two, &three]);
+    connect_all(&[&two, &three]);
     let (second, third) = tokio::join!(open(&two), open(&three));
     let (second, third) = (second.unwrap(), third.unwrap());
     let elected = async {
@@ -62,9 +62,9 @@ async fn followers_that_restart_elect_nobody_while_their_leader_counts_on_them()
 
 /// An uptime in seconds that only the test advances.
 #[derive(Default)]
-struct Held(AtomicU64);
+struct ManualUptime(AtomicU64);
 
-impl Uptime for Held {
+impl Uptime for ManualUptime {
     fn uptime(&self) -> Duration {
         Duration::from_secs(self.0.load(Ordering::SeqCst))
     }
@@ -74,7 +74,7 @@ impl Uptime for Held {
 async fn a_leader_answers_readers_by_its_lease_and_without_it_only_with_a_majority() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let stores = NODES.map(|_| Arc::new(MemoryStore::default()));
-    let uptime = Arc::new(Held::default());
+    let uptime = Arc::new(ManualUptime::default());
     let mut env = simulated::env();
     env.uptime = uptime.clone();
     let one = start_in(env, NODES[0], dirs[0].path(), stores[0].clone(), options());

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use raft::store::MemoryStore;
 
-use crate::groups::cluster::{NODES, caught_up, fill, introduce, open, open_led, start, stop};
+use crate::groups::cluster::{NODES, caught_up, connect_all, fill, open, open_led, start, stop};
 use crate::groups::node::{TICK, TIMEOUT, configure, send};
 use crate::groups::simulated;
 
@@ -21,24 +21,24 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
     let [one, two, three] =
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), stores[at].clone()));
     let (one, two, mut three) = tokio::join!(one, two, three);
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, _second, mut third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
-    for life in 1..=3 {
+    for restart in 1..=3 {
         send(&leader, 10).await;
-        caught_up(&third, &leader, life).await;
+        caught_up(&third, &leader, restart).await;
         drop(third);
         let groups = Arc::downgrade(&three.groups);
         stop(three).await;
-        let discard_log = async {
+        let released = async {
             while groups.strong_count() > 0 {
                 tokio::time::sleep(TICK).await;
             }
         };
         // The WAL stays locked while any old stream still holds the stopped node's groups.
-        tokio::time::timeout(TIMEOUT, discard_log).await.unwrap();
+        tokio::time::timeout(TIMEOUT, released).await.unwrap();
         three = start(NODES[2], dirs[2].path(), stores[2].clone()).await;
-        introduce(&[&one, &two, &three]);
+        connect_all(&[&one, &two, &three]);
         third = open(&three).await.unwrap();
     }
     send(&leader, 10).await;
@@ -50,7 +50,7 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
 
 /// A joining node knows only its seeds, and the leader may not be one of them.
 #[tokio::test(start_paused = true)]
-async fn a_leader_whose_address_is_unknown_says_where_its_state_is_to_be_had() {
+async fn a_leader_announces_its_address_so_that_its_snapshot_can_be_fetched() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let store = Arc::new(MemoryStore::default());
     let new =
@@ -58,7 +58,7 @@ async fn a_leader_whose_address_is_unknown_says_where_its_state_is_to_be_had() {
     let (one, two) = (new(0, &Arc::default()).await, new(1, &Arc::default()).await);
     one.peers.set_own_address(&one.address);
     let three = new(2, &store).await;
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let mut sent = fill(&leader, &[&one, &two, &three], || third.progress().first > 0).await;
@@ -84,7 +84,7 @@ async fn a_link_gives_up_an_address_where_nobody_answers() {
     let one = start(NODES[0], dirs[0].path(), Arc::new(MemoryStore::default())).await;
     let two = start(NODES[1], dirs[1].path(), Arc::new(MemoryStore::default())).await;
     let silent = simulated::listen();
-    one.peers.told_address(NODES[1], &two.address);
+    one.peers.set_announced_address(NODES[1], &two.address);
     let old = silent.address.clone();
     one.peers.set_address(NODES[1], &old);
     assert_eq!(one.peers.address(NODES[1]), Some(old), "the latest news is tried first");

@@ -4,21 +4,21 @@
 //! `gate.rs`, `proxy.rs` and `store.rs` inject faults into the disk, the network and the store.
 //! Tests that plant bugs run only in debug builds.
 
-mod ahead;
-#[cfg(debug_assertions)]
-mod aside;
 mod cache;
+mod clock_skew;
 mod cluster;
 mod damage;
+mod discard_log;
 mod elections;
 mod epochs;
+#[cfg(debug_assertions)]
+mod evicted_log;
 mod faults;
 mod gate;
 mod leases;
 mod levels;
 mod links;
 mod moves;
-mod no_room;
 mod node;
 mod parked;
 mod protocols;

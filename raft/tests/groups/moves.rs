@@ -8,26 +8,26 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use raft::group::{Group, OpenError};
-use raft::groups::Origin;
+use raft::groups::ReplicaOrigin;
 use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 use raft::types::NodeId;
 
-use crate::groups::cluster::{GROUP, NODES, Node, caught_up, introduce, open_led, start};
+use crate::groups::cluster::{GROUP, NODES, TestNode, caught_up, connect_all, open_led, start};
 use crate::groups::node::{configure, messages, send};
 
-async fn join(node: &Node) -> Result<Arc<Group>, OpenError> {
-    node.groups.open(GROUP, MachineKind::Queue, &NODES, None, Origin::Joins).await
+async fn join(node: &TestNode) -> Result<Arc<Group>, OpenError> {
+    node.groups.open(GROUP, MachineKind::Queue, &NODES, None, ReplicaOrigin::Joins).await
 }
 
 /// A follower's snapshot might lack entries that the returning node once helped to commit.
 #[tokio::test(start_paused = true)]
-async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
+async fn a_returning_replica_waits_for_a_snapshot_that_the_leader_has_confirmed() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] =
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default())));
     let (one, two, three) = tokio::join!(one, two, three);
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     for _ in 0..10 {
@@ -49,10 +49,10 @@ async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
     assert!(matches!(join(&three).await, Err(OpenError::NoState(GROUP))));
     assert!(three.groups.get(GROUP).is_none(), "it takes part in nothing");
 
-    introduce(&[&one, &three]);
+    connect_all(&[&one, &three]);
     let third = join(&three).await.unwrap();
     assert_eq!(messages(&third), 10);
-    assert!(!third.votes(), "it is no member yet");
+    assert!(!third.is_voter(), "it is no member yet");
     leader.add_learner(NODES[2]).await.unwrap();
     leader.set_members(BTreeSet::from(NODES)).await.unwrap();
     send(&leader, 100).await;

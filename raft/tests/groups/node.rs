@@ -11,20 +11,20 @@ use std::time::Duration;
 use bytes::Bytes;
 use prost::Message;
 use raft::command::queue::{
-    Configure, QueueAnswer, QueueCommand, QueueOp, QueueReply, Send, SendEntry,
+    ConfigureQueue, QueueAnswer, QueueCommand, QueueOp, QueueReply, SendEntry, SendMessages,
 };
 use raft::env::Env;
-use raft::group::{Group, ProposeError, Timing};
-use raft::groups::{Groups, GroupsOptions, InitialMembers, Origin};
+use raft::group::{Group, ProposeError, RaftTiming};
+use raft::groups::{Groups, GroupsOptions, InitialMembers, ReplicaOrigin};
 use raft::machine::{Machine, MachineKind};
 use raft::peers::Peers;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
-use raft::store::Store;
+use raft::store::CheckpointStore;
 use raft::types::{GroupId, Millis, NodeId};
 use raft::wal::WalOptions;
 
-pub(crate) const ME: NodeId = NodeId(1);
+pub(crate) const NODE_ID: NodeId = NodeId(1);
 
 /// The limit on any wait, so that a failing test ends instead of hanging.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(20);
@@ -34,7 +34,7 @@ pub(crate) const TICK: Duration = Duration::from_millis(5);
 
 pub(crate) fn options() -> GroupsOptions {
     GroupsOptions {
-        timing: Timing { heartbeat_ms: 30, election_min_ms: 60, election_max_ms: 120 },
+        timing: RaftTiming { heartbeat_ms: 30, election_min_ms: 60, election_max_ms: 120 },
         checkpoint_bytes: 16 << 10,
         wal: WalOptions {
             segment_bytes: WalOptions::SEGMENT_BYTES_MIN,
@@ -46,7 +46,7 @@ pub(crate) fn options() -> GroupsOptions {
     }
 }
 
-pub(crate) fn start(dir: &Path, store: Arc<dyn Store>) -> Arc<Groups> {
+pub(crate) fn start(dir: &Path, store: Arc<dyn CheckpointStore>) -> Arc<Groups> {
     start_in(Env::real().unwrap(), dir, store, options())
 }
 
@@ -54,20 +54,22 @@ pub(crate) fn start(dir: &Path, store: Arc<dyn Store>) -> Arc<Groups> {
 pub(crate) fn start_in(
     env: Env,
     dir: &Path,
-    store: Arc<dyn Store>,
+    store: Arc<dyn CheckpointStore>,
     options: GroupsOptions,
 ) -> Arc<Groups> {
-    let peers = Peers::new(env.clone(), ME);
+    let peers = Peers::new(env.clone(), NODE_ID);
     peers.set_cluster("test");
     Groups::start(env, dir, || Ok(store), peers, options).unwrap()
 }
 
 /// Opens a queue partition with this node as its only member, and waits until it leads.
 pub(crate) async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
-    let initial = InitialMembers { members: BTreeSet::from([ME]), first: true };
+    let initial = InitialMembers { members: BTreeSet::from([NODE_ID]), first: true };
     let id = GroupId(id);
-    let group =
-        groups.open(id, MachineKind::Queue, &[ME], None, Origin::Bootstrap(initial)).await.unwrap();
+    let group = groups
+        .open(id, MachineKind::Queue, &[NODE_ID], None, ReplicaOrigin::Bootstrap(initial))
+        .await
+        .unwrap();
     let leads = async {
         loop {
             let seen = group.leadership();
@@ -91,14 +93,15 @@ pub(crate) async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
 
 /// Gives the queue its first settings.
 pub(crate) async fn configure(group: &Group) {
-    let configure = Configure { version: 1, retention_ms: 3_600_000, ..Configure::default() };
+    let configure =
+        ConfigureQueue { version: 1, retention_ms: 3_600_000, ..ConfigureQueue::default() };
     propose(group, QueueOp::Configure(configure)).await;
 }
 
 /// Adds a message of `bytes` bytes.
 pub(crate) async fn send(group: &Group, bytes: usize) {
     let entry = SendEntry { body: Bytes::from(vec![b'm'; bytes]), ..SendEntry::default() };
-    let answer = propose(group, QueueOp::Send(Send { entries: vec![entry] })).await;
+    let answer = propose(group, QueueOp::Send(SendMessages { entries: vec![entry] })).await;
     assert!(matches!(answer, QueueAnswer::Sent(_)), "{answer:?}");
 }
 
@@ -107,7 +110,7 @@ pub(crate) async fn send_body(group: &Group, body: &'static [u8]) -> Result<(), 
     let entry = SendEntry { body: Bytes::from_static(body), ..SendEntry::default() };
     let command = QueueCommand {
         invocation: Bytes::new(),
-        op: Some(QueueOp::Send(Send { entries: vec![entry] })),
+        op: Some(QueueOp::Send(SendMessages { entries: vec![entry] })),
     };
     let command = group.propose(command.encode_to_vec().into());
     tokio::time::timeout(TIMEOUT, command).await.unwrap().map(drop)
@@ -126,9 +129,9 @@ pub(crate) fn messages_at(group: &Group, now: Millis) -> u64 {
 }
 
 /// Polls until `condition` holds. On a timeout, it panics with the message `failure`.
-pub(crate) async fn until(failure: &str, is_so: impl Fn() -> bool) {
+pub(crate) async fn wait_until(failure: &str, condition: impl Fn() -> bool) {
     let waiting = async {
-        while !is_so() {
+        while !condition() {
             tokio::time::sleep(TICK).await;
         }
     };

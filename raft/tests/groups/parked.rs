@@ -7,7 +7,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use raft::command::queue::{QueueOp, Send, SendEntry};
+use raft::command::queue::{QueueOp, SendEntry, SendMessages};
 use raft::env::{Clock, Env};
 use raft::group::LastEntry;
 use raft::store::MemoryStore;
@@ -19,9 +19,9 @@ const BEGIN_MS: u64 = 1_000_000;
 const DELAY_MS: u64 = 900_000;
 
 /// A clock that the test sets. The value 0 means that the node does not know the time.
-struct Hand(AtomicU64);
+struct ManualClock(AtomicU64);
 
-impl Clock for Hand {
+impl Clock for ManualClock {
     fn now(&self) -> Millis {
         Millis(self.0.load(Ordering::Relaxed))
     }
@@ -33,14 +33,14 @@ impl Clock for Hand {
 
 #[tokio::test]
 async fn a_node_without_the_time_does_not_say_whether_a_delay_has_ended() {
-    let (dir, clock) = (tempfile::tempdir().unwrap(), Arc::new(Hand(BEGIN_MS.into())));
+    let (dir, clock) = (tempfile::tempdir().unwrap(), Arc::new(ManualClock(BEGIN_MS.into())));
     let env = Env { clock: clock.clone(), ..Env::real().unwrap() };
     let groups = start_in(env, dir.path(), Arc::new(MemoryStore::default()), options());
     let group = open(&groups, 1).await;
     configure(&group).await;
     let entries =
         vec![SendEntry { body: "later".into(), delay_ms: DELAY_MS, ..SendEntry::default() }];
-    propose(&group, QueueOp::Send(Send { entries })).await;
+    propose(&group, QueueOp::Send(SendMessages { entries })).await;
     let parked = async {
         loop {
             group.checkpoint().await.unwrap();

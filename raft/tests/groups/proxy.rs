@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use raft::env::Stream;
+use raft::env::NetStream;
 use tokio::io::{
     AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, split,
 };
@@ -19,8 +19,8 @@ use crate::groups::simulated;
 /// Forwards connections to one node, and counts the bytes in both directions.
 pub(crate) struct Proxy {
     pub(crate) address: String,
-    came: Arc<AtomicU64>,
-    went: Arc<AtomicU64>,
+    bytes_from_target: Arc<AtomicU64>,
+    bytes_to_target: Arc<AtomicU64>,
     first_bytes: Arc<Mutex<Vec<u8>>>,
     cuts: watch::Sender<u64>,
     is_closed: Arc<AtomicBool>,
@@ -35,8 +35,13 @@ impl Proxy {
     pub(crate) async fn slow(target: &str, byte_time: Duration) -> Proxy {
         let port = simulated::listen();
         let address = port.address.clone();
-        let (came, went) = (Arc::<AtomicU64>::default(), Arc::<AtomicU64>::default());
-        let way = Way { came: came.clone(), went: went.clone(), byte_time };
+        let (bytes_from_target, bytes_to_target) =
+            (Arc::<AtomicU64>::default(), Arc::<AtomicU64>::default());
+        let shared = ProxyShared {
+            bytes_from_target: bytes_from_target.clone(),
+            bytes_to_target: bytes_to_target.clone(),
+            byte_time,
+        };
         let cuts = watch::Sender::new(0);
         let (target, cut) = (target.to_owned(), cuts.subscribe());
         let is_closed = Arc::<AtomicBool>::default();
@@ -52,27 +57,27 @@ impl Proxy {
                 let Ok(far) = simulated::connect(&target) else {
                     continue;
                 };
-                let (seen, way, mut cut) = (seen.clone(), way.clone(), cut.clone());
+                let (seen, shared, mut cut) = (seen.clone(), shared.clone(), cut.clone());
                 cut.mark_unchanged();
                 tokio::spawn(async move {
                     if let Ok(&[first, ..]) = near.fill_buf().await {
                         seen.lock().push(first);
-                        way.pass(near, far, cut).await;
+                        shared.pass(near, far, cut).await;
                     }
                 });
             }
         });
-        Proxy { address, came, went, first_bytes, cuts, is_closed }
+        Proxy { address, bytes_from_target, bytes_to_target, first_bytes, cuts, is_closed }
     }
 
     /// How many bytes the node has sent.
-    pub(crate) fn came(&self) -> u64 {
-        self.came.load(Ordering::SeqCst)
+    pub(crate) fn bytes_from_target(&self) -> u64 {
+        self.bytes_from_target.load(Ordering::SeqCst)
     }
 
     /// How many bytes the node was sent.
-    pub(crate) fn went(&self) -> u64 {
-        self.went.load(Ordering::SeqCst)
+    pub(crate) fn bytes_to_target(&self) -> u64 {
+        self.bytes_to_target.load(Ordering::SeqCst)
     }
 
     /// The first byte of each connection so far.
@@ -81,14 +86,14 @@ impl Proxy {
     }
 
     /// Breaks all current connections, but accepts new ones.
-    pub(crate) fn cut(&self) {
+    pub(crate) fn break_connections(&self) {
         self.cuts.send_modify(|cuts| *cuts += 1);
     }
 
     /// Breaks all connections, and refuses new ones until `open` is called.
     pub(crate) fn close(&self) {
         self.is_closed.store(true, Ordering::SeqCst);
-        self.cut();
+        self.break_connections();
     }
 
     pub(crate) fn open(&self) {
@@ -98,18 +103,18 @@ impl Proxy {
 
 /// The counters and the delay that all connections of a proxy share.
 #[derive(Clone)]
-struct Way {
-    came: Arc<AtomicU64>,
-    went: Arc<AtomicU64>,
+struct ProxyShared {
+    bytes_from_target: Arc<AtomicU64>,
+    bytes_to_target: Arc<AtomicU64>,
     byte_time: Duration,
 }
 
-impl Way {
-    async fn pass(&self, near: impl Stream, far: impl Stream, mut cut: watch::Receiver<u64>) {
+impl ProxyShared {
+    async fn pass(&self, near: impl NetStream, far: impl NetStream, mut cut: watch::Receiver<u64>) {
         let ((near_in, near_out), (far_in, far_out)) = (split(near), split(far));
         tokio::select! {
-            () = copy(near_in, far_out, &self.went, self.byte_time) => {}
-            () = copy(far_in, near_out, &self.came, Duration::ZERO) => {}
+            () = copy(near_in, far_out, &self.bytes_to_target, self.byte_time) => {}
+            () = copy(far_in, near_out, &self.bytes_from_target, Duration::ZERO) => {}
             _ = cut.changed() => {}
         }
     }

@@ -11,27 +11,27 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures::future::select_all;
 use prost::Message;
-use raft::command::queue::{QueueCommand, QueueOp, Send, SendEntry};
+use raft::command::queue::{QueueCommand, QueueOp, SendEntry, SendMessages};
 use raft::group::{Group, OpenError, ProposeError};
-use raft::groups::{GroupsOptions, InitialMembers, Origin};
+use raft::groups::{GroupsOptions, InitialMembers, ReplicaOrigin};
 use raft::machine::{Machine, MachineKind};
-use raft::planted::{Bug, POISON, plant};
-use raft::quarantine::Cause;
+use raft::planted::{POISON, PlantedBug, plant};
+use raft::quarantine::QuarantineCause;
 use raft::store::{BlobOptions, MemoryStore};
 use raft::types::GroupId;
 use raft::wal::WalOptions;
 
 use crate::groups::cluster::{
-    GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_with, stop,
+    GROUP, NODES, TestNode, caught_up, connect_all, open, open_led, start, start_with, stop,
 };
 use crate::groups::node::{TICK, TIMEOUT, configure, messages, options, send};
 
 const OTHER: GroupId = GroupId(6);
 
-async fn open_other(node: &Node) -> Arc<Group> {
+async fn open_other(node: &TestNode) -> Arc<Group> {
     let initial =
-        InitialMembers { members: BTreeSet::from(NODES), first: node.peers.me() == NODES[0] };
-    let origin = Origin::Bootstrap(initial);
+        InitialMembers { members: BTreeSet::from(NODES), first: node.peers.node_id() == NODES[0] };
+    let origin = ReplicaOrigin::Bootstrap(initial);
     let opened = node.groups.open(OTHER, MachineKind::Queue, &NODES, None, origin);
     opened.await.unwrap()
 }
@@ -44,7 +44,7 @@ async fn leader_of(replicas: [&Arc<Group>; 3]) -> Arc<Group> {
             let seen = replicas.map(|group| group.leadership());
             let leads = replicas.iter().zip(seen).find(|(_, seen)| seen.leads);
             if let Some((leader, _)) = leads {
-                if leader.confirmed().await.is_ok() {
+                if leader.confirm_leadership().await.is_ok() {
                     return Arc::clone(leader);
                 }
                 tokio::time::sleep(TICK).await;
@@ -60,7 +60,7 @@ async fn leader_of(replicas: [&Arc<Group>; 3]) -> Arc<Group> {
 async fn poison(leader: &Group, entry: SendEntry) -> Result<(), ProposeError> {
     let command = QueueCommand {
         invocation: Bytes::new(),
-        op: Some(QueueOp::Send(Send { entries: vec![entry] })),
+        op: Some(QueueOp::Send(SendMessages { entries: vec![entry] })),
     };
     let command = leader.propose(command.encode_to_vec().into());
     tokio::time::timeout(TIMEOUT, command).await.unwrap().map(drop)
@@ -68,7 +68,7 @@ async fn poison(leader: &Group, entry: SendEntry) -> Result<(), ProposeError> {
 
 /// Handles the nodes' faults until `enough` is true. It repeats whenever a replica applies an entry
 /// or stops.
-async fn tend_until(nodes: &[&Node], enough: impl Fn() -> bool) {
+async fn handle_faults_until(nodes: &[&TestNode], enough: impl Fn() -> bool) {
     let tended = async {
         loop {
             let replicas = nodes.iter().flat_map(|node| node.groups.list());
@@ -89,16 +89,19 @@ async fn tend_until(nodes: &[&Node], enough: impl Fn() -> bool) {
 /// Waits until a majority has quarantined the group because of the entry at index `at`. Returns
 /// which nodes have done so. The last replica may never learn that the entry is committed, because
 /// each leader fails as soon as it knows. That replica waits before the entry.
-async fn majority_quarantined(nodes: [&Node; 3], at: u64) -> [bool; 3] {
+async fn majority_quarantined(nodes: [&TestNode; 3], at: u64) -> [bool; 3] {
     let quarantined = || nodes.map(|node| node.groups.quarantine_of(GROUP).is_some());
-    tend_until(&nodes, || quarantined().into_iter().filter(|is| *is).count() >= 2).await;
+    handle_faults_until(&nodes, || quarantined().into_iter().filter(|is| *is).count() >= 2).await;
     for node in nodes {
         let Some(quarantine) = node.groups.quarantine_of(GROUP) else {
             assert!(node.groups.get(GROUP).unwrap().progress().applied <= at);
             continue;
         };
         assert!(node.groups.get(GROUP).is_none());
-        assert_eq!((quarantine.broken.cause, quarantine.broken.index), (Cause::Entry, Some(at)));
+        assert_eq!(
+            (quarantine.broken.cause, quarantine.broken.index),
+            (QuarantineCause::Entry, Some(at))
+        );
         assert!(quarantine.to_string().contains("a poisoned message was sent"), "{quarantine}");
     }
     quarantined()
@@ -112,7 +115,7 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
         let [one, two, three] =
             [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), stores[at].clone()));
         let nodes = tokio::join!(one, two, three);
-        introduce(&[&nodes.0, &nodes.1, &nodes.2]);
+        connect_all(&[&nodes.0, &nodes.1, &nodes.2]);
         nodes
     };
     let (one, two, three) = begin().await;
@@ -125,7 +128,7 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
         configure(group).await;
         send(group, 100).await;
     }
-    plant(Some(Bug::PoisonPanics));
+    plant(Some(PlantedBug::PoisonPanics));
     let entry = SendEntry { body: Bytes::from_static(POISON), ..SendEntry::default() };
     assert_eq!(poison(&leader, entry).await, Err(ProposeError::Quarantined));
     let at = leader.progress().last - 1;
@@ -176,7 +179,7 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
     let [one, two, three] =
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default())));
     let (one, two, three) = tokio::join!(one, two, three);
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, _two, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let mut sent = 0;
@@ -192,7 +195,7 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
     drop(third);
     three.groups.handle_faults().await.unwrap();
     let quarantine = three.groups.quarantine_of(GROUP).unwrap();
-    assert_eq!(quarantine.broken.cause, Cause::Files);
+    assert_eq!(quarantine.broken.cause, QuarantineCause::Files);
     assert!(three.groups.get(GROUP).is_none());
     send(&leader, 1_000).await;
     sent += 1;
@@ -203,7 +206,7 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
     let three = start(NODES[2], dirs[2].path(), store).await;
     assert!(matches!(open(&three).await, Err(OpenError::NoState(GROUP))));
     assert!(three.groups.quarantine_of(GROUP).is_some());
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let third = open(&three).await.unwrap();
     caught_up(&third, &leader, sent).await;
     assert!(three.groups.quarantined().is_empty());
@@ -233,7 +236,7 @@ async fn a_panic_while_a_checkpoint_is_written_or_the_state_is_read_concerns_one
         machine.message_bytes()
     });
     assert_eq!(seen, 0, "a broken machine is empty for its readers");
-    tend_until(&[&node], || node.groups.quarantined().len() == 2).await;
+    handle_faults_until(&[&node], || node.groups.quarantined().len() == 2).await;
     let reasons = node.groups.quarantined().into_iter().map(|q| q.broken.reason);
     let reasons: Vec<String> = reasons.collect();
     assert!(reasons[0].contains("the node's log has the message"), "{reasons:?}");

@@ -10,8 +10,8 @@ use std::time::Duration;
 use raft::group::Group;
 use raft::store::MemoryStore;
 
-use crate::groups::cluster::{NODES, Node, introduce, open, start, start_in, stop};
-use crate::groups::node::{TIMEOUT, configure, options, send, until};
+use crate::groups::cluster::{NODES, TestNode, connect_all, open, start, start_in, stop};
+use crate::groups::node::{TIMEOUT, configure, options, send, wait_until};
 use crate::groups::proxy::Proxy;
 use crate::groups::simulated::{self, SlowWorkers};
 
@@ -26,18 +26,18 @@ async fn a_quiet_group_keeps_its_leader_takes_entries_and_gets_over_the_end_of_a
         let store = Arc::new(MemoryStore::default());
         start(NODES[at], dirs[at].path(), store)
     });
-    let mut nodes: Vec<Node> = futures::future::join_all(started).await;
-    introduce(&nodes.iter().collect::<Vec<_>>());
+    let mut nodes: Vec<TestNode> = futures::future::join_all(started).await;
+    connect_all(&nodes.iter().collect::<Vec<_>>());
     let opened = futures::future::join_all(nodes.iter().map(open)).await;
     let mut groups: Vec<Arc<Group>> = opened.into_iter().map(Result::unwrap).collect();
-    until("nobody leads", || leader(&groups).is_some()).await;
+    wait_until("nobody leads", || leader(&groups).is_some()).await;
     configure(leader(&groups).unwrap()).await;
 
     for round in 0..2 {
         let all_quiet = || groups.iter().all(|group| group.is_quiet());
-        until("the group does not get quiet", all_quiet).await;
+        wait_until("the group does not get quiet", all_quiet).await;
         let first = leader(&groups).unwrap();
-        let (me, term, lease) = (first.me(), first.leadership().term, first.lease());
+        let (node_id, term, lease) = (first.node_id(), first.leadership().term, first.lease());
         // The group stays quiet for longer than a lease, so only node heartbeats can renew it.
         let slept = tokio::time::Instant::now();
         while slept.elapsed() < lease * 3 / 2 {
@@ -49,13 +49,13 @@ async fn a_quiet_group_keeps_its_leader_takes_entries_and_gets_over_the_end_of_a
         send(first, 10).await;
         let applied = first.progress().applied;
         let is_applied = || groups.iter().all(|group| group.progress().applied == applied);
-        until("followers do not hear that the entry is committed", is_applied).await;
+        wait_until("followers do not hear that the entry is committed", is_applied).await;
 
         if groups.len() > 2 {
-            let at = groups.iter().position(|group| group.me() == me).unwrap();
+            let at = groups.iter().position(|group| group.node_id() == node_id).unwrap();
             groups.remove(at);
             stop(nodes.remove(at)).await;
-            until("nobody follows a leader that is gone", || leader(&groups).is_some()).await;
+            wait_until("nobody follows a leader that is gone", || leader(&groups).is_some()).await;
             assert!(leader(&groups).unwrap().leadership().term > term);
         }
     }
@@ -71,8 +71,8 @@ async fn no_replica_campaigns_against_a_chosen_successor() {
         let store = Arc::new(MemoryStore::default());
         start_in(env, NODES[at], dirs[at].path(), store, options())
     });
-    let nodes: Vec<Node> = futures::future::join_all(started).await;
-    introduce(&nodes.iter().collect::<Vec<_>>());
+    let nodes: Vec<TestNode> = futures::future::join_all(started).await;
+    connect_all(&nodes.iter().collect::<Vec<_>>());
     let opened = futures::future::join_all(nodes.iter().map(open)).await;
     let groups: Vec<Arc<Group>> = opened.into_iter().map(Result::unwrap).collect();
     make_lead(&groups[0], &groups[1..]).await;
@@ -82,10 +82,10 @@ async fn no_replica_campaigns_against_a_chosen_successor() {
     for to in [1, 2, 0, 2, 1, 0].map(|at| NODES[at]) {
         let old = leader(&groups).unwrap();
         let term = old.leadership().term;
-        old.hand_over(to).await.unwrap();
+        old.transfer_leadership(to).await.unwrap();
         tokio::time::sleep(until_quiet).await;
         let new = leader(&groups).unwrap();
-        assert_eq!((new.me(), new.leadership().term), (to, term + 1));
+        assert_eq!((new.node_id(), new.leadership().term), (to, term + 1));
     }
 }
 
@@ -95,7 +95,7 @@ pub(crate) async fn make_lead(group: &Group, others: &[Arc<Group>]) {
         while !group.leads_with_lease() {
             if let Some(elected) = leader(others) {
                 // If the transfer fails, the next round retries.
-                drop(elected.hand_over(group.me()).await);
+                drop(elected.transfer_leadership(group.node_id()).await);
             }
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
@@ -112,7 +112,7 @@ async fn old_leader_has_a_lease() -> bool {
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));
     let [to_one, to_two, to_three] = [&one, &two, &three].map(|node| Proxy::to(&node.address));
     let (to_one, to_two, to_three) = tokio::join!(to_one, to_two, to_three);
-    introduce(&[&two, &three]);
+    connect_all(&[&two, &three]);
     one.peers.set_address(NODES[1], &to_two.address);
     one.peers.set_address(NODES[2], &to_three.address);
     two.peers.set_address(NODES[0], &to_one.address);
@@ -121,14 +121,14 @@ async fn old_leader_has_a_lease() -> bool {
     let (old, others) = (old.unwrap(), [second.unwrap(), third.unwrap()]);
     make_lead(&old, &others).await;
     let all_quiet = || old.is_quiet() && others.iter().all(|group| group.is_quiet());
-    until("the group does not get quiet", all_quiet).await;
+    wait_until("the group does not get quiet", all_quiet).await;
 
     [&to_one, &to_two, &to_three].into_iter().for_each(Proxy::close);
-    until("nobody else is elected", || leader(&others).is_some()).await;
+    wait_until("nobody else is elected", || leader(&others).is_some()).await;
     assert!(!old.leads_with_lease(), "two lead at the same time");
     [&to_two, &to_three].into_iter().for_each(Proxy::open);
     let connected = || NODES[1..].iter().all(|node| one.peers.is_connected(*node));
-    until("the others are not reached", connected).await;
+    wait_until("the others are not reached", connected).await;
     let begun = tokio::time::Instant::now();
     while begun.elapsed() < Duration::from_secs(1) || old.leadership().leads {
         if old.leads_with_lease() {
@@ -149,7 +149,7 @@ async fn a_lease_does_not_outlast_the_epoch_that_followers_gave_it_in() {
 #[cfg(debug_assertions)]
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_ignores_epochs_is_found_out() {
-    use raft::planted::{Bug, plant};
-    plant(Some(Bug::EpochIgnored));
+    use raft::planted::{PlantedBug, plant};
+    plant(Some(PlantedBug::EpochIgnored));
     assert!(old_leader_has_a_lease().await);
 }

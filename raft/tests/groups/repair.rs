@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use raft::command::queue::{QueueAnswer, QueueOp, Receive, Send, SendEntry};
+use raft::command::queue::{QueueAnswer, QueueOp, ReceiveMessages, SendEntry, SendMessages};
 use raft::group::{Group, ProposeError};
 use raft::groups::{GroupsOptions, RepairStats, ScrubOptions};
 use raft::machine::Machine;
@@ -19,16 +19,16 @@ use raft::store::{BlobOptions, MemoryStore};
 use tempfile::TempDir;
 
 use crate::groups::cluster::{
-    GROUP, NODES, Node, caught_up, introduce, open, open_led, start_with,
+    GROUP, NODES, TestNode, caught_up, connect_all, open, open_led, start_with,
 };
-use crate::groups::node::{configure, options, propose, until};
+use crate::groups::node::{configure, options, propose, wait_until};
 
 const MESSAGES: u64 = 8;
 const LIST_BYTES: usize = 26 * MESSAGES as usize;
 
 struct Cluster {
     dirs: [TempDir; 3],
-    nodes: [Node; 3],
+    nodes: [TestNode; 3],
     replicas: [Arc<Group>; 3],
 }
 
@@ -46,17 +46,17 @@ impl Cluster {
             let options = GroupsOptions { blobs, ..options() };
             start_with(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()), options)
         };
-        let nodes: [Node; 3] = tokio::join!(node(0), node(1), node(2)).into();
-        introduce(&nodes.each_ref());
+        let nodes: [TestNode; 3] = tokio::join!(node(0), node(1), node(2)).into();
+        connect_all(&nodes.each_ref());
         let replicas = open_led(nodes.each_ref()).await;
         configure(&replicas[0]).await;
         let entry = |sequence| SendEntry { body: body(sequence).into(), ..SendEntry::default() };
         let entries = (1..=MESSAGES).map(entry).collect();
-        propose(&replicas[0], QueueOp::Send(Send { entries })).await;
+        propose(&replicas[0], QueueOp::Send(SendMessages { entries })).await;
         for (node, replica) in nodes.iter().zip(&replicas) {
             caught_up(replica, &replicas[0], MESSAGES).await;
             replica.checkpoint().await.unwrap();
-            until("no checkpoint is written", || replica.progress().checkpointed > 0).await;
+            wait_until("no checkpoint is written", || replica.progress().checkpointed > 0).await;
             let groups = node.groups.clone();
             tokio::spawn(async move { groups.repair_payloads().await });
         }
@@ -109,7 +109,7 @@ async fn a_receive_a_snapshot_and_a_comparison_repair_what_they_meet() {
     for (node, sequence) in [(0, 1), (0, 2), (1, 3), (2, 4)] {
         cluster.damage(node, sequence);
     }
-    let receive = Receive { max: 10, visibility_ms: 60_000, ..Receive::default() };
+    let receive = ReceiveMessages { max: 10, visibility_ms: 60_000, ..ReceiveMessages::default() };
     let QueueAnswer::Received(received) =
         propose(&cluster.replicas[0], QueueOp::Receive(receive)).await
     else {
@@ -122,7 +122,7 @@ async fn a_receive_a_snapshot_and_a_comparison_repair_what_they_meet() {
     assert_eq!([0, 1, 2].map(|node| cluster.stats(node).repaired), [2, 1, 0]);
 
     cluster.replicas[0].verify(Duration::ZERO).await.unwrap();
-    until("the comparison repairs nothing", || cluster.stats(2).repaired == 1).await;
+    wait_until("the comparison repairs nothing", || cluster.stats(2).repaired == 1).await;
     let digests = cluster.replicas.each_ref().map(|group| group.replica().read(Machine::digest));
     assert_eq!(digests, [digests[0]; 3]);
     assert!(cluster.replicas.iter().all(|group| group.fault().is_none()));
@@ -138,7 +138,8 @@ async fn without_a_good_copy_only_reads_of_that_payload_fail() {
     assert!(cluster.replicas.iter().all(|group| group.fault().is_none()));
 
     cluster.damage(2, 2);
-    until("no repair is retried", || (0..3).all(|node| cluster.stats(node).unrepaired == 0)).await;
+    wait_until("no repair is retried", || (0..3).all(|node| cluster.stats(node).unrepaired == 0))
+        .await;
     cluster.read(0, 2).await.unwrap();
 }
 
@@ -163,7 +164,7 @@ async fn a_replica_of_another_epoch_gives_no_copy() {
     let cluster = Cluster::start().await;
     for (epoch, number, is_given) in [(0, 1, true), (1, 1, false), (0, u64::MAX, false)] {
         let request = pb::PayloadRequest { epoch, numbers: vec![number], ..Default::default() };
-        let reply = cluster.nodes[1].groups.service(GROUP).give_payloads(request).await;
+        let reply = cluster.nodes[1].groups.service(GROUP).serve_payload_request(request).await;
         let has_record = reply.as_ref().is_ok_and(|reply| !reply.records[0].is_empty());
         assert_eq!(has_record, is_given, "{reply:?}");
     }
@@ -184,7 +185,7 @@ async fn the_scrubber_keeps_its_pace_and_its_pause_and_needs_no_open_replica() {
     // The patch is now the only good copy of the list.
     cluster.flip(1, |bytes| bytes.len() - LIST_BYTES - 1);
     open(&cluster.nodes[1]).await.unwrap();
-    assert_eq!(cluster.nodes[1].groups.put_aside(), []);
+    assert_eq!(cluster.nodes[1].groups.damaged_checkpoints(), []);
 }
 
 #[tokio::test(start_paused = true)]
@@ -195,7 +196,7 @@ async fn a_replica_that_lost_a_file_stops_only_when_the_others_are_intact() {
     assert_eq!(cluster.read(1, 1).await, Err(ProposeError::Busy));
     assert_eq!(cluster.replicas[1].fault(), None);
     open(&cluster.nodes[2]).await.unwrap();
-    until("it is not replaced", || cluster.replicas[1].fault().is_some()).await;
+    wait_until("it is not replaced", || cluster.replicas[1].fault().is_some()).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -11,7 +11,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raft::env::{
-    Blocking, BoxFuture, Clock, Env, Io, Job, Listener, Net, Stream, Uptime, Waker, Workers,
+    BlockingJob, BlockingPool, BoxFuture, Clock, Env, IoPool, Listener, Net, NetStream, Uptime,
+    WorkerWaker, Workers,
 };
 use raft::types::Millis;
 use tokio::io::DuplexStream;
@@ -37,19 +38,19 @@ pub(crate) fn env() -> Env {
         uptime: Arc::new(Simulated),
         net: Arc::new(Simulated),
         workers: Arc::new(SlowWorkers(Duration::ZERO)),
-        io: Io::new(Simulated),
+        io: IoPool::new(Simulated),
         ..Env::real().unwrap()
     }
 }
 
 /// Listens on a new port.
-pub(crate) fn listen() -> Port {
+pub(crate) fn listen() -> SimulatedPort {
     let (connect, connections) = mpsc::unbounded_channel();
     let port = PORTS.with_borrow_mut(|ports| {
         ports.push(connect);
         ports.len() - 1
     });
-    Port { address: format!("simulated:{port}"), connections: Mutex::new(connections) }
+    SimulatedPort { address: format!("simulated:{port}"), connections: Mutex::new(connections) }
 }
 
 /// Connects to a [`SimulatedPort`].
@@ -63,20 +64,20 @@ pub(crate) fn connect(address: &str) -> io::Result<DuplexStream> {
 }
 
 /// A listener. Connections fail once it is dropped.
-pub(crate) struct Port {
+pub(crate) struct SimulatedPort {
     pub(crate) address: String,
     connections: Mutex<mpsc::UnboundedReceiver<DuplexStream>>,
 }
 
-impl Port {
+impl SimulatedPort {
     /// The next connection.
     pub(crate) async fn next(&self) -> DuplexStream {
         self.connections.lock().await.recv().await.unwrap()
     }
 }
 
-impl Listener for Port {
-    fn accept(&self) -> BoxFuture<'_, io::Result<(Box<dyn Stream>, String)>> {
+impl Listener for SimulatedPort {
+    fn accept(&self) -> BoxFuture<'_, io::Result<(Box<dyn NetStream>, String)>> {
         Box::pin(async { Ok((Box::new(self.next().await) as _, "127.0.0.1:1".to_owned())) })
     }
 
@@ -100,7 +101,7 @@ impl Clock for Simulated {
 }
 
 impl Net for Simulated {
-    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn NetStream>>> {
         Box::pin(async { Ok(Box::new(connect(address)?) as _) })
     }
 
@@ -113,7 +114,7 @@ impl Net for Simulated {
 pub(crate) struct SlowWorkers(pub(crate) Duration);
 
 impl Workers for SlowWorkers {
-    fn run(&self, _: &str, mut step: Box<dyn FnMut() + Send>) -> Waker {
+    fn run(&self, _: &str, mut step: Box<dyn FnMut() + Send>) -> WorkerWaker {
         let (wake, mut woken) = mpsc::channel(1);
         let delay = self.0;
         tokio::spawn(async move {
@@ -125,12 +126,12 @@ impl Workers for SlowWorkers {
             }
         });
         // A full channel means that a step is due already.
-        Waker(Arc::new(move || _ = wake.try_send(())))
+        WorkerWaker(Arc::new(move || _ = wake.try_send(())))
     }
 }
 
-impl Blocking for Simulated {
-    fn run(&self, job: Job) -> io::Result<()> {
+impl BlockingPool for Simulated {
+    fn run(&self, job: BlockingJob) -> io::Result<()> {
         tokio::spawn(async { job() });
         Ok(())
     }

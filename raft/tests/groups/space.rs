@@ -10,7 +10,7 @@ use raft::group::{COMMAND_BYTES_MAX, ProposeError};
 use raft::store::MemoryStore;
 
 use crate::groups::node::{configure, messages, open, send, start};
-use crate::groups::store::Scripted;
+use crate::groups::store::ScriptedStore;
 
 #[tokio::test]
 async fn a_command_that_no_peer_could_take_stays_out_of_the_log() {
@@ -59,7 +59,7 @@ async fn a_quiet_group_does_not_hold_the_log_of_a_busy_one() {
 #[tokio::test]
 async fn large_entries_do_not_stay_and_do_not_cause_one_checkpoint_after_the_other() {
     let dir = tempfile::tempdir().unwrap();
-    let store = Arc::new(Scripted::default());
+    let store = Arc::new(ScriptedStore::default());
     let groups = start(dir.path(), store.clone());
     let group = open(&groups, 1).await;
     configure(&group).await;

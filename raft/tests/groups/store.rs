@@ -7,17 +7,17 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use bytes::Bytes;
 use raft::machine::Delta;
-use raft::store::{Checkpoint, DamagedCheckpoint, MemoryStore, Store, StoreError};
+use raft::store::{Checkpoint, CheckpointError, CheckpointStore, DamagedCheckpoint, MemoryStore};
 use raft::types::GroupId;
 
 #[derive(Default)]
-pub(crate) struct Scripted {
+pub(crate) struct ScriptedStore {
     memory: MemoryStore,
     writes: AtomicUsize,
     fails: AtomicBool,
 }
 
-impl Scripted {
+impl ScriptedStore {
     /// How many checkpoints were written.
     pub(crate) fn writes(&self) -> usize {
         self.writes.load(Ordering::SeqCst)
@@ -29,53 +29,53 @@ impl Scripted {
     }
 }
 
-impl Store for Scripted {
-    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError> {
+impl CheckpointStore for ScriptedStore {
+    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, CheckpointError> {
         self.memory.load(group)
     }
 
-    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), CheckpointError> {
         if self.fails.load(Ordering::SeqCst) {
-            return Err(StoreError::Failed("the test wants it".into()));
+            return Err(CheckpointError::Failed("the test wants it".into()));
         }
         self.memory.write(group, header, delta)?;
         self.writes.fetch_add(1, Ordering::SeqCst);
         Ok(())
     }
 
-    fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
+    fn stage(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError> {
         self.memory.stage(group, part)
     }
 
-    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
+    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, CheckpointError> {
         self.memory.staged(group)
     }
 
-    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), StoreError> {
+    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), CheckpointError> {
         self.memory.commit(group, header)
     }
 
-    fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
+    fn unstage(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.memory.unstage(group)
     }
 
-    fn forget(&self, group: GroupId) -> Result<(), StoreError> {
+    fn forget(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.memory.forget(group)
     }
 
-    fn groups(&self) -> Result<Vec<GroupId>, StoreError> {
+    fn groups(&self) -> Result<Vec<GroupId>, CheckpointError> {
         self.memory.groups()
     }
 
-    fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
-        self.memory.put_aside(group, reason)
+    fn set_aside(&self, group: GroupId, reason: &str) -> Result<(), CheckpointError> {
+        self.memory.set_aside(group, reason)
     }
 
-    fn proven(&self, group: GroupId) -> Result<(), StoreError> {
-        self.memory.proven(group)
+    fn confirm_loaded(&self, group: GroupId) -> Result<(), CheckpointError> {
+        self.memory.confirm_loaded(group)
     }
 
-    fn aside(&self) -> Vec<DamagedCheckpoint> {
-        self.memory.aside()
+    fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint> {
+        self.memory.damaged_checkpoints()
     }
 }

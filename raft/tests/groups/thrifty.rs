@@ -11,7 +11,7 @@ use futures::future::join_all;
 use raft::group::Group;
 use raft::store::MemoryStore;
 
-use crate::groups::cluster::{NODES, caught_up, introduce, open, start, stop};
+use crate::groups::cluster::{NODES, caught_up, connect_all, open, start, stop};
 use crate::groups::node::{TIMEOUT, configure, send};
 use crate::groups::quiet::make_lead;
 
@@ -42,7 +42,7 @@ async fn lose_the_needed_follower(callers: u64) {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let (leader, second, third) = tokio::join!(open(&one), open(&two), open(&three));
     let (leader, followers) = (leader.unwrap(), [second.unwrap(), third.unwrap()]);
     make_lead(&leader, &followers).await;

@@ -6,18 +6,18 @@
 
 use std::sync::Arc;
 
-use raft::groups::{Groups, Updates};
+use raft::groups::{Groups, UpdateTracker};
 use raft::store::MemoryStore;
 use raft::types::GroupId;
 use tokio_util::sync::CancellationToken;
 
-use crate::groups::node::{configure, open, send, start, until};
+use crate::groups::node::{configure, open, send, start, wait_until};
 
 /// Returns the ids of the open and of the closed groups in the worker's next pass.
-fn look(updates: &mut Updates, groups: &Groups) -> (Vec<u64>, Vec<u64>) {
-    let look = updates.look(groups);
-    let open = look.open.iter().map(|group| group.id().0);
-    (open.collect(), look.closed.iter().map(|id| id.0).collect())
+fn next_batch(updates: &mut UpdateTracker, groups: &Groups) -> (Vec<u64>, Vec<u64>) {
+    let next_batch = updates.take_batch(groups);
+    let open = next_batch.open.iter().map(|group| group.id().0);
+    (open.collect(), next_batch.closed.iter().map(|id| id.0).collect())
 }
 
 #[tokio::test]
@@ -28,24 +28,24 @@ async fn each_worker_sees_each_update_once_and_no_quiet_replica() {
     configure(&busy).await;
     configure(&quiet).await;
     let [mut first, mut second] = [groups.updates(), groups.updates()];
-    assert_eq!(look(&mut first, &groups), (vec![1, 2], vec![]));
-    assert_eq!(look(&mut second, &groups), (vec![1, 2], vec![]));
+    assert_eq!(next_batch(&mut first, &groups), (vec![1, 2], vec![]));
+    assert_eq!(next_batch(&mut second, &groups), (vec![1, 2], vec![]));
     for _ in 0..2 {
         send(&busy, 10).await;
-        assert_eq!(look(&mut first, &groups), (vec![1], vec![]));
-        assert_eq!(look(&mut first, &groups), (vec![], vec![]));
+        assert_eq!(next_batch(&mut first, &groups), (vec![1], vec![]));
+        assert_eq!(next_batch(&mut first, &groups), (vec![], vec![]));
     }
     groups.close(GroupId(2)).await;
     let _new = open(&groups, 3).await;
-    assert_eq!(look(&mut second, &groups), (vec![1, 3], vec![2]));
-    assert_eq!(look(&mut first, &groups), (vec![3], vec![2]));
+    assert_eq!(next_batch(&mut second, &groups), (vec![1, 3], vec![2]));
+    assert_eq!(next_batch(&mut first, &groups), (vec![3], vec![2]));
 
     busy.replica().fail(&std::io::Error::other("a block cannot be read"));
-    assert_eq!(look(&mut first, &groups), (vec![1], vec![]));
+    assert_eq!(next_batch(&mut first, &groups), (vec![1], vec![]));
     first.include(GroupId(3));
-    assert_eq!(look(&mut first, &groups), (vec![3], vec![]));
+    assert_eq!(next_batch(&mut first, &groups), (vec![3], vec![]));
     first.include_all();
-    assert_eq!(look(&mut first, &groups), (vec![1, 3], vec![]));
+    assert_eq!(next_batch(&mut first, &groups), (vec![1, 3], vec![]));
 }
 
 /// The second replica breaks after the first pass, which visits all replicas in any case.
@@ -57,7 +57,7 @@ async fn a_quiet_replica_is_quarantined_when_it_breaks() {
     let broken = async {
         for group in [first, second] {
             group.replica().fail(&std::io::Error::other("a block cannot be read"));
-            until("no quarantine", || groups.quarantine_of(group.id()).is_some()).await;
+            wait_until("no quarantine", || groups.quarantine_of(group.id()).is_some()).await;
         }
     };
     tokio::select! {

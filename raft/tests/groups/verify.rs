@@ -7,10 +7,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use raft::group::{Group, Pass};
+use raft::group::{Group, VerificationPass};
 use raft::store::MemoryStore;
 
-use crate::groups::cluster::{NODES, Node, caught_up, introduce, open_led, start};
+use crate::groups::cluster::{NODES, TestNode, caught_up, connect_all, open_led, start};
 use crate::groups::node::{TIMEOUT, configure, send};
 
 /// With bodies of `BODY` bytes, this many messages fill three or four slices.
@@ -19,7 +19,7 @@ const BODY: usize = 10_000;
 
 /// Waits until a replica has compared all slices of a pass. Returns the difference, if it found
 /// one.
-async fn compared(group: &Group, pass: Pass) -> Option<String> {
+async fn compared(group: &Group, pass: VerificationPass) -> Option<String> {
     let compared = group.wait_for_verification(|seen| {
         seen.pass == pass.pass && seen.equal + seen.unequal == pass.slices
     });
@@ -30,13 +30,14 @@ async fn compared(group: &Group, pass: Pass) -> Option<String> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn replicas_that_are_equal_are_found_to_be() {
+async fn identical_replicas_pass_verification() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let stores = NODES.map(|_| Arc::new(MemoryStore::default()));
-    let node =
-        async |at: usize| -> Node { start(NODES[at], dirs[at].path(), stores[at].clone()).await };
+    let node = async |at: usize| -> TestNode {
+        start(NODES[at], dirs[at].path(), stores[at].clone()).await
+    };
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     for _ in 0..MESSAGES {

@@ -10,14 +10,14 @@ use std::sync::Arc;
 use bytes::Bytes;
 use raft::env::Disk;
 use raft::env::real::StdDisk;
-use raft::machine::{Delta, Machine, MachineKind, Row};
-use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
+use raft::machine::{Delta, Machine, MachineKind, StateRow};
+use raft::store::{BlobOptions, BlobStore, CheckpointStore, MemoryStore};
 use raft::types::GroupId;
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 use crate::machine_random::SEEDS;
-use crate::machine_random::queue_history::History;
-use crate::machine_random::rows::{counted_bytes, told};
+use crate::machine_random::queue_history::QueueCommandGenerator;
+use crate::machine_random::rows::{comparable_replies, counted_bytes};
 
 const GROUP: GroupId = GroupId(7);
 /// These limits are tiny, so that chunks and files are created and removed all the time.
@@ -25,7 +25,7 @@ const OPTIONS: BlobOptions =
     BlobOptions { bytes_min: 600, chunk_span: 6, file_bytes: 3_000, front: 2 };
 
 fn open(rows: &Arc<MemoryStore>, directory: &Path) -> BlobStore {
-    let rows: Arc<dyn Store> = rows.clone();
+    let rows: Arc<dyn CheckpointStore> = rows.clone();
     BlobStore::open(rows, Arc::new(StdDisk), directory, OPTIONS).expect("the directory can be read")
 }
 
@@ -37,33 +37,33 @@ fn load(store: &BlobStore) -> Machine {
 }
 
 /// Checkpoints and restarts a queue at random, so that other tests cover evicted messages too.
-pub(crate) struct Checkpoints {
+pub(crate) struct RandomCheckpoints {
     store: BlobStore,
-    random: Random,
+    random: SplitMix64,
     is_first: bool,
     _directory: tempfile::TempDir,
 }
 
-impl Checkpoints {
-    pub(crate) fn new(seed: u64) -> Checkpoints {
+impl RandomCheckpoints {
+    pub(crate) fn new(seed: u64) -> RandomCheckpoints {
         let directory = tempfile::tempdir().expect("there is room");
         let options = BlobOptions { chunk_span: 300, file_bytes: 100_000, ..OPTIONS };
         let rows = Arc::new(MemoryStore::default());
         let store = BlobStore::open(rows, Arc::new(StdDisk), directory.path(), options);
-        Checkpoints {
+        RandomCheckpoints {
             store: store.expect("the directory can be read"),
-            random: Random(!seed),
+            random: SplitMix64(!seed),
             is_first: true,
             _directory: directory,
         }
     }
 
-    pub(crate) fn perhaps(&mut self, machine: &mut Machine) {
+    pub(crate) fn maybe_checkpoint(&mut self, machine: &mut Machine) {
         if self.random.chance(25) {
             let mut delta = machine.take_delta();
             delta.clear |= std::mem::take(&mut self.is_first);
             let stored = self.store.write(GROUP, Bytes::new(), delta);
-            machine.release(stored.expect("the store works"), 0);
+            machine.evict_payloads(stored.expect("the store works"), 0);
             if self.random.chance(30) {
                 *machine = load(&self.store);
             }
@@ -72,9 +72,9 @@ impl Checkpoints {
 }
 
 /// Stages a snapshot in parts and commits it. Some rows are sent twice, or deleted and sent again.
-fn put_together(store: &BlobStore, random: &mut Random, rows: Vec<Row>) -> Machine {
+fn install_in_parts(store: &BlobStore, random: &mut SplitMix64, rows: Vec<StateRow>) -> Machine {
     let mut part = Delta { clear: true, ..Delta::default() };
-    let mut again: Vec<Row> = Vec::new();
+    let mut again: Vec<StateRow> = Vec::new();
     for row in rows {
         if random.chance(20) {
             again.push(row.clone());
@@ -99,19 +99,19 @@ fn put_together(store: &BlobStore, random: &mut Random, rows: Vec<Row>) -> Machi
 }
 
 /// Installs another replica's state as a snapshot, either whole or in parts.
-fn install(store: &BlobStore, random: &mut Random, other: &Machine) -> Machine {
+fn install(store: &BlobStore, random: &mut SplitMix64, other: &Machine) -> Machine {
     let mut machine =
         Machine::load(MachineKind::Queue, encoded(other)).expect("its own rows can be loaded");
     let rows = if random.chance(50) {
         machine.rows()
     } else {
-        encoded(other).into_iter().map(Row::from).collect()
+        encoded(other).into_iter().map(StateRow::from).collect()
     };
     if random.chance(50) {
-        return put_together(store, random, rows);
+        return install_in_parts(store, random, rows);
     }
     let stored = store.write(GROUP, Bytes::new(), Delta::whole(rows));
-    machine.release(stored.expect("the store works"), OPTIONS.front);
+    machine.evict_payloads(stored.expect("the store works"), OPTIONS.front);
     machine
 }
 
@@ -128,8 +128,8 @@ fn files(directory: &Path) -> usize {
 fn payloads_in_files_are_the_same_payloads() {
     let mut most = 0;
     for seed in SEEDS {
-        let mut history = History::travelling(seed);
-        let mut random = Random(!seed);
+        let mut history = QueueCommandGenerator::with_transfers(seed);
+        let mut random = SplitMix64(!seed);
         let dir = tempfile::tempdir().expect("there is room");
         let rows = Arc::new(MemoryStore::default());
         let mut store = open(&rows, dir.path());
@@ -142,7 +142,11 @@ fn payloads_in_files_are_the_same_payloads() {
             let (_, batch) = history.next_batch();
             let replies = plain.apply(&batch);
             replies.iter().for_each(|reply| history.learn(reply));
-            assert_eq!(told(with_blobs.apply(&batch)), told(replies), "seed {seed}");
+            assert_eq!(
+                comparable_replies(with_blobs.apply(&batch)),
+                comparable_replies(replies),
+                "seed {seed}"
+            );
             // The byte count must not depend on where the payloads are.
             assert_eq!(with_blobs.message_bytes(), counted_bytes(&with_blobs), "seed {seed}");
             assert_eq!(with_blobs.message_bytes(), plain.message_bytes(), "seed {seed}");
@@ -152,7 +156,7 @@ fn payloads_in_files_are_the_same_payloads() {
                 delta.clear |= !begun;
                 begun = true;
                 let stored = store.write(GROUP, Bytes::new(), delta).expect("the store works");
-                with_blobs.release(stored, OPTIONS.front);
+                with_blobs.evict_payloads(stored, OPTIONS.front);
                 log.clear();
                 most = most.max(files(dir.path()));
                 assert_eq!(with_blobs.digest(), plain.digest(), "seed {seed}: after a checkpoint");

@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use prost::Message;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::catalog::{
-    AddPermission, CatalogCommand, CatalogOp, CreateResource, NodeRecord, RangeRead, RecordRead,
-    RemovePermission, ResourceKey, ResourceRecord, ResourceType, SetAttributes, TagResource,
-    Transaction, UntagResource,
+    AddPermission, CatalogCommand, CatalogOp, CatalogTransaction, CreateResource, NodeRecord,
+    RangeRead, RecordRead, RemovePermission, ResourceKey, ResourceRecord, ResourceType,
+    SetAttributes, TagResource, UntagResource,
 };
 use raft::command::cluster::{
     AdmitNode, CloseReplicas, DrainNode, EnterEpoch, MoveGroup, RaiseLevel, RecoverGroup,
@@ -21,10 +21,10 @@ use raft::command::cluster::{
 };
 use raft::command::move_tasks::{CancelMoveTask, MovePart, ReportMoveTask, StartMoveTask};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 
-pub(crate) struct History {
-    random: Random,
+pub(crate) struct CatalogCommandGenerator {
+    random: SplitMix64,
     now: u64,
     last: Option<Bytes>,
     fresh: usize,
@@ -34,10 +34,10 @@ pub(crate) struct History {
     opening: Vec<CatalogOp>,
 }
 
-impl History {
-    pub(crate) fn new(seed: u64) -> History {
-        History {
-            random: Random(seed),
+impl CatalogCommandGenerator {
+    pub(crate) fn new(seed: u64) -> CatalogCommandGenerator {
+        CatalogCommandGenerator {
+            random: SplitMix64(seed),
             now: 1_000,
             last: None,
             fresh: 0,
@@ -46,12 +46,16 @@ impl History {
         }
     }
 
-    pub(crate) fn with_transactions(seed: u64) -> History {
+    pub(crate) fn with_transactions(seed: u64) -> CatalogCommandGenerator {
         let register = CatalogOp::RegisterNode(NodeRecord { node_id: 9, ..NodeRecord::default() });
-        History { has_transactions: true, opening: vec![register], ..History::new(seed) }
+        CatalogCommandGenerator {
+            has_transactions: true,
+            opening: vec![register],
+            ..CatalogCommandGenerator::new(seed)
+        }
     }
 
-    pub(crate) fn next_batch(&mut self) -> Batch {
+    pub(crate) fn next_batch(&mut self) -> CommandBatch {
         self.now += self.random.below(20_000);
         let mut commands: Vec<Bytes> = Vec::new();
         for _ in 0..1 + self.random.below(4) {
@@ -66,7 +70,7 @@ impl History {
         self.fresh = commands.len();
         commands.extend(self.last.take().filter(|_| self.random.chance(30)));
         self.last = commands.first().cloned();
-        Batch { now_ms: self.now, seed: self.random.bits(), commands }
+        CommandBatch { now_ms: self.now, seed: self.random.bits(), commands }
     }
 
     /// Returns how many commands of the last batch were new. Any further command is a retry.
@@ -139,7 +143,7 @@ impl History {
 
     /// Generates a transaction. There are so few users that it often writes one twice.
     fn transaction(&mut self) -> CatalogOp {
-        let mut transaction = Transaction::default();
+        let mut transaction = CatalogTransaction::default();
         for _ in 0..self.random.below(5) {
             let key = ResourceKey {
                 resource_type: ResourceType::User.into(),

@@ -10,7 +10,7 @@ use prost::Message;
 use raft::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, ResourceKey, ResourceType,
 };
-use raft::machine::Reply;
+use raft::machine::MachineReply;
 use raft::machine::catalog::Catalog;
 use raft::machine::{Machine, MachineKind};
 use serde_json::Value;
@@ -26,7 +26,7 @@ type Labels = BTreeMap<ResourceKey, Vec<String>>;
 fn documents_say_what_was_done() {
     let (mut granted, mut sources) = (0, 0);
     for seed in SEEDS {
-        let mut history = catalog_history::History::new(seed);
+        let mut history = catalog_history::CatalogCommandGenerator::new(seed);
         let mut machine = Machine::new(MachineKind::Catalog);
         let mut labels = Labels::new();
         for _ in 0..200 {
@@ -35,7 +35,7 @@ fn documents_say_what_was_done() {
             for (command, reply) in batch.commands.iter().zip(replies).take(history.fresh()) {
                 let command =
                     CatalogCommand::decode(command.clone()).expect("it was encoded as one");
-                note(&mut labels, command.op.expect("an operation"), reply);
+                record_expected(&mut labels, command.op.expect("an operation"), reply);
             }
             let catalog = machine.as_catalog().expect("it was made as a catalog");
             granted += check_labels(catalog, &labels, seed);
@@ -46,7 +46,7 @@ fn documents_say_what_was_done() {
 }
 
 /// Updates the expected labels for a command, unless it was rejected.
-fn note(labels: &mut Labels, op: CatalogOp, reply: Reply) {
+fn record_expected(labels: &mut Labels, op: CatalogOp, reply: MachineReply) {
     let answer = reply.message::<CatalogReply>().and_then(|reply| reply.answer.as_ref());
     let answer = answer.unwrap_or_else(|| panic!("{op:?}: {reply:?}"));
     if matches!(answer, CatalogAnswer::Rejected(_)) {

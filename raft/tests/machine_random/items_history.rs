@@ -5,35 +5,35 @@
 //! commands to check that checkpoints and snapshots lose nothing.
 
 use bytes::Bytes;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::items::{
-    Announce, EventCause, Item, ItemEvent, ItemWrite, ItemsAnswer, ItemsCommand, ItemsOp,
-    ItemsReply, PutItem, ReadItems, RemoveItem, WriteItems,
+    AnnounceEvent, EventCause, ItemEvent, ItemWrite, ItemsAnswer, ItemsCommand, ItemsOp,
+    ItemsReply, PutItem, ReadItems, RemoveItem, StoredItem, WriteItems,
 };
-use raft::machine::Reply;
+use raft::machine::MachineReply;
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 
 /// A generator of batches, which adapts to the machine's replies.
-pub(crate) struct History {
-    random: Random,
+pub(crate) struct ItemsCommandGenerator {
+    random: SplitMix64,
     now: u64,
-    last: Option<Item>,
+    last: Option<StoredItem>,
 }
 
-impl History {
-    pub(crate) fn new(seed: u64) -> History {
-        History { random: Random(seed), now: 1_000, last: None }
+impl ItemsCommandGenerator {
+    pub(crate) fn new(seed: u64) -> ItemsCommandGenerator {
+        ItemsCommandGenerator { random: SplitMix64(seed), now: 1_000, last: None }
     }
 
-    pub(crate) fn next_batch(&mut self) -> Batch {
+    pub(crate) fn next_batch(&mut self) -> CommandBatch {
         self.now += self.random.below(20_000);
         let commands = (0..1 + self.random.below(5)).map(|_| ItemsCommand::encoded(self.op()));
         let commands: Vec<Bytes> = commands.collect();
-        Batch { now_ms: self.now, seed: self.random.bits(), commands }
+        CommandBatch { now_ms: self.now, seed: self.random.bits(), commands }
     }
 
-    pub(crate) fn learn(&mut self, reply: &Reply) {
+    pub(crate) fn learn(&mut self, reply: &MachineReply) {
         match reply.message::<ItemsReply>().and_then(|reply| reply.answer.as_ref()) {
             Some(ItemsAnswer::Written(item)) => self.last = Some(item.clone()),
             Some(ItemsAnswer::Conflict(conflict)) => self.last = conflict.item.clone(),
@@ -51,7 +51,7 @@ impl History {
                     1 => EventCause::Remove(RemoveItem { key }),
                     _ => EventCause::Outside(key),
                 };
-                ItemsOp::Announce(Announce { event, cause: Some(cause) })
+                ItemsOp::Announce(AnnounceEvent { event, cause: Some(cause) })
             }
             0..2 => ItemsOp::Remove(RemoveItem { key: self.name() }),
             2 => ItemsOp::Read(ReadItems {

@@ -7,11 +7,11 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use raft::command::Batch;
-use raft::machine::Reply;
-use raft::machine::{Delta, Machine, MachineKind, Row};
+use raft::command::CommandBatch;
+use raft::machine::MachineReply;
+use raft::machine::{Delta, Machine, MachineKind, StateRow};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 use crate::machine_random::{
     SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history,
 };
@@ -44,13 +44,13 @@ impl Receiver {
 
 /// Takes 20 snapshots of a changing machine, and returns how many completed. A delta that clears
 /// the state, as after a purge, aborts a snapshot.
-fn read(
+fn scan_while_changing(
     kind: MachineKind,
     seed: u64,
-    mut next: impl FnMut() -> Batch,
-    mut learn: impl FnMut(&Reply),
+    mut next: impl FnMut() -> CommandBatch,
+    mut learn: impl FnMut(&MachineReply),
 ) -> usize {
-    let mut random = Random(!seed);
+    let mut random = SplitMix64(!seed);
     let mut machine = Machine::new(kind);
     let mut complete = 0;
     let mut apply = |machine: &mut Machine, batches: u64| {
@@ -92,54 +92,62 @@ fn read(
 }
 
 #[test]
-fn a_queue_that_is_read_in_parts_is_the_one_of_the_last_cut() {
+fn a_queue_snapshot_in_parts_is_consistent() {
     let mut complete = 0;
     for seed in SEEDS {
-        let history = std::cell::RefCell::new(queue_history::History::travelling(seed));
+        let history =
+            std::cell::RefCell::new(queue_history::QueueCommandGenerator::with_transfers(seed));
         let next = || history.borrow_mut().next_batch().1;
-        complete += read(MachineKind::Queue, seed, next, |reply| history.borrow_mut().learn(reply));
+        complete += scan_while_changing(MachineKind::Queue, seed, next, |reply| {
+            history.borrow_mut().learn(reply)
+        });
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
 }
 
 #[test]
-fn a_topic_that_is_read_in_parts_is_the_one_of_the_last_cut() {
+fn a_topic_snapshot_in_parts_is_consistent() {
     let mut complete = 0;
     for seed in SEEDS {
-        let history = std::cell::RefCell::new(topic_history::History::new(seed));
+        let history = std::cell::RefCell::new(topic_history::TopicCommandGenerator::new(seed));
         let next = || history.borrow_mut().next_batch();
-        complete += read(MachineKind::Topic, seed, next, |reply| history.borrow_mut().learn(reply));
+        complete += scan_while_changing(MachineKind::Topic, seed, next, |reply| {
+            history.borrow_mut().learn(reply)
+        });
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
 }
 
 #[test]
-fn a_shard_that_is_read_in_parts_is_the_one_of_the_last_cut() {
+fn a_shard_snapshot_in_parts_is_consistent() {
     let mut complete = 0;
     for seed in SEEDS {
-        let mut history = shard_history::History::new(seed).with_limits();
-        complete += read(MachineKind::Shard, seed, || history.next_batch(), |_| {});
+        let mut history = shard_history::ShardCommandGenerator::new(seed).with_limits();
+        complete += scan_while_changing(MachineKind::Shard, seed, || history.next_batch(), |_| {});
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
 }
 
 #[test]
-fn items_that_are_read_in_parts_are_those_of_the_last_cut() {
+fn an_items_snapshot_in_parts_is_consistent() {
     let mut complete = 0;
     for seed in SEEDS {
-        let history = std::cell::RefCell::new(items_history::History::new(seed));
+        let history = std::cell::RefCell::new(items_history::ItemsCommandGenerator::new(seed));
         let next = || history.borrow_mut().next_batch();
-        complete += read(MachineKind::Items, seed, next, |reply| history.borrow_mut().learn(reply));
+        complete += scan_while_changing(MachineKind::Items, seed, next, |reply| {
+            history.borrow_mut().learn(reply)
+        });
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
 }
 
 #[test]
-fn a_catalog_that_is_read_in_parts_is_the_one_of_the_last_cut() {
+fn a_catalog_snapshot_in_parts_is_consistent() {
     let mut complete = 0;
     for seed in SEEDS {
-        let mut history = catalog_history::History::new(seed);
-        complete += read(MachineKind::Catalog, seed, || history.next_batch(), |_| {});
+        let mut history = catalog_history::CatalogCommandGenerator::new(seed);
+        complete +=
+            scan_while_changing(MachineKind::Catalog, seed, || history.next_batch(), |_| {});
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
 }
@@ -148,7 +156,7 @@ fn a_catalog_that_is_read_in_parts_is_the_one_of_the_last_cut() {
 fn parts_of_a_catalog_are_bounded_and_have_each_row_once() {
     const BYTES_MAX: usize = 100;
     for seed in SEEDS {
-        let mut history = catalog_history::History::new(seed);
+        let mut history = catalog_history::CatalogCommandGenerator::new(seed);
         let mut machine = Machine::new(MachineKind::Catalog);
         for _ in 0..200 {
             machine.apply(&history.next_batch());
@@ -159,7 +167,10 @@ fn parts_of_a_catalog_are_bounded_and_have_each_row_once() {
             let rows = machine.next_rows(&mut parts, BYTES_MAX);
             // The meta row is extra in the first part, and a part's last row may exceed the limit.
             let between = rows.iter().skip(1).rev().skip(1);
-            assert!(between.map(Row::approximate_bytes).sum::<usize>() < BYTES_MAX, "seed {seed}");
+            assert!(
+                between.map(StateRow::approximate_bytes).sum::<usize>() < BYTES_MAX,
+                "seed {seed}"
+            );
             keys.extend(rows.into_iter().map(|row| row.key));
         }
         let mut all: Vec<Bytes> = machine.rows().into_iter().map(|row| row.key).collect();

@@ -7,30 +7,30 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::catalog::ResourceType;
-use raft::machine::Reply;
+use raft::machine::MachineReply;
 use raft::machine::{Delta, Machine, MachineKind, RowValue};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 use crate::machine_random::{
     SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history,
 };
 
-type Rows = BTreeMap<Bytes, Bytes>;
+type StoredRowMap = BTreeMap<Bytes, Bytes>;
 
-fn rows_of(machine: &Machine) -> Rows {
+fn rows_of(machine: &Machine) -> StoredRowMap {
     let rows = machine.rows();
     assert!(rows.is_sorted_by(|left, right| left.key < right.key), "rows are not in order");
     rows.into_iter().map(|row| (row.key, row.value.encode())).collect()
 }
 
-fn load(kind: MachineKind, rows: &Rows) -> Machine {
+fn load(kind: MachineKind, rows: &StoredRowMap) -> Machine {
     Machine::load(kind, rows.clone()).expect("its own rows can be loaded")
 }
 
 /// Applies a delta to the stored rows, and returns how many rows it touched.
-fn store(stored: &mut Rows, delta: Delta) -> usize {
+fn store(stored: &mut StoredRowMap, delta: Delta) -> usize {
     let size = delta.puts.len() + delta.deletes.len();
     if delta.clear {
         stored.clear();
@@ -56,9 +56,9 @@ pub(crate) fn counted_bytes(machine: &Machine) -> u64 {
 }
 
 /// Completes replies from files, and formats them for comparison.
-pub(crate) fn told(replies: Vec<Reply>) -> Vec<String> {
+pub(crate) fn comparable_replies(replies: Vec<MachineReply>) -> Vec<String> {
     let whole = replies.into_iter().map(|reply| match reply {
-        Reply::Pending(pending) => pending.read().expect("files can be read"),
+        MachineReply::Pending(pending) => pending.read().expect("files can be read"),
         reply => reply,
     });
     whole.map(|reply| format!("{reply:?}")).collect()
@@ -67,23 +67,24 @@ pub(crate) fn told(replies: Vec<Reply>) -> Vec<String> {
 /// Runs one history through three machines. Two only apply it, which checks determinism. The third
 /// is checkpointed and reloaded at random. Its deltas are sometimes taken in portions, or
 /// postponed.
-fn run(seed: u64, kind: MachineKind, batches: impl IntoIterator<Item = Batch>) {
-    let mut random = Random(!seed);
+fn run(seed: u64, kind: MachineKind, batches: impl IntoIterator<Item = CommandBatch>) {
+    let mut random = SplitMix64(!seed);
     let mut plain = Machine::new(kind);
     let mut twin = Machine::new(kind);
     let mut restarted = Machine::new(kind);
-    let (mut stored, mut unwritten) = (Rows::new(), Delta::default());
+    let (mut stored, mut unwritten) = (StoredRowMap::new(), Delta::default());
     for batch in batches {
-        let replies = told(plain.apply(&batch));
-        assert_eq!(told(twin.apply(&batch)), replies, "seed {seed}");
-        assert_eq!(told(restarted.apply(&batch)), replies, "seed {seed}");
+        let replies = comparable_replies(plain.apply(&batch));
+        assert_eq!(comparable_replies(twin.apply(&batch)), replies, "seed {seed}");
+        assert_eq!(comparable_replies(restarted.apply(&batch)), replies, "seed {seed}");
         assert_eq!(plain.digest(), twin.digest(), "seed {seed}");
         assert_eq!(plain.digest(), restarted.digest(), "seed {seed}");
         for machine in [&plain, &restarted] {
             assert_eq!(machine.message_bytes(), counted_bytes(machine), "seed {seed}");
         }
         // Take a portion of a delta. More batches may be applied before the rest.
-        let portion = random.chance(30).then(|| restarted.cut_some(random.below(6) as usize));
+        let portion =
+            random.chance(30).then(|| restarted.take_partial_delta(random.below(6) as usize));
         if let Some(portion) = portion.flatten() {
             unwritten = std::mem::take(&mut unwritten).then(portion);
         }
@@ -109,7 +110,7 @@ fn run(seed: u64, kind: MachineKind, batches: impl IntoIterator<Item = Batch>) {
 #[test]
 fn queues_are_what_their_rows_say() {
     for seed in SEEDS {
-        let mut history = queue_history::History::travelling(seed);
+        let mut history = queue_history::QueueCommandGenerator::with_transfers(seed);
         let mut guide = Machine::new(MachineKind::Queue);
         let batches = (0..400).map(|_| {
             let (_, batch) = history.next_batch();
@@ -124,7 +125,7 @@ fn queues_are_what_their_rows_say() {
 #[test]
 fn queues_with_bursts_are_what_their_rows_say() {
     for seed in 100..102 {
-        let mut history = queue_history::History::travelling(seed).with_bursts();
+        let mut history = queue_history::QueueCommandGenerator::with_transfers(seed).with_bursts();
         let mut guide = Machine::new(MachineKind::Queue);
         let batches = (0..40).map(|_| {
             let (_, batch) = history.next_batch();
@@ -138,7 +139,7 @@ fn queues_with_bursts_are_what_their_rows_say() {
 #[test]
 fn catalogs_are_what_their_rows_say() {
     for seed in SEEDS {
-        let mut history = catalog_history::History::new(seed);
+        let mut history = catalog_history::CatalogCommandGenerator::new(seed);
         run(seed, MachineKind::Catalog, (0..300).map(|_| history.next_batch()));
     }
 }
@@ -147,12 +148,13 @@ fn catalogs_are_what_their_rows_say() {
 fn catalogs_with_transactions_are_what_their_rows_say() {
     let mut users = 0;
     for seed in SEEDS {
-        let mut history = catalog_history::History::with_transactions(seed);
+        let mut history = catalog_history::CatalogCommandGenerator::with_transactions(seed);
         let mut guide = Machine::new(MachineKind::Catalog);
         let batches = (0..40).map(|_| history.next_batch());
         run(seed, MachineKind::Catalog, batches.inspect(|batch| drop(guide.apply(batch))));
         // No row stores the memory total, so a loaded catalog must recount it correctly.
-        let of_records = |machine: &Machine| machine.memory_bytes() - machine.remembered().bytes;
+        let of_records =
+            |machine: &Machine| machine.memory_bytes() - machine.reply_cache_stats().bytes;
         let loaded = load(MachineKind::Catalog, &rows_of(&guide));
         assert_eq!(of_records(&guide), of_records(&loaded), "seed {seed}");
         users += guide.as_catalog().map_or(0, |catalog| catalog.all(ResourceType::User).count());
@@ -163,7 +165,7 @@ fn catalogs_with_transactions_are_what_their_rows_say() {
 #[test]
 fn topics_are_what_their_rows_say() {
     for seed in SEEDS {
-        let mut history = topic_history::History::new(seed);
+        let mut history = topic_history::TopicCommandGenerator::new(seed);
         let mut guide = Machine::new(MachineKind::Topic);
         let batches = (0..400).map(|_| {
             let batch = history.next_batch();
@@ -177,7 +179,7 @@ fn topics_are_what_their_rows_say() {
 #[test]
 fn shards_are_what_their_rows_say() {
     for seed in SEEDS {
-        let mut history = shard_history::History::new(seed).with_limits();
+        let mut history = shard_history::ShardCommandGenerator::new(seed).with_limits();
         run(seed, MachineKind::Shard, (0..100).map(|_| history.next_batch()));
     }
 }
@@ -185,7 +187,7 @@ fn shards_are_what_their_rows_say() {
 #[test]
 fn items_are_what_their_rows_say() {
     for seed in SEEDS {
-        let mut history = items_history::History::new(seed);
+        let mut history = items_history::ItemsCommandGenerator::new(seed);
         let mut guide = Machine::new(MachineKind::Items);
         let batches = (0..400).map(|_| {
             let batch = history.next_batch();
@@ -198,9 +200,9 @@ fn items_are_what_their_rows_say() {
 
 #[test]
 fn a_delta_is_as_small_as_the_changes() {
-    let mut history = queue_history::History::new(0);
+    let mut history = queue_history::QueueCommandGenerator::new(0);
     let mut machine = Machine::new(MachineKind::Queue);
-    let mut stored = Rows::new();
+    let mut stored = StoredRowMap::new();
     let (mut largest, mut commands) = (0, 0);
     for _ in 0..400 {
         let (_, batch) = history.next_batch();
@@ -211,7 +213,7 @@ fn a_delta_is_as_small_as_the_changes() {
     }
     assert!(largest > 48, "the state never grew: {largest} rows");
     let (_, batch) = history.next_batch();
-    machine.apply(&Batch { commands: batch.commands[..1].to_vec(), now_ms: 0, ..batch });
+    machine.apply(&CommandBatch { commands: batch.commands[..1].to_vec(), now_ms: 0, ..batch });
     let last = store(&mut stored, machine.take_delta());
     // One command changes at most ten messages, its cached reply, and the meta row.
     assert!(last <= 12, "{last} rows for one of {commands} commands");
@@ -219,9 +221,9 @@ fn a_delta_is_as_small_as_the_changes() {
 
 #[test]
 fn damaged_rows_are_rejected() {
-    let mut history = queue_history::History::new(1);
+    let mut history = queue_history::QueueCommandGenerator::new(1);
     let mut machine = Machine::new(MachineKind::Queue);
-    let count = |rows: &Rows, table: u8| rows.keys().filter(|key| key[0] == table).count();
+    let count = |rows: &StoredRowMap, table: u8| rows.keys().filter(|key| key[0] == table).count();
     for batch in 0..5_000 {
         machine.apply(&history.next_batch().1);
         let rows = rows_of(&machine);
@@ -230,7 +232,7 @@ fn damaged_rows_are_rejected() {
         }
     }
     let rows = rows_of(&machine);
-    assert!(Machine::load(MachineKind::Queue, Rows::new()).is_err(), "no rows at all");
+    assert!(Machine::load(MachineKind::Queue, StoredRowMap::new()).is_err(), "no rows at all");
     assert!(Machine::load(MachineKind::Catalog, rows.clone()).is_err(), "of another machine");
     let mut damaged = rows.clone();
     damaged.insert(Bytes::from_static(&[0x7f]), Bytes::new());

@@ -7,14 +7,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use prost::Message;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::queue::{
-    ChangeVisibility, Configure, Delete, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
-    Receive, Received, Send, SendEntry, VisibilityEntry,
+    ChangeVisibility, ConfigureQueue, DeleteMessages, DeliveryReceipt, QueueAnswer, QueueCommand,
+    QueueOp, QueueReply, ReceiveMessages, ReceivedMessages, SendEntry, SendMessages,
+    VisibilityEntry,
 };
 use raft::machine::{Machine, MachineKind};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 use crate::machine_random::SEEDS;
 
 /// How long consumers hold a message.
@@ -22,7 +23,8 @@ const VISIBILITY_MS: u64 = 1_000;
 
 pub(crate) fn apply(machine: &mut Machine, now_ms: u64, op: QueueOp) -> QueueAnswer {
     let command = QueueCommand { op: Some(op), ..QueueCommand::default() };
-    let batch = Batch { now_ms, seed: now_ms, commands: vec![command.encode_to_vec().into()] };
+    let batch =
+        CommandBatch { now_ms, seed: now_ms, commands: vec![command.encode_to_vec().into()] };
     let reply = machine.apply(&batch).pop().expect("a reply for each command");
     let answer = reply.message::<QueueReply>().and_then(|reply| reply.answer.clone());
     answer.unwrap_or_else(|| panic!("{reply:?}"))
@@ -30,21 +32,23 @@ pub(crate) fn apply(machine: &mut Machine, now_ms: u64, op: QueueOp) -> QueueAns
 
 pub(crate) fn new_queue(fifo: bool) -> Machine {
     let mut machine = Machine::new(MachineKind::Queue);
-    let settings = Configure { version: 1, fifo, retention_ms: 345_600_000, ..Default::default() };
+    let settings =
+        ConfigureQueue { version: 1, fifo, retention_ms: 345_600_000, ..Default::default() };
     apply(&mut machine, 0, QueueOp::Configure(settings));
     machine
 }
 
-fn receive(machine: &mut Machine, now: u64, max: u32) -> Received {
-    let receive = Receive { max, visibility_ms: VISIBILITY_MS, ..Receive::default() };
+fn receive(machine: &mut Machine, now: u64, max: u32) -> ReceivedMessages {
+    let receive =
+        ReceiveMessages { max, visibility_ms: VISIBILITY_MS, ..ReceiveMessages::default() };
     match apply(machine, now, QueueOp::Receive(receive)) {
         QueueAnswer::Received(received) => received,
         other => panic!("{other:?}"),
     }
 }
 
-pub(crate) fn delete(machine: &mut Machine, now: u64, receipt: Receipt) {
-    apply(machine, now, QueueOp::Delete(Delete { receipts: vec![receipt] }));
+pub(crate) fn delete(machine: &mut Machine, now: u64, receipt: DeliveryReceipt) {
+    apply(machine, now, QueueOp::Delete(DeleteMessages { receipts: vec![receipt] }));
 }
 
 /// Although consumers fail at random, each message is deleted in the end. None is delivered after
@@ -52,7 +56,7 @@ pub(crate) fn delete(machine: &mut Machine, now: u64, receipt: Receipt) {
 #[test]
 fn standard_queues_lose_nothing() {
     for seed in SEEDS {
-        let mut random = Random(seed);
+        let mut random = SplitMix64(seed);
         let mut machine = new_queue(false);
         let (mut sent, mut deleted) = (BTreeSet::new(), BTreeSet::new());
         let mut held: BTreeMap<u64, u64> = BTreeMap::new();
@@ -62,7 +66,8 @@ fn standard_queues_lose_nothing() {
             if sent.len() < 300 {
                 let delay_ms = if random.chance(20) { random.below(2_000) } else { 0 };
                 let entry = SendEntry { body: "x".into(), delay_ms, ..SendEntry::default() };
-                let answer = apply(&mut machine, now, QueueOp::Send(Send { entries: vec![entry] }));
+                let answer =
+                    apply(&mut machine, now, QueueOp::Send(SendMessages { entries: vec![entry] }));
                 let QueueAnswer::Sent(entries) = answer else { panic!("{answer:?}") };
                 sent.extend(entries.entries.iter().map(|entry| entry.sequence));
             }
@@ -88,7 +93,7 @@ fn standard_queues_lose_nothing() {
 #[test]
 fn fifo_groups_keep_their_order_and_lock() {
     for seed in SEEDS {
-        let mut random = Random(seed);
+        let mut random = SplitMix64(seed);
         let mut machine = new_queue(true);
         for number in 0..300 {
             let entry = SendEntry {
@@ -97,7 +102,7 @@ fn fifo_groups_keep_their_order_and_lock() {
                 deduplication_id: number.to_string(),
                 ..SendEntry::default()
             };
-            apply(&mut machine, 1, QueueOp::Send(Send { entries: vec![entry] }));
+            apply(&mut machine, 1, QueueOp::Send(SendMessages { entries: vec![entry] }));
         }
         let mut done: BTreeMap<String, Vec<u64>> = BTreeMap::new();
         // For each group, the sequences that consumers hold, and their deadlines.
@@ -141,7 +146,7 @@ fn fifo_groups_keep_their_order_and_lock() {
 }
 
 /// Extends a message's visibility timeout.
-fn extend(machine: &mut Machine, now: u64, receipt: Receipt) {
+fn extend(machine: &mut Machine, now: u64, receipt: DeliveryReceipt) {
     let entry = VisibilityEntry { receipt: Some(receipt), visibility_ms: 3 * VISIBILITY_MS };
     let change = ChangeVisibility { entries: vec![entry] };
     apply(machine, now, QueueOp::ChangeVisibility(change));

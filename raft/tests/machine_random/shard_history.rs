@@ -7,16 +7,17 @@
 use bytes::Bytes;
 use prost::Message;
 use raft::command::shard::{
-    CloseShard, Configure, Expire, PutRecords, Recall, RecordEntry, ShardCommand, ShardOp,
+    CloseShard, ConfigureShard, ExpireRecords, PutRecords, RecallRecords, RecordEntry,
+    ShardCommand, ShardOp,
 };
-use raft::command::{Batch, set_level};
-use raft::feature_level::Level;
+use raft::command::{CommandBatch, set_level};
+use raft::feature_level::FeatureLevel;
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 
 /// A generator of batches, which follow from the seed alone.
-pub(crate) struct History {
-    random: Random,
+pub(crate) struct ShardCommandGenerator {
+    random: SplitMix64,
     now: u64,
     /// The invocation ids used so far.
     calls: Vec<Bytes>,
@@ -25,10 +26,10 @@ pub(crate) struct History {
     large: u64,
 }
 
-impl History {
-    pub(crate) fn new(seed: u64) -> History {
-        History {
-            random: Random(seed),
+impl ShardCommandGenerator {
+    pub(crate) fn new(seed: u64) -> ShardCommandGenerator {
+        ShardCommandGenerator {
+            random: SplitMix64(seed),
             now: 1_000,
             calls: Vec::new(),
             with_limits: false,
@@ -37,27 +38,27 @@ impl History {
     }
 
     /// Makes some settings limit the shard's throughput.
-    pub(crate) fn with_limits(self) -> History {
-        History { with_limits: true, ..self }
+    pub(crate) fn with_limits(self) -> ShardCommandGenerator {
+        ShardCommandGenerator { with_limits: true, ..self }
     }
 
     /// Adds records that may fill a block by themselves.
-    pub(crate) fn with_large_records(self) -> History {
-        History { large: 15, ..self }
+    pub(crate) fn with_large_records(self) -> ShardCommandGenerator {
+        ShardCommandGenerator { large: 15, ..self }
     }
 
-    pub(crate) fn next_batch(&mut self) -> Batch {
+    pub(crate) fn next_batch(&mut self) -> CommandBatch {
         self.now += match self.random.chance(2) {
             true => self.random.below(1_000_000),
             false => self.random.below(10_000),
         };
-        let mut commands = vec![set_level(Level::NEXT)];
+        let mut commands = vec![set_level(FeatureLevel::NEXT)];
         for _ in 0..1 + self.random.below(4) {
             let invocation = self.invocation();
             let op = Some(self.op());
             commands.push(ShardCommand { invocation, op }.encode_to_vec().into());
         }
-        Batch {
+        CommandBatch {
             // A new leader's clock may be behind.
             now_ms: self.now - self.random.below(500),
             seed: self.random.bits(),
@@ -80,16 +81,16 @@ impl History {
     fn op(&mut self) -> ShardOp {
         match self.random.below(1_000) {
             0 => ShardOp::Close(CloseShard {}),
-            1..50 => ShardOp::Recall(Recall {}),
-            50..100 => ShardOp::Expire(Expire {}),
+            1..50 => ShardOp::Recall(RecallRecords {}),
+            50..100 => ShardOp::Expire(ExpireRecords {}),
             100..150 => ShardOp::Configure(self.settings()),
             _ => ShardOp::Put(self.put()),
         }
     }
 
-    fn settings(&mut self) -> Configure {
+    fn settings(&mut self) -> ConfigureShard {
         let is_limited = self.with_limits && self.random.chance(50);
-        Configure {
+        ConfigureShard {
             version: self.random.below(50),
             retention_ms: self.random.below(4) * 100_000,
             records_per_second: if is_limited { 100 } else { 0 },

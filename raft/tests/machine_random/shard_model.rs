@@ -10,43 +10,43 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use prost::Message;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::shard::{
-    Configure, Placed, PutRecords, ReadRecords, Record, Records, ShardAnswer, ShardCommand,
-    ShardOp, ShardRejection, ShardReply, Span,
+    ConfigureShard, PlacedRecords, PutRecords, ReadRecords, RecordsPage, ShardAnswer, ShardCommand,
+    ShardOp, ShardRejection, ShardReply, ShardSpan, StoredRecord,
 };
 use raft::env::real::StdDisk;
 use raft::machine::{FromFiles, Machine, MachineKind};
-use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
+use raft::store::{BlobOptions, BlobStore, CheckpointStore, MemoryStore};
 use raft::types::{GroupId, Millis};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 use crate::machine_random::SEEDS;
-use crate::machine_random::shard_history::History;
+use crate::machine_random::shard_history::ShardCommandGenerator;
 
 const GROUP: GroupId = GroupId(7);
 /// How long a reply stays cached after its call's last attempt. A retry renews the reply only if it
 /// is at least `RENEWED_AFTER_MS` old.
-const REMEMBERED_MS: u64 = 300_000;
+const CACHED_MS: u64 = 300_000;
 const RENEWED_AFTER_MS: u64 = 15_000;
 
 /// The naive shard.
 #[derive(Default)]
-struct Model {
+struct ShardModel {
     now: u64,
-    settings: Configure,
+    settings: ConfigureShard,
     is_closed: bool,
     /// Every record ever put, and whether it has expired.
-    records: Vec<(Record, bool)>,
+    records: Vec<(StoredRecord, bool)>,
     /// The cached replies by invocation id, each with the time of its last renewal.
-    answers: BTreeMap<Bytes, (Placed, u64)>,
+    answers: BTreeMap<Bytes, (PlacedRecords, u64)>,
 }
 
-impl Model {
-    fn begin(&mut self, batch: &Batch) {
+impl ShardModel {
+    fn begin(&mut self, batch: &CommandBatch) {
         self.now = self.now.max(batch.now_ms);
         let now = self.now;
-        self.answers.retain(|_, (_, at)| *at + REMEMBERED_MS > now);
+        self.answers.retain(|_, (_, at)| *at + CACHED_MS > now);
         // Settings at the start of a batch, after `SetLevel`, apply before records expire.
         let first = ShardCommand::decode(batch.commands[1].clone()).expect("a command");
         if matches!(first.op, Some(ShardOp::Configure(_))) {
@@ -55,7 +55,7 @@ impl Model {
         self.hide();
     }
 
-    fn is_too_old(&self, record: &Record, now: u64) -> bool {
+    fn is_too_old(&self, record: &StoredRecord, now: u64) -> bool {
         let retention = self.settings.retention_ms;
         record.arrived_ms < self.settings.kept_since_ms
             || retention > 0 && record.arrived_ms + retention <= now
@@ -92,7 +92,7 @@ impl Model {
         }
     }
 
-    fn first_answer(&mut self, invocation: &Bytes) -> Option<Placed> {
+    fn first_answer(&mut self, invocation: &Bytes) -> Option<PlacedRecords> {
         let now = self.now;
         let (placed, at) = self.answers.get_mut(invocation)?;
         if *at + RENEWED_AFTER_MS <= now {
@@ -108,13 +108,13 @@ impl Model {
         if self.is_closed {
             return ShardAnswer::Rejected(ShardRejection::Closed.into());
         }
-        let placed = Placed {
+        let placed = PlacedRecords {
             first: self.records.len() as u64,
             arrived_ms: self.now,
             numbers: put.entries.iter().map(|entry| entry.number).collect(),
         };
         for entry in put.entries {
-            let record = Record {
+            let record = StoredRecord {
                 index: self.records.len() as u64,
                 arrived_ms: self.now,
                 partition_key: entry.partition_key.into(),
@@ -129,29 +129,29 @@ impl Model {
         ShardAnswer::Placed(placed)
     }
 
-    fn read(&self, question: &ReadRecords, now: u64) -> Records {
+    fn read(&self, read_request: &ReadRecords, now: u64) -> RecordsPage {
         let now = self.now.max(now);
         let mut rest = self
             .records
             .iter()
             .filter(|(record, is_hidden)| !is_hidden && !self.is_too_old(record, now))
             .map(|(record, _)| record)
-            .filter(|record| record.index >= question.from)
-            .filter(|record| record.arrived_ms >= question.since_ms)
+            .filter(|record| record.index >= read_request.from)
+            .filter(|record| record.arrived_ms >= read_request.since_ms)
             .peekable();
         let mut records = Vec::new();
         let mut bytes = 0;
-        while records.len() < question.records_max as usize
-            && (bytes < question.bytes_max || records.is_empty())
+        while records.len() < read_request.records_max as usize
+            && (bytes < read_request.bytes_max || records.is_empty())
             && let Some(record) = rest.next()
         {
             bytes += (record.partition_key.len() + record.data.len()) as u64;
             records.push(record.clone());
         }
         let end = self.records.len() as u64;
-        Records {
+        RecordsPage {
             records,
-            next: rest.peek().map_or(end.max(question.from), |next| next.index),
+            next: rest.peek().map_or(end.max(read_request.from), |next| next.index),
             span: None,
             next_arrived_ms: rest.peek().map_or(0, |next| next.arrived_ms),
             load: None,
@@ -161,14 +161,14 @@ impl Model {
 
     /// Checks the range of indexes that the machine reports. Its start may be early by under a
     /// block.
-    fn check_span(&self, span: &Span, now: u64) {
+    fn check_span(&self, span: &ShardSpan, now: u64) {
         let everything = ReadRecords { records_max: 1, ..ReadRecords::default() };
         let end = self.records.len() as u64;
         let kept = self.read(&everything, now).records;
         let first = kept.first().map_or(end, |record| record.index);
         assert!(span.first <= first && first - span.first < 4_096, "{span:?}");
         let last = self.records.last().map_or(0, |(record, _)| record.arrived_ms);
-        let expected = Span {
+        let expected = ShardSpan {
             first: span.first,
             end,
             last_arrived_ms: last,
@@ -180,26 +180,26 @@ impl Model {
 }
 
 /// The real shard, with its checkpoints.
-struct Replica {
+struct ShardReplica {
     machine: Machine,
     rows: Arc<MemoryStore>,
     store: BlobStore,
     /// The batches since the last checkpoint, which a restart replays.
-    log: Vec<Batch>,
+    log: Vec<CommandBatch>,
     /// The first block number that is not yet in a file.
     stored_end: u64,
 }
 
 fn open(rows: &Arc<MemoryStore>, directory: &Path) -> BlobStore {
-    let rows: Arc<dyn Store> = rows.clone();
+    let rows: Arc<dyn CheckpointStore> = rows.clone();
     let options = BlobOptions { file_bytes: 1 << 20, ..BlobOptions::default() };
     BlobStore::open(rows, Arc::new(StdDisk), directory, options).expect("the directory can be read")
 }
 
-impl Replica {
-    fn new(directory: &Path) -> Replica {
+impl ShardReplica {
+    fn new(directory: &Path) -> ShardReplica {
         let rows = Arc::new(MemoryStore::default());
-        Replica {
+        ShardReplica {
             machine: Machine::new(MachineKind::Shard),
             store: open(&rows, directory),
             rows,
@@ -216,7 +216,7 @@ impl Replica {
             assert!(*number >= self.stored_end, "block {number} is written twice");
             self.stored_end = number + 1;
         }
-        self.machine.release(stored, 1);
+        self.machine.evict_payloads(stored, 1);
         self.log.clear();
     }
 
@@ -232,7 +232,7 @@ impl Replica {
     }
 }
 
-fn question(random: &mut Random, end: u64, now: u64) -> ReadRecords {
+fn read_request(random: &mut SplitMix64, end: u64, now: u64) -> ReadRecords {
     ReadRecords {
         from: match random.chance(30) {
             true => 0,
@@ -252,10 +252,10 @@ fn question(random: &mut Random, end: u64, now: u64) -> ReadRecords {
 fn a_shard_answers_as_a_list_of_records_does() {
     let (mut from_files, mut most) = (0, 0);
     for seed in SEEDS {
-        let mut history = History::new(seed).with_large_records();
-        let mut random = Random(!seed);
+        let mut history = ShardCommandGenerator::new(seed).with_large_records();
+        let mut random = SplitMix64(!seed);
         let dir = tempfile::tempdir().expect("there is room");
-        let (mut replica, mut model) = (Replica::new(dir.path()), Model::default());
+        let (mut replica, mut model) = (ShardReplica::new(dir.path()), ShardModel::default());
         for step in 0..150 {
             let batch = history.next_batch();
             model.begin(&batch);
@@ -277,14 +277,14 @@ fn a_shard_answers_as_a_list_of_records_does() {
             }
             for _ in 0..3 {
                 let now = model.now + random.below(20_000);
-                let question = question(&mut random, model.records.len() as u64, now);
+                let read_request = read_request(&mut random, model.records.len() as u64, now);
                 let shard = replica.machine.as_shard().expect("a shard");
-                let found = shard.read(&question, Millis(now));
-                from_files += usize::from(!found.has_all());
+                let found = shard.read(&read_request, Millis(now));
+                from_files += usize::from(!found.has_all_data());
                 let mut found = found.read().expect("files can be read");
                 model.check_span(&found.span.take().expect("a span"), now);
-                let expected = model.read(&question, now);
-                assert!(found == expected, "seed {seed}, step {step}: {question:?}");
+                let expected = model.read(&read_request, now);
+                assert!(found == expected, "seed {seed}, step {step}: {read_request:?}");
             }
             most = most.max(replica.machine.message_bytes());
         }

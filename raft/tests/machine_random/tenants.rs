@@ -6,31 +6,38 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use raft::command::queue::{QueueAnswer, QueueOp, Receipt, Receive, Send, SendEntry};
+use raft::command::queue::{
+    DeliveryReceipt, QueueAnswer, QueueOp, ReceiveMessages, SendEntry, SendMessages,
+};
 use raft::machine::Machine;
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 use crate::machine_random::SEEDS;
 use crate::machine_random::rules::{apply, delete, new_queue};
 
-struct Shop {
+struct ConsumerPool {
     machine: Machine,
     now: u64,
     /// The messages that consumers hold, each with the time at which its work ends.
-    work: VecDeque<(u64, Receipt)>,
+    work: VecDeque<(u64, DeliveryReceipt)>,
     /// The tenant of each delivery so far.
     served: Vec<String>,
 }
 
-impl Shop {
-    fn new() -> Shop {
-        Shop { machine: new_queue(false), now: 1_000, work: VecDeque::new(), served: Vec::new() }
+impl ConsumerPool {
+    fn new() -> ConsumerPool {
+        ConsumerPool {
+            machine: new_queue(false),
+            now: 1_000,
+            work: VecDeque::new(),
+            served: Vec::new(),
+        }
     }
 
     fn send(&mut self, tenant: &str, count: usize) {
         let entry =
             SendEntry { body: "x".into(), group: tenant.to_owned(), ..SendEntry::default() };
-        let send = Send { entries: vec![entry; count] };
+        let send = SendMessages { entries: vec![entry; count] };
         apply(&mut self.machine, self.now, QueueOp::Send(send));
     }
 
@@ -43,7 +50,8 @@ impl Shop {
             self.now = self.now.max(done);
             delete(&mut self.machine, self.now, receipt);
         }
-        let receive = Receive { max, visibility_ms: 43_200_000, ..Receive::default() };
+        let receive =
+            ReceiveMessages { max, visibility_ms: 43_200_000, ..ReceiveMessages::default() };
         let answer = apply(&mut self.machine, self.now, QueueOp::Receive(receive));
         let QueueAnswer::Received(received) = answer else { panic!("{answer:?}") };
         for message in received.messages {
@@ -67,27 +75,27 @@ const WAIT_MAX: usize = 20;
 #[test]
 fn a_quiet_tenant_hardly_waits() {
     for seed in SEEDS {
-        let mut random = Random(seed);
-        let mut shop = Shop::new();
-        let loud = random.below(3) + 1;
-        for tenant in 0..loud {
-            shop.send(&format!("loud-{tenant}"), 400);
+        let mut random = SplitMix64(seed);
+        let mut pool = ConsumerPool::new();
+        let noisy = random.below(3) + 1;
+        for tenant in 0..noisy {
+            pool.send(&format!("loud-{tenant}"), 400);
         }
         let consumers = random.below(20) as usize + 1;
         let max = random.below(10) as u32 + 1;
         let slow = random.below(1_000);
         for step in 0..200 {
             let duration = |tenant: &str| if tenant.starts_with("loud") { slow } else { 10 };
-            shop.step(consumers, max, duration);
+            pool.step(consumers, max, duration);
             if step % 20 == 10 {
-                let (quiet, before) = (format!("quiet-{step}"), shop.served.len());
-                shop.send(&quiet, 1);
-                while shop.wait_of(&quiet).is_none() {
+                let (quiet, before) = (format!("quiet-{step}"), pool.served.len());
+                pool.send(&quiet, 1);
+                while pool.wait_of(&quiet).is_none() {
                     assert!(
-                        shop.served.len() - before <= WAIT_MAX * loud as usize,
+                        pool.served.len() - before <= WAIT_MAX * noisy as usize,
                         "seed {seed}: {quiet} waits"
                     );
-                    shop.step(consumers, max, duration);
+                    pool.step(consumers, max, duration);
                 }
             }
         }
@@ -97,18 +105,18 @@ fn a_quiet_tenant_hardly_waits() {
 #[test]
 fn tenants_with_as_much_to_do_share_alike() {
     for seed in SEEDS {
-        let mut random = Random(seed);
-        let mut shop = Shop::new();
+        let mut random = SplitMix64(seed);
+        let mut pool = ConsumerPool::new();
         // The tenants send in turn, so without fairness the last would wait for all the others.
         for tenant in ["a", "b", "c", "d"] {
-            shop.send(tenant, 500);
+            pool.send(tenant, 500);
         }
         let (consumers, max) = (random.below(12) as usize + 1, random.below(10) as u32 + 1);
-        while shop.served.len() < 1_000 {
-            shop.step(consumers, max, |_| 10);
+        while pool.served.len() < 1_000 {
+            pool.step(consumers, max, |_| 10);
         }
         let mut shares: BTreeMap<&str, usize> = BTreeMap::new();
-        for tenant in &shop.served[200..1_000] {
+        for tenant in &pool.served[200..1_000] {
             *shares.entry(tenant).or_default() += 1;
         }
         assert_eq!(shares.len(), 4, "seed {seed}");
@@ -118,20 +126,20 @@ fn tenants_with_as_much_to_do_share_alike() {
 
 #[test]
 fn nobody_starves() {
-    let mut shop = Shop::new();
+    let mut pool = ConsumerPool::new();
     // This tenant's consumers hang, so it is noisy. Quiet tenants keep the other consumers busy.
-    shop.send("stuck", 10);
+    pool.send("stuck", 10);
     for _ in 0..3 {
-        shop.step(5, 1, |_| 43_000_000);
+        pool.step(5, 1, |_| 43_000_000);
     }
-    let before = shop.served.len();
+    let before = pool.served.len();
     let mut number = 0;
-    while shop.served[before..].iter().all(|tenant| tenant != "stuck") {
-        assert!(shop.served.len() - before <= 101, "stuck has waited for all of {:?}", shop.served);
+    while pool.served[before..].iter().all(|tenant| tenant != "stuck") {
+        assert!(pool.served.len() - before <= 101, "stuck has waited for all of {:?}", pool.served);
         number += 1;
-        shop.send(&format!("other-{number}"), 1);
-        shop.send("", 1);
-        shop.step(5, 1, |_| 10);
+        pool.send(&format!("other-{number}"), 1);
+        pool.send("", 1);
+        pool.step(5, 1, |_| 10);
     }
-    assert!(shop.served.len() - before > 10, "it was quiet too soon");
+    assert!(pool.served.len() - before > 10, "it was quiet too soon");
 }

@@ -12,19 +12,20 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use prost::Message;
-use raft::command::buffer::{Advance, Entries, Portion, Stage};
-use raft::command::shard::{Configure, ReadRecords, RecordEntry, ShardCommand, ShardOp};
+use raft::command::buffer::{AdvanceCursor, BufferEntries, BufferStage, FinishedRecords};
+use raft::command::shard::{ConfigureShard, ReadRecords, RecordEntry, ShardCommand, ShardOp};
 use raft::command::video::{
-    Append, Close, Fragment, List, ReadPart, Select, VideoCommand, VideoOp, VideoReply,
+    AppendPart, CloseFragment, FragmentFilter, FragmentRow, ListFragments, ReadPart, VideoCommand,
+    VideoOp, VideoReply,
 };
-use raft::command::{Batch, topic};
+use raft::command::{CommandBatch, topic};
 use raft::env::real::StdDisk;
-use raft::machine::tier::{ObjectId, Objects, Policy};
-use raft::machine::{FromFiles, Machine, MachineKind, Reply, Row, Skip};
+use raft::machine::tier::{ObjectId, TierObjects, TierPolicy};
+use raft::machine::{FromFiles, Machine, MachineKind, MachineReply, RecoverySkip, StateRow};
 use raft::store::{BlobOptions, BlobStore, MemoryStore};
 use raft::types::{GroupId, Millis};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 use crate::machine_random::{shard_history, topic_history};
 
 const GROUP: GroupId = GroupId(7);
@@ -33,11 +34,11 @@ struct Twins {
     plain: Machine,
     tiered: Machine,
     store: BlobStore,
-    policy: Policy,
+    policy: TierPolicy,
     /// Each object with the key that would encrypt it.
     bucket: BTreeMap<ObjectId, (Bytes, Option<[u8; 32]>)>,
     commands: Vec<Bytes>,
-    random: Random,
+    random: SplitMix64,
     remote_reads: u64,
 }
 
@@ -52,19 +53,19 @@ fn for_seeds(kind: MachineKind, object_bytes: u64, history: impl Fn(u64, &mut Tw
             plain: Machine::new(kind),
             tiered: Machine::new(kind),
             store: store.unwrap(),
-            policy: Policy {
+            policy: TierPolicy {
                 local: Millis(10_000),
                 wait: Millis(50_000),
                 object_bytes: object_bytes * seed,
             },
             bucket: BTreeMap::new(),
             commands: Vec::new(),
-            random: Random(!seed),
+            random: SplitMix64(!seed),
             remote_reads: 0,
         };
         twins.checkpoint(true);
         history(seed, &mut twins);
-        twins.command(1 << 40, twins.objects().fence());
+        twins.command(1 << 40, twins.objects().fence_command());
         assert_eq!((twins.bucket.len(), twins.objects().bytes()), (0, 0));
         remote_reads += twins.remote_reads;
     }
@@ -72,19 +73,23 @@ fn for_seeds(kind: MachineKind, object_bytes: u64, history: impl Fn(u64, &mut Tw
 }
 
 impl Twins {
-    fn objects(&self) -> &Objects {
+    fn objects(&self) -> &TierObjects {
         self.tiered.objects().unwrap()
     }
 
-    fn batch(&self, after_ms: u64, command: Bytes) -> Batch {
-        Batch { now_ms: self.plain.now().0 + after_ms, commands: vec![command], ..Batch::default() }
+    fn batch(&self, after_ms: u64, command: Bytes) -> CommandBatch {
+        CommandBatch {
+            now_ms: self.plain.now().0 + after_ms,
+            commands: vec![command],
+            ..CommandBatch::default()
+        }
     }
 
-    fn command(&mut self, after_ms: u64, command: Bytes) -> Reply {
+    fn command(&mut self, after_ms: u64, command: Bytes) -> MachineReply {
         self.apply(&self.batch(after_ms, command)).remove(0)
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         self.plain.apply(batch);
         let replies = self.tiered.apply(batch);
         self.upload();
@@ -96,7 +101,7 @@ impl Twins {
         }
         let objects = self.tiered.objects().unwrap();
         self.bucket.retain(|id, _| !objects.is_garbage(*id));
-        let sizes = objects.from(0).map(|object| self.bucket[&object.id].0.len() as u64);
+        let sizes = objects.from_sequence(0).map(|object| self.bucket[&object.id].0.len() as u64);
         assert_eq!(sizes.sum::<u64>(), objects.bytes());
         if self.random.chance(20) {
             self.checkpoint(false);
@@ -126,7 +131,7 @@ impl Twins {
         self.bucket.insert(id, (object.concat().into(), key));
         self.commands.insert(0, command);
         if self.random.chance(10) {
-            self.commands.insert(0, self.objects().fence());
+            self.commands.insert(0, self.objects().fence_command());
         }
         self.commands.truncate(3);
     }
@@ -135,10 +140,10 @@ impl Twins {
     fn checkpoint(&mut self, is_first: bool) {
         let mut delta = self.tiered.take_delta();
         delta.clear |= is_first;
-        self.tiered.release(self.store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
+        self.tiered.evict_payloads(self.store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
         if self.random.chance(30) {
             let (kind, digest) = (self.tiered.kind(), self.tiered.digest());
-            let (mut cursor, mut rows) = (self.tiered.scan(), Vec::<Row>::new());
+            let (mut cursor, mut rows) = (self.tiered.scan(), Vec::<StateRow>::new());
             while !cursor.is_done() {
                 rows.extend(self.tiered.next_rows(&mut cursor, 1));
             }
@@ -150,7 +155,7 @@ impl Twins {
     }
 
     fn recover(&mut self) {
-        let skip = Skip::between(0, 1).unwrap();
+        let skip = RecoverySkip::between(0, 1).unwrap();
         self.plain.skip_numbers(skip);
         self.tiered.skip_numbers(skip);
     }
@@ -158,7 +163,7 @@ impl Twins {
     /// Completes a read. The bucket often answers with damaged bytes first.
     fn read<F: FromFiles>(&mut self, mut found: F) -> F::Output {
         while let Some(remote) = found.remote()
-            && let Some((object, range)) = remote.needs()
+            && let Some((object, range)) = remote.next_range()
         {
             let (bytes, key) = &self.bucket[&object.id];
             assert_eq!(object.key, *key);
@@ -184,17 +189,17 @@ impl Twins {
     /// shorter, but not empty.
     fn compare_records(&mut self, from: u64, since_ms: u64) -> Option<u64> {
         let now = Millis(self.plain.now().0 + self.random.below(20_000));
-        let mut question = ReadRecords {
+        let mut request = ReadRecords {
             from,
             since_ms,
             records_max: 1 + self.random.below(3_000) as u32,
             bytes_max: self.random.below(2 << 20),
             ..ReadRecords::default()
         };
-        let found = self.read(self.tiered.as_shard().unwrap().read(&question, now));
-        question.records_max = (found.records.len() as u32).clamp(1, question.records_max);
-        let all = self.plain.as_shard().unwrap().read(&question, now).read().unwrap();
-        assert!(found.records == all.records, "{question:?}");
+        let found = self.read(self.tiered.as_shard().unwrap().read(&request, now));
+        request.records_max = (found.records.len() as u32).clamp(1, request.records_max);
+        let all = self.plain.as_shard().unwrap().read(&request, now).read().unwrap();
+        assert!(found.records == all.records, "{request:?}");
         assert_eq!((found.next, found.next_arrived_ms), (all.next, all.next_arrived_ms));
         (found.next_arrived_ms > 0).then_some(found.next)
     }
@@ -209,14 +214,15 @@ impl Twins {
     }
 }
 
-fn keeping(retention_ms: u64) -> Configure {
-    Configure { version: 99, retention_ms, ..Configure::default() }
+fn keeping(retention_ms: u64) -> ConfigureShard {
+    ConfigureShard { version: 99, retention_ms, ..ConfigureShard::default() }
 }
 
 #[test]
 fn a_shard_is_read_across_the_border() {
     for_seeds(MachineKind::Shard, 400 << 10, |seed, twins| {
-        let (mut history, mut from) = (shard_history::History::new(seed).with_large_records(), 0);
+        let (mut history, mut from) =
+            (shard_history::ShardCommandGenerator::new(seed).with_large_records(), 0);
         for step in 0..120 {
             twins.apply(&history.next_batch());
             if step == 60 {
@@ -226,7 +232,7 @@ fn a_shard_is_read_across_the_border() {
             let since_ms = twins.plain.now().0.saturating_sub(twins.random.below(300_000));
             twins.compare_records(0, since_ms);
         }
-        twins.command(0, ShardCommand::own(ShardOp::Configure(keeping(1))));
+        twins.command(0, ShardCommand::encoded(ShardOp::Configure(keeping(1))));
     });
 }
 
@@ -234,22 +240,26 @@ fn a_shard_is_read_across_the_border() {
 fn a_buffer_keeps_objects_until_its_cursors_pass_them() {
     for_seeds(MachineKind::Shard, 400 << 10, |_, twins| {
         let record = RecordEntry {
-            partition_key: Stage::mark([Stage::ALL[0]]).to_string(),
+            partition_key: BufferStage::mark([BufferStage::ALL[0]]).to_string(),
             data: vec![7; 200 << 10].into(),
             number: 0,
         };
-        let entries = Entries { records: vec![record], are_envelopes: false };
+        let entries = BufferEntries { records: vec![record], are_envelopes: false };
         for _ in 0..25 {
-            twins.command(5_000, ShardCommand::own(ShardOp::Append(entries.clone())));
+            twins.command(5_000, ShardCommand::encoded(ShardOp::Append(entries.clone())));
         }
         for index in 0..25 {
             twins.compare_records(index, 0);
-            let advance = Advance {
+            let advance = AdvanceCursor {
                 revision: index,
-                done: Some(Portion { end: index + 1, records: 1, ..Portion::default() }),
-                ..Advance::default()
+                done: Some(FinishedRecords {
+                    end: index + 1,
+                    records: 1,
+                    ..FinishedRecords::default()
+                }),
+                ..AdvanceCursor::default()
             };
-            twins.command(5_000, ShardCommand::own(ShardOp::Advance(advance)));
+            twins.command(5_000, ShardCommand::encoded(ShardOp::Advance(advance)));
         }
     });
 }
@@ -261,30 +271,34 @@ fn video_is_listed_and_read_across_the_border() {
         let (mut reserved, mut parts) = (twins.video(VideoOp::Begin(())).reserved, Vec::new());
         for step in 0..300 {
             let data = Bytes::from(format!("part {step}"));
-            let block = twins.video(VideoOp::Append(Append { reserved, data })).block;
+            let block = twins.video(VideoOp::Append(AppendPart { reserved, data })).block;
             parts.push(VideoOp::Read(ReadPart { reserved, block }));
             // The producer stalls, so the first part may be uploaded while its fragment is open.
             for _ in 0..5 * u8::from(step % 100 == 99) {
                 twins.command(20_000, Bytes::new());
             }
             let server_ms = twins.plain.now().0;
-            let close = Close {
-                fragment: Fragment {
+            let close = CloseFragment {
+                fragment: FragmentRow {
                     reserved,
                     server_ms,
                     blocks: vec![block],
-                    ..Fragment::default()
+                    ..FragmentRow::default()
                 },
                 digest: reserved.to_le_bytes().to_vec(),
-                ..Close::default()
+                ..CloseFragment::default()
             };
             let closed = twins.video(VideoOp::Close(Box::new(close)));
             assert!(closed.number.is_some());
             reserved = closed.reserved;
             let part = twins.random.pick(&parts).unwrap();
             twins.compare_video(part);
-            let select = Select::ALL.positions(twins.random.below(step + 1)..);
-            twins.compare_video(&VideoOp::List(List { select, limit: 9, ..List::default() }));
+            let select = FragmentFilter::ALL.positions(twins.random.below(step + 1)..);
+            twins.compare_video(&VideoOp::List(ListFragments {
+                select,
+                limit: 9,
+                ..ListFragments::default()
+            }));
         }
         twins.command(200_000, Bytes::new());
     });
@@ -299,9 +313,9 @@ fn an_archive_is_replayed_across_the_border() {
             Bytes::from(command.encode_to_vec())
         };
         let settings =
-            topic::Configure { version: 99, archive_ms: ARCHIVE_MS, ..Default::default() };
+            topic::ConfigureTopic { version: 99, archive_ms: ARCHIVE_MS, ..Default::default() };
         twins.command(0, encode(topic::TopicOp::Configure(settings)));
-        let mut history = topic_history::History::new(seed);
+        let mut history = topic_history::TopicCommandGenerator::new(seed);
         for step in 0..200 {
             for reply in twins.apply(&history.next_batch()) {
                 history.learn(&reply);
@@ -310,7 +324,8 @@ fn an_archive_is_replayed_across_the_border() {
                 twins.recover();
             }
             let state = twins.plain.as_topic().unwrap();
-            let round = topic::Advance { round: state.round(), to: u64::MAX, ..Default::default() };
+            let round =
+                topic::FinishRound { round: state.round(), to: u64::MAX, ..Default::default() };
             twins.command(0, encode(topic::TopicOp::Advance(round)));
 
             // The readers are lagging subscribers, and one that starts at a time.

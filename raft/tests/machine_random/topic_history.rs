@@ -7,19 +7,20 @@
 use bytes::Bytes;
 use prost::Message;
 use raft::command::topic::{
-    Advance, Behind, Configure, Confirm, Grown, List, Publish, PublishEntry, Replay,
-    SetSubscription, Subscribe, Subscription, TopicAnswer, TopicCommand, TopicOp, TopicReply,
-    Unsubscribe,
+    ArchiveReplay, ConfigureTopic, ConfirmSubscription, CreateSubscription, EndSubscription,
+    FinishRound, GrownQueue, LaggingSubscriber, ListTopicSubscriptions, PublishEntry,
+    PublishMessages, SetSubscription, TopicAnswer, TopicCommand, TopicOp, TopicReply,
+    TopicSubscription,
 };
-use raft::command::{Batch, set_level};
-use raft::feature_level::Level;
-use raft::machine::Reply;
+use raft::command::{CommandBatch, set_level};
+use raft::feature_level::FeatureLevel;
+use raft::machine::MachineReply;
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 
 /// A generator of batches, which adapts to the machine's replies.
-pub(crate) struct History {
-    random: Random,
+pub(crate) struct TopicCommandGenerator {
+    random: SplitMix64,
     now: u64,
     last: Option<Bytes>,
     /// The ids of the subscriptions created so far.
@@ -29,10 +30,10 @@ pub(crate) struct History {
     rounds: u64,
 }
 
-impl History {
-    pub(crate) fn new(seed: u64) -> History {
-        History {
-            random: Random(seed),
+impl TopicCommandGenerator {
+    pub(crate) fn new(seed: u64) -> TopicCommandGenerator {
+        TopicCommandGenerator {
+            random: SplitMix64(seed),
             now: 1_000,
             last: None,
             ids: Vec::new(),
@@ -41,12 +42,12 @@ impl History {
         }
     }
 
-    pub(crate) fn next_batch(&mut self) -> Batch {
+    pub(crate) fn next_batch(&mut self) -> CommandBatch {
         self.now += match self.random.chance(1) {
             true => 24 * 60 * 60 * 1000 * self.random.below(25),
             false => self.random.below(20_000),
         };
-        let mut commands = vec![set_level(Level::NEXT)];
+        let mut commands = vec![set_level(FeatureLevel::NEXT)];
         for _ in 0..1 + self.random.below(4) {
             let invocation = Bytes::from(self.random.bits().to_be_bytes().repeat(2));
             let op = Some(self.op());
@@ -54,10 +55,10 @@ impl History {
         }
         commands.extend(self.last.take().filter(|_| self.random.chance(30)));
         self.last = commands.get(1).cloned();
-        Batch { now_ms: self.now, seed: self.random.bits(), commands }
+        CommandBatch { now_ms: self.now, seed: self.random.bits(), commands }
     }
 
-    pub(crate) fn learn(&mut self, reply: &Reply) {
+    pub(crate) fn learn(&mut self, reply: &MachineReply) {
         match reply.message::<TopicReply>().and_then(|reply| reply.answer.as_ref()) {
             Some(TopicAnswer::Subscription(subscription)) => self.ids.push(subscription.id.clone()),
             Some(TopicAnswer::Published(sent)) => {
@@ -71,27 +72,30 @@ impl History {
     fn op(&mut self) -> TopicOp {
         match self.random.below(12) {
             0 => TopicOp::Subscribe(self.subscribe()),
-            1 => TopicOp::Confirm(Confirm {
+            1 => TopicOp::Confirm(ConfirmSubscription {
                 token: self.random.below(8).to_string(),
                 authenticated: self.random.chance(50),
             }),
             2 => TopicOp::SetSubscription(SetSubscription {
                 id: self.id(),
                 changes: [("a".to_owned(), self.random.below(3).to_string())].into(),
-                replay: self.random.chance(30).then(|| Replay {
+                replay: self.random.chance(30).then(|| ArchiveReplay {
                     from_ms: self.now.saturating_sub(self.random.below(200_000)),
                     until_ms: 0,
                 }),
             }),
-            3 => TopicOp::Unsubscribe(Unsubscribe {
+            3 => TopicOp::Unsubscribe(EndSubscription {
                 id: self.id(),
                 token: match self.random.chance(50) {
                     true => self.random.below(8).to_string(),
                     false => String::new(),
                 },
             }),
-            4 => TopicOp::List(List { max: 5, ..List::default() }),
-            5 => TopicOp::Configure(Configure {
+            4 => TopicOp::List(ListTopicSubscriptions {
+                max: 5,
+                ..ListTopicSubscriptions::default()
+            }),
+            5 => TopicOp::Configure(ConfigureTopic {
                 version: self.random.below(50),
                 deduplicate_by_group: self.random.chance(50),
                 archive_ms: self.random.below(3) * 100_000,
@@ -106,21 +110,21 @@ impl History {
         self.random.pick(&self.ids).cloned().unwrap_or_default()
     }
 
-    fn subscribe(&mut self) -> Subscribe {
+    fn subscribe(&mut self) -> CreateSubscription {
         let endpoint = self.random.below(8).to_string();
         let token = self.random.chance(30).then(|| endpoint.clone());
-        Subscribe {
-            subscription: Some(Subscription {
+        CreateSubscription {
+            subscription: Some(TopicSubscription {
                 protocol: "sqs".to_owned(),
                 endpoint,
                 token: token.unwrap_or_default(),
-                ..Subscription::default()
+                ..TopicSubscription::default()
             }),
-            ..Subscribe::default()
+            ..CreateSubscription::default()
         }
     }
 
-    fn publish(&mut self) -> Publish {
+    fn publish(&mut self) -> PublishMessages {
         let entries = (0..1 + self.random.below(5)).map(|_| PublishEntry {
             body: vec![b'm'; self.random.below(60) as usize].into(),
             group: self.random.below(3).to_string(),
@@ -130,16 +134,16 @@ impl History {
             },
             ..PublishEntry::default()
         });
-        Publish { entries: entries.collect() }
+        PublishMessages { entries: entries.collect() }
     }
 
     /// Generates the end of a delivery round. Some have an outdated round number.
-    fn advance(&mut self) -> Advance {
-        let advance = Advance {
+    fn advance(&mut self) -> FinishRound {
+        let advance = FinishRound {
             round: self.rounds,
             to: self.sequence,
             subscribers: (0..self.random.below(3)).map(|_| self.behind()).collect(),
-            grown: vec![Grown {
+            grown: vec![GrownQueue {
                 subscription: self.random.below(12),
                 last_partition: self.random.below(self.rounds + 1),
             }],
@@ -148,8 +152,8 @@ impl History {
         advance
     }
 
-    fn behind(&mut self) -> Behind {
-        Behind {
+    fn behind(&mut self) -> LaggingSubscriber {
+        LaggingSubscriber {
             subscription: self.random.below(12),
             done: self.sequence.saturating_sub(self.random.below(20)),
         }

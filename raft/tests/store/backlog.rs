@@ -7,14 +7,14 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use prost::Message as _;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::queue::{
-    Configure, Delete, Expire, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send,
-    SendEntry,
+    ConfigureQueue, DeleteMessages, ExpireMessages, QueueAnswer, QueueCommand, QueueOp, QueueReply,
+    ReceiveMessages, SendEntry, SendMessages,
 };
 use raft::env::real::StdDisk;
 use raft::machine::queue::Queue;
-use raft::machine::{Delta, Machine, MachineKind, Reply};
+use raft::machine::{Delta, Machine, MachineKind, MachineReply};
 use raft::store::{BlobOptions, BlobStore, MemoryStore};
 use raft::types::{GroupId, Millis};
 
@@ -39,8 +39,12 @@ impl Replica {
             now_ms: 1_000,
             directory,
         };
-        let settings =
-            Configure { version: 1, fifo, retention_ms: RETENTION_MS, ..Configure::default() };
+        let settings = ConfigureQueue {
+            version: 1,
+            fifo,
+            retention_ms: RETENTION_MS,
+            ..ConfigureQueue::default()
+        };
         replica.write(Delta::whole(Vec::new()));
         replica.apply(None, QueueOp::Configure(settings));
         replica
@@ -56,20 +60,20 @@ impl Replica {
             op: Some(op),
         };
         self.now_ms += 1;
-        let batch = Batch {
+        let batch = CommandBatch {
             now_ms: self.now_ms,
             seed: !self.now_ms,
             commands: vec![command.encode_to_vec().into()],
         };
         let reply = match self.machine.apply(&batch).remove(0) {
-            Reply::Pending(pending) => pending.read().unwrap(),
+            MachineReply::Pending(pending) => pending.read().unwrap(),
             reply => reply,
         };
         reply.message::<QueueReply>().unwrap().answer.clone().unwrap()
     }
 
     fn tick(&mut self) {
-        self.apply(None, QueueOp::Expire(Expire {}));
+        self.apply(None, QueueOp::Expire(ExpireMessages {}));
     }
 
     fn checkpoint(&mut self) {
@@ -80,7 +84,7 @@ impl Replica {
     /// Writes a delta, and evicts its payloads in batches that do not align with the chunks.
     fn write(&mut self, delta: Delta) {
         for part in self.store.write(GROUP, Bytes::new(), delta).unwrap().chunks(1_000) {
-            self.machine.release(part.to_vec(), 0);
+            self.machine.evict_payloads(part.to_vec(), 0);
         }
     }
 
@@ -103,7 +107,7 @@ fn send(batch: u64, group: &str, is_delayed: bool) -> QueueOp {
         ..SendEntry::default()
     });
     let entries = entries.collect();
-    QueueOp::Send(Send { entries })
+    QueueOp::Send(SendMessages { entries })
 }
 
 #[test]
@@ -135,8 +139,11 @@ fn every_kind_of_backlog_becomes_cold_and_is_delivered_in_order() {
             assert_eq!(state(&replica.machine), expected);
         }
         for batch in 0..MESSAGES / 10 {
-            let receive =
-                QueueOp::Receive(Receive { max: 10, visibility_ms: 1_000, ..Receive::default() });
+            let receive = QueueOp::Receive(ReceiveMessages {
+                max: 10,
+                visibility_ms: 1_000,
+                ..ReceiveMessages::default()
+            });
             let QueueAnswer::Received(received) = replica.apply(None, receive) else {
                 panic!("no messages");
             };
@@ -144,7 +151,7 @@ fn every_kind_of_backlog_becomes_cold_and_is_delivered_in_order() {
             let bodies = messages.clone().map(|message| message.body.clone());
             assert!(bodies.eq((batch * 10..batch * 10 + 10).map(body)));
             let receipts = messages.filter_map(|message| message.receipt).collect();
-            replica.apply(None, QueueOp::Delete(Delete { receipts }));
+            replica.apply(None, QueueOp::Delete(DeleteMessages { receipts }));
             match batch % 300 {
                 299 => replica.restart(),
                 rest if rest % 30 == 0 => replica.checkpoint(),
@@ -186,7 +193,7 @@ fn the_number_of_large_messages_asks_for_no_checkpoint() {
     let mut replica = Replica::new(false);
     let entry = SendEntry { body: vec![b'x'; 400].into(), ..SendEntry::default() };
     for _ in 0..70 {
-        replica.apply(None, QueueOp::Send(Send { entries: vec![entry.clone(); 1_000] }));
+        replica.apply(None, QueueOp::Send(SendMessages { entries: vec![entry.clone(); 1_000] }));
     }
     assert!(!replica.queue().wants_checkpoint());
 }
@@ -215,7 +222,7 @@ fn a_retried_batch_gets_its_first_reply_from_a_short_entry() {
     let mut replica = Replica::new(false);
     let first = replica.apply(Some(1), send(0, "", false));
     // The block of cached replies takes 96 of these bytes.
-    assert_eq!(replica.machine.remembered().bytes, 148);
+    assert_eq!(replica.machine.reply_cache_stats().bytes, 148);
     replica.restart();
     assert_eq!(replica.apply(Some(1), send(0, "", false)), first);
 }

@@ -9,15 +9,17 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use prost::Message as _;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::queue::{
-    QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send, SendEntry,
+    QueueAnswer, QueueCommand, QueueOp, QueueReply, ReceiveMessages, SendEntry, SendMessages,
 };
 use raft::env::Disk;
 use raft::env::encryption::Cipher;
 use raft::env::real::StdDisk;
-use raft::machine::{Bits, Chunk, Delta, Machine, MachineKind, PendingReply, Reply};
-use raft::store::{BlobOptions, BlobStore, MemoryStore, Store, StoreError};
+use raft::machine::{
+    BitSet, Delta, Machine, MachineKind, MachineReply, PayloadChunk, PendingReply,
+};
+use raft::store::{BlobOptions, BlobStore, CheckpointError, CheckpointStore, MemoryStore};
 use raft::types::GroupId;
 
 use super::cut_short::open_on;
@@ -28,14 +30,15 @@ const MESSAGES: usize = 40;
 const OPTIONS: BlobOptions =
     BlobOptions { bytes_min: 1, chunk_span: 8, file_bytes: 1_000, front: 0 };
 
-fn apply(machine: &mut Machine, op: QueueOp) -> Reply {
+fn apply(machine: &mut Machine, op: QueueOp) -> MachineReply {
     let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
-    let batch = Batch { now_ms: 1_000, seed: 1, commands: vec![command.encode_to_vec().into()] };
+    let batch =
+        CommandBatch { now_ms: 1_000, seed: 1, commands: vec![command.encode_to_vec().into()] };
     machine.apply(&batch).remove(0)
 }
 
-fn receive(machine: &mut Machine) -> Reply {
-    let receive = Receive { max: 10, visibility_ms: 60_000, ..Receive::default() };
+fn receive(machine: &mut Machine) -> MachineReply {
+    let receive = ReceiveMessages { max: 10, visibility_ms: 60_000, ..ReceiveMessages::default() };
     apply(machine, QueueOp::Receive(receive))
 }
 
@@ -48,12 +51,12 @@ fn backlog(directory: &Path, rows: &Arc<MemoryStore>) -> (Machine, BlobStore) {
         ..SendEntry::default()
     });
     let entries = entries.collect();
-    apply(&mut machine, QueueOp::Send(Send { entries }));
+    apply(&mut machine, QueueOp::Send(SendMessages { entries }));
     let mut delta = machine.take_delta();
     delta.clear = true;
     let stored = store.write(GROUP, Bytes::from_static(b"header"), delta).unwrap();
     assert_eq!(stored.len(), MESSAGES);
-    machine.release(stored, OPTIONS.front);
+    machine.evict_payloads(stored, OPTIONS.front);
     (machine, store)
 }
 
@@ -71,12 +74,12 @@ fn flip(file: &Path, at: usize) {
 fn a_reply_is_completed_from_files() {
     let dir = tempfile::tempdir().unwrap();
     let (mut machine, _store) = backlog(dir.path(), &Arc::default());
-    let Reply::Pending(pending) = receive(&mut machine) else {
+    let MachineReply::Pending(pending) = receive(&mut machine) else {
         panic!("the payloads are in memory")
     };
     assert_eq!(bodies(&*pending), expected(0..10));
     // The next messages also come from their files.
-    let Reply::Pending(pending) = receive(&mut machine) else {
+    let MachineReply::Pending(pending) = receive(&mut machine) else {
         panic!("the payloads are in memory")
     };
     assert_eq!(bodies(&*pending), expected(10..20));
@@ -93,12 +96,12 @@ fn expected(numbers: Range<usize>) -> Vec<Bytes> {
 }
 
 #[test]
-fn a_damaged_payload_is_no_payload() {
+fn a_damaged_payload_fails_its_read() {
     let dir = tempfile::tempdir().unwrap();
     let (mut machine, _store) = backlog(dir.path(), &Arc::default());
     // Damage the first payload, which follows the file's header and the payload's checksum.
     flip(&files(dir.path())[0], 16 + 4 + 40);
-    let Reply::Pending(pending) = receive(&mut machine) else {
+    let MachineReply::Pending(pending) = receive(&mut machine) else {
         panic!("the payloads are in memory")
     };
     let error = pending.read().unwrap_err();
@@ -126,7 +129,7 @@ fn a_whole_checkpoint_that_meets_damage_leaves_the_old_one() {
     let write = || store.write(GROUP, Bytes::new(), Delta::whole(machine.rows()));
     flip(&before[1], 16);
     for _attempt in 0..2 {
-        assert!(matches!(write(), Err(StoreError::Unrepaired(_))));
+        assert!(matches!(write(), Err(CheckpointError::Unrepaired(_))));
         assert_eq!(files(dir.path()), before);
     }
     flip(&before[1], 16);
@@ -149,7 +152,7 @@ fn a_checkpoint_whose_payloads_cannot_be_found_stays_with_all_its_files() {
         assert!(all.len() > 2, "{all:?}");
         damage(&all[1]);
         let left = files(dir.path());
-        assert!(matches!(store.load(GROUP), Err(StoreError::Incomplete(_))));
+        assert!(matches!(store.load(GROUP), Err(CheckpointError::Incomplete(_))));
         drop(store);
         let store = BlobStore::open(rows, Arc::new(StdDisk), dir.path(), OPTIONS).unwrap();
         store.remove_leftovers(|_| false).unwrap();
@@ -159,13 +162,13 @@ fn a_checkpoint_whose_payloads_cannot_be_found_stays_with_all_its_files() {
         let mut machine = Machine::new(MachineKind::Queue);
         machine.take_delta();
         store.write(GROUP, Bytes::new(), Delta::whole(machine.rows())).unwrap();
-        assert_eq!(store.aside(), []);
+        assert_eq!(store.damaged_checkpoints(), []);
         assert_eq!(files(dir.path()), [] as [PathBuf; 0]);
     }
 }
 
 #[test]
-fn files_of_nobody_go_when_the_store_is_opened_or_the_group_is_loaded() {
+fn unreferenced_files_are_removed_at_startup_or_load() {
     let dir = tempfile::tempdir().unwrap();
     let rows: Arc<MemoryStore> = Arc::default();
     let (machine, store) = backlog(dir.path(), &rows);
@@ -211,9 +214,9 @@ fn a_list_that_names_less_than_a_payload_is_rejected() {
         list.extend(16_u32.to_le_bytes());
         list.extend(length.to_le_bytes());
         list.extend(0_u16.to_le_bytes());
-        let mut live = Bits::default();
-        live.put(0, true);
-        let chunk = Chunk {
+        let mut live = BitSet::default();
+        live.set(0, true);
+        let chunk = PayloadChunk {
             file: StdDisk.open(&dir.path().join("file"), true).unwrap(),
             list: list.into(),
             run: None,
@@ -232,7 +235,7 @@ fn a_list_that_names_less_than_a_payload_is_rejected() {
 
 /// If the payloads fit on the disk but their rows do not, nothing refers to the payloads.
 #[test]
-fn payloads_of_a_write_that_found_no_space_give_theirs_back() {
+fn a_write_on_a_full_disk_frees_its_payloads() {
     // Test both with new files, and with an append to the previous write's file.
     space_is_given_back(OPTIONS.file_bytes, &Cipher::default());
     space_is_given_back(1 << 20, &Cipher::default());
@@ -242,7 +245,7 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
     let mut written = 0;
     for room in 0.. {
         let disk = CrashDisk::default().with_cipher(cipher.clone());
-        let rows: Arc<dyn Store> = Arc::new(open_on(&disk).unwrap());
+        let rows: Arc<dyn CheckpointStore> = Arc::new(open_on(&disk).unwrap());
         let options = BlobOptions { file_bytes, ..OPTIONS };
         let store =
             BlobStore::open(rows, Arc::new(disk.clone()), Path::new("/letters"), options).unwrap();
@@ -255,7 +258,7 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
                 ..SendEntry::default()
             });
             let entries = entries.collect();
-            apply(&mut machine, QueueOp::Send(Send { entries }));
+            apply(&mut machine, QueueOp::Send(SendMessages { entries }));
             let mut delta = std::mem::take(&mut unwritten).then(machine.take_delta());
             if clear {
                 delta = Delta::whole(machine.rows());
@@ -273,7 +276,7 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
         disk.set_room(Some(room));
         match write(false, 100) {
             Ok(_) => break,
-            Err(StoreError::Full(_)) => {}
+            Err(CheckpointError::Full(_)) => {}
             other => panic!("room for {room}: {other:?}"),
         }
         assert_eq!(disk.paths(), files, "room for {room}");
@@ -302,12 +305,12 @@ fn many_files_take_few_descriptors() {
     let entries =
         expected(0..200).into_iter().map(|body| SendEntry { body, ..SendEntry::default() });
     let entries = entries.collect();
-    apply(&mut machine, QueueOp::Send(Send { entries }));
+    apply(&mut machine, QueueOp::Send(SendMessages { entries }));
     store.write(GROUP, Bytes::new(), Delta::whole(machine.rows())).unwrap();
     let (_, mut machine) = store.load_machine(GROUP, MachineKind::Queue).unwrap().unwrap();
     assert_eq!(files(dir.path()).len(), 200);
     for first in (0..200).step_by(10) {
-        let Reply::Pending(pending) = receive(&mut machine) else {
+        let MachineReply::Pending(pending) = receive(&mut machine) else {
             panic!("the payloads are in memory")
         };
         assert_eq!(bodies(&*pending), expected(first..first + 10));

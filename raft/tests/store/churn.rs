@@ -17,20 +17,20 @@ const WRITES: u64 = 250;
 const ROWS_MAX: u64 = 120;
 const ROW_BYTES: usize = 700;
 /// A write that takes this long has stalled, even on a slow machine.
-const STANDSTILL: Duration = Duration::from_secs(120);
+const STALL_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The expected rows of a caller's groups.
 type Model = BTreeMap<u64, BTreeMap<Bytes, Bytes>>;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_thousand_groups_grow_and_shrink_and_nothing_stands_still() {
+async fn a_thousand_groups_grow_and_shrink_without_a_stall() {
     let seconds = std::env::var("MILLRACE_CHURN_SECONDS").ok();
     let seconds = seconds.map(|text| Duration::from_secs(text.parse().unwrap()));
     let dir = tempfile::tempdir().unwrap();
     let env = Env::real().unwrap();
     let options = FileStoreOptions {
         compact_bytes_min: 32 << 10,
-        warm_groups_max: 64,
+        cached_groups_max: 64,
         ..FileStoreOptions::default()
     };
     let directory = dir.path().join("checkpoints");
@@ -55,7 +55,7 @@ async fn a_thousand_groups_grow_and_shrink_and_nothing_stands_still() {
                 let group = (number * 7 % (CHURNED / CALLERS)) * CALLERS + caller;
                 let delta = next(&mut model, group, number);
                 let write = checkpointer.write(GroupId(group), number.to_string().into(), delta);
-                let done = tokio::time::timeout(STANDSTILL, write).await;
+                let done = tokio::time::timeout(STALL_TIMEOUT, write).await;
                 done.expect("a write stands still").unwrap();
                 written.fetch_add(1, Ordering::Relaxed);
             }
@@ -104,7 +104,7 @@ fn next(model: &mut Model, group: u64, number: u64) -> Delta {
         match value {
             Some(value) => {
                 rows.insert(key.clone(), value.clone());
-                delta.puts.push(Row::from((key, value)));
+                delta.puts.push(StateRow::from((key, value)));
             }
             None => {
                 rows.remove(&key);
@@ -114,7 +114,7 @@ fn next(model: &mut Model, group: u64, number: u64) -> Delta {
     }
     match is_new || below(20) == 0 {
         true => Delta::whole(
-            rows.iter().map(|(key, value)| Row::from((key.clone(), value.clone()))).collect(),
+            rows.iter().map(|(key, value)| StateRow::from((key.clone(), value.clone()))).collect(),
         ),
         false => delta,
     }

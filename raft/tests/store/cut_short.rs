@@ -6,29 +6,29 @@
 
 use raft::env::encryption::Cipher;
 
-use super::disk::{CrashDisk, End};
+use super::disk::{CrashDisk, CrashKind};
 use super::*;
 
 const DIRECTORY: &str = "/checkpoints";
-pub(crate) const ENDS: [End; 8] = [
-    End::Killed,
-    End::Bare,
-    End::Torn(1),
-    End::Torn(2),
-    End::Torn(3),
-    End::Torn(4),
-    End::Torn(5),
-    End::Torn(6),
+pub(crate) const CRASH_KINDS: [CrashKind; 8] = [
+    CrashKind::Killed,
+    CrashKind::PowerLoss,
+    CrashKind::Torn(1),
+    CrashKind::Torn(2),
+    CrashKind::Torn(3),
+    CrashKind::Torn(4),
+    CrashKind::Torn(5),
+    CrashKind::Torn(6),
 ];
 
-pub(crate) fn open_on(disk: &CrashDisk) -> Result<FileStore, StoreError> {
+pub(crate) fn open_on(disk: &CrashDisk) -> Result<FileStore, CheckpointError> {
     let random = Env::real().unwrap().random;
     FileStore::open(Arc::new(disk.clone()), random, Path::new(DIRECTORY), SMALL)
         .map(|store| store.with_cipher(disk.cipher()))
 }
 
-pub(crate) fn row(number: u32, value: &str) -> Row {
-    Row {
+pub(crate) fn row(number: u32, value: &str) -> StateRow {
+    StateRow {
         key: Bytes::from(format!("{number:03}")),
         value: RowValue::Encoded(Bytes::from(value.repeat(10))),
     }
@@ -50,20 +50,20 @@ pub(crate) fn whole(rows: std::ops::Range<u32>, value: &str) -> Delta {
     Delta { clear: true, ..delta(rows, 0..0, value) }
 }
 
-type Step = fn(&dyn Store) -> Result<(), StoreError>;
+type HistoryStep = fn(&dyn CheckpointStore) -> Result<(), CheckpointError>;
 
 fn write(
-    store: &dyn Store,
+    store: &dyn CheckpointStore,
     group: u64,
     header: &'static str,
     delta: Delta,
-) -> Result<(), StoreError> {
+) -> Result<(), CheckpointError> {
     store.write(GroupId(group), Bytes::from(header), delta)
 }
 
 /// The steps of the history, each of which changes one group. A staged snapshot does not survive a
 /// crash, so its staging and commit are one step.
-pub(crate) const HISTORY: &[Step] = &[
+pub(crate) const HISTORY: &[HistoryStep] = &[
     |store| write(store, 0, "one", whole(0..10, "first ")),
     |store| write(store, 1, "one", whole(0..10, "first ")),
     |store| write(store, 1, "two", delta(0..5, 5..8, "second ")),
@@ -98,7 +98,7 @@ pub(crate) fn states() -> Vec<Vec<(GroupId, Option<Checkpoint>)>> {
 }
 
 /// Plays the history from a step on. Returns the step that failed, if one did.
-pub(crate) fn play(store: &dyn Store, from: usize) -> Option<usize> {
+pub(crate) fn run_history(store: &dyn CheckpointStore, from: usize) -> Option<usize> {
     (from..HISTORY.len()).find(|step| HISTORY[*step](store).is_err())
 }
 
@@ -114,68 +114,68 @@ fn check(
     let next = (step + 1).min(states.len() - 1);
     let at = if found == states[next] { next } else { step };
     assert!(found == states[at], "{what}: {found:?}");
-    assert_eq!(store.aside(), [], "{what}");
+    assert_eq!(store.damaged_checkpoints(), [], "{what}");
     // Once its checkpoint is confirmed, each group has only one file.
     let groups = store.groups().unwrap();
-    groups.iter().for_each(|group| store.proven(*group).unwrap());
+    groups.iter().for_each(|group| store.confirm_loaded(*group).unwrap());
     let there = found.iter().filter(|(_, checkpoint)| checkpoint.is_some()).count();
     assert_eq!((groups.len(), disk.paths().len()), (there, there), "{what}: {:?}", disk.paths());
     at
 }
 
 #[test]
-fn a_history_may_end_at_any_operation() {
-    end_at_each_operation(&Cipher::default());
+fn a_write_is_atomic_at_any_crash() {
+    crash_at_each_operation(&Cipher::default());
 }
 
-pub(crate) fn end_at_each_operation(cipher: &Cipher) {
+pub(crate) fn crash_at_each_operation(cipher: &Cipher) {
     let states = states();
     for operation in 0.. {
         let disk = CrashDisk::default().with_cipher(cipher.clone());
-        disk.end_at(operation);
-        let failed = open_on(&disk).map_or(Some(0), |store| play(&store, 0));
+        disk.crash_at(operation);
+        let failed = open_on(&disk).map_or(Some(0), |store| run_history(&store, 0));
         let Some(failed) = failed else {
             assert!(operation > 60, "only {operation} operations");
             assert_eq!(operation, disk.operations());
             return;
         };
-        for end in ENDS {
+        for end in CRASH_KINDS {
             let what = format!("operation {operation}, step {failed}, {end:?}");
             let disk = disk.after(end);
             let store = open_on(&disk).unwrap();
             let at = check(&store, &disk, &states, failed, &what);
             // Continue the history on the files that the crash has left.
-            assert_eq!(play(&store, at), None, "{what}");
+            assert_eq!(run_history(&store, at), None, "{what}");
             assert!(all(&store) == *states.last().unwrap(), "{what}");
             drop(store);
-            let disk = disk.after(End::Bare);
+            let disk = disk.after(CrashKind::PowerLoss);
             assert!(all(&open_on(&disk).unwrap()) == *states.last().unwrap(), "{what}");
         }
     }
 }
 
 #[test]
-fn what_follows_an_end_may_end_again() {
+fn repeated_crashes_lose_nothing() {
     let states = states();
     for operation in (0..80).step_by(3) {
-        for (number, end) in ENDS.into_iter().enumerate() {
+        for (number, end) in CRASH_KINDS.into_iter().enumerate() {
             let disk = CrashDisk::default();
-            disk.end_at(operation);
-            let failed = open_on(&disk).map_or(Some(0), |store| play(&store, 0));
+            disk.crash_at(operation);
+            let failed = open_on(&disk).map_or(Some(0), |store| run_history(&store, 0));
             let mut step = failed.unwrap_or(HISTORY.len());
             let mut disk = disk.after(end);
             for again in 0..20 {
                 let what = format!("operation {operation}, {end:?}, again {again}");
-                disk.end_at(again + number as u64);
+                disk.crash_at(again + number as u64);
                 if let Ok(store) = open_on(&disk) {
                     // All earlier steps are durable. The reopened store shows whether this one is.
                     let found = all(&store);
                     let next = (step + 1).min(states.len() - 1);
                     step = if found == states[next] { next } else { step };
                     assert!(found == states[step], "{what}");
-                    step = play(&store, step).unwrap_or(HISTORY.len());
+                    step = run_history(&store, step).unwrap_or(HISTORY.len());
                 }
-                disk = disk.after(ENDS[(number + again as usize) % ENDS.len()]);
+                disk = disk.after(CRASH_KINDS[(number + again as usize) % CRASH_KINDS.len()]);
             }
             let store = open_on(&disk).unwrap();
             check(&store, &disk, &states, step, "at last");
@@ -187,14 +187,14 @@ fn what_follows_an_end_may_end_again() {
 fn a_failed_write_or_sync_is_never_followed_by_another() {
     let disk = CrashDisk::default();
     let store = open_on(&disk).unwrap();
-    assert_eq!(play(&store, 0), None);
-    disk.end_at(0);
+    assert_eq!(run_history(&store, 0), None);
+    disk.crash_at(0);
     let failed = write(&store, 1, "fails", delta(0..1, 0..0, "x"));
-    assert!(matches!(failed, Err(StoreError::Failed(_))), "{failed:?}");
+    assert!(matches!(failed, Err(CheckpointError::Failed(_))), "{failed:?}");
     let operations = disk.operations();
     for group in 0..3 {
         let failed = write(&store, group, "fails", whole(0..1, "x"));
-        assert!(matches!(failed, Err(StoreError::Failed(_))), "{failed:?}");
+        assert!(matches!(failed, Err(CheckpointError::Failed(_))), "{failed:?}");
     }
     assert_eq!(disk.operations(), operations);
 }

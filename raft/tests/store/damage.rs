@@ -7,7 +7,7 @@
 use std::path::PathBuf;
 
 use super::cut_short::{delta, open_on, row, whole};
-use super::disk::{CrashDisk, End};
+use super::disk::{CrashDisk, CrashKind};
 use super::*;
 use raft::env::Disk as _;
 
@@ -40,7 +40,7 @@ pub(crate) fn damaged(
     path: &Path,
     change: impl FnOnce(&mut Vec<u8>),
 ) -> (FileStore, CrashDisk) {
-    let disk = disk.after(End::Killed);
+    let disk = disk.after(CrashKind::Killed);
     let mut bytes = disk.read(path);
     change(&mut bytes);
     disk.replace(path, bytes);
@@ -54,7 +54,7 @@ fn a_damaged_byte_is_noticed_wherever_it_is() {
     for at in 0..ends[2] {
         let (store, disk) = damaged(&disk, &path, |bytes| bytes[at] ^= 0x11 << (at % 4));
         let found = store.load(GROUP);
-        if (8..12).contains(&at) && matches!(found, Err(StoreError::TooNew(_))) {
+        if (8..12).contains(&at) && matches!(found, Err(CheckpointError::TooNew(_))) {
             panic!("the head's checksum covers its version");
         }
         let found = found.unwrap();
@@ -63,8 +63,8 @@ fn a_damaged_byte_is_noticed_wherever_it_is() {
         assert_eq!(found, expected, "byte {at}");
         if found.is_none() {
             assert_eq!(store.groups().unwrap(), [], "byte {at}");
-            assert_eq!(store.aside().len(), 1, "byte {at}");
-            let kept = disk.read(&store.aside()[0].path);
+            assert_eq!(store.damaged_checkpoints().len(), 1, "byte {at}");
+            let kept = disk.read(&store.damaged_checkpoints()[0].path);
             assert_eq!(kept.len(), ends[2], "byte {at}: it is kept as it is");
         }
     }
@@ -95,7 +95,7 @@ fn no_delta_builds_on_a_file_that_was_cut_short_meanwhile() {
     disk.replace(&path, disk.read(&path)[..ends[1]].to_vec());
     assert!(store.verify(GROUP).is_err());
     let written = store.write(GROUP, Bytes::new(), delta(3..5, 0..0, "fourth "));
-    assert!(matches!(written, Err(StoreError::NoBase(_))), "{written:?}");
+    assert!(matches!(written, Err(CheckpointError::NoBase(_))), "{written:?}");
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn zeros_in_the_middle_are_noticed() {
 fn a_stale_row_is_noticed() {
     let disk = CrashDisk::default();
     let (_, ends, path) = three_commits(&disk);
-    let other = disk.after(End::Bare);
+    let other = disk.after(CrashKind::PowerLoss);
     for (disk, value) in [(&disk, "fourth "), (&other, "father ")] {
         let store = open_on(disk).unwrap();
         store.write(GROUP, Bytes::new(), delta(3..5, 0..0, value)).unwrap();
@@ -139,7 +139,11 @@ fn a_stale_row_is_noticed() {
         bytes[record].copy_from_slice(&stale);
     });
     assert_eq!(store.load(GROUP).unwrap(), None);
-    assert!(store.aside()[0].reason.contains("digest"), "{:?}", store.aside());
+    assert!(
+        store.damaged_checkpoints()[0].reason.contains("digest"),
+        "{:?}",
+        store.damaged_checkpoints()
+    );
 }
 
 #[test]
@@ -171,17 +175,17 @@ fn another_version_is_rejected_and_nothing_is_touched() {
         let before = disk.read(&path);
         let rejected = store.load(GROUP).unwrap_err();
         match &rejected {
-            StoreError::TooNew(_) => assert!(is_newer),
-            StoreError::TooOld(_) => assert!(!is_newer),
+            CheckpointError::TooNew(_) => assert!(is_newer),
+            CheckpointError::TooOld(_) => assert!(!is_newer),
             other => panic!("{other}"),
         }
         let text = rejected.to_string();
         assert!(text.contains("1-1.rows") && text.contains(&format!("format {version}")), "{text}");
         // A write of a delta must not touch the file either.
         let rejected = store.write(GROUP, Bytes::new(), Delta::default());
-        assert!(matches!(rejected, Err(StoreError::TooNew(_) | StoreError::TooOld(_))));
+        assert!(matches!(rejected, Err(CheckpointError::TooNew(_) | CheckpointError::TooOld(_))));
         assert_eq!(disk.read(&path), before);
-        assert_eq!(store.aside(), []);
+        assert_eq!(store.damaged_checkpoints(), []);
     }
 }
 
@@ -194,16 +198,16 @@ fn a_disk_that_cannot_be_read_for_a_moment_is_no_damage() {
     for outcome in
         [store.load(GROUP).map(drop), store.write(GROUP, Bytes::new(), delta(0..1, 0..0, "x"))]
     {
-        assert!(matches!(outcome, Err(StoreError::Reading(_))), "{outcome:?}");
+        assert!(matches!(outcome, Err(CheckpointError::Reading(_))), "{outcome:?}");
     }
     disk.fail_reads(false);
     assert_eq!(store.load(GROUP).unwrap().as_ref(), states.last());
     store.write(GROUP, Bytes::new(), delta(0..1, 0..0, "x")).unwrap();
-    assert_eq!(store.aside(), []);
+    assert_eq!(store.damaged_checkpoints(), []);
 }
 
 #[test]
-fn what_was_put_aside_goes_when_another_state_is_durable_and_not_before() {
+fn a_damaged_file_stays_until_another_state_is_durable() {
     let disk = CrashDisk::default();
     let (_, _, path) = three_commits(&disk);
     let (store, disk) = damaged(&disk, &path, |bytes| bytes[40] ^= 0x11);
@@ -213,20 +217,20 @@ fn what_was_put_aside_goes_when_another_state_is_durable_and_not_before() {
     store.stage(GROUP, whole(0..3, "staged ")).unwrap();
     assert!(matches!(
         store.write(GROUP, Bytes::new(), Delta::default()),
-        Err(StoreError::NoBase(_))
+        Err(CheckpointError::NoBase(_))
     ));
     store.unstage(GROUP).unwrap();
     drop(store);
     let store = open_on(&disk).unwrap();
-    assert_eq!(store.aside().len(), 1);
+    assert_eq!(store.damaged_checkpoints().len(), 1);
     assert!(disk.paths().contains(&aside));
     store.write(GROUP, Bytes::new(), whole(0..3, "new ")).unwrap();
-    assert_eq!(store.aside(), []);
+    assert_eq!(store.damaged_checkpoints(), []);
     assert_eq!(disk.paths(), [PathBuf::from("/checkpoints/1-2.rows")]);
 }
 
 #[test]
-fn the_generation_before_counts_while_it_is_there() {
+fn the_previous_generation_replaces_a_damaged_one() {
     let disk = CrashDisk::default();
     let (states, _, path) = three_commits(&disk);
     let old = disk.read(&path);
@@ -242,8 +246,8 @@ fn the_generation_before_counts_while_it_is_there() {
     disk.replace(&path, old);
     let store = open_on(&disk).unwrap();
     assert_eq!(store.load(GROUP).unwrap().as_ref(), states.last());
-    store.proven(GROUP).unwrap();
-    assert_eq!(store.aside().len(), 1, "it is newer than what counts");
+    store.confirm_loaded(GROUP).unwrap();
+    assert_eq!(store.damaged_checkpoints().len(), 1, "it is newer than what counts");
     store
         .write(GROUP, Bytes::new(), Delta { puts: vec![row(3, "x")], ..Delta::default() })
         .unwrap();

@@ -5,7 +5,7 @@
 
 use raft::env::encryption::Cipher;
 
-use super::cut_short::{end_at_each_operation, open_on};
+use super::cut_short::{crash_at_each_operation, open_on};
 use super::damage::{damaged, three_commits};
 use super::disk::CrashDisk;
 use super::*;
@@ -15,7 +15,7 @@ const GROUP: GroupId = GroupId(1);
 
 #[test]
 fn an_encrypted_history_may_end_at_any_operation() {
-    end_at_each_operation(&new_cipher());
+    crash_at_each_operation(&new_cipher());
 }
 
 #[test]
@@ -31,7 +31,7 @@ fn damage_is_still_told_from_a_torn_write() {
         let (store, _) = damaged(&disk, &path, |bytes| bytes[at] ^= 0x11);
         let is_torn = at >= ends[1];
         assert!(store.load(GROUP).unwrap().as_ref() == is_torn.then_some(&states[1]), "byte {at}");
-        assert_eq!(store.aside().is_empty(), is_torn, "byte {at}");
+        assert_eq!(store.damaged_checkpoints().is_empty(), is_torn, "byte {at}");
     }
 }
 
@@ -43,7 +43,7 @@ fn a_wrong_or_missing_key_is_not_damage() {
     for cipher in [new_cipher(), Cipher::default()] {
         let store = open_on(&disk).unwrap().with_cipher(cipher);
         assert!(store.load(GROUP).is_err());
-        assert_eq!(store.aside(), []);
+        assert_eq!(store.damaged_checkpoints(), []);
         assert!(disk.read(&path) == before);
     }
 }

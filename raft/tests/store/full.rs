@@ -4,12 +4,12 @@
 //! checkpoint must stay, and unfinished files must be removed. Once there is space again, the same
 //! store must complete the history.
 
-use super::cut_short::{HISTORY, open_on, play, states};
+use super::cut_short::{HISTORY, open_on, run_history, states};
 use super::disk::CrashDisk;
 use super::*;
 
-fn is_full<T: std::fmt::Debug>(result: &Result<T, StoreError>) -> bool {
-    matches!(result, Err(StoreError::Full(_)))
+fn is_full<T: std::fmt::Debug>(result: &Result<T, CheckpointError>) -> bool {
+    matches!(result, Err(CheckpointError::Full(_)))
 }
 
 #[test]
@@ -19,7 +19,7 @@ fn a_history_may_meet_a_full_disk_at_any_write() {
         let disk = CrashDisk::default();
         let store = open_on(&disk).unwrap();
         disk.set_room(Some(room));
-        let Some(step) = play(&store, 0) else {
+        let Some(step) = run_history(&store, 0) else {
             assert!(room > 20, "only {room} writes");
             assert!(all(&store) == *states.last().unwrap());
             return;
@@ -33,7 +33,7 @@ fn a_history_may_meet_a_full_disk_at_any_write() {
         assert_eq!(there.count(), disk.paths().len(), "room for {room}: {:?}", disk.paths());
 
         disk.set_room(None);
-        assert_eq!(play(&store, step), None, "room for {room}");
+        assert_eq!(run_history(&store, step), None, "room for {room}");
         assert!(all(&store) == *states.last().unwrap(), "room for {room}");
         assert!(all(&open_on(&disk).unwrap()) == *states.last().unwrap(), "room for {room}");
     }
@@ -43,7 +43,7 @@ fn a_history_may_meet_a_full_disk_at_any_write() {
 fn a_row_that_is_too_long_fails_only_its_own_write() {
     let store = open_on(&CrashDisk::default()).unwrap();
     let write = |clear, bytes: usize| {
-        let row = Row::from((Bytes::from_static(b"key"), Bytes::from(vec![0; bytes])));
+        let row = StateRow::from((Bytes::from_static(b"key"), Bytes::from(vec![0; bytes])));
         let delta = Delta { clear, puts: vec![row], ..Delta::default() };
         store.write(GroupId(1), Bytes::new(), delta)
     };

@@ -36,7 +36,7 @@ fn write(directory: &Path) {
     let store = open(directory);
     for round in 0..3u64 {
         let body = Bytes::from(vec![round as u8; ROW_BYTES]);
-        let puts = (0..ROWS).map(|number| Row {
+        let puts = (0..ROWS).map(|number| StateRow {
             key: [&[0x21][..], &number.to_be_bytes()].concat().into(),
             value: RowValue::Encoded(body.clone()),
         });

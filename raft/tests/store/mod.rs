@@ -10,10 +10,10 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use raft::env::Env;
-use raft::machine::{Delta, Machine, MachineKind, Row, RowValue};
+use raft::machine::{Delta, Machine, MachineKind, RowValue, StateRow};
 use raft::store::{
-    BlobOptions, BlobStore, Checkpoint, Checkpointer, FileStore, FileStoreOptions, MemoryStore,
-    Store, StoreError,
+    BlobOptions, BlobStore, Checkpoint, CheckpointError, CheckpointStore, Checkpointer, FileStore,
+    FileStoreOptions, MemoryStore,
 };
 use raft::types::GroupId;
 
@@ -43,7 +43,7 @@ fn open(path: &Path) -> FileStore {
 
 /// Limits so small that most writes must read their file again, and many compact it.
 const SMALL: FileStoreOptions =
-    FileStoreOptions { compact_bytes_min: 2_000, warm_rows_max: 100, warm_groups_max: 2 };
+    FileStoreOptions { compact_bytes_min: 2_000, cached_rows_max: 100, cached_groups_max: 2 };
 
 fn open_small(path: &Path) -> FileStore {
     let env = Env::real().unwrap();
@@ -52,7 +52,7 @@ fn open_small(path: &Path) -> FileStore {
 
 /// Returns a pseudo-random write to one group. The same `number` always gives the same write.
 fn step(number: u64) -> (GroupId, Bytes, Delta) {
-    let mut random = crate::common::random::Random(number);
+    let mut random = crate::common::random::SplitMix64(number);
     let mut below = |bound: u64| random.below(bound);
     let group = GroupId(below(GROUPS));
     // Early writes are whole states, so that the groups have a base. Later ones seldom are.
@@ -70,19 +70,19 @@ fn step(number: u64) -> (GroupId, Bytes, Delta) {
             delta.deletes.push(key);
         } else {
             let value = RowValue::Encoded(value.into());
-            delta.puts.push(Row { key, value });
+            delta.puts.push(StateRow { key, value });
         }
     }
     (group, Bytes::from(format!("applied {number}")), delta)
 }
 
-fn apply(store: &dyn Store, number: u64) -> Result<(), StoreError> {
+fn apply(store: &dyn CheckpointStore, number: u64) -> Result<(), CheckpointError> {
     let (group, header, delta) = step(number);
     store.write(group, header, delta)
 }
 
 /// Stages a pseudo-random part of a snapshot, and sometimes commits or drops the snapshot.
-fn stage(store: &dyn Store, number: u64) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
+fn stage(store: &dyn CheckpointStore, number: u64) -> Result<Vec<(Bytes, Bytes)>, CheckpointError> {
     let (group, header, mut part) = step(number + 1_000_000);
     part.clear = number % 4 == 1;
     store.stage(group, part)?;
@@ -95,7 +95,7 @@ fn stage(store: &dyn Store, number: u64) -> Result<Vec<(Bytes, Bytes)>, StoreErr
     Ok(staged)
 }
 
-fn all(store: &dyn Store) -> Vec<(GroupId, Option<Checkpoint>)> {
+fn all(store: &dyn CheckpointStore) -> Vec<(GroupId, Option<Checkpoint>)> {
     (0..GROUPS).map(|group| (GroupId(group), store.load(GroupId(group)).unwrap())).collect()
 }
 
@@ -132,11 +132,11 @@ fn both_stores_hold_the_same_after_any_sequence() {
 }
 
 #[test]
-fn a_delta_needs_something_to_change() {
+fn a_delta_needs_a_base() {
     let dir = tempfile::tempdir().unwrap();
-    for store in [&open(dir.path()) as &dyn Store, &MemoryStore::default()] {
+    for store in [&open(dir.path()) as &dyn CheckpointStore, &MemoryStore::default()] {
         let rejected = store.write(GroupId(1), Bytes::new(), Delta::default());
-        assert!(matches!(rejected, Err(StoreError::NoBase(GroupId(1)))));
+        assert!(matches!(rejected, Err(CheckpointError::NoBase(GroupId(1)))));
         let whole = Delta { clear: true, ..Delta::default() };
         store.write(GroupId(1), Bytes::from("header"), whole).unwrap();
         let checkpoint = store.load(GroupId(1)).unwrap().unwrap();

@@ -3,12 +3,12 @@
 //! A crash at any disk operation must leave each group with its old or its new checkpoint, and with
 //! the new one if it was acknowledged. A count of the operations shows that the sharing works.
 
-use super::cut_short::{ENDS, delta, open_on, whole};
+use super::cut_short::{CRASH_KINDS, delta, open_on, whole};
 use super::disk::CrashDisk;
 use super::*;
 
 /// Writes the state before the round. The last two groups have no checkpoint.
-fn prepare(store: &dyn Store) {
+fn prepare(store: &dyn CheckpointStore) {
     for group in 0..3 {
         let first = whole(0..20, "first ");
         store.write(GroupId(group), Bytes::from("one"), first).unwrap();
@@ -16,7 +16,7 @@ fn prepare(store: &dyn Store) {
 }
 
 /// Writes one round, and returns the groups whose writes were acknowledged.
-fn round(store: &dyn Store) -> Vec<GroupId> {
+fn round(store: &dyn CheckpointStore) -> Vec<GroupId> {
     let deltas = [
         delta(0..3, 5..8, "second "),
         // This delta leaves more dead bytes than live ones, which causes a compaction.
@@ -44,16 +44,16 @@ fn a_round_may_end_at_any_operation() {
         let disk = CrashDisk::default();
         let store = open_on(&disk).unwrap();
         prepare(&store);
-        disk.end_at(operation);
+        disk.crash_at(operation);
         let acknowledged = round(&store);
-        for end in ENDS {
+        for end in CRASH_KINDS {
             let store = open_on(&disk.after(end)).unwrap();
             for (at, found) in all(&store).iter().enumerate() {
                 let may_be_old = !acknowledged.contains(&found.0);
                 let is_right = *found == after[at] || may_be_old && *found == before[at];
                 assert!(is_right, "operation {operation}, {end:?}: {found:?}");
             }
-            assert_eq!(store.aside(), []);
+            assert_eq!(store.damaged_checkpoints(), []);
         }
         if acknowledged.len() == after.len() {
             assert!(operation > 15, "only {operation} operations");

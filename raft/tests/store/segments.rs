@@ -5,15 +5,15 @@
 //! its files, and no linked segment may remain after its groups are deleted.
 
 use prost::Message as _;
-use raft::command::Batch;
-use raft::command::shard::{Configure, PutRecords, RecordEntry, ShardCommand, ShardOp};
+use raft::command::CommandBatch;
+use raft::command::shard::{ConfigureShard, PutRecords, RecordEntry, ShardCommand, ShardOp};
 use raft::env::Disk;
 use raft::env::real::StdDisk;
-use raft::machine::{LogEntry, Skip};
+use raft::machine::{RecoverySkip, TracedEntry};
 use raft::types::LogIndex;
-use raft::wal::{Retention, Wal, WalOptions};
+use raft::wal::{EntryRetention, Wal, WalOptions};
 
-use super::disk::{CrashDisk, End};
+use super::disk::{CrashDisk, CrashKind};
 use super::*;
 use crate::common::workers::ManualWorkers;
 
@@ -22,14 +22,14 @@ type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 const RETENTION_MS: u64 = 1_000;
 const QUEUE: GroupId = GroupId(9);
 
-struct Node {
+struct TestNode {
     workers: Arc<ManualWorkers>,
     wal: Wal,
     store: BlobStore,
 }
 
-impl Node {
-    fn start(disk: Arc<dyn Disk>, path: &Path, segment_bytes: u64) -> Node {
+impl TestNode {
+    fn start(disk: Arc<dyn Disk>, path: &Path, segment_bytes: u64) -> TestNode {
         static ENV: std::sync::LazyLock<Env> = std::sync::LazyLock::new(|| Env::real().unwrap());
         let (mut env, workers) = (ENV.clone(), Arc::<ManualWorkers>::default());
         (env.disk, env.workers) = (disk.clone(), workers.clone());
@@ -41,11 +41,11 @@ impl Node {
         let store = BlobStore::open(Arc::new(rows), disk, &path.join("letters"), options).unwrap();
         let store = store.with_log(wal.clone(), &path.join("segments")).unwrap();
         store.remove_leftovers(|_| false).unwrap();
-        Node { workers, wal, store }
+        TestNode { workers, wal, store }
     }
 
-    fn on(disk: &CrashDisk) -> Node {
-        Node::start(Arc::new(disk.clone()), Path::new("/data"), 32 << 10)
+    fn on(disk: &CrashDisk) -> TestNode {
+        TestNode::start(Arc::new(disk.clone()), Path::new("/data"), 32 << 10)
     }
 
     fn work(&self) -> Outcome {
@@ -77,7 +77,7 @@ impl Node {
     }
 }
 
-struct Shard {
+struct TestShard {
     group: GroupId,
     machine: Machine,
     now_ms: u64,
@@ -85,9 +85,9 @@ struct Shard {
     durable: u8,
 }
 
-impl Shard {
-    fn new(group: u64) -> Shard {
-        Shard {
+impl TestShard {
+    fn new(group: u64) -> TestShard {
+        TestShard {
             group: GroupId(group),
             machine: Machine::new(MachineKind::Shard),
             now_ms: 1_800_000_000_000,
@@ -96,7 +96,7 @@ impl Shard {
     }
 
     /// Queues an entry for the log, and applies it. No two records are equal, and some are tiny.
-    fn put(&mut self, node: &Node, records: u32) -> Outcome {
+    fn put(&mut self, node: &TestNode, records: u32) -> Outcome {
         self.now_ms += 1;
         let record = |number| {
             let text = format!("{:03} {} {number:06} ", self.group.0, self.now_ms);
@@ -106,41 +106,41 @@ impl Shard {
                 data: text.repeat(if number % 50 == 3 { 1 } else { 41 }).into(),
             }
         };
-        let configure = ShardOp::Configure(Configure {
+        let configure = ShardOp::Configure(ConfigureShard {
             version: 1,
             retention_ms: RETENTION_MS,
-            ..Configure::default()
+            ..ConfigureShard::default()
         });
         let entries = (0..records).map(record).collect();
-        let batch = Batch {
+        let batch = CommandBatch {
             now_ms: self.now_ms,
             commands: [configure, ShardOp::Put(PutRecords { entries })]
-                .map(ShardCommand::own)
+                .map(ShardCommand::encoded)
                 .into(),
-            ..Batch::default()
+            ..CommandBatch::default()
         };
         let bytes = Bytes::from(batch.encode_to_vec());
-        node.wal.group(self.group).set_retention(Retention::Read);
+        node.wal.group(self.group).set_retention(EntryRetention::Read);
         let index = node.append(self.group, bytes.clone())?;
-        let batch = Batch::decode(bytes.clone())?;
-        self.machine.trace(LogEntry { index, bytes });
+        let batch = CommandBatch::decode(bytes.clone())?;
+        self.machine.set_current_entry(TracedEntry { index, bytes });
         self.machine.apply(&batch);
         Ok(())
     }
 
     /// Seals the open block early, as a recovery does. The header has the checksum of all rows.
-    fn checkpoint(&mut self, node: &Node) -> Outcome {
-        self.machine.skip_numbers(Skip::between(0, 1).unwrap());
+    fn checkpoint(&mut self, node: &TestNode) -> Outcome {
+        self.machine.skip_numbers(RecoverySkip::between(0, 1).unwrap());
         let header = [&[self.durable + 1][..], &checksum(&self.machine)?].concat();
         let mut delta = self.machine.take_delta();
         delta.clear = self.durable == 0;
-        self.machine.release(node.store.write(self.group, header.into(), delta)?, 0);
+        self.machine.evict_payloads(node.store.write(self.group, header.into(), delta)?, 0);
         self.durable += 1;
         Ok(())
     }
 
     /// Loads the last checkpoint, and reads all its blocks.
-    fn verify(&self, node: &Node) {
+    fn verify(&self, node: &TestNode) {
         let loaded = node.store.load_machine(self.group, MachineKind::Shard).unwrap();
         assert!(loaded.as_ref().map_or(0, |(header, _)| header[0]) >= self.durable);
         if let Some((header, machine)) = loaded {
@@ -166,7 +166,7 @@ fn linked(disk: &CrashDisk) -> Vec<std::path::PathBuf> {
 }
 
 /// Runs two shards that share segments, after a reusable segment. One shard's records expire.
-fn story(node: &Node, shards: &mut [Shard; 2]) -> Outcome {
+fn run_workload(node: &TestNode, shards: &mut [TestShard; 2]) -> Outcome {
     for round in 0..2 {
         node.append(QUEUE, vec![7; 24 << 10].into())?;
         shards[0].now_ms += round * 2 * RETENTION_MS;
@@ -185,14 +185,14 @@ fn story(node: &Node, shards: &mut [Shard; 2]) -> Outcome {
 #[test]
 fn a_crash_at_any_disk_call_loses_no_block_and_leaks_no_segment() {
     for call in 0.. {
-        let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(Shard::new));
-        let node = Node::on(&disk);
-        disk.end_at(call);
-        let is_whole = story(&node, &mut shards).is_ok();
-        for end in [End::Killed, End::Bare, End::Torn(call)] {
+        let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(TestShard::new));
+        let node = TestNode::on(&disk);
+        disk.crash_at(call);
+        let is_whole = run_workload(&node, &mut shards).is_ok();
+        for end in [CrashKind::Killed, CrashKind::PowerLoss, CrashKind::Torn(call)] {
             println!("{end:?} at call {call}");
             let disk = disk.after(end);
-            let node = Node::on(&disk);
+            let node = TestNode::on(&disk);
             // The log reuses every file that it considers its own.
             node.churn(6).unwrap();
             for shard in &shards {
@@ -216,8 +216,8 @@ fn records_are_written_once_and_a_dead_neighbour_frees_its_space() {
         let sizes = paths.map(|path| StdDisk.open(&path, false).unwrap().allocated_bytes());
         sizes.map(Result::unwrap).sum::<u64>() >> 10
     };
-    let node = Node::start(Arc::new(StdDisk), dir.path(), 2 << 20);
-    let [mut one, mut two] = [1, 2].map(Shard::new);
+    let node = TestNode::start(Arc::new(StdDisk), dir.path(), 2 << 20);
+    let [mut one, mut two] = [1, 2].map(TestShard::new);
     for _ in 0..24 {
         // Append and truncate an entry, as if a new leader had replaced it.
         let lost = node.append(one.group, vec![1; 500].into()).unwrap();
@@ -242,8 +242,8 @@ fn records_are_written_once_and_a_dead_neighbour_frees_its_space() {
 #[test]
 fn blocks_are_copied_among_queues_and_while_the_log_is_short_of_space() {
     for is_short in [false, true] {
-        let (disk, mut shard) = (CrashDisk::default(), Shard::new(1));
-        let node = Node::on(&disk);
+        let (disk, mut shard) = (CrashDisk::default(), TestShard::new(1));
+        let node = TestNode::on(&disk);
         node.append(QUEUE, vec![7; if is_short { 1 } else { 12_000 }].into()).unwrap();
         shard.put(&node, 10).and(node.work()).unwrap();
         disk.set_room(is_short.then_some(0));
@@ -257,7 +257,7 @@ fn blocks_are_copied_among_queues_and_while_the_log_is_short_of_space() {
 
 #[test]
 fn an_open_block_that_expires_leaves_no_origins_to_the_next() {
-    let (node, mut shard) = (Node::on(&CrashDisk::default()), Shard::new(1));
+    let (node, mut shard) = (TestNode::on(&CrashDisk::default()), TestShard::new(1));
     shard.put(&node, 5).unwrap();
     shard.now_ms += 2 * RETENTION_MS;
     shard.put(&node, 10).and(node.work()).and(shard.checkpoint(&node)).unwrap();
@@ -266,15 +266,15 @@ fn an_open_block_that_expires_leaves_no_origins_to_the_next() {
 
 #[test]
 fn a_damaged_claim_frees_nothing_and_a_damaged_segment_is_noticed() {
-    let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(Shard::new));
-    story(&Node::on(&disk), &mut shards).unwrap();
+    let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(TestShard::new));
+    run_workload(&TestNode::on(&disk), &mut shards).unwrap();
     let spoil = |are_claims: bool| {
         for path in linked(&disk).iter().filter(|path| path.extension().is_some() == are_claims) {
             disk.replace(path, disk.read(path).iter().map(|byte| byte ^ 64).collect());
         }
     };
     spoil(true);
-    let node = Node::on(&disk);
+    let node = TestNode::on(&disk);
     node.churn(6).unwrap();
     shards.iter().for_each(|shard| shard.verify(&node));
     spoil(false);
@@ -284,17 +284,17 @@ fn a_damaged_claim_frees_nothing_and_a_damaged_segment_is_noticed() {
 #[test]
 fn absent_payload_files_or_claims_free_nothing() {
     for (directory, only_claims) in [("/data/letters/2", false), ("/data/segments", true)] {
-        let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(Shard::new));
-        story(&Node::on(&disk), &mut shards).unwrap();
+        let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(TestShard::new));
+        run_workload(&TestNode::on(&disk), &mut shards).unwrap();
         let mut absent = disk.list(Path::new(directory)).unwrap();
         absent.retain(|path| !only_claims || path.extension().is_some());
         assert!(!absent.is_empty());
         let away = |path: &Path| Path::new("/data").join(path.file_name().unwrap());
         absent.iter().for_each(|path| disk.rename(path, &away(path)).unwrap());
-        Node::on(&disk).churn(6).unwrap();
+        TestNode::on(&disk).churn(6).unwrap();
         if !only_claims {
             absent.iter().for_each(|path| disk.rename(&away(path), path).unwrap());
         }
-        shards[1].verify(&Node::on(&disk));
+        shards[1].verify(&TestNode::on(&disk));
     }
 }

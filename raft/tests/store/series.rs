@@ -8,9 +8,10 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use prost::Message as _;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::series::{
-    Point, Read, SeriesCommand, SeriesOp, Summary, TimeRange, Update, Write,
+    ReadSeries, SampleSummary, SeriesCommand, SeriesOp, SeriesPoint, SeriesUpdate, TimeRange,
+    WriteSeries,
 };
 use raft::env::real::StdDisk;
 use raft::machine::{FromFiles, Machine, MachineKind};
@@ -21,19 +22,19 @@ const GROUP: GroupId = GroupId(7);
 const HOURS: u64 = 480;
 
 /// Writes one sample at the start of an hour.
-fn batch(hour: u64) -> Batch {
-    let point = Point { time_s: hour * 3_600, unit: 0, summary: Summary::of(1.0, 1.0) };
-    let write = Write {
-        updates: vec![Update { point, ..Update::default() }],
+fn batch(hour: u64) -> CommandBatch {
+    let point = SeriesPoint { time_s: hour * 3_600, unit: 0, summary: SampleSummary::of(1.0, 1.0) };
+    let write = WriteSeries {
+        updates: vec![SeriesUpdate { point, ..SeriesUpdate::default() }],
         series_max: 1,
         bytes_max: u64::MAX,
-        ..Write::default()
+        ..WriteSeries::default()
     };
     let command = SeriesCommand { invocation: Bytes::new(), op: Some(SeriesOp::Write(write)) };
-    Batch {
+    CommandBatch {
         now_ms: hour * 3_600_000,
         commands: vec![command.encode_to_vec().into()],
-        ..Batch::default()
+        ..CommandBatch::default()
     }
 }
 
@@ -49,7 +50,7 @@ fn a_lasting_block_does_not_keep_a_file_of_expired_ones() {
         if hour % 4 == 0 {
             let mut delta = machine.take_delta();
             delta.clear = hour == 4;
-            machine.release(store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
+            machine.evict_payloads(store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
         }
         if hour % 100 == 0 {
             machine = store.load_machine(GROUP, MachineKind::Series).unwrap().unwrap().1;
@@ -61,6 +62,7 @@ fn a_lasting_block_does_not_keep_a_file_of_expired_ones() {
 
     let ranges =
         vec![TimeRange { end_s: (HOURS + 1) * 3_600, period_s: 300, ..TimeRange::default() }];
-    let found = machine.as_series().unwrap().query(&SeriesOp::Read(Read { ranges }), machine.now());
+    let found =
+        machine.as_series().unwrap().query(&SeriesOp::Read(ReadSeries { ranges }), machine.now());
     assert_eq!(found.unwrap().read().unwrap().ranges[0].points.len() as u64, HOURS);
 }

@@ -16,8 +16,8 @@ use bytes::Bytes;
 use raft::env::Env;
 use raft::machine::{Delta, Machine, MachineKind};
 use raft::store::{
-    BlobOptions, BlobStore, Checkpoint, Checkpointer, DamagedCheckpoint, MemoryStore, Store,
-    StoreError,
+    BlobOptions, BlobStore, Checkpoint, CheckpointError, CheckpointStore, Checkpointer,
+    DamagedCheckpoint, MemoryStore,
 };
 use raft::types::GroupId;
 
@@ -28,22 +28,22 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 const SLOW: GroupId = GroupId(1);
 
 /// An in-memory store whose writes of `SLOW` block until the test releases them.
-struct Blocking {
+struct BlockingStore {
     memory: MemoryStore,
     calls: Mutex<Vec<(&'static str, GroupId)>>,
     begun: Sender<()>,
-    go_on: Mutex<Receiver<()>>,
+    released: Mutex<Receiver<()>>,
 }
 
-impl Blocking {
+impl BlockingStore {
     /// Returns the store, a channel that signals a blocked write, and a channel that releases it.
-    fn new() -> (Arc<Blocking>, Receiver<()>, Sender<()>) {
-        let ((begun, has_begun), (release, go_on)) = (channel(), channel());
-        let store = Blocking {
+    fn new() -> (Arc<BlockingStore>, Receiver<()>, Sender<()>) {
+        let ((begun, has_begun), (release, released)) = (channel(), channel());
+        let store = BlockingStore {
             memory: MemoryStore::default(),
             calls: Mutex::default(),
             begun,
-            go_on: Mutex::new(go_on),
+            released: Mutex::new(released),
         };
         (Arc::new(store), has_begun, release)
     }
@@ -53,61 +53,61 @@ impl Blocking {
     }
 }
 
-impl Store for Blocking {
-    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError> {
+impl CheckpointStore for BlockingStore {
+    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, CheckpointError> {
         self.called("load", group);
         self.memory.load(group)
     }
 
-    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), CheckpointError> {
         self.called("write", group);
         if group == SLOW {
             self.begun.send(()).unwrap();
-            self.go_on.lock().unwrap().recv().unwrap();
+            self.released.lock().unwrap().recv().unwrap();
         }
         self.memory.write(group, header, delta)
     }
 
-    fn make_durable(&self) -> BTreeMap<GroupId, StoreError> {
+    fn make_durable(&self) -> BTreeMap<GroupId, CheckpointError> {
         self.called("make durable", GroupId(0));
         BTreeMap::new()
     }
 
-    fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
+    fn stage(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError> {
         self.memory.stage(group, part)
     }
 
-    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
+    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, CheckpointError> {
         self.memory.staged(group)
     }
 
-    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), StoreError> {
+    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), CheckpointError> {
         self.memory.commit(group, header)
     }
 
-    fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
+    fn unstage(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.memory.unstage(group)
     }
 
-    fn forget(&self, group: GroupId) -> Result<(), StoreError> {
+    fn forget(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.called("forget", group);
         self.memory.forget(group)
     }
 
-    fn groups(&self) -> Result<Vec<GroupId>, StoreError> {
+    fn groups(&self) -> Result<Vec<GroupId>, CheckpointError> {
         self.memory.groups()
     }
 
-    fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
-        self.memory.put_aside(group, reason)
+    fn set_aside(&self, group: GroupId, reason: &str) -> Result<(), CheckpointError> {
+        self.memory.set_aside(group, reason)
     }
 
-    fn proven(&self, group: GroupId) -> Result<(), StoreError> {
-        self.memory.proven(group)
+    fn confirm_loaded(&self, group: GroupId) -> Result<(), CheckpointError> {
+        self.memory.confirm_loaded(group)
     }
 
-    fn aside(&self) -> Vec<DamagedCheckpoint> {
-        self.memory.aside()
+    fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint> {
+        self.memory.damaged_checkpoints()
     }
 }
 
@@ -117,18 +117,18 @@ fn whole() -> Delta {
 
 /// Runs a request on its own thread, so that a blocking call cannot hang the test. Returns once the
 /// request is queued, which is after its first poll.
-fn ask(
+fn spawn_request(
     checkpoints: &Checkpointer,
-    asked: impl AsyncFnOnce(Checkpointer) + Send + 'static,
+    request: impl AsyncFnOnce(Checkpointer) + Send + 'static,
 ) -> thread::JoinHandle<()> {
     let (checkpoints, (queued, is_queued)) = (checkpoints.clone(), channel());
     let asking = thread::spawn(move || {
         let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
         runtime.block_on(async {
-            let mut asked = pin!(asked(checkpoints));
-            assert!(futures::poll!(&mut asked).is_pending(), "the worker is busy");
+            let mut request = pin!(request(checkpoints));
+            assert!(futures::poll!(&mut request).is_pending(), "the worker is busy");
             queued.send(()).unwrap();
-            asked.await;
+            request.await;
         });
     });
     let waited = is_queued.recv_timeout(TIMEOUT);
@@ -137,20 +137,20 @@ fn ask(
 }
 
 #[test]
-fn who_asks_for_a_checkpoint_never_stands_behind_one_that_is_being_written() {
+fn a_slow_write_blocks_no_other_caller() {
     let env = Env::real().unwrap();
     let dir = tempfile::tempdir().unwrap();
-    let (rows, has_begun, release) = Blocking::new();
+    let (rows, has_begun, release) = BlockingStore::new();
     let options = BlobOptions::default();
     let store = BlobStore::open(rows.clone(), env.disk.clone(), dir.path(), options).unwrap();
     let checkpoints = Checkpointer::start(&env, store);
 
-    let slow = ask(&checkpoints, async |checkpoints| {
+    let slow = spawn_request(&checkpoints, async |checkpoints| {
         checkpoints.write(SLOW, Bytes::new(), whole()).await.unwrap();
     });
     has_begun.recv_timeout(TIMEOUT).unwrap();
     let write = |group| {
-        ask(&checkpoints, async move |checkpoints| {
+        spawn_request(&checkpoints, async move |checkpoints| {
             let written = checkpoints.write(GroupId(group), Bytes::new(), whole());
             written.await.unwrap();
         })
@@ -159,10 +159,10 @@ fn who_asks_for_a_checkpoint_never_stands_behind_one_that_is_being_written() {
         write(2),
         write(5),
         write(5),
-        ask(&checkpoints, async |checkpoints| {
+        spawn_request(&checkpoints, async |checkpoints| {
             checkpoints.forget(GroupId(3)).await.unwrap();
         }),
-        ask(&checkpoints, async |checkpoints| {
+        spawn_request(&checkpoints, async |checkpoints| {
             let loaded = checkpoints.load(GroupId(4), MachineKind::Queue).await;
             assert!(loaded.unwrap().is_none());
         }),

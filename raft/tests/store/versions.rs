@@ -7,8 +7,8 @@
 use std::path::PathBuf;
 
 use prost::Message as _;
-use raft::command::Batch;
-use raft::command::queue::{QueueCommand, QueueOp, Send, SendEntry};
+use raft::command::CommandBatch;
+use raft::command::queue::{QueueCommand, QueueOp, SendEntry, SendMessages};
 use raft::env::Disk;
 use raft::env::real::StdDisk;
 
@@ -58,10 +58,10 @@ fn queue() -> Machine {
         body: format!("message {number}").into(),
         ..SendEntry::default()
     };
-    let send = Send { entries: (0..10).map(entry).collect() };
+    let send = SendMessages { entries: (0..10).map(entry).collect() };
     let command =
         QueueCommand { invocation: Bytes::from_static(&[5; 16]), op: Some(QueueOp::Send(send)) };
-    machine.apply(&Batch {
+    machine.apply(&CommandBatch {
         now_ms: 1_000,
         seed: 1,
         commands: vec![command.encode_to_vec().into()],
@@ -69,13 +69,13 @@ fn queue() -> Machine {
     machine
 }
 
-fn edit(rows: &mut [Row], table: u8, more: &[u8]) {
+fn edit(rows: &mut [StateRow], table: u8, more: &[u8]) {
     let row = rows.iter_mut().find(|row| row.key[0] == table).unwrap();
     let value = [&row.value.encode()[..], more].concat();
     row.value = RowValue::Encoded(value.into());
 }
 
-type Edit = fn(&mut Vec<Row>);
+type Edit = fn(&mut Vec<StateRow>);
 
 /// Changes that a later version might make, each with the expected error text. An appended protobuf
 /// field overrides the earlier one.
@@ -93,17 +93,17 @@ const NEWER: [(MachineKind, Edit, &str); 6] = [
     (MachineKind::Catalog, |rows| rows.push(unknown_answer()), "a cached reply"),
 ];
 
-fn row(table: u8) -> Row {
-    Row::from((Bytes::from(vec![table, 1]), Bytes::from("later")))
+fn row(table: u8) -> StateRow {
+    StateRow::from((Bytes::from(vec![table, 1]), Bytes::from("later")))
 }
 
 /// Returns a row with a 16-byte invocation id, and a cached reply of an unknown type.
-fn unknown_answer() -> Row {
+fn unknown_answer() -> StateRow {
     let key = [&[0x02][..], &0u64.to_be_bytes()].concat();
     // Field 100 of the reply.
     let answer = [0, 0, 7, 0x08, 1, 0x12, 3, 0xa0, 6, 1];
     let value = [&[5; 16][..], &answer].concat();
-    Row::from((Bytes::from(key), Bytes::from(value)))
+    StateRow::from((Bytes::from(key), Bytes::from(value)))
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn a_state_of_a_newer_version_is_rejected_and_nothing_is_touched() {
         for _ in 0..2 {
             let rejected = node.start().load_machine(GROUP, kind).err().unwrap();
             let text = rejected.to_string();
-            assert!(matches!(rejected, StoreError::TooNew(_)), "{text}");
+            assert!(matches!(rejected, CheckpointError::TooNew(_)), "{text}");
             assert!(text.contains(said) && text.contains("g7"), "{text}");
         }
         assert!(node.files() == before, "{said}");
@@ -130,7 +130,7 @@ fn a_state_of_a_newer_version_is_rejected_and_nothing_is_touched() {
 }
 
 #[test]
-fn a_state_of_a_format_that_is_not_read_any_more_is_rejected_and_nothing_is_touched() {
+fn a_snapshot_of_a_newer_version_is_rejected_and_nothing_is_touched() {
     let node = Node::new();
     let store = node.start();
     store.write(GROUP, Bytes::from("mine"), Delta::whole(queue().rows())).unwrap();
@@ -140,7 +140,7 @@ fn a_state_of_a_format_that_is_not_read_any_more_is_rejected_and_nothing_is_touc
     edit(&mut rows, 0x01, &[0x08, 2]);
     store.stage(GROUP, Delta::whole(rows)).unwrap();
     let rejected = store.commit(GROUP, Bytes::from("theirs"), MachineKind::Queue).err().unwrap();
-    assert!(matches!(rejected, StoreError::TooNew(_)), "{rejected}");
+    assert!(matches!(rejected, CheckpointError::TooNew(_)), "{rejected}");
     store.unstage(GROUP).unwrap();
     assert!(node.files() == before);
     let (header, _) = node.start().load_machine(GROUP, MachineKind::Queue).unwrap().unwrap();
@@ -176,13 +176,13 @@ fn a_damaged_state_is_kept_with_its_payloads_until_another_one_is_durable() {
             contents
         };
         assert!(contents(node.files()) == contents(before), "all is there, under other names");
-        assert_eq!(store.aside().len(), 1);
-        assert!(!store.aside()[0].reason.is_empty());
+        assert_eq!(store.damaged_checkpoints().len(), 1);
+        assert!(!store.damaged_checkpoints()[0].reason.is_empty());
         // A peer's snapshot arrives.
         store.stage(GROUP, Delta::whole(queue().rows())).unwrap();
-        assert_eq!(store.aside().len(), 1, "it is not durable yet");
+        assert_eq!(store.damaged_checkpoints().len(), 1, "it is not durable yet");
         store.commit(GROUP, Bytes::from("theirs"), MachineKind::Queue).unwrap();
-        assert_eq!(store.aside(), []);
+        assert_eq!(store.damaged_checkpoints(), []);
         assert!(
             node.files().iter().all(|(path, _)| path.extension().is_none_or(|e| e != "damaged"))
         );

@@ -5,15 +5,17 @@
 //! the receiver's payloads.
 
 use prost::Message as _;
-use raft::command::Batch;
-use raft::command::shard::Configure;
-use raft::command::video::{Close, Fragment, ReadPart, VideoCommand, VideoOp, VideoReply};
+use raft::command::CommandBatch;
+use raft::command::shard::ConfigureShard;
+use raft::command::video::{
+    CloseFragment, FragmentRow, ReadPart, VideoCommand, VideoOp, VideoReply,
+};
 use raft::env::Disk;
 use raft::env::encryption::Cipher;
 use raft::env::real::StdDisk;
-use raft::machine::{FromFiles, Position};
+use raft::machine::{FromFiles, SlicePosition};
 
-use super::disk::{CrashDisk, End};
+use super::disk::{CrashDisk, CrashKind};
 use super::*;
 
 const GROUP: GroupId = GroupId(7);
@@ -35,20 +37,20 @@ impl Camera {
             now_ms: 1_800_000_000_000,
             reserved: 0,
         };
-        camera.apply(VideoOp::Configure(Configure {
+        camera.apply(VideoOp::Configure(ConfigureShard {
             version: 1,
             retention_ms: fragments * FRAGMENT_MS,
-            ..Configure::default()
+            ..ConfigureShard::default()
         }));
         camera.apply(VideoOp::Begin(()));
         camera
     }
 
     fn apply(&mut self, op: VideoOp) -> VideoReply {
-        let batch = Batch {
+        let batch = CommandBatch {
             now_ms: self.now_ms,
             commands: vec![VideoCommand { op: Some(op) }.encode_to_vec().into()],
-            ..Batch::default()
+            ..CommandBatch::default()
         };
         let reply: VideoReply = self.machine.apply(&batch).remove(0).into_message().unwrap();
         self.reserved = reply.reserved;
@@ -58,26 +60,26 @@ impl Camera {
     fn record(&mut self, fragments: u64, bytes: usize) {
         for _ in 0..fragments {
             self.now_ms += FRAGMENT_MS;
-            let close = Close {
-                fragment: Fragment {
+            let close = CloseFragment {
+                fragment: FragmentRow {
                     reserved: self.reserved,
                     server_ms: self.now_ms,
-                    ..Fragment::default()
+                    ..FragmentRow::default()
                 },
                 data: vec![self.reserved as u8; bytes].into(),
                 digest: self.reserved.to_le_bytes().to_vec(),
-                ..Close::default()
+                ..CloseFragment::default()
             };
             assert!(self.apply(VideoOp::Close(Box::new(close))).number.is_some());
         }
     }
 
-    fn checkpoint(&mut self, store: &BlobStore, is_whole: bool) -> Result<(), StoreError> {
+    fn checkpoint(&mut self, store: &BlobStore, is_whole: bool) -> Result<(), CheckpointError> {
         let mut delta = self.machine.take_delta();
         if is_whole {
             delta = Delta::whole(self.machine.rows());
         }
-        self.machine.release(store.write(GROUP, Bytes::new(), delta)?, 0);
+        self.machine.evict_payloads(store.write(GROUP, Bytes::new(), delta)?, 0);
         Ok(())
     }
 }
@@ -98,8 +100,9 @@ fn load(store: &BlobStore) -> Machine {
     store.load_machine(GROUP, MachineKind::Video).unwrap().unwrap().1
 }
 
-fn slices(machine: &Machine) -> Vec<Position> {
-    std::iter::successors(Some(Position::default()), |at| machine.slice(*at, 1_000).1).collect()
+fn slices(machine: &Machine) -> Vec<SlicePosition> {
+    std::iter::successors(Some(SlicePosition::default()), |at| machine.slice(*at, 1_000).1)
+        .collect()
 }
 
 #[test]
@@ -131,7 +134,7 @@ fn a_crash_while_a_run_grows_leaves_the_old_or_the_new_checkpoint() {
             let store = store_on(&disk);
             let (mut camera, mut twin) = (Camera::keeping(6), Camera::keeping(6));
             camera.checkpoint(&store, true).unwrap();
-            disk.end_at(operation);
+            disk.crash_at(operation);
             let allowed = loop {
                 let old = twin.machine.digest();
                 camera.record(2, 500);
@@ -140,7 +143,7 @@ fn a_crash_while_a_run_grows_leaves_the_old_or_the_new_checkpoint() {
                     break [old, twin.machine.digest()];
                 }
             };
-            for end in [End::Killed, End::Bare, End::Torn(operation)] {
+            for end in [CrashKind::Killed, CrashKind::PowerLoss, CrashKind::Torn(operation)] {
                 let found = load(&store_on(&disk.after(end))).digest();
                 assert!(allowed.contains(&found), "{end:?} in operation {operation}");
             }
@@ -159,9 +162,9 @@ fn a_run_that_could_not_grow_on_a_full_disk_stays_readable() {
         let (digest, delta) = (camera.machine.digest(), camera.machine.take_delta());
         disk.set_room(Some(room));
         let failed = store.write(GROUP, Bytes::new(), delta.clone());
-        assert!(matches!(failed, Err(StoreError::Full(_))));
+        assert!(matches!(failed, Err(CheckpointError::Full(_))));
         disk.set_room(None);
-        camera.machine.release(store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
+        camera.machine.evict_payloads(store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
         assert_eq!([camera.machine.digest(), load(&store).digest()], [digest; 2]);
     }
 }
@@ -252,12 +255,16 @@ fn a_day_of_retention_takes_little_memory() {
 
 /// Stages the first `count` rows of `state` as a snapshot that omits the payloads already staged.
 /// Returns how many it omitted.
-fn send_lacking(store: &BlobStore, state: &Machine, count: usize) -> Result<usize, StoreError> {
+fn send_lacking(
+    store: &BlobStore,
+    state: &Machine,
+    count: usize,
+) -> Result<usize, CheckpointError> {
     let held = store.staged_payloads(GROUP);
     store.restage(GROUP)?;
     let rows = state.rows().into_iter().take(count);
     let (kept, sent): (Vec<_>, Vec<_>) = rows.partition(|row| held.has(&row.key));
-    store.keep(GROUP, kept.iter().map(|row| (row.key.clone(), Bytes::new())).collect())?;
+    store.stage_omitted(GROUP, kept.iter().map(|row| (row.key.clone(), Bytes::new())).collect())?;
     let puts = sent.into_iter().map(|row| (row.key, row.value.encode()).into());
     store.stage(GROUP, Delta { puts: puts.collect(), ..Delta::default() })?;
     Ok(kept.len())
@@ -273,7 +280,7 @@ fn a_crash_in_a_snapshot_that_keeps_payloads_leaves_the_old_or_the_new_state() {
             leader.record(29, 500);
             let (store, old) = (store_on(&disk), behind.machine.digest());
             behind.checkpoint(&store, true).unwrap();
-            disk.end_at(operation);
+            disk.crash_at(operation);
             let mut catch_up = || {
                 store.borrow_payloads(GROUP)?;
                 let first = send_lacking(&store, &leader.machine, 35)?;
@@ -283,7 +290,7 @@ fn a_crash_in_a_snapshot_that_keeps_payloads_leaves_the_old_or_the_new_state() {
                 store.commit(GROUP, Bytes::new(), MachineKind::Video)
             };
             let is_done = catch_up().is_ok();
-            for end in [End::Killed, End::Bare, End::Torn(operation)] {
+            for end in [CrashKind::Killed, CrashKind::PowerLoss, CrashKind::Torn(operation)] {
                 let found = load(&store_on(&disk.after(end))).digest();
                 let is_right = found == leader.machine.digest() || (!is_done && found == old);
                 assert!(is_right, "{end:?} in operation {operation}");
@@ -308,12 +315,12 @@ fn a_snapshot_and_a_checkpoint_do_not_remove_each_other_s_files() {
     store.borrow_payloads(GROUP).unwrap();
     send_lacking(&store, &leader.machine, usize::MAX).unwrap();
     let unknown = raft::machine::row::numbered_key(raft::machine::tables::MESSAGES, 999);
-    let kept = store.keep(GROUP, vec![(unknown, Bytes::new())]);
-    assert!(matches!(kept, Err(StoreError::Unreadable(_))));
+    let kept = store.stage_omitted(GROUP, vec![(unknown, Bytes::new())]);
+    assert!(matches!(kept, Err(CheckpointError::Unreadable(_))));
     store.borrow_payloads(GROUP).unwrap();
     disk.set_room(Some(0));
     let sent = send_lacking(&store, &leader.machine, usize::MAX);
-    assert!(matches!(sent, Err(StoreError::Full(_))));
+    assert!(matches!(sent, Err(CheckpointError::Full(_))));
     disk.set_room(None);
     assert_eq!(load(&store).digest(), old);
 

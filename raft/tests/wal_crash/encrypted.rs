@@ -12,18 +12,18 @@ use crate::common::cipher::new_cipher;
 #[test]
 fn an_encrypted_log_survives_crashes_and_failed_syncs() {
     let (seed, disk) = (5, |plan| CrashDisk::planned(plan).with_cipher(new_cipher()));
-    let whole = disk(Plan::Never);
-    play(&whole, seed).expect("nothing fails");
+    let whole = disk(FaultPlan::Never);
+    run_workload(&whole, seed).expect("nothing fails");
     for call in (1..=whole.calls()).step_by(whole.calls().div_ceil(40) as usize) {
-        for plan in [Plan::EndAt(call), Plan::FailedSync(call)] {
-            let (crashed, mut dice, what) = (disk(plan), Random(call), format!("{plan:?}"));
-            let script = play(&crashed, seed);
+        for plan in [FaultPlan::EndAt(call), FaultPlan::FailedSync(call)] {
+            let (crashed, mut random, what) = (disk(plan), SplitMix64(call), format!("{plan:?}"));
+            let script = run_workload(&crashed, seed);
             match plan {
-                Plan::EndAt(_) => crashed.power_loss(&mut dice),
+                FaultPlan::EndAt(_) => crashed.power_loss(&mut random),
                 _ => crashed.restart(),
             }
             let found = check(&crashed, script.as_ref(), &what);
-            check_lasts(&crashed, &found, &mut dice, &what);
+            check_stays_durable(&crashed, &found, &mut random, &what);
         }
     }
 }
@@ -31,15 +31,15 @@ fn an_encrypted_log_survives_crashes_and_failed_syncs() {
 /// Appends entries to a new encrypted log, which is not sealed afterwards.
 fn written(bodies: &[Bytes]) -> CrashDisk {
     let disk = CrashDisk::default().with_cipher(new_cipher());
-    let process = Process::start(&disk).unwrap();
+    let process = WalProcess::start(&disk).unwrap();
     let log = process.wal.group(GroupId(1));
     log.append(LogIndex(1), bodies.to_vec(), Box::new(Result::unwrap)).unwrap();
-    process.hand.work();
+    process.workers.work();
     disk
 }
 
 fn read(disk: &CrashDisk) -> Result<Vec<Bytes>, WalError> {
-    let process = Process::start(disk)?;
+    let process = WalProcess::start(disk)?;
     Ok(process.wal.group(GroupId(1)).read(0..u64::MAX, usize::MAX)?.bodies)
 }
 

@@ -11,34 +11,34 @@ use bytes::Bytes;
 use raft::types::{GroupId, LogIndex};
 use raft::wal::{LogSpace, WalOptions};
 
-use super::disk::{CrashDisk, Plan};
-use super::process::Process;
-use crate::common::random::Random;
+use super::disk::{CrashDisk, FaultPlan};
+use super::process::WalProcess;
+use crate::common::random::SplitMix64;
 
 const SEGMENT: usize = WalOptions::SEGMENT_BYTES_MIN as usize;
 const FILLED: GroupId = GroupId(1);
 
 /// A log on a disk with space for a given number of segments, and its last durable index.
-struct Filling {
+struct FillingLog {
     disk: CrashDisk,
-    process: Process,
+    process: WalProcess,
     next: u64,
     durable: Arc<AtomicU64>,
 }
 
-impl Filling {
-    fn start(segments: usize) -> Filling {
-        let disk = CrashDisk::planned(Plan::Never);
+impl FillingLog {
+    fn start(segments: usize) -> FillingLog {
+        let disk = CrashDisk::planned(FaultPlan::Never);
         // The identity and the manifest have a little more than two blocks.
         disk.limit(Some(segments * SEGMENT + 3 * 4096));
-        let process = Process::start(&disk).unwrap();
-        Filling { disk, process, next: 1, durable: Arc::default() }
+        let process = WalProcess::start(&disk).unwrap();
+        FillingLog { disk, process, next: 1, durable: Arc::default() }
     }
 
     fn work(&self) {
-        self.process.hand.work();
+        self.process.workers.work();
         self.process.wal.tick().unwrap();
-        self.process.hand.work();
+        self.process.workers.work();
     }
 
     fn append(&mut self) {
@@ -94,8 +94,8 @@ impl Filling {
     /// Asserts that all acknowledged entries and the given votes survive a power loss.
     fn check_crash(&self, seed: u64, votes: &[(GroupId, &str)]) {
         let crashed = self.disk.fork();
-        crashed.power_loss(&mut Random(seed));
-        let process = Process::start(&crashed).unwrap();
+        crashed.power_loss(&mut SplitMix64(seed));
+        let process = WalProcess::start(&crashed).unwrap();
         let log = process.wal.group(FILLED);
         let purged = log.purged().map_or(0, |(last, _)| last.0);
         let last = log.last_index().map_or(purged, |last| last.0);
@@ -108,7 +108,7 @@ impl Filling {
 
 #[test]
 fn entries_are_still_written_when_only_the_share_of_the_catalog_is_left() {
-    let mut filling = Filling::start(10);
+    let mut filling = FillingLog::start(10);
     let mut written_beyond = 0;
     while filling.process.wal.space() != LogSpace::Full {
         assert!(filling.next < 1_000, "the disk never fills");
@@ -122,7 +122,7 @@ fn entries_are_still_written_when_only_the_share_of_the_catalog_is_left() {
 
 #[test]
 fn a_full_disk_ends_nothing_and_can_be_emptied() {
-    let mut filling = Filling::start(10);
+    let mut filling = FillingLog::start(10);
     let in_reserve = filling.fill();
     // Two segments of five entries each, less what was left of the one before.
     assert!(in_reserve >= 5, "{in_reserve} entries went into the reserve");
@@ -131,7 +131,7 @@ fn a_full_disk_ends_nothing_and_can_be_emptied() {
     filling.append();
     filling.append();
     assert_eq!(filling.durable(), durable, "entries wait");
-    assert_eq!(filling.process.wal.pressure(), [FILLED], "whatever the budget is");
+    assert_eq!(filling.process.wal.groups_to_purge(), [FILLED], "whatever the budget is");
 
     // Votes overtake the waiting entries, both in their own group and in others.
     let votes = [(FILLED, "of the group that waits"), (GroupId(2), "of another")];
@@ -164,7 +164,7 @@ fn a_full_disk_ends_nothing_and_can_be_emptied() {
 
 #[test]
 fn the_log_goes_on_by_itself_once_the_disk_has_space() {
-    let mut filling = Filling::start(8);
+    let mut filling = FillingLog::start(8);
     filling.fill();
     let waiting = filling.next - 1;
     assert!(filling.durable() < waiting);
@@ -184,14 +184,14 @@ fn the_log_goes_on_by_itself_once_the_disk_has_space() {
 
 #[test]
 fn a_log_opens_on_a_full_disk() {
-    let mut filling = Filling::start(8);
+    let mut filling = FillingLog::start(8);
     filling.fill();
     let limit = filling.disk.used();
     filling.check_crash(1, &[]);
     let crashed = filling.disk.fork();
-    crashed.power_loss(&mut Random(2));
+    crashed.power_loss(&mut SplitMix64(2));
     crashed.limit(Some(limit));
-    let process = Process::start(&crashed).unwrap();
+    let process = WalProcess::start(&crashed).unwrap();
     let log = process.wal.group(FILLED);
     let last = log.last_index().unwrap();
     log.purge(last, Bytes::new()).unwrap();
@@ -199,7 +199,7 @@ fn a_log_opens_on_a_full_disk() {
         .unwrap();
     for _ in 0..3 {
         process.wal.tick().unwrap();
-        process.hand.work();
+        process.workers.work();
     }
     assert_ne!(process.wal.space(), LogSpace::Full);
     assert!(process.wal.failed().is_none());
@@ -209,7 +209,7 @@ fn a_log_opens_on_a_full_disk() {
 fn an_entry_that_exceeds_a_segment_waits_for_a_purge_on_a_full_disk() {
     // Vary how full the active segment is, and whether the next one is prepared.
     for entries in 20..30 {
-        let mut filling = Filling::start(12);
+        let mut filling = FillingLog::start(12);
         (0..entries).for_each(|_| filling.append());
         filling.append_bytes(8 * SEGMENT);
         assert_eq!(filling.process.wal.space(), LogSpace::Full);

@@ -25,23 +25,23 @@ mod process;
 mod raft_start;
 mod script;
 
-use disk::{CrashDisk, Plan};
-use process::Process;
-use script::{GROUPS, Script, State, id_of, state};
+use disk::{CrashDisk, FaultPlan};
+use process::WalProcess;
+use script::{CrashWorkload, GROUPS, LogContents, id_of, state};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 
 const ROUNDS: usize = 25;
 /// The syncs of a round during which operations arrive. Each operation causes further syncs, so a
 /// round would hardly end without this bound.
 const BUSY_SYNCS: usize = 5;
 /// openraft is started after one in this many crashes.
-const STARTS: u64 = 4;
+const CRASHES_PER_RAFT_START: u64 = 4;
 
 /// Runs the workload of `seed` until it ends or the disk fails. `None` if the log did not open.
-fn play(disk: &CrashDisk, seed: u64) -> Option<Arc<Mutex<Script>>> {
-    let process = Process::start(disk).ok()?;
-    let script = Arc::new(Mutex::new(Script::new(&process.wal, seed)));
+fn run_workload(disk: &CrashDisk, seed: u64) -> Option<Arc<Mutex<CrashWorkload>>> {
+    let process = WalProcess::start(disk).ok()?;
+    let script = Arc::new(Mutex::new(CrashWorkload::new(&process.wal, seed)));
     let (others, syncs) = (script.clone(), Arc::new(AtomicUsize::new(0)));
     let counted = syncs.clone();
     // Other threads go on while the writer waits for the disk.
@@ -53,7 +53,7 @@ fn play(disk: &CrashDisk, seed: u64) -> Option<Arc<Mutex<Script>>> {
     for _ in 0..ROUNDS {
         syncs.store(0, Ordering::Relaxed);
         script.lock().some_operations(3);
-        process.hand.work();
+        process.workers.work();
     }
     disk.restart();
     Some(script)
@@ -62,13 +62,13 @@ fn play(disk: &CrashDisk, seed: u64) -> Option<Arc<Mutex<Script>>> {
 /// How many calls of the disk the workload makes.
 fn calls(seed: u64) -> u64 {
     let disk = CrashDisk::default();
-    play(&disk, seed).expect("nothing fails");
+    run_workload(&disk, seed).expect("nothing fails");
     disk.calls()
 }
 
 /// Reopens the log and checks it. `script` is `None` if there is no workload to compare with.
-fn check(disk: &CrashDisk, script: Option<&Arc<Mutex<Script>>>, what: &str) -> State {
-    let process = Process::start(disk).unwrap_or_else(|error| panic!("{what}: {error}"));
+fn check(disk: &CrashDisk, script: Option<&Arc<Mutex<CrashWorkload>>>, what: &str) -> LogContents {
+    let process = WalProcess::start(disk).unwrap_or_else(|error| panic!("{what}: {error}"));
     let found = state(&process.wal);
     if let Some(script) = script {
         let script = script.lock();
@@ -79,11 +79,11 @@ fn check(disk: &CrashDisk, script: Option<&Arc<Mutex<Script>>>, what: &str) -> S
 }
 
 /// Asserts that the commit hint names a committed entry, which the log has or has purged.
-fn check_hint(wal: &Wal, script: &Script, group: u64, what: &str) {
+fn check_hint(wal: &Wal, script: &CrashWorkload, group: u64, what: &str) {
     let log = wal.group(GroupId(group));
     let Some(hint) = log.committed() else { return };
     let hint = decode_log_id(hint).unwrap();
-    assert!(script.truth.contains(&(group, hint)), "{what}: {hint}");
+    assert!(script.ever_committed.contains(&(group, hint)), "{what}: {hint}");
     if log.purged().is_none_or(|(purged, _)| hint.index > purged.0) {
         let run = log.read(hint.index..hint.index + 1, usize::MAX).unwrap();
         let named = run.bodies.first().map(id_of);
@@ -92,14 +92,14 @@ fn check_hint(wal: &Wal, script: &Script, group: u64, what: &str) {
 }
 
 /// Asserts that openraft starts in each group, and applies only committed entries.
-async fn check_start(disk: &CrashDisk, script: &Arc<Mutex<Script>>, what: &str) {
-    let process = Process::start(disk).unwrap();
+async fn check_start(disk: &CrashDisk, script: &Arc<Mutex<CrashWorkload>>, what: &str) {
+    let process = WalProcess::start(disk).unwrap();
     for group in 0..GROUPS {
         let log = process.wal.group(GroupId(group));
         let applied = raft_start::start(log).await;
         let applied = applied.unwrap_or_else(|error| panic!("{what}: group {group}: {error}"));
         if let Some(applied) = applied {
-            let is_true = script.lock().truth.contains(&(group, applied));
+            let is_true = script.lock().ever_committed.contains(&(group, applied));
             assert!(is_true, "{what}: group {group} applied {applied}");
         }
     }
@@ -107,16 +107,16 @@ async fn check_start(disk: &CrashDisk, script: &Arc<Mutex<Script>>, what: &str) 
 
 /// Asserts that the recovered state survives further power losses, because the node now relies on
 /// it. Also asserts that the log accepts new entries.
-fn check_lasts(disk: &CrashDisk, found: &State, dice: &mut Random, what: &str) {
-    disk.power_loss(dice);
+fn check_stays_durable(disk: &CrashDisk, found: &LogContents, random: &mut SplitMix64, what: &str) {
+    disk.power_loss(random);
     assert_eq!(&check(disk, None, what), found, "{what}: changed after a power loss");
-    let process = Process::start(disk).unwrap();
+    let process = WalProcess::start(disk).unwrap();
     let log = process.wal.group(GroupId(GROUPS));
     let body = Bytes::from_static(b"new");
     log.append(LogIndex(1), vec![body.clone()], Box::new(|_| {})).unwrap();
-    process.hand.work();
-    disk.power_loss(dice);
-    let process = Process::start(disk).unwrap();
+    process.workers.work();
+    disk.power_loss(random);
+    let process = WalProcess::start(disk).unwrap();
     let log = process.wal.group(GroupId(GROUPS));
     assert_eq!(log.read(0..9, 9).unwrap().bodies, [body], "{what}");
     assert_eq!(&state(&process.wal), found, "{what}");
@@ -127,14 +127,14 @@ async fn a_kill_within_any_call_of_the_disk_loses_nothing() {
     for seed in [1, 2] {
         for call in 1..=calls(seed) {
             let what = format!("seed {seed}, killed at call {call}");
-            let disk = CrashDisk::planned(Plan::EndAt(call));
-            let script = play(&disk, seed);
+            let disk = CrashDisk::planned(FaultPlan::EndAt(call));
+            let script = run_workload(&disk, seed);
             disk.restart();
             let found = check(&disk, script.as_ref(), &what);
-            if let Some(script) = script.filter(|_| call % STARTS == 0) {
+            if let Some(script) = script.filter(|_| call % CRASHES_PER_RAFT_START == 0) {
                 check_start(&disk.fork(), &script, &what).await;
             }
-            check_lasts(&disk, &found, &mut Random(seed ^ call), &what);
+            check_stays_durable(&disk, &found, &mut SplitMix64(seed ^ call), &what);
         }
     }
 }
@@ -143,18 +143,20 @@ async fn a_kill_within_any_call_of_the_disk_loses_nothing() {
 async fn a_loss_of_power_within_any_call_of_the_disk_loses_nothing() {
     for seed in [5] {
         for call in 1..=calls(seed) {
-            let crashed = CrashDisk::planned(Plan::EndAt(call));
-            let script = play(&crashed, seed);
+            let crashed = CrashDisk::planned(FaultPlan::EndAt(call));
+            let script = run_workload(&crashed, seed);
             for fate in 0..3 {
                 let what = format!("seed {seed}, without power at call {call}, fate {fate}");
                 let disk = crashed.fork();
-                let mut dice = Random(seed << 32 | call << 8 | fate);
-                disk.power_loss(&mut dice);
+                let mut random = SplitMix64(seed << 32 | call << 8 | fate);
+                disk.power_loss(&mut random);
                 let found = check(&disk, script.as_ref(), &what);
-                if let Some(script) = script.as_ref().filter(|_| (call + fate) % STARTS == 0) {
+                if let Some(script) =
+                    script.as_ref().filter(|_| (call + fate) % CRASHES_PER_RAFT_START == 0)
+                {
                     check_start(&disk.fork(), script, &what).await;
                 }
-                check_lasts(&disk, &found, &mut dice, &what);
+                check_stays_durable(&disk, &found, &mut random, &what);
             }
         }
     }
@@ -164,15 +166,15 @@ async fn a_loss_of_power_within_any_call_of_the_disk_loses_nothing() {
 #[test]
 fn a_loss_of_power_among_padded_batches_loses_nothing() {
     let (seed, disk) = (8, |plan| CrashDisk::planned(plan).with_segments(1_100 << 10));
-    let whole = disk(Plan::Never);
-    play(&whole, seed).expect("nothing fails");
+    let whole = disk(FaultPlan::Never);
+    run_workload(&whole, seed).expect("nothing fails");
     for call in (1..=whole.calls()).step_by(3) {
         let what = format!("without power at call {call}");
-        let (crashed, mut dice) = (disk(Plan::EndAt(call)), Random(call));
-        let script = play(&crashed, seed);
-        crashed.power_loss(&mut dice);
+        let (crashed, mut random) = (disk(FaultPlan::EndAt(call)), SplitMix64(call));
+        let script = run_workload(&crashed, seed);
+        crashed.power_loss(&mut random);
         let found = check(&crashed, script.as_ref(), &what);
-        check_lasts(&crashed, &found, &mut dice, &what);
+        check_stays_durable(&crashed, &found, &mut random, &what);
     }
 }
 
@@ -181,14 +183,14 @@ async fn a_failed_sync_leaves_nothing_that_only_the_page_cache_has() {
     for seed in [6, 7] {
         for call in 1..=calls(seed) {
             let what = format!("seed {seed}, call {call} is a failed sync");
-            let disk = CrashDisk::planned(Plan::FailedSync(call));
-            let script = play(&disk, seed);
+            let disk = CrashDisk::planned(FaultPlan::FailedSync(call));
+            let script = run_workload(&disk, seed);
             disk.restart();
             let found = check(&disk, script.as_ref(), &what);
-            if let Some(script) = script.filter(|_| call % STARTS == 0) {
+            if let Some(script) = script.filter(|_| call % CRASHES_PER_RAFT_START == 0) {
                 check_start(&disk.fork(), &script, &what).await;
             }
-            check_lasts(&disk, &found, &mut Random(seed ^ call), &what);
+            check_stays_durable(&disk, &found, &mut SplitMix64(seed ^ call), &what);
         }
     }
 }

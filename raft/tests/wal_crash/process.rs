@@ -11,13 +11,13 @@ use crate::common::workers::ManualWorkers;
 use crate::wal_crash::support::small;
 
 /// A process with an open log.
-pub(crate) struct Process {
+pub(crate) struct WalProcess {
     pub(crate) wal: Wal,
-    pub(crate) hand: ManualWorkers,
+    pub(crate) workers: ManualWorkers,
 }
 
-impl Process {
-    pub(crate) fn start(disk: &CrashDisk) -> Result<Process, WalError> {
+impl WalProcess {
+    pub(crate) fn start(disk: &CrashDisk) -> Result<WalProcess, WalError> {
         let hand = ManualWorkers::default();
         let mut env = Env::real().unwrap();
         env.disk = Arc::new(disk.clone());
@@ -26,6 +26,6 @@ impl Process {
         let mut options = small();
         options.segment_bytes = disk.segment_bytes().unwrap_or(options.segment_bytes);
         let wal = Wal::open(&env, Path::new("/log"), options)?;
-        Ok(Process { wal, hand })
+        Ok(WalProcess { wal, workers: hand })
     }
 }

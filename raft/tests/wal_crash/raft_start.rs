@@ -20,7 +20,7 @@ use raft::group::types::TypeConfig;
 use raft::types::NodeId;
 use raft::wal::GroupLog;
 
-use crate::wal_crash::applied::Applied;
+use crate::wal_crash::applied::MinimalMachine;
 
 /// Starts and stops a replica, and returns the last entry that it applied. The state machine starts
 /// at the log's purge point, as if a checkpoint had been taken there.
@@ -29,7 +29,8 @@ pub(crate) async fn start(log: GroupLog) -> Result<Option<LogId>, String> {
         Some((_, description)) => Some(decode_log_id(description).map_err(|e| e.to_string())?),
         None => None,
     };
-    let machine = Applied { last: Arc::new(Mutex::new(checkpoint)), ..Applied::default() };
+    let machine =
+        MinimalMachine { last: Arc::new(Mutex::new(checkpoint)), ..MinimalMachine::default() };
     let last = machine.last.clone();
     let config = Config {
         snapshot_policy: SnapshotPolicy::Never,
@@ -41,9 +42,10 @@ pub(crate) async fn start(log: GroupLog) -> Result<Option<LogId>, String> {
     let config = Arc::new(config.validate().map_err(|e| e.to_string())?);
     let mut store = LogStore::new(log, Env::real().map_err(|e| e.to_string())?.io);
     let committed = store.read_committed().await.map_err(|e| e.to_string())?;
-    let raft = Raft::<TypeConfig, Applied>::new(NodeId(1), config, Nobody, store, machine)
-        .await
-        .map_err(|e| e.to_string())?;
+    let raft =
+        Raft::<TypeConfig, MinimalMachine>::new(NodeId(1), config, NoNetwork, store, machine)
+            .await
+            .map_err(|e| e.to_string())?;
     let applied = *last.lock();
     raft.shutdown().await.map_err(|e| e.to_string())?;
     if applied < committed {
@@ -53,13 +55,13 @@ pub(crate) async fn start(log: GroupLog) -> Result<Option<LogId>, String> {
 }
 
 /// A network on which every peer is unreachable.
-struct Nobody;
+struct NoNetwork;
 
-impl RaftNetworkFactory<TypeConfig> for Nobody {
-    type Network = Nobody;
+impl RaftNetworkFactory<TypeConfig> for NoNetwork {
+    type Network = NoNetwork;
 
-    async fn new_client(&mut self, _: NodeId, _: &EmptyNode) -> Nobody {
-        Nobody
+    async fn new_client(&mut self, _: NodeId, _: &EmptyNode) -> NoNetwork {
+        NoNetwork
     }
 }
 
@@ -67,7 +69,7 @@ fn unreachable() -> Unreachable<TypeConfig> {
     Unreachable::new(&openraft::AnyError::error("nobody is there"))
 }
 
-impl RaftNetworkV2<TypeConfig> for Nobody {
+impl RaftNetworkV2<TypeConfig> for NoNetwork {
     type SnapshotData = ();
 
     async fn append_entries(

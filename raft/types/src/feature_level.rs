@@ -17,27 +17,27 @@ use crate::planted;
 
 /// A feature level. A binary that knows one level also knows all lower ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Level(pub u32);
+pub struct FeatureLevel(pub u32);
 
-impl Level {
+impl FeatureLevel {
     /// The level of a new machine and of a new cluster.
-    pub const FIRST: Level = Level(1);
+    pub const FIRST: FeatureLevel = FeatureLevel(1);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
-    pub const LATEST: Level = Level::FIRST;
+    pub const LATEST: FeatureLevel = FeatureLevel::FIRST;
     /// The level of the next release. Nodes claim it only in tests of upgrades.
-    pub const NEXT: Level = Level(Level::LATEST.0 + 1);
+    pub const NEXT: FeatureLevel = FeatureLevel(FeatureLevel::LATEST.0 + 1);
 
     /// The level that this process knows. With debug assertions, `MILLRACE_NEXT_LEVEL` makes it act
     /// as the next release.
-    pub fn of_process() -> Level {
+    pub fn of_process() -> FeatureLevel {
         if planted::AVAILABLE && std::env::var_os("MILLRACE_NEXT_LEVEL").is_some() {
-            return Level::NEXT;
+            return FeatureLevel::NEXT;
         }
-        Level::LATEST
+        FeatureLevel::LATEST
     }
 }
 
-impl fmt::Display for Level {
+impl fmt::Display for FeatureLevel {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.0)
     }
@@ -52,8 +52,8 @@ impl fmt::Display for Level {
 pub struct LevelError {
     /// The file, entry or state that has the level.
     what: String,
-    level: Level,
-    known: Level,
+    level: FeatureLevel,
+    known: FeatureLevel,
 }
 
 impl LevelError {
@@ -61,7 +61,11 @@ impl LevelError {
     ///
     /// # Errors
     /// If `level` is above `known`.
-    pub fn check(level: Level, known: Level, what: impl Fn() -> String) -> Result<(), LevelError> {
+    pub fn check(
+        level: FeatureLevel,
+        known: FeatureLevel,
+        what: impl Fn() -> String,
+    ) -> Result<(), LevelError> {
         if level > known {
             return Err(LevelError { what: what(), level, known });
         }

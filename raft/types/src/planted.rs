@@ -12,7 +12,7 @@ use std::sync::OnceLock;
 
 /// A bug that can be planted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Bug {
+pub enum PlantedBug {
     /// The log reports a batch durable before it is synced; the next batch's sync makes up for it.
     AckBeforeSync,
     /// The log reports entries durable while they are still queued for its writer.
@@ -147,85 +147,85 @@ pub enum Bug {
     AbsenceAsDeletion,
 }
 
-/// See [`Bug::PoisonPanics`].
+/// See [`PlantedBug::PoisonPanics`].
 pub const POISON: &[u8] = b"poison: the machine panics on this message";
 
-/// See [`Bug::PoisonPanics`].
+/// See [`PlantedBug::PoisonPanics`].
 pub const POISON_QUEUE: &str = "the-catalog-panics-on-this-queue";
 
-/// The bugs that the checkers must find. [`Bug::PoisonPanics`] is not listed: nodes must survive
+/// The bugs that the checkers must find. [`PlantedBug::PoisonPanics`] is not listed: nodes must survive
 /// it.
-pub const BUGS: &[Bug] = &[
-    Bug::AckBeforeSync,
-    Bug::AckBeforeWrite,
-    Bug::VoteUnsynced,
-    Bug::HintAhead,
-    Bug::CacheTrusted,
-    Bug::RotAsTornTail,
-    Bug::LeaderRestored,
-    Bug::StaleRead,
-    Bug::WindowForgotten,
-    Bug::InFlightForgotten,
-    Bug::DeleteNotSaved,
-    Bug::HeaderBehindRows,
-    Bug::OwnRandomness,
-    Bug::GroupUnlocked,
-    Bug::ExtensionIgnored,
-    Bug::GroupReused,
-    Bug::KeyForgotten,
-    Bug::ArrivalForgotten,
-    Bug::AttemptForgotten,
-    Bug::AttemptOvertaken,
-    Bug::VersionUnchecked,
-    Bug::NoiseUnheard,
-    Bug::DeletedInChunk,
-    Bug::MoveUnclosed,
-    Bug::GrowthUnnoticed,
-    Bug::TransferUnfollowed,
-    Bug::GroupScattered,
-    Bug::ClockTrusted,
-    Bug::LevelTooEarly,
-    Bug::WakeUnheard,
-    Bug::EpochIgnored,
-    Bug::SilenceUnheard,
-    Bug::LateForgotten,
-    Bug::EndUnnoticed,
-    Bug::SubscribedTooEarly,
-    Bug::FilterKept,
-    Bug::PublishForgotten,
-    Bug::DuplicatePublished,
-    Bug::PublishedScattered,
-    Bug::RecordsPutAgain,
-    Bug::ParentUnasked,
-    Bug::ChildAsOld,
-    Bug::SealedSkipped,
-    Bug::ReadAgain,
-    Bug::RecordUnsent,
-    Bug::NumbersReused,
-    Bug::FlushForgotten,
-    Bug::EventUnsettled,
-    Bug::AlarmUnannounced,
-    Bug::StepRepeated,
-    Bug::GaugePartial,
-    Bug::FailedDeleted,
-    Bug::PositionAhead,
-    Bug::ChildFirst,
-    Bug::LeaseCutShort,
-    Bug::RedriveRepeated,
-    Bug::ProducerForgotten,
-    Bug::FragmentStoredTwice,
-    Bug::PersistedEarly,
-    Bug::RepairMisplaced,
-    Bug::TieredUnwritten,
-    Bug::LiveObjectDeleted,
-    Bug::LostEntryDropped,
-    Bug::AbsenceAsDeletion,
+pub const BUGS: &[PlantedBug] = &[
+    PlantedBug::AckBeforeSync,
+    PlantedBug::AckBeforeWrite,
+    PlantedBug::VoteUnsynced,
+    PlantedBug::HintAhead,
+    PlantedBug::CacheTrusted,
+    PlantedBug::RotAsTornTail,
+    PlantedBug::LeaderRestored,
+    PlantedBug::StaleRead,
+    PlantedBug::WindowForgotten,
+    PlantedBug::InFlightForgotten,
+    PlantedBug::DeleteNotSaved,
+    PlantedBug::HeaderBehindRows,
+    PlantedBug::OwnRandomness,
+    PlantedBug::GroupUnlocked,
+    PlantedBug::ExtensionIgnored,
+    PlantedBug::GroupReused,
+    PlantedBug::KeyForgotten,
+    PlantedBug::ArrivalForgotten,
+    PlantedBug::AttemptForgotten,
+    PlantedBug::AttemptOvertaken,
+    PlantedBug::VersionUnchecked,
+    PlantedBug::NoiseUnheard,
+    PlantedBug::DeletedInChunk,
+    PlantedBug::MoveUnclosed,
+    PlantedBug::GrowthUnnoticed,
+    PlantedBug::TransferUnfollowed,
+    PlantedBug::GroupScattered,
+    PlantedBug::ClockTrusted,
+    PlantedBug::LevelTooEarly,
+    PlantedBug::WakeUnheard,
+    PlantedBug::EpochIgnored,
+    PlantedBug::SilenceUnheard,
+    PlantedBug::LateForgotten,
+    PlantedBug::EndUnnoticed,
+    PlantedBug::SubscribedTooEarly,
+    PlantedBug::FilterKept,
+    PlantedBug::PublishForgotten,
+    PlantedBug::DuplicatePublished,
+    PlantedBug::PublishedScattered,
+    PlantedBug::RecordsPutAgain,
+    PlantedBug::ParentUnasked,
+    PlantedBug::ChildAsOld,
+    PlantedBug::SealedSkipped,
+    PlantedBug::ReadAgain,
+    PlantedBug::RecordUnsent,
+    PlantedBug::NumbersReused,
+    PlantedBug::FlushForgotten,
+    PlantedBug::EventUnsettled,
+    PlantedBug::AlarmUnannounced,
+    PlantedBug::StepRepeated,
+    PlantedBug::GaugePartial,
+    PlantedBug::FailedDeleted,
+    PlantedBug::PositionAhead,
+    PlantedBug::ChildFirst,
+    PlantedBug::LeaseCutShort,
+    PlantedBug::RedriveRepeated,
+    PlantedBug::ProducerForgotten,
+    PlantedBug::FragmentStoredTwice,
+    PlantedBug::PersistedEarly,
+    PlantedBug::RepairMisplaced,
+    PlantedBug::TieredUnwritten,
+    PlantedBug::LiveObjectDeleted,
+    PlantedBug::LostEntryDropped,
+    PlantedBug::AbsenceAsDeletion,
 ];
 
-impl std::str::FromStr for Bug {
+impl std::str::FromStr for PlantedBug {
     type Err = String;
 
-    fn from_str(name: &str) -> Result<Bug, String> {
+    fn from_str(name: &str) -> Result<PlantedBug, String> {
         let bug = BUGS.iter().find(|bug| format!("{bug:?}") == name);
         bug.copied().ok_or_else(|| format!("there is no bug {name}, only {BUGS:?}"))
     }
@@ -234,11 +234,11 @@ impl std::str::FromStr for Bug {
 /// Whether this build has the bugs. Without them, the functions below have no effect.
 pub const AVAILABLE: bool = cfg!(debug_assertions);
 
-/// The environment variable that plants [`Bug::PoisonPanics`] in a whole process.
-const OF_PROCESS: &str = "MILLRACE_POISON_PANICS";
+/// The environment variable that plants [`PlantedBug::PoisonPanics`] in a whole process.
+const POISON_VARIABLE: &str = "MILLRACE_POISON_PANICS";
 
 thread_local! {
-    static PLANTED: Cell<Option<Bug>> = const { Cell::new(None) };
+    static PLANTED: Cell<Option<PlantedBug>> = const { Cell::new(None) };
     static DRAWN: Cell<u64> = const { Cell::new(0) };
     static TINY_BLOCKS: Cell<bool> = const { Cell::new(false) };
 }
@@ -250,26 +250,27 @@ pub fn set_tiny_blocks(are_tiny: bool) {
 
 /// The size of a shard's full block on this thread.
 #[inline(always)]
-pub fn block_bytes(usual: u64) -> u64 {
-    if AVAILABLE && TINY_BLOCKS.get() { 2 << 10 } else { usual }
+pub fn block_bytes(default_bytes: u64) -> u64 {
+    if AVAILABLE && TINY_BLOCKS.get() { 2 << 10 } else { default_bytes }
 }
 
 /// Plants a bug on this thread, or clears it.
-pub fn plant(bug: Option<Bug>) {
+pub fn plant(bug: Option<PlantedBug>) {
     PLANTED.set(bug);
     DRAWN.set(0);
 }
 
 /// Whether this bug is planted on this thread, or in this process.
 #[inline(always)]
-pub fn planted(bug: Bug) -> bool {
-    AVAILABLE && (PLANTED.get() == Some(bug) || (bug == Bug::PoisonPanics && is_in_process()))
+pub fn planted(bug: PlantedBug) -> bool {
+    AVAILABLE
+        && (PLANTED.get() == Some(bug) || (bug == PlantedBug::PoisonPanics && is_in_process()))
 }
 
 /// Whether the environment plants it: for tests of the real binary.
 fn is_in_process() -> bool {
     static PLANTED: OnceLock<bool> = OnceLock::new();
-    *PLANTED.get_or_init(|| std::env::var_os(OF_PROCESS).is_some())
+    *PLANTED.get_or_init(|| std::env::var_os(POISON_VARIABLE).is_some())
 }
 
 /// Returns a new number at each call. It stands for randomness that no correct machine may use.

@@ -62,7 +62,7 @@ async fn run(wal: &Wal, writers: u64, span: Duration) -> Result<u64, Box<dyn std
     for group in 0..GROUPS {
         let log = wal.group(GroupId(group));
         let next = log.range().end;
-        groups.push(Arc::new(Group { log, next: Mutex::new(next) }));
+        groups.push(Arc::new(BenchGroup { log, next: Mutex::new(next) }));
     }
     let mut tasks = Vec::new();
     for writer in 0..writers {
@@ -81,12 +81,12 @@ async fn run(wal: &Wal, writers: u64, span: Duration) -> Result<u64, Box<dyn std
     Ok(count.load(Ordering::Relaxed))
 }
 
-struct Group {
+struct BenchGroup {
     log: GroupLog,
     next: Mutex<u64>,
 }
 
-impl Group {
+impl BenchGroup {
     async fn append(&self) {
         let (done, durable) = oneshot::channel();
         {

@@ -8,21 +8,21 @@ use std::io;
 
 use rustc_hash::FxHashSet;
 
-use super::directory::Need;
+use super::directory::SegmentUrgency;
 use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, RecordKind, SEGMENT_HEADER_BYTES};
-use super::shared::{Action, Op};
-use super::writer::{Writer, aligned};
+use super::shared::{WriteAction, WriteOp};
+use super::writer::{LogWriter, aligned};
 
 /// The space that entries leave free in a segment without a successor.
 const MARGIN_BYTES_MAX: u64 = 64 * 1024;
 
-impl Writer {
+impl LogWriter {
     /// Whether the whole operation fits. Entries must leave a margin at the end of the last
     /// segment, for votes and purges.
-    pub(super) fn has_room_for(&mut self, op: &Op) -> Result<bool, WalError> {
+    pub(super) fn has_room_for(&mut self, op: &WriteOp) -> Result<bool, WalError> {
         let margin = match op.action {
-            Action::Append { .. } => MARGIN_BYTES_MAX.min(self.live.active().capacity() / 8),
+            WriteAction::Append { .. } => MARGIN_BYTES_MAX.min(self.live.active().capacity() / 8),
             _ => 0,
         };
         self.has_room(op.record_bytes(&self.shared.cipher), margin)
@@ -37,7 +37,7 @@ impl Writer {
         self.flush()?;
         // Prepare a segment of the default size first. If the disk has no space for a larger one,
         // purges can still be written to it.
-        self.prepare(Need::Now)?;
+        self.prepare(SegmentUrgency::Now)?;
         if !self.fits(record_bytes, margin) {
             let bytes = capacity_for(record_bytes) + margin;
             self.enlarge_next(bytes.next_multiple_of(SEGMENT_HEADER_BYTES))?;
@@ -62,31 +62,33 @@ impl Writer {
     pub(super) fn overtake(&mut self) -> Result<usize, WalError> {
         let mut bytes = 0;
         let mut passed = FxHashSet::default();
-        let mut cut = FxHashSet::default();
+        let mut truncated = FxHashSet::default();
         for op in std::mem::take(&mut self.waiting) {
             let group = op.group.id;
-            let may_go = match &op.action {
+            let may_overtake = match &op.action {
                 // This record declares the entries before it restored, so it must follow them.
-                Action::Mark { kind: RecordKind::Certain, .. } => !passed.contains(&group),
-                Action::Mark { .. } => !cut.contains(&group),
-                Action::Truncate { .. } | Action::Forget { .. } => !passed.contains(&group),
-                Action::Append { .. } | Action::Seal | Action::EndDoubt => false,
-                Action::Close => {
+                WriteAction::Mark { kind: RecordKind::DoubtEnded, .. } => !passed.contains(&group),
+                WriteAction::Mark { .. } => !truncated.contains(&group),
+                WriteAction::Truncate { .. } | WriteAction::Forget { .. } => {
+                    !passed.contains(&group)
+                }
+                WriteAction::Append { .. } | WriteAction::Seal | WriteAction::EndDoubt => false,
+                WriteAction::Close => {
                     let full = io::Error::from(io::ErrorKind::StorageFull);
                     let path = &self.live.active().path;
                     return Err(WalError::io("continue after", path, full));
                 }
             };
-            if may_go && self.fits(op.record_bytes(&self.shared.cipher), 0) {
+            if may_overtake && self.fits(op.record_bytes(&self.shared.cipher), 0) {
                 if passed.contains(&group) {
-                    op.group.state.lock().hints.overtake();
+                    op.group.state.lock().hints.on_overtake();
                 }
                 bytes += self.take(op)?;
                 continue;
             }
             passed.insert(group);
-            if matches!(op.action, Action::Truncate { .. } | Action::Forget { .. }) {
-                cut.insert(group);
+            if matches!(op.action, WriteAction::Truncate { .. } | WriteAction::Forget { .. }) {
+                truncated.insert(group);
             }
             self.waiting.push_back(op);
         }

@@ -6,34 +6,34 @@
 //! never committed.
 
 use bytes::Bytes;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 /// A commit hint, and how many operations of its group were queued before it.
-type Queued = (u64, Bytes);
+type QueuedHint = (u64, Bytes);
 
 /// The hints that may not be written yet.
 ///
 /// Two are enough. The oldest waits for its operations. The newest replaces the others, so that a
 /// group whose commits are always ahead of its writes still gets a hint written now and then.
 #[derive(Default)]
-pub(super) struct Hints {
+pub(super) struct CommitHints {
     /// The number of the group's operations that were queued so far.
     queued: u64,
     /// The number of the group's operations that are durable.
     durable: u64,
-    oldest: Option<Queued>,
-    newest: Option<Queued>,
+    oldest: Option<QueuedHint>,
+    newest: Option<QueuedHint>,
     /// The number of operations in flight that overtook others. They do not count as durable.
     ahead: u64,
 }
 
-impl Hints {
-    pub(super) fn queue(&mut self) {
+impl CommitHints {
+    pub(super) fn on_queued(&mut self) {
         self.queued += 1;
     }
 
     /// Adds a hint, which waits for all operations that are queued now.
-    pub(super) fn note(&mut self, committed: Bytes) {
+    pub(super) fn add_hint(&mut self, committed: Bytes) {
         let hint = Some((self.queued, committed));
         if self.oldest.is_none() {
             self.oldest = hint;
@@ -44,20 +44,20 @@ impl Hints {
 
     /// Records that an operation is written out of order, and no longer counts. A hint that waited
     /// for it waits for one more operation instead.
-    pub(super) fn overtake(&mut self) {
+    pub(super) fn on_overtake(&mut self) {
         self.ahead += 1;
     }
 
     /// Records that an operation became durable. Returns the newest hint that may be written now.
-    pub(super) fn settle(&mut self) -> Option<Bytes> {
+    pub(super) fn on_durable(&mut self) -> Option<Bytes> {
         if self.ahead > 0 {
             self.ahead -= 1;
             self.queued -= 1;
             return None;
         }
         self.durable += 1;
-        let durable = if planted(Bug::HintAhead) { u64::MAX } else { self.durable };
-        let is_ready = |hint: &mut Queued| hint.0 <= durable;
+        let durable = if planted(PlantedBug::HintAhead) { u64::MAX } else { self.durable };
+        let is_ready = |hint: &mut QueuedHint| hint.0 <= durable;
         if let Some((_, newest)) = self.newest.take_if(is_ready) {
             self.oldest = None;
             return Some(newest);
@@ -75,36 +75,36 @@ mod tests {
     #[test]
     fn a_hint_waits_for_what_was_queued_before_it() {
         let hint = |text: &'static str| Bytes::from_static(text.as_bytes());
-        let mut hints = Hints::default();
-        assert_eq!(hints.settle(), None);
-        hints = Hints::default();
-        hints.queue();
-        hints.queue();
-        hints.note(hint("after two"));
-        hints.queue();
-        hints.note(hint("replaced"));
-        hints.queue();
-        hints.note(hint("after four"));
-        assert_eq!(hints.settle(), None);
-        assert_eq!(hints.settle(), Some(hint("after two")));
-        assert_eq!(hints.settle(), None);
-        assert_eq!(hints.settle(), Some(hint("after four")));
-        hints.note(hint("idle"));
-        hints.queue();
-        assert_eq!(hints.settle(), Some(hint("idle")));
-        hints.queue();
-        assert_eq!(hints.settle(), None);
+        let mut hints = CommitHints::default();
+        assert_eq!(hints.on_durable(), None);
+        hints = CommitHints::default();
+        hints.on_queued();
+        hints.on_queued();
+        hints.add_hint(hint("after two"));
+        hints.on_queued();
+        hints.add_hint(hint("replaced"));
+        hints.on_queued();
+        hints.add_hint(hint("after four"));
+        assert_eq!(hints.on_durable(), None);
+        assert_eq!(hints.on_durable(), Some(hint("after two")));
+        assert_eq!(hints.on_durable(), None);
+        assert_eq!(hints.on_durable(), Some(hint("after four")));
+        hints.add_hint(hint("idle"));
+        hints.on_queued();
+        assert_eq!(hints.on_durable(), Some(hint("idle")));
+        hints.on_queued();
+        assert_eq!(hints.on_durable(), None);
     }
 
     #[test]
-    fn an_operation_that_overtakes_others_speaks_for_none_of_them() {
+    fn an_overtaking_operation_releases_no_hint() {
         let hint = Bytes::from_static(b"after the append");
-        let mut hints = Hints::default();
-        hints.queue();
-        hints.note(hint.clone());
-        hints.queue();
-        hints.overtake();
-        assert_eq!(hints.settle(), None);
-        assert_eq!(hints.settle(), Some(hint));
+        let mut hints = CommitHints::default();
+        hints.on_queued();
+        hints.add_hint(hint.clone());
+        hints.on_queued();
+        hints.on_overtake();
+        assert_eq!(hints.on_durable(), None);
+        assert_eq!(hints.on_durable(), Some(hint));
     }
 }

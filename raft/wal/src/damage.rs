@@ -14,9 +14,9 @@ use raft_types::GroupId;
 
 use super::error::WalError;
 use super::format::{RecordKind, SEGMENT_HEADER_BYTES, SegmentHeader, encode_record};
-use super::scan::{Found, Scanner};
-use super::segment::Segment;
-use super::shared::Action;
+use super::scan::{ScannedBatch, SegmentScanner};
+use super::segment::LogSegment;
+use super::shared::WriteAction;
 use super::{GroupLog, Wal, outline};
 
 /// About how much one call of [`Wal::scrub`] reads.
@@ -44,7 +44,7 @@ impl Wal {
     /// # Errors
     /// If the log has ended.
     pub fn end_doubt(&self) -> Result<(), WalError> {
-        self.shared.push(self.for_no_group(Action::EndDoubt, None))?;
+        self.shared.push(self.for_no_group(WriteAction::EndDoubt, None))?;
         self.shared.doubt.store(0, Ordering::Release);
         self.waker.wake();
         Ok(())
@@ -52,12 +52,12 @@ impl Wal {
 
     /// The groups that keep a damaged segment in the log. The caller should checkpoint and purge
     /// them.
-    pub fn on_damage(&self) -> Vec<GroupId> {
+    pub fn groups_pinning_damage(&self) -> Vec<GroupId> {
         let newest = {
             let segments = self.shared.segments.read();
             segments.values().filter(|it| it.is_damaged()).map(|it| it.sequence()).max()
         };
-        newest.map_or_else(Vec::new, |newest| self.pinning(newest))
+        newest.map_or_else(Vec::new, |newest| self.groups_pinning(newest))
     }
 
     /// Verifies the next part of the log, and blocks on the disk. Returns the bytes that it has
@@ -83,7 +83,7 @@ impl Wal {
     }
 
     /// Verifies some batches from `offset` on, and returns where they end.
-    fn verify(&self, segment: &Segment, offset: u64) -> Result<u64, WalError> {
+    fn verify(&self, segment: &LogSegment, offset: u64) -> Result<u64, WalError> {
         let written = segment.written_bytes.load(Ordering::Acquire);
         if segment.is_damaged() {
             return Ok(offset);
@@ -91,16 +91,16 @@ impl Wal {
         if offset == 0 {
             return self.verify_files(segment).map(|()| SEGMENT_HEADER_BYTES);
         }
-        let (mut scanner, mut at) = (Scanner::new(segment)?, offset);
+        let (mut scanner, mut at) = (SegmentScanner::new(segment)?, offset);
         let end = written.min(offset + SCRUB_BYTES);
         segment.file.uncache(offset..end);
         while at < end {
             at = match scanner.batch(at, &self.shared.cipher)? {
-                Found::Batch { end, .. } => end,
-                Found::Nothing { offset, reason } => {
+                ScannedBatch::Batch { end, .. } => end,
+                ScannedBatch::Invalid { offset, reason } => {
                     return Err(WalError::damaged(&segment.path, offset, reason));
                 }
-                Found::Full => break,
+                ScannedBatch::EndOfSegment => break,
             };
         }
         segment.file.uncache(offset..at);
@@ -108,7 +108,7 @@ impl Wal {
     }
 
     /// Verifies what a restart needs beside the batches: the name, the header and the outline.
-    fn verify_files(&self, segment: &Segment) -> Result<(), WalError> {
+    fn verify_files(&self, segment: &LogSegment) -> Result<(), WalError> {
         let (disk, path) = (&*self.shared.outlines.disk, &segment.path);
         let mut header = vec![0; SEGMENT_HEADER_BYTES as usize];
         let read = disk.open(path, false).and_then(|file| {
@@ -131,7 +131,8 @@ impl Wal {
 impl GroupLog {
     /// Whether the log is in doubt, and [`GroupLog::end_doubt`] was not called since.
     pub fn is_in_doubt(&self) -> bool {
-        ![0, self.group.state.lock().certain].contains(&self.shared.doubt.load(Ordering::Acquire))
+        ![0, self.group.state.lock().ended_doubt]
+            .contains(&self.shared.doubt.load(Ordering::Acquire))
     }
 
     /// Like [`Wal::end_doubt`], for this group alone.
@@ -141,9 +142,9 @@ impl GroupLog {
     pub fn end_doubt(&self) -> Result<(), WalError> {
         if self.is_in_doubt() {
             let (mut state, index) = (self.lock()?, self.shared.doubt.load(Ordering::Acquire));
-            let (kind, body, dead) = (RecordKind::Certain, Bytes::new(), Vec::new());
-            self.push(&mut state, Action::Mark { kind, index, body, dead }, None)?;
-            state.certain = index;
+            let (kind, body, dead) = (RecordKind::DoubtEnded, Bytes::new(), Vec::new());
+            self.push(&mut state, WriteAction::Mark { kind, index, body, dead }, None)?;
+            state.ended_doubt = index;
             self.waker.wake();
         }
         Ok(())
@@ -161,12 +162,13 @@ impl GroupLog {
     /// # Errors
     /// If a write fails. The entries stay damaged.
     pub fn repair(&self, entries: &[(u64, Bytes)]) -> Result<Vec<u64>, WalError> {
-        let (mut written, mut repaired, mut others) = (BTreeMap::new(), Vec::new(), Vec::new());
+        let (mut written, mut repaired, mut rejected) = (BTreeMap::new(), Vec::new(), Vec::new());
         for (index, body) in entries {
-            let at = self.group.state.lock().entries.location(*index).filter(|at| at.fits(body));
+            let at =
+                self.group.state.lock().entries.location(*index).filter(|at| at.matches_body(body));
             let segment = at.and_then(|at| self.shared.segments.read().get(&at.segment).cloned());
             let (Some(at), Some(segment)) = (at, segment) else {
-                others.push(*index);
+                rejected.push(*index);
                 continue;
             };
             let (mut record, cipher, group) = (Vec::new(), &self.shared.cipher, self.id().0);
@@ -188,6 +190,6 @@ impl GroupLog {
         for index in repaired {
             state.entries.set_damaged(index, false);
         }
-        Ok(others)
+        Ok(rejected)
     }
 }

@@ -12,15 +12,15 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use raft_env::{Disk, DiskFile, Env, Random, is_no_space};
-use raft_types::planted::{Bug, planted};
+use raft_env::{Disk, DiskFile, Env, RandomSource, is_no_space};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::discovery::{Found, FreeFile};
+use super::discovery::{DiscoveredFiles, FreeFile};
 use super::error::WalError;
 use super::manifest::Manifest;
 use super::outline::{self, Outlines};
-use super::segment::Segment;
-use super::spares::{NEW_SUFFIX, RESERVE_FILES, SPARE_SUFFIX, SpareAllocator, Spares};
+use super::segment::LogSegment;
+use super::spares::{NEW_SUFFIX, RESERVE_FILES, SPARE_SUFFIX, SpareAllocator, SpareFiles};
 use crate::format::{HeaderError, IDENTITY_BYTES, SEGMENT_MAGIC, decode_identity, encode_identity};
 
 const LOCK_NAME: &str = "LOCK";
@@ -35,7 +35,7 @@ const FIRST_BYTES_MAX: u64 = 8 * 1024 * 1024;
 
 /// How urgently a segment is needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Need {
+pub(super) enum SegmentUrgency {
     /// The segment is needed soon. Only an existing file outside the reserve is used.
     Later,
     /// Writes wait for the segment. A file is created, or taken from the reserve on a full disk.
@@ -43,9 +43,9 @@ pub(super) enum Need {
 }
 
 /// The log's locked directory, and its files that are not in use as segments.
-pub(super) struct Directory {
+pub(super) struct LogDirectory {
     disk: Arc<dyn Disk>,
-    random: Arc<dyn Random>,
+    random: Arc<dyn RandomSource>,
     pub(super) path: PathBuf,
     log: u64,
     segment_bytes: u64,
@@ -54,18 +54,18 @@ pub(super) struct Directory {
     pub(super) outlines: Arc<Outlines>,
     /// Recycled files, oldest first.
     free: VecDeque<FreeFile>,
-    spares: Arc<Spares>,
+    spares: Arc<SpareFiles>,
     /// Keeps other processes out of the directory until it is dropped.
     _lock: Box<dyn Any + Send + Sync>,
 }
 
-impl Directory {
+impl LogDirectory {
     /// Locks the directory, and returns its segments in order.
     pub(super) fn open(
         env: &Env,
         path: &Path,
         segment_bytes: u64,
-    ) -> Result<(Directory, Vec<Segment>), WalError> {
+    ) -> Result<(LogDirectory, Vec<LogSegment>), WalError> {
         let disk = env.disk.clone();
         disk.create_dir_all(path)
             .map_err(|error| WalError::io("create the directory", path, error))?;
@@ -79,9 +79,9 @@ impl Directory {
         let names = disk.list(path).map_err(|error| WalError::io("list", path, error))?;
         let files = with_suffix(&names, SEGMENT_SUFFIX).chain(with_suffix(&names, outline::SUFFIX));
         let files: BTreeSet<_> = files.map(|file| file.with_extension(SEGMENT_SUFFIX)).collect();
-        let log = identify(env, path, &files)?;
+        let log = read_or_create_log_id(env, path, &files)?;
         let last_name = files.iter().filter_map(|file| number(file)).max();
-        let found = Found::read(&*disk, log, files.into_iter().collect())?;
+        let found = DiscoveredFiles::read(&*disk, log, files.into_iter().collect())?;
         let newest = found.segments.last().map_or(0, |segment| segment.sequence());
         let manifest = match Manifest::read(&*disk, path, log)? {
             Some(manifest)
@@ -96,7 +96,7 @@ impl Directory {
             Some(manifest) => manifest,
             None => Manifest::create(&*disk, path, log, newest, 0)?,
         };
-        let directory = Directory {
+        let directory = LogDirectory {
             outlines: Arc::new(Outlines::new(disk.clone(), env.cipher.clone(), path)),
             disk,
             random: env.random.clone(),
@@ -127,10 +127,10 @@ impl Directory {
         for name in with_suffix(&names, SEGMENT_SUFFIX).chain(with_suffix(&names, outline::SUFFIX))
         {
             newest = newest.max(outline::header(disk, name).map_or(0, |header| header.sequence));
-            disk.rename(name, &aside(name)).map_err(failed)?;
+            disk.rename(name, &damaged_path(name)).map_err(failed)?;
         }
         disk.sync_dir(path).map_err(failed)?;
-        let log = identify(env, path, &BTreeSet::new())?;
+        let log = read_or_create_log_id(env, path, &BTreeSet::new())?;
         let prepared = Manifest::read(disk, path, log).ok().flatten().map_or(0, |it| it.prepared());
         Manifest::create(disk, path, log, newest.max(prepared), new_doubt(&*env.random)).map(drop)
     }
@@ -141,14 +141,14 @@ impl Directory {
     }
 
     /// Keeps a segment for inspection under a `.damaged` name, if the disk supports hard links.
-    pub(super) fn keep_aside(&self, segment: &Segment) {
-        let path = aside(&segment.path);
+    pub(super) fn keep_aside(&self, segment: &LogSegment) {
+        let path = damaged_path(&segment.path);
         let is_kept = self.disk.link(&segment.path, &path).is_ok();
         tracing::error!(path = %path.display(), is_kept, "giving up the log behind its damage");
     }
 
     /// The preallocated files.
-    pub(super) fn spares(&self) -> &Arc<Spares> {
+    pub(super) fn spares(&self) -> &Arc<SpareFiles> {
         &self.spares
     }
 
@@ -169,24 +169,24 @@ impl Directory {
     pub(crate) fn prepare(
         &mut self,
         sequence: u64,
-        need: Need,
-    ) -> Result<Option<Segment>, WalError> {
+        need: SegmentUrgency,
+    ) -> Result<Option<LogSegment>, WalError> {
         let Some(file) = self.take(need)? else {
             return Ok(None);
         };
-        self.give_sequence(file, sequence).map(Some)
+        self.assign_sequence(file, sequence).map(Some)
     }
 
     /// Creates the first segment of an empty log. The segment is short, so that a node with little
     /// data has little to scan when it starts.
-    pub(crate) fn prepare_first(&mut self, sequence: u64) -> Result<Segment, WalError> {
+    pub(crate) fn prepare_first(&mut self, sequence: u64) -> Result<LogSegment, WalError> {
         let file = self.create(self.first_bytes())?;
-        self.give_sequence(file, sequence)
+        self.assign_sequence(file, sequence)
     }
 
     /// Replaces an empty segment by a longer one, for an oversize entry. If the disk lacks the
     /// space, the segment stays unchanged.
-    pub(crate) fn enlarge(&mut self, empty: &mut Segment, bytes: u64) -> Result<(), WalError> {
+    pub(crate) fn enlarge(&mut self, empty: &mut LogSegment, bytes: u64) -> Result<(), WalError> {
         let file = loop {
             match self.create(bytes) {
                 Ok(file) => break file,
@@ -201,11 +201,11 @@ impl Directory {
             }
         };
         self.discard(empty)?;
-        *empty = self.give_sequence(file, empty.sequence())?;
+        *empty = self.assign_sequence(file, empty.sequence())?;
         Ok(())
     }
 
-    fn give_sequence(&mut self, file: FreeFile, sequence: u64) -> Result<Segment, WalError> {
+    fn assign_sequence(&mut self, file: FreeFile, sequence: u64) -> Result<LogSegment, WalError> {
         let bytes = file.bytes;
         self.remove_outline(&file.path)?;
         let segment = file.into_segment(self.log, sequence, bytes)?;
@@ -213,27 +213,27 @@ impl Directory {
         Ok(segment)
     }
 
-    fn take(&mut self, need: Need) -> Result<Option<FreeFile>, WalError> {
+    fn take(&mut self, need: SegmentUrgency) -> Result<Option<FreeFile>, WalError> {
         if self.spares.available() > RESERVE_FILES
-            && let Some(file) = self.take_made()?
+            && let Some(file) = self.take_existing()?
         {
             return Ok(Some(file));
         }
-        if need == Need::Later {
+        if need == SegmentUrgency::Later {
             return Ok(None);
         }
         match self.create(self.segment_bytes) {
             Ok(file) => Ok(Some(file)),
             Err(WalError::Io { source, .. }) if is_no_space(&source) => {
                 self.spares.set_disk_full(true);
-                self.take_made()
+                self.take_existing()
             }
             Err(error) => Err(error),
         }
     }
 
     /// Takes an existing file: a recycled one or a spare.
-    fn take_made(&mut self) -> Result<Option<FreeFile>, WalError> {
+    fn take_existing(&mut self) -> Result<Option<FreeFile>, WalError> {
         while let Some(free) = self.free.pop_front() {
             self.spares.set_recycled(self.free.len());
             // Do not reuse a file that was truncated or has another configuration's size. Nor reuse
@@ -287,18 +287,18 @@ impl Directory {
     }
 
     /// Whether the segment has a size that new ones get.
-    pub(crate) fn has_current_size(&self, segment: &Segment) -> bool {
+    pub(crate) fn has_current_size(&self, segment: &LogSegment) -> bool {
         segment.capacity() == self.segment_bytes || segment.capacity() == self.first_bytes()
     }
 
     /// Removes an empty segment that has the wrong size.
-    pub(crate) fn discard(&mut self, segment: &Segment) -> Result<(), WalError> {
+    pub(crate) fn discard(&mut self, segment: &LogSegment) -> Result<(), WalError> {
         self.manifest.begin(segment.sequence().saturating_sub(1))?;
         self.remove(&segment.path)
     }
 
     /// Recycles a segment that no group needs. Must be called oldest first.
-    pub(crate) fn recycle(&mut self, segment: &Segment) -> Result<(), WalError> {
+    pub(crate) fn recycle(&mut self, segment: &LogSegment) -> Result<(), WalError> {
         if is_linked(&*segment.file, &segment.path)? {
             // Removing this file would leave a gap after the older free files. Those may be the
             // reserve, so keep them and erase only their headers, oldest first.
@@ -359,7 +359,7 @@ impl Directory {
     }
 }
 
-impl Drop for Directory {
+impl Drop for LogDirectory {
     /// Stops the allocator before the lock is released.
     fn drop(&mut self) {
         self.spares.end();
@@ -373,8 +373,12 @@ fn with_suffix<'a>(names: &'a [PathBuf], suffix: &str) -> impl Iterator<Item = &
 
 /// Finds the spares of an earlier run. Removes unfinished ones and those of another size; the
 /// caller syncs the directory.
-fn find_spares(disk: &dyn Disk, names: &[PathBuf], segment_bytes: u64) -> Result<Spares, WalError> {
-    let spares = Spares::default();
+fn find_spares(
+    disk: &dyn Disk,
+    names: &[PathBuf],
+    segment_bytes: u64,
+) -> Result<SpareFiles, WalError> {
+    let spares = SpareFiles::default();
     for path in with_suffix(names, SPARE_SUFFIX) {
         let file = disk.open(path, false).map_err(|error| WalError::io("open", path, error))?;
         let bytes = file.len().map_err(|error| WalError::io("measure", path, error))?;
@@ -407,12 +411,12 @@ fn remove_file(disk: &dyn Disk, path: &Path) -> Result<bool, WalError> {
 }
 
 /// Returns a random, non-zero id for a new doubt.
-fn new_doubt(random: &dyn Random) -> u64 {
+fn new_doubt(random: &dyn RandomSource) -> u64 {
     random.next_u64() >> 1 | 1
 }
 
 /// Returns the `.damaged` name of a file. The log neither reads nor removes files of that name.
-fn aside(path: &Path) -> PathBuf {
+fn damaged_path(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".damaged");
     name.into()
@@ -434,7 +438,11 @@ fn number(path: &Path) -> Option<u64> {
 
 /// Returns the log's random id. Writes `wal.id` if the directory is new, or restores it from the
 /// header of one of the `segments`.
-fn identify(env: &Env, directory: &Path, segments: &BTreeSet<PathBuf>) -> Result<u64, WalError> {
+fn read_or_create_log_id(
+    env: &Env,
+    directory: &Path,
+    segments: &BTreeSet<PathBuf>,
+) -> Result<u64, WalError> {
     let path = directory.join(IDENTITY_NAME);
     let file = env.disk.open(&path, true).map_err(|error| WalError::io("open", &path, error))?;
     let bytes = file.len().map_err(|error| WalError::io("measure", &path, error))?;
@@ -443,7 +451,7 @@ fn identify(env: &Env, directory: &Path, segments: &BTreeSet<PathBuf>) -> Result
         file.read_exact_at(&mut identity, 0).map_err(|error| WalError::io("read", &path, error))?;
         match decode_identity(&identity) {
             // After a crash before the sync, it may be only in the page cache.
-            Ok(log) if planted(Bug::CacheTrusted) => return Ok(log),
+            Ok(log) if planted(PlantedBug::CacheTrusted) => return Ok(log),
             Ok(log) => {
                 write_durably(&*file, &path, &identity, 0)?;
                 return Ok(log);

@@ -16,8 +16,8 @@ use super::format::{
     BATCH_HEADER_BYTES, BatchHeader, HeaderError, SEGMENT_HEADER_BYTES, SegmentHeader, salt,
 };
 use super::outline;
-use super::scan::Scanner;
-use super::segment::Segment;
+use super::scan::SegmentScanner;
+use super::segment::LogSegment;
 
 /// A file that can be reused.
 pub(super) struct FreeFile {
@@ -40,9 +40,9 @@ impl FreeFile {
         log: u64,
         sequence: u64,
         capacity: u64,
-    ) -> Result<Segment, WalError> {
+    ) -> Result<LogSegment, WalError> {
         let header = SegmentHeader { log, sequence, capacity };
-        let mut segment = Segment::new(header, self.path, self.file);
+        let mut segment = LogSegment::new(header, self.path, self.file);
         segment.is_recycled = self.is_recycled;
         segment.write(&header.encode(), 0)?;
         Ok(segment)
@@ -56,19 +56,23 @@ impl FreeFile {
 }
 
 /// The segment files of a directory, classified by their headers.
-pub(super) struct Found {
+pub(super) struct DiscoveredFiles {
     log: u64,
     /// The segments, consecutive and oldest first.
-    pub(super) segments: Vec<Segment>,
+    pub(super) segments: Vec<LogSegment>,
     /// Reusable files, oldest first.
     pub(super) free: VecDeque<FreeFile>,
 }
 
-impl Found {
+impl DiscoveredFiles {
     /// Classifies the segment `files` of log `log`. A missing file that has an outline is
     /// recreated.
-    pub(super) fn read(disk: &dyn Disk, log: u64, files: Vec<PathBuf>) -> Result<Found, WalError> {
-        let mut found = Found { log, segments: Vec::new(), free: VecDeque::new() };
+    pub(super) fn read(
+        disk: &dyn Disk,
+        log: u64,
+        files: Vec<PathBuf>,
+    ) -> Result<DiscoveredFiles, WalError> {
+        let mut found = DiscoveredFiles { log, segments: Vec::new(), free: VecDeque::new() };
         for path in files {
             found.add(disk, path)?;
         }
@@ -96,7 +100,7 @@ impl Found {
         let bytes = file.len().map_err(|error| WalError::io("measure", &path, error))?;
         match (read_header(&path, &*file, bytes), outlined) {
             (Ok(Some(header)), _) if header.log == self.log => {
-                self.segments.push(Segment::new(header, path, file));
+                self.segments.push(LogSegment::new(header, path, file));
             }
             (Ok(Some(_)), _) => {
                 return Err(WalError::damaged(&path, 0, "it belongs to another log"));
@@ -155,8 +159,8 @@ impl Found {
     fn reject_batches(&self, free: &FreeFile, sequences: [u64; 2]) -> Result<(), WalError> {
         for sequence in sequences {
             let header = SegmentHeader { log: self.log, sequence, capacity: free.bytes };
-            let segment = Segment::new(header, free.path.clone(), free.file.clone());
-            if let Some(batch) = Scanner::new(&segment)?.later_batch(SEGMENT_HEADER_BYTES)? {
+            let segment = LogSegment::new(header, free.path.clone(), free.file.clone());
+            if let Some(batch) = SegmentScanner::new(&segment)?.later_batch(SEGMENT_HEADER_BYTES)? {
                 let reason = format!(
                     "its header and its first batch are unreadable, but batch {batch} of segment {sequence} follows"
                 );

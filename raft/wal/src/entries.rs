@@ -14,7 +14,7 @@ const FINGERPRINT_BYTES: usize = 64;
 
 /// Where an entry's record begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Location {
+pub(super) struct WalLocation {
     /// The segment's sequence number.
     pub(super) segment: u64,
     /// The offset of the record's header in the file.
@@ -24,24 +24,24 @@ pub(super) struct Location {
     pub(super) fingerprint: u32,
 }
 
-impl Location {
+impl WalLocation {
     /// The `segment` of an entry that is not on disk yet.
     const PENDING: u64 = u64::MAX;
 
     /// The location of a record with this body.
-    pub(super) fn of(segment: u64, offset: u64, body: &[u8]) -> Location {
+    pub(super) fn of(segment: u64, offset: u64, body: &[u8]) -> WalLocation {
         let offset = u32::try_from(offset).expect("segments are smaller than 4 GiB");
         let fingerprint = crc32c::crc32c(&body[..body.len().min(FINGERPRINT_BYTES)]);
-        Location { segment, offset, body_bytes: body.len() as u32, fingerprint }
+        WalLocation { segment, offset, body_bytes: body.len() as u32, fingerprint }
     }
 
     /// Whether `body` has the length and fingerprint of the body that was written here.
-    pub(super) fn fits(&self, body: &[u8]) -> bool {
-        *self == Location::of(self.segment, self.offset.into(), body)
+    pub(super) fn matches_body(&self, body: &[u8]) -> bool {
+        *self == WalLocation::of(self.segment, self.offset.into(), body)
     }
 
     pub(super) fn is_pending(&self) -> bool {
-        self.segment == Location::PENDING
+        self.segment == WalLocation::PENDING
     }
 }
 
@@ -50,21 +50,21 @@ pub(super) type DeadEntries = Vec<(u64, u64)>;
 
 /// The entries `first..end()`, without holes.
 #[derive(Default)]
-pub(super) struct Entries {
+pub(super) struct EntryIndex {
     first: u64,
-    locations: VecDeque<Location>,
+    locations: VecDeque<WalLocation>,
     /// The bodies of the last `cached.len()` entries. Every entry that is not on disk yet is here.
     cached: VecDeque<Bytes>,
     cached_bytes: usize,
     live_bytes: u64,
     /// The end indexes of truncations that the writer has not reached. They identify in-flight
     /// entries that are gone, even if their indexes were reused.
-    cuts: VecDeque<u64>,
+    pending_truncations: VecDeque<u64>,
     /// The entries whose records are known to be unreadable.
     damaged: BTreeSet<u64>,
 }
 
-impl Entries {
+impl EntryIndex {
     pub(super) fn is_empty(&self) -> bool {
         self.locations.is_empty()
     }
@@ -102,7 +102,7 @@ impl Entries {
         first
     }
 
-    pub(super) fn location(&self, index: u64) -> Option<Location> {
+    pub(super) fn location(&self, index: u64) -> Option<WalLocation> {
         let at = index.checked_sub(self.first)?;
         self.locations.get(usize::try_from(at).ok()?).copied()
     }
@@ -136,8 +136,8 @@ impl Entries {
             self.first = first;
         }
         for body in bodies {
-            self.locations.push_back(Location {
-                segment: Location::PENDING,
+            self.locations.push_back(WalLocation {
+                segment: WalLocation::PENDING,
                 offset: 0,
                 body_bytes: body.len() as u32,
                 fingerprint: 0,
@@ -149,7 +149,7 @@ impl Entries {
     }
 
     /// Adds an entry that recovery found on disk; false if it leaves a hole.
-    pub(super) fn recover(&mut self, index: u64, location: Location) -> bool {
+    pub(super) fn recover(&mut self, index: u64, location: WalLocation) -> bool {
         if self.is_empty() {
             self.first = index;
         }
@@ -166,12 +166,12 @@ impl Entries {
     pub(super) fn publish(
         &mut self,
         first: u64,
-        locations: &[Location],
+        locations: &[WalLocation],
         mut live: impl FnMut(u64),
     ) {
-        let cut = self.cuts.iter().copied().min().unwrap_or(u64::MAX);
+        let truncated_from = self.pending_truncations.iter().copied().min().unwrap_or(u64::MAX);
         for (index, location) in (first..).zip(locations) {
-            if index < self.first || index >= self.end().min(cut) {
+            if index < self.first || index >= self.end().min(truncated_from) {
                 continue;
             }
             let slot = &mut self.locations[(index - self.first) as usize];
@@ -183,7 +183,7 @@ impl Entries {
 
     /// Drops the entries from `end` on. One call of [`EntryIndex::truncation_written`] must follow.
     pub(super) fn truncate(&mut self, end: u64) -> DeadEntries {
-        self.cuts.push_back(end);
+        self.pending_truncations.push_back(end);
         self.truncate_recovered(end)
     }
 
@@ -198,14 +198,14 @@ impl Entries {
             if let Some(body) = self.cached.pop_back() {
                 self.cached_bytes -= body.len();
             }
-            self.bury(location, &mut dead);
+            self.count_dead(location, &mut dead);
         }
         dead
     }
 
     /// The writer has written the oldest pending truncation.
-    pub(super) fn cut_reached(&mut self) {
-        self.cuts.pop_front();
+    pub(super) fn truncation_written(&mut self) {
+        self.pending_truncations.pop_front();
     }
 
     /// Drops the entries before `first`.
@@ -221,12 +221,12 @@ impl Entries {
             if self.cached.len() > self.locations.len() {
                 self.uncache_oldest();
             }
-            self.bury(location, &mut dead);
+            self.count_dead(location, &mut dead);
         }
         dead
     }
 
-    fn bury(&mut self, location: Location, dead: &mut DeadEntries) {
+    fn count_dead(&mut self, location: WalLocation, dead: &mut DeadEntries) {
         self.live_bytes -= u64::from(location.body_bytes);
         if location.is_pending() {
             return;
@@ -273,8 +273,8 @@ impl Entries {
 mod tests {
     use super::*;
 
-    fn at(offset: u32) -> Location {
-        Location::of(1, offset.into(), b"x")
+    fn at(offset: u32) -> WalLocation {
+        WalLocation::of(1, offset.into(), b"x")
     }
 
     fn body() -> Bytes {
@@ -282,8 +282,8 @@ mod tests {
     }
 
     #[test]
-    fn an_append_in_flight_never_speaks_for_entries_that_replaced_its_own() {
-        let mut entries = Entries::default();
+    fn a_truncated_append_does_not_publish_its_locations() {
+        let mut entries = EntryIndex::default();
         entries.append(5, &[body(), body(), body()]);
         assert!(entries.truncate(6).is_empty());
         entries.append(6, &[body()]);
@@ -291,7 +291,7 @@ mod tests {
         entries.publish(5, &[at(50), at(60), at(70)], |_| live += 1);
         assert_eq!(live, 1);
         assert!(entries.location(6).unwrap().is_pending());
-        entries.cut_reached();
+        entries.truncation_written();
         entries.publish(6, &[at(61)], |_| live += 1);
         assert_eq!((live, entries.location(6)), (2, Some(at(61))));
         assert_eq!(entries.purge(100), [(1, 2)]);
@@ -301,7 +301,7 @@ mod tests {
 
     #[test]
     fn only_what_is_on_disk_leaves_the_cache() {
-        let mut entries = Entries::default();
+        let mut entries = EntryIndex::default();
         entries.append(1, &[body(), body(), body()]);
         entries.evict_to(0);
         assert_eq!(entries.cached_bytes, 3);

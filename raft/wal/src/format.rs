@@ -21,7 +21,7 @@
 //! In an encrypted log, each record's body is encrypted and the top bit of its kind is set. The
 //! length and the CRC are those of the encrypted body.
 
-use raft_env::encryption::{Cipher, Context, Purpose};
+use raft_env::encryption::{Cipher, CipherContext, CipherPurpose};
 
 use super::WalOptions;
 
@@ -64,7 +64,7 @@ pub(super) enum RecordKind {
     /// Batches of a segment, in its outline.
     Outline = 7,
     /// The group is no longer in doubt. The record's index is the id of that doubt.
-    Certain = 8,
+    DoubtEnded = 8,
 }
 
 impl RecordKind {
@@ -77,7 +77,7 @@ impl RecordKind {
             5 => RecordKind::Forget,
             6 => RecordKind::Committed,
             7 => RecordKind::Outline,
-            8 => RecordKind::Certain,
+            8 => RecordKind::DoubtEnded,
             _ => return None,
         })
     }
@@ -280,8 +280,8 @@ pub(crate) fn record_overhead(cipher: &Cipher) -> usize {
     RECORD_HEADER_BYTES + cipher.overhead_bytes()
 }
 
-fn context(salt: u32, kind: RecordKind, group: u64, index: u64) -> Context {
-    Context(Purpose::Log, [salt.into(), kind as u64, group, index])
+fn context(salt: u32, kind: RecordKind, group: u64, index: u64) -> CipherContext {
+    CipherContext(CipherPurpose::Log, [salt.into(), kind as u64, group, index])
 }
 
 /// Appends a record to `buffer`.
@@ -394,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_of_another_life_is_never_valid() {
+    fn a_record_of_a_recycled_segment_is_never_valid() {
         let (mut bytes, plain) = (Vec::new(), Cipher::default());
         encode_record(&mut bytes, &plain, salt(42, 1), RecordKind::Entry, 3, 4, b"body");
         let record = decode_record(&mut bytes, &plain, salt(42, 1)).unwrap();

@@ -9,9 +9,9 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 use raft_types::{GroupId, LogIndex};
 
-use super::commit_hint::Hints;
-use super::entries::Entries;
-use super::retention::Retention;
+use super::commit_hint::CommitHints;
+use super::entries::EntryIndex;
+use super::retention::EntryRetention;
 
 /// A group's log in memory. It is ahead of the disk by the queued operations.
 pub(super) struct GroupIndex {
@@ -21,15 +21,15 @@ pub(super) struct GroupIndex {
 
 #[derive(Default)]
 pub(super) struct GroupIndexState {
-    pub(super) entries: Entries,
+    pub(super) entries: EntryIndex,
     pub(super) vote: Option<Bytes>,
     /// The last purged index and the caller's description of it.
     pub(super) purged: Option<(LogIndex, Bytes)>,
     pub(super) committed: Option<Bytes>,
     /// The id of the last doubt that has ended for this group (`damage.rs`).
-    pub(super) certain: u64,
-    pub(super) hints: Hints,
-    pub(super) retention: Retention,
+    pub(super) ended_doubt: u64,
+    pub(super) hints: CommitHints,
+    pub(super) retention: EntryRetention,
     pub(super) is_forgotten: bool,
 }
 

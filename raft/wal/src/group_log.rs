@@ -7,15 +7,15 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use raft_env::Waker;
+use raft_env::WorkerWaker;
 use raft_types::{GroupId, LogIndex};
 
-use super::entries::Location;
+use super::entries::WalLocation;
 use super::error::WalError;
 use super::format::RecordKind;
 use super::group_index::{GroupIndex, GroupIndexState};
 use super::options::WalOptions;
-use super::shared::{Action, Done, Op, Shared};
+use super::shared::{DurableCallback, WalShared, WriteAction, WriteOp};
 
 /// A handle to one group's log; clones share it.
 ///
@@ -24,9 +24,9 @@ use super::shared::{Action, Done, Op, Shared};
 /// (`capacity.rs`).
 #[derive(Clone)]
 pub struct GroupLog {
-    pub(super) shared: Arc<Shared>,
+    pub(super) shared: Arc<WalShared>,
     pub(super) group: Arc<GroupIndex>,
-    pub(super) waker: Waker,
+    pub(super) waker: WorkerWaker,
 }
 
 impl GroupLog {
@@ -41,7 +41,12 @@ impl GroupLog {
     }
 
     /// Adds entries from index `first` on; they can be read at once.
-    pub fn append(&self, first: LogIndex, bodies: Vec<Bytes>, done: Done) -> Result<(), WalError> {
+    pub fn append(
+        &self,
+        first: LogIndex,
+        bodies: Vec<Bytes>,
+        done: DurableCallback,
+    ) -> Result<(), WalError> {
         if let Some(body) = bodies.iter().find(|body| body.len() > WalOptions::ENTRY_BYTES_MAX) {
             return Err(WalError::TooLarge { bytes: body.len() });
         }
@@ -59,7 +64,7 @@ impl GroupLog {
         while !rest.is_empty() || done.is_some() {
             let count = self.shared.options.bodies_of_segment(rest, &self.shared.cipher);
             let (part, others) = rest.split_at(count);
-            let action = Action::Append { first: next, bodies: part.to_vec() };
+            let action = WriteAction::Append { first: next, bodies: part.to_vec() };
             let is_last = others.is_empty();
             self.push(&mut state, action, done.take_if(|_| is_last))?;
             next += part.len() as u64;
@@ -73,10 +78,14 @@ impl GroupLog {
     }
 
     /// Replaces the vote.
-    pub fn save_vote(&self, vote: Bytes, done: Done) -> Result<(), WalError> {
+    pub fn save_vote(&self, vote: Bytes, done: DurableCallback) -> Result<(), WalError> {
         let mut state = self.lock()?;
-        let action =
-            Action::Mark { kind: RecordKind::Vote, index: 0, body: vote.clone(), dead: Vec::new() };
+        let action = WriteAction::Mark {
+            kind: RecordKind::Vote,
+            index: 0,
+            body: vote.clone(),
+            dead: Vec::new(),
+        };
         self.push(&mut state, action, Some(done))?;
         state.vote = Some(vote);
         drop(state);
@@ -88,8 +97,8 @@ impl GroupLog {
     /// batch, after everything that was queued before it, and costs no sync of its own.
     pub fn save_committed(&self, committed: Bytes) -> Result<(), WalError> {
         let mut state = self.lock()?;
-        self.shared.check()?;
-        state.hints.note(committed.clone());
+        self.shared.check_open()?;
+        state.hints.add_hint(committed.clone());
         state.committed = Some(committed);
         Ok(())
     }
@@ -97,13 +106,13 @@ impl GroupLog {
     /// Removes the entries after `last`, or all of them.
     pub fn truncate_after(&self, last: Option<LogIndex>) -> Result<(), WalError> {
         let mut state = self.lock()?;
-        self.shared.check()?;
+        self.shared.check_open()?;
         let end = last.map_or(0, |last| last.0 + 1);
         if end >= state.entries.end() {
             return Ok(());
         }
         let dead = state.entries.truncate(end);
-        self.push(&mut state, Action::Truncate { end, dead }, None)?;
+        self.push(&mut state, WriteAction::Truncate { end, dead }, None)?;
         drop(state);
         self.waker.wake();
         Ok(())
@@ -113,7 +122,7 @@ impl GroupLog {
     /// installed. `description` comes back from [`GroupLog::purged`].
     pub fn purge(&self, last: LogIndex, description: Bytes) -> Result<(), WalError> {
         let mut state = self.lock()?;
-        self.shared.check()?;
+        self.shared.check_open()?;
         let is_known = |(old, known): &(LogIndex, Bytes)| {
             *old > last || (*old == last && *known == description)
         };
@@ -123,7 +132,7 @@ impl GroupLog {
         let dead = state.entries.purge(last.0 + 1);
         state.purged = Some((last, description.clone()));
         let action =
-            Action::Mark { kind: RecordKind::Purge, index: last.0, body: description, dead };
+            WriteAction::Mark { kind: RecordKind::Purge, index: last.0, body: description, dead };
         self.push(&mut state, action, None)?;
         drop(state);
         self.waker.wake();
@@ -179,11 +188,11 @@ impl GroupLog {
     }
 
     /// Removes the group: see [`super::Wal::forget`].
-    pub(super) fn forget(&self, done: Done) -> Result<(), WalError> {
+    pub(super) fn forget(&self, done: DurableCallback) -> Result<(), WalError> {
         let mut state = self.lock()?;
         let end = state.entries.end();
         let dead = state.entries.purge(end);
-        self.push(&mut state, Action::Forget { dead }, Some(done))?;
+        self.push(&mut state, WriteAction::Forget { dead }, Some(done))?;
         *state = GroupIndexState { is_forgotten: true, ..GroupIndexState::default() };
         drop(state);
         self.waker.wake();
@@ -201,23 +210,23 @@ impl GroupLog {
     pub(super) fn push(
         &self,
         state: &mut GroupIndexState,
-        action: Action,
-        done: Option<Done>,
+        action: WriteAction,
+        done: Option<DurableCallback>,
     ) -> Result<(), WalError> {
-        self.shared.push(Op { group: self.group.clone(), action, done })?;
-        state.hints.queue();
+        self.shared.push(WriteOp { group: self.group.clone(), action, done })?;
+        state.hints.on_queued();
         Ok(())
     }
 
     /// Like [`GroupLog::read`], but only if all entries are cached.
-    pub fn read_from_memory(&self, range: Range<u64>, max_bytes: usize) -> Option<Run> {
+    pub fn read_from_memory(&self, range: Range<u64>, max_bytes: usize) -> Option<EntryRun> {
         let (first, sources) = self.find(range, max_bytes);
         let bodies = sources.into_iter().map(|source| match source {
-            Source::Memory(body) => Some(body),
-            Source::Disk(_) => None,
+            EntrySource::Memory(body) => Some(body),
+            EntrySource::Disk(_) => None,
         });
         let first = LogIndex(first);
-        Some(Run { first, bodies: bodies.collect::<Option<_>>()? })
+        Some(EntryRun { first, bodies: bodies.collect::<Option<_>>()? })
     }
 
     /// Frees the memory of durable entries before `end`. Later reads of them go to the disk.
@@ -229,15 +238,15 @@ impl GroupLog {
 
     /// Reads the existing entries of `range`, up to `max_bytes` but at least one. Reading an entry
     /// that is not cached blocks on the disk.
-    pub fn read(&self, range: Range<u64>, max_bytes: usize) -> Result<Run, WalError> {
+    pub fn read(&self, range: Range<u64>, max_bytes: usize) -> Result<EntryRun, WalError> {
         loop {
             let (first, sources) = self.find(range.clone(), max_bytes);
             let mut bodies = Vec::with_capacity(sources.len());
             let mut has_moved = false;
             for (index, source) in (first..).zip(sources) {
                 match source {
-                    Source::Memory(body) => bodies.push(body),
-                    Source::Disk(location) => match self.read_disk(index, location) {
+                    EntrySource::Memory(body) => bodies.push(body),
+                    EntrySource::Disk(location) => match self.read_disk(index, location) {
                         Ok(Some(body)) => bodies.push(body),
                         // The entry was purged or replaced during the read, and its segment may
                         // have been reused. Start again.
@@ -256,13 +265,13 @@ impl GroupLog {
             }
             if !has_moved {
                 let first = LogIndex(first);
-                return Ok(Run { first, bodies });
+                return Ok(EntryRun { first, bodies });
             }
         }
     }
 
     /// Locates the entries. Cached bodies are cloned, so eviction cannot affect them.
-    fn find(&self, range: Range<u64>, max_bytes: usize) -> (u64, Vec<Source>) {
+    fn find(&self, range: Range<u64>, max_bytes: usize) -> (u64, Vec<EntrySource>) {
         let state = self.group.state.lock();
         let entries = &state.entries;
         let first = range.start.max(entries.first());
@@ -270,8 +279,10 @@ impl GroupLog {
         let mut bytes = 0;
         for index in first..range.end.min(entries.end()) {
             let (source, len) = match (entries.cached(index), entries.location(index)) {
-                (Some(body), _) => (Source::Memory(body.clone()), body.len()),
-                (None, Some(location)) => (Source::Disk(location), location.body_bytes as usize),
+                (Some(body), _) => (EntrySource::Memory(body.clone()), body.len()),
+                (None, Some(location)) => {
+                    (EntrySource::Disk(location), location.body_bytes as usize)
+                }
                 (None, None) => break,
             };
             bytes += len;
@@ -283,12 +294,12 @@ impl GroupLog {
         (first, sources)
     }
 
-    fn is_at(&self, index: u64, location: Location) -> bool {
+    fn is_at(&self, index: u64, location: WalLocation) -> bool {
         self.group.state.lock().entries.location(index) == Some(location)
     }
 
     /// Returns `None` if the segment has been freed. A failed read marks the entry as damaged.
-    fn read_disk(&self, index: u64, location: Location) -> Result<Option<Bytes>, WalError> {
+    fn read_disk(&self, index: u64, location: WalLocation) -> Result<Option<Bytes>, WalError> {
         let segment = self.shared.segments.read().get(&location.segment).cloned();
         let Some(segment) = segment else {
             return Ok(None);
@@ -306,14 +317,14 @@ impl GroupLog {
 
 /// Consecutive entries.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Run {
+pub struct EntryRun {
     /// The index of the first one.
     pub first: LogIndex,
     /// The entries' bodies, in index order.
     pub bodies: Vec<Bytes>,
 }
 
-enum Source {
+enum EntrySource {
     Memory(Bytes),
-    Disk(Location),
+    Disk(WalLocation),
 }

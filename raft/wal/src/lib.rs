@@ -57,7 +57,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use raft_env::{Env, Waker};
+use raft_env::{Env, WorkerWaker};
 use raft_types::GroupId;
 use tokio::sync::oneshot;
 
@@ -88,28 +88,28 @@ mod stats;
 mod writer;
 
 pub use damage::ScrubPosition;
-use directory::Directory;
+use directory::LogDirectory;
 pub use error::WalError;
 use format::SEGMENT_HEADER_BYTES;
 use group_index::{GroupIndex, GroupIndexState};
+pub use group_log::EntryRun;
 pub use group_log::GroupLog;
-pub use group_log::Run;
-pub use links::Extent;
+pub use links::SegmentExtent;
 pub use options::WalOptions;
-pub use retention::Retention;
-pub use shared::Done;
-use shared::{Action, Op, Shared};
+pub use retention::EntryRetention;
+pub use shared::DurableCallback;
+use shared::{WalShared, WriteAction, WriteOp};
 pub use space::LogSpace;
 pub use stats::{BatchObserver, BatchStats, WalBatches, WalStats};
-use writer::Writer;
+use writer::LogWriter;
 
 /// The log of a node. Clones share it, and the writer stops when the last handle is dropped.
 #[derive(Clone)]
 pub struct Wal {
-    shared: Arc<Shared>,
-    waker: Waker,
+    shared: Arc<WalShared>,
+    waker: WorkerWaker,
     /// Wakes the worker that preallocates spares.
-    allocator: Waker,
+    allocator: WorkerWaker,
 }
 
 impl Wal {
@@ -121,14 +121,14 @@ impl Wal {
             .next_multiple_of(SEGMENT_HEADER_BYTES)
             .clamp(*allowed.start(), *allowed.end());
         let recover = || {
-            let (mut directory, segments) = Directory::open(env, path, options.segment_bytes)?;
+            let (mut directory, segments) = LogDirectory::open(env, path, options.segment_bytes)?;
             replay::replay(&mut directory, segments, &env.cipher, options.discards_damage)
                 .map(|found| (directory, found))
         };
         let (directory, recovered) = match recover() {
             Err(error) if options.discards_damage && error.is_damage() => {
                 tracing::error!(%error, "setting the damaged log aside");
-                Directory::discard_all(env, path)?;
+                LogDirectory::discard_all(env, path)?;
                 recover()?
             }
             recovered => recovered?,
@@ -137,7 +137,7 @@ impl Wal {
         let groups = groups.map(|(id, state)| (id, GroupIndex::new(id, state)));
         let segments = recovered.segments.into_iter();
         let segments = segments.map(|segment| (segment.sequence(), segment));
-        let shared = Arc::new(Shared::new(
+        let shared = Arc::new(WalShared::new(
             options,
             env.cipher.clone(),
             groups.collect(),
@@ -149,7 +149,7 @@ impl Wal {
         let headroom = shared.options.headroom_bytes;
         let allocator = env.workers.run("wal-spares", Box::new(move || allocator.step(headroom)));
         allocator.wake();
-        let mut writer = Writer::new(
+        let mut writer = LogWriter::new(
             shared.clone(),
             directory,
             recovered.live,
@@ -195,7 +195,7 @@ impl Wal {
             let Some(group) = groups.remove(&id) else {
                 return Ok(());
             };
-            self.handle(group).forget(answer(done))?;
+            self.handle(group).forget(callback_for(done))?;
         }
         outcome(forgotten).await
     }
@@ -213,14 +213,14 @@ impl Wal {
 
     /// The failure that ended the log, if one did.
     pub fn failed(&self) -> Option<WalError> {
-        let ended = self.shared.check().err()?;
+        let ended = self.shared.check_open().err()?;
         (!matches!(ended, WalError::Closed)).then_some(ended)
     }
 
     /// Waits until the log ends: with the failure, or with [`WalError::Closed`].
     pub async fn until_failed(&self) -> WalError {
         self.shared.ended.cancelled().await;
-        self.shared.check().err().unwrap_or(WalError::Closed)
+        self.shared.check_open().err().unwrap_or(WalError::Closed)
     }
 
     /// Does the periodic work; call it about once a second. It schedules a write of the outline,
@@ -231,7 +231,7 @@ impl Wal {
     pub fn tick(&self) -> Result<(), WalError> {
         self.shared.is_outline_due.store(true, Ordering::Relaxed);
         if self.shared.seals.are_due() {
-            self.shared.push(self.for_no_group(Action::Seal, None))?;
+            self.shared.push(self.for_no_group(WriteAction::Seal, None))?;
             self.waker.wake();
         }
         self.allocator.wake();
@@ -244,15 +244,15 @@ impl Wal {
     /// Flushes the queue, closes the log and unlocks the directory.
     pub async fn close(&self) -> Result<(), WalError> {
         let (done, closed) = oneshot::channel();
-        let done = Some(answer(done));
-        self.shared.push(self.for_no_group(Action::Close, done))?;
+        let done = Some(callback_for(done));
+        self.shared.push(self.for_no_group(WriteAction::Close, done))?;
         self.waker.wake();
         outcome(closed).await
     }
 
-    fn for_no_group(&self, action: Action, done: Option<Done>) -> Op {
+    fn for_no_group(&self, action: WriteAction, done: Option<DurableCallback>) -> WriteOp {
         let group = GroupIndex::new(GroupId(u64::MAX), GroupIndexState::default());
-        Op { group, action, done }
+        WriteOp { group, action, done }
     }
 
     fn handle(&self, group: Arc<GroupIndex>) -> GroupLog {
@@ -260,7 +260,7 @@ impl Wal {
     }
 }
 
-fn answer(sender: oneshot::Sender<Result<(), WalError>>) -> Done {
+fn callback_for(sender: oneshot::Sender<Result<(), WalError>>) -> DurableCallback {
     // The caller may have stopped waiting.
     Box::new(move |result| drop(sender.send(result)))
 }

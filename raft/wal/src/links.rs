@@ -14,8 +14,8 @@ use raft_env::Disk;
 use raft_types::{GroupId, LogIndex};
 
 use super::format::RECORD_HEADER_BYTES;
-use super::retention::Retention;
-use super::shared::Shared;
+use super::retention::EntryRetention;
+use super::shared::WalShared;
 use super::{GroupLog, LogSpace, Wal};
 
 /// Shorter extents are not kept: each costs a read, and partly used disk blocks at its ends.
@@ -25,7 +25,7 @@ const EXTENTS_PER_SEGMENT: u64 = 1_024;
 
 /// A byte range of a segment that holds an entry's body, or a part of it.
 #[derive(Clone, Copy, Debug)]
-pub struct Extent {
+pub struct SegmentExtent {
     /// The segment's sequence number, from 1.
     pub segment: u64,
     /// The offset in its file.
@@ -34,7 +34,7 @@ pub struct Extent {
     pub bytes: u32,
 }
 
-impl Extent {
+impl SegmentExtent {
     /// Its range in the segment's file.
     pub fn range(&self) -> Range<u64> {
         u64::from(self.offset)..u64::from(self.offset) + u64::from(self.bytes)
@@ -44,7 +44,7 @@ impl Extent {
 impl GroupLog {
     /// Sets the retention of the entries that are written from now on. An encrypted log keeps none,
     /// because its entries can only be decrypted whole.
-    pub fn set_retention(&self, retention: Retention) {
+    pub fn set_retention(&self, retention: EntryRetention) {
         if self.shared.cipher.overhead_bytes() == 0 {
             self.group.state.lock().retention = retention;
         }
@@ -59,12 +59,12 @@ impl Wal {
 
     /// Locates a committed entry, if it is durable here and its segment may be linked. On a full
     /// disk none may, because the log has to reuse its reserve.
-    pub fn extent(&self, group: GroupId, index: LogIndex) -> Option<Extent> {
+    pub fn extent(&self, group: GroupId, index: LogIndex) -> Option<SegmentExtent> {
         let group = self.shared.groups.read().get(&group).cloned()?;
         let at = group.state.lock().entries.location(index.0)?;
         // An entry that is not durable has no segment yet.
         let is_kept = self.shared.segments.read().get(&at.segment)?.usage.is_mostly_kept();
-        (is_kept && self.space() == LogSpace::Ample).then_some(Extent {
+        (is_kept && self.space() == LogSpace::Ample).then_some(SegmentExtent {
             segment: at.segment,
             offset: at.offset + RECORD_HEADER_BYTES as u32,
             bytes: at.body_bytes,
@@ -94,7 +94,7 @@ impl Wal {
     }
 }
 
-impl Shared {
+impl WalShared {
     pub(super) fn extent_bytes_min(&self) -> u64 {
         EXTENT_BYTES_MIN.min(self.options.segment_bytes / EXTENTS_PER_SEGMENT)
     }

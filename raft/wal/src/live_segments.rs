@@ -13,11 +13,11 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::entries::DeadEntries;
 use super::format::RecordKind;
-use super::segment::Segment;
+use super::segment::LogSegment;
 
 /// The kinds of records of which only the latest counts.
 const MARK_KINDS: [RecordKind; 4] =
-    [RecordKind::Vote, RecordKind::Purge, RecordKind::Committed, RecordKind::Certain];
+    [RecordKind::Vote, RecordKind::Purge, RecordKind::Committed, RecordKind::DoubtEnded];
 
 type MarkKey = (GroupId, RecordKind);
 
@@ -27,31 +27,34 @@ struct Mark {
     body: Bytes,
 }
 
-struct Use {
-    segment: Arc<Segment>,
+struct SegmentUse {
+    segment: Arc<LogSegment>,
     entries: u64,
     /// Marks written here; some may have been superseded since.
     marks: FxHashSet<MarkKey>,
 }
 
 /// The segments in use, oldest first; the last one is being written.
-pub(super) struct Live {
-    uses: VecDeque<Use>,
+pub(super) struct LiveSegments {
+    uses: VecDeque<SegmentUse>,
     /// The latest durable marks, and their segments.
     marks: FxHashMap<MarkKey, Mark>,
     /// Marks to write with the next batch. The map is ordered to keep the simulation deterministic.
-    carry: BTreeMap<MarkKey, (u64, Bytes)>,
+    pending_marks: BTreeMap<MarkKey, (u64, Bytes)>,
 }
 
-impl Live {
-    pub(super) fn new(first: Arc<Segment>) -> Live {
-        let mut live =
-            Live { uses: VecDeque::new(), marks: FxHashMap::default(), carry: BTreeMap::new() };
+impl LiveSegments {
+    pub(super) fn new(first: Arc<LogSegment>) -> LiveSegments {
+        let mut live = LiveSegments {
+            uses: VecDeque::new(),
+            marks: FxHashMap::default(),
+            pending_marks: BTreeMap::new(),
+        };
         live.advance(first);
         live
     }
 
-    pub(super) fn active(&self) -> &Arc<Segment> {
+    pub(super) fn active(&self) -> &Arc<LogSegment> {
         let last = self.uses.back();
         &last.expect("the active segment is never recycled").segment
     }
@@ -61,12 +64,12 @@ impl Live {
     }
 
     /// Makes `segment` the active segment.
-    pub(super) fn advance(&mut self, segment: Arc<Segment>) {
-        self.uses.push_back(Use { segment, entries: 0, marks: FxHashSet::default() });
+    pub(super) fn advance(&mut self, segment: Arc<LogSegment>) {
+        self.uses.push_back(SegmentUse { segment, entries: 0, marks: FxHashSet::default() });
     }
 
     /// Removes the last segment, which recovery found empty.
-    pub(super) fn retreat(&mut self) {
+    pub(super) fn remove_last(&mut self) {
         self.uses.pop_back();
     }
 
@@ -98,25 +101,25 @@ impl Live {
     pub(super) fn forget(&mut self, group: GroupId) {
         for kind in MARK_KINDS {
             self.marks.remove(&(group, kind));
-            self.carry.remove(&(group, kind));
+            self.pending_marks.remove(&(group, kind));
         }
     }
 
     /// Adds a commit hint to the next batch, without causing a batch.
     pub(super) fn hint_committed(&mut self, group: GroupId, body: Bytes) {
-        self.carry.insert((group, RecordKind::Committed), (0, body));
+        self.pending_marks.insert((group, RecordKind::Committed), (0, body));
     }
 
     /// The body bytes and the number of records that [`LiveSegments::take_pending_marks`] would
     /// return.
-    pub(super) fn carry_size(&self) -> (usize, usize) {
-        let bodies = self.carry.values().map(|(_, body)| body.len());
-        (bodies.sum(), self.carry.len())
+    pub(super) fn pending_marks_size(&self) -> (usize, usize) {
+        let bodies = self.pending_marks.values().map(|(_, body)| body.len());
+        (bodies.sum(), self.pending_marks.len())
     }
 
     /// The marks to write first in the next batch.
-    pub(super) fn take_carry(&mut self) -> Vec<(GroupId, RecordKind, u64, Bytes)> {
-        std::mem::take(&mut self.carry)
+    pub(super) fn take_pending_marks(&mut self) -> Vec<(GroupId, RecordKind, u64, Bytes)> {
+        std::mem::take(&mut self.pending_marks)
             .into_iter()
             .map(|((group, kind), (index, body))| (group, kind, index, body))
             .collect()
@@ -124,7 +127,7 @@ impl Live {
 
     /// Removes and returns the oldest segment if nothing needs it. If only marks need it, they are
     /// scheduled to be written again, and a later call returns the segment.
-    pub(super) fn take_unneeded(&mut self) -> Option<Arc<Segment>> {
+    pub(super) fn take_unneeded(&mut self) -> Option<Arc<LogSegment>> {
         let oldest = self.uses.front()?;
         if self.uses.len() == 1 || oldest.entries > 0 {
             return None;
@@ -138,7 +141,7 @@ impl Live {
                 is_needed = true;
                 // A newer commit hint may already be pending, and must not be replaced.
                 let value = (mark.index, mark.body.clone());
-                self.carry.entry(*key).or_insert(value);
+                self.pending_marks.entry(*key).or_insert(value);
             }
         }
         if is_needed {
@@ -151,11 +154,11 @@ impl Live {
     pub(super) fn is_held_by_marks(&self) -> bool {
         let oldest = self.uses.front();
         self.uses.len() > 1
-            && !self.carry.is_empty()
+            && !self.pending_marks.is_empty()
             && oldest.is_some_and(|oldest| oldest.entries == 0)
     }
 
-    fn used(&mut self, segment: u64) -> &mut Use {
+    fn used(&mut self, segment: u64) -> &mut SegmentUse {
         let oldest = self.uses.front().map_or(0, |oldest| oldest.segment.sequence());
         let at = segment.checked_sub(oldest).and_then(|at| usize::try_from(at).ok());
         at.and_then(|at| self.uses.get_mut(at))

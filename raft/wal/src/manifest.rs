@@ -149,14 +149,14 @@ impl Manifest {
 
 /// How far the log is durable, and how far sealed, as batch numbers.
 #[derive(Default)]
-pub(super) struct Seals {
+pub(super) struct SealProgress {
     durable: AtomicU64,
     /// The durable batch at the last check.
     seen: AtomicU64,
     sealed: AtomicU64,
 }
 
-impl Seals {
+impl SealProgress {
     pub(super) fn durable(&self, number: u64) {
         self.durable.store(number, Ordering::Relaxed);
     }

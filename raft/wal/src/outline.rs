@@ -25,13 +25,13 @@ use parking_lot::Mutex;
 use raft_env::encryption::Cipher;
 use raft_env::{Disk, DiskFile, is_no_space};
 
-use super::entries::Location;
+use super::entries::WalLocation;
 use super::error::WalError;
 use super::format::{
     RECORD_HEADER_BYTES, RecordKind, SEGMENT_HEADER_USED, SegmentHeader, decode_record,
     encode_record,
 };
-use super::segment::Segment;
+use super::segment::LogSegment;
 
 pub(super) const SUFFIX: &str = "outline";
 
@@ -41,11 +41,11 @@ pub(super) fn path(segment: &Path) -> PathBuf {
 }
 
 /// The outline's copy of one record.
-pub(super) struct Item {
+pub(super) struct OutlineItem {
     pub(super) kind: RecordKind,
     pub(super) group: u64,
     pub(super) index: u64,
-    pub(super) location: Location,
+    pub(super) location: WalLocation,
     /// Empty for an entry.
     pub(super) body: Bytes,
 }
@@ -60,17 +60,17 @@ pub(super) struct OutlinedBatch {
 
 impl OutlinedBatch {
     /// Its records, except commit hints.
-    pub(super) fn items(mut self, segment: u64) -> impl Iterator<Item = Item> {
+    pub(super) fn items(mut self, segment: u64) -> impl Iterator<Item = OutlineItem> {
         std::iter::from_fn(move || {
             let items = &mut self.items;
             let kind = RecordKind::from_byte(items.try_get_u8().ok()?)?;
             let (group, index) = (items.try_get_u64_le().ok()?, items.try_get_u64_le().ok()?);
             let mut word = || items.try_get_u32_le().ok();
             let location =
-                Location { segment, offset: word()?, body_bytes: word()?, fingerprint: word()? };
+                WalLocation { segment, offset: word()?, body_bytes: word()?, fingerprint: word()? };
             let body =
                 take(items, if kind == RecordKind::Entry { 0 } else { location.body_bytes })?;
-            Some(Item { kind, group, index, location, body })
+            Some(OutlineItem { kind, group, index, location, body })
         })
     }
 }
@@ -90,7 +90,7 @@ pub(super) fn header(disk: &dyn Disk, file: &Path) -> Option<SegmentHeader> {
 pub(super) fn read(
     disk: &dyn Disk,
     cipher: &Cipher,
-    segment: &Segment,
+    segment: &LogSegment,
 ) -> (Vec<OutlinedBatch>, u64) {
     let whole = || {
         let file = disk.open(&path(&segment.path), false).ok()?;
@@ -143,7 +143,7 @@ impl OutlineWriter {
     }
 
     /// Adds a record to the current batch.
-    pub(super) fn add(&mut self, kind: RecordKind, ids: [u64; 2], at: Location, body: &[u8]) {
+    pub(super) fn add(&mut self, kind: RecordKind, ids: [u64; 2], at: WalLocation, body: &[u8]) {
         if kind == RecordKind::Committed {
             return;
         }
@@ -169,7 +169,11 @@ impl OutlineWriter {
     }
 
     /// Writes the waiting batches without a sync. On a full disk they stay in memory.
-    pub(super) fn write(&mut self, outlines: &Outlines, segment: &Segment) -> Result<(), WalError> {
+    pub(super) fn write(
+        &mut self,
+        outlines: &Outlines,
+        segment: &LogSegment,
+    ) -> Result<(), WalError> {
         let path = path(&segment.path);
         match self.try_write(outlines, segment, &path) {
             Err(error) if !is_no_space(&error) => Err(WalError::io("write", &path, error)),
@@ -177,7 +181,12 @@ impl OutlineWriter {
         }
     }
 
-    fn try_write(&mut self, outlines: &Outlines, segment: &Segment, path: &Path) -> io::Result<()> {
+    fn try_write(
+        &mut self,
+        outlines: &Outlines,
+        segment: &LogSegment,
+        path: &Path,
+    ) -> io::Result<()> {
         if self.waiting == 0 {
             return Ok(());
         }

@@ -18,57 +18,57 @@ use std::sync::atomic::Ordering;
 
 use bytes::Bytes;
 use raft_env::encryption::Cipher;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 use raft_types::{GroupId, LogIndex};
 
-use super::directory::Directory;
+use super::directory::LogDirectory;
 use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES};
 use super::group_index::GroupIndexState;
-use super::live_segments::Live;
-use super::outline::{self, Item, OutlineWriter, OutlinedBatch, Outlines};
-use super::scan::{CUT_SHORT, Found, Scanner};
-use super::segment::Segment;
-use super::writer::Tail;
-use crate::entries::Location;
+use super::live_segments::LiveSegments;
+use super::outline::{self, OutlineItem, OutlineWriter, OutlinedBatch, Outlines};
+use super::scan::{CUT_SHORT, ScannedBatch, SegmentScanner};
+use super::segment::LogSegment;
+use super::writer::LogTail;
+use crate::entries::WalLocation;
 use crate::format::{RecordHeader, RecordKind};
-use crate::scan::Record;
+use crate::scan::ScannedRecord;
 
 /// The result of recovery.
-pub(super) struct Recovered {
+pub(super) struct RecoveredLog {
     pub(super) groups: BTreeMap<GroupId, GroupIndexState>,
-    pub(super) segments: Vec<Arc<Segment>>,
-    pub(super) live: Live,
-    pub(super) tail: Tail,
+    pub(super) segments: Vec<Arc<LogSegment>>,
+    pub(super) live: LiveSegments,
+    pub(super) tail: LogTail,
 }
 
 /// Replays all segments, and leaves the last one ready for writing. With `may_truncate`, damage in
 /// the last segment that no outline covers truncates the log, instead of being an error.
 pub(super) fn replay(
-    directory: &mut Directory,
-    mut segments: Vec<Segment>,
+    directory: &mut LogDirectory,
+    mut segments: Vec<LogSegment>,
     cipher: &Cipher,
-    may_cut: bool,
-) -> Result<Recovered, WalError> {
-    let newest = segments.last().map_or(0, Segment::sequence);
+    may_truncate: bool,
+) -> Result<RecoveredLog, WalError> {
+    let newest = segments.last().map_or(0, LogSegment::sequence);
     let mut is_in_doubt = newest < directory.manifest.begun();
     ensure_first(directory, &mut segments, cipher, is_in_doubt)?;
     let mut segments = segments.into_iter().map(Arc::new);
     let first = segments.next().expect("one was prepared if there was none");
-    let (outlines, live) = (directory.outlines.clone(), Live::new(first.clone()));
+    let (outlines, live) = (directory.outlines.clone(), LiveSegments::new(first.clone()));
     let mut replay = Replay { cipher, outlines: &outlines, groups: BTreeMap::new(), live };
     let (mut used, mut next) = replay.segments(first, segments)?;
     let (active, end) = used.last().expect("the first segment is used");
     let lost = reject_lost_batches(directory, end);
-    let is_cut_off =
-        (lost.is_err() && may_cut) || lost.and_then(|()| end.hides(active, may_cut))?;
-    let next_hides = match &next {
+    let is_cut_off = (lost.is_err() && may_truncate)
+        || lost.and_then(|()| end.may_hide_loss(active, may_truncate))?;
+    let next_may_hide_loss = match &next {
         Some((next, at)) if next.sequence() <= directory.manifest.begun() => {
-            at.hides(next, may_cut)?
+            at.may_hide_loss(next, may_truncate)?
         }
         _ => false,
     };
-    is_in_doubt |= is_cut_off || next_hides;
+    is_in_doubt |= is_cut_off || next_may_hide_loss;
     if !is_in_doubt && directory.manifest.doubt() == 0 {
         replay.reject_gaps(&used[0].0)?;
     }
@@ -77,18 +77,18 @@ pub(super) fn replay(
             "the end of the log may be lost; each replica first asks the others what it had");
         directory.begin_doubt()?;
     }
-    if may_cut && is_cut_off {
+    if may_truncate && is_cut_off {
         directory.keep_aside(active);
     }
-    if let Some((next, _)) = next.as_ref().filter(|_| may_cut && next_hides) {
+    if let Some((next, _)) = next.as_ref().filter(|_| may_truncate && next_may_hide_loss) {
         directory.keep_aside(next);
     }
     if is_cut_off {
         // Retire the segment, so that its old batches never seem to follow a new batch.
         active.note_damage(&end.error("batches may follow"));
     }
-    let is_unfit = |next: &Segment| next.is_damaged() || !directory.has_current_size(next);
-    if let Some((unfit, _)) = next.take_if(|(next, _)| next_hides || is_unfit(next)) {
+    let is_unfit = |next: &LogSegment| next.is_damaged() || !directory.has_current_size(next);
+    if let Some((unfit, _)) = next.take_if(|(next, _)| next_may_hide_loss || is_unfit(next)) {
         directory.discard(&unfit)?;
     }
     let next = next.and_then(|(next, _)| Arc::into_inner(next));
@@ -105,14 +105,14 @@ pub(super) fn replay(
     directory.manifest.seal(next_batch - 1)?;
     let (segments, mut ends): (Vec<_>, Vec<_>) = used.into_iter().unzip();
     let outline = ends.pop().unwrap_or_default().outline;
-    let tail = Tail { next, position, next_batch, outline };
-    Ok(Recovered { groups: replay.groups, segments, live: replay.live, tail })
+    let tail = LogTail { next, position, next_batch, outline };
+    Ok(RecoveredLog { groups: replay.groups, segments, live: replay.live, tail })
 }
 
 /// Prepares a segment if there is none, or only an unused one of another size.
 fn ensure_first(
-    directory: &mut Directory,
-    segments: &mut Vec<Segment>,
+    directory: &mut LogDirectory,
+    segments: &mut Vec<LogSegment>,
     cipher: &Cipher,
     is_in_doubt: bool,
 ) -> Result<(), WalError> {
@@ -126,7 +126,10 @@ fn ensure_first(
         *segments = vec![directory.prepare_first(only.sequence())?];
     }
     if segments.is_empty() {
-        reject_lost_batches(directory, &End { path: directory.path.clone(), ..End::default() })?;
+        reject_lost_batches(
+            directory,
+            &SegmentEnd { path: directory.path.clone(), ..SegmentEnd::default() },
+        )?;
         if is_in_doubt {
             directory.begin_doubt()?;
         }
@@ -135,18 +138,18 @@ fn ensure_first(
     Ok(())
 }
 
-fn is_empty(segment: &Segment, cipher: &Cipher) -> Result<bool, WalError> {
-    let mut scanner = Scanner::new(segment)?;
+fn is_empty(segment: &LogSegment, cipher: &Cipher) -> Result<bool, WalError> {
+    let mut scanner = SegmentScanner::new(segment)?;
     let first = scanner.batch(SEGMENT_HEADER_BYTES, cipher)?;
-    Ok(!matches!(first, Found::Batch { .. })
+    Ok(!matches!(first, ScannedBatch::Batch { .. })
         && !scanner.is_short()
         && scanner.later_batch(SEGMENT_HEADER_BYTES)?.is_none())
 }
 
 /// Rejects a log that ends before its sealed batch. Both copies of a durable batch are then lost.
-fn reject_lost_batches(directory: &Directory, end: &End) -> Result<(), WalError> {
+fn reject_lost_batches(directory: &LogDirectory, end: &SegmentEnd) -> Result<(), WalError> {
     let (sealed, next) = (directory.manifest.sealed(), end.next_batch.unwrap_or(1));
-    if next > sealed || planted(Bug::RotAsTornTail) {
+    if next > sealed || planted(PlantedBug::RotAsTornTail) {
         return Ok(());
     }
     Err(end.error(&format!("batch {next} should follow: batches up to {sealed} were durable")))
@@ -155,17 +158,21 @@ fn reject_lost_batches(directory: &Directory, end: &End) -> Result<(), WalError>
 /// Wipes a torn batch, so that no later recovery accepts it. Also rewrites the last batch and the
 /// headers: after a failed sync they may be only in the page cache. All earlier batches were
 /// synced.
-fn clean_tail(active: &Segment, next: Option<&Segment>, end: &End) -> Result<(), WalError> {
-    let is_trusted = planted(Bug::CacheTrusted);
+fn clean_tail(
+    active: &LogSegment,
+    next: Option<&LogSegment>,
+    end: &SegmentEnd,
+) -> Result<(), WalError> {
+    let is_trusted = planted(PlantedBug::CacheTrusted);
     if !is_trusted {
-        active.write_again(end.last_batch.clone())?;
+        active.rewrite(end.last_batch.clone())?;
     }
     if end.position + BATCH_HEADER_BYTES as u64 <= active.capacity() {
         active.wipe_batch(end.position)?;
     }
     if let Some(next) = next {
         if !is_trusted {
-            next.write_again(0..0)?;
+            next.rewrite(0..0)?;
         }
         next.wipe_batch(SEGMENT_HEADER_BYTES)?;
     }
@@ -174,7 +181,7 @@ fn clean_tail(active: &Segment, next: Option<&Segment>, end: &End) -> Result<(),
 
 /// Where a segment ends.
 #[derive(Default)]
-struct End {
+struct SegmentEnd {
     path: PathBuf,
     position: u64,
     /// Unknown before the log's first batch.
@@ -188,17 +195,17 @@ struct End {
 }
 
 /// A segment that was read.
-type Replayed = (Arc<Segment>, End);
+type Replayed = (Arc<LogSegment>, SegmentEnd);
 
-impl End {
+impl SegmentEnd {
     /// Whether more than a torn write may be lost after this end. Later batches are an error unless
     /// `may_truncate` is set, because they may be the only copy of acknowledged data.
-    fn hides(&self, segment: &Segment, may_cut: bool) -> Result<bool, WalError> {
+    fn may_hide_loss(&self, segment: &LogSegment, may_truncate: bool) -> Result<bool, WalError> {
         Ok(match self.torn {
-            _ if planted(Bug::RotAsTornTail) => false,
+            _ if planted(PlantedBug::RotAsTornTail) => false,
             Some((_, CUT_SHORT)) => true,
-            Some(_) => match Scanner::new(segment)?.later_batch(self.position)? {
-                Some(later) if !may_cut => {
+            Some(_) => match SegmentScanner::new(segment)?.later_batch(self.position)? {
+                Some(later) if !may_truncate => {
                     return Err(self.error(&format!("batch {later} follows")));
                 }
                 later => later.is_some(),
@@ -217,17 +224,17 @@ struct Replay<'a> {
     cipher: &'a Cipher,
     outlines: &'a Outlines,
     groups: BTreeMap<GroupId, GroupIndexState>,
-    live: Live,
+    live: LiveSegments,
 }
 
 impl Replay<'_> {
     /// Returns the segments with batches, which include the first, and the prepared one.
     fn segments(
         &mut self,
-        first: Arc<Segment>,
-        others: impl Iterator<Item = Arc<Segment>>,
+        first: Arc<LogSegment>,
+        others: impl Iterator<Item = Arc<LogSegment>>,
     ) -> Result<(Vec<Replayed>, Option<Replayed>), WalError> {
-        let mut end = self.segment(&first, &End::default())?;
+        let mut end = self.segment(&first, &SegmentEnd::default())?;
         end.next_batch.get_or_insert(1);
         let (mut used, mut next) = (vec![(first, end)], None::<Replayed>);
         for segment in others {
@@ -239,7 +246,7 @@ impl Replay<'_> {
             if end.position > SEGMENT_HEADER_BYTES {
                 used.push((segment, end));
             } else {
-                self.live.retreat();
+                self.live.remove_last();
                 next = Some((segment, end));
             }
         }
@@ -247,23 +254,27 @@ impl Replay<'_> {
     }
 
     /// Reads a segment's batches. Those that are damaged come from its outline.
-    fn segment(&mut self, segment: &Segment, before: &End) -> Result<End, WalError> {
-        let mut scanner = Scanner::new(segment)?;
+    fn segment(
+        &mut self,
+        segment: &LogSegment,
+        before: &SegmentEnd,
+    ) -> Result<SegmentEnd, WalError> {
+        let mut scanner = SegmentScanner::new(segment)?;
         let (mut outlined, bytes) = outline::read(&*self.outlines.disk, self.cipher, segment);
         segment.outline_bytes.store(bytes, Ordering::Relaxed);
-        let mut end = End {
+        let mut end = SegmentEnd {
             path: segment.path.clone(),
             position: SEGMENT_HEADER_BYTES,
             next_batch: before.next_batch,
             outline: OutlineWriter::after(outlined.len()),
-            ..End::default()
+            ..SegmentEnd::default()
         };
-        outlined.retain(|_| !planted(Bug::RotAsTornTail));
+        outlined.retain(|_| !planted(PlantedBug::RotAsTornTail));
         let mut outlined = outlined.into_iter();
         loop {
             let (start, copy) = (end.position, outlined.next());
             let number = match (scanner.batch(start, self.cipher), copy) {
-                (Ok(Found::Batch { number, records, end: at }), copy)
+                (Ok(ScannedBatch::Batch { number, records, end: at }), copy)
                     if copy.as_ref().is_none_or(|copy| copy.end == at) =>
                 {
                     check_number(before, &end, number)?;
@@ -284,7 +295,7 @@ impl Replay<'_> {
                     self.outlined_batch(segment, copy)?;
                     number
                 }
-                (Ok(Found::Nothing { offset, reason }), None) => {
+                (Ok(ScannedBatch::Invalid { offset, reason }), None) => {
                     end.torn = Some((offset, reason));
                     break;
                 }
@@ -303,28 +314,32 @@ impl Replay<'_> {
     /// Replays the batch that was read last, and adds it to an outline that lacks it.
     fn batch(
         &mut self,
-        segment: &Segment,
-        scanner: &Scanner,
-        records: &[Record],
+        segment: &LogSegment,
+        scanner: &SegmentScanner,
+        records: &[ScannedRecord],
         mut outline: Option<&mut OutlineWriter>,
     ) -> Result<(), WalError> {
         for record in records {
             let (RecordHeader { kind, group, index, .. }, body) =
                 (record.header, scanner.body(record));
-            let location = Location::of(segment.sequence(), record.offset, body);
+            let location = WalLocation::of(segment.sequence(), record.offset, body);
             if let Some(outline) = &mut outline {
                 outline.add(kind, [group, index], location, body);
             }
             let body = Bytes::copy_from_slice(if kind == RecordKind::Entry { &[] } else { body });
-            self.record(segment, Item { kind, group, index, location, body })?;
+            self.record(segment, OutlineItem { kind, group, index, location, body })?;
         }
         Ok(())
     }
 
     /// Replays a damaged batch, and finds out which of its entries are still readable.
-    fn outlined_batch(&mut self, segment: &Segment, batch: OutlinedBatch) -> Result<(), WalError> {
+    fn outlined_batch(
+        &mut self,
+        segment: &LogSegment,
+        batch: OutlinedBatch,
+    ) -> Result<(), WalError> {
         for item in batch.items(segment.sequence()) {
-            let Item { kind, group, index, location, .. } = item;
+            let OutlineItem { kind, group, index, location, .. } = item;
             self.record(segment, item)?;
             if kind == RecordKind::Entry
                 && segment.read_entry(self.cipher, [group, index], location).is_err()
@@ -336,8 +351,8 @@ impl Replay<'_> {
         Ok(())
     }
 
-    fn record(&mut self, segment: &Segment, item: Item) -> Result<(), WalError> {
-        let (Item { kind, index, location, body, .. }, group) = (&item, GroupId(item.group));
+    fn record(&mut self, segment: &LogSegment, item: OutlineItem) -> Result<(), WalError> {
+        let (OutlineItem { kind, index, location, body, .. }, group) = (&item, GroupId(item.group));
         if *kind == RecordKind::Forget {
             if let Some(mut state) = self.groups.remove(&group) {
                 let end = state.entries.end();
@@ -370,7 +385,7 @@ impl Replay<'_> {
             }
             RecordKind::Vote => state.vote = Some(body.clone()),
             RecordKind::Committed => state.committed = Some(body.clone()),
-            RecordKind::Certain => state.certain = *index,
+            RecordKind::DoubtEnded => state.ended_doubt = *index,
             RecordKind::Forget | RecordKind::Outline => return Ok(()),
         }
         self.live.set_mark(group, *kind, *index, body.clone(), segment.sequence());
@@ -380,7 +395,7 @@ impl Replay<'_> {
     /// Detects the loss of the oldest segment. A group's entries must start right after its purge
     /// mark, which outlives its segment. The check is not valid in doubt, when a later mark may be
     /// lost.
-    fn reject_gaps(&self, oldest: &Segment) -> Result<(), WalError> {
+    fn reject_gaps(&self, oldest: &LogSegment) -> Result<(), WalError> {
         for (group, state) in &self.groups {
             let (Some((purged, _)), false) = (&state.purged, state.entries.is_empty()) else {
                 continue;
@@ -398,7 +413,7 @@ impl Replay<'_> {
 }
 
 /// Rejects a batch that is not the next one. `before` is the end of the segment before its own.
-fn check_number(before: &End, own: &End, number: u64) -> Result<(), WalError> {
+fn check_number(before: &SegmentEnd, own: &SegmentEnd, number: u64) -> Result<(), WalError> {
     match own.next_batch.filter(|expected| *expected != number) {
         Some(expected) => {
             let end = if own.position == SEGMENT_HEADER_BYTES { before } else { own };

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 /// What happens to a group's long entries after they are applied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Retention {
+pub enum EntryRetention {
     /// The store never keeps them, so a purge frees them.
     #[default]
     Purged,
@@ -19,16 +19,16 @@ pub enum Retention {
 
 /// The bytes of the entries that this process has written to a segment.
 #[derive(Default)]
-pub(super) struct Usage {
+pub(super) struct SegmentUsage {
     purged: AtomicU64,
     kept: AtomicU64,
 }
 
-impl Usage {
-    pub(super) fn count(&self, retention: Retention, bytes: usize) {
+impl SegmentUsage {
+    pub(super) fn count(&self, retention: EntryRetention, bytes: usize) {
         let sum = match retention {
-            Retention::Purged => &self.purged,
-            Retention::Kept | Retention::Read => &self.kept,
+            EntryRetention::Purged => &self.purged,
+            EntryRetention::Kept | EntryRetention::Read => &self.kept,
         };
         sum.fetch_add(bytes as u64, Ordering::Relaxed);
     }

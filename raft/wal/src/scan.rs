@@ -12,7 +12,7 @@ use super::format::{
     BATCH_ALIGNMENT, BATCH_HEADER_BYTES, BatchHeader, RECORD_HEADER_BYTES, RecordError,
     RecordHeader, decode_record,
 };
-use super::segment::Segment;
+use super::segment::LogSegment;
 
 /// The bytes read at a time when searching for a batch after a bad one.
 const WINDOW_BYTES: usize = 1024 * 1024;
@@ -21,7 +21,7 @@ const WINDOW_BYTES: usize = 1024 * 1024;
 pub(super) const CUT_SHORT: &str = "the file ends";
 
 /// A valid record.
-pub(super) struct Record {
+pub(super) struct ScannedRecord {
     pub(super) header: RecordHeader,
     /// From the start of the file.
     pub(super) offset: u64,
@@ -30,32 +30,32 @@ pub(super) struct Record {
 }
 
 /// The contents at a position.
-pub(super) enum Found {
+pub(super) enum ScannedBatch {
     /// A batch, all of it valid.
     Batch {
         number: u64,
-        records: Vec<Record>,
+        records: Vec<ScannedRecord>,
         /// Where the next batch would be.
         end: u64,
     },
     /// No batch starts here, or the batch is incomplete or corrupt.
-    Nothing { offset: u64, reason: &'static str },
+    Invalid { offset: u64, reason: &'static str },
     /// The end of the segment.
-    Full,
+    EndOfSegment,
 }
 
-pub(super) struct Scanner<'a> {
-    segment: &'a Segment,
+pub(super) struct SegmentScanner<'a> {
+    segment: &'a LogSegment,
     /// How far the file can be read.
     end: u64,
     buffer: Vec<u8>,
 }
 
-impl<'a> Scanner<'a> {
-    pub(super) fn new(segment: &'a Segment) -> Result<Scanner<'a>, WalError> {
+impl<'a> SegmentScanner<'a> {
+    pub(super) fn new(segment: &'a LogSegment) -> Result<SegmentScanner<'a>, WalError> {
         let bytes =
             segment.file.len().map_err(|error| WalError::io("measure", &segment.path, error))?;
-        Ok(Scanner { segment, end: bytes.min(segment.capacity()), buffer: Vec::new() })
+        Ok(SegmentScanner { segment, end: bytes.min(segment.capacity()), buffer: Vec::new() })
     }
 
     /// Whether the file is shorter than its segment.
@@ -64,11 +64,15 @@ impl<'a> Scanner<'a> {
     }
 
     /// Reads the batch at `position`.
-    pub(super) fn batch(&mut self, position: u64, cipher: &Cipher) -> Result<Found, WalError> {
-        let nothing = |offset, reason| Ok(Found::Nothing { offset, reason });
+    pub(super) fn batch(
+        &mut self,
+        position: u64,
+        cipher: &Cipher,
+    ) -> Result<ScannedBatch, WalError> {
+        let nothing = |offset, reason| Ok(ScannedBatch::Invalid { offset, reason });
         if position + BATCH_HEADER_BYTES as u64 > self.end {
             return if self.end == self.segment.capacity() {
-                Ok(Found::Full)
+                Ok(ScannedBatch::EndOfSegment)
             } else {
                 nothing(position, CUT_SHORT)
             };
@@ -106,12 +110,12 @@ impl<'a> Scanner<'a> {
             let start = at + RECORD_HEADER_BYTES;
             let end = start + record.body_bytes as usize;
             at = end + cipher.overhead_bytes();
-            records.push(Record { header: record, offset, body: start..end });
+            records.push(ScannedRecord { header: record, offset, body: start..end });
         }
         if at != self.buffer.len() {
             return nothing(body_at + at as u64, "a batch is longer than its records");
         }
-        Ok(Found::Batch {
+        Ok(ScannedBatch::Batch {
             number: header.number,
             records,
             end: body_end.next_multiple_of(BATCH_ALIGNMENT as u64),
@@ -119,7 +123,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// The body of a record of the batch that was read last.
-    pub(super) fn body(&self, record: &Record) -> &[u8] {
+    pub(super) fn body(&self, record: &ScannedRecord) -> &[u8] {
         &self.buffer[record.body.clone()]
     }
 

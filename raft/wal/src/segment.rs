@@ -11,25 +11,25 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use bytes::Bytes;
 use raft_env::DiskFile;
 use raft_env::encryption::Cipher;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::entries::Location;
+use super::entries::WalLocation;
 use super::error::WalError;
 use super::format::{
     BATCH_HEADER_BYTES, RECORD_HEADER_BYTES, RecordError, RecordKind, SegmentHeader, decode_record,
     salt,
 };
-use super::retention::Usage;
+use super::retention::SegmentUsage;
 
 /// A segment in use.
-pub(super) struct Segment {
+pub(super) struct LogSegment {
     pub(super) header: SegmentHeader,
     pub(super) salt: u32,
     pub(super) path: PathBuf,
     pub(super) file: Arc<dyn DiskFile>,
     /// Whether the file is known to have held another segment. It then needs no zeros.
     pub(super) is_recycled: bool,
-    pub(super) usage: Usage,
+    pub(super) usage: SegmentUsage,
     /// Where its durable batches end.
     pub(super) written_bytes: AtomicU64,
     /// The valid bytes of its outline.
@@ -37,15 +37,15 @@ pub(super) struct Segment {
     is_damaged: AtomicBool,
 }
 
-impl Segment {
-    pub(super) fn new(header: SegmentHeader, path: PathBuf, file: Arc<dyn DiskFile>) -> Segment {
-        Segment {
+impl LogSegment {
+    pub(super) fn new(header: SegmentHeader, path: PathBuf, file: Arc<dyn DiskFile>) -> LogSegment {
+        LogSegment {
             header,
             salt: salt(header.log, header.sequence),
             path,
             file,
             is_recycled: false,
-            usage: Usage::default(),
+            usage: SegmentUsage::default(),
             written_bytes: AtomicU64::new(0),
             outline_bytes: AtomicU64::new(0),
             is_damaged: AtomicBool::new(false),
@@ -66,11 +66,11 @@ impl Segment {
 
     /// Retires the segment (`damage.rs`). Returns whether this is its first known damage.
     pub(super) fn note_damage(&self, error: &WalError) -> bool {
-        let is_news = !self.is_damaged.swap(true, Ordering::Relaxed);
-        if is_news {
+        let is_first_damage = !self.is_damaged.swap(true, Ordering::Relaxed);
+        if is_first_damage {
             tracing::error!(%error, "retiring a damaged segment of the log; check the disk");
         }
-        is_news
+        is_first_damage
     }
 
     /// Reads the entry at `location`, and verifies its checksum, group, index and fingerprint.
@@ -78,7 +78,7 @@ impl Segment {
         &self,
         cipher: &Cipher,
         [group, index]: [u64; 2],
-        location: Location,
+        location: WalLocation,
     ) -> Result<Bytes, WalError> {
         let end = RECORD_HEADER_BYTES + location.body_bytes as usize;
         let mut record = vec![0; end + cipher.overhead_bytes()];
@@ -94,7 +94,7 @@ impl Segment {
             })?;
         let body = Bytes::from(record).slice(RECORD_HEADER_BYTES..end);
         if (header.kind, header.group, header.index) != (RecordKind::Entry, group, index)
-            || !location.fits(&body)
+            || !location.matches_body(&body)
         {
             let reason = format!("entry {index} of group {group} was here");
             return Err(WalError::damaged(&self.path, offset, reason));
@@ -110,7 +110,7 @@ impl Segment {
 
     /// Writes `bytes` and syncs the file.
     pub(super) fn write(&self, bytes: &[u8], offset: u64) -> Result<(), WalError> {
-        if planted(Bug::AckBeforeSync) {
+        if planted(PlantedBug::AckBeforeSync) {
             self.sync()?;
             return self.write_unsynced(bytes, offset);
         }
@@ -126,7 +126,7 @@ impl Segment {
 
     /// Rewrites the header and `batch` in place. After a failed sync, the page cache may hold clean
     /// pages that the disk lacks.
-    pub(super) fn write_again(&self, batch: Range<u64>) -> Result<(), WalError> {
+    pub(super) fn rewrite(&self, batch: Range<u64>) -> Result<(), WalError> {
         self.write_unsynced(&self.header.encode(), 0)?;
         let length = self.file.len().map_err(|error| WalError::io("measure", &self.path, error))?;
         // A batch's padding may be beyond the end of a file that was cut off.

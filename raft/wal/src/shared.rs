@@ -17,28 +17,28 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::WalOptions;
-use super::directory::Directory;
+use super::directory::LogDirectory;
 use super::entries::DeadEntries;
 use super::error::WalError;
 use super::format::{RecordKind, record_overhead};
 use super::group_index::GroupIndex;
-use super::manifest::Seals;
+use super::manifest::SealProgress;
 use super::outline::Outlines;
-use super::segment::Segment;
-use super::spares::Spares;
-use super::stats::Counters;
+use super::segment::LogSegment;
+use super::spares::SpareFiles;
+use super::stats::WalCounters;
 
 /// Called once, when the operation is durable or has failed.
-pub type Done = Box<dyn FnOnce(Result<(), WalError>) + Send>;
+pub type DurableCallback = Box<dyn FnOnce(Result<(), WalError>) + Send>;
 
 /// A queued write.
-pub(super) struct Op {
+pub(super) struct WriteOp {
     pub(super) group: Arc<GroupIndex>,
-    pub(super) action: Action,
-    pub(super) done: Option<Done>,
+    pub(super) action: WriteAction,
+    pub(super) done: Option<DurableCallback>,
 }
 
-pub(super) enum Action {
+pub(super) enum WriteAction {
     /// Entries from an index on.
     Append { first: u64, bodies: Vec<Bytes> },
     /// A record of which only the group's latest counts: a vote, a purge or the end of a doubt.
@@ -55,15 +55,17 @@ pub(super) enum Action {
     Close,
 }
 
-impl Op {
+impl WriteOp {
     /// Bytes of its records in a segment.
     pub(super) fn record_bytes(&self, cipher: &Cipher) -> usize {
         let overhead = record_overhead(cipher);
         match &self.action {
-            Action::Append { bodies, .. } => bodies.iter().map(|body| overhead + body.len()).sum(),
-            Action::Mark { body, .. } => overhead + body.len(),
-            Action::Truncate { .. } | Action::Forget { .. } => overhead,
-            Action::Seal | Action::EndDoubt | Action::Close => 0,
+            WriteAction::Append { bodies, .. } => {
+                bodies.iter().map(|body| overhead + body.len()).sum()
+            }
+            WriteAction::Mark { body, .. } => overhead + body.len(),
+            WriteAction::Truncate { .. } | WriteAction::Forget { .. } => overhead,
+            WriteAction::Seal | WriteAction::EndDoubt | WriteAction::Close => 0,
         }
     }
 
@@ -71,32 +73,34 @@ impl Op {
     pub(super) fn bytes(&self) -> usize {
         const OVERHEAD: usize = 64;
         match &self.action {
-            Action::Append { bodies, .. } => bodies.iter().map(|body| body.len() + OVERHEAD).sum(),
-            Action::Mark { body, .. } => body.len() + OVERHEAD,
-            Action::Truncate { .. } | Action::Forget { .. } => OVERHEAD,
-            Action::Seal | Action::EndDoubt | Action::Close => OVERHEAD,
+            WriteAction::Append { bodies, .. } => {
+                bodies.iter().map(|body| body.len() + OVERHEAD).sum()
+            }
+            WriteAction::Mark { body, .. } => body.len() + OVERHEAD,
+            WriteAction::Truncate { .. } | WriteAction::Forget { .. } => OVERHEAD,
+            WriteAction::Seal | WriteAction::EndDoubt | WriteAction::Close => OVERHEAD,
         }
     }
 }
 
 #[derive(Default)]
-struct Queue {
-    ops: VecDeque<Op>,
+struct WriteQueue {
+    ops: VecDeque<WriteOp>,
     /// The reason why the queue is closed.
     ended: Option<WalError>,
 }
 
-pub(super) struct Shared {
+pub(super) struct WalShared {
     pub(super) options: WalOptions,
     pub(super) cipher: Cipher,
     pub(super) groups: RwLock<BTreeMap<GroupId, Arc<GroupIndex>>>,
     /// The segments in use, by sequence number.
-    pub(super) segments: RwLock<FxHashMap<u64, Arc<Segment>>>,
+    pub(super) segments: RwLock<FxHashMap<u64, Arc<LogSegment>>>,
     /// See [`Wal::first_segment`](super::Wal::first_segment).
     pub(super) first_segment: AtomicU64,
-    pub(super) counters: Counters,
-    pub(super) seals: Seals,
-    pub(super) spares: Arc<Spares>,
+    pub(super) counters: WalCounters,
+    pub(super) seals: SealProgress,
+    pub(super) spares: Arc<SpareFiles>,
     pub(super) outlines: Arc<Outlines>,
     /// Whether the writer should write the outline after its next batch.
     pub(super) is_outline_due: AtomicBool,
@@ -106,32 +110,32 @@ pub(super) struct Shared {
     pub(super) is_stalled: AtomicBool,
     /// The free bytes in the active and the prepared segment.
     pub(super) tail_bytes: AtomicU64,
-    queue: Mutex<Queue>,
+    queue: Mutex<WriteQueue>,
     queued_bytes: AtomicUsize,
     has_room: Notify,
     /// Cancelled when the log closes or fails.
     pub(super) ended: CancellationToken,
 }
 
-impl Shared {
+impl WalShared {
     pub(super) fn new(
         options: WalOptions,
         cipher: Cipher,
         groups: BTreeMap<GroupId, Arc<GroupIndex>>,
-        segments: FxHashMap<u64, Arc<Segment>>,
-        directory: &Directory,
-    ) -> Shared {
-        let counters = Counters::default();
+        segments: FxHashMap<u64, Arc<LogSegment>>,
+        directory: &LogDirectory,
+    ) -> WalShared {
+        let counters = WalCounters::default();
         let damaged = segments.values().filter(|segment| segment.is_damaged()).count();
         counters.damaged_segments.store(damaged as u64, Ordering::Relaxed);
-        Shared {
+        WalShared {
             options,
             cipher,
             groups: RwLock::new(groups),
             first_segment: AtomicU64::new(segments.keys().copied().min().unwrap_or(0)),
             segments: RwLock::new(segments),
             counters,
-            seals: Seals::default(),
+            seals: SealProgress::default(),
             spares: directory.spares().clone(),
             outlines: directory.outlines.clone(),
             is_outline_due: AtomicBool::new(false),
@@ -147,7 +151,7 @@ impl Shared {
 
     /// Queues an operation. Callers hold the group's lock, so that the queue has a group's
     /// operations in the order in which memory saw them.
-    pub(super) fn push(&self, op: Op) -> Result<(), WalError> {
+    pub(super) fn push(&self, op: WriteOp) -> Result<(), WalError> {
         let mut queue = self.queue.lock();
         if let Some(error) = &queue.ended {
             return Err(error.clone());
@@ -157,20 +161,20 @@ impl Shared {
         Ok(())
     }
 
-    pub(super) fn note_damage(&self, segment: &Segment, error: &WalError) {
-        let is_news = segment.note_damage(error);
-        self.counters.damaged_segments.fetch_add(is_news.into(), Ordering::Relaxed);
+    pub(super) fn note_damage(&self, segment: &LogSegment, error: &WalError) {
+        let is_first_damage = segment.note_damage(error);
+        self.counters.damaged_segments.fetch_add(is_first_damage.into(), Ordering::Relaxed);
     }
 
     /// Returns the reason as an error if the log has closed or failed.
-    pub(super) fn check(&self) -> Result<(), WalError> {
+    pub(super) fn check_open(&self) -> Result<(), WalError> {
         match &self.queue.lock().ended {
             Some(error) => Err(error.clone()),
             None => Ok(()),
         }
     }
 
-    pub(super) fn take_queue(&self) -> VecDeque<Op> {
+    pub(super) fn take_queue(&self) -> VecDeque<WriteOp> {
         std::mem::take(&mut self.queue.lock().ops)
     }
 
@@ -185,7 +189,7 @@ impl Shared {
     }
 
     /// Ends the log, and returns the operations that were still queued. The first reason is kept.
-    pub(super) fn end(&self, reason: WalError) -> VecDeque<Op> {
+    pub(super) fn end(&self, reason: WalError) -> VecDeque<WriteOp> {
         let ops = {
             let mut queue = self.queue.lock();
             queue.ended.get_or_insert(reason);

@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering;
 
 use raft_types::GroupId;
 
-use super::shared::Shared;
+use super::shared::WalShared;
 use super::{GroupLog, Wal};
 
 /// On a full disk, the last half of a segment is kept for the catalog. So a resource can still be
@@ -35,15 +35,15 @@ pub enum LogSpace {
 impl Wal {
     /// The groups that pin the oldest segments, oldest first, if the log is over its budget. The
     /// caller should checkpoint and purge them. On a full disk the budget is one segment.
-    pub fn pressure(&self) -> Vec<GroupId> {
+    pub fn groups_to_purge(&self) -> Vec<GroupId> {
         let allowed = self.budget() as u64 * self.segment_bytes();
         let excess = self.bytes_from().into_iter().rfind(|(_, bytes)| *bytes > allowed);
-        excess.map_or_else(Vec::new, |(segment, _)| self.pinning(segment))
+        excess.map_or_else(Vec::new, |(segment, _)| self.groups_pinning(segment))
     }
 
     /// The groups with entries in this segment or an older one, oldest first.
-    pub(super) fn pinning(&self, segment: u64) -> Vec<GroupId> {
-        let mut pinning: Vec<(u64, GroupId)> = self
+    pub(super) fn groups_pinning(&self, segment: u64) -> Vec<GroupId> {
+        let mut groups_pinning: Vec<(u64, GroupId)> = self
             .shared
             .groups
             .read()
@@ -53,12 +53,12 @@ impl Wal {
                 (first <= segment).then_some((first, group.id))
             })
             .collect();
-        pinning.sort_unstable();
-        pinning.into_iter().map(|(_, group)| group).collect()
+        groups_pinning.sort_unstable();
+        groups_pinning.into_iter().map(|(_, group)| group).collect()
     }
 
     /// The bytes that each non-empty group pins: all segments from that of its oldest entry on.
-    pub fn holds(&self) -> Vec<(GroupId, u64)> {
+    pub fn pinned_bytes(&self) -> Vec<(GroupId, u64)> {
         let bytes_from = self.bytes_from();
         let groups = self.shared.groups.read();
         let holds = groups.values().filter_map(|group| {
@@ -80,9 +80,9 @@ impl Wal {
         let segments = self.shared.segments.read();
         let mut sizes: BTreeMap<u64, u64> =
             segments.values().map(|segment| (segment.sequence(), segment.capacity())).collect();
-        let (usual, mut sum) = (self.segment_bytes(), 0);
+        let (default_bytes, mut sum) = (self.segment_bytes(), 0);
         for (age, bytes) in sizes.values_mut().rev().enumerate() {
-            sum += if age == 0 { usual } else { usual.max(*bytes) };
+            sum += if age == 0 { default_bytes } else { default_bytes.max(*bytes) };
             *bytes = sum;
         }
         sizes
@@ -131,7 +131,7 @@ impl GroupLog {
     }
 }
 
-impl Shared {
+impl WalShared {
     fn space(&self) -> LogSpace {
         if self.is_stalled.load(Ordering::Relaxed) {
             LogSpace::Full

@@ -31,7 +31,7 @@ pub(super) const NEW_SUFFIX: &str = "new";
 
 /// State shared by the allocator, the writer and the log's handle.
 #[derive(Default)]
-pub(super) struct Spares {
+pub(super) struct SpareFiles {
     files: Mutex<VecDeque<FreeFile>>,
     /// The number of recycled files, which `LogDirectory` holds.
     recycled: AtomicUsize,
@@ -42,9 +42,9 @@ pub(super) struct Spares {
     has_ended: Mutex<bool>,
 }
 
-impl Spares {
+impl SpareFiles {
     /// Whether more files should be made.
-    pub(super) fn are_wanted(&self) -> bool {
+    pub(super) fn needs_more(&self) -> bool {
         self.available() <= RESERVE_FILES
     }
 
@@ -98,7 +98,7 @@ impl Spares {
 
 /// The worker that creates spares, one in each step. It also syncs the outlines.
 pub(super) struct SpareAllocator {
-    spares: Arc<Spares>,
+    spares: Arc<SpareFiles>,
     disk: Arc<dyn Disk>,
     outlines: Arc<Outlines>,
     directory: PathBuf,
@@ -109,7 +109,7 @@ pub(super) struct SpareAllocator {
 
 impl SpareAllocator {
     pub(super) fn new(
-        spares: Arc<Spares>,
+        spares: Arc<SpareFiles>,
         outlines: Arc<Outlines>,
         directory: PathBuf,
         segment_bytes: u64,
@@ -130,7 +130,7 @@ impl SpareAllocator {
             *spares.failure.lock() = Some(error);
             return;
         }
-        if !self.spares.are_wanted() {
+        if !self.spares.needs_more() {
             self.spares.set_disk_full(false);
             return;
         }

@@ -61,7 +61,7 @@ type BatchRecords = Histogram<1, 17>;
 type BatchBytes = Histogram<256, 16>;
 
 #[derive(Default)]
-pub(super) struct Counters {
+pub(super) struct WalCounters {
     sync_ns: SyncTimes,
     records: BatchRecords,
     bytes: BatchBytes,
@@ -69,7 +69,7 @@ pub(super) struct Counters {
     pub(super) damaged_segments: AtomicU64,
 }
 
-impl Counters {
+impl WalCounters {
     pub(super) fn count(&self, batch: BatchStats) {
         self.sync_ns.count_time(batch.took);
         self.records.count(batch.records);
@@ -78,9 +78,9 @@ impl Counters {
 
     pub(super) fn batches(&self) -> WalBatches {
         WalBatches {
-            sync_ns: self.sync_ns.counted(),
-            records: self.records.counted(),
-            bytes: self.bytes.counted(),
+            sync_ns: self.sync_ns.snapshot(),
+            records: self.records.snapshot(),
+            bytes: self.bytes.snapshot(),
         }
     }
 

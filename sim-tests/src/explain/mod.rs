@@ -5,21 +5,21 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::time::Duration;
 
-use crate::history::Line;
+use crate::history::TimelineLine;
 use crate::rules::Violation;
-use crate::run::Outcome;
+use crate::run::RunOutcome;
 
 mod relevant;
 
-use relevant::Relevant;
+use relevant::RelevantHistory;
 
 /// What happened for so long before the first call that matters is told, too.
 const BEFORE: Duration = Duration::from_secs(5);
 
 /// The story of a violation. `repeat` is the command that plays the run again; `whole` has the
 /// timeline tell everything.
-pub fn explain(outcome: &Outcome, violation: &Violation, repeat: &str, whole: bool) -> String {
-    let relevant = Relevant::of(violation, &outcome.history);
+pub fn explain(outcome: &RunOutcome, violation: &Violation, repeat: &str, whole: bool) -> String {
+    let relevant = RelevantHistory::of(violation, &outcome.history);
     let from = relevant.began.saturating_sub(BEFORE);
     let mut out = String::new();
     let scenario = &outcome.scenario;
@@ -39,11 +39,11 @@ pub fn explain(outcome: &Outcome, violation: &Violation, repeat: &str, whole: bo
     }
     let _ = writeln!(out, "  {}", violation.what);
     section(&mut out, "What happened to it", relevant.lines.iter());
-    let faults = under_way(outcome, from, violation.at);
+    let faults = active_faults(outcome, from, violation.at);
     section(&mut out, "Faults under way", faults.iter());
     let title = if whole { "Timeline" } else { "Timeline around it" };
-    let told = |line: &&Line| whole || is_told(line, from, violation.at, &relevant.calls);
-    section(&mut out, title, outcome.timeline.iter().filter(told));
+    let shown = |line: &&TimelineLine| whole || is_shown(line, from, violation.at, &relevant.calls);
+    section(&mut out, title, outcome.timeline.iter().filter(shown));
     out
 }
 
@@ -58,7 +58,7 @@ fn section<L: std::fmt::Display>(out: &mut String, title: &str, lines: impl Iter
 }
 
 /// Calls only if they matter; what the world and the nodes did, if it was then.
-fn is_told(line: &Line, from: Duration, until: Duration, calls: &BTreeSet<usize>) -> bool {
+fn is_shown(line: &TimelineLine, from: Duration, until: Duration, calls: &BTreeSet<usize>) -> bool {
     match line.call {
         Some(call) => calls.contains(&call),
         None => (from..=until).contains(&line.at),
@@ -66,16 +66,17 @@ fn is_told(line: &Line, from: Duration, until: Duration, calls: &BTreeSet<usize>
 }
 
 /// Faults that began before `until` and did not end before `from`.
-fn under_way(outcome: &Outcome, from: Duration, until: Duration) -> Vec<String> {
+fn active_faults(outcome: &RunOutcome, from: Duration, until: Duration) -> Vec<String> {
     let schedule = outcome.scenario.schedule.iter();
     let overlapping = schedule.filter(|fault| fault.at <= until && fault.until >= from);
     overlapping
         .filter_map(|fault| {
             let prefix = format!("fault {} ", fault.number);
             let mut lines = outcome.timeline.iter();
-            let begin = lines.find(|line| line.call.is_none() && line.what.starts_with(&prefix))?;
+            let begin =
+                lines.find(|line| line.call.is_none() && line.description.starts_with(&prefix))?;
             let (at, end) = (seconds(begin.at), seconds(fault.until));
-            Some(format!("{at} to {end}  {}", begin.what))
+            Some(format!("{at} to {end}  {}", begin.description))
         })
         .collect()
 }

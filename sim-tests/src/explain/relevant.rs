@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::history::{Call, History};
+use crate::history::{CallHistory, RecordedCall};
 use crate::rules::Violation;
 use crate::services;
 
 /// What matters of a history.
-pub(super) struct Relevant {
+pub(super) struct RelevantHistory {
     /// In the order in which the calls began.
     pub(super) lines: Vec<String>,
     /// The calls that the lines are about.
@@ -23,16 +23,17 @@ const LINES_MAX: usize = 60;
 /// So long before and after them is around them.
 const AROUND: Duration = Duration::from_secs(2);
 
-impl Relevant {
-    pub(super) fn of(violation: &Violation, history: &History) -> Relevant {
-        let own: Vec<&Call> = violation.calls.iter().filter_map(|n| history.0.get(*n)).collect();
+impl RelevantHistory {
+    pub(super) fn of(violation: &Violation, history: &CallHistory) -> RelevantHistory {
+        let own: Vec<&RecordedCall> =
+            violation.calls.iter().filter_map(|n| history.0.get(*n)).collect();
         let began = own.iter().map(|call| call.began).min().unwrap_or(violation.at);
         let ended = own.iter().map(|call| call.ended).max().unwrap_or(violation.at);
         let around = began.saturating_sub(AROUND)..=ended + AROUND;
-        let mut lines = services::tell(history, violation, &around);
-        let told: BTreeSet<usize> = lines.keys().map(|(_, call, _)| *call).collect();
+        let mut lines = services::describe_history(history, violation, &around);
+        let shown: BTreeSet<usize> = lines.keys().map(|(_, call, _)| *call).collect();
         for call in own {
-            if !told.contains(&call.number) {
+            if !shown.contains(&call.number) {
                 lines.insert((call.began, call.number, 0), call.to_string());
             }
         }
@@ -45,7 +46,7 @@ impl Relevant {
         if left_out > 0 {
             lines.push(format!("and {left_out} more; see --timeline"));
         }
-        Relevant { lines, calls, began }
+        RelevantHistory { lines, calls, began }
     }
 }
 
@@ -54,15 +55,15 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::history::{Outcome, Resource};
+    use crate::history::{CallOutcome, CallResource};
 
-    fn queue() -> Resource {
-        Resource { service: "sqs".to_owned(), label: "q".to_owned() }
+    fn queue() -> CallResource {
+        CallResource { service: "sqs".to_owned(), label: "q".to_owned() }
     }
 
-    fn call(number: usize, operation: &'static str, input: Value, reply: Value) -> Call {
+    fn call(number: usize, operation: &'static str, input: Value, reply: Value) -> RecordedCall {
         let at = Duration::from_secs(number as u64);
-        Call {
+        RecordedCall {
             number,
             client: "c0".to_owned(),
             resource: queue(),
@@ -71,7 +72,7 @@ mod tests {
             ended: at + Duration::from_millis(5),
             attempts: 1,
             input,
-            outcome: Outcome::Done(reply),
+            outcome: CallOutcome::Done(reply),
         }
     }
 
@@ -82,7 +83,7 @@ mod tests {
             call(number, "SendMessage", json!({"MessageBody": body}), reply)
         };
         let got = json!({"Messages": [{"Body": "a", "MessageId": "id-a", "ReceiptHandle": "r"}]});
-        let history = History(vec![
+        let history = CallHistory(vec![
             send(0, "a"),
             send(1, "b"),
             call(2, "ReceiveMessage", json!({}), got),
@@ -95,7 +96,7 @@ mod tests {
             calls: vec![3],
             at: Duration::from_secs(4),
         };
-        let relevant = Relevant::of(&violation, &history);
+        let relevant = RelevantHistory::of(&violation, &history);
         assert_eq!(relevant.calls, BTreeSet::from([0, 2, 3]));
         assert!(relevant.lines[0].contains("#0 sends \"a\""));
         assert!(relevant.lines[2].contains("#3 deletes \"a\": done"));

@@ -3,23 +3,23 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(crate) const BIT_ROT: Fault = Fault {
+pub(crate) const BIT_ROT: SimFault = SimFault {
     name: "bit_rot",
     percent: 30,
     times_max: 3,
-    lasts_ms: 4_000..15_000,
+    duration_ms: 4_000..15_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, rng: Rng) -> OngoingFault {
     let node = stage.cluster.victim;
-    stage.host(node).dials.bit_rot.lock().spreading = Some(rng);
-    Ongoing::new(format!("the payload files of node {node} rot"), move |stage| {
-        stage.host(node).dials.bit_rot.lock().spreading = None;
+    stage.host(node).faults.bit_rot.lock().spreading = Some(rng);
+    OngoingFault::new(format!("the payload files of node {node} rot"), move |stage| {
+        stage.host(node).faults.bit_rot.lock().spreading = None;
     })
 }

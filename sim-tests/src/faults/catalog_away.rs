@@ -7,20 +7,20 @@ use std::time::Duration;
 
 use raft::types::GroupId;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const CATALOG_AWAY: Fault = Fault {
+pub(super) const CATALOG_AWAY: SimFault = SimFault {
     name: "catalog_away",
     percent: 15,
     times_max: 1,
-    lasts_ms: 20_000..90_000,
+    duration_ms: 20_000..90_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let mut leaders = stage.watch.leaders();
     leaders.retain(|(group, _)| *group != GroupId::CATALOG);
     let one = match leaders.as_slice() {
@@ -38,10 +38,10 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
         stage.cut(*a, *b);
         stage.cut(*b, *a);
     }
-    Ongoing::new(format!("only nodes {one} and {other} hear of each other"), move |stage| {
+    OngoingFault::new(format!("only nodes {one} and {other} hear of each other"), move |stage| {
         for (a, b) in &pairs {
-            stage.mend(*a, *b);
-            stage.mend(*b, *a);
+            stage.heal(*a, *b);
+            stage.heal(*b, *a);
         }
     })
 }

@@ -6,54 +6,60 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::{Harm, Stage};
-use crate::world::{FileKind, Share};
+use crate::stage::{DiskDamage, SimStage};
+use crate::world::{DamageAllowance, FileKind};
 
 /// The checkpoints or the payload files are absent for one start, as after an incomplete copy.
-pub(crate) const ABSENCE: Fault = Fault {
+pub(crate) const ABSENCE: SimFault = SimFault {
     name: "absence",
     percent: 0,
     times_max: 1,
-    lasts_ms: 1_500..3_000,
+    duration_ms: 1_500..3_000,
     clock_slack: Duration::ZERO,
     begin: absence,
 };
 
 /// All nodes restart, and each finds damage in other places (`world/latent.rs`).
-pub(crate) const LATENT_DAMAGE: Fault = Fault {
+pub(crate) const LATENT_DAMAGE: SimFault = SimFault {
     name: "latent_damage",
     percent: 0,
     times_max: 1,
-    lasts_ms: 100..1_000,
+    duration_ms: 100..1_000,
     clock_slack: Duration::ZERO,
     begin: latent_damage,
 };
 
-fn absence(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn absence(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let kind = *rng.pick(&[FileKind::Checkpoints, FileKind::Payloads]);
-    restart_all(stage, || Harm::TakeAway(kind));
-    Ongoing::new(format!("all nodes restart without their {kind:?}"), |stage| {
-        restart_all(stage, || Harm::PutBack);
+    restart_all(stage, || DiskDamage::RemoveFiles(kind));
+    OngoingFault::new(format!("all nodes restart without their {kind:?}"), |stage| {
+        restart_all(stage, || DiskDamage::RestoreFiles);
     })
 }
 
-fn latent_damage(stage: &mut Stage, rng: Rng) -> Ongoing {
+fn latent_damage(stage: &mut SimStage, rng: Rng) -> OngoingFault {
     let hosts = stage.cluster.nodes;
     for node in 1..=hosts {
         stage.kill(node);
-        stage.harm(node, Harm::Latent(Share { host: node - 1, hosts, rng: rng.clone() }));
+        stage.damage(
+            node,
+            DiskDamage::Latent(DamageAllowance { host: node - 1, hosts, rng: rng.clone() }),
+        );
     }
-    Ongoing::new("all nodes are killed, and their files are damaged".to_owned(), move |stage| {
-        (1..=hosts).for_each(|node| stage.start(node));
-    })
+    OngoingFault::new(
+        "all nodes are killed, and their files are damaged".to_owned(),
+        move |stage| {
+            (1..=hosts).for_each(|node| stage.start(node));
+        },
+    )
 }
 
-fn restart_all(stage: &mut Stage, harm: impl Fn() -> Harm) {
+fn restart_all(stage: &mut SimStage, damage: impl Fn() -> DiskDamage) {
     for node in 1..=stage.cluster.nodes {
         stage.kill(node);
-        stage.harm(node, harm());
+        stage.damage(node, damage());
         stage.start(node);
     }
 }

@@ -3,27 +3,27 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const DISKS_NEARLY_FULL: Fault = Fault {
+pub(super) const DISKS_NEARLY_FULL: SimFault = SimFault {
     name: "disks_nearly_full",
     percent: 20,
     times_max: 3,
-    lasts_ms: 500..10_000,
+    duration_ms: 500..10_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, _: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, _: Rng) -> OngoingFault {
     set(stage, true);
-    let what = "the disks of all nodes are nearly full".to_owned();
-    Ongoing::new(what, |stage| set(stage, false))
+    let description = "the disks of all nodes are nearly full".to_owned();
+    OngoingFault::new(description, |stage| set(stage, false))
 }
 
-fn set(stage: &Stage, full: bool) {
+fn set(stage: &SimStage, full: bool) {
     for node in 1..=stage.cluster.nodes {
-        stage.host(node).dials.set_disk_nearly_full(full);
+        stage.host(node).faults.set_disk_nearly_full(full);
     }
 }

@@ -2,21 +2,21 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const HAND_OVER: Fault = Fault {
+pub(super) const HAND_OVER: SimFault = SimFault {
     name: "hand_over",
     percent: 40,
     times_max: 10,
-    lasts_ms: 50..100,
+    duration_ms: 50..100,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let node = stage.any_node(&mut rng);
-    stage.ask_to_end(node);
-    Ongoing::new(format!("node {node} is asked to end"), |_| {})
+    stage.request_shutdown(node);
+    OngoingFault::new(format!("node {node} is asked to end"), |_| {})
 }

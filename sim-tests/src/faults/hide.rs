@@ -2,23 +2,23 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const HIDE: Fault = Fault {
+pub(super) const HIDE: SimFault = SimFault {
     name: "hide",
     percent: 30,
     times_max: 10,
-    lasts_ms: 200..6_000,
+    duration_ms: 200..6_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let node = stage.any_node(&mut rng);
     stage.hide_from_clients(node, true);
-    Ongoing::new(format!("clients do not reach node {node}"), move |stage| {
+    OngoingFault::new(format!("clients do not reach node {node}"), move |stage| {
         stage.hide_from_clients(node, false);
     })
 }

@@ -2,30 +2,30 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const ISOLATE: Fault = Fault {
+pub(super) const ISOLATE: SimFault = SimFault {
     name: "isolate",
     percent: 25,
     times_max: 2,
-    lasts_ms: 8_000..20_000,
+    duration_ms: 8_000..20_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let node = stage.any_node(&mut rng);
     let others: Vec<u64> = (1..=stage.cluster.nodes).filter(|other| *other != node).collect();
     for other in &others {
         stage.cut(node, *other);
         stage.cut(*other, node);
     }
-    Ongoing::new(format!("node {node} is alone"), move |stage| {
+    OngoingFault::new(format!("node {node} is alone"), move |stage| {
         for other in &others {
-            stage.mend(node, *other);
-            stage.mend(*other, node);
+            stage.heal(node, *other);
+            stage.heal(*other, node);
         }
     })
 }

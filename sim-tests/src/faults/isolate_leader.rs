@@ -4,20 +4,20 @@ use std::time::Duration;
 
 use raft::types::GroupId;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const ISOLATE_LEADER: Fault = Fault {
+pub(super) const ISOLATE_LEADER: SimFault = SimFault {
     name: "isolate_leader",
     percent: 75,
     times_max: 6,
-    lasts_ms: 3_000..9_000,
+    duration_ms: 3_000..9_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let mut leaders = stage.watch.leaders();
     // Clients feel it most where their messages are.
     leaders.retain(|(group, _)| *group != GroupId::CATALOG);
@@ -30,10 +30,10 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
         stage.cut(node, *other);
         stage.cut(*other, node);
     }
-    Ongoing::new(format!("node {node}, a leader, is alone"), move |stage| {
+    OngoingFault::new(format!("node {node}, a leader, is alone"), move |stage| {
         for other in &others {
-            stage.mend(node, *other);
-            stage.mend(*other, node);
+            stage.heal(node, *other);
+            stage.heal(*other, node);
         }
     })
 }

@@ -2,21 +2,21 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const KILL: Fault = Fault {
+pub(super) const KILL: SimFault = SimFault {
     name: "kill",
     percent: 50,
     times_max: 30,
-    lasts_ms: 50..4_000,
+    duration_ms: 50..4_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let node = stage.any_node(&mut rng);
     stage.kill(node);
-    Ongoing::new(format!("node {node} is killed"), move |stage| stage.start(node))
+    OngoingFault::new(format!("node {node} is killed"), move |stage| stage.start(node))
 }

@@ -5,15 +5,15 @@ use std::time::Duration;
 
 use raft::types::GroupId;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::{Harm, Stage};
+use crate::stage::{DiskDamage, SimStage};
 
-pub(super) const LOST_CHECKPOINT: Fault = Fault {
+pub(super) const LOST_CHECKPOINT: SimFault = SimFault {
     name: "lost_checkpoint",
     percent: 20,
     times_max: 3,
-    lasts_ms: 50..2_000,
+    duration_ms: 50..2_000,
     clock_slack: Duration::ZERO,
     begin,
 };
@@ -21,17 +21,20 @@ pub(super) const LOST_CHECKPOINT: Fault = Fault {
 /// Groups have the first numbers.
 const GROUPS: u64 = 6;
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     // The same node each time: a state that no node has any more is not to be had.
     let node = stage.cluster.victim;
     let group = GroupId(rng.range(0..GROUPS));
     stage.kill(node);
-    let (what, harm) = match rng.range(0..2) {
-        0 => ("loses", Harm::LostCheckpoint(group)),
-        _ => ("finds another", Harm::SpoiltCheckpoint(group, rng)),
+    let (description, damage) = match rng.range(0..2) {
+        0 => ("loses", DiskDamage::LostCheckpoint(group)),
+        _ => ("finds another", DiskDamage::CorruptCheckpoint(group, rng)),
     };
-    stage.harm(node, harm);
-    Ongoing::new(format!("node {node} is killed and {what} checkpoint of {group}"), move |stage| {
-        stage.start(node);
-    })
+    stage.damage(node, damage);
+    OngoingFault::new(
+        format!("node {node} is killed and {description} checkpoint of {group}"),
+        move |stage| {
+            stage.start(node);
+        },
+    )
 }

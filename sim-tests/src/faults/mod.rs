@@ -1,4 +1,4 @@
-//! Fault injection. Each fault is a file with a [`Fault`], and a line in [`FAULTS`].
+//! Fault injection. Each fault is a file with a [`SimFault`], and a line in [`FAULTS`].
 //!
 //! Faults stay within what the cluster promises to survive: at most one node, the scenario's
 //! victim, loses synced data. The faults in `damage.rs` harm all nodes, but in different places.
@@ -8,7 +8,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
 pub(crate) mod bit_rot;
 mod catalog_away;
@@ -41,7 +41,7 @@ pub(crate) mod upgrade;
 pub(crate) mod wipe;
 
 /// A kind of fault.
-pub struct Fault {
+pub struct SimFault {
     /// Its name; runs are drawn from it, so that it must not change.
     pub name: &'static str,
     /// In how many of a hundred runs it happens at all.
@@ -49,29 +49,29 @@ pub struct Fault {
     /// How often it happens at most in one run.
     pub times_max: usize,
     /// How long it lasts.
-    pub lasts_ms: Range<u64>,
+    pub duration_ms: Range<u64>,
     /// By how much it lets clocks differ.
     pub clock_slack: Duration,
     /// Makes it happen.
-    pub begin: fn(&mut Stage, Rng) -> Ongoing,
+    pub begin: fn(&mut SimStage, Rng) -> OngoingFault,
 }
 
 /// A fault that has happened, and what ends it.
-pub struct Ongoing {
+pub struct OngoingFault {
     /// What happened, for the timeline.
-    pub what: String,
+    pub description: String,
     /// Ends it.
-    pub end: Box<dyn FnOnce(&mut Stage)>,
+    pub end: Box<dyn FnOnce(&mut SimStage)>,
 }
 
-impl Ongoing {
-    fn new(what: String, end: impl FnOnce(&mut Stage) + 'static) -> Ongoing {
-        Ongoing { what, end: Box::new(end) }
+impl OngoingFault {
+    fn new(description: String, end: impl FnOnce(&mut SimStage) + 'static) -> OngoingFault {
+        OngoingFault { description, end: Box::new(end) }
     }
 }
 
 /// All kinds.
-pub const FAULTS: &[&Fault] = &[
+pub const FAULTS: &[&SimFault] = &[
     &kill::KILL,
     &power::POWER,
     &power::BLACKOUT,

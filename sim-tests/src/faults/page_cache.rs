@@ -3,25 +3,25 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const PAGE_CACHE: Fault = Fault {
+pub(super) const PAGE_CACHE: SimFault = SimFault {
     name: "page_cache",
     percent: 25,
     times_max: 4,
-    lasts_ms: 1_500..8_000,
+    duration_ms: 1_500..8_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let node = stage.any_node(&mut rng);
-    stage.host(node).dials.set_next_sync_fails(true);
-    Ongoing::new(format!("one sync of node {node}'s log fails"), move |stage| {
+    stage.host(node).faults.set_next_sync_fails(true);
+    OngoingFault::new(format!("one sync of node {node}'s log fails"), move |stage| {
         stage.power_loss(node);
-        stage.host(node).dials.set_next_sync_fails(false);
+        stage.host(node).faults.set_next_sync_fails(false);
         stage.start(node);
     })
 }

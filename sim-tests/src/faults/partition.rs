@@ -2,31 +2,34 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const PARTITION: Fault = Fault {
+pub(super) const PARTITION: SimFault = SimFault {
     name: "partition",
     percent: 50,
     times_max: 20,
-    lasts_ms: 200..9_000,
+    duration_ms: 200..9_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let (one, other) = stage.two_sides(&mut rng);
     for (a, b) in pairs(&one, &other) {
         stage.cut(a, b);
         stage.cut(b, a);
     }
-    Ongoing::new(format!("nodes {one:?} and {other:?} are cut off from each other"), move |stage| {
-        for (a, b) in pairs(&one, &other) {
-            stage.mend(a, b);
-            stage.mend(b, a);
-        }
-    })
+    OngoingFault::new(
+        format!("nodes {one:?} and {other:?} are cut off from each other"),
+        move |stage| {
+            for (a, b) in pairs(&one, &other) {
+                stage.heal(a, b);
+                stage.heal(b, a);
+            }
+        },
+    )
 }
 
 /// Each of one side with each of the other.

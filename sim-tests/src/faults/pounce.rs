@@ -5,23 +5,23 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::{Last, Stage, Watch};
+use crate::stage::{LastOccurrence, Observations, SimStage};
 
-pub(super) const POUNCE: Fault = Fault {
+pub(super) const POUNCE: SimFault = SimFault {
     name: "pounce",
     percent: 30,
     times_max: 8,
-    lasts_ms: 500..4_000,
+    duration_ms: 500..4_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
 /// What is waited for.
-type Prey = fn(&Watch) -> Last;
+type Prey = fn(&Observations) -> LastOccurrence;
 
-const LOOK: Duration = Duration::from_millis(1);
+const POLL_INTERVAL: Duration = Duration::from_millis(1);
 const DISK_MS: u64 = 60;
 
 /// Shared by the fault's steps.
@@ -31,10 +31,10 @@ struct Hunt {
     struck: Cell<Option<u64>>,
 }
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
-    let (prey, what): (Prey, _) = match rng.below(2) {
-        0 => (Watch::last_vote, "votes"),
-        _ => (Watch::last_append, "is given entries"),
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
+    let (prey, description): (Prey, _) = match rng.below(2) {
+        0 => (Observations::last_vote, "votes"),
+        _ => (Observations::last_append, "is given entries"),
     };
     if rng.percent(50) {
         let delay = Duration::from_millis(rng.range(1..DISK_MS));
@@ -44,17 +44,20 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
     let left = rng.range(1..6);
     let hunt = Rc::new(Hunt::default());
     let seen = prey(&stage.watch);
-    look(stage, hunt.clone(), prey, seen, left);
-    Ongoing::new(format!("the {left}. node that {what} from now on loses power"), move |stage| {
-        hunt.over.set(true);
-        slow_disks(stage, Duration::ZERO);
-        if let Some(node) = hunt.struck.get() {
-            stage.start(node);
-        }
-    })
+    poll(stage, hunt.clone(), prey, seen, left);
+    OngoingFault::new(
+        format!("the {left}. node that {description} from now on loses power"),
+        move |stage| {
+            hunt.over.set(true);
+            slow_disks(stage, Duration::ZERO);
+            if let Some(node) = hunt.struck.get() {
+                stage.start(node);
+            }
+        },
+    )
 }
 
-fn look(stage: &mut Stage, hunt: Rc<Hunt>, prey: Prey, seen: Last, left: u64) {
+fn poll(stage: &mut SimStage, hunt: Rc<Hunt>, prey: Prey, seen: LastOccurrence, left: u64) {
     if hunt.over.get() {
         return;
     }
@@ -66,12 +69,12 @@ fn look(stage: &mut Stage, hunt: Rc<Hunt>, prey: Prey, seen: Last, left: u64) {
             stage.power_loss(node.0);
             stage.timeline.add(stage.now(), "world", format!("node {node} loses power"));
         }
-        _ => stage.after(LOOK, move |stage| look(stage, hunt, prey, now, left)),
+        _ => stage.after(POLL_INTERVAL, move |stage| poll(stage, hunt, prey, now, left)),
     }
 }
 
-fn slow_disks(stage: &mut Stage, delay: Duration) {
+fn slow_disks(stage: &mut SimStage, delay: Duration) {
     for node in 1..=stage.cluster.nodes {
-        stage.host(node).dials.set_disk_delay(delay);
+        stage.host(node).faults.set_disk_delay(delay);
     }
 }

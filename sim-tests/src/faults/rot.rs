@@ -4,22 +4,24 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::{Harm, Stage};
+use crate::stage::{DiskDamage, SimStage};
 
-pub(super) const ROT: Fault = Fault {
+pub(super) const ROT: SimFault = SimFault {
     name: "rot",
     percent: 10,
     times_max: 1,
-    lasts_ms: 100..2_000,
+    duration_ms: 100..2_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, rng: Rng) -> OngoingFault {
     let node = stage.cluster.victim;
     stage.kill(node);
-    stage.harm_victim(Harm::Rot(rng));
-    Ongoing::new(format!("node {node} is killed, and its log rots"), move |stage| stage.start(node))
+    stage.damage_victim(DiskDamage::Rot(rng));
+    OngoingFault::new(format!("node {node} is killed, and its log rots"), move |stage| {
+        stage.start(node)
+    })
 }

@@ -3,28 +3,28 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::{Harm, Stage};
+use crate::stage::{DiskDamage, SimStage};
 
-/// The one fault that a cluster does not survive; see [`crate::scenario::Scenario::ruin`].
-pub(crate) const RUIN: Fault = Fault {
+/// The one fault that a cluster does not survive; see [`crate::scenario::Scenario::majority_loss`].
+pub(crate) const RUIN: SimFault = SimFault {
     name: "ruin",
     percent: 4,
     times_max: 1,
-    lasts_ms: 100..2_000,
+    duration_ms: 100..2_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let left = stage.any_node(&mut rng);
     let lost: Vec<u64> = (1..=stage.cluster.nodes).filter(|node| *node != left).collect();
     for node in &lost {
         stage.kill(*node);
-        stage.harm(*node, Harm::Wipe);
+        stage.damage(*node, DiskDamage::Wipe);
     }
-    Ongoing::new(format!("nodes {lost:?} are killed and lose their disks"), move |stage| {
+    OngoingFault::new(format!("nodes {lost:?} are killed and lose their disks"), move |stage| {
         lost.iter().for_each(|node| stage.start(*node));
     })
 }

@@ -5,20 +5,20 @@ use std::time::Duration;
 
 use raft::types::NodeId;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const SLOW_LEADER: Fault = Fault {
+pub(super) const SLOW_LEADER: SimFault = SimFault {
     name: "slow_leader",
     percent: 30,
     times_max: 4,
-    lasts_ms: 3_000..9_000,
+    duration_ms: 3_000..9_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let leaders = stage.watch.leaders();
     let node = match leaders.as_slice() {
         [] => stage.any_node(&mut rng),
@@ -29,15 +29,15 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
     let others: Vec<u64> = (1..=stage.cluster.nodes).filter(|other| *other != node).collect();
     let latency = Duration::from_millis(rng.range(400..900));
     for other in &others {
-        stage.hold_up(node, *other, latency);
+        stage.fix_latency(node, *other, latency);
     }
-    let what = format!(
+    let description = format!(
         "messages from and to node {node}, which leads {}, take {latency:?}",
         led.join(" ")
     );
-    Ongoing::new(what, move |stage| {
+    OngoingFault::new(description, move |stage| {
         for other in &others {
-            stage.hold_up_no_more(node, *other);
+            stage.reset_latency(node, *other);
         }
     })
 }

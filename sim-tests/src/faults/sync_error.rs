@@ -3,25 +3,25 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(super) const SYNC_ERROR: Fault = Fault {
+pub(super) const SYNC_ERROR: SimFault = SimFault {
     name: "sync_error",
     percent: 20,
     times_max: 3,
-    lasts_ms: 50..3_000,
+    duration_ms: 50..3_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let node = stage.any_node(&mut rng);
-    stage.host(node).dials.set_sync_fails(true);
-    Ongoing::new(format!("the disk of node {node} fails to sync"), move |stage| {
+    stage.host(node).faults.set_sync_fails(true);
+    OngoingFault::new(format!("the disk of node {node} fails to sync"), move |stage| {
         stage.power_loss(node);
-        stage.host(node).dials.set_sync_fails(false);
+        stage.host(node).faults.set_sync_fails(false);
         stage.start(node);
     })
 }

@@ -4,17 +4,17 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use raft::feature_level::Level;
+use raft::feature_level::FeatureLevel;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::Stage;
+use crate::stage::SimStage;
 
-pub(crate) const UPGRADE: Fault = Fault {
+pub(crate) const UPGRADE: SimFault = SimFault {
     name: "upgrade",
     percent: 40,
     times_max: 1,
-    lasts_ms: 8_000..20_000,
+    duration_ms: 8_000..20_000,
     clock_slack: Duration::ZERO,
     begin,
 };
@@ -35,17 +35,18 @@ pub(crate) fn old_nodes(nodes: u64, upgrade: &Rng) -> BTreeSet<u64> {
     old
 }
 
-fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let old = old_nodes(stage.cluster.nodes, &rng);
     let pause = Duration::from_millis(rng.range(500..3_000));
-    let mut turns: Vec<(u64, Level)> = old.iter().map(|node| (*node, Level::NEXT)).collect();
+    let mut turns: Vec<(u64, FeatureLevel)> =
+        old.iter().map(|node| (*node, FeatureLevel::NEXT)).collect();
     if turns.len() > 1 && rng.percent(BACK_PERCENT) {
         let (first, _) = turns[0];
-        turns.splice(1..1, [(first, Level::LATEST), (first, Level::NEXT)]);
+        turns.splice(1..1, [(first, FeatureLevel::LATEST), (first, FeatureLevel::NEXT)]);
     }
     let pause = pause.min(SPAN_MAX / (turns.len() as u32 - 1).max(1));
     for (turn, (node, level)) in turns.into_iter().enumerate() {
         stage.after(pause * turn as u32, move |stage| stage.run_level(node, level));
     }
-    Ongoing::new(format!("nodes {old:?} are upgraded, one each {pause:?}"), |_| {})
+    OngoingFault::new(format!("nodes {old:?} are upgraded, one each {pause:?}"), |_| {})
 }

@@ -3,24 +3,24 @@
 
 use std::time::Duration;
 
-use super::{Fault, Ongoing};
+use super::{OngoingFault, SimFault};
 use crate::rng::Rng;
-use crate::stage::{Harm, Stage};
+use crate::stage::{DiskDamage, SimStage};
 
-pub(crate) const WIPE: Fault = Fault {
+pub(crate) const WIPE: SimFault = SimFault {
     name: "wipe",
     percent: 10,
     times_max: 1,
-    lasts_ms: 100..2_000,
+    duration_ms: 100..2_000,
     clock_slack: Duration::ZERO,
     begin,
 };
 
-fn begin(stage: &mut Stage, _: Rng) -> Ongoing {
+fn begin(stage: &mut SimStage, _: Rng) -> OngoingFault {
     let node = stage.cluster.victim;
     stage.kill(node);
-    stage.harm_victim(Harm::Wipe);
-    Ongoing::new(format!("node {node} is killed and loses its disk"), move |stage| {
+    stage.damage_victim(DiskDamage::Wipe);
+    OngoingFault::new(format!("node {node} is killed and loses its disk"), move |stage| {
         stage.start(node)
     })
 }

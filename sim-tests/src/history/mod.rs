@@ -10,15 +10,15 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+mod in_flight;
 mod timeline;
-mod under_way;
 
-pub use timeline::{Line, Timeline};
-pub use under_way::UnderWay;
+pub use in_flight::UnderWay;
+pub use timeline::{Timeline, TimelineLine};
 
 /// How a call ended.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Outcome {
+pub enum CallOutcome {
     /// With success, and this reply.
     Done(Value),
     /// With this error: it did nothing.
@@ -27,26 +27,26 @@ pub enum Outcome {
     Unknown(String),
 }
 
-impl Outcome {
+impl CallOutcome {
     /// The reply, if it was done.
     pub fn done(&self) -> Option<&Value> {
         match self {
-            Outcome::Done(reply) => Some(reply),
-            Outcome::Rejected(_) | Outcome::Unknown(_) => None,
+            CallOutcome::Done(reply) => Some(reply),
+            CallOutcome::Rejected(_) | CallOutcome::Unknown(_) => None,
         }
     }
 }
 
 /// What a call is on: a queue of SQS, for example.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Resource {
+pub struct CallResource {
     /// The name of its service.
     pub service: String,
     /// What the workload calls it: a name that is used again has another label for each life.
     pub label: String,
 }
 
-impl std::fmt::Display for Resource {
+impl std::fmt::Display for CallResource {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{}/{}", self.service, self.label)
     }
@@ -54,13 +54,13 @@ impl std::fmt::Display for Resource {
 
 /// One call, its repetitions included.
 #[derive(Clone, Debug)]
-pub struct Call {
+pub struct RecordedCall {
     /// Its place in the history.
     pub number: usize,
     /// Which client's host.
     pub client: String,
     /// What it is on. Its service is also that of the operation.
-    pub resource: Resource,
+    pub resource: CallResource,
     /// The operation.
     pub operation: &'static str,
     /// When it began.
@@ -72,13 +72,19 @@ pub struct Call {
     /// Its input.
     pub input: Value,
     /// How it ended.
-    pub outcome: Outcome,
+    pub outcome: CallOutcome,
 }
 
-impl std::fmt::Display for Call {
+impl std::fmt::Display for RecordedCall {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Call { number, client, resource: Resource { label, .. }, operation, attempts, .. } =
-            self;
+        let RecordedCall {
+            number,
+            client,
+            resource: CallResource { label, .. },
+            operation,
+            attempts,
+            ..
+        } = self;
         let (began, ended) = (self.began.as_secs_f64(), self.ended.as_secs_f64());
         write!(f, "#{number} {began:.3}..{ended:.3} s {client} {operation} {label}")?;
         if *attempts > 1 {
@@ -86,40 +92,44 @@ impl std::fmt::Display for Call {
         }
         write!(f, " {} -> ", self.input)?;
         match &self.outcome {
-            Outcome::Done(reply) => write!(f, "{reply}"),
-            Outcome::Rejected(error) => write!(f, "rejected: {error}"),
-            Outcome::Unknown(why) => write!(f, "unknown: {why}"),
+            CallOutcome::Done(reply) => write!(f, "{reply}"),
+            CallOutcome::Rejected(error) => write!(f, "rejected: {error}"),
+            CallOutcome::Unknown(reason) => write!(f, "unknown: {reason}"),
         }
     }
 }
 
 /// All calls, in the order in which they ended.
 #[derive(Clone, Debug, Default)]
-pub struct History(pub Vec<Call>);
+pub struct CallHistory(pub Vec<RecordedCall>);
 
-impl History {
+impl CallHistory {
     /// The calls of one service, by its name.
-    pub fn of(&self, service: &str) -> impl Iterator<Item = &Call> {
+    pub fn of(&self, service: &str) -> impl Iterator<Item = &RecordedCall> {
         self.0.iter().filter(move |call| call.resource.service == service)
     }
 }
 
 /// Writes calls down as they end.
-pub struct Recorder {
-    history: Mutex<History>,
+pub struct CallRecorder {
+    history: Mutex<CallHistory>,
     timeline: Timeline,
     /// What has begun and not ended.
-    pub under_way: UnderWay,
+    pub in_flight: UnderWay,
 }
 
-impl Recorder {
+impl CallRecorder {
     /// Nothing was seen yet.
-    pub fn new(timeline: Timeline) -> Arc<Recorder> {
-        Arc::new(Recorder { history: Mutex::default(), timeline, under_way: UnderWay::default() })
+    pub fn new(timeline: Timeline) -> Arc<CallRecorder> {
+        Arc::new(CallRecorder {
+            history: Mutex::default(),
+            timeline,
+            in_flight: UnderWay::default(),
+        })
     }
 
     /// A call has ended.
-    pub fn record(&self, mut call: Call) {
+    pub fn record(&self, mut call: RecordedCall) {
         let mut history = self.history.lock();
         call.number = history.0.len();
         self.timeline.add_call(&call);
@@ -128,11 +138,11 @@ impl Recorder {
 
     /// The run has ended, and cut off what was under way.
     pub fn end(&self, at: Duration) {
-        self.under_way.cut_off(at).into_iter().for_each(|call| self.record(call));
+        self.in_flight.unfinished_calls(at).into_iter().for_each(|call| self.record(call));
     }
 
     /// What was seen so far.
-    pub fn history(&self) -> History {
+    pub fn history(&self) -> CallHistory {
         self.history.lock().clone()
     }
 }

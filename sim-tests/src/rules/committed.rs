@@ -10,20 +10,20 @@ use raft::group::epoch;
 use raft::probe::EntryMark;
 use raft::types::{GroupId, LogIndex, NodeId};
 
-use super::{Property, Step};
+use super::{ReplicaStep, SafetyProperty};
 
 #[derive(Default)]
-pub(super) struct Committed {
+pub(super) struct CommittedEntries {
     /// By group, epoch and index.
     entries: BTreeMap<(GroupId, u64, LogIndex), EntryMark>,
     /// By group: the highest applied index, and the highest term of which an entry was seen.
     tips: BTreeMap<GroupId, (LogIndex, u64)>,
 }
 
-impl Property for Committed {
-    fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String> {
+impl SafetyProperty for CommittedEntries {
+    fn observe(&mut self, node: NodeId, group: GroupId, step: &ReplicaStep) -> Result<(), String> {
         match step {
-            Step::Applied { entry, .. } => {
+            ReplicaStep::Applied { entry, .. } => {
                 let (tip, epoch) =
                     (self.tips.entry(group).or_default(), epoch::of_term(entry.term));
                 // A survivor also applies entries that the old majority had replaced.
@@ -39,7 +39,7 @@ impl Property for Committed {
                     "node {node} applies {entry:?} in {group}, another one has applied {first:?}"
                 ))
             }
-            Step::Appended(entries) => {
+            ReplicaStep::Appended(entries) => {
                 entries.iter().try_for_each(|entry| self.begins(group, *entry))
             }
             _ => Ok(()),
@@ -47,7 +47,7 @@ impl Property for Committed {
     }
 }
 
-impl Committed {
+impl CommittedEntries {
     /// The first entry that is ever seen of a term was made by its leader, on top of its log.
     fn begins(&mut self, group: GroupId, entry: EntryMark) -> Result<(), String> {
         let tip = self.tips.entry(group).or_default();
@@ -79,10 +79,10 @@ mod tests {
 
     #[test]
     fn another_entry_at_an_applied_index_is_noticed() {
-        let mut property = Committed::default();
+        let mut property = CommittedEntries::default();
         let mut applies = |node, entry| {
-            let step = Step::Applied { entry, digest: None };
-            property.see(NodeId(node), GroupId(1), &step).is_ok()
+            let step = ReplicaStep::Applied { entry, digest: None };
+            property.observe(NodeId(node), GroupId(1), &step).is_ok()
         };
         assert!(applies(1, mark(5, 1, 9)) && applies(2, mark(5, 1, 9)));
         assert!(!applies(3, mark(5, 2, 9)));
@@ -90,11 +90,11 @@ mod tests {
 
     #[test]
     fn a_leader_without_an_applied_entry_is_noticed() {
-        let mut property = Committed::default();
-        let applied = Step::Applied { entry: mark(5, 1, 9), digest: None };
-        property.see(NodeId(1), GroupId(1), &applied).unwrap();
-        let appended = |index, term| Step::Appended(vec![mark(index, term, 1)]);
-        assert!(property.see(NodeId(2), GroupId(1), &appended(6, 2)).is_ok());
-        assert!(property.see(NodeId(3), GroupId(1), &appended(5, 3)).is_err());
+        let mut property = CommittedEntries::default();
+        let applied = ReplicaStep::Applied { entry: mark(5, 1, 9), digest: None };
+        property.observe(NodeId(1), GroupId(1), &applied).unwrap();
+        let appended = |index, term| ReplicaStep::Appended(vec![mark(index, term, 1)]);
+        assert!(property.observe(NodeId(2), GroupId(1), &appended(6, 2)).is_ok());
+        assert!(property.observe(NodeId(3), GroupId(1), &appended(5, 3)).is_err());
     }
 }

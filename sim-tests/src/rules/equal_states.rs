@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use raft::group::epoch;
 use raft::types::{GroupId, NodeId};
 
-use super::{Property, Step};
+use super::{ReplicaStep, SafetyProperty};
 
 #[derive(Default)]
 pub(super) struct EqualStates {
@@ -18,14 +18,14 @@ pub(super) struct EqualStates {
     epochs: BTreeMap<GroupId, u64>,
 }
 
-impl Property for EqualStates {
-    fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String> {
+impl SafetyProperty for EqualStates {
+    fn observe(&mut self, node: NodeId, group: GroupId, step: &ReplicaStep) -> Result<(), String> {
         match step {
-            Step::Opened(kept) => {
+            ReplicaStep::Opened(kept) => {
                 self.applied.insert((node, group), kept.applied);
                 Ok(())
             }
-            Step::Installed { applied, digest } => {
+            ReplicaStep::Installed { applied, digest } => {
                 self.applied.insert((node, group), *applied);
                 // The step does not say of which epoch the state is. The next digest shows a fault.
                 if self.epochs.contains_key(&group) {
@@ -33,7 +33,7 @@ impl Property for EqualStates {
                 }
                 self.compare(node, group, *applied, *digest)
             }
-            Step::Appended(entries) => {
+            ReplicaStep::Appended(entries) => {
                 let epoch = entries.last().map_or(0, |last| epoch::of_term(last.term));
                 if epoch > self.epoch(group) {
                     self.epochs.insert(group, epoch);
@@ -41,7 +41,7 @@ impl Property for EqualStates {
                 }
                 Ok(())
             }
-            Step::Applied { entry, digest } => {
+            ReplicaStep::Applied { entry, digest } => {
                 let before = self.applied.insert((node, group), entry.index.0 + 1);
                 if before != Some(entry.index.0) {
                     return Err(format!(
@@ -86,31 +86,31 @@ mod tests {
 
     use super::*;
 
-    fn applied(index: u64, digest: u64) -> Step {
+    fn applied(index: u64, digest: u64) -> ReplicaStep {
         let entry = EntryMark { index: LogIndex(index), term: 1, checksum: 0 };
-        Step::Applied { entry, digest: Some(digest) }
+        ReplicaStep::Applied { entry, digest: Some(digest) }
     }
 
-    fn opened(applied: u64) -> Step {
+    fn opened(applied: u64) -> ReplicaStep {
         let (end, term) = (applied, 1);
-        Step::Opened(RecoveredState { applied, end, term })
+        ReplicaStep::Opened(RecoveredState { applied, end, term })
     }
 
     #[test]
     fn another_state_is_noticed() {
         let mut property = EqualStates::default();
-        let mut see = |node, step| property.see(NodeId(node), GroupId(1), &step).is_ok();
+        let mut see = |node, step| property.observe(NodeId(node), GroupId(1), &step).is_ok();
         for node in [1, 2] {
             assert!(see(node, opened(7)));
         }
         assert!(see(1, applied(7, 5)) && !see(2, applied(7, 6)));
-        assert!(!see(3, Step::Installed { applied: 8, digest: 6 }));
+        assert!(!see(3, ReplicaStep::Installed { applied: 8, digest: 6 }));
     }
 
     #[test]
     fn an_entry_applied_twice_or_left_out_is_noticed() {
         let mut property = EqualStates::default();
-        let mut see = |step| property.see(NodeId(1), GroupId(1), &step).is_ok();
+        let mut see = |step| property.observe(NodeId(1), GroupId(1), &step).is_ok();
         assert!(see(opened(7)) && see(applied(7, 5)));
         assert!(!see(applied(7, 5)) && !see(applied(9, 5)));
     }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use raft::probe::EntryMark;
 use raft::types::{GroupId, NodeId};
 
-use super::{Property, Step};
+use super::{ReplicaStep, SafetyProperty};
 
 type Place = (GroupId, u64, u64);
 
@@ -21,20 +21,24 @@ pub(super) struct LogMatching {
     ends: BTreeMap<(NodeId, GroupId), EntryMark>,
 }
 
-impl Property for LogMatching {
-    fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String> {
+impl SafetyProperty for LogMatching {
+    fn observe(&mut self, node: NodeId, group: GroupId, step: &ReplicaStep) -> Result<(), String> {
         match step {
-            Step::Appended(entries) => {
+            ReplicaStep::Appended(entries) => {
                 entries.iter().try_for_each(|entry| self.append(node, group, *entry))
             }
             // What the log ends with then, nobody says.
-            Step::Truncated(_) | Step::Opened(_) | Step::Left | Step::Installed { .. } => {
+            ReplicaStep::Truncated(_)
+            | ReplicaStep::Opened(_)
+            | ReplicaStep::Left
+            | ReplicaStep::Installed { .. } => {
                 self.ends.remove(&(node, group));
                 Ok(())
             }
-            Step::Voted { .. } | Step::Durable(_) | Step::Forgotten | Step::Applied { .. } => {
-                Ok(())
-            }
+            ReplicaStep::Voted { .. }
+            | ReplicaStep::Durable(_)
+            | ReplicaStep::Forgotten
+            | ReplicaStep::Applied { .. } => Ok(()),
         }
     }
 }
@@ -80,7 +84,7 @@ mod tests {
             term: *term,
             checksum: *checksum,
         });
-        property.see(NodeId(node), GroupId(1), &Step::Appended(marks.collect())).is_ok()
+        property.observe(NodeId(node), GroupId(1), &ReplicaStep::Appended(marks.collect())).is_ok()
     }
 
     #[test]

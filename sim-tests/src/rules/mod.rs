@@ -10,19 +10,19 @@ mod one_vote;
 mod step;
 mod violation;
 
-pub(crate) use step::Property;
-pub use step::Step;
+pub use step::ReplicaStep;
+pub(crate) use step::SafetyProperty;
 pub use violation::Violation;
 
 /// Makes a property that has seen nothing yet.
-pub(crate) type Make = fn() -> Box<dyn Property>;
+pub(crate) type PropertyFactory = fn() -> Box<dyn SafetyProperty>;
 
 /// Rules of replicas' steps.
-pub(crate) const RAFT: &[(&str, Make)] = &[
+pub(crate) const RAFT: &[(&str, PropertyFactory)] = &[
     ("one leader a term", || Box::<one_leader::OneLeader>::default()),
     ("one vote a term", || Box::<one_vote::OneVote>::default()),
     ("log matching", || Box::<log_matching::LogMatching>::default()),
-    ("committed entries", || Box::<committed::Committed>::default()),
-    ("kept promises", || Box::<kept::Kept>::default()),
+    ("committed entries", || Box::<committed::CommittedEntries>::default()),
+    ("kept promises", || Box::<kept::DurableEntries>::default()),
     ("equal states", || Box::<equal_states::EqualStates>::default()),
 ];

@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use raft::types::{GroupId, NodeId};
 
-use super::{Property, Step};
+use super::{ReplicaStep, SafetyProperty};
 
 #[derive(Default)]
 pub(super) struct OneLeader(BTreeMap<(GroupId, u64), NodeId>);
 
-impl Property for OneLeader {
-    fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String> {
-        let Step::Voted { term, candidate, leads: true } = step else {
+impl SafetyProperty for OneLeader {
+    fn observe(&mut self, node: NodeId, group: GroupId, step: &ReplicaStep) -> Result<(), String> {
+        let ReplicaStep::Voted { term, candidate, leads: true } = step else {
             return Ok(());
         };
         let first = *self.0.entry((group, *term)).or_insert(*candidate);
@@ -32,8 +32,8 @@ mod tests {
     fn a_second_leader_is_noticed() {
         let mut property = OneLeader::default();
         let mut leads = |term, candidate| {
-            let step = Step::Voted { term, candidate: NodeId(candidate), leads: true };
-            property.see(NodeId(3), GroupId(1), &step).is_ok()
+            let step = ReplicaStep::Voted { term, candidate: NodeId(candidate), leads: true };
+            property.observe(NodeId(3), GroupId(1), &step).is_ok()
         };
         assert!(leads(1, 1) && leads(1, 1) && leads(2, 2));
         assert!(!leads(1, 2));

@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 
 use raft::types::{GroupId, NodeId};
 
-use super::{Property, Step};
+use super::{ReplicaStep, SafetyProperty};
 
 #[derive(Default)]
 pub(super) struct OneVote(BTreeMap<(NodeId, GroupId), (u64, NodeId)>);
 
-impl Property for OneVote {
-    fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String> {
+impl SafetyProperty for OneVote {
+    fn observe(&mut self, node: NodeId, group: GroupId, step: &ReplicaStep) -> Result<(), String> {
         let (term, candidate, leads) = match step {
-            Step::Voted { term, candidate, leads } => (term, candidate, leads),
+            ReplicaStep::Voted { term, candidate, leads } => (term, candidate, leads),
             // Whoever wins after that has a majority without this node's earlier votes
             // (raft/src/group/members.rs).
-            Step::Left => {
+            ReplicaStep::Left => {
                 self.0.remove(&(node, group));
                 return Ok(());
             }
@@ -47,8 +47,8 @@ mod tests {
     fn a_second_vote_and_a_step_back_are_noticed() {
         let mut property = OneVote::default();
         let mut votes = |term, candidate, leads| {
-            let step = Step::Voted { term, candidate: NodeId(candidate), leads };
-            property.see(NodeId(3), GroupId(1), &step).is_ok()
+            let step = ReplicaStep::Voted { term, candidate: NodeId(candidate), leads };
+            property.observe(NodeId(3), GroupId(1), &step).is_ok()
         };
         assert!(votes(1, 1, false) && votes(1, 2, true) && votes(2, 2, false));
         assert!(!votes(2, 1, false));

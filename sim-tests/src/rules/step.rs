@@ -5,8 +5,8 @@ use raft::types::{GroupId, LogIndex, NodeId};
 
 /// A step of a replica, as the probe is told of it.
 #[derive(Clone, Debug)]
-pub enum Step {
-    /// See [`raft::probe::Probe::voted`].
+pub enum ReplicaStep {
+    /// See [`raft::probe::ReplicaProbe::voted`].
     Voted {
         /// The term of the vote.
         term: u64,
@@ -15,26 +15,26 @@ pub enum Step {
         /// Whether a majority has granted it.
         leads: bool,
     },
-    /// See [`raft::probe::Probe::appended`].
+    /// See [`raft::probe::ReplicaProbe::appended`].
     Appended(Vec<EntryMark>),
-    /// See [`raft::probe::Probe::truncated`].
+    /// See [`raft::probe::ReplicaProbe::truncated`].
     Truncated(Option<LogIndex>),
-    /// See [`raft::probe::Probe::opened`].
+    /// See [`raft::probe::ReplicaProbe::opened`].
     Opened(RecoveredState),
-    /// See [`raft::probe::Probe::forgotten`].
+    /// See [`raft::probe::ReplicaProbe::forgotten`].
     Forgotten,
-    /// See [`raft::probe::Probe::left`].
+    /// See [`raft::probe::ReplicaProbe::left`].
     Left,
-    /// See [`raft::probe::Probe::durable`].
+    /// See [`raft::probe::ReplicaProbe::durable`].
     Durable(LogIndex),
-    /// See [`raft::probe::Probe::applied`].
+    /// See [`raft::probe::ReplicaProbe::applied`].
     Applied {
         /// Which.
         entry: EntryMark,
         /// Checksum of the state after it, for some entries.
         digest: Option<u64>,
     },
-    /// See [`raft::probe::Probe::installed`].
+    /// See [`raft::probe::ReplicaProbe::installed`].
     Installed {
         /// How many entries the state has.
         applied: u64,
@@ -44,7 +44,7 @@ pub enum Step {
 }
 
 /// A property of steps, with a memory of what went before.
-pub(crate) trait Property: Send {
+pub(crate) trait SafetyProperty: Send {
     /// Looks at a step. An error is a violation, as a sentence.
-    fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String>;
+    fn observe(&mut self, node: NodeId, group: GroupId, step: &ReplicaStep) -> Result<(), String>;
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::history::Resource;
+use crate::history::CallResource;
 
 /// A broken rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -14,7 +14,7 @@ pub struct Violation {
     /// smaller.
     pub rule: String,
     /// The queue, for example, if it is about one.
-    pub resource: Option<Resource>,
+    pub resource: Option<CallResource>,
     /// What is wrong, as a sentence.
     pub what: String,
     /// The numbers of the calls that show it.
@@ -25,8 +25,14 @@ pub struct Violation {
 
 impl Violation {
     /// A rule of replicas' steps.
-    pub fn of_steps(rule: &str, what: String, at: Duration) -> Violation {
-        Violation { rule: rule.to_owned(), resource: None, what, calls: Vec::new(), at }
+    pub fn of_steps(rule: &str, description: String, at: Duration) -> Violation {
+        Violation {
+            rule: rule.to_owned(),
+            resource: None,
+            what: description,
+            calls: Vec::new(),
+            at,
+        }
     }
 }
 

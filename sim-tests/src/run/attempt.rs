@@ -11,12 +11,12 @@ use serde_json::Value;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::{events, wire};
-use crate::history::Outcome;
-use crate::services::{Request, Service};
+use crate::history::CallOutcome;
+use crate::services::{ClientRequest, SimService};
 
 /// A call, written as its service reads it. Nodes know it by its invocation's id.
-pub struct Written {
-    service: &'static Service,
+pub struct EncodedCall {
+    service: &'static SimService,
     operation: &'static str,
     invocation: String,
     path: String,
@@ -26,10 +26,10 @@ pub struct Written {
     listens: Duration,
 }
 
-impl Written {
+impl EncodedCall {
     /// Writes a call.
-    pub fn new(request: &Request<'_>, invocation: String) -> Written {
-        Written {
+    pub fn new(request: &ClientRequest<'_>, invocation: String) -> EncodedCall {
+        EncodedCall {
             service: request.service,
             operation: request.operation,
             invocation,
@@ -41,8 +41,8 @@ impl Written {
     }
 
     /// The client listens for so long if the reply is a stream of events.
-    pub fn listening(self, listens: Duration) -> Written {
-        Written { listens, ..self }
+    pub fn listening(self, listens: Duration) -> EncodedCall {
+        EncodedCall { listens, ..self }
     }
 
     /// Makes the attempt with this number at a host: its status, and the reply as JSON.
@@ -68,7 +68,7 @@ impl Written {
         let request = wire::head(self.service.wire, self.operation, request);
         let reply = exchange(stream, request.body(Full::new(self.body.clone()))?).await?;
         let status = reply.status().as_u16();
-        if events::are_in(&reply) {
+        if events::is_event_stream(&reply) {
             return Ok((status, events::listen(reply.into_body(), self.listens).await?));
         }
         let body = reply.into_body().collect().await?.to_bytes();
@@ -84,10 +84,10 @@ impl Written {
 pub async fn conclude(
     limit: Duration,
     attempt: impl Future<Output = anyhow::Result<(u16, Value)>>,
-) -> Result<Outcome, String> {
+) -> Result<CallOutcome, String> {
     match tokio::time::timeout(limit, attempt).await {
-        Ok(Ok((200..300, reply))) => Ok(Outcome::Done(reply)),
-        Ok(Ok((status, reply))) if is_final(status, &reply) => Ok(Outcome::Rejected(reply)),
+        Ok(Ok((200..300, reply))) => Ok(CallOutcome::Done(reply)),
+        Ok(Ok((status, reply))) if is_final(status, &reply) => Ok(CallOutcome::Rejected(reply)),
         Ok(Ok((status, reply))) => Err(format!("{status} {reply}")),
         Ok(Err(error)) => Err(format!("{error:#}")),
         Err(_) => Err("no answer in time".to_owned()),

@@ -9,56 +9,60 @@ use http_body_util::{BodyExt, Full};
 use parking_lot::Mutex;
 use turmoil::net::TcpStream;
 
-use crate::history::{Call, Outcome, Recorder};
+use crate::history::{CallOutcome, CallRecorder, RecordedCall};
 use crate::now::now;
 use crate::rng::Rng;
-use crate::services::{Answer, Client, Manner, Request};
-use crate::world::Tiering;
+use crate::services::{CallStyle, ClientAnswer, ClientRequest, WorkloadClient};
+use crate::world::SimTiering;
 use crate::world::names::{self, ADMIN_PORT, API_PORT};
 
-use super::attempt::{Written, conclude, exchange};
+use super::attempt::{EncodedCall, conclude, exchange};
 
 /// How long a node may take to show its metrics.
 const METRICS_MAX: Duration = Duration::from_secs(4);
 const PAUSE_MS: u64 = 100;
 
 /// Makes calls over the simulated network.
-pub(super) struct Simulated {
+pub(super) struct SimulatedTransport {
     host: String,
     nodes: Vec<String>,
     rng: Mutex<Rng>,
-    recorder: Arc<Recorder>,
-    tiering: Option<Tiering>,
+    recorder: Arc<CallRecorder>,
+    tiering: Option<SimTiering>,
 }
 
-impl Client for Simulated {
-    fn call_so<'a>(&'a self, manner: Manner, request: Request<'a>) -> Answer<'a, Outcome> {
-        Box::pin(self.call(manner, request))
+impl WorkloadClient for SimulatedTransport {
+    fn call_with<'a>(
+        &'a self,
+        style: CallStyle,
+        request: ClientRequest<'a>,
+    ) -> ClientAnswer<'a, CallOutcome> {
+        Box::pin(self.call(style, request))
     }
 
-    fn phase(&self, what: String) {
-        self.recorder.under_way.phase(&self.host, what);
+    fn phase(&self, description: String) {
+        self.recorder.in_flight.phase(&self.host, description);
     }
 
-    fn gauges(&self, node: u64) -> Answer<'_, Option<BTreeMap<String, f64>>> {
+    fn gauges(&self, node: u64) -> ClientAnswer<'_, Option<BTreeMap<String, f64>>> {
         Box::pin(self.metrics(node))
     }
 
-    fn tiering(&self) -> Option<&Tiering> {
+    fn tiering(&self) -> Option<&SimTiering> {
         self.tiering.as_ref()
     }
 }
 
-impl Simulated {
+impl SimulatedTransport {
     /// The client on this host, who knows so many nodes.
     pub(super) fn new(
         host: String,
         nodes: u64,
         rng: Rng,
-        recorder: Arc<Recorder>,
-        tiering: Option<Tiering>,
-    ) -> Simulated {
-        Simulated {
+        recorder: Arc<CallRecorder>,
+        tiering: Option<SimTiering>,
+    ) -> SimulatedTransport {
+        SimulatedTransport {
             host,
             nodes: (1..=nodes).map(names::node).collect(),
             rng: Mutex::new(rng),
@@ -67,44 +71,44 @@ impl Simulated {
         }
     }
 
-    async fn call(&self, manner: Manner, request: Request<'_>) -> Outcome {
+    async fn call(&self, style: CallStyle, request: ClientRequest<'_>) -> CallOutcome {
         let invocation = format!("{:016x}{:016x}", self.draw(), self.draw());
-        let written = Written::new(&request, invocation).listening(manner.listens);
-        let Request { service, label, operation, input } = request;
+        let written = EncodedCall::new(&request, invocation).listening(style.listen_time);
+        let ClientRequest { service, label, operation, input } = request;
         let wait = input["WaitTimeSeconds"].as_u64().unwrap_or(0);
-        let limit = manner.limit + manner.listens + Duration::from_secs(wait);
+        let limit = style.timeout + style.listen_time + Duration::from_secs(wait);
         let began = now();
-        let under_way = &self.recorder.under_way;
-        let number = under_way.call(&self.host, service.resource(label), operation, &input, began);
+        let in_flight = &self.recorder.in_flight;
+        let number = in_flight.call(&self.host, service.resource(label), operation, &input, began);
         let mut attempts = 0;
         let outcome = loop {
             attempts += 1;
             let any = || self.rng.lock().pick(&self.nodes).clone();
-            let node = manner.node.map_or_else(any, names::node);
+            let node = style.node.map_or_else(any, names::node);
             let reply = async {
                 let stream = TcpStream::connect((&*node, API_PORT)).await?;
                 written.send(stream, &format!("{node}:{API_PORT}"), attempts).await
             };
             let attempt = async {
                 let reply = reply.await;
-                if attempts <= manner.lost {
+                if attempts <= style.lost_replies {
                     std::future::pending::<()>().await;
                 }
                 reply
             };
-            let why = match conclude(limit, attempt).await {
+            let error = match conclude(limit, attempt).await {
                 Ok(outcome) => break outcome,
-                Err(why) => why,
+                Err(error) => error,
             };
-            if attempts == manner.attempts {
-                break Outcome::Unknown(why);
+            if attempts == style.attempts {
+                break CallOutcome::Unknown(error);
             }
-            let pause = (PAUSE_MS << attempts).min(manner.pause_max_ms);
+            let pause = (PAUSE_MS << attempts).min(style.pause_max_ms);
             let pause = self.rng.lock().range(pause / 2..pause);
             tokio::time::sleep(Duration::from_millis(pause)).await;
         };
-        under_way.ended(number);
-        self.recorder.record(Call {
+        in_flight.ended(number);
+        self.recorder.record(RecordedCall {
             number: 0,
             client: self.host.clone(),
             resource: service.resource(label),

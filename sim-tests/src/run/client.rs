@@ -2,48 +2,48 @@
 
 use std::sync::Arc;
 
-use super::calls::Simulated;
-use crate::history::Recorder;
+use super::calls::SimulatedTransport;
+use crate::history::CallRecorder;
 use crate::rng::Rng;
 use crate::scenario::{self, Scenario};
-use crate::services::{Context, WORKLOADS};
-use crate::world::{Tiering, names};
+use crate::services::{WORKLOADS, WorkloadContext};
+use crate::world::{SimTiering, names};
 
 /// A host that runs one workload.
-pub(super) struct Host {
-    this: scenario::Client,
+pub(super) struct ClientHost {
+    this: scenario::ScenarioClient,
     scenario: Arc<Scenario>,
-    recorder: Arc<Recorder>,
+    recorder: Arc<CallRecorder>,
 }
 
-impl Host {
+impl ClientHost {
     /// One of a scenario's.
     pub(super) fn new(
-        this: scenario::Client,
+        this: scenario::ScenarioClient,
         scenario: Arc<Scenario>,
-        recorder: Arc<Recorder>,
-    ) -> Host {
-        Host { this, scenario, recorder }
+        recorder: Arc<CallRecorder>,
+    ) -> ClientHost {
+        ClientHost { this, scenario, recorder }
     }
 
     /// The host's software.
-    pub(super) async fn work(self, tiering: Option<Tiering>) -> turmoil::Result {
-        let scenario::Client { number, workload } = self.this;
+    pub(super) async fn work(self, tiering: Option<SimTiering>) -> turmoil::Result {
+        let scenario::ScenarioClient { number, workload } = self.this;
         let workload = WORKLOADS[workload];
         let rng = Rng::new(self.scenario.seed).child(&format!("client {}", number));
         let host = names::client(number);
         let recorder = self.recorder.clone();
-        let client = Simulated::new(
+        let client = SimulatedTransport::new(
             host.clone(),
             self.scenario.nodes,
             rng.child("calls"),
             recorder,
             tiering,
         );
-        let under_way = &self.recorder.under_way;
-        under_way.phase(&host, format!("{} works", workload.name));
+        let in_flight = &self.recorder.in_flight;
+        in_flight.phase(&host, format!("{} works", workload.name));
         tokio::time::sleep(self.scenario.begin).await;
-        let context = Context {
+        let context = WorkloadContext {
             name: format!("{}-{}", workload.name, number),
             client: Arc::new(client),
             rng: rng.child(workload.name),
@@ -52,7 +52,7 @@ impl Host {
         (workload.run)(context)
             .await
             .map_err(|error| format!("{}, client {}: {error:#}", workload.name, number))?;
-        under_way.done(&host);
+        in_flight.done(&host);
         Ok(())
     }
 }

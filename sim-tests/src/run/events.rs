@@ -10,7 +10,7 @@ use hyper::body::Incoming;
 use serde_json::{Value, json};
 
 /// Whether the body of a reply is one.
-pub(super) fn are_in<B>(reply: &http::Response<B>) -> bool {
+pub(super) fn is_event_stream<B>(reply: &http::Response<B>) -> bool {
     let content_type = reply.headers().get("content-type");
     content_type.is_some_and(|named| named == "application/vnd.amazon.eventstream")
 }

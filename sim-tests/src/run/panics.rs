@@ -23,7 +23,7 @@ pub fn keep(aloud: bool) {
     panic::set_hook(Box::new(move |info| {
         let first: &'static LocalKey<Kept> = &FIRST;
         first.with_borrow_mut(|first| {
-            first.get_or_insert_with(|| (place_of(info), text_of(info.payload())));
+            first.get_or_insert_with(|| (location_of(info), message_of(info.payload())));
         });
         let in_a_run = std::thread::current().name() == Some(THREAD);
         if aloud || !in_a_run {
@@ -43,12 +43,12 @@ pub fn first() -> Option<(String, String)> {
 }
 
 /// The message of a panic.
-pub(crate) fn text_of(panic: &(dyn Any + Send)) -> String {
+pub(crate) fn message_of(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<String>().map(String::as_str);
     text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("without a message").to_owned()
 }
 
-fn place_of(info: &PanicHookInfo<'_>) -> String {
+fn location_of(info: &PanicHookInfo<'_>) -> String {
     info.location()
         .map_or_else(|| "nowhere".to_owned(), |place| format!("{}:{}", place.file(), place.line()))
 }

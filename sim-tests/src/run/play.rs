@@ -2,17 +2,21 @@
 
 use std::time::Duration;
 
-use super::Progress;
+use super::SimProgress;
 use crate::faults::FAULTS;
-use crate::scenario::{Occurrence, Scenario};
-use crate::stage::Stage;
+use crate::scenario::{Scenario, ScheduledFault};
+use crate::stage::SimStage;
 use crate::world::names;
 
 /// How long a node that ended stays down.
 const RESTART_PAUSE: Duration = Duration::from_millis(700);
 
 /// Plays a scenario on its stage, until it is over or a rule of replicas is broken.
-pub(super) fn play(stage: &mut Stage, scenario: &Scenario, progress: &Progress) -> turmoil::Result {
+pub(super) fn play(
+    stage: &mut SimStage,
+    scenario: &Scenario,
+    progress: &SimProgress,
+) -> turmoil::Result {
     for occurrence in &scenario.schedule {
         let occurrence = occurrence.clone();
         stage.after(occurrence.at, move |stage| begin(stage, occurrence));
@@ -25,7 +29,7 @@ pub(super) fn play(stage: &mut Stage, scenario: &Scenario, progress: &Progress) 
             step(stage);
         }
         restart(stage, now);
-        if scenario.ruin().is_some() && now >= scenario.load_end {
+        if scenario.majority_loss().is_some() && now >= scenario.load_end {
             return Ok(());
         }
         if stage.sim.step()? || !stage.watch.violations().is_empty() {
@@ -34,11 +38,15 @@ pub(super) fn play(stage: &mut Stage, scenario: &Scenario, progress: &Progress) 
     }
 }
 
-fn begin(stage: &mut Stage, occurrence: Occurrence) {
-    let Occurrence { number, fault, until, rng, .. } = occurrence;
+fn begin(stage: &mut SimStage, occurrence: ScheduledFault) {
+    let ScheduledFault { number, fault, until, rng, .. } = occurrence;
     let ongoing = (FAULTS[fault].begin)(stage, rng);
     let name = FAULTS[fault].name;
-    stage.timeline.add(stage.now(), "world", format!("fault {number} ({name}): {}", ongoing.what));
+    stage.timeline.add(
+        stage.now(),
+        "world",
+        format!("fault {number} ({name}): {}", ongoing.description),
+    );
     let left = until.saturating_sub(stage.now());
     stage.after(left, move |stage| {
         (ongoing.end)(stage);
@@ -47,7 +55,7 @@ fn begin(stage: &mut Stage, occurrence: Occurrence) {
 }
 
 /// Starts nodes again that ended by themselves.
-fn restart(stage: &mut Stage, now: Duration) {
+fn restart(stage: &mut SimStage, now: Duration) {
     for host in &stage.hosts {
         if host.take_ended() {
             stage.restarts.push((now + RESTART_PAUSE, host.id));

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 /// Simulated time of a run, in whole milliseconds; clones share it.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Progress(Arc<AtomicU64>);
+pub(crate) struct SimProgress(Arc<AtomicU64>);
 
-impl Progress {
+impl SimProgress {
     /// It is so far.
     pub(crate) fn set(&self, now: Duration) {
         let now = u64::try_from(now.as_millis()).unwrap_or(u64::MAX);

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::Outcome;
+use super::RunOutcome;
 use crate::rules::Violation;
 
 /// An outcome without its history and timeline.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Report {
+pub struct SimReport {
     /// The scenario's seed.
     pub seed: u64,
     /// What must not have happened.
@@ -24,10 +24,10 @@ pub struct Report {
     pub simulated: Duration,
 }
 
-impl Report {
+impl SimReport {
     /// The short form of an outcome.
-    pub fn of(outcome: &Outcome) -> Report {
-        Report {
+    pub fn of(outcome: &RunOutcome) -> SimReport {
+        SimReport {
             seed: outcome.scenario.seed,
             violations: outcome.violations.clone(),
             faults: outcome.faults(),

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
 use super::client;
-use crate::history::{Recorder, Timeline};
+use crate::history::{CallRecorder, Timeline};
 use crate::rng::Rng;
 use crate::scenario::Scenario;
-use crate::stage::{Host, LATENCY_MIN, Stage, Watch};
-use crate::world::{Tiering, names};
+use crate::stage::{LATENCY_MIN, Observations, SimHost, SimStage};
+use crate::world::{SimTiering, names};
 
 /// 2033, so that no real date is mistaken for it.
 const EPOCH: Duration = Duration::from_secs(2_000_000_000);
@@ -36,9 +36,9 @@ pub(super) fn align_task_ids() {
 pub(super) fn stage(
     scenario: &Arc<Scenario>,
     timeline: &Timeline,
-    watch: &Arc<Watch>,
-    recorder: &Arc<Recorder>,
-) -> Stage {
+    watch: &Arc<Observations>,
+    recorder: &Arc<CallRecorder>,
+) -> SimStage {
     let mut rng = Rng::new(scenario.seed).child("turmoil");
     let mut builder = turmoil::Builder::new();
     builder
@@ -60,20 +60,20 @@ pub(super) fn stage(
     let cluster = Arc::new(scenario.cluster());
     for id in 1..=scenario.nodes {
         let level = scenario.first_level(id);
-        let host = Host::new(id, level, cluster.clone(), timeline.clone(), watch.clone());
+        let host = SimHost::new(id, level, cluster.clone(), timeline.clone(), watch.clone());
         hosts.push(host.clone());
-        sim.host(names::node(id), move || host.clone().live());
+        sim.host(names::node(id), move || host.clone().run_node());
     }
-    let tiering = cluster.bucket.clone().map(|bucket| Tiering {
+    let tiering = cluster.bucket.clone().map(|bucket| SimTiering {
         bucket,
-        hosts: hosts.iter().map(|host| host.dials.clone()).collect(),
+        hosts: hosts.iter().map(|host| host.faults.clone()).collect(),
     });
     raft::planted::set_tiny_blocks(tiering.is_some());
     for this in &scenario.clients {
-        let client = client::Host::new(*this, scenario.clone(), recorder.clone());
+        let client = client::ClientHost::new(*this, scenario.clone(), recorder.clone());
         sim.client(names::client(this.number), client.work(tiering.clone()));
     }
-    Stage {
+    SimStage {
         sim,
         hosts,
         cluster,
@@ -81,7 +81,7 @@ pub(super) fn stage(
         timeline: timeline.clone(),
         watch: watch.clone(),
         restarts: Vec::new(),
-        held_up: BTreeSet::new(),
+        fixed_latency_links: BTreeSet::new(),
         steps: Vec::new(),
     }
 }

@@ -13,12 +13,12 @@ use tracing::Level;
 use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::fmt::time::FormatTime;
 
-use super::{Outcome, Progress, run_with};
+use super::{RunOutcome, SimProgress, run_with};
 use crate::scenario::Scenario;
 
 /// Plays a scenario on the calling thread, with the trace written to `to`.
-pub fn traced(scenario: Scenario, to: impl Write + Send + 'static) -> Outcome {
-    let progress = Progress::default();
+pub fn traced(scenario: Scenario, to: impl Write + Send + 'static) -> RunOutcome {
+    let progress = SimProgress::default();
     let sink = Sink(Arc::new(Mutex::new(to)));
     let subscriber = tracing_subscriber::fmt()
         .with_max_level(Level::DEBUG)
@@ -29,7 +29,7 @@ pub fn traced(scenario: Scenario, to: impl Write + Send + 'static) -> Outcome {
     tracing::subscriber::with_default(subscriber, || run_with(scenario, &progress))
 }
 
-struct SimulatedTime(Progress);
+struct SimulatedTime(SimProgress);
 
 impl FormatTime for SimulatedTime {
     fn format_time(&self, to: &mut Writer<'_>) -> std::fmt::Result {

@@ -1,4 +1,4 @@
-//! Encodes requests in a service's protocol, and converts replies to JSON. See [`Wire`].
+//! Encodes requests in a service's protocol, and converts replies to JSON. See [`WireRequest`].
 
 use anyhow::anyhow;
 use bytes::Bytes;
@@ -6,7 +6,7 @@ use http::request::Builder;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
-use crate::services::Wire;
+use crate::services::WireRequest;
 
 /// Nodes recognise REST requests by the scope. They check no signatures here.
 const FOR_S3: &str = "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/s3/aws4_request, \
@@ -15,14 +15,14 @@ const FOR_LAMBDA: &str = "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/la
                           SignedHeaders=host, Signature=0";
 
 /// An input as a request's body.
-pub(super) fn body(wire: Wire, operation: &str, input: &Value) -> Bytes {
-    if let Wire::Objects = wire {
+pub(super) fn body(wire: WireRequest, operation: &str, input: &Value) -> Bytes {
+    if let WireRequest::Objects = wire {
         return input["Body"].as_str().unwrap_or_default().to_owned().into();
     }
-    if let Wire::Functions | Wire::Posts { .. } = wire {
+    if let WireRequest::Functions | WireRequest::Posts { .. } = wire {
         return input.get("Body").map(Value::to_string).unwrap_or_default().into();
     }
-    let Wire::Form { version, maps } = wire else {
+    let WireRequest::Form { version, maps } = wire else {
         return input.to_string().into();
     };
     let mut form = Form { maps, text: format!("Action={operation}&Version={version}") };
@@ -31,9 +31,9 @@ pub(super) fn body(wire: Wire, operation: &str, input: &Value) -> Bytes {
 }
 
 /// What the head of such a request says of it.
-pub(super) fn head(wire: Wire, operation: &str, request: Builder) -> Builder {
+pub(super) fn head(wire: WireRequest, operation: &str, request: Builder) -> Builder {
     match wire {
-        Wire::Objects => request
+        WireRequest::Objects => request
             .method(if operation.starts_with("Get") || operation.starts_with("List") {
                 "GET"
             } else {
@@ -41,7 +41,7 @@ pub(super) fn head(wire: Wire, operation: &str, request: Builder) -> Builder {
             })
             .header("authorization", FOR_S3)
             .header("x-amz-content-sha256", "UNSIGNED-PAYLOAD"),
-        Wire::Functions => request
+        WireRequest::Functions => request
             .method(match operation {
                 _ if operation.starts_with("List") => "GET",
                 _ if operation.starts_with("Put") || operation.starts_with("Update") => "PUT",
@@ -49,27 +49,28 @@ pub(super) fn head(wire: Wire, operation: &str, request: Builder) -> Builder {
             })
             .header("authorization", FOR_LAMBDA)
             .header("x-amz-invocation-type", "Event"),
-        Wire::Posts { authorization } => request.header("authorization", authorization),
-        Wire::Json { version, target } => request
+        WireRequest::Posts { authorization } => request.header("authorization", authorization),
+        WireRequest::Json { version, target } => request
             .header("content-type", format!("application/x-amz-json-{version}"))
             .header("x-amz-target", format!("{target}.{operation}")),
-        Wire::Form { .. } => request
+        WireRequest::Form { .. } => request
             .header("content-type", "application/x-www-form-urlencoded")
             .header("accept", "application/json"),
     }
 }
 
 /// The reply to an operation. An error's code is its `__type` in either protocol.
-pub(super) fn reply(wire: Wire, operation: &str, body: &[u8]) -> anyhow::Result<Value> {
+pub(super) fn reply(wire: WireRequest, operation: &str, body: &[u8]) -> anyhow::Result<Value> {
     if body.is_empty() {
         return Ok(Value::Null);
     }
-    if let Wire::Objects = wire {
+    if let WireRequest::Objects = wire {
         return Ok(json!({"Body": String::from_utf8_lossy(body)}));
     }
     let mut reply: Value =
         serde_json::from_slice(body).map_err(|error| anyhow!("not JSON: {error}"))?;
-    if matches!(wire, Wire::Json { .. } | Wire::Functions | Wire::Posts { .. }) {
+    if matches!(wire, WireRequest::Json { .. } | WireRequest::Functions | WireRequest::Posts { .. })
+    {
         return Ok(reply);
     }
     let error = &reply["Error"];
@@ -130,7 +131,7 @@ impl Form {
 mod tests {
     use super::*;
 
-    const FORM: Wire = Wire::Form {
+    const FORM: WireRequest = WireRequest::Form {
         version: "v",
         maps: &[("Attributes", "key", "value"), ("MessageAttributes", "Name", "Value")],
     };
@@ -152,12 +153,12 @@ mod tests {
 
     #[test]
     fn replies_come_without_their_envelope() {
-        let said = |text: &str| reply(FORM, "Do", text.as_bytes()).expect("it is JSON");
+        let parse_reply = |text: &str| reply(FORM, "Do", text.as_bytes()).expect("it is JSON");
         let done = r#"{"DoResponse": {"DoResult": {"A": 1}, "ResponseMetadata": {}}}"#;
-        assert_eq!(said(done), json!({"A": 1}));
-        assert_eq!(said(r#"{"DoResponse": {"ResponseMetadata": {}}}"#), Value::Null);
+        assert_eq!(parse_reply(done), json!({"A": 1}));
+        assert_eq!(parse_reply(r#"{"DoResponse": {"ResponseMetadata": {}}}"#), Value::Null);
         let rejected =
-            said(r#"{"Error": {"Code": "Throttled", "Message": "m", "Type": "Sender"}}"#);
+            parse_reply(r#"{"Error": {"Code": "Throttled", "Message": "m", "Type": "Sender"}}"#);
         assert_eq!(rejected, json!({"__type": "Throttled", "message": "m"}));
     }
 }

@@ -8,20 +8,20 @@ use std::time::{Duration, Instant};
 use rustix::time::{ClockId, clock_gettime};
 
 use super::panics::THREAD;
-use super::{Outcome, Progress, Report, endings, run_with};
-use crate::scenario::{Case, Scenario};
+use super::{RunOutcome, SimProgress, SimReport, abnormal_exit, run_with};
+use crate::scenario::{RegressionCase, Scenario};
 
 /// A step that has used this much CPU time is in an endless loop. Steps need less than a second.
 const CPU_TIMEOUT: Duration = Duration::from_secs(90);
 /// A step that has taken this long is deadlocked. At idle priority on a busy machine, a healthy one
 /// can wait for minutes.
 const WALL_TIMEOUT: Duration = Duration::from_secs(60 * 60);
-const LOOK_EVERY: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Plays a scenario on a thread of its own. A run that stands still is left alone: its thread
 /// cannot be ended, but the process can.
-pub fn play(scenario: Scenario) -> Outcome {
-    let progress = Progress::default();
+pub fn play(scenario: Scenario) -> RunOutcome {
+    let progress = SimProgress::default();
     let (done, outcome) = mpsc::channel();
     let whole = Arc::new(scenario.clone());
     let body = {
@@ -36,16 +36,16 @@ pub fn play(scenario: Scenario) -> Outcome {
     }
     let (mut last, mut since, mut used) = (progress.get(), Instant::now(), cpu_time());
     while cpu_time() < used + CPU_TIMEOUT && since.elapsed() < WALL_TIMEOUT {
-        if let Ok(outcome) = outcome.recv_timeout(LOOK_EVERY) {
+        if let Ok(outcome) = outcome.recv_timeout(POLL_INTERVAL) {
             return outcome;
         }
         if progress.get() != last {
             (last, since, used) = (progress.get(), Instant::now(), cpu_time());
         }
     }
-    let mut outcome = Outcome::nothing(whole);
+    let mut outcome = RunOutcome::empty(whole);
     outcome.simulated = last;
-    outcome.violations = vec![endings::of_standstill(since.elapsed(), last)];
+    outcome.violations = vec![abnormal_exit::from_stall(since.elapsed(), last)];
     outcome
 }
 
@@ -58,8 +58,8 @@ fn cpu_time() -> Duration {
 pub fn serve() -> anyhow::Result<()> {
     let mut case = String::new();
     std::io::stdin().read_to_string(&mut case)?;
-    let case: Case = toml::from_str(&case)?;
-    let report = Report::of(&play(case.scenario));
+    let case: RegressionCase = toml::from_str(&case)?;
+    let report = SimReport::of(&play(case.scenario));
     let mut out = std::io::stdout().lock();
     serde_json::to_writer(&mut out, &report)?;
     out.flush()?;

@@ -12,7 +12,7 @@ use super::Scenario;
 /// A scenario worth playing again.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Case {
+pub struct RegressionCase {
     /// What was wrong, in words.
     pub found: String,
     /// The rule that noticed it.
@@ -21,9 +21,9 @@ pub struct Case {
     pub scenario: Scenario,
 }
 
-impl Case {
+impl RegressionCase {
     /// The case in a file.
-    pub fn read(path: &Path) -> anyhow::Result<Case> {
+    pub fn read(path: &Path) -> anyhow::Result<RegressionCase> {
         let text = std::fs::read_to_string(path).with_context(|| format!("{}", path.display()))?;
         toml::from_str(&text).with_context(|| format!("{}", path.display()))
     }
@@ -41,13 +41,13 @@ mod tests {
 
     #[test]
     fn a_file_holds_all_of_a_scenario() {
-        let case = Case {
+        let case = RegressionCase {
             found: "a leader resumed its old term".to_owned(),
             rule: "log matching".to_owned(),
             scenario: Scenario::draw(13),
         };
         let text = toml::to_string(&case).unwrap();
-        let read: Case = toml::from_str(&text).unwrap();
+        let read: RegressionCase = toml::from_str(&text).unwrap();
         // Generators' states are part of it: they have not been drawn from.
         assert_eq!(format!("{read:?}"), format!("{case:?}"));
     }

@@ -4,17 +4,17 @@
 use std::ops::Range;
 use std::time::Duration;
 
-use super::{Client, Cut, Occurrence, Scenario};
+use super::{ReducedScenario, Scenario, ScenarioClient, ScheduledFault};
 use crate::faults::bit_rot::BIT_ROT;
 use crate::faults::damage::{ABSENCE, LATENT_DAMAGE};
 use crate::faults::ruin::RUIN;
 use crate::faults::wipe::WIPE;
-use crate::faults::{FAULTS, Fault};
+use crate::faults::{FAULTS, SimFault};
 use crate::rng::Rng;
 use crate::services::{WORKLOADS, Workload};
 
 /// A cluster needs some time to be born.
-const BIRTH: Duration = Duration::from_secs(5);
+const STARTUP: Duration = Duration::from_secs(5);
 const LOAD_S: Range<u64> = 15..45;
 const CLIENTS: Range<u64> = 3..7;
 /// In so many of a hundred runs there is an operator, too: the last workload in the table.
@@ -31,7 +31,8 @@ const LARGE_EVERY: u64 = 7;
 /// The load of a large cluster, which bounds its cost.
 const LARGE_LOAD_S: u64 = 20;
 /// These faults could take the good copy that such a run leaves.
-const LOSING_DATA: &[&str] = &["bit_rot", "lost_checkpoint", "page_cache", "rot", "ruin", "wipe"];
+const DATA_LOSS_FAULTS: &[&str] =
+    &["bit_rot", "lost_checkpoint", "page_cache", "rot", "ruin", "wipe"];
 
 impl Scenario {
     /// The scenario of a seed.
@@ -40,19 +41,19 @@ impl Scenario {
         let mut rng = root.child("scenario");
         let nodes = if rng.percent(75) { 3 } else { 5 };
         let load = Duration::from_secs(rng.range(LOAD_S));
-        let load_end = BIRTH + load;
+        let load_end = STARTUP + load;
         let end_phase_max = match root.child("long").percent(LONG_PERCENT) {
             true => Duration::MAX,
             false => LONG,
         };
-        let mut clients: Vec<Client> = (0..rng.range(CLIENTS))
-            .map(|number| Client {
+        let mut clients: Vec<ScenarioClient> = (0..rng.range(CLIENTS))
+            .map(|number| ScenarioClient {
                 number: number as usize,
                 workload: any_workload(&mut rng, end_phase_max),
             })
             .collect();
         if root.child("operator").percent(OPERATORS_PERCENT) {
-            clients.push(Client { number: clients.len(), workload: WORKLOADS.len() - 1 });
+            clients.push(ScenarioClient { number: clients.len(), workload: WORKLOADS.len() - 1 });
         }
         let mut network = root.child("turmoil");
         // Its first draw is the network's own seed.
@@ -60,7 +61,7 @@ impl Scenario {
         let mut scenario = Scenario {
             seed,
             nodes,
-            begin: BIRTH,
+            begin: STARTUP,
             load_end,
             deadline: Duration::ZERO,
             victim: rng.range(1..nodes + 1),
@@ -96,7 +97,7 @@ impl Scenario {
         }
         self.nodes = if (self.seed / LARGE_EVERY).is_multiple_of(2) { 9 } else { 7 };
         self.victim = Rng::new(self.seed).child("large victim").range(1..self.nodes + 1);
-        self.cut(&Cut { load_s: Some(LARGE_LOAD_S), ..Cut::default() })
+        self.reduce(&ReducedScenario { load_s: Some(LARGE_LOAD_S), ..ReducedScenario::default() })
     }
 
     /// The same with the faults of `faults/damage.rs`, if `is_forced` or in every fifth seed. They
@@ -107,7 +108,8 @@ impl Scenario {
             return self;
         }
         let first = self.schedule.iter().map(|occurrence| occurrence.number + 1).max();
-        self.schedule.retain(|occurrence| !LOSING_DATA.contains(&FAULTS[occurrence.fault].name));
+        self.schedule
+            .retain(|occurrence| !DATA_LOSS_FAULTS.contains(&FAULTS[occurrence.fault].name));
         let mut rng = Rng::new(self.seed).child("damage");
         let load_ms = (self.load_end - self.begin).as_millis() as u64;
         // The absent files are back before the damage comes, and the repairs get a few seconds.
@@ -116,9 +118,9 @@ impl Scenario {
         for (number, (kind, latest_ms)) in (first.unwrap_or(0)..).zip(plan) {
             let fault = FAULTS.iter().position(|known| known.name == kind.name);
             let at_ms = rng.range(earliest_ms..latest_ms);
-            let until_ms = at_ms + rng.range(kind.lasts_ms.clone());
+            let until_ms = at_ms + rng.range(kind.duration_ms.clone());
             earliest_ms = until_ms + 1_000;
-            self.schedule.push(Occurrence {
+            self.schedule.push(ScheduledFault {
                 number,
                 fault: fault.expect("the fault is in the table"),
                 at: self.begin + Duration::from_millis(at_ms),
@@ -148,7 +150,7 @@ fn any_workload(rng: &mut Rng, end_phase_max: Duration) -> usize {
 
 /// Swarm testing: a run has some kinds of faults and not the others, some often and some seldom, so
 /// that no kind hides what another one would find.
-fn schedule(root: &Rng, load_end: Duration) -> Vec<Occurrence> {
+fn schedule(root: &Rng, load_end: Duration) -> Vec<ScheduledFault> {
     let mut all = Vec::new();
     for (fault, kind) in FAULTS.iter().enumerate() {
         let mut rng = root.child(kind.name);
@@ -156,12 +158,12 @@ fn schedule(root: &Rng, load_end: Duration) -> Vec<Occurrence> {
             continue;
         }
         let mean_ms = *rng.pick(&[2_000, 5_000, 12_000]);
-        let mut at = BIRTH + Duration::from_millis(rng.range(0..2 * mean_ms));
+        let mut at = STARTUP + Duration::from_millis(rng.range(0..2 * mean_ms));
         let mut left = kind.times_max;
         while at < load_end && left > 0 {
-            let until = at + Duration::from_millis(rng.range(kind.lasts_ms.clone()));
+            let until = at + Duration::from_millis(rng.range(kind.duration_ms.clone()));
             let mut own = rng.child(&format!("{}", at.as_millis()));
-            all.push(Occurrence {
+            all.push(ScheduledFault {
                 number: 0,
                 fault,
                 at,
@@ -174,7 +176,8 @@ fn schedule(root: &Rng, load_end: Duration) -> Vec<Occurrence> {
     }
     // A ruin leaves one disk. If that were wiped as well, all nodes would be empty, and right to
     // found a new cluster. If it rotted, no good copy would be left.
-    let is = |occurrence: &Occurrence, fault: &Fault| FAULTS[occurrence.fault].name == fault.name;
+    let is =
+        |occurrence: &ScheduledFault, fault: &SimFault| FAULTS[occurrence.fault].name == fault.name;
     if all.iter().any(|occurrence| is(occurrence, &RUIN)) {
         all.retain(|occurrence| !is(occurrence, &WIPE) && !is(occurrence, &BIT_ROT));
     }

@@ -1,10 +1,10 @@
 //! The plan of a run, generated from its seed: node and client counts, workloads and the fault
-//! schedule. A [`Cut`] removes parts without changing the rest. A [`Case`] saves a whole scenario
+//! schedule. A [`ReducedScenario`] removes parts without changing the rest. A [`RegressionCase`] saves a whole scenario
 //! in a file, so that it survives changes to the generator.
 
 use std::time::Duration;
 
-use raft::planted::Bug;
+use raft::planted::PlantedBug;
 use serde::{Deserialize, Serialize};
 
 use crate::faults::FAULTS;
@@ -12,18 +12,18 @@ use crate::rng::Rng;
 use crate::services::{WORKLOADS, YEAR};
 
 mod case;
-mod cut;
 mod draw;
 mod parts;
+mod reduced;
 mod text;
 
-pub use case::Case;
-pub use cut::Cut;
+pub use case::RegressionCase;
+pub use reduced::ReducedScenario;
 
 /// The fault numbered so happens then.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Occurrence {
+pub struct ScheduledFault {
     /// Its place in the schedule, for `--only`.
     pub number: usize,
     /// Its place in [`FAULTS`].
@@ -43,7 +43,7 @@ pub struct Occurrence {
 /// A host of clients.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Client {
+pub struct ScenarioClient {
     /// Its number, which it is named after and draws from.
     pub number: usize,
     /// Its place in [`WORKLOADS`].
@@ -103,11 +103,11 @@ pub struct Scenario {
     pub kms_keys: bool,
     /// The deliberate bug that the nodes have.
     #[serde(default, with = "text::bug", skip_serializing_if = "Option::is_none")]
-    pub planted: Option<Bug>,
+    pub planted: Option<PlantedBug>,
     /// Hosts of clients, each of which runs one workload.
-    pub clients: Vec<Client>,
+    pub clients: Vec<ScenarioClient>,
     /// In their order.
-    pub schedule: Vec<Occurrence>,
+    pub schedule: Vec<ScheduledFault>,
 }
 
 /// What scenarios that were written before there were partitions have.
@@ -150,11 +150,17 @@ impl Scenario {
     /// # Panics
     /// If there is no fault of that name.
     #[must_use]
-    pub fn with_only(mut self, fault: &str, at: Duration, lasts: Duration, rng: Rng) -> Scenario {
+    pub fn with_only(
+        mut self,
+        fault: &str,
+        at: Duration,
+        duration: Duration,
+        rng: Rng,
+    ) -> Scenario {
         let place = FAULTS.iter().position(|known| known.name == fault);
         let fault = place.unwrap_or_else(|| panic!("no such fault: {fault}"));
-        let until = at + lasts;
-        self.schedule = vec![Occurrence { number: 0, fault, at, until, rng }];
+        let until = at + duration;
+        self.schedule = vec![ScheduledFault { number: 0, fault, at, until, rng }];
         self.load_end = until + Duration::from_secs(2);
         self
     }

@@ -3,22 +3,22 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use raft::feature_level::Level;
+use raft::feature_level::FeatureLevel;
 
 use super::Scenario;
 use crate::faults::FAULTS;
 use crate::faults::ruin::RUIN;
 use crate::faults::upgrade::{UPGRADE, old_nodes};
-use crate::services::{Allowance, Setting, WORKLOADS, YEAR};
-use crate::stage::{Cluster, LIVE_SEGMENTS};
-use crate::world::{Bucket, MemoryStore};
+use crate::services::{RuleAllowance, RunSetting, WORKLOADS, YEAR};
+use crate::stage::{LIVE_SEGMENTS, SimCluster};
+use crate::world::{MemoryBucket, MemoryStore};
 
 impl Scenario {
     /// What the cluster is.
-    pub(crate) fn cluster(&self) -> Cluster {
+    pub(crate) fn cluster(&self) -> SimCluster {
         let is_tiered = self.clients.iter().any(|c| WORKLOADS[c.workload].name == YEAR.name);
-        Cluster {
-            bucket: is_tiered.then(|| Arc::new(Bucket::new(self.seed))),
+        SimCluster {
+            bucket: is_tiered.then(|| Arc::new(MemoryBucket::new(self.seed))),
             seed: self.seed,
             store: Arc::new(MemoryStore::new(self.seed)),
             nodes: self.nodes,
@@ -36,8 +36,8 @@ impl Scenario {
     }
 
     /// What its clients know.
-    pub(crate) fn setting(&self) -> Setting {
-        Setting {
+    pub(crate) fn setting(&self) -> RunSetting {
+        RunSetting {
             nodes: self.nodes,
             kms_keys: self.kms_keys,
             load_end: self.load_end,
@@ -48,23 +48,25 @@ impl Scenario {
     }
 
     /// What rules of what clients saw have to allow for.
-    pub(crate) fn allowance(&self) -> Allowance {
-        Allowance {
+    pub(crate) fn allowance(&self) -> RuleAllowance {
+        RuleAllowance {
             clock_slack: self.clock_slack(),
             healthy_from: self.load_end,
-            ruin: self.ruin(),
-            unfinished: self.ruin().is_some(),
+            majority_loss: self.majority_loss(),
+            unfinished: self.majority_loss().is_some(),
             grows: self.partitions_max > self.partitions,
             partitioned: self.partitions.max(self.partitions_max) > 1,
         }
     }
 
     /// The level that a node begins at.
-    pub(crate) fn first_level(&self, node: u64) -> Level {
+    pub(crate) fn first_level(&self, node: u64) -> FeatureLevel {
         let mut schedule = self.schedule.iter();
         match schedule.find(|occurrence| FAULTS[occurrence.fault].name == UPGRADE.name) {
-            Some(upgrade) if !old_nodes(self.nodes, &upgrade.rng).contains(&node) => Level::NEXT,
-            _ => Level::LATEST,
+            Some(upgrade) if !old_nodes(self.nodes, &upgrade.rng).contains(&node) => {
+                FeatureLevel::NEXT
+            }
+            _ => FeatureLevel::LATEST,
         }
     }
 
@@ -76,10 +78,11 @@ impl Scenario {
 
     /// When most nodes lose their disks, if they do. The run ends with its load then, and rules of
     /// what must come in the end do not hold.
-    pub fn ruin(&self) -> Option<Duration> {
+    pub fn majority_loss(&self) -> Option<Duration> {
         let mut schedule = self.schedule.iter();
-        let ruin = schedule.find(|occurrence| FAULTS[occurrence.fault].name == RUIN.name)?;
-        Some(ruin.at)
+        let majority_loss =
+            schedule.find(|occurrence| FAULTS[occurrence.fault].name == RUIN.name)?;
+        Some(majority_loss.at)
     }
 
     /// The most that two clocks, or one clock at two times, may differ by.

@@ -42,12 +42,12 @@ pub(super) mod rng {
 
 /// A planted bug, by its name.
 pub(super) mod bug {
-    use raft::planted::Bug;
+    use raft::planted::PlantedBug;
     use serde::de::Error;
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
     pub(in super::super) fn serialize<S: Serializer>(
-        bug: &Option<Bug>,
+        bug: &Option<PlantedBug>,
         to: S,
     ) -> Result<S::Ok, S::Error> {
         bug.map(|bug| format!("{bug:?}")).serialize(to)
@@ -55,7 +55,7 @@ pub(super) mod bug {
 
     pub(in super::super) fn deserialize<'de, D: Deserializer<'de>>(
         from: D,
-    ) -> Result<Option<Bug>, D::Error> {
+    ) -> Result<Option<PlantedBug>, D::Error> {
         String::deserialize(from)?.parse().map(Some).map_err(D::Error::custom)
     }
 }

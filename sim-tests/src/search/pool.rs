@@ -14,8 +14,8 @@ use std::time::Duration;
 use anyhow::Context;
 
 use crate::rules::Violation;
-use crate::run::Report;
-use crate::scenario::{Case, Scenario};
+use crate::run::SimReport;
+use crate::scenario::{RegressionCase, Scenario};
 
 /// The argument that makes this program play what stands on its standard input.
 pub(crate) const WORKER: &str = "--worker";
@@ -32,7 +32,7 @@ struct Running {
 pub fn play(
     scenarios: impl IntoIterator<Item = Scenario>,
     jobs: usize,
-    mut each: impl FnMut(usize, Report) -> ControlFlow<()>,
+    mut each: impl FnMut(usize, SimReport) -> ControlFlow<()>,
 ) -> anyhow::Result<()> {
     let mut scenarios = scenarios.into_iter().enumerate();
     let mut running: Vec<Running> = Vec::new();
@@ -52,8 +52,8 @@ pub fn play(
         };
         let mut run = running.swap_remove(place);
         let ended = run.child.wait()?;
-        let report =
-            serde_json::from_slice(&text).unwrap_or_else(|_| broken(run.seed, &ended.to_string()));
+        let report = serde_json::from_slice(&text)
+            .unwrap_or_else(|_| crash_report(run.seed, &ended.to_string()));
         if each(ticket, report).is_break() {
             for run in &mut running {
                 run.child.kill()?;
@@ -70,7 +70,7 @@ fn start(
     done: Sender<(usize, Vec<u8>)>,
 ) -> anyhow::Result<Running> {
     let seed = scenario.seed;
-    let case = Case { found: String::new(), rule: String::new(), scenario };
+    let case = RegressionCase { found: String::new(), rule: String::new(), scenario };
     let mut command = Command::new(std::env::current_exe()?);
     command.arg(WORKER).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = command.spawn()?;
@@ -87,11 +87,11 @@ fn start(
     Ok(Running { ticket, seed, child })
 }
 
-fn broken(seed: u64, how: &str) -> Report {
-    let what = format!("the process of the run ended without a report: {how}");
-    Report {
+fn crash_report(seed: u64, reason: &str) -> SimReport {
+    let description = format!("the process of the run ended without a report: {reason}");
+    SimReport {
         seed,
-        violations: vec![Violation::of_steps("runs end", what, Duration::ZERO)],
-        ..Report::default()
+        violations: vec![Violation::of_steps("runs end", description, Duration::ZERO)],
+        ..SimReport::default()
     }
 }

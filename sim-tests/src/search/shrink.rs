@@ -10,10 +10,10 @@ use std::ops::ControlFlow;
 
 use super::pool;
 use crate::rules::Violation;
-use crate::scenario::{Cut, Scenario};
+use crate::scenario::{ReducedScenario, Scenario};
 
 /// Where to begin.
-pub struct Shrinking<'a> {
+pub struct ShrinkOptions<'a> {
     /// The whole scenario.
     pub scenario: &'a Scenario,
     /// The rule that must stay broken.
@@ -22,28 +22,33 @@ pub struct Shrinking<'a> {
     pub jobs: usize,
 }
 
-impl Shrinking<'_> {
+impl ShrinkOptions<'_> {
     /// A smaller cut than `from`, of a run that broke the rule as `violation` says.
     pub fn shrink(
         &self,
-        from: &Cut,
+        from: &ReducedScenario,
         violation: &Violation,
         say: &mut dyn FnMut(&str),
-    ) -> anyhow::Result<Cut> {
+    ) -> anyhow::Result<ReducedScenario> {
         let mut cut = from.clone();
         let after_begin = violation.at.saturating_sub(self.scenario.begin);
         self.shorten(&mut cut, after_begin.as_secs() + 1, say)?;
         loop {
             let before = cut.clone();
-            let left = self.scenario.clone().cut(&cut);
+            let left = self.scenario.clone().reduce(&cut);
             let faults: Vec<usize> = left.schedule.iter().map(|fault| fault.number).collect();
-            let with = |cut: &Cut, only: Vec<usize>| Cut { only: Some(only), ..cut.clone() };
+            let with = |cut: &ReducedScenario, only: Vec<usize>| ReducedScenario {
+                only: Some(only),
+                ..cut.clone()
+            };
             self.reduce(&mut cut, faults, 0, with, say)?;
             let clients: Vec<usize> = left.clients.iter().map(|client| client.number).collect();
-            let with =
-                |cut: &Cut, clients: Vec<usize>| Cut { clients: Some(clients), ..cut.clone() };
+            let with = |cut: &ReducedScenario, clients: Vec<usize>| ReducedScenario {
+                clients: Some(clients),
+                ..cut.clone()
+            };
             self.reduce(&mut cut, clients, 1, with, say)?;
-            let left = self.scenario.clone().cut(&cut);
+            let left = self.scenario.clone().reduce(&cut);
             self.shorten(&mut cut, (left.load_end - left.begin).as_secs(), say)?;
             if cut == before {
                 return Ok(cut);
@@ -52,33 +57,38 @@ impl Shrinking<'_> {
     }
 
     /// Shortens the load to at most `s` seconds, then by halves, then by quarters.
-    fn shorten(&self, cut: &mut Cut, s: u64, say: &mut dyn FnMut(&str)) -> anyhow::Result<()> {
-        let mut shortest = self.scenario.clone().cut(cut);
+    fn shorten(
+        &self,
+        cut: &mut ReducedScenario,
+        s: u64,
+        say: &mut dyn FnMut(&str),
+    ) -> anyhow::Result<()> {
+        let mut shortest = self.scenario.clone().reduce(cut);
         loop {
             let s = s.min((shortest.load_end - shortest.begin).as_secs());
             let mut candidates = vec![s / 2, s * 3 / 4, s];
             candidates.dedup();
-            let candidates: Vec<Cut> = candidates
+            let candidates: Vec<ReducedScenario> = candidates
                 .into_iter()
                 .filter(|s| *s > 0)
-                .map(|s| Cut { load_s: Some(s), ..cut.clone() })
+                .map(|s| ReducedScenario { load_s: Some(s), ..cut.clone() })
                 .filter(|candidate| candidate != cut)
                 .collect();
             match self.first_failing(candidates, say)? {
                 Some(shorter) => *cut = shorter,
                 None => return Ok(()),
             }
-            shortest = self.scenario.clone().cut(cut);
+            shortest = self.scenario.clone().reduce(cut);
         }
     }
 
     /// Leaves out parts of a list as long as the rule stays broken.
     fn reduce(
         &self,
-        cut: &mut Cut,
+        cut: &mut ReducedScenario,
         mut list: Vec<usize>,
         least: usize,
-        with: impl Fn(&Cut, Vec<usize>) -> Cut,
+        with: impl Fn(&ReducedScenario, Vec<usize>) -> ReducedScenario,
         say: &mut dyn FnMut(&str),
     ) -> anyhow::Result<()> {
         let mut size = list.len().div_ceil(2);
@@ -93,7 +103,7 @@ impl Shrinking<'_> {
             match self.first_failing(candidates, say)? {
                 Some(smaller) => {
                     *cut = smaller;
-                    let left = self.scenario.clone().cut(cut);
+                    let left = self.scenario.clone().reduce(cut);
                     let is_left = |number: &usize| match least {
                         0 => left.schedule.iter().any(|fault| fault.number == *number),
                         _ => left.clients.iter().any(|client| client.number == *number),
@@ -111,12 +121,12 @@ impl Shrinking<'_> {
     /// The first of these, in their order, that breaks the rule.
     fn first_failing(
         &self,
-        candidates: Vec<Cut>,
+        candidates: Vec<ReducedScenario>,
         say: &mut dyn FnMut(&str),
-    ) -> anyhow::Result<Option<Cut>> {
+    ) -> anyhow::Result<Option<ReducedScenario>> {
         let mut results: BTreeMap<usize, bool> = BTreeMap::new();
         let mut first = None;
-        let scenarios = candidates.iter().map(|cut| self.scenario.clone().cut(cut));
+        let scenarios = candidates.iter().map(|cut| self.scenario.clone().reduce(cut));
         pool::play(scenarios, self.jobs, |place, report| {
             let fails = report.violations.iter().any(|violation| violation.rule == self.rule);
             results.insert(place, fails);

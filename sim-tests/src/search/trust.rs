@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
-use raft::planted::{BUGS, Bug};
+use raft::planted::{BUGS, PlantedBug};
 
 use super::pool;
-use crate::scenario::{Cut, Scenario};
+use crate::scenario::{ReducedScenario, Scenario};
 
 /// Every bug is found by one of the first so many seeds; most by one of the first twenty.
 const SEEDS: u64 = 200;
@@ -14,12 +14,12 @@ const SEEDS: u64 = 200;
 /// the catalog shows what it breaks. The first for AttemptOvertaken was 246: a reply has to come
 /// too late while one partition of several is slow. For the two of the log, no seeds have been
 /// played yet; the tests in `raft/tests/wal_crash` show at which call of the disk each breaks.
-const RARE: &[Bug] = &[
-    Bug::MoveUnclosed,
-    Bug::AttemptOvertaken,
-    Bug::HintAhead,
-    Bug::CacheTrusted,
-    Bug::EpochIgnored,
+const RARE: &[PlantedBug] = &[
+    PlantedBug::MoveUnclosed,
+    PlantedBug::AttemptOvertaken,
+    PlantedBug::HintAhead,
+    PlantedBug::CacheTrusted,
+    PlantedBug::EpochIgnored,
 ];
 
 /// Runs are cut to so many seconds of load: in the same time, many short ones find more than few
@@ -28,74 +28,81 @@ const LOAD_S: u64 = 15;
 
 /// What only clients can see, and only those of one workload, which all clients have then: with a
 /// mix of all workloads it takes some hundred seeds.
-fn workload(bug: Bug) -> Option<&'static str> {
+fn workload(bug: PlantedBug) -> Option<&'static str> {
     match bug {
-        Bug::StaleRead | Bug::EpochIgnored => Some("own_writes"),
-        Bug::GroupReused => Some("short_lived"),
-        Bug::ArrivalForgotten => Some("dead_letters"),
-        Bug::AttemptForgotten | Bug::AttemptOvertaken => Some("attempts"),
-        Bug::VersionUnchecked => Some("leases"),
-        Bug::EventUnsettled => Some("uploads"),
-        Bug::FlushForgotten => Some("delivery"),
-        Bug::AlarmUnannounced | Bug::StepRepeated | Bug::GaugePartial => Some("alarms"),
-        Bug::FailedDeleted | Bug::PositionAhead | Bug::ChildFirst => Some("functions"),
-        Bug::RedriveRepeated => Some("redrives"),
-        Bug::ProducerForgotten => Some("producers"),
-        Bug::LeaseCutShort => Some("applications"),
-        Bug::FragmentStoredTwice | Bug::PersistedEarly => Some("cameras"),
-        Bug::RepairMisplaced => Some("cameras"),
-        Bug::TieredUnwritten | Bug::LiveObjectDeleted => Some("year"),
-        Bug::NoiseUnheard => Some("tenants"),
-        Bug::MoveUnclosed => Some("move_tasks"),
-        Bug::GrowthUnnoticed => Some("partitions"),
-        Bug::GroupScattered => Some("dead_letters"),
-        Bug::WakeUnheard => Some("parked"),
-        Bug::LateForgotten | Bug::PublishForgotten | Bug::AbsenceAsDeletion => Some("fan_out"),
-        Bug::EndUnnoticed | Bug::SubscribedTooEarly | Bug::FilterKept => {
+        PlantedBug::StaleRead | PlantedBug::EpochIgnored => Some("own_writes"),
+        PlantedBug::GroupReused => Some("short_lived"),
+        PlantedBug::ArrivalForgotten => Some("dead_letters"),
+        PlantedBug::AttemptForgotten | PlantedBug::AttemptOvertaken => Some("attempts"),
+        PlantedBug::VersionUnchecked => Some("leases"),
+        PlantedBug::EventUnsettled => Some("uploads"),
+        PlantedBug::FlushForgotten => Some("delivery"),
+        PlantedBug::AlarmUnannounced | PlantedBug::StepRepeated | PlantedBug::GaugePartial => {
+            Some("alarms")
+        }
+        PlantedBug::FailedDeleted | PlantedBug::PositionAhead | PlantedBug::ChildFirst => {
+            Some("functions")
+        }
+        PlantedBug::RedriveRepeated => Some("redrives"),
+        PlantedBug::ProducerForgotten => Some("producers"),
+        PlantedBug::LeaseCutShort => Some("applications"),
+        PlantedBug::FragmentStoredTwice | PlantedBug::PersistedEarly => Some("cameras"),
+        PlantedBug::RepairMisplaced => Some("cameras"),
+        PlantedBug::TieredUnwritten | PlantedBug::LiveObjectDeleted => Some("year"),
+        PlantedBug::NoiseUnheard => Some("tenants"),
+        PlantedBug::MoveUnclosed => Some("move_tasks"),
+        PlantedBug::GrowthUnnoticed => Some("partitions"),
+        PlantedBug::GroupScattered => Some("dead_letters"),
+        PlantedBug::WakeUnheard => Some("parked"),
+        PlantedBug::LateForgotten
+        | PlantedBug::PublishForgotten
+        | PlantedBug::AbsenceAsDeletion => Some("fan_out"),
+        PlantedBug::EndUnnoticed | PlantedBug::SubscribedTooEarly | PlantedBug::FilterKept => {
             Some("changing_subscriptions")
         }
-        Bug::DuplicatePublished | Bug::PublishedScattered => Some("fifo_topic"),
-        Bug::RecordsPutAgain
-        | Bug::ParentUnasked
-        | Bug::ChildAsOld
-        | Bug::SealedSkipped
-        | Bug::ReadAgain
-        | Bug::RecordUnsent => Some("stream"),
+        PlantedBug::DuplicatePublished | PlantedBug::PublishedScattered => Some("fifo_topic"),
+        PlantedBug::RecordsPutAgain
+        | PlantedBug::ParentUnasked
+        | PlantedBug::ChildAsOld
+        | PlantedBug::SealedSkipped
+        | PlantedBug::ReadAgain
+        | PlantedBug::RecordUnsent => Some("stream"),
         _ => None,
     }
 }
 
 /// The scenario of a seed, with a bug planted and with settings under which that bug can show.
-pub fn scenario(bug: Bug, seed: u64) -> Scenario {
+pub fn scenario(bug: PlantedBug, seed: u64) -> Scenario {
     // Encryption changes the sizes of records, and with them the seed that finds a bug.
     let scenario = Scenario { encryption: false, planted: Some(bug), ..Scenario::draw(seed) };
     let mut scenario = match workload(bug) {
         Some(workload) => scenario.with_workload(workload),
         None => scenario,
     };
-    if bug == Bug::NumbersReused {
+    if bug == PlantedBug::NumbersReused {
         scenario = scenario.with_recovery();
     }
-    if matches!(bug, Bug::RepairMisplaced | Bug::AbsenceAsDeletion) {
+    if matches!(bug, PlantedBug::RepairMisplaced | PlantedBug::AbsenceAsDeletion) {
         // Frequent checkpoints put payloads into files.
         scenario.checkpoint_bytes = 4 << 10;
     }
-    if bug == Bug::GrowthUnnoticed {
+    if bug == PlantedBug::GrowthUnnoticed {
         // Only queues that grow can show it, and the more often the better.
         (scenario.partitions, scenario.partitions_max) = (1, 8);
     }
-    if bug == Bug::AttemptOvertaken {
+    if bug == PlantedBug::AttemptOvertaken {
         // With one partition, there is none that could give other messages.
         scenario.fifo_partitions = 3;
     }
-    if bug == Bug::GaugePartial {
+    if bug == PlantedBug::GaugePartial {
         // A fault must silence one open partition at a tick, and a short load has few ticks.
         (scenario.fifo_partitions, scenario.park_after) = (3, scenario.load_end);
         scenario.clients.truncate(2);
         return scenario;
     }
-    let scenario = scenario.cut(&Cut { load_s: Some(LOAD_S), ..Cut::default() });
-    if matches!(bug, Bug::LostEntryDropped | Bug::AbsenceAsDeletion) {
+    let scenario =
+        scenario.reduce(&ReducedScenario { load_s: Some(LOAD_S), ..ReducedScenario::default() });
+    if matches!(bug, PlantedBug::LostEntryDropped | PlantedBug::AbsenceAsDeletion) {
         return scenario.with_damage_if(true);
     }
     scenario
@@ -103,7 +110,7 @@ pub fn scenario(bug: Bug, seed: u64) -> Scenario {
 
 /// Searches for `only`, or for all bugs that are not rare. Prints the first seed and the rule that
 /// find each. Returns whether all were found, and those seeds break no rule without their bug.
-pub fn search(only: Option<Bug>, jobs: usize) -> anyhow::Result<bool> {
+pub fn search(only: Option<PlantedBug>, jobs: usize) -> anyhow::Result<bool> {
     let mut missing = BUGS.to_vec();
     missing.retain(|bug| only.map_or(!RARE.contains(bug), |only| only == *bug));
     // Many bugs share a scenario, so the key is its text.
@@ -124,7 +131,7 @@ pub fn search(only: Option<Bug>, jobs: usize) -> anyhow::Result<bool> {
             without_bugs.insert(toml::to_string(&clean)?, (bug, clean));
         }
     }
-    let (bugs, clean): (Vec<Bug>, Vec<Scenario>) = without_bugs.into_values().unzip();
+    let (bugs, clean): (Vec<PlantedBug>, Vec<Scenario>) = without_bugs.into_values().unzip();
     let mut false_alarms = 0;
     pool::play(clean, jobs, |place, report| {
         if let Some(violation) = report.violations.first() {

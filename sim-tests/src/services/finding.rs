@@ -7,29 +7,29 @@ use std::time::Duration;
 
 /// A violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Finding {
+pub(crate) struct RuleFinding {
     /// What is wrong.
-    pub what: String,
+    pub description: String,
     /// The calls that show it.
     pub calls: Vec<usize>,
 }
 
-impl Finding {
-    pub(crate) fn new(what: String, calls: impl IntoIterator<Item = usize>) -> Finding {
+impl RuleFinding {
+    pub(crate) fn new(description: String, calls: impl IntoIterator<Item = usize>) -> RuleFinding {
         let calls = calls.into_iter().collect();
-        Finding { what, calls }
+        RuleFinding { description, calls }
     }
 }
 
 /// What a rule has to allow for.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Allowance {
+pub struct RuleAllowance {
     /// How far clocks may differ.
     pub clock_slack: Duration,
     /// From when on there are no faults.
     pub healthy_from: Duration,
     /// When most nodes lost their disks, if they did.
-    pub ruin: Option<Duration>,
+    pub majority_loss: Option<Duration>,
     /// Whether queues were not emptied in the end, so that what must come in the end may be
     /// missing.
     pub unfinished: bool,

@@ -9,7 +9,7 @@ use node::admin::pb;
 use node::admin::pb::admin_client::AdminClient;
 use tonic::transport::Channel;
 
-use super::{Context, Workload, pause};
+use super::{Workload, WorkloadContext, pause};
 use crate::now::now;
 use crate::world::SimNet;
 use crate::world::names::{self, PEER_PORT};
@@ -27,10 +27,10 @@ pub(super) const CALL_MAX: Duration = Duration::from_secs(4);
 /// A node keeps what it has by then.
 const TIMEOUT: Duration = Duration::from_secs(15);
 /// At the end it is told for so long that it may have replicas again, or another one is.
-const TRIES_MAX: usize = 40;
+const ATTEMPTS_MAX: usize = 40;
 
-async fn run(mut context: Context) -> anyhow::Result<()> {
-    while context.loading() {
+async fn run(mut context: WorkloadContext) -> anyhow::Result<()> {
+    while context.is_loading() {
         let node = context.rng.range(1..context.setting.nodes + 1);
         if context.rng.percent(30) {
             transfer(&mut context, node).await;
@@ -42,17 +42,17 @@ async fn run(mut context: Context) -> anyhow::Result<()> {
     Ok(())
 }
 
-async fn drain(context: &mut Context, node: u64) {
+async fn drain(context: &mut WorkloadContext, node: u64) {
     context.phase(&format!("drains node {node}"));
     if !order(context, node, true).await {
         return;
     }
     let until = now() + TIMEOUT;
-    while now() < until && context.loading() && !is_empty(context, node).await {
+    while now() < until && context.is_loading() && !is_empty(context, node).await {
         pause(&mut context.rng, 1_000).await;
     }
     context.phase(&format!("puts node {node} back"));
-    for _ in 0..TRIES_MAX {
+    for _ in 0..ATTEMPTS_MAX {
         if order(context, node, false).await {
             return;
         }
@@ -61,9 +61,9 @@ async fn drain(context: &mut Context, node: u64) {
 }
 
 /// Whether some node took the order.
-async fn order(context: &mut Context, node: u64, drain: bool) -> bool {
-    let asked = context.rng.range(1..context.setting.nodes + 1);
-    let Some(mut admin) = admin(asked).await else {
+async fn order(context: &mut WorkloadContext, node: u64, drain: bool) -> bool {
+    let via_node = context.rng.range(1..context.setting.nodes + 1);
+    let Some(mut admin) = admin(via_node).await else {
         return false;
     };
     let request = pb::DrainRequest { node, drain };
@@ -71,18 +71,18 @@ async fn order(context: &mut Context, node: u64, drain: bool) -> bool {
     matches!(answer, Ok(Ok(_)))
 }
 
-async fn is_empty(context: &mut Context, node: u64) -> bool {
-    let asked = context.rng.range(1..context.setting.nodes + 1);
-    let Some(status) = status(asked).await else {
+async fn is_empty(context: &mut WorkloadContext, node: u64) -> bool {
+    let via_node = context.rng.range(1..context.setting.nodes + 1);
+    let Some(status) = status(via_node).await else {
         return false;
     };
     status.nodes.iter().any(|line| line.id == node && line.placed == 0)
 }
 
 /// Has another node lead some group.
-async fn transfer(context: &mut Context, asked: u64) {
+async fn transfer(context: &mut WorkloadContext, via_node: u64) {
     context.phase("has another node lead");
-    let Some(status) = status(asked).await.filter(|status| !status.groups.is_empty()) else {
+    let Some(status) = status(via_node).await.filter(|status| !status.groups.is_empty()) else {
         return;
     };
     let group = context.rng.pick(&status.groups).clone();
@@ -91,16 +91,16 @@ async fn transfer(context: &mut Context, asked: u64) {
     }
     let node = *context.rng.pick(&group.replicas);
     let request = pb::TransferRequest { group: group.id, node };
-    if let Some(mut admin) = admin(asked).await {
+    if let Some(mut admin) = admin(via_node).await {
         // It may have moved meanwhile.
         let _ = tokio::time::timeout(CALL_MAX, admin.transfer(request)).await;
     }
 }
 
-pub(super) async fn status(asked: u64) -> Option<pb::ClusterStatus> {
-    let mut admin = admin(asked).await?;
-    let asked = tokio::time::timeout(CALL_MAX, admin.status(pb::StatusRequest {})).await;
-    Some(asked.ok()?.ok()?.into_inner())
+pub(super) async fn status(via_node: u64) -> Option<pb::ClusterStatus> {
+    let mut admin = admin(via_node).await?;
+    let via_node = tokio::time::timeout(CALL_MAX, admin.status(pb::StatusRequest {})).await;
+    Some(via_node.ok()?.ok()?.into_inner())
 }
 
 /// A way to a node's admin service, on a connection of its own.

@@ -4,14 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::history::{Call, History};
+use crate::history::{CallHistory, RecordedCall};
 
 /// The name of the service that has topics.
 pub(super) const TOPICS: &str = "sns";
 
 /// The texts that a queue may get from topics, by the queue's name: all that was ever published to
 /// a topic to which it was ever subscribed.
-pub(super) fn texts(history: &History) -> BTreeMap<String, BTreeSet<String>> {
+pub(super) fn texts(history: &CallHistory) -> BTreeMap<String, BTreeSet<String>> {
     let mut topics: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     let calls = || {
         let calls = history.of(TOPICS);
@@ -30,14 +30,14 @@ pub(super) fn texts(history: &History) -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// The messages that a call publishes.
-pub(super) fn messages(call: &Call) -> impl Iterator<Item = &Value> {
+pub(super) fn messages(call: &RecordedCall) -> impl Iterator<Item = &Value> {
     let single = (call.operation == "Publish").then_some(&call.input);
     let batch = call.input["PublishBatchRequestEntries"].as_array();
     single.into_iter().chain(batch.into_iter().flatten())
 }
 
 /// The name of the queue that a call subscribes.
-pub(super) fn endpoint(call: &Call) -> String {
+pub(super) fn endpoint(call: &RecordedCall) -> String {
     let arn = call.input["Endpoint"].as_str().unwrap_or_default();
     arn.rsplit(':').next().unwrap_or_default().to_owned()
 }

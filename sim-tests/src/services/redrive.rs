@@ -13,21 +13,23 @@ use tokio::time::sleep;
 
 use super::s3::{done, text};
 use super::sqs::SQS;
-use super::{Context, Lines, Manner, Request, Service, Wire, Workload};
-use crate::history::Outcome;
+use super::{
+    CallStyle, ClientRequest, SimService, StoryLines, WireRequest, Workload, WorkloadContext,
+};
+use crate::history::CallOutcome;
 use crate::now::now;
 
 /// The service. Its workload checks the rule itself.
-pub(super) const ADMIN: Service = Service {
+pub(super) const ADMIN: SimService = SimService {
     name: "admin",
-    wire: Wire::Json { version: "1.0", target: "Millrace" },
+    wire: WireRequest::Json { version: "1.0", target: "Millrace" },
     workloads: &[&REDRIVES],
     judge: |_, _| Vec::new(),
-    tell: |_, _, _| Lines::new(),
+    describe_history: |_, _, _| StoryLines::new(),
 };
 
 /// These calls are not recorded as SQS's, whose rules expect consumers.
-const QUEUES: Service = Service { wire: SQS.wire, ..ADMIN };
+const QUEUES: SimService = SimService { wire: SQS.wire, ..ADMIN };
 
 const REDRIVES: Workload = Workload {
     name: "redrives",
@@ -42,9 +44,9 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 const ROUNDS_MIN: u64 = 3;
 
 /// What must have become of the messages, by their first bodies.
-type Ledger = BTreeMap<String, Fate>;
+type Ledger = BTreeMap<String, ExpectedOutcome>;
 
-enum Fate {
+enum ExpectedOutcome {
     Stays,
     /// The id is unknown if its receipt was lost.
     Moves {
@@ -53,13 +55,13 @@ enum Fate {
     },
 }
 
-async fn run(context: Context) -> Result<()> {
+async fn run(context: WorkloadContext) -> Result<()> {
     let (context, mut rng) = (&context, context.rng.child("selections"));
     let is_fifo = rng.percent(50);
     let (url, from) = create_queue(context, "from", is_fifo).await?;
     let (_, to) = create_queue(context, "to", is_fifo).await?;
     let (mut ledger, mut round) = (Ledger::new(), 0);
-    while context.loading() || round < ROUNDS_MIN {
+    while context.is_loading() || round < ROUNDS_MIN {
         round += 1;
         send(context, &url, round, is_fifo).await;
         let (mut bodies, mut selection) = (Vec::new(), Vec::new());
@@ -68,7 +70,7 @@ async fn run(context: Context) -> Result<()> {
             if ledger.contains_key(&first) {
                 continue;
             }
-            ledger.insert(first.clone(), Fate::Stays);
+            ledger.insert(first.clone(), ExpectedOutcome::Stays);
             if rng.percent(70) && selection.len() < 100 {
                 let edited = rng.percent(30).then(|| format!("{first} edited"));
                 selection.push(json!({"Handle": message["Handle"], "Body": edited}));
@@ -79,7 +81,7 @@ async fn run(context: Context) -> Result<()> {
             let input = json!({"Arn": from, "DestinationArn": to, "Messages": selection});
             let ids = race(context, &input, usize::from(rng.percent(15))).await?;
             for ((first, body), id) in bodies.into_iter().zip(ids) {
-                ledger.insert(first, Fate::Moves { body, id });
+                ledger.insert(first, ExpectedOutcome::Moves { body, id });
             }
         }
         context.pause(&mut rng, 500).await;
@@ -96,13 +98,13 @@ async fn run(context: Context) -> Result<()> {
 }
 
 fn check(ledger: &Ledger, source: &[Value], destination: &[Value]) -> Result<()> {
-    for (first, fate) in ledger {
+    for (first, expected) in ledger {
         let is_it = |message: &&Value| text(&message["Body"]).split(' ').next() == Some(first);
         let [stayed, moved] =
             [source, destination].map(|all| Vec::from_iter(all.iter().filter(is_it)));
-        let is_right = match (fate, &stayed[..], &moved[..]) {
-            (Fate::Stays, [message], []) => message["State"] == "visible",
-            (Fate::Moves { body, id }, [], [message]) => {
+        let is_right = match (expected, &stayed[..], &moved[..]) {
+            (ExpectedOutcome::Stays, [message], []) => message["State"] == "visible",
+            (ExpectedOutcome::Moves { body, id }, [], [message]) => {
                 message["Body"] == *body && id.as_ref().is_none_or(|id| message["Id"] == *id)
             }
             _ => false,
@@ -113,7 +115,7 @@ fn check(ledger: &Ledger, source: &[Value], destination: &[Value]) -> Result<()>
 }
 
 /// Makes two calls at once, one of which loses `lost` replies. Returns each message's new id.
-async fn race(context: &Context, input: &Value, lost: usize) -> Result<Vec<Option<Value>>> {
+async fn race(context: &WorkloadContext, input: &Value, lost: usize) -> Result<Vec<Option<Value>>> {
     let ((ours, we_know), (theirs, they_know)) =
         try_join(redrive(context, input, lost), redrive(context, input, 0)).await?;
     let ids = ours.iter().zip(&theirs).map(|(one, other)| {
@@ -128,19 +130,24 @@ async fn race(context: &Context, input: &Value, lost: usize) -> Result<Vec<Optio
 }
 
 /// Returns the receipts, and whether they are those of the first call.
-async fn redrive(context: &Context, input: &Value, lost: usize) -> Result<(Vec<Value>, bool)> {
-    let (manner, operation) = (Manner { lost, ..Manner::PATIENT }, "RedriveMessages");
+async fn redrive(
+    context: &WorkloadContext,
+    input: &Value,
+    lost: usize,
+) -> Result<(Vec<Value>, bool)> {
+    let (style, operation) =
+        (CallStyle { lost_replies: lost, ..CallStyle::SDK_DEFAULT }, "RedriveMessages");
     let request =
-        Request { service: &ADMIN, label: &context.name, operation, input: input.clone() };
-    let (mut reply, is_first) = match context.client.call_so(manner, request).await {
-        Outcome::Done(reply) => (reply, true),
-        Outcome::Rejected(error) => bail!("{operation}: {error}"),
-        Outcome::Unknown(_) => (done(context, &ADMIN, operation, input.clone()).await?, false),
+        ClientRequest { service: &ADMIN, label: &context.name, operation, input: input.clone() };
+    let (mut reply, is_first) = match context.client.call_with(style, request).await {
+        CallOutcome::Done(reply) => (reply, true),
+        CallOutcome::Rejected(error) => bail!("{operation}: {error}"),
+        CallOutcome::Unknown(_) => (done(context, &ADMIN, operation, input.clone()).await?, false),
     };
     Ok((serde_json::from_value(reply["Receipts"].take())?, is_first))
 }
 
-async fn peek(context: &Context, arn: &str) -> Result<Vec<Value>> {
+async fn peek(context: &WorkloadContext, arn: &str) -> Result<Vec<Value>> {
     let (mut input, mut messages) = (json!({"Arn": arn, "Limit": 1000}), Vec::new());
     loop {
         let page = done(context, &ADMIN, "PeekMessages", input.clone()).await?;
@@ -155,22 +162,26 @@ async fn peek(context: &Context, arn: &str) -> Result<Vec<Value>> {
 }
 
 /// The outcome does not matter, because the ledger has only messages that a peek has shown.
-async fn send(context: &Context, url: &str, round: u64, is_fifo: bool) {
+async fn send(context: &WorkloadContext, url: &str, round: u64, is_fifo: bool) {
     let entries = Vec::from_iter((0..6).map(|number| {
         let (body, group) = (format!("{round}-{number}"), format!("g{}", number % 3));
         json!({"Id": body, "MessageBody": body, "MessageGroupId": is_fifo.then_some(group)})
     }));
-    let request = Request {
+    let request = ClientRequest {
         service: &QUEUES,
         label: &context.name,
         operation: "SendMessageBatch",
         input: json!({"QueueUrl": url, "Entries": entries}),
     };
-    context.client.call_so(Manner::PATIENT, request).await;
+    context.client.call_with(CallStyle::SDK_DEFAULT, request).await;
 }
 
 /// Returns the queue's URL and ARN.
-async fn create_queue(context: &Context, role: &str, is_fifo: bool) -> Result<(String, String)> {
+async fn create_queue(
+    context: &WorkloadContext,
+    role: &str,
+    is_fifo: bool,
+) -> Result<(String, String)> {
     let name = format!("{}-{role}{}", context.name, if is_fifo { ".fifo" } else { "" });
     let mut input = json!({"QueueName": name});
     if is_fifo {

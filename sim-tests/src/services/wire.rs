@@ -2,7 +2,7 @@
 
 /// What a client has to write.
 #[derive(Clone, Copy, Debug)]
-pub enum Wire {
+pub enum WireRequest {
     /// AWS JSON.
     Json {
         /// Its version.

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::Client;
+use super::WorkloadClient;
 use crate::now::now;
 use crate::rng::Rng;
 
@@ -21,27 +21,27 @@ pub struct Workload {
     pub end_phase: Duration,
     /// Does its work, then waits until all that it has begun is at its end. An error is a
     /// violation.
-    pub run: fn(Context) -> Run,
+    pub run: fn(WorkloadContext) -> RunningWorkload,
 }
 
 /// A workload at work.
-pub type Run = Pin<Box<dyn Future<Output = anyhow::Result<()>>>>;
+pub type RunningWorkload = Pin<Box<dyn Future<Output = anyhow::Result<()>>>>;
 
 /// What a workload has.
-pub struct Context {
+pub struct WorkloadContext {
     /// Unique in the run: queues are named after it.
     pub name: String,
     /// Who makes its calls.
-    pub client: Arc<dyn Client>,
+    pub client: Arc<dyn WorkloadClient>,
     /// Its randomness.
     pub rng: Rng,
     /// When it has to end, for example.
-    pub setting: Setting,
+    pub setting: RunSetting,
 }
 
 /// What workloads know of the run that they are in.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Setting {
+pub struct RunSetting {
     /// Nodes.
     pub nodes: u64,
     /// When no new work may be made any more.
@@ -56,9 +56,9 @@ pub struct Setting {
     pub kms_keys: bool,
 }
 
-impl Context {
+impl WorkloadContext {
     /// Whether new work may still be made.
-    pub fn loading(&self) -> bool {
+    pub fn is_loading(&self) -> bool {
         now() < self.setting.load_end
     }
 
@@ -77,8 +77,8 @@ impl Context {
     }
 
     /// Says what it is doing, for a run that hangs.
-    pub fn phase(&self, what: &str) {
-        self.client.phase(format!("{} {what}", self.name));
+    pub fn phase(&self, description: &str) {
+        self.client.phase(format!("{} {description}", self.name));
     }
 }
 

@@ -5,27 +5,28 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use node::ServicesConfig;
-use node_core::access::{AccessConfig, Mode};
-use node_core::admission::Marks;
+use node_core::access::{AccessConfig, AccessMode};
+use node_core::admission::WatermarkConfig;
 use node_core::config::{
-    Config, HttpOptions, Limits, Partitions, PeerSecurity, REPLACE_AFTER, Saturation,
+    ClientLimits, HttpOptions, NodeConfig, PartitionConfig, PeerSecurity, REPLACE_AFTER,
+    SaturationThresholds,
 };
-use node_object_store::{PrefixConfig, Store, StoreConfig, TierConfig};
+use node_object_store::{ObjectStore, PrefixConfig, StoreConfig, TierConfig};
 use node_s3::S3Config;
-use node_sns::config::{Signatures, SnsConfig};
-use raft::group::Timing;
+use node_sns::config::{SignatureConfig, SnsConfig};
+use raft::group::RaftTiming;
 use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
 use raft::types::NodeId;
 use raft::wal::WalOptions;
 
-use crate::world::Bucket;
+use crate::world::MemoryBucket;
 use crate::world::names::{self, ADMIN_PORT, API_PORT, PEER_PORT};
 
 /// What does not change while a run lasts.
 #[derive(Clone, Debug)]
-pub struct Cluster {
+pub struct SimCluster {
     /// What nodes draw from.
     pub seed: u64,
     /// Nodes.
@@ -51,9 +52,9 @@ pub struct Cluster {
     /// Whether nodes have a master key.
     pub encryption: bool,
     /// The object store.
-    pub store: Arc<dyn Store>,
+    pub store: Arc<dyn ObjectStore>,
     /// The bucket of tiered storage, if the run has one.
-    pub bucket: Option<Arc<Bucket>>,
+    pub bucket: Option<Arc<MemoryBucket>>,
 }
 
 /// Segments of the log that may be in use.
@@ -73,17 +74,20 @@ const SNAPSHOTS: SnapshotOptions =
     SnapshotOptions { bytes_per_second: 64 << 10, chunk_bytes: 2 << 10, part_bytes: 6 << 10 };
 
 /// Whatever a partition has to do is too much: queues grow as far as the scenario lets them.
-const SATURATION: Saturation =
-    Saturation { percent: 0, span: Duration::from_secs(2), rest: Duration::from_secs(4) };
+const SATURATION: SaturationThresholds = SaturationThresholds {
+    percent: 0,
+    span: Duration::from_secs(2),
+    cooldown: Duration::from_secs(4),
+};
 
-impl Cluster {
+impl SimCluster {
     /// The configuration of a node's services.
     pub(super) fn services(&self) -> ServicesConfig {
         let sns = SnsConfig {
             private_endpoints: true,
-            signatures: Signatures {
+            signatures: SignatureConfig {
                 unsigned_for_queues: false,
-                cryptography: Some(Arc::new(crate::world::Checksums::default())),
+                cryptography: Some(Arc::new(crate::world::ChecksumSigner::default())),
             },
             ..SnsConfig::default()
         };
@@ -100,9 +104,9 @@ impl Cluster {
     }
 
     /// The configuration of a node.
-    pub(super) fn config(&self, id: u64) -> Config {
-        Config {
-            access: AccessConfig { mode: Mode::Off, ..AccessConfig::default() },
+    pub(super) fn config(&self, id: u64) -> NodeConfig {
+        NodeConfig {
+            access: AccessConfig { mode: AccessMode::Off, ..AccessConfig::default() },
             node_id: NodeId(id),
             renumber: false,
             data_dir: DATA.into(),
@@ -115,7 +119,7 @@ impl Cluster {
             bootstrap_expect: Some(usize::try_from(self.nodes).unwrap_or(usize::MAX)),
             zone: String::new(),
             zone_from_kubernetes_node: None,
-            partitions: Partitions {
+            partitions: PartitionConfig {
                 replicas: 3,
                 standard: self.partitions,
                 max: Some(self.partitions_max),
@@ -126,7 +130,7 @@ impl Cluster {
             await_restore: false,
             keeps_journal: false,
             park_after: self.park_after,
-            timing: Timing::default(),
+            timing: RaftTiming::default(),
             wal: WalOptions {
                 segment_bytes: self.segment_bytes,
                 live_segments_budget: LIVE_SEGMENTS,
@@ -138,8 +142,11 @@ impl Cluster {
             snapshots: SNAPSHOTS,
             scrub: SCRUB,
             checkpoint_bytes: self.checkpoint_bytes,
-            marks: Marks::default(),
-            limits: Limits { service_metrics: self.service_metrics, ..Limits::default() },
+            marks: WatermarkConfig::default(),
+            limits: ClientLimits {
+                service_metrics: self.service_metrics,
+                ..ClientLimits::default()
+            },
             http: HttpOptions::default(),
             peer_security: PeerSecurity::default(),
         }
@@ -147,7 +154,7 @@ impl Cluster {
 }
 
 /// An object has about three tiny blocks, and the cache holds two objects.
-fn tier(bucket: Arc<Bucket>) -> TierConfig {
+fn tier(bucket: Arc<MemoryBucket>) -> TierConfig {
     TierConfig {
         prefix: PrefixConfig {
             store: StoreConfig::Custom(bucket),

@@ -11,26 +11,26 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use raft::env::Env;
 use raft::env::encryption::MasterKeys;
-use raft::feature_level::Level;
+use raft::feature_level::FeatureLevel;
 use raft::types::{GroupId, NodeId};
 use tokio_util::sync::CancellationToken;
 
 use super::cluster::DATA;
-use super::{Cluster, Watch};
+use super::{Observations, SimCluster};
 use crate::history::Timeline;
 use crate::rng::Rng;
-use crate::world::{self, AbsentFile, Dials, FileKind, Share, names};
+use crate::world::{self, AbsentFile, DamageAllowance, FileKind, HostFaults, names};
 
 /// One host.
-pub struct Host {
+pub struct SimHost {
     /// The node's number.
     pub id: u64,
     /// What faults turn.
-    pub dials: Arc<Dials>,
-    cluster: Arc<Cluster>,
+    pub faults: Arc<HostFaults>,
+    cluster: Arc<SimCluster>,
     timeline: Timeline,
-    watch: Arc<Watch>,
-    lives: AtomicU64,
+    watch: Arc<Observations>,
+    incarnations: AtomicU64,
     /// The highest level that its binary knows.
     level: AtomicU32,
     stop: Mutex<CancellationToken>,
@@ -38,14 +38,14 @@ pub struct Host {
     held: AtomicBool,
     /// The node has ended, and its host waits to be started anew.
     ended: AtomicBool,
-    before_next_life: Mutex<Vec<Harm>>,
+    pending_damage: Mutex<Vec<DiskDamage>>,
     /// What is on the disk is not what was written. An empty one is rejected by the cluster.
-    is_spoilt: AtomicBool,
+    is_corrupted: AtomicBool,
     absent_files: Mutex<Vec<AbsentFile>>,
 }
 
 /// What happens to a disk between two lives.
-pub(crate) enum Harm {
+pub(crate) enum DiskDamage {
     /// Everything is gone.
     Wipe,
     /// A sector of the log is spoilt.
@@ -53,80 +53,80 @@ pub(crate) enum Harm {
     /// The checkpoint of a group is gone.
     LostCheckpoint(GroupId),
     /// Something in a checkpoint file of a group is spoilt.
-    SpoiltCheckpoint(GroupId, Rng),
+    CorruptCheckpoint(GroupId, Rng),
     /// Power was lost, and with it pages whose sync had failed.
     LostPages,
     /// Files are damaged, but other hosts have good copies.
-    Latent(Share),
-    /// Files are absent until [`Harm::PutBack`].
-    TakeAway(FileKind),
+    Latent(DamageAllowance),
+    /// Files are absent until [`DiskDamage::RestoreFiles`].
+    RemoveFiles(FileKind),
     /// The absent files return.
-    PutBack,
+    RestoreFiles,
 }
 
-impl Host {
+impl SimHost {
     /// The host of node `id`, whose binary knows levels up to this one.
     pub fn new(
         id: u64,
-        Level(level): Level,
-        cluster: Arc<Cluster>,
+        FeatureLevel(level): FeatureLevel,
+        cluster: Arc<SimCluster>,
         timeline: Timeline,
-        watch: Arc<Watch>,
-    ) -> Arc<Host> {
-        Arc::new(Host {
+        watch: Arc<Observations>,
+    ) -> Arc<SimHost> {
+        Arc::new(SimHost {
             id,
-            dials: Arc::default(),
+            faults: Arc::default(),
             cluster,
             timeline,
             watch,
-            lives: AtomicU64::new(0),
+            incarnations: AtomicU64::new(0),
             level: AtomicU32::new(level),
             stop: Mutex::default(),
             held: AtomicBool::new(false),
             ended: AtomicBool::new(false),
-            before_next_life: Mutex::default(),
-            is_spoilt: AtomicBool::new(false),
+            pending_damage: Mutex::default(),
+            is_corrupted: AtomicBool::new(false),
             absent_files: Mutex::default(),
         })
     }
 
     /// The host's software: one life of the node.
-    pub(crate) async fn live(self: Arc<Host>) -> turmoil::Result {
-        let who = names::node(self.id);
+    pub(crate) async fn run_node(self: Arc<SimHost>) -> turmoil::Result {
+        let actor = names::node(self.id);
         while self.held.load(Ordering::Relaxed) {
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
-        self.suffer(&who);
+        self.apply_damage(&actor);
         if self.cluster.bucket.is_some() {
             tokio::spawn(self.clone().measure_payloads());
         }
-        let life = self.lives.fetch_add(1, Ordering::Relaxed) + 1;
-        let seed = Rng::new(self.cluster.seed).child(&format!("{who} life {life}")).next();
+        let incarnation = self.incarnations.fetch_add(1, Ordering::Relaxed) + 1;
+        let seed = Rng::new(self.cluster.seed).child(&format!("{actor} life {incarnation}")).next();
         let stop = CancellationToken::new();
         *self.stop.lock() = stop.clone();
-        let mut env = world::env(seed, &self.dials, Some(self.watch.of(NodeId(self.id))));
-        env.level = Level(self.level.load(Ordering::Relaxed));
-        self.timeline.add_now(&who, format!("starts, life {life}, level {}", env.level));
+        let mut env = world::env(seed, &self.faults, Some(self.watch.of(NodeId(self.id))));
+        env.level = FeatureLevel(self.level.load(Ordering::Relaxed));
+        self.timeline.add_now(&actor, format!("starts, life {incarnation}, level {}", env.level));
         let mut config = self.cluster.config(self.id);
         config.master_keys = self.cluster.encryption.then(|| self.master_keys(&env));
         match node::run(config, self.cluster.services(), env, stop).await {
-            Ok(()) => self.timeline.add_now(&who, "has ended as asked"),
-            Err(error) => self.give_up(&who, &error),
+            Ok(()) => self.timeline.add_now(&actor, "has ended as asked"),
+            Err(error) => self.report_exit(&actor, &error),
         }
         self.ended.store(true, Ordering::Relaxed);
         Ok(())
     }
 
     /// A damaged disk counts as empty, because its node may never run again.
-    async fn measure_payloads(self: Arc<Host>) {
-        while !self.is_spoilt.load(Ordering::Relaxed) {
+    async fn measure_payloads(self: Arc<SimHost>) {
+        while !self.is_corrupted.load(Ordering::Relaxed) {
             let directories = ["letters", "segments"].map(|name| Path::new(DATA).join(name));
             let bytes: u64 = directories.iter().map(|path| world::bytes_below(path)).sum();
-            let bytes = bytes - self.dials.bytes_shared_with_log();
-            self.dials.payload_bytes.store(bytes, Ordering::Relaxed);
+            let bytes = bytes - self.faults.bytes_shared_with_log();
+            self.faults.payload_bytes.store(bytes, Ordering::Relaxed);
             tokio::time::sleep(Duration::from_secs(2)).await;
         }
-        self.dials.payload_bytes.store(0, Ordering::Relaxed);
+        self.faults.payload_bytes.store(0, Ordering::Relaxed);
     }
 
     /// Every start rotates between two master keys, unless the disk is too full for that.
@@ -136,7 +136,7 @@ impl Host {
         let identity = String::from_utf8(identity.unwrap_or_default()).unwrap_or_default();
         let has_first = identity.contains(&keys(&[1]).generate().master_key_id);
         let (old, new) = if has_first { (1, 2) } else { (2, 1) };
-        match self.dials.disk_is_full() {
+        match self.faults.disk_is_full() {
             true => keys(&[old]),
             false => keys(&[new, old]),
         }
@@ -144,70 +144,75 @@ impl Host {
 
     /// A node ends only for a fault of its disk: whatever else ends it would end all replicas of a
     /// group.
-    fn give_up(&self, who: &str, error: &anyhow::Error) {
-        self.timeline.add_now(who, format!("gives up: {error:#}"));
-        if !self.dials.disk_has_failed() && !self.is_spoilt.load(Ordering::Relaxed) {
-            let what = format!("{who} gives up, and its disk is sound: {error:#}");
-            self.watch.report("nodes go on", what);
+    fn report_exit(&self, actor: &str, error: &anyhow::Error) {
+        self.timeline.add_now(actor, format!("gives up: {error:#}"));
+        if !self.faults.disk_has_failed() && !self.is_corrupted.load(Ordering::Relaxed) {
+            let description = format!("{actor} gives up, and its disk is sound: {error:#}");
+            self.watch.report("nodes go on", description);
         }
     }
 
-    fn suffer(&self, who: &str) {
+    fn apply_damage(&self, actor: &str) {
         let wal = Path::new(DATA).join("wal");
         let checkpoints = Path::new(DATA).join("checkpoints");
-        let harms = std::mem::take(&mut *self.before_next_life.lock());
-        for harm in harms {
+        let harms = std::mem::take(&mut *self.pending_damage.lock());
+        for damage in harms {
             // The node must go on after these.
             if !matches!(
-                harm,
-                Harm::LostPages | Harm::Latent(_) | Harm::TakeAway(_) | Harm::PutBack
+                damage,
+                DiskDamage::LostPages
+                    | DiskDamage::Latent(_)
+                    | DiskDamage::RemoveFiles(_)
+                    | DiskDamage::RestoreFiles
             ) {
-                self.is_spoilt.store(true, Ordering::Relaxed);
+                self.is_corrupted.store(true, Ordering::Relaxed);
             }
-            if matches!(harm, Harm::Rot(_) | Harm::Latent(_)) {
+            if matches!(damage, DiskDamage::Rot(_) | DiskDamage::Latent(_)) {
                 self.watch.expect_damaged_log(NodeId(self.id));
             }
-            let what = match harm {
-                Harm::Wipe => {
-                    self.dials.forget_pages();
+            let description = match damage {
+                DiskDamage::Wipe => {
+                    self.faults.forget_pages();
                     world::wipe(Path::new(DATA)).map(|()| "its disk is empty".to_owned())
                 }
-                Harm::LostPages => match self.dials.lose_pages() {
+                DiskDamage::LostPages => match self.faults.lose_pages() {
                     Ok(0) => continue,
                     lost => lost.map(|pages| format!("{pages} writes are not on its disk")),
                 },
-                Harm::Rot(mut rng) => {
-                    world::damage(&wal, &mut rng).map(|what| format!("rot in {what}"))
+                DiskDamage::Rot(mut rng) => {
+                    world::damage(&wal, &mut rng).map(|description| format!("rot in {description}"))
                 }
-                Harm::LostCheckpoint(group) => world::lose_checkpoint(&checkpoints, group),
-                Harm::SpoiltCheckpoint(group, mut rng) => {
-                    world::spoil_checkpoint(&checkpoints, group, &mut rng)
+                DiskDamage::LostCheckpoint(group) => world::lose_checkpoint(&checkpoints, group),
+                DiskDamage::CorruptCheckpoint(group, mut rng) => {
+                    world::corrupt_checkpoint(&checkpoints, group, &mut rng)
                 }
-                Harm::Latent(share) => share.damage(Path::new(DATA), &self.dials),
-                Harm::TakeAway(kind) => world::take_away(Path::new(DATA), kind).map(|files| {
-                    let what = format!("{} files are absent", files.len());
-                    self.absent_files.lock().extend(files);
-                    what
-                }),
-                Harm::PutBack => {
+                DiskDamage::Latent(share) => share.damage(Path::new(DATA), &self.faults),
+                DiskDamage::RemoveFiles(kind) => {
+                    world::remove_files(Path::new(DATA), kind).map(|files| {
+                        let description = format!("{} files are absent", files.len());
+                        self.absent_files.lock().extend(files);
+                        description
+                    })
+                }
+                DiskDamage::RestoreFiles => {
                     let files = std::mem::take(&mut *self.absent_files.lock());
-                    let count = world::put_back(Path::new(DATA), files);
+                    let count = world::restore_files(Path::new(DATA), files);
                     count.map(|count| format!("{count} files are back"))
                 }
             };
-            let what =
-                what.unwrap_or_else(|error| format!("its disk could not be harmed: {error}"));
-            self.timeline.add_now(who, what);
+            let description = description
+                .unwrap_or_else(|error| format!("its disk could not be harmed: {error}"));
+            self.timeline.add_now(actor, description);
         }
     }
 
     /// From its next life on its binary knows levels up to this one.
-    pub(crate) fn set_level(&self, level: Level) {
+    pub(crate) fn set_level(&self, level: FeatureLevel) {
         self.level.store(level.0, Ordering::Relaxed);
     }
 
     /// Asks the node to end.
-    pub(crate) fn ask_to_end(&self) {
+    pub(crate) fn request_shutdown(&self) {
         self.stop.lock().cancel();
     }
 
@@ -222,7 +227,7 @@ impl Host {
     }
 
     /// Harms the disk before the next life.
-    pub(crate) fn harm(&self, harm: Harm) {
-        self.before_next_life.lock().push(harm);
+    pub(crate) fn schedule_damage(&self, damage: DiskDamage) {
+        self.pending_damage.lock().push(damage);
     }
 }

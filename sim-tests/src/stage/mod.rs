@@ -1,11 +1,11 @@
-//! The running simulation, and what faults can do to it. Each [`Host`] has a node on it; the
-//! [`Watch`] sees every step of every replica.
+//! The running simulation, and what faults can do to it. Each [`SimHost`] has a node on it; the
+//! [`Observations`] sees every step of every replica.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use raft::feature_level::Level;
+use raft::feature_level::FeatureLevel;
 use turmoil::Sim;
 
 use crate::history::Timeline;
@@ -14,41 +14,41 @@ use crate::world::names;
 
 mod cluster;
 mod host;
+mod observations;
 mod probe;
-mod watch;
 
-pub use cluster::Cluster;
 pub(crate) use cluster::LIVE_SEGMENTS;
-pub(crate) use host::Harm;
-pub use host::Host;
-pub use watch::{Last, Watch};
+pub use cluster::SimCluster;
+pub(crate) use host::DiskDamage;
+pub use host::SimHost;
+pub use observations::{LastOccurrence, Observations};
 
 /// How long a message takes at least.
 pub(crate) const LATENCY_MIN: Duration = Duration::from_millis(1);
 
 /// Something to be done later.
-pub(crate) type Step = Box<dyn FnOnce(&mut Stage)>;
+pub(crate) type DeferredStep = Box<dyn FnOnce(&mut SimStage)>;
 
 /// The simulation, seen from outside.
-pub struct Stage {
+pub struct SimStage {
     pub(crate) sim: Sim<'static>,
-    pub(crate) hosts: Vec<Arc<Host>>,
+    pub(crate) hosts: Vec<Arc<SimHost>>,
     /// What it is a simulation of.
-    pub cluster: Arc<Cluster>,
+    pub cluster: Arc<SimCluster>,
     /// The numbers of its clients.
     pub(crate) clients: Vec<usize>,
     pub(crate) timeline: Timeline,
     /// What replicas do.
-    pub(crate) watch: Arc<Watch>,
+    pub(crate) watch: Arc<Observations>,
     /// Nodes that ended by themselves, and when they are started again.
     pub(crate) restarts: Vec<(Duration, u64)>,
     /// Pairs of nodes between which all messages take just as long.
-    pub(crate) held_up: BTreeSet<(u64, u64)>,
+    pub(crate) fixed_latency_links: BTreeSet<(u64, u64)>,
     /// What is to be done, and when.
-    pub(crate) steps: Vec<(Duration, Step)>,
+    pub(crate) steps: Vec<(Duration, DeferredStep)>,
 }
 
-impl Stage {
+impl SimStage {
     /// A node, drawn.
     pub(crate) fn any_node(&self, rng: &mut Rng) -> u64 {
         rng.range(1..self.cluster.nodes + 1)
@@ -66,7 +66,7 @@ impl Stage {
         (side, rest)
     }
 
-    pub(crate) fn host(&self, node: u64) -> &Arc<Host> {
+    pub(crate) fn host(&self, node: u64) -> &Arc<SimHost> {
         &self.hosts[node as usize - 1]
     }
 
@@ -81,7 +81,7 @@ impl Stage {
     pub(crate) fn power_loss(&mut self, node: u64) {
         self.sim.crash(names::node(node));
         self.kill(node);
-        self.harm(node, Harm::LostPages);
+        self.damage(node, DiskDamage::LostPages);
     }
 
     /// Lets a killed node start.
@@ -90,24 +90,24 @@ impl Stage {
     }
 
     /// Asks a node to end. It is started again some time after it did.
-    pub(crate) fn ask_to_end(&mut self, node: u64) {
-        self.host(node).ask_to_end();
+    pub(crate) fn request_shutdown(&mut self, node: u64) {
+        self.host(node).request_shutdown();
     }
 
     /// Has a node run with a level from its next life on, and asks it to end.
-    pub(crate) fn run_level(&mut self, node: u64, level: Level) {
+    pub(crate) fn run_level(&mut self, node: u64, level: FeatureLevel) {
         self.host(node).set_level(level);
-        self.ask_to_end(node);
+        self.request_shutdown(node);
     }
 
     /// Harms the disk of a node, which must be down.
-    pub(crate) fn harm(&mut self, node: u64, harm: Harm) {
-        self.host(node).harm(harm);
+    pub(crate) fn damage(&mut self, node: u64, damage: DiskDamage) {
+        self.host(node).schedule_damage(damage);
     }
 
     /// Harms the disk of the one node whose data may be destroyed, which must be down.
-    pub(crate) fn harm_victim(&mut self, harm: Harm) {
-        self.host(self.cluster.victim).harm(harm);
+    pub(crate) fn damage_victim(&mut self, damage: DiskDamage) {
+        self.host(self.cluster.victim).schedule_damage(damage);
     }
 
     /// Nothing passes between two nodes any more, from the first to the second.
@@ -116,7 +116,7 @@ impl Stage {
     }
 
     /// Everything passes again.
-    pub fn mend(&mut self, from: u64, to: u64) {
+    pub fn heal(&mut self, from: u64, to: u64) {
         self.sim.repair_oneway(names::node(from), names::node(to));
     }
 
@@ -132,24 +132,24 @@ impl Stage {
         }
     }
 
-    /// Messages between two nodes take so long at most, unless they are [held up](Stage::hold_up).
+    /// Messages between two nodes take so long at most, unless they are [held up](SimStage::fix_latency).
     pub fn delay(&mut self, a: u64, b: u64, latency: Duration) {
-        if self.held_up.contains(&(a.min(b), a.max(b))) {
+        if self.fixed_latency_links.contains(&(a.min(b), a.max(b))) {
             return;
         }
         self.sim.set_link_max_message_latency(names::node(a), names::node(b), latency);
     }
 
     /// Messages between two nodes take just so long.
-    pub(crate) fn hold_up(&mut self, a: u64, b: u64, latency: Duration) {
+    pub(crate) fn fix_latency(&mut self, a: u64, b: u64, latency: Duration) {
         self.sim.set_link_latency(names::node(a), names::node(b), latency);
-        self.held_up.insert((a.min(b), a.max(b)));
+        self.fixed_latency_links.insert((a.min(b), a.max(b)));
     }
 
     /// They take as long as any others again.
-    pub(crate) fn hold_up_no_more(&mut self, a: u64, b: u64) {
+    pub(crate) fn reset_latency(&mut self, a: u64, b: u64) {
         self.sim.set_link_latency(names::node(a), names::node(b), LATENCY_MIN);
-        self.held_up.remove(&(a.min(b), a.max(b)));
+        self.fixed_latency_links.remove(&(a.min(b), a.max(b)));
         self.delay(a, b, self.cluster.latency_max);
     }
 
@@ -159,7 +159,7 @@ impl Stage {
     }
 
     /// Does something some time from now.
-    pub fn after(&mut self, pause: Duration, step: impl FnOnce(&mut Stage) + 'static) {
+    pub fn after(&mut self, pause: Duration, step: impl FnOnce(&mut SimStage) + 'static) {
         self.steps.push((self.now() + pause, Box::new(step)));
     }
 

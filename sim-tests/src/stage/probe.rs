@@ -1,12 +1,12 @@
-//! Reports a node's steps to the [`Watch`].
+//! Reports a node's steps to the [`Observations`].
 
 use std::sync::Arc;
 
-use raft::probe::{EntryMark, Probe, RecoveredState};
+use raft::probe::{EntryMark, RecoveredState, ReplicaProbe};
 use raft::types::{GroupId, LogIndex, NodeId};
 
-use super::Watch;
-use crate::rules::Step;
+use super::Observations;
+use crate::rules::ReplicaStep;
 use crate::world::without_bit_rot;
 
 /// After which entries the state is compared, at the least. It is done more seldom the longer the
@@ -20,50 +20,50 @@ fn is_compared(index: LogIndex) -> bool {
 
 pub(super) struct NodeWatch {
     pub(super) node: NodeId,
-    pub(super) watch: Arc<Watch>,
+    pub(super) watch: Arc<Observations>,
 }
 
-impl Probe for NodeWatch {
+impl ReplicaProbe for NodeWatch {
     fn voted(&self, group: GroupId, term: u64, candidate: NodeId, leads: bool) {
-        let step = Step::Voted { term, candidate, leads };
-        self.watch.see(self.node, group, &step);
+        let step = ReplicaStep::Voted { term, candidate, leads };
+        self.watch.observe(self.node, group, &step);
     }
 
     fn appended(&self, group: GroupId, entries: &[EntryMark]) {
-        self.watch.see(self.node, group, &Step::Appended(entries.to_vec()));
+        self.watch.observe(self.node, group, &ReplicaStep::Appended(entries.to_vec()));
     }
 
     fn truncated(&self, group: GroupId, last: Option<LogIndex>) {
-        self.watch.see(self.node, group, &Step::Truncated(last));
+        self.watch.observe(self.node, group, &ReplicaStep::Truncated(last));
     }
 
     fn durable(&self, group: GroupId, last: LogIndex) {
-        self.watch.see(self.node, group, &Step::Durable(last));
+        self.watch.observe(self.node, group, &ReplicaStep::Durable(last));
     }
 
     fn forgotten(&self, group: GroupId) {
-        self.watch.see(self.node, group, &Step::Forgotten);
+        self.watch.observe(self.node, group, &ReplicaStep::Forgotten);
     }
 
     fn left(&self, group: GroupId) {
-        self.watch.see(self.node, group, &Step::Left);
+        self.watch.observe(self.node, group, &ReplicaStep::Left);
     }
 
     fn log_damaged(&self) {
-        self.watch.see_damaged_log(self.node);
+        self.watch.observe_damaged_log(self.node);
     }
 
     fn opened(&self, group: GroupId, kept: RecoveredState) {
-        self.watch.see(self.node, group, &Step::Opened(kept));
+        self.watch.observe(self.node, group, &ReplicaStep::Opened(kept));
     }
 
     fn applied(&self, group: GroupId, entry: EntryMark, digest: &dyn Fn() -> u64) {
         let digest = is_compared(entry.index).then(|| without_bit_rot(digest));
-        self.watch.see(self.node, group, &Step::Applied { entry, digest });
+        self.watch.observe(self.node, group, &ReplicaStep::Applied { entry, digest });
     }
 
     fn installed(&self, group: GroupId, applied: u64, digest: &dyn Fn() -> u64) {
-        let step = Step::Installed { applied, digest: without_bit_rot(digest) };
-        self.watch.see(self.node, group, &step);
+        let step = ReplicaStep::Installed { applied, digest: without_bit_rot(digest) };
+        self.watch.observe(self.node, group, &step);
     }
 }

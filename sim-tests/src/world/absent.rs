@@ -28,7 +28,7 @@ pub(crate) struct AbsentFile {
 }
 
 /// Durably removes the files of a kind, and returns them.
-pub(crate) fn take_away(data: &Path, kind: FileKind) -> io::Result<Vec<AbsentFile>> {
+pub(crate) fn remove_files(data: &Path, kind: FileKind) -> io::Result<Vec<AbsentFile>> {
     let mut files = Vec::new();
     for group in log::purged_groups(&data.join("wal"))? {
         let directory = directory(data, kind, group);
@@ -47,7 +47,7 @@ pub(crate) fn take_away(data: &Path, kind: FileKind) -> io::Result<Vec<AbsentFil
 }
 
 /// Restores the files that the node has neither replaced nor given up. Returns their number.
-pub(crate) fn put_back(data: &Path, mut files: Vec<AbsentFile>) -> io::Result<usize> {
+pub(crate) fn restore_files(data: &Path, mut files: Vec<AbsentFile>) -> io::Result<usize> {
     let groups = log::purged_groups(&data.join("wal"))?;
     let is_replaced = |file: &AbsentFile| match file.kind {
         FileKind::Checkpoints => {

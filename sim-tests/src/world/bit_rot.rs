@@ -48,7 +48,7 @@ impl BitRot {
             && rng.percent(READS_PERCENT)
         {
             let at = rng.range(range.clone());
-            self.spoil(path, at);
+            self.corrupt(path, at);
         }
         for at in self.bad.get(path).into_iter().flat_map(|bad| bad.range(range.clone())) {
             if at.is_multiple_of(EIO_EVERY) {
@@ -59,7 +59,7 @@ impl BitRot {
         Ok(())
     }
 
-    pub(super) fn spoil(&mut self, path: &Path, at: u64) {
+    pub(super) fn corrupt(&mut self, path: &Path, at: u64) {
         self.bad.entry(path.to_owned()).or_default().insert(at);
     }
 

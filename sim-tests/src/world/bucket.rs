@@ -10,7 +10,7 @@ use api_s3::{Operation, errors, xml};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::Response;
-use node_object_store::{Store, StoreRequest};
+use node_object_store::{ObjectStore, StoreRequest};
 use parking_lot::Mutex;
 use serde_json::json;
 use tokio::time::sleep;
@@ -23,7 +23,7 @@ const PAGE_KEYS: usize = 16;
 
 /// One bucket in memory.
 #[derive(Debug)]
-pub struct Bucket(Mutex<State>);
+pub struct MemoryBucket(Mutex<State>);
 
 #[derive(Debug)]
 struct State {
@@ -36,7 +36,7 @@ struct State {
 
 /// What happens to a request.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Fate {
+enum RequestFault {
     Served,
     Lost,
     Late,
@@ -46,7 +46,7 @@ enum Fate {
     Nonsense,
 }
 
-impl Store for Bucket {
+impl ObjectStore for MemoryBucket {
     fn call(&self, mut request: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>> {
         Box::pin(async move {
             let body = std::mem::take(&mut request.body).read(16 << 20).await?;
@@ -54,7 +54,7 @@ impl Store for Bucket {
             sleep(latency).await;
             tracing::debug!(operation = ?request.operation, key = request.key, ?fate, "bucket");
             let reply = self.0.lock().serve(&request, body, fate);
-            if fate == Fate::Hangs {
+            if fate == RequestFault::Hangs {
                 std::future::pending::<()>().await;
             }
             sleep(latency).await;
@@ -65,9 +65,9 @@ impl Store for Bucket {
     }
 }
 
-impl Bucket {
-    pub(crate) fn new(seed: u64) -> Bucket {
-        Bucket(Mutex::new(State {
+impl MemoryBucket {
+    pub(crate) fn new(seed: u64) -> MemoryBucket {
+        MemoryBucket(Mutex::new(State {
             objects: BTreeMap::new(),
             late: Vec::new(),
             is_healed: false,
@@ -90,18 +90,18 @@ impl Bucket {
 
 impl State {
     /// The next request's fate, and its latency in each direction.
-    fn draw(&mut self) -> (Fate, Duration) {
+    fn draw(&mut self) -> (RequestFault, Duration) {
         let fate = match self.rng.below(200) {
-            _ if self.is_healed => Fate::Served,
-            0 => Fate::Hangs,
-            1..5 => Fate::Slow,
-            5..13 => Fate::Lost,
-            13..19 => Fate::Late,
-            19..25 => Fate::ReplyLost,
-            25..45 => Fate::Nonsense,
-            _ => Fate::Served,
+            _ if self.is_healed => RequestFault::Served,
+            0 => RequestFault::Hangs,
+            1..5 => RequestFault::Slow,
+            5..13 => RequestFault::Lost,
+            13..19 => RequestFault::Late,
+            19..25 => RequestFault::ReplyLost,
+            25..45 => RequestFault::Nonsense,
+            _ => RequestFault::Served,
         };
-        let latency_ms = if fate == Fate::Slow { 500..4_000 } else { 1..40 };
+        let latency_ms = if fate == RequestFault::Slow { 500..4_000 } else { 1..40 };
         (fate, Duration::from_millis(self.rng.range(latency_ms)))
     }
 
@@ -109,21 +109,23 @@ impl State {
         &mut self,
         request: &StoreRequest,
         body: Bytes,
-        fate: Fate,
+        fate: RequestFault,
     ) -> Result<Bytes, ApiError> {
         let arrived = self.late.extract_if(.., |(at, ..)| *at <= now());
         self.objects.extend(arrived.map(|(_, key, data)| (key, data)));
         match fate {
-            Fate::Served | Fate::Slow | Fate::Hangs => return self.execute(request, body),
-            Fate::Nonsense => {
+            RequestFault::Served | RequestFault::Slow | RequestFault::Hangs => {
+                return self.execute(request, body);
+            }
+            RequestFault::Nonsense => {
                 return self.execute(request, body).and_then(|reply| self.garble(reply));
             }
-            Fate::ReplyLost => drop(self.execute(request, body)),
-            Fate::Late if request.operation == Operation::PutObject => {
+            RequestFault::ReplyLost => drop(self.execute(request, body)),
+            RequestFault::Late if request.operation == Operation::PutObject => {
                 let at = now() + Duration::from_millis(self.rng.range(100..20_000));
                 self.late.push((at, request.key.clone(), body));
             }
-            Fate::Late | Fate::Lost => {}
+            RequestFault::Late | RequestFault::Lost => {}
         }
         Err(internal_failure())
     }

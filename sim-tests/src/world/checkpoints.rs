@@ -38,7 +38,7 @@ pub(crate) fn lose_checkpoint(directory: &Path, group: GroupId) -> io::Result<St
 }
 
 /// Spoils a byte of a group's checkpoint, or has its end cut off. Says what was done.
-pub(crate) fn spoil_checkpoint(
+pub(crate) fn corrupt_checkpoint(
     directory: &Path,
     group: GroupId,
     rng: &mut Rng,
@@ -49,17 +49,17 @@ pub(crate) fn spoil_checkpoint(
     let bytes = fs::read(&path)?;
     let at = rng.below(bytes.len().max(1));
     let file = OpenOptions::new().read(true).write(true).open(&path)?;
-    let how = match rng.below(3) {
+    let description = match rng.below(3) {
         0 => {
             file.set_len(at as u64)?;
             "the end from"
         }
         _ => {
-            let spoilt = bytes.get(at).map_or(1, |byte| byte ^ 0x20);
-            file.write_all_at(&[spoilt], at as u64)?;
+            let corrupted = bytes.get(at).map_or(1, |byte| byte ^ 0x20);
+            file.write_all_at(&[corrupted], at as u64)?;
             "only"
         }
     };
     file.sync_data()?;
-    Ok(format!("{how} byte {at} of {} is spoilt", path.display()))
+    Ok(format!("{description} byte {at} of {} is spoilt", path.display()))
 }

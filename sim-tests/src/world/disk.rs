@@ -11,7 +11,7 @@ use parking_lot::Mutex;
 use raft::env::{Disk, DiskFile};
 use turmoil::fs::shim::std::fs::{self, File, OpenOptions};
 
-use super::Dials;
+use super::HostFaults;
 use crate::rng::Rng;
 
 /// One life of a host's disk: locks do not outlive the process that took them.
@@ -19,12 +19,12 @@ pub(super) struct SimDisk {
     locked: Arc<Mutex<BTreeSet<PathBuf>>>,
     /// Files that are open.
     opened: Mutex<Vec<Weak<SimFile>>>,
-    dials: Arc<Dials>,
+    faults: Arc<HostFaults>,
 }
 
 impl SimDisk {
-    pub(super) fn new(dials: Arc<Dials>) -> SimDisk {
-        SimDisk { locked: Arc::default(), opened: Mutex::default(), dials }
+    pub(super) fn new(faults: Arc<HostFaults>) -> SimDisk {
+        SimDisk { locked: Arc::default(), opened: Mutex::default(), faults }
     }
 
     /// Lets open files follow a new name, as real ones do: turmoil's go on under the old one.
@@ -45,14 +45,14 @@ impl Disk for SimDisk {
         // turmoil takes the new file's data for the old one's, and removes it with the next sync of
         // the directory. So the old one is removed durably first.
         if create
-            && self.dials.pages.lock().create(path)
+            && self.faults.pages.lock().create(path)
             && let Some(directory) = path.parent()
         {
             fs::sync_dir(directory)?;
         }
         let file = Arc::new(SimFile {
             named: Mutex::new(Named::open(path, create)?),
-            dials: self.dials.clone(),
+            faults: self.faults.clone(),
         });
         let mut opened = self.opened.lock();
         opened.retain(|file| file.strong_count() > 0);
@@ -73,25 +73,25 @@ impl Disk for SimDisk {
     }
 
     fn rename(&self, from: &Path, to: &Path) -> io::Result<()> {
-        self.dials.change(false)?;
+        self.faults.change(false)?;
         fs::rename(from, to)?;
-        self.dials.pages.lock().rename(from, to);
+        self.faults.pages.lock().rename(from, to);
         self.follow(from, to)
     }
 
     /// turmoil's links do not share later writes. So this makes a copy, which gets them too.
     fn link(&self, from: &Path, to: &Path) -> io::Result<()> {
         let bytes = fs::read(from)?;
-        self.dials.change(false)?;
+        self.faults.change(false)?;
         self.open(to, true)?;
-        self.dials.pages.lock().links.insert(from.to_owned(), to.to_owned());
+        self.faults.pages.lock().links.insert(from.to_owned(), to.to_owned());
         Named::open(to, false)?.write_durably(&bytes, 0)
     }
 
     fn remove_file(&self, path: &Path) -> io::Result<()> {
-        self.dials.change(false)?;
+        self.faults.change(false)?;
         fs::remove_file(path)?;
-        self.dials.pages.lock().remove(path);
+        self.faults.pages.lock().remove(path);
         for file in self.opened.lock().iter().filter_map(Weak::upgrade) {
             let mut named = file.named.lock();
             named.is_removed |= named.path == path;
@@ -100,12 +100,12 @@ impl Disk for SimDisk {
     }
 
     fn remove_dir_all(&self, path: &Path) -> io::Result<()> {
-        self.dials.change(false)?;
+        self.faults.change(false)?;
         wipe(path)
     }
 
     fn sync_dir(&self, path: &Path) -> io::Result<()> {
-        self.dials.change(false)?;
+        self.faults.change(false)?;
         fs::sync_dir(path)
     }
 
@@ -131,7 +131,7 @@ impl Drop for Lock {
 
 struct SimFile {
     named: Mutex<Named>,
-    dials: Arc<Dials>,
+    faults: Arc<HostFaults>,
 }
 
 /// A file of turmoil's, which knows its content by its name.
@@ -149,7 +149,7 @@ impl Named {
         Ok(Named { path: path.to_owned(), file, is_removed: false })
     }
 
-    fn is_of_log(&self) -> bool {
+    fn is_log_file(&self) -> bool {
         self.path.parent().is_some_and(|directory| directory.ends_with("wal"))
     }
 
@@ -164,9 +164,9 @@ impl Named {
 
     /// What stands in the file, with zeros beyond its end.
     fn read_up_to(&self, bytes: usize, offset: u64) -> io::Result<Vec<u8>> {
-        let there = self.len()?.saturating_sub(offset).min(bytes as u64) as usize;
+        let available = self.len()?.saturating_sub(offset).min(bytes as u64) as usize;
         let mut buffer = vec![0; bytes];
-        self.file.read_exact_at(&mut buffer[..there], offset)?;
+        self.file.read_exact_at(&mut buffer[..available], offset)?;
         Ok(buffer)
     }
 }
@@ -175,7 +175,7 @@ impl DiskFile for SimFile {
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
         let named = self.named.lock();
         named.file.read_exact_at(buf, offset)?;
-        self.dials.bit_rot.lock().read(&named.path, buf, offset)
+        self.faults.bit_rot.lock().read(&named.path, buf, offset)
     }
 
     fn write_all_at(&self, buf: &[u8], offset: u64) -> io::Result<()> {
@@ -183,17 +183,17 @@ impl DiskFile for SimFile {
         if offset + buf.len() as u64 > named.len()? {
             self.grow()?;
         }
-        let is_of_log = named.is_of_log();
-        self.dials.change(is_of_log && offset == SEGMENT_HEADER_BYTES)?;
-        if is_of_log {
-            let mut pages = self.dials.pages.lock();
+        let is_log_file = named.is_log_file();
+        self.faults.change(is_log_file && offset == SEGMENT_HEADER_BYTES)?;
+        if is_log_file {
+            let mut pages = self.faults.pages.lock();
             pages.restore(&named.path, offset, buf.len() as u64);
-            if self.dials.next_sync_fails() {
+            if self.faults.next_sync_fails() {
                 pages.write(&named.path, offset, named.read_up_to(buf.len(), offset)?);
             }
         }
         let range = offset..offset + buf.len() as u64;
-        self.dials.bit_rot.lock().written(&named.path, range);
+        self.faults.bit_rot.lock().written(&named.path, range);
         if let Some(other) = self.other_name(&named.path) {
             other.write_durably(buf, offset)?;
         }
@@ -212,21 +212,21 @@ impl DiskFile for SimFile {
     }
 
     fn sync_data(&self) -> io::Result<()> {
-        self.dials.change(false)?;
+        self.faults.change(false)?;
         let named = self.named.lock();
         if named.is_removed {
             return Ok(());
         }
-        let is_last = named.is_of_log() && self.dials.next_sync_fails();
-        if named.is_of_log() {
-            self.dials.pages.lock().sync(&named.path, is_last);
+        let is_last = named.is_log_file() && self.faults.next_sync_fails();
+        if named.is_log_file() {
+            self.faults.pages.lock().sync(&named.path, is_last);
         }
         if is_last {
-            self.dials.set_next_sync_fails(false);
+            self.faults.set_next_sync_fails(false);
         }
-        if is_last || self.dials.sync_fails() {
+        if is_last || self.faults.sync_fails() {
             // EIO: after it nobody knows what is on the disk.
-            return Err(self.dials.failure(io::Error::from_raw_os_error(5)));
+            return Err(self.faults.failure(io::Error::from_raw_os_error(5)));
         }
         named.file.sync_data()
     }
@@ -236,7 +236,7 @@ impl DiskFile for SimFile {
         if len > named.len()? {
             self.grow()?;
         }
-        self.dials.change(false)?;
+        self.faults.change(false)?;
         named.file.set_len(len)
     }
 
@@ -248,13 +248,13 @@ impl DiskFile for SimFile {
 impl SimFile {
     /// The other end of a hard link, unless a power loss has taken it.
     fn other_name(&self, path: &Path) -> Option<Named> {
-        let pages = self.dials.pages.lock();
+        let pages = self.faults.pages.lock();
         let (from, to) = pages.links.iter().find(|(from, to)| *from == path || *to == path)?;
         Named::open(if from == path { to } else { from }, false).ok()
     }
 
     fn grow(&self) -> io::Result<()> {
-        if self.dials.disk_is_full() {
+        if self.faults.disk_is_full() {
             return Err(io::Error::from(io::ErrorKind::StorageFull));
         }
         Ok(())

@@ -4,29 +4,29 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use raft::env::{Host, ProcessUsage, Space};
+use raft::env::{DiskSpace, HostResources, ProcessUsage};
 
-use super::Dials;
+use super::HostFaults;
 
 /// So large that no size of the log is fitted to it.
 const DISK_BYTES: u64 = 1 << 40;
 /// Beyond the hard watermark, which leaves 4 GiB of a large disk.
 const NEARLY_FULL_FREE_BYTES: u64 = 1 << 30;
 
-pub(super) struct SimHost(pub(super) Arc<Dials>);
+pub(super) struct SimHost(pub(super) Arc<HostFaults>);
 
-impl Host for SimHost {
+impl HostResources for SimHost {
     fn process(&self) -> Option<ProcessUsage> {
         None
     }
 
-    fn space(&self, _: &Path) -> Option<Space> {
+    fn space(&self, _: &Path) -> Option<DiskSpace> {
         let free_bytes = match (self.0.disk_is_full(), self.0.disk_is_nearly_full()) {
             (true, _) => 0,
             (false, true) => NEARLY_FULL_FREE_BYTES,
             (false, false) => DISK_BYTES / 2,
         };
-        Some(Space { total_bytes: DISK_BYTES, free_bytes })
+        Some(DiskSpace { total_bytes: DISK_BYTES, free_bytes })
     }
 
     fn memory_limit(&self) -> Option<u64> {

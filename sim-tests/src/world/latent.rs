@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 
 use turmoil::fs::shim::std::fs::{self, OpenOptions};
 
-use super::Dials;
+use super::HostFaults;
 use super::log::{self, ENTRY, list};
 use crate::rng::Rng;
 
@@ -21,7 +21,7 @@ const SECTOR_BYTES: usize = 512;
 const PAYLOADS_PERCENT: u64 = 40;
 
 /// What one host may damage.
-pub(crate) struct Share {
+pub(crate) struct DamageAllowance {
     /// The host's position among `hosts`, from 0.
     pub(crate) host: u64,
     pub(crate) hosts: u64,
@@ -29,13 +29,13 @@ pub(crate) struct Share {
     pub(crate) rng: Rng,
 }
 
-impl Share {
+impl DamageAllowance {
     /// Durably damages the data directory, and says what it did.
-    pub(crate) fn damage(&self, data: &Path, dials: &Dials) -> io::Result<String> {
+    pub(crate) fn damage(&self, data: &Path, faults: &HostFaults) -> io::Result<String> {
         let mut rng = self.rng.child(&format!("host {}", self.host));
         let records = self.damage_log(&data.join("wal"), &mut rng)?;
         let checkpoints = flip_checkpoints(&data.join("checkpoints"), &mut rng)?;
-        let files = self.damage_payloads(&data.join("letters"), dials, &mut rng)?;
+        let files = self.damage_payloads(&data.join("letters"), faults, &mut rng)?;
         Ok(format!(
             "damage in {records} log records, {checkpoints} checkpoints and {files} payload files"
         ))
@@ -76,7 +76,12 @@ impl Share {
     }
 
     /// Removes some files, and gives the others a bad byte.
-    fn damage_payloads(&self, directory: &Path, dials: &Dials, rng: &mut Rng) -> io::Result<usize> {
+    fn damage_payloads(
+        &self,
+        directory: &Path,
+        faults: &HostFaults,
+        rng: &mut Rng,
+    ) -> io::Result<usize> {
         let mut count = 0;
         for (group, directory) in numbered(directory) {
             if self.plan(group) != (true, self.host) {
@@ -88,7 +93,7 @@ impl Share {
                     fs::remove_file(&path)?;
                 } else {
                     let at = rng.range(0..fs::metadata(&path)?.len().max(1));
-                    dials.bit_rot.lock().spoil(&path, at);
+                    faults.bit_rot.lock().corrupt(&path, at);
                 }
                 count += 1;
             }

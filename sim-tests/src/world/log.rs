@@ -20,16 +20,16 @@ pub(super) const ENTRY: u8 = 1;
 const PURGE: u8 = 4;
 const FORGET: u8 = 5;
 
-pub(super) struct Segment {
+pub(super) struct DiskSegment {
     pub(super) path: PathBuf,
     pub(super) bytes: Vec<u8>,
     sequence: u64,
-    batches: Vec<Vec<Record>>,
+    batches: Vec<Vec<DiskRecord>>,
     /// The outline has at least this many batches.
     outlined: usize,
 }
 
-pub(super) struct Record {
+pub(super) struct DiskRecord {
     pub(super) kind: u8,
     pub(super) group: u64,
     pub(super) index: u64,
@@ -37,13 +37,13 @@ pub(super) struct Record {
     pub(super) range: Range<usize>,
 }
 
-impl Segment {
+impl DiskSegment {
     /// The records and batch headers that the outline describes.
-    pub(super) fn outlined(&self) -> impl Iterator<Item = &Record> {
+    pub(super) fn outlined(&self) -> impl Iterator<Item = &DiskRecord> {
         self.batches.iter().take(self.outlined).flatten()
     }
 
-    fn parse(path: PathBuf, bytes: Vec<u8>, outline: &[u8]) -> Option<Segment> {
+    fn parse(path: PathBuf, bytes: Vec<u8>, outline: &[u8]) -> Option<DiskSegment> {
         let header = bytes.get(..OUTLINE_HEADER_BYTES)?;
         if !header.starts_with(b"MILLRSEG") {
             return None;
@@ -62,17 +62,17 @@ impl Segment {
         {
             (outlined, at) = (found.index as usize + 1, found.range.end);
         }
-        Some(Segment { path, bytes, sequence, batches, outlined })
+        Some(DiskSegment { path, bytes, sequence, batches, outlined })
     }
 }
 
 /// The segments in their order. It syncs them, so that no later power loss changes what it saw.
-pub(super) fn segments(directory: &Path) -> io::Result<Vec<Segment>> {
-    let (paths, mut segments) = (list(directory), Vec::<Segment>::new());
+pub(super) fn segments(directory: &Path) -> io::Result<Vec<DiskSegment>> {
+    let (paths, mut segments) = (list(directory), Vec::<DiskSegment>::new());
     for path in paths.iter().filter(|path| path.extension().is_some_and(|end| end == "wal")) {
         let outline = path.with_extension("outline");
         let outline = if paths.contains(&outline) { read_durably(&outline)? } else { Vec::new() };
-        segments.extend(Segment::parse(path.clone(), read_durably(path)?, &outline));
+        segments.extend(DiskSegment::parse(path.clone(), read_durably(path)?, &outline));
     }
     if !paths.is_empty() {
         fs::sync_dir(directory)?;
@@ -108,11 +108,11 @@ fn read_durably(path: &Path) -> io::Result<Vec<u8>> {
 }
 
 /// The valid batch at an offset, and where the next one begins.
-fn batch(bytes: &[u8], at: usize, salt: u32) -> Option<(Vec<Record>, usize)> {
+fn batch(bytes: &[u8], at: usize, salt: u32) -> Option<(Vec<DiskRecord>, usize)> {
     let range = at..at + BATCH_HEADER_BYTES;
     let header = bytes.get(range.clone()).filter(|header| is_valid(header, salt))?;
     let (end, mut next) = (range.end + number(&header[16..20]) as usize, range.end);
-    let mut records = vec![Record { kind: BATCH, group: 0, index: 0, range }];
+    let mut records = vec![DiskRecord { kind: BATCH, group: 0, index: 0, range }];
     for _ in 0..number(&header[20..24]) {
         let found = record(bytes, next, salt)?;
         next = found.range.end;
@@ -121,12 +121,12 @@ fn batch(bytes: &[u8], at: usize, salt: u32) -> Option<(Vec<Record>, usize)> {
     Some((records, end.next_multiple_of(8)))
 }
 
-fn record(bytes: &[u8], at: usize, salt: u32) -> Option<Record> {
+fn record(bytes: &[u8], at: usize, salt: u32) -> Option<DiskRecord> {
     let header = bytes.get(at..at + RECORD_HEADER_BYTES)?;
     let range = at..at + RECORD_HEADER_BYTES + number(&header[4..8]) as usize;
     // The top bit of the kind tells whether the body is encrypted.
     let (kind, group, index) = (header[24] & 0x7f, number(&header[8..16]), number(&header[16..24]));
-    is_valid(bytes.get(range.clone())?, salt).then_some(Record { kind, group, index, range })
+    is_valid(bytes.get(range.clone())?, salt).then_some(DiskRecord { kind, group, index, range })
 }
 
 fn is_valid(bytes: &[u8], salt: u32) -> bool {

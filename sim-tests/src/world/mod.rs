@@ -5,9 +5,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use raft::env::encryption::Cipher;
-use raft::env::{Clock, Env, Io, Random, Uptime};
-use raft::feature_level::Level;
-use raft::probe::Probe;
+use raft::env::{Clock, Env, IoPool, RandomSource, Uptime};
+use raft::feature_level::FeatureLevel;
+use raft::probe::ReplicaProbe;
 use raft::types::Millis;
 use tokio::time::Instant;
 
@@ -15,9 +15,9 @@ mod absent;
 mod bit_rot;
 mod bucket;
 mod checkpoints;
-mod dials;
 mod disk;
 mod host;
+mod host_faults;
 mod latent;
 mod log;
 pub(crate) mod names;
@@ -29,43 +29,47 @@ mod store;
 mod tiering;
 mod workers;
 
-pub(crate) use absent::{AbsentFile, FileKind, put_back, take_away};
+pub(crate) use absent::{AbsentFile, FileKind, remove_files, restore_files};
 pub(crate) use bit_rot::without_bit_rot;
-pub(crate) use bucket::Bucket;
-pub(crate) use checkpoints::{lose_checkpoint, spoil_checkpoint};
-pub(crate) use dials::{Dials, Ending};
+pub(crate) use bucket::MemoryBucket;
+pub(crate) use checkpoints::{corrupt_checkpoint, lose_checkpoint};
 pub(crate) use disk::{damage, wipe};
-pub(crate) use latent::Share;
+pub(crate) use host_faults::{CrashPoint, HostFaults};
+pub(crate) use latent::DamageAllowance;
 
 use crate::rng::Rng;
 use disk::SimDisk;
 use host::SimHost;
 pub(crate) use net::SimNet;
 use readers::TaskReaders;
-pub(crate) use signatures::Checksums;
+pub(crate) use signatures::ChecksumSigner;
 pub(crate) use store::MemoryStore;
-pub(crate) use tiering::{Tiering, bytes_below};
+pub(crate) use tiering::{SimTiering, bytes_below};
 use workers::TaskWorkers;
 
 /// The world of one life of a host. `seed` is this life's; the dials are the host's.
-pub(crate) fn env(seed: u64, dials: &Arc<Dials>, probe: Option<Arc<dyn Probe>>) -> Env {
-    dials.begin_life();
+pub(crate) fn env(
+    seed: u64,
+    faults: &Arc<HostFaults>,
+    probe: Option<Arc<dyn ReplicaProbe>>,
+) -> Env {
+    faults.begin_incarnation();
     Env {
-        level: Level::LATEST,
-        clock: Arc::new(SimClock(dials.clone())),
+        level: FeatureLevel::LATEST,
+        clock: Arc::new(SimClock(faults.clone())),
         uptime: Arc::new(SimUptime(Instant::now())),
         random: Arc::new(SeededRandom(AtomicU64::new(seed))),
-        disk: Arc::new(SimDisk::new(dials.clone())),
+        disk: Arc::new(SimDisk::new(faults.clone())),
         cipher: Cipher::default(),
         net: Arc::new(SimNet),
-        workers: Arc::new(TaskWorkers(dials.clone())),
-        io: Io::new(TaskReaders(dials.clone())),
-        host: Arc::new(SimHost(dials.clone())),
+        workers: Arc::new(TaskWorkers(faults.clone())),
+        io: IoPool::new(TaskReaders(faults.clone())),
+        host: Arc::new(SimHost(faults.clone())),
         probe,
     }
 }
 
-struct SimClock(Arc<Dials>);
+struct SimClock(Arc<HostFaults>);
 
 impl Clock for SimClock {
     fn now(&self) -> Millis {
@@ -87,7 +91,7 @@ impl Uptime for SimUptime {
 /// Draws are independent of each other even if two threads of a host raced for them: it has one.
 struct SeededRandom(AtomicU64);
 
-impl Random for SeededRandom {
+impl RandomSource for SeededRandom {
     fn next_u64(&self) -> u64 {
         let mut rng = Rng::new(self.0.load(Ordering::Relaxed));
         let drawn = rng.next();

@@ -3,17 +3,17 @@
 use std::io;
 use std::net::{IpAddr, Ipv4Addr};
 
-use raft::env::{BoxFuture, Listener, Net, Stream};
+use raft::env::{BoxFuture, Listener, Net, NetStream};
 use turmoil::net::{TcpListener, TcpStream};
 
 /// turmoil's network.
 pub(crate) struct SimNet;
 
 impl Net for SimNet {
-    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn NetStream>>> {
         Box::pin(async move {
             let stream = TcpStream::connect(address).await?;
-            Ok(Box::new(stream) as Box<dyn Stream>)
+            Ok(Box::new(stream) as Box<dyn NetStream>)
         })
     }
 
@@ -30,10 +30,10 @@ impl Net for SimNet {
 struct SimListener(TcpListener);
 
 impl Listener for SimListener {
-    fn accept<'a>(&'a self) -> BoxFuture<'a, io::Result<(Box<dyn Stream>, String)>> {
+    fn accept<'a>(&'a self) -> BoxFuture<'a, io::Result<(Box<dyn NetStream>, String)>> {
         Box::pin(async move {
             let (stream, peer) = self.0.accept().await?;
-            Ok((Box::new(stream) as Box<dyn Stream>, peer.to_string()))
+            Ok((Box::new(stream) as Box<dyn NetStream>, peer.to_string()))
         })
     }
 

@@ -40,7 +40,7 @@ impl Page {
 
 /// The pages of a host. They outlive its processes.
 #[derive(Debug, Default)]
-pub(super) struct Pages {
+pub(super) struct HostPages {
     unsynced: Vec<Page>,
     lost: Vec<Page>,
     /// Files that were removed, perhaps not durably yet.
@@ -49,7 +49,7 @@ pub(super) struct Pages {
     pub(super) links: BTreeMap<PathBuf, PathBuf>,
 }
 
-impl Pages {
+impl HostPages {
     /// `path` is written at `offset`, where `before` stood.
     pub(super) fn write(&mut self, path: &Path, offset: u64, before: Vec<u8>) {
         self.unsynced.push(Page { path: path.to_owned(), offset, before });
@@ -118,7 +118,7 @@ impl Pages {
 
     /// The disk is another one.
     pub(super) fn clear(&mut self) {
-        *self = Pages::default();
+        *self = HostPages::default();
     }
 }
 
@@ -129,7 +129,7 @@ mod tests {
     #[test]
     fn what_is_written_again_is_not_lost() {
         let (path, other) = (Path::new("a"), Path::new("b"));
-        let mut pages = Pages::default();
+        let mut pages = HostPages::default();
         pages.write(path, 10, vec![1, 2, 3, 4, 5]);
         pages.write(other, 0, vec![9]);
         pages.sync(other, false);

@@ -4,14 +4,14 @@
 use std::io;
 use std::sync::Arc;
 
-use raft::env::{Blocking, Job};
+use raft::env::{BlockingJob, BlockingPool};
 
-use super::Dials;
+use super::HostFaults;
 
-pub(super) struct TaskReaders(pub(super) Arc<Dials>);
+pub(super) struct TaskReaders(pub(super) Arc<HostFaults>);
 
-impl Blocking for TaskReaders {
-    fn run(&self, job: Job) -> io::Result<()> {
+impl BlockingPool for TaskReaders {
+    fn run(&self, job: BlockingJob) -> io::Result<()> {
         let delay = self.0.disk_delay();
         tokio::spawn(async move {
             if !delay.is_zero() {

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use node_sns::config::{Cryptography, NewKey, SigningKey, TextDigest};
+use node_sns::config::{NewSigningKey, SigningBackend, SigningKey, TextDigest};
 use tokio::time::sleep;
 
 /// About what RSA takes.
@@ -18,26 +18,29 @@ const FAILURES: u32 = 2;
 
 /// Signs with a checksum.
 #[derive(Debug, Default)]
-pub(crate) struct Checksums {
+pub(crate) struct ChecksumSigner {
     attempts: AtomicU32,
 }
 
-impl Cryptography for Checksums {
-    fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewKey>> {
+impl SigningBackend for ChecksumSigner {
+    fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewSigningKey>> {
         let attempt = self.attempts.fetch_add(1, Ordering::Relaxed);
         Box::pin(async move {
             sleep(GENERATE_TIME).await;
             anyhow::ensure!(attempt >= FAILURES, "a simulated failure");
-            Ok(NewKey { private_key: "key".to_owned(), certificate: "certificate".to_owned() })
+            Ok(NewSigningKey {
+                private_key: "key".to_owned(),
+                certificate: "certificate".to_owned(),
+            })
         })
     }
 
     fn read(&self, _: &str) -> anyhow::Result<Arc<dyn SigningKey>> {
-        Ok(Arc::new(Checksums::default()))
+        Ok(Arc::new(ChecksumSigner::default()))
     }
 }
 
-impl SigningKey for Checksums {
+impl SigningKey for ChecksumSigner {
     fn fingerprint(&self) -> &str {
         "0"
     }

@@ -10,7 +10,7 @@ use api_s3::{Operation, errors, xml};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::Response;
-use node_object_store::{Store, StoreRequest};
+use node_object_store::{ObjectStore, StoreRequest};
 use parking_lot::Mutex;
 use serde_json::json;
 
@@ -29,7 +29,7 @@ pub(crate) struct MemoryStore {
     rng: Mutex<Rng>,
 }
 
-impl Store for MemoryStore {
+impl ObjectStore for MemoryStore {
     fn call(&self, mut request: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>> {
         Box::pin(async move {
             let body = std::mem::take(&mut request.body).read(OBJECT_BYTES_MAX).await?;

@@ -7,16 +7,16 @@ use std::time::Duration;
 
 use turmoil::fs::shim::std::fs;
 
-use super::{Bucket, Dials};
+use super::{HostFaults, MemoryBucket};
 
 /// The surroundings of a cluster with tiered storage.
 #[derive(Clone)]
-pub struct Tiering {
-    pub(crate) bucket: Arc<Bucket>,
-    pub(crate) hosts: Vec<Arc<Dials>>,
+pub struct SimTiering {
+    pub(crate) bucket: Arc<MemoryBucket>,
+    pub(crate) hosts: Vec<Arc<HostFaults>>,
 }
 
-impl Tiering {
+impl SimTiering {
     /// Sets all clocks forward. The nodes take a few seconds to agree on the new time.
     pub(crate) fn step_clocks(&self, step: Duration) {
         for host in &self.hosts {

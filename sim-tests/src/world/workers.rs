@@ -3,30 +3,30 @@
 
 use std::sync::Arc;
 
-use raft::env::{Waker, Workers};
+use raft::env::{WorkerWaker, Workers};
 use tokio::sync::Notify;
 
-use super::Dials;
+use super::HostFaults;
 
-pub(super) struct TaskWorkers(pub(super) Arc<Dials>);
+pub(super) struct TaskWorkers(pub(super) Arc<HostFaults>);
 
 impl Workers for TaskWorkers {
-    fn run(&self, _: &str, mut step: Box<dyn FnMut() + Send>) -> Waker {
+    fn run(&self, _: &str, mut step: Box<dyn FnMut() + Send>) -> WorkerWaker {
         let woken = Arc::new(Notify::new());
         let seen = Arc::downgrade(&woken);
-        let dials = self.0.clone();
+        let faults = self.0.clone();
         tokio::spawn(async move {
             while let Some(woken) = seen.upgrade() {
                 let notified = woken.clone().notified_owned();
                 // Only wakers keep it from now on: dropped, they end the task.
                 drop(woken);
                 notified.await;
-                if !dials.disk_delay().is_zero() {
-                    tokio::time::sleep(dials.disk_delay()).await;
+                if !faults.disk_delay().is_zero() {
+                    tokio::time::sleep(faults.disk_delay()).await;
                 }
                 step();
             }
         });
-        Waker(Arc::new(move || woken.notify_one()))
+        WorkerWaker(Arc::new(move || woken.notify_one()))
     }
 }

@@ -9,7 +9,7 @@ use sim_tests::scenario::Scenario;
 use crate::{in_own_process, play};
 
 /// Longer than a name stays taken, twice.
-const LASTS: Duration = Duration::from_secs(140);
+const DURATION: Duration = Duration::from_secs(140);
 /// Of queues that are used for some seconds in each of their lives: before the first is deleted.
 const AFTER: Duration = Duration::from_secs(2);
 
@@ -30,7 +30,7 @@ fn names_are_not_used_again_while_their_former_queues_may_serve() {
 fn apart(seed: u64, fault: &str) -> Scenario {
     let scenario = Scenario::draw(seed);
     let at = scenario.begin + AFTER;
-    let mut scenario = scenario.with_only(fault, at, LASTS, Rng::new(seed));
+    let mut scenario = scenario.with_only(fault, at, DURATION, Rng::new(seed));
     scenario.nodes = 5;
     scenario.victim = 1;
     scenario.clients.truncate(2);

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use sim_tests::run::trace::traced;
-use sim_tests::scenario::{Case, Cut, Scenario};
+use sim_tests::scenario::{ReducedScenario, RegressionCase, Scenario};
 
 use crate::in_own_process;
 
@@ -31,8 +31,8 @@ fn a_scenario_gives_the_same_trace_again() {
 
 /// It may end in the middle of its work: what counts is that it does so twice.
 fn short(seed: u64) -> Scenario {
-    let cut = Cut { load_s: Some(4), ..Cut::default() };
-    let mut scenario = Scenario::draw(seed).cut(&cut);
+    let cut = ReducedScenario { load_s: Some(4), ..ReducedScenario::default() };
+    let mut scenario = Scenario::draw(seed).reduce(&cut);
     assert!(!scenario.schedule.is_empty(), "seed {seed} has a fault");
     scenario.deadline = scenario.load_end + Duration::from_secs(2);
     scenario
@@ -63,7 +63,8 @@ fn trace(scenario: &Scenario) -> Vec<u8> {
 fn trace_in_another_process(scenario: &Scenario) -> Vec<u8> {
     let directory = tempfile::tempdir().unwrap();
     let (case, trace) = (directory.path().join("case.toml"), directory.path().join("trace"));
-    let whole = Case { found: String::new(), rule: String::new(), scenario: scenario.clone() };
+    let whole =
+        RegressionCase { found: String::new(), rule: String::new(), scenario: scenario.clone() };
     whole.write(&case).unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_sim-tests"));
     command.arg("--scenario").arg(case).arg("--trace").arg(&trace);

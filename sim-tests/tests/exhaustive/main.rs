@@ -4,7 +4,7 @@
 
 use std::process::Command;
 
-use sim_tests::run::{Outcome, worker};
+use sim_tests::run::{RunOutcome, worker};
 use sim_tests::scenario::Scenario;
 
 mod catalog_away;
@@ -33,7 +33,7 @@ fn in_own_process(test: impl FnOnce()) {
 }
 
 /// Plays a scenario that must break no rule.
-fn play(scenario: Scenario) -> Outcome {
+fn play(scenario: Scenario) -> RunOutcome {
     let outcome = worker::play(scenario);
     let violations: Vec<_> = outcome.violations.iter().map(ToString::to_string).collect();
     assert_eq!(violations, [""; 0], "seed {}", outcome.scenario.seed);

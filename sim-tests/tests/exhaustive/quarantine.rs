@@ -2,8 +2,8 @@
 //! queue is lost to its clients until an operator retries, and everybody else notices nothing but
 //! the other faults.
 
-use raft::planted::Bug;
-use sim_tests::scenario::{Cut, Scenario};
+use raft::planted::PlantedBug;
+use sim_tests::scenario::{ReducedScenario, Scenario};
 use sim_tests::services::WORKLOADS;
 
 use crate::{in_own_process, play};
@@ -12,8 +12,12 @@ use crate::{in_own_process, play};
 fn one_poisoned_queue_leaves_all_others_alone() {
     in_own_process(|| {
         for seed in [1, 2] {
-            let outcome = play(poisoned(seed).cut(&Cut { load_s: Some(15), ..Cut::default() }));
-            let quarantines = outcome.timeline.iter().filter(|line| line.what.contains("gives up"));
+            let outcome = play(
+                poisoned(seed)
+                    .reduce(&ReducedScenario { load_s: Some(15), ..ReducedScenario::default() }),
+            );
+            let quarantines =
+                outcome.timeline.iter().filter(|line| line.description.contains("gives up"));
             assert_eq!(quarantines.count(), 0, "seed {seed}: a node has ended");
             let done = outcome.history.0.iter().filter(|call| call.outcome.done().is_some());
             assert!(done.count() > 100, "seed {seed}: nothing was done");
@@ -26,7 +30,7 @@ fn one_poisoned_queue_leaves_all_others_alone() {
 fn poisoned(seed: u64) -> Scenario {
     let place = |name: &str| WORKLOADS.iter().position(|workload| workload.name == name).unwrap();
     let mut scenario = Scenario::draw(seed).with_workload("standard");
-    scenario.planted = Some(Bug::PoisonPanics);
+    scenario.planted = Some(PlantedBug::PoisonPanics);
     scenario.clients[0].workload = place("poison");
     let quiet = ["kill", "partition", "delay", "hand_over", "rolling", "isolate_leader"];
     let is_quiet = |fault: usize| quiet.contains(&sim_tests::faults::FAULTS[fault].name);

@@ -1,6 +1,6 @@
 //! Workloads that no seed draws, under the faults of the simulation.
 
-use sim_tests::scenario::{Cut, Scenario};
+use sim_tests::scenario::{ReducedScenario, Scenario};
 
 use crate::{in_own_process, play};
 
@@ -23,7 +23,7 @@ fn uploads_have_their_events() {
 #[test]
 fn each_record_of_a_delivery_stream_is_in_one_object() {
     in_own_process(|| {
-        let short = Cut { load_s: Some(8), ..Cut::default() };
+        let short = ReducedScenario { load_s: Some(8), ..ReducedScenario::default() };
         let objects = successes_within(&short, "delivery", 1..3, "GetObject");
         assert!(objects > 4, "only {objects} objects were read");
     });
@@ -32,7 +32,7 @@ fn each_record_of_a_delivery_stream_is_in_one_object() {
 #[test]
 fn functions_process_everything_in_order() {
     in_own_process(|| {
-        let short = Cut { load_s: Some(8), ..Cut::default() };
+        let short = ReducedScenario { load_s: Some(8), ..ReducedScenario::default() };
         let reports = successes_within(&short, "functions", 1..2, "ReportInvocation");
         assert!(reports > 40, "only {reports} invocations ended");
     });
@@ -41,7 +41,7 @@ fn functions_process_everything_in_order() {
 #[test]
 fn idempotent_producers_store_each_record_once() {
     in_own_process(|| {
-        let short = Cut { load_s: Some(8), ..Cut::default() };
+        let short = ReducedScenario { load_s: Some(8), ..ReducedScenario::default() };
         let calls = successes_within(&short, "producers", 1..3, "PutRecords");
         assert!(calls > 20, "only {calls} calls succeeded");
     });
@@ -50,7 +50,7 @@ fn idempotent_producers_store_each_record_once() {
 #[test]
 fn applications_have_one_runner_and_their_operations_end() {
     in_own_process(|| {
-        let short = Cut { load_s: Some(8), ..Cut::default() };
+        let short = ReducedScenario { load_s: Some(8), ..ReducedScenario::default() };
         let updates = successes_within(&short, "applications", 1..2, "UpdateApplication");
         assert!(updates > 0, "no application was updated");
     });
@@ -59,7 +59,7 @@ fn applications_have_one_runner_and_their_operations_end() {
 #[test]
 fn selected_messages_move_once() {
     in_own_process(|| {
-        let short = Cut { load_s: Some(8), ..Cut::default() };
+        let short = ReducedScenario { load_s: Some(8), ..ReducedScenario::default() };
         let redrives = successes_within(&short, "redrives", 1..3, "RedriveMessages");
         assert!(redrives > 10, "only {redrives} redrives succeeded");
     });
@@ -68,7 +68,7 @@ fn selected_messages_move_once() {
 #[test]
 fn persisted_fragments_are_read_once() {
     in_own_process(|| {
-        let short = Cut { load_s: Some(8), ..Cut::default() };
+        let short = ReducedScenario { load_s: Some(8), ..ReducedScenario::default() };
         let pages = successes_within(&short, "cameras", 1..2, "ListFragments");
         assert!(pages > 3, "only {pages} pages of fragments were compared");
     });
@@ -77,7 +77,7 @@ fn persisted_fragments_are_read_once() {
 #[test]
 fn tiered_streams_live_for_more_than_a_year() {
     in_own_process(|| {
-        let short = Cut { load_s: Some(15), ..Cut::default() };
+        let short = ReducedScenario { load_s: Some(15), ..ReducedScenario::default() };
         let reads = successes_within(&short, "year", 3..4, "GetRecords");
         assert!(reads > 10, "only {reads} reads succeeded");
     });
@@ -85,11 +85,11 @@ fn tiered_streams_live_for_more_than_a_year() {
 
 /// Runs a workload, which must break no rule. Returns how often `operation` succeeded.
 fn successes(workload: &str, seeds: std::ops::Range<u64>, operation: &str) -> usize {
-    successes_within(&Cut::default(), workload, seeds, operation)
+    successes_within(&ReducedScenario::default(), workload, seeds, operation)
 }
 
 fn successes_within(
-    cut: &Cut,
+    cut: &ReducedScenario,
     workload: &str,
     seeds: std::ops::Range<u64>,
     operation: &str,
@@ -98,7 +98,7 @@ fn successes_within(
     for seed in seeds {
         let mut scenario = Scenario::draw(seed);
         scenario.clients.truncate(2);
-        let scenario = scenario.with_workload(workload).cut(cut);
+        let scenario = scenario.with_workload(workload).reduce(cut);
         let outcome = play(scenario);
         let calls = outcome.history.0.iter();
         let wanted = calls.filter(|call| call.operation == operation);

@@ -7,13 +7,11 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     DeleteAll { on_resource: false, has_result: false, members: &[] }
-    Echo { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Aliases", "key", "value"), protocol::Member::list("Labels", "Label"), protocol::Member::wrapped_list("Replies")] }
+    Echo { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Aliases", "key", "value"), protocol::CollectionMember::list("Labels", "Label"), protocol::CollectionMember::wrapped_list("Replies")] }
 }
 
 /// Calls a macro with its own arguments, and then a row `Operation => handler,` for each operation.
@@ -44,7 +42,7 @@ pub struct DeleteAllInput {
 impl validation::Validate for DeleteAllInput {
     type Unchecked = unchecked::DeleteAllInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -84,12 +82,12 @@ impl std::fmt::Debug for Note {
 impl validation::Validate for Note {
     type Unchecked = unchecked::Note;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let aliases = violations.optional(at.member("aliases"), unchecked.aliases, &rules::LABEL_MAP);
         let content = violations.optional(at.member("content"), unchecked.content, &rules::CONTENT);
         let count = violations.optional(at.member("count"), unchecked.count, &rules::COUNT);
         let labels = violations.optional(at.member("labels"), unchecked.labels, &rules::LABEL_LIST);
-        let parent = violations.optional(at.member("parent"), unchecked.parent, &validation::Structure::<Box<Note>>::RULE);
+        let parent = violations.optional(at.member("parent"), unchecked.parent, &validation::StructureRule::<Box<Note>>::RULE);
         let password = violations.optional(at.member("password").sensitive(), unchecked.password, &rules::PASSWORD);
         let pinned = violations.optional(at.member("pinned"), unchecked.pinned, &rules::FLAG);
         let ratio = violations.optional(at.member("ratio"), unchecked.ratio, &rules::RATIO);
@@ -105,7 +103,7 @@ enumeration!(NoteType {
     ValueSelf = "self",
 });
 
-impl validation::Request for DeleteAllInput {
+impl validation::ValidatedRequest for DeleteAllInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -125,7 +123,7 @@ pub type EchoInput = Note;
 
 pub type EchoOutput = Note;
 
-impl validation::Request for Note {
+impl validation::ValidatedRequest for Note {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -154,9 +152,9 @@ pub mod unchecked {
         #[serde(rename = "Type")]
         pub r#type: Option<String>,
         #[serde(rename = "Count")]
-        pub count: Option<api_wire::integer::Integer>,
+        pub count: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Ratio")]
-        pub ratio: Option<api_wire::number::Number>,
+        pub ratio: Option<api_wire::number::WireFloat>,
         #[serde(rename = "Pinned")]
         pub pinned: Option<bool>,
         #[serde(rename = "Written")]
@@ -180,16 +178,16 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const CONTENT: Binary = Binary(0, 4);
-    pub(super) const COUNT: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const FLAG: Any<bool> = Any::RULE;
-    pub(super) const LABEL: Text = Text::new(1, 3).pattern("[\\w-]+", regex!("^(?:[[[:word:]]-]+)$"));
-    pub(super) const LABEL_LIST: List<Text> = List(LABEL, 0, usize::MAX);
-    pub(super) const LABEL_MAP: Map<Enum<super::NoteType>, Text> = Map(NOTE_TYPE, LABEL, 0, usize::MAX);
-    pub(super) const NOTE: Structure<super::Note> = Structure::RULE;
-    pub(super) const NOTE_LIST: List<Structure<super::Note>> = List(NOTE, 0, 2);
-    pub(super) const PASSWORD: Text = Text::new(8, usize::MAX);
-    pub(super) const RATIO: Double = Double(0_f64, 1_f64);
-    pub(super) const TIME: Any<api_wire::timestamp::Timestamp> = Any::RULE;
-    pub(super) const NOTE_TYPE: Enum<super::NoteType> = Enum::RULE;
+    pub(super) const CONTENT: BlobRule = BlobRule(0, 4);
+    pub(super) const COUNT: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const FLAG: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const LABEL: TextRule = TextRule::new(1, 3).pattern("[\\w-]+", regex!("^(?:[[[:word:]]-]+)$"));
+    pub(super) const LABEL_LIST: ListRule<TextRule> = ListRule(LABEL, 0, usize::MAX);
+    pub(super) const LABEL_MAP: MapRule<EnumRule<super::NoteType>, TextRule> = MapRule(NOTE_TYPE, LABEL, 0, usize::MAX);
+    pub(super) const NOTE: StructureRule<super::Note> = StructureRule::RULE;
+    pub(super) const NOTE_LIST: ListRule<StructureRule<super::Note>> = ListRule(NOTE, 0, 2);
+    pub(super) const PASSWORD: TextRule = TextRule::new(8, usize::MAX);
+    pub(super) const RATIO: DoubleRule = DoubleRule(0_f64, 1_f64);
+    pub(super) const TIME: AnyRule<api_wire::timestamp::Timestamp> = AnyRule::RULE;
+    pub(super) const NOTE_TYPE: EnumRule<super::NoteType> = EnumRule::RULE;
 }

@@ -6,38 +6,39 @@
 #[rustfmt::skip]
 mod generated;
 
-use api_wire::error::{ApiError, Fault};
-use api_wire::protocol::{Call, Codec, Entry, Service, recognise};
+use api_wire::error::{ApiError, FaultParty};
+use api_wire::protocol::{ApiCall, Codec, ServiceEntry, ServiceSpec, recognise};
 use bytes::Bytes;
 use generated::{DeleteAllInput, EchoInput, Operation, specs};
 use serde_json::{Value, json};
 
-const SERVICE: Service = Service {
+const SERVICE: ServiceSpec = ServiceSpec {
     target_prefix: "Example",
     version: "2026-01-01",
     protocols: &[Codec::AwsJson11, Codec::Query],
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };
 
-static SERVICES: &[Entry<Operation>] = &[Entry { service: SERVICE, operation: Operation::named }];
+static SERVICES: &[ServiceEntry<Operation>] =
+    &[ServiceEntry { service: SERVICE, operation: Operation::named }];
 
-fn call(header: (&str, &str), body: String) -> Call<Operation> {
+fn call(header: (&str, &str), body: String) -> ApiCall<Operation> {
     let request = http::Request::post("/").header(header.0, header.1);
     let (head, ()) = request.body(()).unwrap().into_parts();
     let body = Bytes::from(body);
     recognise(SERVICES, &head, &body).unwrap().authenticate().unwrap()
 }
 
-fn json(note: &Value) -> Call<Operation> {
+fn json(note: &Value) -> ApiCall<Operation> {
     call(("x-amz-target", "Example.Echo"), note.to_string())
 }
 
-fn form(action: &str, members: &str) -> Call<Operation> {
+fn form(action: &str, members: &str) -> ApiCall<Operation> {
     let header = ("content-type", "application/x-www-form-urlencoded");
     call(header, format!("Action={action}&Version=2026-01-01&{members}"))
 }
 
-fn echo(call: &Call<Operation>) -> Result<String, ApiError> {
+fn echo(call: &ApiCall<Operation>) -> Result<String, ApiError> {
     let response = call.reply(&call.decode::<EchoInput>()?, "id");
     Ok(String::from_utf8(response.body().whole().unwrap().to_vec()).unwrap())
 }
@@ -117,5 +118,5 @@ fn only_listed_operations_are_served() {
 fn errors_have_the_codes_and_statuses_of_the_model() {
     let (missing, broken) = (&specs::NO_SUCH_NOTE, &specs::BROKEN_FAULT);
     assert_eq!((missing.query_code, missing.query_status), ("NoSuchNote", 404));
-    assert_eq!((broken.fault, broken.json_status), (Fault::Receiver, 500));
+    assert_eq!((broken.fault, broken.json_status), (FaultParty::Receiver, 500));
 }

@@ -7,16 +7,16 @@ use api_policy::{Effect, Quantifier};
 use chrono::DateTime;
 use ipnet::IpNet;
 
-use crate::context::{Context, KeyName, Keys, VALUE_STEPS};
-use crate::pattern::{Comparison, Pattern, Variables};
+use crate::context::{ConditionKeys, EvaluationContext, KeyName, VALUE_STEPS};
+use crate::pattern::{PatternComparison, PolicyPattern, PolicyVariables};
 
 /// One operator applied to one key.
 #[derive(Debug)]
-pub(crate) struct Condition {
+pub(crate) struct CompiledCondition {
     key: KeyName,
     quantifier: Quantifier,
     negated: bool,
-    holds_if_absent: bool,
+    matches_if_absent: bool,
     /// A value of the key matches if it passes one of these.
     tests: Vec<Test>,
 }
@@ -24,7 +24,7 @@ pub(crate) struct Condition {
 /// An operator without its `Not`, with one of the policy's values.
 #[derive(Debug)]
 enum Test {
-    Text(Pattern),
+    Text(PolicyPattern),
     Number(Relation, f64),
     /// In milliseconds since the epoch.
     Date(Relation, i64),
@@ -35,12 +35,12 @@ enum Test {
 
 type Relation = fn(Ordering) -> bool;
 
-impl Condition {
+impl CompiledCondition {
     /// Returns `None` if a value does not suit the operator.
     pub(crate) fn compile(
-        parsed: &api_policy::Condition,
-        variables: Variables,
-    ) -> Option<Condition> {
+        parsed: &api_policy::ParsedCondition,
+        variables: PolicyVariables,
+    ) -> Option<CompiledCondition> {
         let operator = parsed.operator.replace("Not", "");
         let negated = operator != parsed.operator;
         let tests = parsed.values.iter().map(|value| Test::new(&operator, value, variables));
@@ -50,32 +50,32 @@ impl Condition {
             true => Quantifier::ForAllValues,
             false => Quantifier::ForAnyValue,
         });
-        let holds_if_absent = match operator.as_str() {
+        let matches_if_absent = match operator.as_str() {
             "Null" if parsed.if_exists => return None,
             "Null" if parsed.quantifier.is_none() => {
                 tests.iter().any(|test| matches!(test, Test::Absent))
             }
             _ => parsed.if_exists || quantifier == Quantifier::ForAllValues,
         };
-        Some(Condition {
+        Some(CompiledCondition {
             key: KeyName::new(&parsed.key),
             quantifier,
             negated,
-            holds_if_absent,
+            matches_if_absent,
             tests,
         })
     }
 
-    pub(crate) fn holds(&self, effect: Effect, context: &Context<'_>) -> bool {
+    pub(crate) fn is_satisfied(&self, effect: Effect, context: &EvaluationContext<'_>) -> bool {
         let values = context.values(&self.key);
         let passes = |value: &String| {
             let mut tests =
-                self.tests.iter().take_while(|_| context.spend(VALUE_STEPS + value.len()));
+                self.tests.iter().take_while(|_| context.charge_steps(VALUE_STEPS + value.len()));
             self.negated != tests.any(|test| test.passes(value, context))
         };
         match self.quantifier {
-            _ if values == [Keys::UNKNOWN] => effect == Effect::Deny,
-            _ if values.is_empty() => self.holds_if_absent,
+            _ if values == [ConditionKeys::UNKNOWN] => effect == Effect::Deny,
+            _ if values.is_empty() => self.matches_if_absent,
             Quantifier::ForAllValues => values.iter().all(passes),
             Quantifier::ForAnyValue => values.iter().any(passes),
         }
@@ -83,16 +83,18 @@ impl Condition {
 }
 
 impl Test {
-    fn new(operator: &str, value: &str, variables: Variables) -> Option<Test> {
-        let text = |comparison| Test::Text(Pattern::new(value, comparison, variables));
+    fn new(operator: &str, value: &str, variables: PolicyVariables) -> Option<Test> {
+        let text = |comparison| Test::Text(PolicyPattern::new(value, comparison, variables));
         let boolean = value.to_ascii_lowercase().parse::<bool>().ok();
         Some(match operator {
             // Both sides of `BinaryEquals` are in base64.
-            "StringEquals" | "BinaryEquals" => text(Comparison::Exact),
-            "StringEqualsIgnoreCase" => text(Comparison::IgnoreCase),
-            "StringLike" => text(Comparison::Like),
-            "ArnEquals" | "ArnLike" => text(Comparison::Arn),
-            "Bool" if boolean.is_some() || value.starts_with("${") => text(Comparison::IgnoreCase),
+            "StringEquals" | "BinaryEquals" => text(PatternComparison::Exact),
+            "StringEqualsIgnoreCase" => text(PatternComparison::IgnoreCase),
+            "StringLike" => text(PatternComparison::Like),
+            "ArnEquals" | "ArnLike" => text(PatternComparison::Arn),
+            "Bool" if boolean.is_some() || value.starts_with("${") => {
+                text(PatternComparison::IgnoreCase)
+            }
             "Null" if boolean? => Test::Absent,
             "Null" => Test::Present,
             "IpAddress" => Test::Network(network(value)?),
@@ -103,13 +105,15 @@ impl Test {
         })
     }
 
-    fn passes(&self, value: &str, context: &Context<'_>) -> bool {
+    fn passes(&self, value: &str, context: &EvaluationContext<'_>) -> bool {
         match self {
             Test::Text(pattern) => pattern.matches(value, context),
-            Test::Number(holds, limit) => {
-                number(value).and_then(|given| given.partial_cmp(limit)).is_some_and(holds)
+            Test::Number(is_satisfied, limit) => {
+                number(value).and_then(|given| given.partial_cmp(limit)).is_some_and(is_satisfied)
             }
-            Test::Date(holds, limit) => date(value).is_some_and(|given| holds(given.cmp(limit))),
+            Test::Date(is_satisfied, limit) => {
+                date(value).is_some_and(|given| is_satisfied(given.cmp(limit)))
+            }
             Test::Network(block) => network(value).is_some_and(|given| block.contains(&given)),
             Test::Absent => false,
             Test::Present => true,

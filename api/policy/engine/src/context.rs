@@ -10,9 +10,9 @@ pub(crate) const VALUE_STEPS: usize = 16;
 
 /// Condition keys with their values. Names ignore case.
 #[derive(Clone, Debug, Default)]
-pub struct Keys(Vec<(Cow<'static, str>, String)>);
+pub struct ConditionKeys(Vec<(Cow<'static, str>, String)>);
 
-impl Keys {
+impl ConditionKeys {
     /// The value of a key that AWS has and Millrace cannot compute. A condition on it fails in an
     /// `Allow` and holds in a `Deny`. A name that ends with `/` stands for all keys below it.
     pub const UNKNOWN: &'static str = "\0";
@@ -24,9 +24,13 @@ impl Keys {
         self.0.push((name, value.into()));
     }
 
-    /// Like [`Keys::add`], for chains of calls.
+    /// Like [`ConditionKeys::add`], for chains of calls.
     #[must_use]
-    pub fn with(mut self, name: impl Into<Cow<'static, str>>, value: impl Into<String>) -> Keys {
+    pub fn with(
+        mut self,
+        name: impl Into<Cow<'static, str>>,
+        value: impl Into<String>,
+    ) -> ConditionKeys {
         self.add(name, value);
         self
     }
@@ -36,7 +40,7 @@ impl Keys {
         let lowered = (!name.is_ascii()).then(|| name.to_lowercase());
         let name = lowered.as_deref().unwrap_or(name);
         let found = self.0.iter().filter(|(key, value)| {
-            let is_family = value == Keys::UNKNOWN && key.ends_with('/');
+            let is_family = value == ConditionKeys::UNKNOWN && key.ends_with('/');
             let compared = if is_family { name.get(..key.len()) } else { Some(name) };
             compared.is_some_and(|name| key.eq_ignore_ascii_case(name))
         });
@@ -44,7 +48,7 @@ impl Keys {
     }
 
     /// Replaces the keys that `other` has, and keeps the rest.
-    pub fn override_with(&mut self, other: Keys) {
+    pub fn override_with(&mut self, other: ConditionKeys) {
         self.0.retain(|(name, _)| other.get(name).is_empty());
         self.0.extend(other.0);
     }
@@ -65,27 +69,27 @@ impl KeyName {
 
 /// The state of one decision. Once it is exhausted, matches are meaningless and the request is
 /// denied.
-pub(crate) struct Context<'a> {
+pub(crate) struct EvaluationContext<'a> {
     lookup: &'a dyn Fn(&KeyName) -> Vec<String>,
     steps: Cell<usize>,
 }
 
-impl<'a> Context<'a> {
-    pub(crate) fn new(lookup: &'a dyn Fn(&KeyName) -> Vec<String>) -> Context<'a> {
-        Context { lookup, steps: Cell::new(0) }
+impl<'a> EvaluationContext<'a> {
+    pub(crate) fn new(lookup: &'a dyn Fn(&KeyName) -> Vec<String>) -> EvaluationContext<'a> {
+        EvaluationContext { lookup, steps: Cell::new(0) }
     }
 
     pub(crate) fn values(&self, key: &KeyName) -> Vec<String> {
-        if !self.spend(4 * VALUE_STEPS) {
+        if !self.charge_steps(4 * VALUE_STEPS) {
             return Vec::new();
         }
         let values = (self.lookup)(key);
-        self.spend(values.iter().map(|value| VALUE_STEPS + value.len()).sum());
+        self.charge_steps(values.iter().map(|value| VALUE_STEPS + value.len()).sum());
         values
     }
 
     /// Counts work, and returns whether it may be done.
-    pub(crate) fn spend(&self, steps: usize) -> bool {
+    pub(crate) fn charge_steps(&self, steps: usize) -> bool {
         self.steps.set(self.steps().saturating_add(steps));
         !self.is_exhausted()
     }

@@ -8,22 +8,22 @@ use std::sync::Arc;
 use api_arn::Arn;
 use api_policy::Effect;
 
-use crate::context::{Context, KeyName};
-use crate::identity::Identity;
-use crate::policy::{Location, Policy};
-use crate::principal::{Caller, Named, Principal};
+use crate::context::{EvaluationContext, KeyName};
+use crate::identity::CallerIdentity;
+use crate::policy::{CompiledPolicy, StatementLocation};
+use crate::principal::{Principal, PrincipalMatch, RequestPrincipal};
 use crate::validation::PolicyKind;
 
 /// What a caller wants to do.
 #[derive(Clone, Copy)]
-pub struct Request<'a> {
+pub struct AccessRequest<'a> {
     /// Such as `sqs:SendMessage`. Case is ignored.
     pub action: &'a str,
     /// An ARN or `*`. It counts as the caller's if it has no account, or the account `aws`. The
     /// ARNs of S3 have none, so `context` names their owner as `aws:ResourceAccount`.
     pub resource: &'a str,
     /// The resource's policy.
-    pub resource_policy: Option<&'a Policy>,
+    pub resource_policy: Option<&'a CompiledPolicy>,
     /// Returns the values of a condition key, which it gets in lower case. An absent key has none.
     pub context: &'a dyn Fn(&str) -> Vec<String>,
 }
@@ -31,20 +31,20 @@ pub struct Request<'a> {
 /// The answer to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[must_use]
-pub enum Decision {
+pub enum AccessDecision {
     /// The request may proceed.
     Allowed,
     /// A `Deny` in such a policy matches.
-    ExplicitDeny(Source),
+    ExplicitDeny(PolicySource),
     /// Such a policy would have to allow the request, and none does.
-    ImplicitDeny(Source),
+    ImplicitDeny(PolicySource),
     /// The evaluation reached its bound.
     TooComplex,
 }
 
 /// The part that a policy has in a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
+pub enum PolicySource {
     /// A policy of the user, its groups or the role.
     Identity,
     /// The permissions boundary.
@@ -57,48 +57,50 @@ pub enum Source {
     Trust,
 }
 
-impl Decision {
+impl AccessDecision {
     /// Whether the request may proceed.
     pub fn is_allowed(&self) -> bool {
-        *self == Decision::Allowed
+        *self == AccessDecision::Allowed
     }
 
     /// Whether nothing else, such as a KMS grant, may allow the request. That includes an
     /// unfinished evaluation, which may have missed a `Deny`.
     pub fn is_explicit_deny(&self) -> bool {
-        matches!(self, Decision::ExplicitDeny(_) | Decision::TooComplex)
+        matches!(self, AccessDecision::ExplicitDeny(_) | AccessDecision::TooComplex)
     }
 
     /// The end of AWS's error message, such as `with an explicit deny in a session policy`.
     pub fn reason(&self, action: &str) -> String {
         let name = |source| match source {
-            Source::Identity => "identity-based policy",
-            Source::Boundary => "permissions boundary",
-            Source::Session => "session policy",
-            Source::Resource => "resource-based policy",
-            Source::Trust => "role trust policy",
+            PolicySource::Identity => "identity-based policy",
+            PolicySource::Boundary => "permissions boundary",
+            PolicySource::Session => "session policy",
+            PolicySource::Resource => "resource-based policy",
+            PolicySource::Trust => "role trust policy",
         };
         match *self {
-            Decision::Allowed => format!("because the {action} action is allowed"),
-            Decision::ExplicitDeny(source) => {
-                let article = if source == Source::Identity { "an" } else { "a" };
+            AccessDecision::Allowed => format!("because the {action} action is allowed"),
+            AccessDecision::ExplicitDeny(source) => {
+                let article = if source == PolicySource::Identity { "an" } else { "a" };
                 format!("with an explicit deny in {article} {}", name(source))
             }
-            Decision::ImplicitDeny(source) => {
+            AccessDecision::ImplicitDeny(source) => {
                 format!("because no {} allows the {action} action", name(source))
             }
-            Decision::TooComplex => "because the policies are too complex to evaluate".to_owned(),
+            AccessDecision::TooComplex => {
+                "because the policies are too complex to evaluate".to_owned()
+            }
         }
     }
 }
 
 /// A decision with its grounds.
 #[derive(Debug)]
-pub struct Explanation<'a> {
+pub struct DecisionExplanation<'a> {
     /// What [`evaluate`] returns.
-    pub decision: Decision,
+    pub decision: AccessDecision,
     /// The matching statements that have the decision's effect. An implicit deny has none.
-    pub statements: Vec<Matched<'a>>,
+    pub statements: Vec<MatchedStatement<'a>>,
     /// Condition keys that a relevant statement uses, and that have no value.
     pub missing_keys: BTreeSet<String>,
     /// Whether the permissions boundary allows the request, if there is one.
@@ -109,26 +111,29 @@ pub struct Explanation<'a> {
 
 /// A statement that applies to a request.
 #[derive(Clone, Copy, Debug)]
-pub struct Matched<'a> {
+pub struct MatchedStatement<'a> {
     /// The name of its policy.
     pub policy: &'a str,
     /// The part that its policy has.
-    pub source: Source,
+    pub source: PolicySource,
     /// Its label.
     pub sid: Option<&'a str>,
     /// Its place in the policy.
-    pub location: Location,
+    pub location: StatementLocation,
     effect: Effect,
 }
 
 /// Decides a request.
-pub fn evaluate(identity: &Identity, request: &Request<'_>) -> Decision {
+pub fn evaluate(identity: &CallerIdentity, request: &AccessRequest<'_>) -> AccessDecision {
     let lookup = |key: &KeyName| values(identity, request, &key.lower_case);
-    decide(identity, request, &Context::new(&lookup), |_| {})
+    decide(identity, request, &EvaluationContext::new(&lookup), |_| {})
 }
 
 /// Decides a request, and reports why.
-pub fn explain<'a>(identity: &'a Identity, request: &Request<'a>) -> Explanation<'a> {
+pub fn explain<'a>(
+    identity: &'a CallerIdentity,
+    request: &AccessRequest<'a>,
+) -> DecisionExplanation<'a> {
     let missing_keys = RefCell::new(BTreeSet::new());
     let lookup = |key: &KeyName| {
         let values = values(identity, request, &key.lower_case);
@@ -137,18 +142,18 @@ pub fn explain<'a>(identity: &'a Identity, request: &Request<'a>) -> Explanation
         }
         values
     };
-    let (context, mut statements) = (Context::new(&lookup), Vec::new());
+    let (context, mut statements) = (EvaluationContext::new(&lookup), Vec::new());
     let decision = decide(identity, request, &context, |one| statements.push(one));
     let in_boundary = |effect| {
-        statements.iter().any(|one| one.source == Source::Boundary && one.effect == effect)
+        statements.iter().any(|one| one.source == PolicySource::Boundary && one.effect == effect)
     };
     let boundary_allows = in_boundary(Effect::Allow) && !in_boundary(Effect::Deny);
     statements.retain(|one| match decision {
-        Decision::Allowed => true,
-        Decision::ExplicitDeny(_) => one.effect == Effect::Deny,
-        Decision::ImplicitDeny(_) | Decision::TooComplex => false,
+        AccessDecision::Allowed => true,
+        AccessDecision::ExplicitDeny(_) => one.effect == Effect::Deny,
+        AccessDecision::ImplicitDeny(_) | AccessDecision::TooComplex => false,
     });
-    Explanation {
+    DecisionExplanation {
         decision,
         statements,
         missing_keys: missing_keys.take(),
@@ -158,7 +163,7 @@ pub fn explain<'a>(identity: &'a Identity, request: &Request<'a>) -> Explanation
 }
 
 /// The account that the resource belongs to.
-fn owner<'a>(identity: &'a Identity, request: &Request<'a>) -> Option<Cow<'a, str>> {
+fn owner<'a>(identity: &'a CallerIdentity, request: &AccessRequest<'a>) -> Option<Cow<'a, str>> {
     let named: Option<Cow<'a, str>> = match Arn::parse(request.resource) {
         Some(arn) if !matches!(arn.account, "" | "aws") => Some(arn.account.into()),
         Some(arn) if arn.service == "s3" => {
@@ -169,7 +174,7 @@ fn owner<'a>(identity: &'a Identity, request: &Request<'a>) -> Option<Cow<'a, st
     named.or_else(|| identity.principal.account().map(Cow::Borrowed))
 }
 
-fn values(identity: &Identity, request: &Request<'_>, key: &str) -> Vec<String> {
+fn values(identity: &CallerIdentity, request: &AccessRequest<'_>, key: &str) -> Vec<String> {
     let own = identity.keys.get(key);
     if !own.is_empty() {
         return own;
@@ -185,20 +190,20 @@ fn values(identity: &Identity, request: &Request<'_>, key: &str) -> Vec<String> 
 }
 
 fn decide<'a>(
-    identity: &'a Identity,
-    request: &Request<'a>,
-    context: &Context<'_>,
-    mut report: impl FnMut(Matched<'a>),
-) -> Decision {
+    identity: &'a CallerIdentity,
+    request: &AccessRequest<'a>,
+    context: &EvaluationContext<'_>,
+    mut report: impl FnMut(MatchedStatement<'a>),
+) -> AccessDecision {
     let principal = &identity.principal;
-    let caller = Caller {
+    let caller = RequestPrincipal {
         principal,
         has_boundary: identity.boundary.is_some(),
         is_local: principal.account() == owner(identity, request).as_deref(),
     };
     let mut denied_by = None;
     // Notes a policy's `Deny`, and returns how closely its `Allow` names the caller.
-    let mut scan = |policy: &'a Policy, source| {
+    let mut scan = |policy: &'a CompiledPolicy, source| {
         let mut closest = None;
         for (statement, location) in &policy.statements {
             let named = statement.applies(&caller, request.action, request.resource, context);
@@ -207,7 +212,7 @@ fn decide<'a>(
                 Effect::Allow => closest = closest.max(named),
                 Effect::Deny => denied_by = denied_by.or(Some(source)),
             }
-            report(Matched {
+            report(MatchedStatement {
                 policy: &policy.name,
                 source,
                 sid: statement.sid.as_deref(),
@@ -218,30 +223,33 @@ fn decide<'a>(
         closest
     };
     // Every policy is scanned, because a later one may deny.
-    let mut allow = |policies: &'a [Arc<Policy>], source| {
+    let mut allow = |policies: &'a [Arc<CompiledPolicy>], source| {
         policies.iter().filter_map(|policy| scan(policy, source)).count() > 0
     };
     let kind = request.resource_policy.map(|policy| policy.kind);
     let grants = Grants {
-        identity: allow(&identity.policies, Source::Identity) || principal.has_root_rights(),
-        boundary: allow(identity.boundary.as_slice(), Source::Boundary) || !caller.has_boundary,
+        identity: allow(&identity.policies, PolicySource::Identity) || principal.has_root_rights(),
+        boundary: allow(identity.boundary.as_slice(), PolicySource::Boundary)
+            || !caller.has_boundary,
         session: match &identity.session_policies {
-            Some(policies) => allow(policies, Source::Session),
+            Some(policies) => allow(policies, PolicySource::Session),
             None => !matches!(principal, Principal::FederatedUser { .. }),
         },
         resource: request.resource_policy.and_then(|policy| scan(policy, source_of(kind))),
     };
     match denied_by {
-        _ if context.is_exhausted() => Decision::TooComplex,
-        Some(source) => Decision::ExplicitDeny(source),
-        None => grants.lacking(&caller, kind).map_or(Decision::Allowed, Decision::ImplicitDeny),
+        _ if context.is_exhausted() => AccessDecision::TooComplex,
+        Some(source) => AccessDecision::ExplicitDeny(source),
+        None => grants
+            .first_without_allow(&caller, kind)
+            .map_or(AccessDecision::Allowed, AccessDecision::ImplicitDeny),
     }
 }
 
-fn source_of(resource_policy: Option<PolicyKind>) -> Source {
+fn source_of(resource_policy: Option<PolicyKind>) -> PolicySource {
     match resource_policy {
-        Some(PolicyKind::Trust) => Source::Trust,
-        _ => Source::Resource,
+        Some(PolicyKind::Trust) => PolicySource::Trust,
+        _ => PolicySource::Resource,
     }
 }
 
@@ -250,24 +258,28 @@ struct Grants {
     identity: bool,
     boundary: bool,
     session: bool,
-    resource: Option<Named>,
+    resource: Option<PrincipalMatch>,
 }
 
 impl Grants {
     /// The first policy that must allow the request and does not. `kind` is of the resource's.
-    fn lacking(&self, caller: &Caller<'_>, kind: Option<PolicyKind>) -> Option<Source> {
+    fn first_without_allow(
+        &self,
+        caller: &RequestPrincipal<'_>,
+        kind: Option<PolicyKind>,
+    ) -> Option<PolicySource> {
         let unless = |allows: bool, source| (!allows).then_some(source);
         let resource = unless(self.resource.is_some(), source_of(kind));
-        let limits =
-            unless(self.boundary, Source::Boundary).or(unless(self.session, Source::Session));
-        let own = unless(self.identity, Source::Identity).or(limits);
+        let limits = unless(self.boundary, PolicySource::Boundary)
+            .or(unless(self.session, PolicySource::Session));
+        let own = unless(self.identity, PolicySource::Identity).or(limits);
         match self.resource {
             _ if caller.principal.account().is_none() => resource,
             None if matches!(kind, Some(PolicyKind::Trust | PolicyKind::Key)) => resource,
             _ if !caller.is_local => resource.or(own),
-            Some(Named::Directly) => None,
-            Some(Named::ByIssuer) => limits,
-            Some(Named::ByAccount) | None => own,
+            Some(PrincipalMatch::Directly) => None,
+            Some(PrincipalMatch::ByIssuer) => limits,
+            Some(PrincipalMatch::ByAccount) | None => own,
         }
     }
 }

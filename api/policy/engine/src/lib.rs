@@ -1,6 +1,6 @@
 //! Decides what IAM policies permit. The README beside this crate lists the rules.
 //!
-//! A [`Policy`] is compiled once. [`evaluate`] then allocates only for conditions and variables.
+//! A [`CompiledPolicy`] is compiled once. [`evaluate`] then allocates only for conditions and variables.
 //! [`explain`] runs the same code, and also reports the statements that decided.
 
 mod condition;
@@ -15,9 +15,12 @@ mod statement;
 mod tests;
 mod validation;
 
-pub use context::Keys;
-pub use decision::{Decision, Explanation, Matched, Request, Source, evaluate, explain};
-pub use identity::Identity;
-pub use policy::{Location, Policy, Position};
+pub use context::ConditionKeys;
+pub use decision::{
+    AccessDecision, AccessRequest, DecisionExplanation, MatchedStatement, PolicySource, evaluate,
+    explain,
+};
+pub use identity::CallerIdentity;
+pub use policy::{CompiledPolicy, DocumentPosition, StatementLocation};
 pub use principal::Principal;
-pub use validation::{Malformed, PolicyKind};
+pub use validation::{MalformedPolicy, PolicyKind};

@@ -5,7 +5,7 @@
 
 use std::borrow::Cow;
 
-use crate::context::{Context, KeyName};
+use crate::context::{EvaluationContext, KeyName};
 
 const ANY: u8 = 0xff;
 const ONE: u8 = 0xfe;
@@ -14,7 +14,7 @@ const PARTITION_FIELD: usize = 1;
 
 /// How a pattern is compared with a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Comparison {
+pub(crate) enum PatternComparison {
     Exact,
     IgnoreCase,
     /// With wildcards.
@@ -27,14 +27,14 @@ pub(crate) enum Comparison {
 
 /// What `${…}` means. That depends on the policy's version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Variables {
+pub(crate) enum PolicyVariables {
     Replaced,
     Literal,
 }
 
 #[derive(Debug)]
-pub(crate) struct Pattern {
-    comparison: Comparison,
+pub(crate) struct PolicyPattern {
+    comparison: PatternComparison,
     /// The text without its variables.
     bytes: Vec<u8>,
     variables: Vec<Variable>,
@@ -49,10 +49,14 @@ struct Variable {
     default: Option<String>,
 }
 
-impl Pattern {
-    pub(crate) fn new(mut text: &str, comparison: Comparison, variables: Variables) -> Pattern {
-        let mut pattern = Pattern { comparison, bytes: Vec::new(), variables: Vec::new() };
-        while variables == Variables::Replaced
+impl PolicyPattern {
+    pub(crate) fn new(
+        mut text: &str,
+        comparison: PatternComparison,
+        variables: PolicyVariables,
+    ) -> PolicyPattern {
+        let mut pattern = PolicyPattern { comparison, bytes: Vec::new(), variables: Vec::new() };
+        while variables == PolicyVariables::Replaced
             && let Some((before, rest)) = text.split_once("${")
             && let Some((variable, after)) = rest.split_once('}')
         {
@@ -66,7 +70,7 @@ impl Pattern {
 
     fn push_text(&mut self, text: &str) {
         self.bytes.extend(text.bytes().map(|byte| match (self.comparison, byte) {
-            (Comparison::Exact | Comparison::IgnoreCase, _) => byte,
+            (PatternComparison::Exact | PatternComparison::IgnoreCase, _) => byte,
             (_, b'*') => ANY,
             (_, b'?') => ONE,
             _ => byte,
@@ -90,17 +94,19 @@ impl Pattern {
     }
 
     /// A pattern matches nothing if one of its variables has no value, or several.
-    pub(crate) fn matches(&self, value: &str, context: &Context<'_>) -> bool {
+    pub(crate) fn matches(&self, value: &str, context: &EvaluationContext<'_>) -> bool {
         let Some(pattern) = self.expand(context) else {
             return false;
         };
         let bytes = value.as_bytes();
         match self.comparison {
-            Comparison::Exact | Comparison::Like => glob(&pattern, bytes, u8::eq, context),
-            Comparison::Action => glob(&pattern, bytes, u8::eq_ignore_ascii_case, context),
-            Comparison::Arn => arn_matches(&pattern, bytes, context),
-            Comparison::IgnoreCase => {
-                context.spend(pattern.len() + value.len())
+            PatternComparison::Exact | PatternComparison::Like => {
+                glob(&pattern, bytes, u8::eq, context)
+            }
+            PatternComparison::Action => glob(&pattern, bytes, u8::eq_ignore_ascii_case, context),
+            PatternComparison::Arn => arn_matches(&pattern, bytes, context),
+            PatternComparison::IgnoreCase => {
+                context.charge_steps(pattern.len() + value.len())
                     && String::from_utf8_lossy(&pattern).to_lowercase() == value.to_lowercase()
             }
         }
@@ -111,11 +117,11 @@ impl Pattern {
         has_prefix(&self.bytes, prefix)
     }
 
-    fn expand(&self, context: &Context<'_>) -> Option<Cow<'_, [u8]>> {
+    fn expand(&self, context: &EvaluationContext<'_>) -> Option<Cow<'_, [u8]>> {
         if self.variables.is_empty() {
             return Some(Cow::Borrowed(&self.bytes));
         }
-        context.spend(self.bytes.len()).then_some(())?;
+        context.charge_steps(self.bytes.len()).then_some(())?;
         let (mut expanded, mut copied) = (Vec::new(), 0);
         for variable in &self.variables {
             let values = context.values(&variable.key);
@@ -124,7 +130,7 @@ impl Pattern {
                 [one] => one,
                 _ => return None,
             };
-            context.spend(value.len()).then_some(())?;
+            context.charge_steps(value.len()).then_some(())?;
             expanded.extend_from_slice(&self.bytes[copied..variable.offset]);
             expanded.extend_from_slice(value.as_bytes());
             copied = variable.offset;
@@ -140,11 +146,11 @@ pub(crate) fn has_prefix(text: &[u8], prefix: &str) -> bool {
 }
 
 /// Wildcards stay within their field, except in a pattern with fewer fields than an ARN.
-fn arn_matches(pattern: &[u8], arn: &[u8], context: &Context<'_>) -> bool {
+fn arn_matches(pattern: &[u8], arn: &[u8], context: &EvaluationContext<'_>) -> bool {
     fn fields(text: &[u8], count: usize) -> impl Iterator<Item = &[u8]> {
         text.splitn(count, |byte| *byte == b':')
     }
-    if !context.spend(1 + (pattern.len() + arn.len()) / 4) {
+    if !context.charge_steps(1 + (pattern.len() + arn.len()) / 4) {
         return false;
     }
     let count = match fields(pattern, ARN_FIELDS).count() {
@@ -166,13 +172,13 @@ fn glob(
     pattern: &[u8],
     text: &[u8],
     same: impl Fn(&u8, &u8) -> bool,
-    context: &Context<'_>,
+    context: &EvaluationContext<'_>,
 ) -> bool {
     // The first byte of a character in UTF-8 tells its length.
     let width = |first: u8| first.leading_ones().max(1) as usize;
     let (mut in_pattern, mut in_text) = (0, 0);
     let mut retry = None;
-    while context.spend(1) {
+    while context.charge_steps(1) {
         (in_pattern, in_text) = match (pattern.get(in_pattern), text.get(in_text)) {
             (Some(&ANY), _) if in_pattern + 1 == pattern.len() => return true,
             (Some(&ANY), _) => *retry.insert((in_pattern + 1, in_text)),

@@ -1,7 +1,7 @@
 //! Callers, and how the element `Principal` names them.
 
 use api_arn::Arn;
-use api_policy::{Effect, Element};
+use api_policy::{Effect, PolicyElement};
 
 /// Who makes a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -145,7 +145,7 @@ impl Principal {
 
 /// How closely a statement names a caller. A closer name grants more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Named {
+pub(crate) enum PrincipalMatch {
     ByAccount,
     ByIssuer,
     Directly,
@@ -153,7 +153,7 @@ pub(crate) enum Named {
 
 /// One value of `Principal` or `NotPrincipal`. ARNs are kept without their partition.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Selector {
+pub(crate) enum PrincipalSelector {
     Anyone,
     Account(String),
     Arn(String),
@@ -162,43 +162,43 @@ pub(crate) enum Selector {
     Provider(String),
 }
 
-impl Selector {
+impl PrincipalSelector {
     /// Returns `None` if the value cannot name a principal. Wildcards inside a name are invalid.
-    pub(crate) fn compile(parsed: &api_policy::Principal) -> Option<Selector> {
-        use api_policy::Principal::{Anyone, Aws, CanonicalUser, Federated, Service};
+    pub(crate) fn compile(parsed: &api_policy::ParsedPrincipal) -> Option<PrincipalSelector> {
+        use api_policy::ParsedPrincipal::{Anyone, Aws, CanonicalUser, Federated, Service};
         match parsed {
-            Anyone => Some(Selector::Anyone),
-            Aws(name) if name == "*" => Some(Selector::Anyone),
+            Anyone => Some(PrincipalSelector::Anyone),
+            Aws(name) if name == "*" => Some(PrincipalSelector::Anyone),
             Aws(name) | Federated(name) | Service(name) if name.contains('*') => None,
-            Aws(name) => Selector::of_aws(name),
-            Federated(name) => Some(Selector::Provider(after_partition(name).to_owned())),
-            Service(name) => name.contains('.').then(|| Selector::Service(name.clone())),
+            Aws(name) => PrincipalSelector::of_aws(name),
+            Federated(name) => Some(PrincipalSelector::Provider(after_partition(name).to_owned())),
+            Service(name) => name.contains('.').then(|| PrincipalSelector::Service(name.clone())),
             CanonicalUser(_) => None,
         }
     }
 
-    fn of_aws(name: &str) -> Option<Selector> {
+    fn of_aws(name: &str) -> Option<PrincipalSelector> {
         let is_account = |id: &str| id.len() == 12 && id.bytes().all(|b| b.is_ascii_digit());
         if is_account(name) {
-            return Some(Selector::Account(name.to_owned()));
+            return Some(PrincipalSelector::Account(name.to_owned()));
         }
         if name.starts_with("AIDA") || name.starts_with("AROA") {
-            return Some(Selector::UniqueId(name.to_owned()));
+            return Some(PrincipalSelector::UniqueId(name.to_owned()));
         }
         let arn =
             Arn::parse(name).filter(|arn| arn.region.is_empty() && is_account(arn.account))?;
         match (arn.service, arn.resource.split_inclusive('/').next()?) {
-            ("iam", "root") => Some(Selector::Account(arn.account.to_owned())),
+            ("iam", "root") => Some(PrincipalSelector::Account(arn.account.to_owned())),
             ("iam", "user/" | "role/") | ("sts", "assumed-role/" | "federated-user/") => {
-                Some(Selector::Arn(after_partition(name).to_owned()))
+                Some(PrincipalSelector::Arn(after_partition(name).to_owned()))
             }
             _ => None,
         }
     }
 
-    fn names(&self, principal: &Principal) -> Option<Named> {
-        use Named::{ByAccount, ByIssuer, Directly};
-        let (matches, how) = match (self, principal) {
+    fn names(&self, principal: &Principal) -> Option<PrincipalMatch> {
+        use PrincipalMatch::{ByAccount, ByIssuer, Directly};
+        let (matches, match_kind) = match (self, principal) {
             (Self::Anyone, _) => (true, Directly),
             (Self::Account(id), Principal::Root { account, .. }) => (id == account, Directly),
             (Self::Account(id), _) => (id == principal.account()?, ByAccount),
@@ -218,7 +218,7 @@ impl Selector {
             }
             _ => return None,
         };
-        matches.then_some(how)
+        matches.then_some(match_kind)
     }
 }
 
@@ -227,20 +227,24 @@ fn after_partition(arn: &str) -> &str {
 }
 
 /// A principal in relation to a resource.
-pub(crate) struct Caller<'a> {
+pub(crate) struct RequestPrincipal<'a> {
     pub(crate) principal: &'a Principal,
     pub(crate) has_boundary: bool,
     /// Whether the resource belongs to the principal's account.
     pub(crate) is_local: bool,
 }
 
-impl Caller<'_> {
+impl RequestPrincipal<'_> {
     /// How a statement's principals include this caller, if they do.
-    pub(crate) fn among(&self, element: &Element<Selector>, effect: Effect) -> Option<Named> {
+    pub(crate) fn among(
+        &self,
+        element: &PolicyElement<PrincipalSelector>,
+        effect: Effect,
+    ) -> Option<PrincipalMatch> {
         let is_provider = matches!(self.principal, Principal::Federated { .. });
         let needs_name = is_provider && effect == Effect::Allow;
         let selectors =
-            element.values.iter().filter(|one| !needs_name || **one != Selector::Anyone);
+            element.values.iter().filter(|one| !needs_name || **one != PrincipalSelector::Anyone);
         let mut names = selectors.filter_map(|selector| selector.names(self.principal));
         if !element.negated {
             return names.max();
@@ -249,20 +253,22 @@ impl Caller<'_> {
             Effect::Allow => {
                 is_provider || *self.principal == Principal::Anonymous || names.next().is_some()
             }
-            Effect::Deny if element.values.contains(&Selector::Anyone) => true,
-            Effect::Deny => self.is_fully_named(|how| names.clone().any(|named| named == how)),
+            Effect::Deny if element.values.contains(&PrincipalSelector::Anyone) => true,
+            Effect::Deny => {
+                self.is_fully_named(|match_kind| names.clone().any(|named| named == match_kind))
+            }
         };
-        (!is_exempt).then_some(Named::Directly)
+        (!is_exempt).then_some(PrincipalMatch::Directly)
     }
 
     /// AWS tests a `Deny` against the account, the role, the session and the boundary in turn.
-    fn is_fully_named(&self, is_named: impl Fn(Named) -> bool) -> bool {
+    fn is_fully_named(&self, is_named: impl Fn(PrincipalMatch) -> bool) -> bool {
         let is_root = matches!(self.principal, Principal::Root { .. });
         let needs_account = !self.is_local && !is_root && self.principal.account().is_some();
         let needs_role = matches!(self.principal, Principal::RoleSession { .. });
         !self.has_boundary
-            && is_named(Named::Directly)
-            && (!needs_role || is_named(Named::ByIssuer))
-            && (!needs_account || is_named(Named::ByAccount))
+            && is_named(PrincipalMatch::Directly)
+            && (!needs_role || is_named(PrincipalMatch::ByIssuer))
+            && (!needs_account || is_named(PrincipalMatch::ByAccount))
     }
 }

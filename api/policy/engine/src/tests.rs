@@ -3,7 +3,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use super::*;
-use Decision::{Allowed, ExplicitDeny, ImplicitDeny};
+use AccessDecision::{Allowed, ExplicitDeny, ImplicitDeny};
 
 const HOME: &str = "111111111111";
 const QUEUE: &str = "arn:aws:sqs:us-east-1:111111111111:ann-jobs";
@@ -14,12 +14,12 @@ const ROLE: &str = "arn:aws:iam::111111111111:role/apps/worker";
 const SESSION: &str = "arn:aws:sts::111111111111:assumed-role/worker/s";
 const PROVIDER: &str = "arn:aws:iam::111111111111:oidc-provider/example.com";
 
-fn root() -> Identity {
-    Identity::new(Principal::Root { account: HOME.into(), arn: ROOT.into() })
+fn root() -> CallerIdentity {
+    CallerIdentity::new(Principal::Root { account: HOME.into(), arn: ROOT.into() })
 }
 
-fn user() -> Identity {
-    Identity::new(Principal::User {
+fn user() -> CallerIdentity {
+    CallerIdentity::new(Principal::User {
         account: HOME.into(),
         arn: USER.into(),
         id: "AIDA1".into(),
@@ -27,8 +27,8 @@ fn user() -> Identity {
     })
 }
 
-fn session() -> Identity {
-    Identity::new(Principal::RoleSession {
+fn session() -> CallerIdentity {
+    CallerIdentity::new(Principal::RoleSession {
         account: HOME.into(),
         arn: SESSION.into(),
         role_arn: ROLE.into(),
@@ -46,31 +46,31 @@ fn document(changes: Value) -> String {
     json!({"Version": "2012-10-17", "Statement": [statement]}).to_string()
 }
 
-fn policy(kind: PolicyKind, changes: Value) -> Policy {
-    Policy::parse("p", &document(changes), kind).unwrap()
+fn policy(kind: PolicyKind, changes: Value) -> CompiledPolicy {
+    CompiledPolicy::parse("p", &document(changes), kind).unwrap()
 }
 
-fn allowing(action: &str) -> Arc<Policy> {
+fn allowing(action: &str) -> Arc<CompiledPolicy> {
     Arc::new(policy(PolicyKind::Identity, json!({"Action": action})))
 }
 
-fn admin(mut identity: Identity) -> Identity {
+fn admin(mut identity: CallerIdentity) -> CallerIdentity {
     identity.policies.push(allowing("*"));
     identity
 }
 
-fn bounded(mut identity: Identity, action: &str) -> Identity {
+fn bounded(mut identity: CallerIdentity, action: &str) -> CallerIdentity {
     identity.boundary = Some(allowing(action));
     identity
 }
 
-fn limited(mut identity: Identity, action: &str) -> Identity {
+fn limited(mut identity: CallerIdentity, action: &str) -> CallerIdentity {
     identity.session_policies = Some(vec![allowing(action)]);
     identity
 }
 
-fn request<'a>(resource: &'a str, policy: &'a Policy) -> Request<'a> {
-    Request {
+fn request<'a>(resource: &'a str, policy: &'a CompiledPolicy) -> AccessRequest<'a> {
+    AccessRequest {
         action: "sqs:SendMessage",
         resource,
         resource_policy: Some(policy),
@@ -78,19 +78,20 @@ fn request<'a>(resource: &'a str, policy: &'a Policy) -> Request<'a> {
     }
 }
 
-fn send(identity: &Identity, resource: &str, changes: Value) -> Decision {
+fn send(identity: &CallerIdentity, resource: &str, changes: Value) -> AccessDecision {
     evaluate(identity, &request(resource, &policy(PolicyKind::Resource, changes)))
 }
 
 #[test]
 fn only_a_pattern_with_the_prefix_grants_a_cluster_wide_action() {
     const POLL: &str = "millrace:PollInvocations";
-    let decide = |identity: &Identity, action| {
+    let decide = |identity: &CallerIdentity, action| {
         let context = |_: &str| Vec::new();
-        let request = Request { action, resource: "*", resource_policy: None, context: &context };
+        let request =
+            AccessRequest { action, resource: "*", resource_policy: None, context: &context };
         evaluate(identity, &request)
     };
-    let with = |mut identity: Identity, changes| {
+    let with = |mut identity: CallerIdentity, changes| {
         identity.policies.push(Arc::new(policy(PolicyKind::Identity, changes)));
         identity
     };
@@ -98,15 +99,15 @@ fn only_a_pattern_with_the_prefix_grants_a_cluster_wide_action() {
     for (caller, expected) in [
         (root(), Allowed),
         (runner(), Allowed),
-        (admin(user()), ImplicitDeny(Source::Identity)),
-        (with(user(), json!({"Action": "millrace:Get*"})), ImplicitDeny(Source::Identity)),
+        (admin(user()), ImplicitDeny(PolicySource::Identity)),
+        (with(user(), json!({"Action": "millrace:Get*"})), ImplicitDeny(PolicySource::Identity)),
         (
             with(user(), json!({"Action": null, "NotAction": "millrace:GetCluster"})),
-            ImplicitDeny(Source::Identity),
+            ImplicitDeny(PolicySource::Identity),
         ),
-        (with(runner(), json!({"Effect": "Deny"})), ExplicitDeny(Source::Identity)),
-        (bounded(runner(), "*"), ImplicitDeny(Source::Boundary)),
-        (limited(runner(), "*"), ImplicitDeny(Source::Session)),
+        (with(runner(), json!({"Effect": "Deny"})), ExplicitDeny(PolicySource::Identity)),
+        (bounded(runner(), "*"), ImplicitDeny(PolicySource::Boundary)),
+        (limited(runner(), "*"), ImplicitDeny(PolicySource::Session)),
     ] {
         assert_eq!(decide(&caller, POLL), expected);
     }
@@ -115,8 +116,13 @@ fn only_a_pattern_with_the_prefix_grants_a_cluster_wide_action() {
 
 #[test]
 fn a_closer_name_grants_more() {
-    let [identity, boundary, limit, resource] =
-        [Source::Identity, Source::Boundary, Source::Session, Source::Resource].map(ImplicitDeny);
+    let [identity, boundary, limit, resource] = [
+        PolicySource::Identity,
+        PolicySource::Boundary,
+        PolicySource::Session,
+        PolicySource::Resource,
+    ]
+    .map(ImplicitDeny);
     for (caller, queue, named, expected) in [
         (root(), QUEUE, USER, Allowed),
         (root(), FOREIGN, USER, resource),
@@ -143,14 +149,14 @@ fn a_closer_name_grants_more() {
     }
     for caller in [root(), admin(user()), admin(session())] {
         let deny = json!({"Effect": "Deny", "Principal": {"AWS": HOME}});
-        assert_eq!(send(&caller, QUEUE, deny), ExplicitDeny(Source::Resource));
+        assert_eq!(send(&caller, QUEUE, deny), ExplicitDeny(PolicySource::Resource));
     }
 }
 
 #[test]
 fn a_federated_user_needs_a_session_policy_and_its_issuers_right() {
     let of = |issuer: &str| {
-        Identity::new(Principal::FederatedUser {
+        CallerIdentity::new(Principal::FederatedUser {
             account: HOME.into(),
             arn: format!("arn:aws:sts::{HOME}:federated-user/f"),
             name: "f".into(),
@@ -161,9 +167,9 @@ fn a_federated_user_needs_a_session_policy_and_its_issuers_right() {
     let decide = |caller| send(&caller, QUEUE, json!({"Principal": {"AWS": HOME}}));
     let deny = json!({"Effect": "Deny", "Principal": {"AWS": "AIDA1"}});
     assert!(send(&of(USER), QUEUE, deny).is_explicit_deny());
-    assert_eq!(decide(of(ROOT)), ImplicitDeny(Source::Session));
+    assert_eq!(decide(of(ROOT)), ImplicitDeny(PolicySource::Session));
     assert_eq!(decide(limited(of(ROOT), "*")), Allowed);
-    assert_eq!(decide(limited(of(USER), "*")), ImplicitDeny(Source::Identity));
+    assert_eq!(decide(limited(of(USER), "*")), ImplicitDeny(PolicySource::Identity));
 }
 
 #[test]
@@ -171,8 +177,9 @@ fn keys_and_roles_must_allow_or_delegate() {
     for (kind, resource) in [(PolicyKind::Key, Some("*")), (PolicyKind::Trust, None)] {
         let allowed = |named| {
             let policy = policy(kind, json!({"Principal": {"AWS": named}, "Resource": resource}));
-            [root(), admin(user()), user()]
-                .map(|who| evaluate(&who, &request(QUEUE, &policy)).is_allowed())
+            [root(), admin(user()), user()].map(|caller_identity| {
+                evaluate(&caller_identity, &request(QUEUE, &policy)).is_allowed()
+            })
         };
         assert_eq!(allowed(ROLE), [false, false, false]);
         assert_eq!(allowed(ROOT), [true, true, false]);
@@ -185,18 +192,18 @@ fn callers_without_an_account_need_the_resources_policy() {
     let (name, provider) = ("sns.amazonaws.com".into(), PROVIDER.into());
     let callers =
         [Principal::Anonymous, Principal::Service { name }, Principal::Federated { provider }]
-            .map(Identity::new);
-    let allowed = |name: &str, who: Value| {
-        callers.each_ref().map(|one| send(one, QUEUE, json!({name: who})).is_allowed())
+            .map(CallerIdentity::new);
+    let allowed = |name: &str, caller_identity: Value| {
+        callers.each_ref().map(|one| send(one, QUEUE, json!({name: caller_identity})).is_allowed())
     };
-    for (who, expected) in [
+    for (caller_identity, expected) in [
         (json!("*"), [true, true, false]),
         (json!({"AWS": HOME}), [false; 3]),
         (json!({"Service": "sns.amazonaws.com"}), [false, true, false]),
         (json!({"Service": "s3.amazonaws.com"}), [false; 3]),
         (json!({"Federated": PROVIDER}), [false, false, true]),
     ] {
-        assert_eq!(allowed("Principal", who), expected);
+        assert_eq!(allowed("Principal", caller_identity), expected);
     }
     assert_eq!(allowed("NotPrincipal", json!({"AWS": USER})), [false, true, false]);
 }
@@ -213,7 +220,7 @@ fn not_principal_exempts_only_fully_named_callers() {
         (session(), QUEUE, vec![ROLE], true),
         (session(), QUEUE, vec![SESSION], true),
         (session(), QUEUE, vec![ROLE, SESSION], false),
-        (Identity::new(Principal::Anonymous), QUEUE, vec![ROOT], true),
+        (CallerIdentity::new(Principal::Anonymous), QUEUE, vec![ROOT], true),
     ] {
         let deny = json!({"Effect": "Deny", "NotPrincipal": {"AWS": named}});
         assert_eq!(send(&caller, queue, deny).is_explicit_deny(), is_denied, "{named:?}");
@@ -267,7 +274,7 @@ fn operators() {
 fn only_the_newer_version_has_variables() {
     let new = document(json!({"Principal": "*", "Resource": "arn:aws:sqs:*:*:${aws:username}-*"}));
     for (text, expected) in [(new.replace("2012", "2008"), false), (new, true)] {
-        let policy = Policy::stored("p", &text, PolicyKind::Resource);
+        let policy = CompiledPolicy::stored("p", &text, PolicyKind::Resource);
         assert_eq!(evaluate(&user(), &request(QUEUE, &policy)).is_allowed(), expected);
     }
 }
@@ -281,13 +288,14 @@ fn hostile_patterns_are_bounded_and_fail_closed() {
         send(&caller, QUEUE, json!({"Effect": "Deny", "Principal": "*", "Condition": condition}))
     };
     assert_eq!(deny("*a".repeat(1000)), Allowed);
-    assert_eq!(deny(format!("*{}", "a".repeat(2000))), Decision::TooComplex);
-    assert_eq!(deny("${k}".repeat(1000)), Decision::TooComplex);
+    assert_eq!(deny(format!("*{}", "a".repeat(2000))), AccessDecision::TooComplex);
+    assert_eq!(deny("${k}".repeat(1000)), AccessDecision::TooComplex);
 }
 
 #[test]
 fn malformed_policies_are_rejected() {
-    let message = |text: &str, kind| Policy::parse("p", text, kind).unwrap_err().to_string();
+    let message =
+        |text: &str, kind| CompiledPolicy::parse("p", text, kind).unwrap_err().to_string();
     for (changes, expected) in [
         (json!({"Effect": "allow"}), "Syntax errors"),
         (json!({"Action": null}), "must contain actions"),
@@ -309,7 +317,8 @@ fn malformed_policies_are_rejected() {
 
 #[test]
 fn malformed_stored_policies_fail_closed() {
-    let (nothing, denied) = (ImplicitDeny(Source::Identity), ExplicitDeny(Source::Resource));
+    let (nothing, denied) =
+        (ImplicitDeny(PolicySource::Identity), ExplicitDeny(PolicySource::Resource));
     for (text, expected) in [
         (document(json!({})), nothing),
         (document(json!({"Principal": "*", "Condition": 1})), nothing),
@@ -318,7 +327,7 @@ fn malformed_stored_policies_fail_closed() {
         (r#"{"Statement":[]}"#.to_owned(), nothing),
         ("{".to_owned(), denied),
     ] {
-        let policy = Policy::stored("p", &text, PolicyKind::Resource);
+        let policy = CompiledPolicy::stored("p", &text, PolicyKind::Resource);
         assert_eq!(evaluate(&user(), &request(QUEUE, &policy)), expected, "{text}");
     }
 }
@@ -329,9 +338,12 @@ fn an_explanation_locates_the_deciding_statement() {
   {"Sid": "no", "Effect": "Deny", "Principal": "*", "Action": "*",
    "Condition": {"Null": {"aws:SourceIp": true}}
   }]}"#;
-    let (caller, policy) = (user(), Policy::parse("p", text, PolicyKind::Resource).unwrap());
+    let (caller, policy) =
+        (user(), CompiledPolicy::parse("p", text, PolicyKind::Resource).unwrap());
     let found = explain(&caller, &request(QUEUE, &policy));
-    let [Matched { sid, location, .. }] = found.statements[..] else { panic!("{found:?}") };
+    let [MatchedStatement { sid, location, .. }] = found.statements[..] else {
+        panic!("{found:?}")
+    };
     assert_eq!((sid, location.number), (Some("no"), 2));
     assert_eq!([location.start, location.end].map(|at| (at.line, at.column)), [(2, 4), (4, 4)]);
     assert_eq!(Vec::from_iter(found.missing_keys), ["aws:SourceIp"]);

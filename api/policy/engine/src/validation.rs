@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use api_policy::{Document, Effect, Principal, Statement, one_or_more};
+use api_policy::{Effect, ParsedPrincipal, ParsedStatement, PolicyJson, one_or_more};
 use serde_json::Value;
 
 /// The longest document that IAM's model accepts. Each service has a lower limit of its own.
@@ -26,48 +26,51 @@ pub enum PolicyKind {
 
 /// Why a policy is rejected. It displays AWS's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Malformed(String);
+pub struct MalformedPolicy(String);
 
-impl fmt::Display for Malformed {
+impl fmt::Display for MalformedPolicy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
 
-impl std::error::Error for Malformed {}
+impl std::error::Error for MalformedPolicy {}
 
-impl Malformed {
-    pub(crate) fn new(message: impl fmt::Display) -> Malformed {
-        Malformed(message.to_string())
+impl MalformedPolicy {
+    pub(crate) fn new(message: impl fmt::Display) -> MalformedPolicy {
+        MalformedPolicy(message.to_string())
     }
 
-    pub(crate) fn principal(principal: &Principal, kind: PolicyKind) -> Malformed {
+    pub(crate) fn principal(principal: &ParsedPrincipal, kind: PolicyKind) -> MalformedPolicy {
         if kind == PolicyKind::Key {
             return Self::new("Policy contains a statement with one or more invalid principals.");
         }
         let (label, name) = match principal {
-            Principal::Anyone => ("STAR", "*"),
-            Principal::Aws(name) => ("AWS", name.as_str()),
-            Principal::CanonicalUser(name) => ("CANONICAL_USER", name.as_str()),
-            Principal::Federated(name) => ("FEDERATED", name.as_str()),
-            Principal::Service(name) => ("SERVICE", name.as_str()),
+            ParsedPrincipal::Anyone => ("STAR", "*"),
+            ParsedPrincipal::Aws(name) => ("AWS", name.as_str()),
+            ParsedPrincipal::CanonicalUser(name) => ("CANONICAL_USER", name.as_str()),
+            ParsedPrincipal::Federated(name) => ("FEDERATED", name.as_str()),
+            ParsedPrincipal::Service(name) => ("SERVICE", name.as_str()),
         };
-        Malformed(format!(r#"Invalid principal in policy: "{label}":"{name}""#))
+        MalformedPolicy(format!(r#"Invalid principal in policy: "{label}":"{name}""#))
     }
 }
 
-fn require(holds: bool, message: impl fmt::Display) -> Result<(), Malformed> {
-    holds.then_some(()).ok_or_else(|| Malformed::new(message))
+fn require(holds: bool, message: impl fmt::Display) -> Result<(), MalformedPolicy> {
+    holds.then_some(()).ok_or_else(|| MalformedPolicy::new(message))
 }
 
 /// Parses a new policy.
-pub(crate) fn parse(json: &str, kind: PolicyKind) -> Result<api_policy::Policy, Malformed> {
-    let syntax = || Malformed::new(SYNTAX);
+pub(crate) fn parse(
+    json: &str,
+    kind: PolicyKind,
+) -> Result<api_policy::ParsedPolicy, MalformedPolicy> {
+    let syntax = || MalformedPolicy::new(SYNTAX);
     require(json.len() <= BYTES_MAX, "The policy is too long.")?;
     let tree: Value = serde_json::from_str(json).map_err(|_| syntax())?;
     // A repeated member would silently replace the first, which may be a condition.
     require(members_written(json) == members_parsed(&tree), SYNTAX)?;
-    let document = Document::new(tree).ok_or_else(syntax)?;
+    let document = PolicyJson::new(tree).ok_or_else(syntax)?;
     for statement in document.statements().iter().filter(|one| one.get("Effect").is_some()) {
         let has = |name: &str| !one_or_more(statement.get(name)).is_empty();
         let message = match kind {
@@ -76,7 +79,7 @@ pub(crate) fn parse(json: &str, kind: PolicyKind) -> Result<api_policy::Policy, 
         };
         require(has("Action") || has("NotAction"), message)?;
     }
-    let policy = api_policy::Policy::parse(&document).ok_or_else(syntax)?;
+    let policy = api_policy::ParsedPolicy::parse(&document).ok_or_else(syntax)?;
     let mut labels = BTreeSet::new();
     for statement in &policy.statements {
         check_elements(statement, kind)?;
@@ -98,7 +101,10 @@ pub(crate) fn parse(json: &str, kind: PolicyKind) -> Result<api_policy::Policy, 
 }
 
 /// Checks that a statement has the elements of its kind of policy.
-pub(crate) fn check_elements(statement: &Statement, kind: PolicyKind) -> Result<(), Malformed> {
+pub(crate) fn check_elements(
+    statement: &ParsedStatement,
+    kind: PolicyKind,
+) -> Result<(), MalformedPolicy> {
     let message = match (kind, &statement.principals, &statement.resources) {
         (PolicyKind::Identity, Some(_), _) => "Policy document should not specify a principal.",
         (PolicyKind::Identity, _, None) => "Policy statement must contain resources.",
@@ -109,14 +115,15 @@ pub(crate) fn check_elements(statement: &Statement, kind: PolicyKind) -> Result<
         (PolicyKind::Trust, Some(who), _) if who.negated => "Has prohibited field NotPrincipal",
         _ => return Ok(()),
     };
-    Err(Malformed::new(message))
+    Err(MalformedPolicy::new(message))
 }
 
-fn check_patterns(statement: &Statement, kind: PolicyKind) -> Result<(), Malformed> {
+fn check_patterns(statement: &ParsedStatement, kind: PolicyKind) -> Result<(), MalformedPolicy> {
     const NO_VENDOR: &str =
         "Actions/Conditions must be prefaced by a vendor, e.g., iam, sdb, ec2, etc.";
     for action in statement.actions.values.iter().filter(|action| *action != "*") {
-        let (vendor, name) = action.split_once(':').ok_or_else(|| Malformed::new(NO_VENDOR))?;
+        let (vendor, name) =
+            action.split_once(':').ok_or_else(|| MalformedPolicy::new(NO_VENDOR))?;
         require(!name.contains(':'), "Actions/Condition can contain only one colon.")?;
         let is_plain = vendor.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
         require(is_plain && !vendor.is_empty(), format_args!("Vendor {vendor} is not valid"))?;

@@ -2,7 +2,7 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::protocol::Input;
+use api_wire::protocol::OperationInput;
 use api_wire::sigv4::Caller;
 use api_wire::types::AccountId;
 
@@ -45,7 +45,7 @@ structures! {
 macro_rules! inputs {
     (|$input:ident| $($type:ty: $arn:expr, $check:expr;)*) => {$(
         #[allow(unused_variables, reason = "a row need not use the input")]
-        impl Input for $type {
+        impl OperationInput for $type {
             type Wire = Self;
 
             fn check($input: Self, _: &Caller) -> Result<Self, ApiError> {

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::fmt::Display;
 
 use api_wire::error::{ApiError, ErrorSpec, specs};
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 #[macro_use]
 mod shapes;
@@ -53,14 +53,14 @@ calls! {
 }
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Millrace",
     signing_name: "millrace",
     target_prefix: "Millrace",
     protocols: &[Codec::AwsJson10],
     json_namespace: "millrace",
     invalid: &VALIDATION,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };
 
 specs! {

@@ -56,7 +56,7 @@ structures! {
         error?: String,
         /// What an SNS envelope or an aggregated record contains.
         unwrapped?: Unwrapped,
-        attributes?: Attributes,
+        attributes?: PeekedAttributes,
         group?: String,
         shard_id?: String,
         state?: State,
@@ -106,7 +106,7 @@ enumerations! {
 }
 
 /// Message attributes by name.
-pub type Attributes = BTreeMap<String, Attribute>;
+pub type PeekedAttributes = BTreeMap<String, Attribute>;
 
 impl Peek {
     /// Whether the scan goes from the last arrival to the first.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::Attributes;
+use crate::PeekedAttributes;
 
 structures! {
     /// The output of `InspectTopic`.
@@ -38,7 +38,7 @@ structures! {
     struct FilterTest {
         arn: String,
         body: String,
-        attributes?: Attributes,
+        attributes?: PeekedAttributes,
         next_token?: String,
     }
 

@@ -10,18 +10,18 @@ const HEAD: &str = "\
 ";
 
 /// The text of each named type.
-pub(crate) type Declarations = BTreeMap<&'static str, String>;
+pub(crate) type TypeDeclarations = BTreeMap<&'static str, String>;
 
 /// A wire type.
 pub(crate) trait TypeScript {
     /// Returns the type's expression, and declares the named types that it uses.
-    fn expression(declarations: &mut Declarations) -> String;
+    fn expression(declarations: &mut TypeDeclarations) -> String;
 }
 
 macro_rules! primitives {
     ($($rust:ty => $name:literal),*) => {$(
         impl TypeScript for $rust {
-            fn expression(_: &mut Declarations) -> String {
+            fn expression(_: &mut TypeDeclarations) -> String {
                 $name.to_owned()
             }
         }
@@ -31,13 +31,13 @@ macro_rules! primitives {
 primitives!(String => "string", bool => "boolean", u64 => "number", f64 => "number");
 
 impl<T: TypeScript> TypeScript for Vec<T> {
-    fn expression(declarations: &mut Declarations) -> String {
+    fn expression(declarations: &mut TypeDeclarations) -> String {
         format!("{}[]", T::expression(declarations))
     }
 }
 
 impl<T: TypeScript> TypeScript for BTreeMap<String, T> {
-    fn expression(declarations: &mut Declarations) -> String {
+    fn expression(declarations: &mut TypeDeclarations) -> String {
         format!("Record<string, {}>", T::expression(declarations))
     }
 }
@@ -71,7 +71,7 @@ pub(crate) fn union(attributes: &[&str], name: &str, values: &[impl serde::Seria
 
 #[test]
 fn the_console_has_the_types_of_this_crate() {
-    let mut declarations = Declarations::new();
+    let mut declarations = TypeDeclarations::new();
     let doc = [r#"doc = " The input and the output of each operation.""#];
     let operations = interface(&doc, "Operations", &crate::signatures(&mut declarations));
     crate::DevState::expression(&mut declarations);

@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     AddApplicationCloudWatchLoggingOption { on_resource: false, has_result: true, members: &[] }
@@ -111,7 +109,7 @@ pub struct AddApplicationCloudWatchLoggingOptionRequest {
 impl validation::Validate for AddApplicationCloudWatchLoggingOptionRequest {
     type Unchecked = unchecked::AddApplicationCloudWatchLoggingOptionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let cloud_watch_logging_option = violations.required(at.member("cloudWatchLoggingOption"), unchecked.cloud_watch_logging_option, &rules::CLOUD_WATCH_LOGGING_OPTION);
         let conditional_token = violations.optional(at.member("conditionalToken"), unchecked.conditional_token, &rules::CONDITIONAL_TOKEN);
@@ -143,7 +141,7 @@ pub struct AddApplicationVpcConfigurationRequest {
 impl validation::Validate for AddApplicationVpcConfigurationRequest {
     type Unchecked = unchecked::AddApplicationVpcConfigurationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let conditional_token = violations.optional(at.member("conditionalToken"), unchecked.conditional_token, &rules::CONDITIONAL_TOKEN);
         let current_application_version_id = violations.optional(at.member("currentApplicationVersionId"), unchecked.current_application_version_id, &rules::APPLICATION_VERSION_ID);
@@ -173,7 +171,7 @@ pub struct ApplicationCodeConfiguration {
 impl validation::Validate for ApplicationCodeConfiguration {
     type Unchecked = unchecked::ApplicationCodeConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let code_content = violations.optional(at.member("codeContent"), unchecked.code_content, &rules::CODE_CONTENT);
         let code_content_type = violations.required(at.member("codeContentType"), unchecked.code_content_type, &rules::CODE_CONTENT_TYPE);
         Some(Self { code_content, code_content_type: code_content_type? })
@@ -197,7 +195,7 @@ pub struct ApplicationCodeConfigurationUpdate {
 impl validation::Validate for ApplicationCodeConfigurationUpdate {
     type Unchecked = unchecked::ApplicationCodeConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let code_content_type_update = violations.optional(at.member("codeContentTypeUpdate"), unchecked.code_content_type_update, &rules::CODE_CONTENT_TYPE);
         let code_content_update = violations.optional(at.member("codeContentUpdate"), unchecked.code_content_update, &rules::CODE_CONTENT_UPDATE);
         Some(Self { code_content_type_update, code_content_update })
@@ -220,7 +218,7 @@ pub struct ApplicationConfiguration {
 impl validation::Validate for ApplicationConfiguration {
     type Unchecked = unchecked::ApplicationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_code_configuration = violations.optional(at.member("applicationCodeConfiguration"), unchecked.application_code_configuration, &rules::APPLICATION_CODE_CONFIGURATION);
         let application_encryption_configuration = violations.optional(at.member("applicationEncryptionConfiguration"), unchecked.application_encryption_configuration, &rules::APPLICATION_ENCRYPTION_CONFIGURATION);
         let application_snapshot_configuration = violations.optional(at.member("applicationSnapshotConfiguration"), unchecked.application_snapshot_configuration, &rules::APPLICATION_SNAPSHOT_CONFIGURATION);
@@ -270,7 +268,7 @@ pub struct ApplicationConfigurationUpdate {
 impl validation::Validate for ApplicationConfigurationUpdate {
     type Unchecked = unchecked::ApplicationConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_code_configuration_update = violations.optional(at.member("applicationCodeConfigurationUpdate"), unchecked.application_code_configuration_update, &rules::APPLICATION_CODE_CONFIGURATION_UPDATE);
         let application_encryption_configuration_update = violations.optional(at.member("applicationEncryptionConfigurationUpdate"), unchecked.application_encryption_configuration_update, &rules::APPLICATION_ENCRYPTION_CONFIGURATION_UPDATE);
         let application_snapshot_configuration_update = violations.optional(at.member("applicationSnapshotConfigurationUpdate"), unchecked.application_snapshot_configuration_update, &rules::APPLICATION_SNAPSHOT_CONFIGURATION_UPDATE);
@@ -331,7 +329,7 @@ pub struct ApplicationEncryptionConfiguration {
 impl validation::Validate for ApplicationEncryptionConfiguration {
     type Unchecked = unchecked::ApplicationEncryptionConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.optional(at.member("keyId"), unchecked.key_id, &rules::KEY_ID);
         let key_type = violations.required(at.member("keyType"), unchecked.key_type, &rules::KEY_TYPE);
         Some(Self { key_id, key_type: key_type? })
@@ -355,7 +353,7 @@ pub struct ApplicationEncryptionConfigurationUpdate {
 impl validation::Validate for ApplicationEncryptionConfigurationUpdate {
     type Unchecked = unchecked::ApplicationEncryptionConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id_update = violations.optional(at.member("keyIdUpdate"), unchecked.key_id_update, &rules::KEY_ID);
         let key_type_update = violations.required(at.member("keyTypeUpdate"), unchecked.key_type_update, &rules::KEY_TYPE);
         Some(Self { key_id_update, key_type_update: key_type_update? })
@@ -410,7 +408,7 @@ pub struct ApplicationRestoreConfiguration {
 impl validation::Validate for ApplicationRestoreConfiguration {
     type Unchecked = unchecked::ApplicationRestoreConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_restore_type = violations.required(at.member("applicationRestoreType"), unchecked.application_restore_type, &rules::APPLICATION_RESTORE_TYPE);
         let snapshot_arn = violations.optional(at.member("snapshotArn"), unchecked.snapshot_arn, &rules::SNAPSHOT_ARN);
         let snapshot_name = violations.optional(at.member("snapshotName"), unchecked.snapshot_name, &rules::SNAPSHOT_NAME);
@@ -433,7 +431,7 @@ pub struct ApplicationSnapshotConfiguration {
 impl validation::Validate for ApplicationSnapshotConfiguration {
     type Unchecked = unchecked::ApplicationSnapshotConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let snapshot_mode = violations.optional(at.member("snapshotMode"), unchecked.snapshot_mode, &rules::SNAPSHOT_MODE);
         let snapshots_enabled = violations.required(at.member("snapshotsEnabled"), unchecked.snapshots_enabled, &rules::BOOLEAN_OBJECT);
         Some(Self { snapshots_enabled: snapshots_enabled?, snapshot_mode })
@@ -457,7 +455,7 @@ pub struct ApplicationSnapshotConfigurationUpdate {
 impl validation::Validate for ApplicationSnapshotConfigurationUpdate {
     type Unchecked = unchecked::ApplicationSnapshotConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let snapshot_mode_update = violations.optional(at.member("snapshotModeUpdate"), unchecked.snapshot_mode_update, &rules::SNAPSHOT_MODE);
         let snapshots_enabled_update = violations.required(at.member("snapshotsEnabledUpdate"), unchecked.snapshots_enabled_update, &rules::BOOLEAN_OBJECT);
         Some(Self { snapshots_enabled_update: snapshots_enabled_update?, snapshot_mode_update })
@@ -502,7 +500,7 @@ pub struct ApplicationSystemRollbackConfiguration {
 impl validation::Validate for ApplicationSystemRollbackConfiguration {
     type Unchecked = unchecked::ApplicationSystemRollbackConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let rollback_enabled = violations.required(at.member("rollbackEnabled"), unchecked.rollback_enabled, &rules::BOOLEAN_OBJECT);
         Some(Self { rollback_enabled: rollback_enabled? })
     }
@@ -522,7 +520,7 @@ pub struct ApplicationSystemRollbackConfigurationUpdate {
 impl validation::Validate for ApplicationSystemRollbackConfigurationUpdate {
     type Unchecked = unchecked::ApplicationSystemRollbackConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let rollback_enabled_update = violations.required(at.member("rollbackEnabledUpdate"), unchecked.rollback_enabled_update, &rules::BOOLEAN_OBJECT);
         Some(Self { rollback_enabled_update: rollback_enabled_update? })
     }
@@ -563,7 +561,7 @@ pub struct CheckpointConfiguration {
 impl validation::Validate for CheckpointConfiguration {
     type Unchecked = unchecked::CheckpointConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let checkpoint_interval = violations.optional(at.member("checkpointInterval"), unchecked.checkpoint_interval, &rules::CHECKPOINT_INTERVAL);
         let checkpointing_enabled = violations.optional(at.member("checkpointingEnabled"), unchecked.checkpointing_enabled, &rules::BOOLEAN_OBJECT);
         let configuration_type = violations.required(at.member("configurationType"), unchecked.configuration_type, &rules::CONFIGURATION_TYPE);
@@ -595,7 +593,7 @@ pub struct CheckpointConfigurationUpdate {
 impl validation::Validate for CheckpointConfigurationUpdate {
     type Unchecked = unchecked::CheckpointConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let checkpoint_interval_update = violations.optional(at.member("checkpointIntervalUpdate"), unchecked.checkpoint_interval_update, &rules::CHECKPOINT_INTERVAL);
         let checkpointing_enabled_update = violations.optional(at.member("checkpointingEnabledUpdate"), unchecked.checkpointing_enabled_update, &rules::BOOLEAN_OBJECT);
         let configuration_type_update = violations.optional(at.member("configurationTypeUpdate"), unchecked.configuration_type_update, &rules::CONFIGURATION_TYPE);
@@ -612,7 +610,7 @@ pub struct CloudWatchLoggingOption {
 impl validation::Validate for CloudWatchLoggingOption {
     type Unchecked = unchecked::CloudWatchLoggingOption;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_stream_arn = violations.required(at.member("logStreamARN"), unchecked.log_stream_arn, &rules::LOG_STREAM_ARN);
         Some(Self { log_stream_arn: log_stream_arn? })
     }
@@ -635,7 +633,7 @@ pub struct CloudWatchLoggingOptionUpdate {
 impl validation::Validate for CloudWatchLoggingOptionUpdate {
     type Unchecked = unchecked::CloudWatchLoggingOptionUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let cloud_watch_logging_option_id = violations.required(at.member("cloudWatchLoggingOptionId"), unchecked.cloud_watch_logging_option_id, &rules::ID);
         let log_stream_arn_update = violations.optional(at.member("logStreamARNUpdate"), unchecked.log_stream_arn_update, &rules::LOG_STREAM_ARN);
         Some(Self { cloud_watch_logging_option_id: cloud_watch_logging_option_id?, log_stream_arn_update })
@@ -652,7 +650,7 @@ pub struct CodeContent {
 impl validation::Validate for CodeContent {
     type Unchecked = unchecked::CodeContent;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let s3_content_location = violations.optional(at.member("s3ContentLocation"), unchecked.s3_content_location, &rules::S3_CONTENT_LOCATION);
         let text_content = violations.optional(at.member("textContent"), unchecked.text_content, &rules::TEXT_CONTENT);
         let zip_file_content = violations.optional(at.member("zipFileContent"), unchecked.zip_file_content, &rules::ZIP_FILE_CONTENT);
@@ -687,7 +685,7 @@ pub struct CodeContentUpdate {
 impl validation::Validate for CodeContentUpdate {
     type Unchecked = unchecked::CodeContentUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let s3_content_location_update = violations.optional(at.member("s3ContentLocationUpdate"), unchecked.s3_content_location_update, &rules::S3_CONTENT_LOCATION_UPDATE);
         let text_content_update = violations.optional(at.member("textContentUpdate"), unchecked.text_content_update, &rules::TEXT_CONTENT);
         let zip_file_content_update = violations.optional(at.member("zipFileContentUpdate"), unchecked.zip_file_content_update, &rules::ZIP_FILE_CONTENT);
@@ -710,7 +708,7 @@ pub struct CreateApplicationPresignedUrlRequest {
 impl validation::Validate for CreateApplicationPresignedUrlRequest {
     type Unchecked = unchecked::CreateApplicationPresignedUrlRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let session_expiration_duration_in_seconds = violations.optional(at.member("sessionExpirationDurationInSeconds"), unchecked.session_expiration_duration_in_seconds, &rules::SESSION_EXPIRATION_DURATION_IN_SECONDS);
         let url_type = violations.required(at.member("urlType"), unchecked.url_type, &rules::URL_TYPE);
@@ -739,7 +737,7 @@ pub struct CreateApplicationRequest {
 impl validation::Validate for CreateApplicationRequest {
     type Unchecked = unchecked::CreateApplicationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_configuration = violations.optional(at.member("applicationConfiguration"), unchecked.application_configuration, &rules::APPLICATION_CONFIGURATION);
         let application_description = violations.optional(at.member("applicationDescription"), unchecked.application_description, &rules::APPLICATION_DESCRIPTION);
         let application_mode = violations.optional(at.member("applicationMode"), unchecked.application_mode, &rules::APPLICATION_MODE);
@@ -767,7 +765,7 @@ pub struct CreateApplicationSnapshotRequest {
 impl validation::Validate for CreateApplicationSnapshotRequest {
     type Unchecked = unchecked::CreateApplicationSnapshotRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let snapshot_name = violations.required(at.member("snapshotName"), unchecked.snapshot_name, &rules::SNAPSHOT_NAME);
         Some(Self { application_name: application_name?, snapshot_name: snapshot_name? })
@@ -789,7 +787,7 @@ pub struct DeleteApplicationCloudWatchLoggingOptionRequest {
 impl validation::Validate for DeleteApplicationCloudWatchLoggingOptionRequest {
     type Unchecked = unchecked::DeleteApplicationCloudWatchLoggingOptionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let cloud_watch_logging_option_id = violations.required(at.member("cloudWatchLoggingOptionId"), unchecked.cloud_watch_logging_option_id, &rules::ID);
         let conditional_token = violations.optional(at.member("conditionalToken"), unchecked.conditional_token, &rules::CONDITIONAL_TOKEN);
@@ -819,7 +817,7 @@ pub struct DeleteApplicationRequest {
 impl validation::Validate for DeleteApplicationRequest {
     type Unchecked = unchecked::DeleteApplicationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let create_timestamp = violations.required(at.member("createTimestamp"), unchecked.create_timestamp, &rules::TIMESTAMP);
         Some(Self { application_name: application_name?, create_timestamp: create_timestamp? })
@@ -840,7 +838,7 @@ pub struct DeleteApplicationSnapshotRequest {
 impl validation::Validate for DeleteApplicationSnapshotRequest {
     type Unchecked = unchecked::DeleteApplicationSnapshotRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let snapshot_creation_timestamp = violations.required(at.member("snapshotCreationTimestamp"), unchecked.snapshot_creation_timestamp, &rules::TIMESTAMP);
         let snapshot_name = violations.required(at.member("snapshotName"), unchecked.snapshot_name, &rules::SNAPSHOT_NAME);
@@ -863,7 +861,7 @@ pub struct DeleteApplicationVpcConfigurationRequest {
 impl validation::Validate for DeleteApplicationVpcConfigurationRequest {
     type Unchecked = unchecked::DeleteApplicationVpcConfigurationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let conditional_token = violations.optional(at.member("conditionalToken"), unchecked.conditional_token, &rules::CONDITIONAL_TOKEN);
         let current_application_version_id = violations.optional(at.member("currentApplicationVersionId"), unchecked.current_application_version_id, &rules::APPLICATION_VERSION_ID);
@@ -891,7 +889,7 @@ pub struct DescribeApplicationOperationRequest {
 impl validation::Validate for DescribeApplicationOperationRequest {
     type Unchecked = unchecked::DescribeApplicationOperationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let operation_id = violations.required(at.member("operationId"), unchecked.operation_id, &rules::OPERATION_ID);
         Some(Self { application_name: application_name?, operation_id: operation_id? })
@@ -913,7 +911,7 @@ pub struct DescribeApplicationRequest {
 impl validation::Validate for DescribeApplicationRequest {
     type Unchecked = unchecked::DescribeApplicationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let include_additional_details = violations.optional(at.member("includeAdditionalDetails"), unchecked.include_additional_details, &rules::BOOLEAN_OBJECT);
         Some(Self { application_name: application_name?, include_additional_details })
@@ -935,7 +933,7 @@ pub struct DescribeApplicationSnapshotRequest {
 impl validation::Validate for DescribeApplicationSnapshotRequest {
     type Unchecked = unchecked::DescribeApplicationSnapshotRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let snapshot_name = violations.required(at.member("snapshotName"), unchecked.snapshot_name, &rules::SNAPSHOT_NAME);
         Some(Self { application_name: application_name?, snapshot_name: snapshot_name? })
@@ -957,7 +955,7 @@ pub struct DescribeApplicationVersionRequest {
 impl validation::Validate for DescribeApplicationVersionRequest {
     type Unchecked = unchecked::DescribeApplicationVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let application_version_id = violations.required(at.member("applicationVersionId"), unchecked.application_version_id, &rules::APPLICATION_VERSION_ID);
         Some(Self { application_name: application_name?, application_version_id: application_version_id? })
@@ -982,7 +980,7 @@ pub struct DiscoverInputSchemaRequest {
 impl validation::Validate for DiscoverInputSchemaRequest {
     type Unchecked = unchecked::DiscoverInputSchemaRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let input_processing_configuration = violations.optional(at.member("inputProcessingConfiguration"), unchecked.input_processing_configuration, &rules::INPUT_PROCESSING_CONFIGURATION);
         let input_starting_position_configuration = violations.optional(at.member("inputStartingPositionConfiguration"), unchecked.input_starting_position_configuration, &rules::INPUT_STARTING_POSITION_CONFIGURATION);
         let resource_arn = violations.optional(at.member("resourceARN"), unchecked.resource_arn, &rules::RESOURCE_ARN);
@@ -1012,7 +1010,7 @@ pub struct EnvironmentProperties {
 impl validation::Validate for EnvironmentProperties {
     type Unchecked = unchecked::EnvironmentProperties;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let property_groups = violations.required(at.member("propertyGroups"), unchecked.property_groups, &rules::PROPERTY_GROUPS);
         Some(Self { property_groups: property_groups? })
     }
@@ -1032,7 +1030,7 @@ pub struct EnvironmentPropertyUpdates {
 impl validation::Validate for EnvironmentPropertyUpdates {
     type Unchecked = unchecked::EnvironmentPropertyUpdates;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let property_groups = violations.required(at.member("propertyGroups"), unchecked.property_groups, &rules::PROPERTY_GROUPS);
         Some(Self { property_groups: property_groups? })
     }
@@ -1054,7 +1052,7 @@ pub struct FlinkApplicationConfiguration {
 impl validation::Validate for FlinkApplicationConfiguration {
     type Unchecked = unchecked::FlinkApplicationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let checkpoint_configuration = violations.optional(at.member("checkpointConfiguration"), unchecked.checkpoint_configuration, &rules::CHECKPOINT_CONFIGURATION);
         let monitoring_configuration = violations.optional(at.member("monitoringConfiguration"), unchecked.monitoring_configuration, &rules::MONITORING_CONFIGURATION);
         let parallelism_configuration = violations.optional(at.member("parallelismConfiguration"), unchecked.parallelism_configuration, &rules::PARALLELISM_CONFIGURATION);
@@ -1082,7 +1080,7 @@ pub struct FlinkApplicationConfigurationUpdate {
 impl validation::Validate for FlinkApplicationConfigurationUpdate {
     type Unchecked = unchecked::FlinkApplicationConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let checkpoint_configuration_update = violations.optional(at.member("checkpointConfigurationUpdate"), unchecked.checkpoint_configuration_update, &rules::CHECKPOINT_CONFIGURATION_UPDATE);
         let monitoring_configuration_update = violations.optional(at.member("monitoringConfigurationUpdate"), unchecked.monitoring_configuration_update, &rules::MONITORING_CONFIGURATION_UPDATE);
         let parallelism_configuration_update = violations.optional(at.member("parallelismConfigurationUpdate"), unchecked.parallelism_configuration_update, &rules::PARALLELISM_CONFIGURATION_UPDATE);
@@ -1099,7 +1097,7 @@ pub struct FlinkRunConfiguration {
 impl validation::Validate for FlinkRunConfiguration {
     type Unchecked = unchecked::FlinkRunConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let allow_non_restored_state = violations.optional(at.member("allowNonRestoredState"), unchecked.allow_non_restored_state, &rules::BOOLEAN_OBJECT);
         Some(Self { allow_non_restored_state })
     }
@@ -1112,7 +1110,7 @@ pub struct InputProcessingConfiguration {
 impl validation::Validate for InputProcessingConfiguration {
     type Unchecked = unchecked::InputProcessingConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1131,7 +1129,7 @@ pub struct InputStartingPositionConfiguration {
 impl validation::Validate for InputStartingPositionConfiguration {
     type Unchecked = unchecked::InputStartingPositionConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let input_starting_position = violations.optional(at.member("inputStartingPosition"), unchecked.input_starting_position, &rules::INPUT_STARTING_POSITION);
         Some(Self { input_starting_position })
     }
@@ -1160,7 +1158,7 @@ pub struct ListApplicationOperationsRequest {
 impl validation::Validate for ListApplicationOperationsRequest {
     type Unchecked = unchecked::ListApplicationOperationsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIST_APPLICATION_OPERATIONS_INPUT_LIMIT);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
@@ -1188,7 +1186,7 @@ pub struct ListApplicationSnapshotsRequest {
 impl validation::Validate for ListApplicationSnapshotsRequest {
     type Unchecked = unchecked::ListApplicationSnapshotsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIST_SNAPSHOTS_INPUT_LIMIT);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
@@ -1214,7 +1212,7 @@ pub struct ListApplicationVersionsRequest {
 impl validation::Validate for ListApplicationVersionsRequest {
     type Unchecked = unchecked::ListApplicationVersionsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIST_APPLICATION_VERSIONS_INPUT_LIMIT);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
@@ -1239,7 +1237,7 @@ pub struct ListApplicationsRequest {
 impl validation::Validate for ListApplicationsRequest {
     type Unchecked = unchecked::ListApplicationsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIST_APPLICATIONS_INPUT_LIMIT);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::APPLICATION_NAME);
         Some(Self { limit, next_token })
@@ -1262,7 +1260,7 @@ pub struct ListTagsForResourceRequest {
 impl validation::Validate for ListTagsForResourceRequest {
     type Unchecked = unchecked::ListTagsForResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::KINESIS_ANALYTICS_ARN);
         Some(Self { resource_arn: resource_arn? })
     }
@@ -1306,7 +1304,7 @@ pub struct MonitoringConfiguration {
 impl validation::Validate for MonitoringConfiguration {
     type Unchecked = unchecked::MonitoringConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let configuration_type = violations.required(at.member("configurationType"), unchecked.configuration_type, &rules::CONFIGURATION_TYPE);
         let log_level = violations.optional(at.member("logLevel"), unchecked.log_level, &rules::LOG_LEVEL);
         let metrics_level = violations.optional(at.member("metricsLevel"), unchecked.metrics_level, &rules::METRICS_LEVEL);
@@ -1334,7 +1332,7 @@ pub struct MonitoringConfigurationUpdate {
 impl validation::Validate for MonitoringConfigurationUpdate {
     type Unchecked = unchecked::MonitoringConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let configuration_type_update = violations.optional(at.member("configurationTypeUpdate"), unchecked.configuration_type_update, &rules::CONFIGURATION_TYPE);
         let log_level_update = violations.optional(at.member("logLevelUpdate"), unchecked.log_level_update, &rules::LOG_LEVEL);
         let metrics_level_update = violations.optional(at.member("metricsLevelUpdate"), unchecked.metrics_level_update, &rules::METRICS_LEVEL);
@@ -1368,7 +1366,7 @@ pub struct ParallelismConfiguration {
 impl validation::Validate for ParallelismConfiguration {
     type Unchecked = unchecked::ParallelismConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_enabled = violations.optional(at.member("autoScalingEnabled"), unchecked.auto_scaling_enabled, &rules::BOOLEAN_OBJECT);
         let configuration_type = violations.required(at.member("configurationType"), unchecked.configuration_type, &rules::CONFIGURATION_TYPE);
         let parallelism = violations.optional(at.member("parallelism"), unchecked.parallelism, &rules::PARALLELISM);
@@ -1402,7 +1400,7 @@ pub struct ParallelismConfigurationUpdate {
 impl validation::Validate for ParallelismConfigurationUpdate {
     type Unchecked = unchecked::ParallelismConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_enabled_update = violations.optional(at.member("autoScalingEnabledUpdate"), unchecked.auto_scaling_enabled_update, &rules::BOOLEAN_OBJECT);
         let configuration_type_update = violations.optional(at.member("configurationTypeUpdate"), unchecked.configuration_type_update, &rules::CONFIGURATION_TYPE);
         let parallelism_per_kpu_update = violations.optional(at.member("parallelismPerKPUUpdate"), unchecked.parallelism_per_kpu_update, &rules::PARALLELISM_PER_KPU);
@@ -1422,7 +1420,7 @@ pub struct PropertyGroup {
 impl validation::Validate for PropertyGroup {
     type Unchecked = unchecked::PropertyGroup;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let property_group_id = violations.required(at.member("propertyGroupId"), unchecked.property_group_id, &rules::ID);
         let property_map = violations.required(at.member("propertyMap"), unchecked.property_map, &rules::PROPERTY_MAP);
         Some(Self { property_group_id: property_group_id?, property_map: property_map? })
@@ -1436,7 +1434,7 @@ pub struct PutApplicationLogsInput {
 impl validation::Validate for PutApplicationLogsInput {
     type Unchecked = unchecked::PutApplicationLogsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1448,7 +1446,7 @@ pub struct ReadApplicationCodeInput {
 impl validation::Validate for ReadApplicationCodeInput {
     type Unchecked = unchecked::ReadApplicationCodeInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1485,7 +1483,7 @@ pub struct RollbackApplicationRequest {
 impl validation::Validate for RollbackApplicationRequest {
     type Unchecked = unchecked::RollbackApplicationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let current_application_version_id = violations.required(at.member("currentApplicationVersionId"), unchecked.current_application_version_id, &rules::APPLICATION_VERSION_ID);
         Some(Self { application_name: application_name?, current_application_version_id: current_application_version_id? })
@@ -1510,7 +1508,7 @@ pub struct RunConfiguration {
 impl validation::Validate for RunConfiguration {
     type Unchecked = unchecked::RunConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_restore_configuration = violations.optional(at.member("applicationRestoreConfiguration"), unchecked.application_restore_configuration, &rules::APPLICATION_RESTORE_CONFIGURATION);
         let flink_run_configuration = violations.optional(at.member("flinkRunConfiguration"), unchecked.flink_run_configuration, &rules::FLINK_RUN_CONFIGURATION);
         let sql_run_configurations = violations.optional(at.member("sqlRunConfigurations"), unchecked.sql_run_configurations, &rules::SQL_RUN_CONFIGURATIONS);
@@ -1535,7 +1533,7 @@ pub struct RunConfigurationUpdate {
 impl validation::Validate for RunConfigurationUpdate {
     type Unchecked = unchecked::RunConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_restore_configuration = violations.optional(at.member("applicationRestoreConfiguration"), unchecked.application_restore_configuration, &rules::APPLICATION_RESTORE_CONFIGURATION);
         let flink_run_configuration = violations.optional(at.member("flinkRunConfiguration"), unchecked.flink_run_configuration, &rules::FLINK_RUN_CONFIGURATION);
         Some(Self { flink_run_configuration, application_restore_configuration })
@@ -1549,7 +1547,7 @@ pub struct RunnerHeartbeatInput {
 impl validation::Validate for RunnerHeartbeatInput {
     type Unchecked = unchecked::RunnerHeartbeatInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1573,7 +1571,7 @@ pub struct S3Configuration {
 impl validation::Validate for S3Configuration {
     type Unchecked = unchecked::S3Configuration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bucket_arn = violations.required(at.member("bucketARN"), unchecked.bucket_arn, &rules::BUCKET_ARN);
         let file_key = violations.required(at.member("fileKey"), unchecked.file_key, &rules::FILE_KEY);
         Some(Self { bucket_arn: bucket_arn?, file_key: file_key? })
@@ -1590,7 +1588,7 @@ pub struct S3ContentLocation {
 impl validation::Validate for S3ContentLocation {
     type Unchecked = unchecked::S3ContentLocation;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bucket_arn = violations.required(at.member("bucketARN"), unchecked.bucket_arn, &rules::BUCKET_ARN);
         let file_key = violations.required(at.member("fileKey"), unchecked.file_key, &rules::FILE_KEY);
         let object_version = violations.optional(at.member("objectVersion"), unchecked.object_version, &rules::OBJECT_VERSION);
@@ -1608,7 +1606,7 @@ pub struct S3ContentLocationUpdate {
 impl validation::Validate for S3ContentLocationUpdate {
     type Unchecked = unchecked::S3ContentLocationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bucket_arn_update = violations.optional(at.member("bucketARNUpdate"), unchecked.bucket_arn_update, &rules::BUCKET_ARN);
         let file_key_update = violations.optional(at.member("fileKeyUpdate"), unchecked.file_key_update, &rules::FILE_KEY);
         let object_version_update = violations.optional(at.member("objectVersionUpdate"), unchecked.object_version_update, &rules::OBJECT_VERSION);
@@ -1661,7 +1659,7 @@ pub struct SqlApplicationConfiguration {
 impl validation::Validate for SqlApplicationConfiguration {
     type Unchecked = unchecked::SqlApplicationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1673,7 +1671,7 @@ pub struct SqlApplicationConfigurationUpdate {
 impl validation::Validate for SqlApplicationConfigurationUpdate {
     type Unchecked = unchecked::SqlApplicationConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1685,7 +1683,7 @@ pub struct SqlRunConfiguration {
 impl validation::Validate for SqlRunConfiguration {
     type Unchecked = unchecked::SqlRunConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1699,7 +1697,7 @@ pub struct StartApplicationRequest {
 impl validation::Validate for StartApplicationRequest {
     type Unchecked = unchecked::StartApplicationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let run_configuration = violations.optional(at.member("runConfiguration"), unchecked.run_configuration, &rules::RUN_CONFIGURATION);
         Some(Self { application_name: application_name?, run_configuration })
@@ -1721,7 +1719,7 @@ pub struct StopApplicationRequest {
 impl validation::Validate for StopApplicationRequest {
     type Unchecked = unchecked::StopApplicationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let force = violations.optional(at.member("force"), unchecked.force, &rules::BOOLEAN_OBJECT);
         Some(Self { application_name: application_name?, force })
@@ -1745,7 +1743,7 @@ pub struct Tag {
 impl validation::Validate for Tag {
     type Unchecked = unchecked::Tag;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key = violations.required(at.member("key"), unchecked.key, &rules::TAG_KEY);
         let value = violations.optional(at.member("value"), unchecked.value, &rules::TAG_VALUE);
         Some(Self { key: key?, value })
@@ -1761,7 +1759,7 @@ pub struct TagResourceRequest {
 impl validation::Validate for TagResourceRequest {
     type Unchecked = unchecked::TagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::KINESIS_ANALYTICS_ARN);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAGS);
         Some(Self { resource_arn: resource_arn?, tags: tags? })
@@ -1781,7 +1779,7 @@ pub struct UntagResourceRequest {
 impl validation::Validate for UntagResourceRequest {
     type Unchecked = unchecked::UntagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::KINESIS_ANALYTICS_ARN);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEYS);
         Some(Self { resource_arn: resource_arn?, tag_keys: tag_keys? })
@@ -1807,7 +1805,7 @@ pub struct UpdateApplicationRequest {
 impl validation::Validate for UpdateApplicationRequest {
     type Unchecked = unchecked::UpdateApplicationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_configuration_update = violations.optional(at.member("applicationConfigurationUpdate"), unchecked.application_configuration_update, &rules::APPLICATION_CONFIGURATION_UPDATE);
         let application_name = violations.required(at.member("applicationName"), unchecked.application_name, &rules::APPLICATION_NAME);
         let cloud_watch_logging_option_updates = violations.optional(at.member("cloudWatchLoggingOptionUpdates"), unchecked.cloud_watch_logging_option_updates, &rules::CLOUD_WATCH_LOGGING_OPTION_UPDATES);
@@ -1842,7 +1840,7 @@ pub struct VpcConfiguration {
 impl validation::Validate for VpcConfiguration {
     type Unchecked = unchecked::VpcConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let security_group_ids = violations.required(at.member("securityGroupIds"), unchecked.security_group_ids, &rules::SECURITY_GROUP_IDS);
         let subnet_ids = violations.required(at.member("subnetIds"), unchecked.subnet_ids, &rules::SUBNET_IDS);
         Some(Self { subnet_ids: subnet_ids?, security_group_ids: security_group_ids? })
@@ -1871,7 +1869,7 @@ pub struct VpcConfigurationUpdate {
 impl validation::Validate for VpcConfigurationUpdate {
     type Unchecked = unchecked::VpcConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let security_group_id_updates = violations.optional(at.member("securityGroupIdUpdates"), unchecked.security_group_id_updates, &rules::SECURITY_GROUP_IDS);
         let subnet_id_updates = violations.optional(at.member("subnetIdUpdates"), unchecked.subnet_id_updates, &rules::SUBNET_IDS);
         let vpc_configuration_id = violations.required(at.member("vpcConfigurationId"), unchecked.vpc_configuration_id, &rules::ID);
@@ -1886,7 +1884,7 @@ pub struct ZeppelinApplicationConfiguration {
 impl validation::Validate for ZeppelinApplicationConfiguration {
     type Unchecked = unchecked::ZeppelinApplicationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1898,7 +1896,7 @@ pub struct ZeppelinApplicationConfigurationUpdate {
 impl validation::Validate for ZeppelinApplicationConfigurationUpdate {
     type Unchecked = unchecked::ZeppelinApplicationConfigurationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1907,7 +1905,7 @@ pub type AddApplicationCloudWatchLoggingOptionInput = AddApplicationCloudWatchLo
 
 pub type AddApplicationCloudWatchLoggingOptionOutput = AddApplicationCloudWatchLoggingOptionResponse;
 
-impl validation::Request for AddApplicationCloudWatchLoggingOptionRequest {
+impl validation::ValidatedRequest for AddApplicationCloudWatchLoggingOptionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1927,7 +1925,7 @@ pub type AddApplicationVpcConfigurationInput = AddApplicationVpcConfigurationReq
 
 pub type AddApplicationVpcConfigurationOutput = AddApplicationVpcConfigurationResponse;
 
-impl validation::Request for AddApplicationVpcConfigurationRequest {
+impl validation::ValidatedRequest for AddApplicationVpcConfigurationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1947,7 +1945,7 @@ pub type CreateApplicationInput = CreateApplicationRequest;
 
 pub type CreateApplicationOutput = CreateApplicationResponse;
 
-impl validation::Request for CreateApplicationRequest {
+impl validation::ValidatedRequest for CreateApplicationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1967,7 +1965,7 @@ pub type CreateApplicationPresignedUrlInput = CreateApplicationPresignedUrlReque
 
 pub type CreateApplicationPresignedUrlOutput = CreateApplicationPresignedUrlResponse;
 
-impl validation::Request for CreateApplicationPresignedUrlRequest {
+impl validation::ValidatedRequest for CreateApplicationPresignedUrlRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1987,7 +1985,7 @@ pub type CreateApplicationSnapshotInput = CreateApplicationSnapshotRequest;
 
 pub type CreateApplicationSnapshotOutput = CreateApplicationSnapshotResponse;
 
-impl validation::Request for CreateApplicationSnapshotRequest {
+impl validation::ValidatedRequest for CreateApplicationSnapshotRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2007,7 +2005,7 @@ pub type DeleteApplicationInput = DeleteApplicationRequest;
 
 pub type DeleteApplicationOutput = DeleteApplicationResponse;
 
-impl validation::Request for DeleteApplicationRequest {
+impl validation::ValidatedRequest for DeleteApplicationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2027,7 +2025,7 @@ pub type DeleteApplicationCloudWatchLoggingOptionInput = DeleteApplicationCloudW
 
 pub type DeleteApplicationCloudWatchLoggingOptionOutput = DeleteApplicationCloudWatchLoggingOptionResponse;
 
-impl validation::Request for DeleteApplicationCloudWatchLoggingOptionRequest {
+impl validation::ValidatedRequest for DeleteApplicationCloudWatchLoggingOptionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2047,7 +2045,7 @@ pub type DeleteApplicationSnapshotInput = DeleteApplicationSnapshotRequest;
 
 pub type DeleteApplicationSnapshotOutput = DeleteApplicationSnapshotResponse;
 
-impl validation::Request for DeleteApplicationSnapshotRequest {
+impl validation::ValidatedRequest for DeleteApplicationSnapshotRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2067,7 +2065,7 @@ pub type DeleteApplicationVpcConfigurationInput = DeleteApplicationVpcConfigurat
 
 pub type DeleteApplicationVpcConfigurationOutput = DeleteApplicationVpcConfigurationResponse;
 
-impl validation::Request for DeleteApplicationVpcConfigurationRequest {
+impl validation::ValidatedRequest for DeleteApplicationVpcConfigurationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2087,7 +2085,7 @@ pub type DescribeApplicationInput = DescribeApplicationRequest;
 
 pub type DescribeApplicationOutput = DescribeApplicationResponse;
 
-impl validation::Request for DescribeApplicationRequest {
+impl validation::ValidatedRequest for DescribeApplicationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2107,7 +2105,7 @@ pub type DescribeApplicationOperationInput = DescribeApplicationOperationRequest
 
 pub type DescribeApplicationOperationOutput = DescribeApplicationOperationResponse;
 
-impl validation::Request for DescribeApplicationOperationRequest {
+impl validation::ValidatedRequest for DescribeApplicationOperationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2127,7 +2125,7 @@ pub type DescribeApplicationSnapshotInput = DescribeApplicationSnapshotRequest;
 
 pub type DescribeApplicationSnapshotOutput = DescribeApplicationSnapshotResponse;
 
-impl validation::Request for DescribeApplicationSnapshotRequest {
+impl validation::ValidatedRequest for DescribeApplicationSnapshotRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2147,7 +2145,7 @@ pub type DescribeApplicationVersionInput = DescribeApplicationVersionRequest;
 
 pub type DescribeApplicationVersionOutput = DescribeApplicationVersionResponse;
 
-impl validation::Request for DescribeApplicationVersionRequest {
+impl validation::ValidatedRequest for DescribeApplicationVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2167,7 +2165,7 @@ pub type DiscoverInputSchemaInput = DiscoverInputSchemaRequest;
 
 pub type DiscoverInputSchemaOutput = DiscoverInputSchemaResponse;
 
-impl validation::Request for DiscoverInputSchemaRequest {
+impl validation::ValidatedRequest for DiscoverInputSchemaRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2187,7 +2185,7 @@ pub type ListApplicationOperationsInput = ListApplicationOperationsRequest;
 
 pub type ListApplicationOperationsOutput = ListApplicationOperationsResponse;
 
-impl validation::Request for ListApplicationOperationsRequest {
+impl validation::ValidatedRequest for ListApplicationOperationsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2207,7 +2205,7 @@ pub type ListApplicationSnapshotsInput = ListApplicationSnapshotsRequest;
 
 pub type ListApplicationSnapshotsOutput = ListApplicationSnapshotsResponse;
 
-impl validation::Request for ListApplicationSnapshotsRequest {
+impl validation::ValidatedRequest for ListApplicationSnapshotsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2227,7 +2225,7 @@ pub type ListApplicationVersionsInput = ListApplicationVersionsRequest;
 
 pub type ListApplicationVersionsOutput = ListApplicationVersionsResponse;
 
-impl validation::Request for ListApplicationVersionsRequest {
+impl validation::ValidatedRequest for ListApplicationVersionsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2247,7 +2245,7 @@ pub type ListApplicationsInput = ListApplicationsRequest;
 
 pub type ListApplicationsOutput = ListApplicationsResponse;
 
-impl validation::Request for ListApplicationsRequest {
+impl validation::ValidatedRequest for ListApplicationsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2267,7 +2265,7 @@ pub type ListTagsForResourceInput = ListTagsForResourceRequest;
 
 pub type ListTagsForResourceOutput = ListTagsForResourceResponse;
 
-impl validation::Request for ListTagsForResourceRequest {
+impl validation::ValidatedRequest for ListTagsForResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2283,7 +2281,7 @@ impl validation::FromRequest for ListTagsForResourceRequest {
     }
 }
 
-impl validation::Request for PutApplicationLogsInput {
+impl validation::ValidatedRequest for PutApplicationLogsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2299,7 +2297,7 @@ impl validation::FromRequest for PutApplicationLogsInput {
     }
 }
 
-impl validation::Request for ReadApplicationCodeInput {
+impl validation::ValidatedRequest for ReadApplicationCodeInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2319,7 +2317,7 @@ pub type RollbackApplicationInput = RollbackApplicationRequest;
 
 pub type RollbackApplicationOutput = RollbackApplicationResponse;
 
-impl validation::Request for RollbackApplicationRequest {
+impl validation::ValidatedRequest for RollbackApplicationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2335,7 +2333,7 @@ impl validation::FromRequest for RollbackApplicationRequest {
     }
 }
 
-impl validation::Request for RunnerHeartbeatInput {
+impl validation::ValidatedRequest for RunnerHeartbeatInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2355,7 +2353,7 @@ pub type StartApplicationInput = StartApplicationRequest;
 
 pub type StartApplicationOutput = StartApplicationResponse;
 
-impl validation::Request for StartApplicationRequest {
+impl validation::ValidatedRequest for StartApplicationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2375,7 +2373,7 @@ pub type StopApplicationInput = StopApplicationRequest;
 
 pub type StopApplicationOutput = StopApplicationResponse;
 
-impl validation::Request for StopApplicationRequest {
+impl validation::ValidatedRequest for StopApplicationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2395,7 +2393,7 @@ pub type TagResourceInput = TagResourceRequest;
 
 pub type TagResourceOutput = TagResourceResponse;
 
-impl validation::Request for TagResourceRequest {
+impl validation::ValidatedRequest for TagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2415,7 +2413,7 @@ pub type UntagResourceInput = UntagResourceRequest;
 
 pub type UntagResourceOutput = UntagResourceResponse;
 
-impl validation::Request for UntagResourceRequest {
+impl validation::ValidatedRequest for UntagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2435,7 +2433,7 @@ pub type UpdateApplicationInput = UpdateApplicationRequest;
 
 pub type UpdateApplicationOutput = UpdateApplicationResponse;
 
-impl validation::Request for UpdateApplicationRequest {
+impl validation::ValidatedRequest for UpdateApplicationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2460,7 +2458,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "CurrentApplicationVersionId")]
-        pub current_application_version_id: Option<api_wire::integer::Integer>,
+        pub current_application_version_id: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "CloudWatchLoggingOption")]
         pub cloud_watch_logging_option: Option<CloudWatchLoggingOption>,
         #[serde(rename = "ConditionalToken")]
@@ -2472,7 +2470,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "CurrentApplicationVersionId")]
-        pub current_application_version_id: Option<api_wire::integer::Integer>,
+        pub current_application_version_id: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "VpcConfiguration")]
         pub vpc_configuration: Option<VpcConfiguration>,
         #[serde(rename = "ConditionalToken")]
@@ -2600,9 +2598,9 @@ pub mod unchecked {
         #[serde(rename = "CheckpointingEnabled")]
         pub checkpointing_enabled: Option<bool>,
         #[serde(rename = "CheckpointInterval")]
-        pub checkpoint_interval: Option<api_wire::integer::Integer>,
+        pub checkpoint_interval: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MinPauseBetweenCheckpoints")]
-        pub min_pause_between_checkpoints: Option<api_wire::integer::Integer>,
+        pub min_pause_between_checkpoints: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2612,9 +2610,9 @@ pub mod unchecked {
         #[serde(rename = "CheckpointingEnabledUpdate")]
         pub checkpointing_enabled_update: Option<bool>,
         #[serde(rename = "CheckpointIntervalUpdate")]
-        pub checkpoint_interval_update: Option<api_wire::integer::Integer>,
+        pub checkpoint_interval_update: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MinPauseBetweenCheckpointsUpdate")]
-        pub min_pause_between_checkpoints_update: Option<api_wire::integer::Integer>,
+        pub min_pause_between_checkpoints_update: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2658,7 +2656,7 @@ pub mod unchecked {
         #[serde(rename = "UrlType")]
         pub url_type: Option<String>,
         #[serde(rename = "SessionExpirationDurationInSeconds")]
-        pub session_expiration_duration_in_seconds: Option<api_wire::integer::Integer>,
+        pub session_expiration_duration_in_seconds: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2694,7 +2692,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "CurrentApplicationVersionId")]
-        pub current_application_version_id: Option<api_wire::integer::Integer>,
+        pub current_application_version_id: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "CloudWatchLoggingOptionId")]
         pub cloud_watch_logging_option_id: Option<String>,
         #[serde(rename = "ConditionalToken")]
@@ -2724,7 +2722,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "CurrentApplicationVersionId")]
-        pub current_application_version_id: Option<api_wire::integer::Integer>,
+        pub current_application_version_id: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "VpcConfigurationId")]
         pub vpc_configuration_id: Option<String>,
         #[serde(rename = "ConditionalToken")]
@@ -2760,7 +2758,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "ApplicationVersionId")]
-        pub application_version_id: Option<api_wire::integer::Integer>,
+        pub application_version_id: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2830,7 +2828,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "Operation")]
@@ -2844,7 +2842,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
     }
@@ -2854,7 +2852,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
     }
@@ -2862,7 +2860,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ListApplicationsRequest {
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
     }
@@ -2898,9 +2896,9 @@ pub mod unchecked {
         #[serde(rename = "ConfigurationType")]
         pub configuration_type: Option<String>,
         #[serde(rename = "Parallelism")]
-        pub parallelism: Option<api_wire::integer::Integer>,
+        pub parallelism: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ParallelismPerKPU")]
-        pub parallelism_per_kpu: Option<api_wire::integer::Integer>,
+        pub parallelism_per_kpu: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "AutoScalingEnabled")]
         pub auto_scaling_enabled: Option<bool>,
     }
@@ -2910,9 +2908,9 @@ pub mod unchecked {
         #[serde(rename = "ConfigurationTypeUpdate")]
         pub configuration_type_update: Option<String>,
         #[serde(rename = "ParallelismUpdate")]
-        pub parallelism_update: Option<api_wire::integer::Integer>,
+        pub parallelism_update: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ParallelismPerKPUUpdate")]
-        pub parallelism_per_kpu_update: Option<api_wire::integer::Integer>,
+        pub parallelism_per_kpu_update: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "AutoScalingEnabledUpdate")]
         pub auto_scaling_enabled_update: Option<bool>,
     }
@@ -2938,7 +2936,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "CurrentApplicationVersionId")]
-        pub current_application_version_id: Option<api_wire::integer::Integer>,
+        pub current_application_version_id: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3048,7 +3046,7 @@ pub mod unchecked {
         #[serde(rename = "ApplicationName")]
         pub application_name: Option<String>,
         #[serde(rename = "CurrentApplicationVersionId")]
-        pub current_application_version_id: Option<api_wire::integer::Integer>,
+        pub current_application_version_id: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ApplicationConfigurationUpdate")]
         pub application_configuration_update: Option<ApplicationConfigurationUpdate>,
         #[serde(rename = "ServiceExecutionRoleUpdate")]
@@ -3094,106 +3092,106 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const APPLICATION_CODE_CONFIGURATION: Structure<super::ApplicationCodeConfiguration> = Structure::RULE;
-    pub(super) const APPLICATION_CODE_CONFIGURATION_UPDATE: Structure<super::ApplicationCodeConfigurationUpdate> = Structure::RULE;
-    pub(super) const APPLICATION_CONFIGURATION: Structure<super::ApplicationConfiguration> = Structure::RULE;
-    pub(super) const APPLICATION_CONFIGURATION_UPDATE: Structure<super::ApplicationConfigurationUpdate> = Structure::RULE;
-    pub(super) const APPLICATION_DESCRIPTION: Text = Text::new(0, 1024);
-    pub(super) const APPLICATION_ENCRYPTION_CONFIGURATION: Structure<super::ApplicationEncryptionConfiguration> = Structure::RULE;
-    pub(super) const APPLICATION_ENCRYPTION_CONFIGURATION_UPDATE: Structure<super::ApplicationEncryptionConfigurationUpdate> = Structure::RULE;
-    pub(super) const APPLICATION_MODE: Enum<super::ApplicationMode> = Enum::RULE;
-    pub(super) const APPLICATION_NAME: Text = Text::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
-    pub(super) const APPLICATION_RESTORE_CONFIGURATION: Structure<super::ApplicationRestoreConfiguration> = Structure::RULE;
-    pub(super) const APPLICATION_RESTORE_TYPE: Enum<super::ApplicationRestoreType> = Enum::RULE;
-    pub(super) const APPLICATION_SNAPSHOT_CONFIGURATION: Structure<super::ApplicationSnapshotConfiguration> = Structure::RULE;
-    pub(super) const APPLICATION_SNAPSHOT_CONFIGURATION_UPDATE: Structure<super::ApplicationSnapshotConfigurationUpdate> = Structure::RULE;
-    pub(super) const APPLICATION_SYSTEM_ROLLBACK_CONFIGURATION: Structure<super::ApplicationSystemRollbackConfiguration> = Structure::RULE;
-    pub(super) const APPLICATION_SYSTEM_ROLLBACK_CONFIGURATION_UPDATE: Structure<super::ApplicationSystemRollbackConfigurationUpdate> = Structure::RULE;
-    pub(super) const APPLICATION_VERSION_ID: Whole<u64> = Whole(1, 999999999);
-    pub(super) const BOOLEAN_OBJECT: Any<bool> = Any::RULE;
-    pub(super) const BUCKET_ARN: Text = Text::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
-    pub(super) const CHECKPOINT_CONFIGURATION: Structure<super::CheckpointConfiguration> = Structure::RULE;
-    pub(super) const CHECKPOINT_CONFIGURATION_UPDATE: Structure<super::CheckpointConfigurationUpdate> = Structure::RULE;
-    pub(super) const CHECKPOINT_INTERVAL: Whole<u64> = Whole(1, 9223372036854775807);
-    pub(super) const CLOUD_WATCH_LOGGING_OPTION: Structure<super::CloudWatchLoggingOption> = Structure::RULE;
-    pub(super) const CLOUD_WATCH_LOGGING_OPTION_UPDATE: Structure<super::CloudWatchLoggingOptionUpdate> = Structure::RULE;
-    pub(super) const CLOUD_WATCH_LOGGING_OPTION_UPDATES: List<Structure<super::CloudWatchLoggingOptionUpdate>> = List(CLOUD_WATCH_LOGGING_OPTION_UPDATE, 0, usize::MAX);
-    pub(super) const CLOUD_WATCH_LOGGING_OPTIONS: List<Structure<super::CloudWatchLoggingOption>> = List(CLOUD_WATCH_LOGGING_OPTION, 0, usize::MAX);
-    pub(super) const CODE_CONTENT: Structure<super::CodeContent> = Structure::RULE;
-    pub(super) const CODE_CONTENT_TYPE: Enum<super::CodeContentType> = Enum::RULE;
-    pub(super) const CODE_CONTENT_UPDATE: Structure<super::CodeContentUpdate> = Structure::RULE;
-    pub(super) const CONDITIONAL_TOKEN: Text = Text::new(1, 512).pattern("[a-zA-Z0-9-_+/=]+", regex!("^(?:[a-zA-Z0-9-_+/=]+)$"));
-    pub(super) const CONFIGURATION_TYPE: Enum<super::ConfigurationType> = Enum::RULE;
-    pub(super) const ENVIRONMENT_PROPERTIES: Structure<super::EnvironmentProperties> = Structure::RULE;
-    pub(super) const ENVIRONMENT_PROPERTY_UPDATES: Structure<super::EnvironmentPropertyUpdates> = Structure::RULE;
-    pub(super) const FILE_KEY: Text = Text::new(1, 1024);
-    pub(super) const FLINK_APPLICATION_CONFIGURATION: Structure<super::FlinkApplicationConfiguration> = Structure::RULE;
-    pub(super) const FLINK_APPLICATION_CONFIGURATION_UPDATE: Structure<super::FlinkApplicationConfigurationUpdate> = Structure::RULE;
-    pub(super) const FLINK_RUN_CONFIGURATION: Structure<super::FlinkRunConfiguration> = Structure::RULE;
-    pub(super) const ID: Text = Text::new(1, 50).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
-    pub(super) const INPUT_PROCESSING_CONFIGURATION: Structure<super::InputProcessingConfiguration> = Structure::RULE;
-    pub(super) const INPUT_STARTING_POSITION: Enum<super::InputStartingPosition> = Enum::RULE;
-    pub(super) const INPUT_STARTING_POSITION_CONFIGURATION: Structure<super::InputStartingPositionConfiguration> = Structure::RULE;
-    pub(super) const KEY_ID: Text = Text::new(1, 2048);
-    pub(super) const KEY_TYPE: Enum<super::KeyType> = Enum::RULE;
-    pub(super) const KINESIS_ANALYTICS_ARN: Text = Text::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
-    pub(super) const LIST_APPLICATION_OPERATIONS_INPUT_LIMIT: Whole<u32> = Whole(1, 50);
-    pub(super) const LIST_APPLICATION_VERSIONS_INPUT_LIMIT: Whole<u32> = Whole(1, 50);
-    pub(super) const LIST_APPLICATIONS_INPUT_LIMIT: Whole<u32> = Whole(1, 50);
-    pub(super) const LIST_SNAPSHOTS_INPUT_LIMIT: Whole<u32> = Whole(1, 50);
-    pub(super) const LOG_LEVEL: Enum<super::LogLevel> = Enum::RULE;
-    pub(super) const LOG_STREAM_ARN: Text = Text::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
-    pub(super) const METRICS_LEVEL: Enum<super::MetricsLevel> = Enum::RULE;
-    pub(super) const MIN_PAUSE_BETWEEN_CHECKPOINTS: Whole<u64> = Whole(0, 9223372036854775807);
-    pub(super) const MONITORING_CONFIGURATION: Structure<super::MonitoringConfiguration> = Structure::RULE;
-    pub(super) const MONITORING_CONFIGURATION_UPDATE: Structure<super::MonitoringConfigurationUpdate> = Structure::RULE;
-    pub(super) const NEXT_TOKEN: Text = Text::new(1, 512);
-    pub(super) const OBJECT_VERSION: Text = Text::new(0, 1024);
-    pub(super) const OPERATION_NAME: Text = Text::new(1, 64);
-    pub(super) const OPERATION_ID: Text = Text::new(1, 64);
-    pub(super) const OPERATION_STATUS: Enum<super::OperationStatus> = Enum::RULE;
-    pub(super) const PARALLELISM: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const PARALLELISM_CONFIGURATION: Structure<super::ParallelismConfiguration> = Structure::RULE;
-    pub(super) const PARALLELISM_CONFIGURATION_UPDATE: Structure<super::ParallelismConfigurationUpdate> = Structure::RULE;
-    pub(super) const PARALLELISM_PER_KPU: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const PROPERTY_GROUP: Structure<super::PropertyGroup> = Structure::RULE;
-    pub(super) const PROPERTY_GROUPS: List<Structure<super::PropertyGroup>> = List(PROPERTY_GROUP, 0, 50);
-    pub(super) const PROPERTY_KEY: Text = Text::new(1, 2048);
-    pub(super) const PROPERTY_MAP: Map<Text, Text> = Map(PROPERTY_KEY, PROPERTY_VALUE, 1, 50);
-    pub(super) const PROPERTY_VALUE: Text = Text::new(1, 2048);
-    pub(super) const RESOURCE_ARN: Text = Text::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
-    pub(super) const ROLE_ARN: Text = Text::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
-    pub(super) const RUN_CONFIGURATION: Structure<super::RunConfiguration> = Structure::RULE;
-    pub(super) const RUN_CONFIGURATION_UPDATE: Structure<super::RunConfigurationUpdate> = Structure::RULE;
-    pub(super) const RUNTIME_ENVIRONMENT: Text = Text::new(0, 64);
-    pub(super) const S3_CONFIGURATION: Structure<super::S3Configuration> = Structure::RULE;
-    pub(super) const S3_CONTENT_LOCATION: Structure<super::S3ContentLocation> = Structure::RULE;
-    pub(super) const S3_CONTENT_LOCATION_UPDATE: Structure<super::S3ContentLocationUpdate> = Structure::RULE;
-    pub(super) const SECURITY_GROUP_ID: Text = Text::new(0, 64);
-    pub(super) const SECURITY_GROUP_IDS: List<Text> = List(SECURITY_GROUP_ID, 1, 5);
-    pub(super) const SESSION_EXPIRATION_DURATION_IN_SECONDS: Whole<u64> = Whole(1800, 43200);
-    pub(super) const SNAPSHOT_ARN: Text = Text::new(1, 2048);
-    pub(super) const SNAPSHOT_MODE: Enum<super::SnapshotMode> = Enum::RULE;
-    pub(super) const SNAPSHOT_NAME: Text = Text::new(1, 256).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
-    pub(super) const SQL_APPLICATION_CONFIGURATION: Structure<super::SqlApplicationConfiguration> = Structure::RULE;
-    pub(super) const SQL_APPLICATION_CONFIGURATION_UPDATE: Structure<super::SqlApplicationConfigurationUpdate> = Structure::RULE;
-    pub(super) const SQL_RUN_CONFIGURATION: Structure<super::SqlRunConfiguration> = Structure::RULE;
-    pub(super) const SQL_RUN_CONFIGURATIONS: List<Structure<super::SqlRunConfiguration>> = List(SQL_RUN_CONFIGURATION, 0, usize::MAX);
-    pub(super) const SUBNET_ID: Text = Text::new(0, 64);
-    pub(super) const SUBNET_IDS: List<Text> = List(SUBNET_ID, 1, 16);
-    pub(super) const TAG: Structure<super::Tag> = Structure::RULE;
-    pub(super) const TAG_KEY: Text = Text::new(1, 128);
-    pub(super) const TAG_KEYS: List<Text> = List(TAG_KEY, 1, 200);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256);
-    pub(super) const TAGS: List<Structure<super::Tag>> = List(TAG, 1, 200);
-    pub(super) const TEXT_CONTENT: Text = Text::new(0, 102400);
-    pub(super) const TIMESTAMP: Any<api_wire::timestamp::Timestamp> = Any::RULE;
-    pub(super) const URL_TYPE: Enum<super::UrlType> = Enum::RULE;
-    pub(super) const VPC_CONFIGURATION: Structure<super::VpcConfiguration> = Structure::RULE;
-    pub(super) const VPC_CONFIGURATION_UPDATE: Structure<super::VpcConfigurationUpdate> = Structure::RULE;
-    pub(super) const VPC_CONFIGURATION_UPDATES: List<Structure<super::VpcConfigurationUpdate>> = List(VPC_CONFIGURATION_UPDATE, 0, usize::MAX);
-    pub(super) const VPC_CONFIGURATIONS: List<Structure<super::VpcConfiguration>> = List(VPC_CONFIGURATION, 0, usize::MAX);
-    pub(super) const ZEPPELIN_APPLICATION_CONFIGURATION: Structure<super::ZeppelinApplicationConfiguration> = Structure::RULE;
-    pub(super) const ZEPPELIN_APPLICATION_CONFIGURATION_UPDATE: Structure<super::ZeppelinApplicationConfigurationUpdate> = Structure::RULE;
-    pub(super) const ZIP_FILE_CONTENT: Binary = Binary(0, 52428800);
+    pub(super) const APPLICATION_CODE_CONFIGURATION: StructureRule<super::ApplicationCodeConfiguration> = StructureRule::RULE;
+    pub(super) const APPLICATION_CODE_CONFIGURATION_UPDATE: StructureRule<super::ApplicationCodeConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const APPLICATION_CONFIGURATION: StructureRule<super::ApplicationConfiguration> = StructureRule::RULE;
+    pub(super) const APPLICATION_CONFIGURATION_UPDATE: StructureRule<super::ApplicationConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const APPLICATION_DESCRIPTION: TextRule = TextRule::new(0, 1024);
+    pub(super) const APPLICATION_ENCRYPTION_CONFIGURATION: StructureRule<super::ApplicationEncryptionConfiguration> = StructureRule::RULE;
+    pub(super) const APPLICATION_ENCRYPTION_CONFIGURATION_UPDATE: StructureRule<super::ApplicationEncryptionConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const APPLICATION_MODE: EnumRule<super::ApplicationMode> = EnumRule::RULE;
+    pub(super) const APPLICATION_NAME: TextRule = TextRule::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
+    pub(super) const APPLICATION_RESTORE_CONFIGURATION: StructureRule<super::ApplicationRestoreConfiguration> = StructureRule::RULE;
+    pub(super) const APPLICATION_RESTORE_TYPE: EnumRule<super::ApplicationRestoreType> = EnumRule::RULE;
+    pub(super) const APPLICATION_SNAPSHOT_CONFIGURATION: StructureRule<super::ApplicationSnapshotConfiguration> = StructureRule::RULE;
+    pub(super) const APPLICATION_SNAPSHOT_CONFIGURATION_UPDATE: StructureRule<super::ApplicationSnapshotConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const APPLICATION_SYSTEM_ROLLBACK_CONFIGURATION: StructureRule<super::ApplicationSystemRollbackConfiguration> = StructureRule::RULE;
+    pub(super) const APPLICATION_SYSTEM_ROLLBACK_CONFIGURATION_UPDATE: StructureRule<super::ApplicationSystemRollbackConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const APPLICATION_VERSION_ID: IntegerRule<u64> = IntegerRule(1, 999999999);
+    pub(super) const BOOLEAN_OBJECT: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const BUCKET_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
+    pub(super) const CHECKPOINT_CONFIGURATION: StructureRule<super::CheckpointConfiguration> = StructureRule::RULE;
+    pub(super) const CHECKPOINT_CONFIGURATION_UPDATE: StructureRule<super::CheckpointConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const CHECKPOINT_INTERVAL: IntegerRule<u64> = IntegerRule(1, 9223372036854775807);
+    pub(super) const CLOUD_WATCH_LOGGING_OPTION: StructureRule<super::CloudWatchLoggingOption> = StructureRule::RULE;
+    pub(super) const CLOUD_WATCH_LOGGING_OPTION_UPDATE: StructureRule<super::CloudWatchLoggingOptionUpdate> = StructureRule::RULE;
+    pub(super) const CLOUD_WATCH_LOGGING_OPTION_UPDATES: ListRule<StructureRule<super::CloudWatchLoggingOptionUpdate>> = ListRule(CLOUD_WATCH_LOGGING_OPTION_UPDATE, 0, usize::MAX);
+    pub(super) const CLOUD_WATCH_LOGGING_OPTIONS: ListRule<StructureRule<super::CloudWatchLoggingOption>> = ListRule(CLOUD_WATCH_LOGGING_OPTION, 0, usize::MAX);
+    pub(super) const CODE_CONTENT: StructureRule<super::CodeContent> = StructureRule::RULE;
+    pub(super) const CODE_CONTENT_TYPE: EnumRule<super::CodeContentType> = EnumRule::RULE;
+    pub(super) const CODE_CONTENT_UPDATE: StructureRule<super::CodeContentUpdate> = StructureRule::RULE;
+    pub(super) const CONDITIONAL_TOKEN: TextRule = TextRule::new(1, 512).pattern("[a-zA-Z0-9-_+/=]+", regex!("^(?:[a-zA-Z0-9-_+/=]+)$"));
+    pub(super) const CONFIGURATION_TYPE: EnumRule<super::ConfigurationType> = EnumRule::RULE;
+    pub(super) const ENVIRONMENT_PROPERTIES: StructureRule<super::EnvironmentProperties> = StructureRule::RULE;
+    pub(super) const ENVIRONMENT_PROPERTY_UPDATES: StructureRule<super::EnvironmentPropertyUpdates> = StructureRule::RULE;
+    pub(super) const FILE_KEY: TextRule = TextRule::new(1, 1024);
+    pub(super) const FLINK_APPLICATION_CONFIGURATION: StructureRule<super::FlinkApplicationConfiguration> = StructureRule::RULE;
+    pub(super) const FLINK_APPLICATION_CONFIGURATION_UPDATE: StructureRule<super::FlinkApplicationConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const FLINK_RUN_CONFIGURATION: StructureRule<super::FlinkRunConfiguration> = StructureRule::RULE;
+    pub(super) const ID: TextRule = TextRule::new(1, 50).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
+    pub(super) const INPUT_PROCESSING_CONFIGURATION: StructureRule<super::InputProcessingConfiguration> = StructureRule::RULE;
+    pub(super) const INPUT_STARTING_POSITION: EnumRule<super::InputStartingPosition> = EnumRule::RULE;
+    pub(super) const INPUT_STARTING_POSITION_CONFIGURATION: StructureRule<super::InputStartingPositionConfiguration> = StructureRule::RULE;
+    pub(super) const KEY_ID: TextRule = TextRule::new(1, 2048);
+    pub(super) const KEY_TYPE: EnumRule<super::KeyType> = EnumRule::RULE;
+    pub(super) const KINESIS_ANALYTICS_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
+    pub(super) const LIST_APPLICATION_OPERATIONS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const LIST_APPLICATION_VERSIONS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const LIST_APPLICATIONS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const LIST_SNAPSHOTS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const LOG_LEVEL: EnumRule<super::LogLevel> = EnumRule::RULE;
+    pub(super) const LOG_STREAM_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
+    pub(super) const METRICS_LEVEL: EnumRule<super::MetricsLevel> = EnumRule::RULE;
+    pub(super) const MIN_PAUSE_BETWEEN_CHECKPOINTS: IntegerRule<u64> = IntegerRule(0, 9223372036854775807);
+    pub(super) const MONITORING_CONFIGURATION: StructureRule<super::MonitoringConfiguration> = StructureRule::RULE;
+    pub(super) const MONITORING_CONFIGURATION_UPDATE: StructureRule<super::MonitoringConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const NEXT_TOKEN: TextRule = TextRule::new(1, 512);
+    pub(super) const OBJECT_VERSION: TextRule = TextRule::new(0, 1024);
+    pub(super) const OPERATION_NAME: TextRule = TextRule::new(1, 64);
+    pub(super) const OPERATION_ID: TextRule = TextRule::new(1, 64);
+    pub(super) const OPERATION_STATUS: EnumRule<super::OperationStatus> = EnumRule::RULE;
+    pub(super) const PARALLELISM: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const PARALLELISM_CONFIGURATION: StructureRule<super::ParallelismConfiguration> = StructureRule::RULE;
+    pub(super) const PARALLELISM_CONFIGURATION_UPDATE: StructureRule<super::ParallelismConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const PARALLELISM_PER_KPU: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const PROPERTY_GROUP: StructureRule<super::PropertyGroup> = StructureRule::RULE;
+    pub(super) const PROPERTY_GROUPS: ListRule<StructureRule<super::PropertyGroup>> = ListRule(PROPERTY_GROUP, 0, 50);
+    pub(super) const PROPERTY_KEY: TextRule = TextRule::new(1, 2048);
+    pub(super) const PROPERTY_MAP: MapRule<TextRule, TextRule> = MapRule(PROPERTY_KEY, PROPERTY_VALUE, 1, 50);
+    pub(super) const PROPERTY_VALUE: TextRule = TextRule::new(1, 2048);
+    pub(super) const RESOURCE_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
+    pub(super) const ROLE_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:.*", regex!("^(?:arn:.*)$"));
+    pub(super) const RUN_CONFIGURATION: StructureRule<super::RunConfiguration> = StructureRule::RULE;
+    pub(super) const RUN_CONFIGURATION_UPDATE: StructureRule<super::RunConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const RUNTIME_ENVIRONMENT: TextRule = TextRule::new(0, 64);
+    pub(super) const S3_CONFIGURATION: StructureRule<super::S3Configuration> = StructureRule::RULE;
+    pub(super) const S3_CONTENT_LOCATION: StructureRule<super::S3ContentLocation> = StructureRule::RULE;
+    pub(super) const S3_CONTENT_LOCATION_UPDATE: StructureRule<super::S3ContentLocationUpdate> = StructureRule::RULE;
+    pub(super) const SECURITY_GROUP_ID: TextRule = TextRule::new(0, 64);
+    pub(super) const SECURITY_GROUP_IDS: ListRule<TextRule> = ListRule(SECURITY_GROUP_ID, 1, 5);
+    pub(super) const SESSION_EXPIRATION_DURATION_IN_SECONDS: IntegerRule<u64> = IntegerRule(1800, 43200);
+    pub(super) const SNAPSHOT_ARN: TextRule = TextRule::new(1, 2048);
+    pub(super) const SNAPSHOT_MODE: EnumRule<super::SnapshotMode> = EnumRule::RULE;
+    pub(super) const SNAPSHOT_NAME: TextRule = TextRule::new(1, 256).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
+    pub(super) const SQL_APPLICATION_CONFIGURATION: StructureRule<super::SqlApplicationConfiguration> = StructureRule::RULE;
+    pub(super) const SQL_APPLICATION_CONFIGURATION_UPDATE: StructureRule<super::SqlApplicationConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const SQL_RUN_CONFIGURATION: StructureRule<super::SqlRunConfiguration> = StructureRule::RULE;
+    pub(super) const SQL_RUN_CONFIGURATIONS: ListRule<StructureRule<super::SqlRunConfiguration>> = ListRule(SQL_RUN_CONFIGURATION, 0, usize::MAX);
+    pub(super) const SUBNET_ID: TextRule = TextRule::new(0, 64);
+    pub(super) const SUBNET_IDS: ListRule<TextRule> = ListRule(SUBNET_ID, 1, 16);
+    pub(super) const TAG: StructureRule<super::Tag> = StructureRule::RULE;
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128);
+    pub(super) const TAG_KEYS: ListRule<TextRule> = ListRule(TAG_KEY, 1, 200);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256);
+    pub(super) const TAGS: ListRule<StructureRule<super::Tag>> = ListRule(TAG, 1, 200);
+    pub(super) const TEXT_CONTENT: TextRule = TextRule::new(0, 102400);
+    pub(super) const TIMESTAMP: AnyRule<api_wire::timestamp::Timestamp> = AnyRule::RULE;
+    pub(super) const URL_TYPE: EnumRule<super::UrlType> = EnumRule::RULE;
+    pub(super) const VPC_CONFIGURATION: StructureRule<super::VpcConfiguration> = StructureRule::RULE;
+    pub(super) const VPC_CONFIGURATION_UPDATE: StructureRule<super::VpcConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const VPC_CONFIGURATION_UPDATES: ListRule<StructureRule<super::VpcConfigurationUpdate>> = ListRule(VPC_CONFIGURATION_UPDATE, 0, usize::MAX);
+    pub(super) const VPC_CONFIGURATIONS: ListRule<StructureRule<super::VpcConfiguration>> = ListRule(VPC_CONFIGURATION, 0, usize::MAX);
+    pub(super) const ZEPPELIN_APPLICATION_CONFIGURATION: StructureRule<super::ZeppelinApplicationConfiguration> = StructureRule::RULE;
+    pub(super) const ZEPPELIN_APPLICATION_CONFIGURATION_UPDATE: StructureRule<super::ZeppelinApplicationConfigurationUpdate> = StructureRule::RULE;
+    pub(super) const ZIP_FILE_CONTENT: BlobRule = BlobRule(0, 52428800);
 }

@@ -4,7 +4,7 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::protocol::{Codec, Input, Service};
+use api_wire::protocol::{Codec, OperationInput, ServiceSpec};
 use api_wire::sigv4::Caller;
 
 pub mod errors;
@@ -15,14 +15,14 @@ pub mod runner;
 pub use generated::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon Managed Service for Apache Flink",
     signing_name: "kinesisanalytics",
     target_prefix: "KinesisAnalytics_20180523",
     protocols: &[Codec::AwsJson11],
     clock_skew_minutes: 5,
     invalid: &specs::INVALID_ARGUMENT,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };
 
 /// The limit of a request's body, if the operation in `X-Amz-Target` has one of its own.
@@ -39,7 +39,7 @@ pub fn body_bytes_max(target: &[u8]) -> Option<usize> {
 /// Lets handlers take the runners' messages as they are.
 macro_rules! inputs {
     ($($type:ty),*) => {$(
-        impl Input for $type {
+        impl OperationInput for $type {
             type Wire = Self;
 
             fn check(wire: Self, _: &Caller) -> Result<Self, ApiError> {
@@ -53,4 +53,4 @@ macro_rules! inputs {
     )*};
 }
 
-inputs!(runner::Heartbeat, runner::ReadCode, runner::Logs);
+inputs!(runner::FlinkHeartbeat, runner::ReadCode, runner::ApplicationLogs);

@@ -14,9 +14,9 @@ pub const HEARTBEAT: Duration = Duration::from_secs(1);
 /// A runner stops acting this long after it sent the last heartbeat that was answered.
 pub const LEASE: Duration = Duration::from_secs(30);
 
-/// The input of `RunnerHeartbeat`, which returns [`Assignments`]. Only the operator may call it.
+/// The input of `RunnerHeartbeat`, which returns [`RunnerAssignments`]. Only the operator may call it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Heartbeat {
+pub struct FlinkHeartbeat {
     /// The runner's id, which is new at each start. Up to 128 bytes.
     pub runner: String,
     /// Rises with each heartbeat, also with a retry.
@@ -32,8 +32,8 @@ pub struct Heartbeat {
     pub capacity: u32,
     /// It has stopped acting, and gives its leases back.
     pub leaving: bool,
-    /// A report for each of its assignments, by [`Application::id`].
-    pub reports: BTreeMap<String, Report>,
+    /// A report for each of its assignments, by [`ApplicationIdentity::id`].
+    pub reports: BTreeMap<String, RunReport>,
     /// The ids of applications with files or objects in its storage. Most heartbeats omit them.
     #[serde(default)]
     pub stored: Vec<String>,
@@ -41,17 +41,17 @@ pub struct Heartbeat {
 
 /// All applications that a runner holds the lease of.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Assignments {
+pub struct RunnerAssignments {
     /// In any order.
-    pub assignments: Vec<Assignment>,
-    /// The ids in [`Heartbeat::stored`] that this cluster has deleted. Their remains should go.
+    pub assignments: Vec<RunnerAssignment>,
+    /// The ids in [`FlinkHeartbeat::stored`] that this cluster has deleted. Their remains should go.
     #[serde(default)]
     pub remove: Vec<String>,
 }
 
 /// The identity of an application.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Application {
+pub struct ApplicationIdentity {
     /// 16 lower-case hexadecimal digits. A new application of the same name has another id.
     pub id: String,
     /// Its account.
@@ -64,30 +64,30 @@ pub struct Application {
 
 /// The desired state of an application.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Assignment {
+pub struct RunnerAssignment {
     /// The application.
-    pub application: Application,
+    pub application: ApplicationIdentity,
     /// Its latest run. The one before has been reported as ended.
-    pub run: Run,
+    pub run: RunSettings,
     /// What should become of the run.
-    pub goal: Goal,
+    pub goal: RunGoal,
     /// The ids of snapshots to take while it runs. Each has 32 hexadecimal digits.
     pub take: Vec<String>,
     /// The paths of deleted snapshots, whose files should be removed.
     pub discard: Vec<String>,
     /// A session of the application's role. It is absent while the role cannot be assumed.
-    pub credentials: Option<Credentials>,
+    pub credentials: Option<ApplicationCredentials>,
 }
 
 /// What should become of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Goal {
+pub enum RunGoal {
     /// It runs. After a crash it resumes from its own latest checkpoint.
     Run,
     /// It ends with the snapshot of this id. If the job is failing, its latest checkpoint becomes
     /// that snapshot. If the snapshot of a healthy job fails, it keeps running.
     Stop(String),
-    /// It ends at once, and its latest checkpoint is kept: see [`Report::kept`].
+    /// It ends at once, and its latest checkpoint is kept: see [`RunReport::kept`].
     Interrupt,
     /// It ends at once.
     Cancel,
@@ -97,7 +97,7 @@ pub enum Goal {
 
 /// The settings of a run, which never change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Run {
+pub struct RunSettings {
     /// Rises with each run of the application.
     pub number: u64,
     /// When the cluster began it, in milliseconds since the Unix epoch.
@@ -107,7 +107,7 @@ pub struct Run {
     /// The runtime, such as `FLINK-2_3`.
     pub runtime: String,
     /// The jar or script.
-    pub code: Code,
+    pub code: ApplicationCode,
     /// The runtime properties, by the id of their group.
     pub properties: BTreeMap<String, BTreeMap<String, String>>,
     /// The job's default parallelism.
@@ -128,7 +128,7 @@ pub struct Run {
 
 /// A jar or a Flink SQL script.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Code {
+pub struct ApplicationCode {
     /// Its name in [`ReadCode`].
     pub id: String,
     /// Whether it is a script.
@@ -141,7 +141,7 @@ pub struct Code {
 
 /// Temporary credentials. They change long before they expire.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Credentials {
+pub struct ApplicationCredentials {
     /// The access key id.
     pub access_key_id: String,
     /// The secret access key.
@@ -152,7 +152,7 @@ pub struct Credentials {
     pub expires_ms: u64,
 }
 
-impl std::fmt::Debug for Credentials {
+impl std::fmt::Debug for ApplicationCredentials {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(&self.access_key_id)
     }
@@ -160,23 +160,23 @@ impl std::fmt::Debug for Credentials {
 
 /// The actual state of a run.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Report {
+pub struct RunReport {
     /// See [`Run::number`].
     pub run: u64,
     /// How far it has come.
-    pub phase: Phase,
+    pub phase: RunPhase,
     /// Whether it has ever completed a checkpoint, and so may have committed output.
     pub checkpointed: bool,
     /// Whether the job keeps restarting, or has been down for minutes.
     #[serde(default)]
     pub is_failing: bool,
-    /// After [`Goal::Interrupt`], the path of its latest checkpoint. It now counts as a snapshot.
+    /// After [`RunGoal::Interrupt`], the path of its latest checkpoint. It now counts as a snapshot.
     pub kept: Option<String>,
     /// The cause of its latest failure, in up to 2,000 bytes.
     pub error: Option<String>,
     /// For each requested snapshot that has ended: its path, or why it failed.
     pub snapshots: BTreeMap<String, Result<String, String>>,
-    /// The paths of [`Assignment::discard`] that are gone.
+    /// The paths of [`RunnerAssignment::discard`] that are gone.
     pub discarded: Vec<String>,
     /// The URL of Flink's dashboard.
     pub dashboard: Option<String>,
@@ -193,7 +193,7 @@ pub struct Report {
 
 /// How far a run has come. From `Failed` on, none of its processes is left.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Phase {
+pub enum RunPhase {
     /// Flink is starting, or recovering from a failure.
     #[default]
     Starting,
@@ -210,12 +210,12 @@ pub enum Phase {
 }
 
 /// The input of `ReadApplicationCode`, which returns a [`CodePart`]. The caller is the application
-/// itself, with [`Assignment::credentials`].
+/// itself, with [`RunnerAssignment::credentials`].
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ReadCode {
     /// The application.
-    pub application: Application,
-    /// See [`Code::id`].
+    pub application: ApplicationIdentity,
+    /// See [`ApplicationCode::id`].
     pub id: String,
     /// The number of bytes that earlier calls returned.
     pub offset: u64,
@@ -231,9 +231,9 @@ pub struct CodePart {
 /// The input of `PutApplicationLogs`: up to 1 MiB and 10,000 lines. The caller is the application
 /// itself.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Logs {
+pub struct ApplicationLogs {
     /// The application.
-    pub application: Application,
+    pub application: ApplicationIdentity,
     /// Identifies the process.
     pub process: String,
     /// The number of earlier batches of the process. A retry repeats it, and is stored once.

@@ -3,10 +3,10 @@
 use api_wire::timestamp::Timestamp;
 
 use crate::generated::*;
-use crate::group::{self, Event, Group, Policy, State};
+use crate::group::{self, ActivitySubject, GroupPolicy, InstanceLifecycle, ScalingGroup};
 use crate::settings::RESOURCE_TYPE;
 
-impl Group {
+impl ScalingGroup {
     /// Its description, with its instances.
     pub fn describe(&self) -> AutoScalingGroup {
         let suspended = self.suspended.iter().map(|(name, &since)| SuspendedProcess {
@@ -81,10 +81,14 @@ impl Group {
             "GroupMinSize" => self.min,
             "GroupMaxSize" => self.max,
             "GroupDesiredCapacity" | "GroupAndWarmPoolDesiredCapacity" => self.desired,
-            "GroupInServiceInstances" | "GroupInServiceCapacity" => self.count(State::InService),
-            "GroupPendingInstances" | "GroupPendingCapacity" => self.count(State::Pending),
+            "GroupInServiceInstances" | "GroupInServiceCapacity" => {
+                self.count(InstanceLifecycle::InService)
+            }
+            "GroupPendingInstances" | "GroupPendingCapacity" => {
+                self.count(InstanceLifecycle::Pending)
+            }
             "GroupTerminatingInstances" | "GroupTerminatingCapacity" => {
-                self.count(State::Terminating)
+                self.count(InstanceLifecycle::Terminating)
             }
             "GroupTotalInstances" | "GroupTotalCapacity" | "GroupAndWarmPoolTotalCapacity" => {
                 self.instances.len() as u32
@@ -127,10 +131,12 @@ impl Group {
     }
 
     /// One of its activities.
-    pub fn describe_activity(&self, activity: &group::Activity) -> Activity {
+    pub fn describe_activity(&self, activity: &group::GroupActivity) -> Activity {
         let (status_code, status_message) = match &activity.event {
-            Event::Failed(error) => (ScalingActivityStatusCode::Failed, Some(error.clone())),
-            Event::Terminating(_) => (ScalingActivityStatusCode::InProgress, None),
+            ActivitySubject::Failed(error) => {
+                (ScalingActivityStatusCode::Failed, Some(error.clone()))
+            }
+            ActivitySubject::Terminating(_) => (ScalingActivityStatusCode::InProgress, None),
             _ => (ScalingActivityStatusCode::Successful, None),
         };
         Activity {
@@ -154,14 +160,14 @@ impl Group {
         self.zones.first().cloned().unwrap_or_else(|| format!("{}a", self.region))
     }
 
-    fn describe_instance(&self, id: &str, instance: &group::Instance) -> Instance {
+    fn describe_instance(&self, id: &str, instance: &group::WorkerInstance) -> Instance {
         Instance {
             instance_id: id.into(),
             availability_zone: self.zone(),
             lifecycle_state: match instance.state {
-                State::Pending => LifecycleState::Pending,
-                State::InService => LifecycleState::InService,
-                State::Terminating => LifecycleState::Terminating,
+                InstanceLifecycle::Pending => LifecycleState::Pending,
+                InstanceLifecycle::InService => LifecycleState::InService,
+                InstanceLifecycle::Terminating => LifecycleState::Terminating,
             },
             health_status: "Healthy".into(),
             launch_template: Some(self.describe_template()),
@@ -183,7 +189,7 @@ impl Group {
     }
 }
 
-impl Policy {
+impl GroupPolicy {
     /// Its description, with the alarms that run it.
     pub fn describe(&self, alarms: Vec<Alarm>) -> ScalingPolicy {
         let own = self.definition.clone();

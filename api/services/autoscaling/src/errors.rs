@@ -22,9 +22,9 @@ pub fn no_instance(id: &str) -> ApiError {
 }
 
 /// Returns `LimitExceeded` if `count` exceeds `max`.
-pub fn at_most(count: usize, max: usize, what: &str) -> Result<(), ApiError> {
+pub fn check_count(count: usize, max: usize, subject: &str) -> Result<(), ApiError> {
     let error =
-        || ApiError::new(&specs::LIMIT_EXCEEDED_FAULT, format!("The limit is {max} {what}."));
+        || ApiError::new(&specs::LIMIT_EXCEEDED_FAULT, format!("The limit is {max} {subject}."));
     (count <= max).then_some(()).ok_or_else(error)
 }
 

@@ -7,38 +7,36 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
-    CreateAutoScalingGroup { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("AvailabilityZoneIds"), protocol::Member::wrapped_list("AvailabilityZones"), protocol::Member::wrapped_list("CapacityReservationIds"), protocol::Member::wrapped_list("CapacityReservationResourceGroupArns"), protocol::Member::wrapped_list("LifecycleHookSpecificationList"), protocol::Member::wrapped_list("LoadBalancerNames"), protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("TargetGroupARNs"), protocol::Member::wrapped_list("TerminationPolicies"), protocol::Member::wrapped_list("TrafficSources")] }
-    CreateOrUpdateTags { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Tags")] }
+    CreateAutoScalingGroup { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("AvailabilityZoneIds"), protocol::CollectionMember::wrapped_list("AvailabilityZones"), protocol::CollectionMember::wrapped_list("CapacityReservationIds"), protocol::CollectionMember::wrapped_list("CapacityReservationResourceGroupArns"), protocol::CollectionMember::wrapped_list("LifecycleHookSpecificationList"), protocol::CollectionMember::wrapped_list("LoadBalancerNames"), protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("TargetGroupARNs"), protocol::CollectionMember::wrapped_list("TerminationPolicies"), protocol::CollectionMember::wrapped_list("TrafficSources")] }
+    CreateOrUpdateTags { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
     DeleteAutoScalingGroup { on_resource: false, has_result: false, members: &[] }
     DeleteNotificationConfiguration { on_resource: false, has_result: false, members: &[] }
     DeletePolicy { on_resource: false, has_result: false, members: &[] }
     DeleteScheduledAction { on_resource: false, has_result: false, members: &[] }
-    DeleteTags { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Tags")] }
-    DescribeAutoScalingGroups { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AutoScalingGroupNames"), protocol::Member::wrapped_list("Filters"), protocol::Member::wrapped_list("Values"), protocol::Member::wrapped_list("AutoScalingGroups"), protocol::Member::wrapped_list("AvailabilityZoneIds"), protocol::Member::wrapped_list("AvailabilityZones"), protocol::Member::wrapped_list("CapacityReservationIds"), protocol::Member::wrapped_list("CapacityReservationResourceGroupArns"), protocol::Member::wrapped_list("EnabledMetrics"), protocol::Member::wrapped_list("Instances"), protocol::Member::wrapped_list("LoadBalancerNames"), protocol::Member::wrapped_list("SuspendedProcesses"), protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("TargetGroupARNs"), protocol::Member::wrapped_list("TerminationPolicies"), protocol::Member::wrapped_list("TrafficSources")] }
-    DescribeAutoScalingInstances { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("InstanceIds"), protocol::Member::wrapped_list("AutoScalingInstances")] }
-    DescribeNotificationConfigurations { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AutoScalingGroupNames"), protocol::Member::wrapped_list("NotificationConfigurations")] }
-    DescribePolicies { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PolicyNames"), protocol::Member::wrapped_list("PolicyTypes"), protocol::Member::wrapped_list("Alarms"), protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("Metrics"), protocol::Member::wrapped_list("ScalingPolicies"), protocol::Member::wrapped_list("StepAdjustments")] }
-    DescribeScalingActivities { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ActivityIds"), protocol::Member::wrapped_list("Filters"), protocol::Member::wrapped_list("Values"), protocol::Member::wrapped_list("Activities")] }
-    DescribeScheduledActions { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ScheduledActionNames"), protocol::Member::wrapped_list("ScheduledUpdateGroupActions")] }
-    DescribeTags { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Filters"), protocol::Member::wrapped_list("Values"), protocol::Member::wrapped_list("Tags")] }
-    DisableMetricsCollection { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Metrics")] }
-    EnableMetricsCollection { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Metrics")] }
+    DeleteTags { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    DescribeAutoScalingGroups { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AutoScalingGroupNames"), protocol::CollectionMember::wrapped_list("Filters"), protocol::CollectionMember::wrapped_list("Values"), protocol::CollectionMember::wrapped_list("AutoScalingGroups"), protocol::CollectionMember::wrapped_list("AvailabilityZoneIds"), protocol::CollectionMember::wrapped_list("AvailabilityZones"), protocol::CollectionMember::wrapped_list("CapacityReservationIds"), protocol::CollectionMember::wrapped_list("CapacityReservationResourceGroupArns"), protocol::CollectionMember::wrapped_list("EnabledMetrics"), protocol::CollectionMember::wrapped_list("Instances"), protocol::CollectionMember::wrapped_list("LoadBalancerNames"), protocol::CollectionMember::wrapped_list("SuspendedProcesses"), protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("TargetGroupARNs"), protocol::CollectionMember::wrapped_list("TerminationPolicies"), protocol::CollectionMember::wrapped_list("TrafficSources")] }
+    DescribeAutoScalingInstances { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("InstanceIds"), protocol::CollectionMember::wrapped_list("AutoScalingInstances")] }
+    DescribeNotificationConfigurations { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AutoScalingGroupNames"), protocol::CollectionMember::wrapped_list("NotificationConfigurations")] }
+    DescribePolicies { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PolicyNames"), protocol::CollectionMember::wrapped_list("PolicyTypes"), protocol::CollectionMember::wrapped_list("Alarms"), protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("Metrics"), protocol::CollectionMember::wrapped_list("ScalingPolicies"), protocol::CollectionMember::wrapped_list("StepAdjustments")] }
+    DescribeScalingActivities { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("ActivityIds"), protocol::CollectionMember::wrapped_list("Filters"), protocol::CollectionMember::wrapped_list("Values"), protocol::CollectionMember::wrapped_list("Activities")] }
+    DescribeScheduledActions { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("ScheduledActionNames"), protocol::CollectionMember::wrapped_list("ScheduledUpdateGroupActions")] }
+    DescribeTags { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Filters"), protocol::CollectionMember::wrapped_list("Values"), protocol::CollectionMember::wrapped_list("Tags")] }
+    DisableMetricsCollection { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Metrics")] }
+    EnableMetricsCollection { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Metrics")] }
     ExecutePolicy { on_resource: false, has_result: false, members: &[] }
-    PutNotificationConfiguration { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("NotificationTypes")] }
-    PutScalingPolicy { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("Metrics"), protocol::Member::wrapped_list("StepAdjustments"), protocol::Member::wrapped_list("Alarms")] }
+    PutNotificationConfiguration { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("NotificationTypes")] }
+    PutScalingPolicy { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("Metrics"), protocol::CollectionMember::wrapped_list("StepAdjustments"), protocol::CollectionMember::wrapped_list("Alarms")] }
     PutScheduledUpdateGroupAction { on_resource: false, has_result: false, members: &[] }
-    RecordWorkerHeartbeat { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Workers"), protocol::Member::wrapped_list("InstanceIds")] }
-    ResumeProcesses { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("ScalingProcesses")] }
+    RecordWorkerHeartbeat { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Workers"), protocol::CollectionMember::wrapped_list("InstanceIds")] }
+    ResumeProcesses { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("ScalingProcesses")] }
     SetDesiredCapacity { on_resource: false, has_result: false, members: &[] }
-    SetInstanceProtection { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("InstanceIds")] }
-    SuspendProcesses { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("ScalingProcesses")] }
-    TerminateInstanceInAutoScalingGroup { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("InstanceIds"), protocol::Member::wrapped_list("Activities")] }
-    UpdateAutoScalingGroup { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("AvailabilityZoneIds"), protocol::Member::wrapped_list("AvailabilityZones"), protocol::Member::wrapped_list("CapacityReservationIds"), protocol::Member::wrapped_list("CapacityReservationResourceGroupArns"), protocol::Member::wrapped_list("TerminationPolicies")] }
+    SetInstanceProtection { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("InstanceIds")] }
+    SuspendProcesses { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("ScalingProcesses")] }
+    TerminateInstanceInAutoScalingGroup { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("InstanceIds"), protocol::CollectionMember::wrapped_list("Activities")] }
+    UpdateAutoScalingGroup { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("AvailabilityZoneIds"), protocol::CollectionMember::wrapped_list("AvailabilityZones"), protocol::CollectionMember::wrapped_list("CapacityReservationIds"), protocol::CollectionMember::wrapped_list("CapacityReservationResourceGroupArns"), protocol::CollectionMember::wrapped_list("TerminationPolicies")] }
 }
 
 /// Calls a macro with its own arguments, and then a row `Operation => handler,` for each operation.
@@ -242,7 +240,7 @@ pub struct AutoScalingGroupNamesType {
 impl validation::Validate for AutoScalingGroupNamesType {
     type Unchecked = unchecked::AutoScalingGroupNamesType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_names = violations.optional(at.member("autoScalingGroupNames"), unchecked.auto_scaling_group_names, &rules::AUTO_SCALING_GROUP_NAMES);
         let filters = violations.optional(at.member("filters"), unchecked.filters, &rules::FILTERS);
         let include_instances = violations.optional(at.member("includeInstances"), unchecked.include_instances, &rules::INCLUDE_INSTANCES);
@@ -305,7 +303,7 @@ pub struct AvailabilityZoneDistribution {
 impl validation::Validate for AvailabilityZoneDistribution {
     type Unchecked = unchecked::AvailabilityZoneDistribution;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let capacity_distribution_strategy = violations.optional(at.member("capacityDistributionStrategy"), unchecked.capacity_distribution_strategy, &rules::CAPACITY_DISTRIBUTION_STRATEGY);
         Some(Self { capacity_distribution_strategy })
     }
@@ -318,7 +316,7 @@ pub struct AvailabilityZoneImpairmentPolicy {
 impl validation::Validate for AvailabilityZoneImpairmentPolicy {
     type Unchecked = unchecked::AvailabilityZoneImpairmentPolicy;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -347,7 +345,7 @@ pub struct CapacityReservationSpecification {
 impl validation::Validate for CapacityReservationSpecification {
     type Unchecked = unchecked::CapacityReservationSpecification;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let capacity_reservation_preference = violations.optional(at.member("capacityReservationPreference"), unchecked.capacity_reservation_preference, &rules::CAPACITY_RESERVATION_PREFERENCE);
         let capacity_reservation_target = violations.optional(at.member("capacityReservationTarget"), unchecked.capacity_reservation_target, &rules::CAPACITY_RESERVATION_TARGET);
         Some(Self { capacity_reservation_preference, capacity_reservation_target })
@@ -365,7 +363,7 @@ pub struct CapacityReservationTarget {
 impl validation::Validate for CapacityReservationTarget {
     type Unchecked = unchecked::CapacityReservationTarget;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let capacity_reservation_ids = violations.optional(at.member("capacityReservationIds"), unchecked.capacity_reservation_ids, &rules::CAPACITY_RESERVATION_IDS);
         let capacity_reservation_resource_group_arns = violations.optional(at.member("capacityReservationResourceGroupArns"), unchecked.capacity_reservation_resource_group_arns, &rules::CAPACITY_RESERVATION_RESOURCE_GROUP_ARNS);
         Some(Self { capacity_reservation_ids, capacity_reservation_resource_group_arns })
@@ -451,7 +449,7 @@ pub struct CreateAutoScalingGroupType {
 impl validation::Validate for CreateAutoScalingGroupType {
     type Unchecked = unchecked::CreateAutoScalingGroupType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let availability_zone_distribution = violations.optional(at.member("availabilityZoneDistribution"), unchecked.availability_zone_distribution, &rules::AVAILABILITY_ZONE_DISTRIBUTION);
         let availability_zone_ids = violations.optional(at.member("availabilityZoneIds"), unchecked.availability_zone_ids, &rules::AVAILABILITY_ZONE_IDS);
@@ -500,7 +498,7 @@ pub struct CreateOrUpdateTagsType {
 impl validation::Validate for CreateOrUpdateTagsType {
     type Unchecked = unchecked::CreateOrUpdateTagsType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAGS);
         Some(Self { tags: tags? })
     }
@@ -527,7 +525,7 @@ pub struct CustomizedMetricSpecification {
 impl validation::Validate for CustomizedMetricSpecification {
     type Unchecked = unchecked::CustomizedMetricSpecification;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dimensions = violations.optional(at.member("dimensions"), unchecked.dimensions, &rules::METRIC_DIMENSIONS);
         let metric_name = violations.optional(at.member("metricName"), unchecked.metric_name, &rules::METRIC_NAME);
         let metrics = violations.optional(at.member("metrics"), unchecked.metrics, &rules::TARGET_TRACKING_METRIC_DATA_QUERIES);
@@ -548,7 +546,7 @@ pub struct DeleteAutoScalingGroupType {
 impl validation::Validate for DeleteAutoScalingGroupType {
     type Unchecked = unchecked::DeleteAutoScalingGroupType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let force_delete = violations.optional(at.member("forceDelete"), unchecked.force_delete, &rules::FORCE_DELETE);
         Some(Self { auto_scaling_group_name: auto_scaling_group_name?, force_delete })
@@ -564,7 +562,7 @@ pub struct DeleteNotificationConfigurationType {
 impl validation::Validate for DeleteNotificationConfigurationType {
     type Unchecked = unchecked::DeleteNotificationConfigurationType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let topic_arn = violations.required(at.member("topicARN"), unchecked.topic_arn, &rules::XML_STRING_MAX_LEN255);
         Some(Self { auto_scaling_group_name: auto_scaling_group_name?, topic_arn: topic_arn? })
@@ -580,7 +578,7 @@ pub struct DeletePolicyType {
 impl validation::Validate for DeletePolicyType {
     type Unchecked = unchecked::DeletePolicyType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.optional(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::RESOURCE_NAME);
         Some(Self { auto_scaling_group_name, policy_name: policy_name? })
@@ -596,7 +594,7 @@ pub struct DeleteScheduledActionType {
 impl validation::Validate for DeleteScheduledActionType {
     type Unchecked = unchecked::DeleteScheduledActionType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let scheduled_action_name = violations.required(at.member("scheduledActionName"), unchecked.scheduled_action_name, &rules::XML_STRING_MAX_LEN255);
         Some(Self { auto_scaling_group_name: auto_scaling_group_name?, scheduled_action_name: scheduled_action_name? })
@@ -611,7 +609,7 @@ pub struct DeleteTagsType {
 impl validation::Validate for DeleteTagsType {
     type Unchecked = unchecked::DeleteTagsType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAGS);
         Some(Self { tags: tags? })
     }
@@ -633,7 +631,7 @@ pub struct DescribeAutoScalingInstancesType {
 impl validation::Validate for DescribeAutoScalingInstancesType {
     type Unchecked = unchecked::DescribeAutoScalingInstancesType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_ids = violations.optional(at.member("instanceIds"), unchecked.instance_ids, &rules::INSTANCE_IDS);
         let max_records = violations.optional(at.member("maxRecords"), unchecked.max_records, &rules::MAX_RECORDS);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::XML_STRING);
@@ -659,7 +657,7 @@ pub struct DescribeNotificationConfigurationsType {
 impl validation::Validate for DescribeNotificationConfigurationsType {
     type Unchecked = unchecked::DescribeNotificationConfigurationsType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_names = violations.optional(at.member("autoScalingGroupNames"), unchecked.auto_scaling_group_names, &rules::AUTO_SCALING_GROUP_NAMES);
         let max_records = violations.optional(at.member("maxRecords"), unchecked.max_records, &rules::MAX_RECORDS);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::XML_STRING);
@@ -679,7 +677,7 @@ pub struct DescribePoliciesType {
 impl validation::Validate for DescribePoliciesType {
     type Unchecked = unchecked::DescribePoliciesType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.optional(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let max_records = violations.optional(at.member("maxRecords"), unchecked.max_records, &rules::MAX_RECORDS);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::XML_STRING);
@@ -702,7 +700,7 @@ pub struct DescribeScalingActivitiesType {
 impl validation::Validate for DescribeScalingActivitiesType {
     type Unchecked = unchecked::DescribeScalingActivitiesType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let activity_ids = violations.optional(at.member("activityIds"), unchecked.activity_ids, &rules::ACTIVITY_IDS);
         let auto_scaling_group_name = violations.optional(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let filters = violations.optional(at.member("filters"), unchecked.filters, &rules::FILTERS);
@@ -726,7 +724,7 @@ pub struct DescribeScheduledActionsType {
 impl validation::Validate for DescribeScheduledActionsType {
     type Unchecked = unchecked::DescribeScheduledActionsType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.optional(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let end_time = violations.optional(at.member("endTime"), unchecked.end_time, &rules::TIMESTAMP_TYPE);
         let max_records = violations.optional(at.member("maxRecords"), unchecked.max_records, &rules::MAX_RECORDS);
@@ -747,7 +745,7 @@ pub struct DescribeTagsType {
 impl validation::Validate for DescribeTagsType {
     type Unchecked = unchecked::DescribeTagsType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let filters = violations.optional(at.member("filters"), unchecked.filters, &rules::FILTERS);
         let max_records = violations.optional(at.member("maxRecords"), unchecked.max_records, &rules::MAX_RECORDS);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::XML_STRING);
@@ -764,7 +762,7 @@ pub struct DisableMetricsCollectionQuery {
 impl validation::Validate for DisableMetricsCollectionQuery {
     type Unchecked = unchecked::DisableMetricsCollectionQuery;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let metrics = violations.optional(at.member("metrics"), unchecked.metrics, &rules::METRICS);
         Some(Self { auto_scaling_group_name: auto_scaling_group_name?, metrics })
@@ -781,7 +779,7 @@ pub struct EnableMetricsCollectionQuery {
 impl validation::Validate for EnableMetricsCollectionQuery {
     type Unchecked = unchecked::EnableMetricsCollectionQuery;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let granularity = violations.required(at.member("granularity"), unchecked.granularity, &rules::XML_STRING_MAX_LEN255);
         let metrics = violations.optional(at.member("metrics"), unchecked.metrics, &rules::METRICS);
@@ -809,7 +807,7 @@ pub struct ExecutePolicyType {
 impl validation::Validate for ExecutePolicyType {
     type Unchecked = unchecked::ExecutePolicyType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.optional(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let breach_threshold = violations.optional(at.member("breachThreshold"), unchecked.breach_threshold, &rules::METRIC_SCALE);
         let honor_cooldown = violations.optional(at.member("honorCooldown"), unchecked.honor_cooldown, &rules::HONOR_COOLDOWN);
@@ -828,7 +826,7 @@ pub struct Filter {
 impl validation::Validate for Filter {
     type Unchecked = unchecked::Filter;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let name = violations.optional(at.member("name"), unchecked.name, &rules::XML_STRING);
         let values = violations.optional(at.member("values"), unchecked.values, &rules::VALUES);
         Some(Self { name, values })
@@ -870,7 +868,7 @@ pub struct InstanceLifecyclePolicy {
 impl validation::Validate for InstanceLifecyclePolicy {
     type Unchecked = unchecked::InstanceLifecyclePolicy;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let retention_triggers = violations.optional(at.member("retentionTriggers"), unchecked.retention_triggers, &rules::RETENTION_TRIGGERS);
         Some(Self { retention_triggers })
     }
@@ -887,7 +885,7 @@ pub struct InstanceMaintenancePolicy {
 impl validation::Validate for InstanceMaintenancePolicy {
     type Unchecked = unchecked::InstanceMaintenancePolicy;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let max_healthy_percentage = violations.optional(at.member("maxHealthyPercentage"), unchecked.max_healthy_percentage, &rules::INT_PERCENT100_TO200_RESETTABLE);
         let min_healthy_percentage = violations.optional(at.member("minHealthyPercentage"), unchecked.min_healthy_percentage, &rules::INT_PERCENT_RESETTABLE);
         Some(Self { min_healthy_percentage, max_healthy_percentage })
@@ -907,7 +905,7 @@ pub struct LaunchTemplateSpecification {
 impl validation::Validate for LaunchTemplateSpecification {
     type Unchecked = unchecked::LaunchTemplateSpecification;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let launch_template_id = violations.optional(at.member("launchTemplateId"), unchecked.launch_template_id, &rules::XML_STRING_MAX_LEN255);
         let launch_template_name = violations.optional(at.member("launchTemplateName"), unchecked.launch_template_name, &rules::LAUNCH_TEMPLATE_NAME);
         let version = violations.optional(at.member("version"), unchecked.version, &rules::XML_STRING_MAX_LEN255);
@@ -922,7 +920,7 @@ pub struct LifecycleHookSpecification {
 impl validation::Validate for LifecycleHookSpecification {
     type Unchecked = unchecked::LifecycleHookSpecification;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -973,7 +971,7 @@ pub struct Metric {
 impl validation::Validate for Metric {
     type Unchecked = unchecked::Metric;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dimensions = violations.optional(at.member("dimensions"), unchecked.dimensions, &rules::METRIC_DIMENSIONS);
         let metric_name = violations.required(at.member("metricName"), unchecked.metric_name, &rules::METRIC_NAME);
         let namespace = violations.required(at.member("namespace"), unchecked.namespace, &rules::METRIC_NAMESPACE);
@@ -992,7 +990,7 @@ pub struct MetricDimension {
 impl validation::Validate for MetricDimension {
     type Unchecked = unchecked::MetricDimension;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let name = violations.required(at.member("name"), unchecked.name, &rules::METRIC_DIMENSION_NAME);
         let value = violations.required(at.member("value"), unchecked.value, &rules::METRIC_DIMENSION_VALUE);
         Some(Self { name: name?, value: value? })
@@ -1014,7 +1012,7 @@ pub struct MixedInstancesPolicy {
 impl validation::Validate for MixedInstancesPolicy {
     type Unchecked = unchecked::MixedInstancesPolicy;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1036,7 +1034,7 @@ pub struct Operator {
 impl validation::Validate for Operator {
     type Unchecked = unchecked::Operator;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1064,7 +1062,7 @@ pub struct PredefinedMetricSpecification {
 impl validation::Validate for PredefinedMetricSpecification {
     type Unchecked = unchecked::PredefinedMetricSpecification;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1076,7 +1074,7 @@ pub struct PredictiveScalingConfiguration {
 impl validation::Validate for PredictiveScalingConfiguration {
     type Unchecked = unchecked::PredictiveScalingConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1091,7 +1089,7 @@ pub struct PutNotificationConfigurationType {
 impl validation::Validate for PutNotificationConfigurationType {
     type Unchecked = unchecked::PutNotificationConfigurationType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let notification_types = violations.required(at.member("notificationTypes"), unchecked.notification_types, &rules::AUTO_SCALING_NOTIFICATION_TYPES);
         let topic_arn = violations.required(at.member("topicARN"), unchecked.topic_arn, &rules::XML_STRING_MAX_LEN255);
@@ -1134,7 +1132,7 @@ pub struct PutScalingPolicyType {
 impl validation::Validate for PutScalingPolicyType {
     type Unchecked = unchecked::PutScalingPolicyType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let adjustment_type = violations.optional(at.member("adjustmentType"), unchecked.adjustment_type, &rules::XML_STRING_MAX_LEN255);
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let cooldown = violations.optional(at.member("cooldown"), unchecked.cooldown, &rules::COOLDOWN);
@@ -1170,7 +1168,7 @@ pub struct PutScheduledUpdateGroupActionType {
 impl validation::Validate for PutScheduledUpdateGroupActionType {
     type Unchecked = unchecked::PutScheduledUpdateGroupActionType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let desired_capacity = violations.optional(at.member("desiredCapacity"), unchecked.desired_capacity, &rules::AUTO_SCALING_GROUP_DESIRED_CAPACITY);
         let end_time = violations.optional(at.member("endTime"), unchecked.end_time, &rules::TIMESTAMP_TYPE);
@@ -1199,7 +1197,7 @@ pub struct RetentionTriggers {
 impl validation::Validate for RetentionTriggers {
     type Unchecked = unchecked::RetentionTriggers;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let terminate_hook_abandon = violations.optional(at.member("terminateHookAbandon"), unchecked.terminate_hook_abandon, &rules::RETENTION_ACTION);
         Some(Self { terminate_hook_abandon })
     }
@@ -1269,7 +1267,7 @@ pub struct ScalingProcessQuery {
 impl validation::Validate for ScalingProcessQuery {
     type Unchecked = unchecked::ScalingProcessQuery;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let scaling_processes = violations.optional(at.member("scalingProcesses"), unchecked.scaling_processes, &rules::PROCESS_NAMES);
         Some(Self { auto_scaling_group_name: auto_scaling_group_name?, scaling_processes })
@@ -1320,7 +1318,7 @@ pub struct SetDesiredCapacityType {
 impl validation::Validate for SetDesiredCapacityType {
     type Unchecked = unchecked::SetDesiredCapacityType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let desired_capacity = violations.required(at.member("desiredCapacity"), unchecked.desired_capacity, &rules::AUTO_SCALING_GROUP_DESIRED_CAPACITY);
         let honor_cooldown = violations.optional(at.member("honorCooldown"), unchecked.honor_cooldown, &rules::HONOR_COOLDOWN);
@@ -1342,7 +1340,7 @@ pub struct SetInstanceProtectionQuery {
 impl validation::Validate for SetInstanceProtectionQuery {
     type Unchecked = unchecked::SetInstanceProtectionQuery;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let instance_ids = violations.required(at.member("instanceIds"), unchecked.instance_ids, &rules::INSTANCE_IDS);
         let protected_from_scale_in = violations.required(at.member("protectedFromScaleIn"), unchecked.protected_from_scale_in, &rules::PROTECTED_FROM_SCALE_IN);
@@ -1363,7 +1361,7 @@ pub struct StepAdjustment {
 impl validation::Validate for StepAdjustment {
     type Unchecked = unchecked::StepAdjustment;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let metric_interval_lower_bound = violations.optional(at.member("metricIntervalLowerBound"), unchecked.metric_interval_lower_bound, &rules::METRIC_SCALE);
         let metric_interval_upper_bound = violations.optional(at.member("metricIntervalUpperBound"), unchecked.metric_interval_upper_bound, &rules::METRIC_SCALE);
         let scaling_adjustment = violations.required(at.member("scalingAdjustment"), unchecked.scaling_adjustment, &rules::POLICY_INCREMENT);
@@ -1396,7 +1394,7 @@ pub struct Tag {
 impl validation::Validate for Tag {
     type Unchecked = unchecked::Tag;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key = violations.required(at.member("key"), unchecked.key, &rules::TAG_KEY);
         let propagate_at_launch = violations.optional(at.member("propagateAtLaunch"), unchecked.propagate_at_launch, &rules::PROPAGATE_AT_LAUNCH);
         let resource_id = violations.optional(at.member("resourceId"), unchecked.resource_id, &rules::XML_STRING);
@@ -1443,7 +1441,7 @@ pub struct TargetTrackingConfiguration {
 impl validation::Validate for TargetTrackingConfiguration {
     type Unchecked = unchecked::TargetTrackingConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let customized_metric_specification = violations.optional(at.member("customizedMetricSpecification"), unchecked.customized_metric_specification, &rules::CUSTOMIZED_METRIC_SPECIFICATION);
         let disable_scale_in = violations.optional(at.member("disableScaleIn"), unchecked.disable_scale_in, &rules::DISABLE_SCALE_IN);
         let predefined_metric_specification = violations.optional(at.member("predefinedMetricSpecification"), unchecked.predefined_metric_specification, &rules::PREDEFINED_METRIC_SPECIFICATION);
@@ -1471,7 +1469,7 @@ pub struct TargetTrackingMetricDataQuery {
 impl validation::Validate for TargetTrackingMetricDataQuery {
     type Unchecked = unchecked::TargetTrackingMetricDataQuery;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let expression = violations.optional(at.member("expression"), unchecked.expression, &rules::XML_STRING_MAX_LEN2047);
         let id = violations.required(at.member("id"), unchecked.id, &rules::XML_STRING_MAX_LEN64);
         let label = violations.optional(at.member("label"), unchecked.label, &rules::XML_STRING_METRIC_LABEL);
@@ -1497,7 +1495,7 @@ pub struct TargetTrackingMetricStat {
 impl validation::Validate for TargetTrackingMetricStat {
     type Unchecked = unchecked::TargetTrackingMetricStat;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let metric = violations.required(at.member("metric"), unchecked.metric, &rules::METRIC);
         let period = violations.optional(at.member("period"), unchecked.period, &rules::METRIC_GRANULARITY_IN_SECONDS);
         let stat = violations.required(at.member("stat"), unchecked.stat, &rules::XML_STRING_METRIC_STAT);
@@ -1517,7 +1515,7 @@ pub struct TerminateInstanceInAutoScalingGroupType {
 impl validation::Validate for TerminateInstanceInAutoScalingGroupType {
     type Unchecked = unchecked::TerminateInstanceInAutoScalingGroupType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.optional(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let instance_id = violations.optional(at.member("instanceId"), unchecked.instance_id, &rules::XML_STRING_MAX_LEN19);
         let instance_ids = violations.optional(at.member("instanceIds"), unchecked.instance_ids, &rules::TERMINATION_INSTANCE_IDS);
@@ -1533,7 +1531,7 @@ pub struct TrafficSourceIdentifier {
 impl validation::Validate for TrafficSourceIdentifier {
     type Unchecked = unchecked::TrafficSourceIdentifier;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1603,7 +1601,7 @@ pub struct UpdateAutoScalingGroupType {
 impl validation::Validate for UpdateAutoScalingGroupType {
     type Unchecked = unchecked::UpdateAutoScalingGroupType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let availability_zone_distribution = violations.optional(at.member("availabilityZoneDistribution"), unchecked.availability_zone_distribution, &rules::AVAILABILITY_ZONE_DISTRIBUTION);
         let availability_zone_ids = violations.optional(at.member("availabilityZoneIds"), unchecked.availability_zone_ids, &rules::AVAILABILITY_ZONE_IDS);
@@ -1656,7 +1654,7 @@ pub struct WorkerHeartbeat {
 impl validation::Validate for WorkerHeartbeat {
     type Unchecked = unchecked::WorkerHeartbeat;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let auto_scaling_group_name = violations.required(at.member("autoScalingGroupName"), unchecked.auto_scaling_group_name, &rules::XML_STRING_MAX_LEN255);
         let capacity = violations.required(at.member("capacity"), unchecked.capacity, &rules::SUPERVISOR_CAPACITY);
         let supervisor_id = violations.required(at.member("supervisorId"), unchecked.supervisor_id, &rules::SUPERVISOR_ID);
@@ -1674,7 +1672,7 @@ pub struct WorkerReport {
 impl validation::Validate for WorkerReport {
     type Unchecked = unchecked::WorkerReport;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_id = violations.required(at.member("instanceId"), unchecked.instance_id, &rules::XML_STRING_MAX_LEN19);
         let ready = violations.required(at.member("ready"), unchecked.ready, &rules::WORKER_FLAG);
         Some(Self { instance_id: instance_id?, ready: ready? })
@@ -1683,7 +1681,7 @@ impl validation::Validate for WorkerReport {
 
 pub type CreateAutoScalingGroupInput = CreateAutoScalingGroupType;
 
-impl validation::Request for CreateAutoScalingGroupType {
+impl validation::ValidatedRequest for CreateAutoScalingGroupType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1701,7 +1699,7 @@ impl validation::FromRequest for CreateAutoScalingGroupType {
 
 pub type CreateOrUpdateTagsInput = CreateOrUpdateTagsType;
 
-impl validation::Request for CreateOrUpdateTagsType {
+impl validation::ValidatedRequest for CreateOrUpdateTagsType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1719,7 +1717,7 @@ impl validation::FromRequest for CreateOrUpdateTagsType {
 
 pub type DeleteAutoScalingGroupInput = DeleteAutoScalingGroupType;
 
-impl validation::Request for DeleteAutoScalingGroupType {
+impl validation::ValidatedRequest for DeleteAutoScalingGroupType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1737,7 +1735,7 @@ impl validation::FromRequest for DeleteAutoScalingGroupType {
 
 pub type DeleteNotificationConfigurationInput = DeleteNotificationConfigurationType;
 
-impl validation::Request for DeleteNotificationConfigurationType {
+impl validation::ValidatedRequest for DeleteNotificationConfigurationType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1755,7 +1753,7 @@ impl validation::FromRequest for DeleteNotificationConfigurationType {
 
 pub type DeletePolicyInput = DeletePolicyType;
 
-impl validation::Request for DeletePolicyType {
+impl validation::ValidatedRequest for DeletePolicyType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1773,7 +1771,7 @@ impl validation::FromRequest for DeletePolicyType {
 
 pub type DeleteScheduledActionInput = DeleteScheduledActionType;
 
-impl validation::Request for DeleteScheduledActionType {
+impl validation::ValidatedRequest for DeleteScheduledActionType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1791,7 +1789,7 @@ impl validation::FromRequest for DeleteScheduledActionType {
 
 pub type DeleteTagsInput = DeleteTagsType;
 
-impl validation::Request for DeleteTagsType {
+impl validation::ValidatedRequest for DeleteTagsType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1811,7 +1809,7 @@ pub type DescribeAutoScalingGroupsInput = AutoScalingGroupNamesType;
 
 pub type DescribeAutoScalingGroupsOutput = AutoScalingGroupsType;
 
-impl validation::Request for AutoScalingGroupNamesType {
+impl validation::ValidatedRequest for AutoScalingGroupNamesType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1831,7 +1829,7 @@ pub type DescribeAutoScalingInstancesInput = DescribeAutoScalingInstancesType;
 
 pub type DescribeAutoScalingInstancesOutput = AutoScalingInstancesType;
 
-impl validation::Request for DescribeAutoScalingInstancesType {
+impl validation::ValidatedRequest for DescribeAutoScalingInstancesType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1851,7 +1849,7 @@ pub type DescribeNotificationConfigurationsInput = DescribeNotificationConfigura
 
 pub type DescribeNotificationConfigurationsOutput = DescribeNotificationConfigurationsAnswer;
 
-impl validation::Request for DescribeNotificationConfigurationsType {
+impl validation::ValidatedRequest for DescribeNotificationConfigurationsType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1871,7 +1869,7 @@ pub type DescribePoliciesInput = DescribePoliciesType;
 
 pub type DescribePoliciesOutput = PoliciesType;
 
-impl validation::Request for DescribePoliciesType {
+impl validation::ValidatedRequest for DescribePoliciesType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1891,7 +1889,7 @@ pub type DescribeScalingActivitiesInput = DescribeScalingActivitiesType;
 
 pub type DescribeScalingActivitiesOutput = ActivitiesType;
 
-impl validation::Request for DescribeScalingActivitiesType {
+impl validation::ValidatedRequest for DescribeScalingActivitiesType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1911,7 +1909,7 @@ pub type DescribeScheduledActionsInput = DescribeScheduledActionsType;
 
 pub type DescribeScheduledActionsOutput = ScheduledActionsType;
 
-impl validation::Request for DescribeScheduledActionsType {
+impl validation::ValidatedRequest for DescribeScheduledActionsType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1931,7 +1929,7 @@ pub type DescribeTagsInput = DescribeTagsType;
 
 pub type DescribeTagsOutput = TagsType;
 
-impl validation::Request for DescribeTagsType {
+impl validation::ValidatedRequest for DescribeTagsType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1949,7 +1947,7 @@ impl validation::FromRequest for DescribeTagsType {
 
 pub type DisableMetricsCollectionInput = DisableMetricsCollectionQuery;
 
-impl validation::Request for DisableMetricsCollectionQuery {
+impl validation::ValidatedRequest for DisableMetricsCollectionQuery {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1967,7 +1965,7 @@ impl validation::FromRequest for DisableMetricsCollectionQuery {
 
 pub type EnableMetricsCollectionInput = EnableMetricsCollectionQuery;
 
-impl validation::Request for EnableMetricsCollectionQuery {
+impl validation::ValidatedRequest for EnableMetricsCollectionQuery {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1985,7 +1983,7 @@ impl validation::FromRequest for EnableMetricsCollectionQuery {
 
 pub type ExecutePolicyInput = ExecutePolicyType;
 
-impl validation::Request for ExecutePolicyType {
+impl validation::ValidatedRequest for ExecutePolicyType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2003,7 +2001,7 @@ impl validation::FromRequest for ExecutePolicyType {
 
 pub type PutNotificationConfigurationInput = PutNotificationConfigurationType;
 
-impl validation::Request for PutNotificationConfigurationType {
+impl validation::ValidatedRequest for PutNotificationConfigurationType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2023,7 +2021,7 @@ pub type PutScalingPolicyInput = PutScalingPolicyType;
 
 pub type PutScalingPolicyOutput = PolicyArnType;
 
-impl validation::Request for PutScalingPolicyType {
+impl validation::ValidatedRequest for PutScalingPolicyType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2041,7 +2039,7 @@ impl validation::FromRequest for PutScalingPolicyType {
 
 pub type PutScheduledUpdateGroupActionInput = PutScheduledUpdateGroupActionType;
 
-impl validation::Request for PutScheduledUpdateGroupActionType {
+impl validation::ValidatedRequest for PutScheduledUpdateGroupActionType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2061,7 +2059,7 @@ pub type RecordWorkerHeartbeatInput = WorkerHeartbeat;
 
 pub type RecordWorkerHeartbeatOutput = WorkerAssignment;
 
-impl validation::Request for WorkerHeartbeat {
+impl validation::ValidatedRequest for WorkerHeartbeat {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2079,7 +2077,7 @@ impl validation::FromRequest for WorkerHeartbeat {
 
 pub type ResumeProcessesInput = ScalingProcessQuery;
 
-impl validation::Request for ScalingProcessQuery {
+impl validation::ValidatedRequest for ScalingProcessQuery {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2097,7 +2095,7 @@ impl validation::FromRequest for ScalingProcessQuery {
 
 pub type SetDesiredCapacityInput = SetDesiredCapacityType;
 
-impl validation::Request for SetDesiredCapacityType {
+impl validation::ValidatedRequest for SetDesiredCapacityType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2117,7 +2115,7 @@ pub type SetInstanceProtectionInput = SetInstanceProtectionQuery;
 
 pub type SetInstanceProtectionOutput = SetInstanceProtectionAnswer;
 
-impl validation::Request for SetInstanceProtectionQuery {
+impl validation::ValidatedRequest for SetInstanceProtectionQuery {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2139,7 +2137,7 @@ pub type TerminateInstanceInAutoScalingGroupInput = TerminateInstanceInAutoScali
 
 pub type TerminateInstanceInAutoScalingGroupOutput = ActivityType;
 
-impl validation::Request for TerminateInstanceInAutoScalingGroupType {
+impl validation::ValidatedRequest for TerminateInstanceInAutoScalingGroupType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2157,7 +2155,7 @@ impl validation::FromRequest for TerminateInstanceInAutoScalingGroupType {
 
 pub type UpdateAutoScalingGroupInput = UpdateAutoScalingGroupType;
 
-impl validation::Request for UpdateAutoScalingGroupType {
+impl validation::ValidatedRequest for UpdateAutoScalingGroupType {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2186,7 +2184,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Filters")]
         pub filters: Option<Vec<Filter>>,
     }
@@ -2230,13 +2228,13 @@ pub mod unchecked {
         #[serde(rename = "InstanceId")]
         pub instance_id: Option<String>,
         #[serde(rename = "MinSize")]
-        pub min_size: Option<api_wire::integer::Integer>,
+        pub min_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxSize")]
-        pub max_size: Option<api_wire::integer::Integer>,
+        pub max_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DesiredCapacity")]
-        pub desired_capacity: Option<api_wire::integer::Integer>,
+        pub desired_capacity: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DefaultCooldown")]
-        pub default_cooldown: Option<api_wire::integer::Integer>,
+        pub default_cooldown: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "AvailabilityZones")]
         pub availability_zones: Option<Vec<String>>,
         #[serde(rename = "AvailabilityZoneIds")]
@@ -2248,7 +2246,7 @@ pub mod unchecked {
         #[serde(rename = "HealthCheckType")]
         pub health_check_type: Option<String>,
         #[serde(rename = "HealthCheckGracePeriod")]
-        pub health_check_grace_period: Option<api_wire::integer::Integer>,
+        pub health_check_grace_period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "PlacementGroup")]
         pub placement_group: Option<String>,
         #[serde(rename = "VPCZoneIdentifier")]
@@ -2268,13 +2266,13 @@ pub mod unchecked {
         #[serde(rename = "ServiceLinkedRoleARN")]
         pub service_linked_role_arn: Option<String>,
         #[serde(rename = "MaxInstanceLifetime")]
-        pub max_instance_lifetime: Option<api_wire::integer::Integer>,
+        pub max_instance_lifetime: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Context")]
         pub context: Option<String>,
         #[serde(rename = "DesiredCapacityType")]
         pub desired_capacity_type: Option<String>,
         #[serde(rename = "DefaultInstanceWarmup")]
-        pub default_instance_warmup: Option<api_wire::integer::Integer>,
+        pub default_instance_warmup: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "TrafficSources")]
         pub traffic_sources: Option<Vec<TrafficSourceIdentifier>>,
         #[serde(rename = "InstanceMaintenancePolicy")]
@@ -2312,7 +2310,7 @@ pub mod unchecked {
         #[serde(rename = "Unit")]
         pub unit: Option<String>,
         #[serde(rename = "Period")]
-        pub period: Option<api_wire::integer::Integer>,
+        pub period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Metrics")]
         pub metrics: Option<Vec<TargetTrackingMetricDataQuery>>,
     }
@@ -2360,7 +2358,7 @@ pub mod unchecked {
         #[serde(rename = "InstanceIds")]
         pub instance_ids: Option<Vec<String>>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
     }
@@ -2372,7 +2370,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2386,7 +2384,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2398,7 +2396,7 @@ pub mod unchecked {
         #[serde(rename = "IncludeDeletedGroups")]
         pub include_deleted_groups: Option<bool>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "Filters")]
@@ -2418,7 +2416,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2428,7 +2426,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2458,9 +2456,9 @@ pub mod unchecked {
         #[serde(rename = "HonorCooldown")]
         pub honor_cooldown: Option<bool>,
         #[serde(rename = "MetricValue")]
-        pub metric_value: Option<api_wire::number::Number>,
+        pub metric_value: Option<api_wire::number::WireFloat>,
         #[serde(rename = "BreachThreshold")]
-        pub breach_threshold: Option<api_wire::number::Number>,
+        pub breach_threshold: Option<api_wire::number::WireFloat>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2480,9 +2478,9 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct InstanceMaintenancePolicy {
         #[serde(rename = "MinHealthyPercentage")]
-        pub min_healthy_percentage: Option<api_wire::integer::Integer>,
+        pub min_healthy_percentage: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxHealthyPercentage")]
-        pub max_healthy_percentage: Option<api_wire::integer::Integer>,
+        pub max_healthy_percentage: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2554,19 +2552,19 @@ pub mod unchecked {
         #[serde(rename = "AdjustmentType")]
         pub adjustment_type: Option<String>,
         #[serde(rename = "MinAdjustmentStep")]
-        pub min_adjustment_step: Option<api_wire::integer::Integer>,
+        pub min_adjustment_step: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MinAdjustmentMagnitude")]
-        pub min_adjustment_magnitude: Option<api_wire::integer::Integer>,
+        pub min_adjustment_magnitude: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ScalingAdjustment")]
-        pub scaling_adjustment: Option<api_wire::integer::Integer>,
+        pub scaling_adjustment: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Cooldown")]
-        pub cooldown: Option<api_wire::integer::Integer>,
+        pub cooldown: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MetricAggregationType")]
         pub metric_aggregation_type: Option<String>,
         #[serde(rename = "StepAdjustments")]
         pub step_adjustments: Option<Vec<StepAdjustment>>,
         #[serde(rename = "EstimatedInstanceWarmup")]
-        pub estimated_instance_warmup: Option<api_wire::integer::Integer>,
+        pub estimated_instance_warmup: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "TargetTrackingConfiguration")]
         pub target_tracking_configuration: Option<TargetTrackingConfiguration>,
         #[serde(rename = "Enabled")]
@@ -2590,11 +2588,11 @@ pub mod unchecked {
         #[serde(rename = "Recurrence")]
         pub recurrence: Option<String>,
         #[serde(rename = "MinSize")]
-        pub min_size: Option<api_wire::integer::Integer>,
+        pub min_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxSize")]
-        pub max_size: Option<api_wire::integer::Integer>,
+        pub max_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DesiredCapacity")]
-        pub desired_capacity: Option<api_wire::integer::Integer>,
+        pub desired_capacity: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "TimeZone")]
         pub time_zone: Option<String>,
     }
@@ -2618,7 +2616,7 @@ pub mod unchecked {
         #[serde(rename = "AutoScalingGroupName")]
         pub auto_scaling_group_name: Option<String>,
         #[serde(rename = "DesiredCapacity")]
-        pub desired_capacity: Option<api_wire::integer::Integer>,
+        pub desired_capacity: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "HonorCooldown")]
         pub honor_cooldown: Option<bool>,
     }
@@ -2636,11 +2634,11 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct StepAdjustment {
         #[serde(rename = "MetricIntervalLowerBound")]
-        pub metric_interval_lower_bound: Option<api_wire::number::Number>,
+        pub metric_interval_lower_bound: Option<api_wire::number::WireFloat>,
         #[serde(rename = "MetricIntervalUpperBound")]
-        pub metric_interval_upper_bound: Option<api_wire::number::Number>,
+        pub metric_interval_upper_bound: Option<api_wire::number::WireFloat>,
         #[serde(rename = "ScalingAdjustment")]
-        pub scaling_adjustment: Option<api_wire::integer::Integer>,
+        pub scaling_adjustment: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2664,7 +2662,7 @@ pub mod unchecked {
         #[serde(rename = "CustomizedMetricSpecification")]
         pub customized_metric_specification: Option<CustomizedMetricSpecification>,
         #[serde(rename = "TargetValue")]
-        pub target_value: Option<api_wire::number::Number>,
+        pub target_value: Option<api_wire::number::WireFloat>,
         #[serde(rename = "DisableScaleIn")]
         pub disable_scale_in: Option<bool>,
     }
@@ -2680,7 +2678,7 @@ pub mod unchecked {
         #[serde(rename = "Label")]
         pub label: Option<String>,
         #[serde(rename = "Period")]
-        pub period: Option<api_wire::integer::Integer>,
+        pub period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ReturnData")]
         pub return_data: Option<bool>,
     }
@@ -2694,7 +2692,7 @@ pub mod unchecked {
         #[serde(rename = "Unit")]
         pub unit: Option<String>,
         #[serde(rename = "Period")]
-        pub period: Option<api_wire::integer::Integer>,
+        pub period: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2724,13 +2722,13 @@ pub mod unchecked {
         #[serde(rename = "MixedInstancesPolicy")]
         pub mixed_instances_policy: Option<MixedInstancesPolicy>,
         #[serde(rename = "MinSize")]
-        pub min_size: Option<api_wire::integer::Integer>,
+        pub min_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxSize")]
-        pub max_size: Option<api_wire::integer::Integer>,
+        pub max_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DesiredCapacity")]
-        pub desired_capacity: Option<api_wire::integer::Integer>,
+        pub desired_capacity: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DefaultCooldown")]
-        pub default_cooldown: Option<api_wire::integer::Integer>,
+        pub default_cooldown: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "AvailabilityZones")]
         pub availability_zones: Option<Vec<String>>,
         #[serde(rename = "AvailabilityZoneIds")]
@@ -2738,7 +2736,7 @@ pub mod unchecked {
         #[serde(rename = "HealthCheckType")]
         pub health_check_type: Option<String>,
         #[serde(rename = "HealthCheckGracePeriod")]
-        pub health_check_grace_period: Option<api_wire::integer::Integer>,
+        pub health_check_grace_period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "PlacementGroup")]
         pub placement_group: Option<String>,
         #[serde(rename = "VPCZoneIdentifier")]
@@ -2750,7 +2748,7 @@ pub mod unchecked {
         #[serde(rename = "ServiceLinkedRoleARN")]
         pub service_linked_role_arn: Option<String>,
         #[serde(rename = "MaxInstanceLifetime")]
-        pub max_instance_lifetime: Option<api_wire::integer::Integer>,
+        pub max_instance_lifetime: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "CapacityRebalance")]
         pub capacity_rebalance: Option<bool>,
         #[serde(rename = "Context")]
@@ -2758,7 +2756,7 @@ pub mod unchecked {
         #[serde(rename = "DesiredCapacityType")]
         pub desired_capacity_type: Option<String>,
         #[serde(rename = "DefaultInstanceWarmup")]
-        pub default_instance_warmup: Option<api_wire::integer::Integer>,
+        pub default_instance_warmup: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "InstanceMaintenancePolicy")]
         pub instance_maintenance_policy: Option<InstanceMaintenancePolicy>,
         #[serde(rename = "AvailabilityZoneDistribution")]
@@ -2782,7 +2780,7 @@ pub mod unchecked {
         #[serde(rename = "SupervisorId")]
         pub supervisor_id: Option<String>,
         #[serde(rename = "Capacity")]
-        pub capacity: Option<api_wire::integer::Integer>,
+        pub capacity: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Workers")]
         pub workers: Option<Vec<WorkerReport>>,
     }
@@ -2800,115 +2798,115 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const ACTIVITY_IDS: List<Text> = List(XML_STRING, 0, usize::MAX);
-    pub(super) const ASCII_STRING_MAX_LEN255: Text = Text::new(1, 255).pattern("[A-Za-z0-9\\-_\\/]+", regex!("^(?:[A-Za-z0-9\\-_\\/]+)$"));
-    pub(super) const AUTO_SCALING_GROUP_DESIRED_CAPACITY: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const AUTO_SCALING_GROUP_MAX_SIZE: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const AUTO_SCALING_GROUP_MIN_SIZE: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const AUTO_SCALING_GROUP_NAMES: List<Text> = List(XML_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const AUTO_SCALING_NOTIFICATION_TYPES: List<Text> = List(XML_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const AVAILABILITY_ZONE_DISTRIBUTION: Structure<super::AvailabilityZoneDistribution> = Structure::RULE;
-    pub(super) const AVAILABILITY_ZONE_IDS: List<Text> = List(XML_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const AVAILABILITY_ZONE_IMPAIRMENT_POLICY: Structure<super::AvailabilityZoneImpairmentPolicy> = Structure::RULE;
-    pub(super) const AVAILABILITY_ZONES: List<Text> = List(XML_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const CAPACITY_DISTRIBUTION_STRATEGY: Enum<super::CapacityDistributionStrategy> = Enum::RULE;
-    pub(super) const CAPACITY_REBALANCE_ENABLED: Any<bool> = Any::RULE;
-    pub(super) const CAPACITY_RESERVATION_IDS: List<Text> = List(ASCII_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const CAPACITY_RESERVATION_PREFERENCE: Enum<super::CapacityReservationPreference> = Enum::RULE;
-    pub(super) const CAPACITY_RESERVATION_RESOURCE_GROUP_ARNS: List<Text> = List(RESOURCE_NAME, 0, usize::MAX);
-    pub(super) const CAPACITY_RESERVATION_SPECIFICATION: Structure<super::CapacityReservationSpecification> = Structure::RULE;
-    pub(super) const CAPACITY_RESERVATION_TARGET: Structure<super::CapacityReservationTarget> = Structure::RULE;
-    pub(super) const CONTEXT: Text = Text::new(0, usize::MAX);
-    pub(super) const COOLDOWN: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const CUSTOMIZED_METRIC_SPECIFICATION: Structure<super::CustomizedMetricSpecification> = Structure::RULE;
-    pub(super) const DEFAULT_INSTANCE_WARMUP: Whole<i32> = Whole(i32::MIN, 2147483647);
-    pub(super) const DELETION_PROTECTION: Enum<super::DeletionProtection> = Enum::RULE;
-    pub(super) const DISABLE_SCALE_IN: Any<bool> = Any::RULE;
-    pub(super) const ESTIMATED_INSTANCE_WARMUP: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const FILTER: Structure<super::Filter> = Structure::RULE;
-    pub(super) const FILTERS: List<Structure<super::Filter>> = List(FILTER, 0, usize::MAX);
-    pub(super) const FORCE_DELETE: Any<bool> = Any::RULE;
-    pub(super) const HEALTH_CHECK_GRACE_PERIOD: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const HONOR_COOLDOWN: Any<bool> = Any::RULE;
-    pub(super) const INCLUDE_DELETED_GROUPS: Any<bool> = Any::RULE;
-    pub(super) const INCLUDE_INSTANCES: Any<bool> = Any::RULE;
-    pub(super) const INSTANCE_IDS: List<Text> = List(XML_STRING_MAX_LEN19, 0, usize::MAX);
-    pub(super) const INSTANCE_LIFECYCLE_POLICY: Structure<super::InstanceLifecyclePolicy> = Structure::RULE;
-    pub(super) const INSTANCE_MAINTENANCE_POLICY: Structure<super::InstanceMaintenancePolicy> = Structure::RULE;
-    pub(super) const INSTANCE_PROTECTED: Any<bool> = Any::RULE;
-    pub(super) const INT_PERCENT100_TO200_RESETTABLE: Whole<i32> = Whole(-1, 200);
-    pub(super) const INT_PERCENT_RESETTABLE: Whole<i32> = Whole(-1, 100);
-    pub(super) const LAUNCH_TEMPLATE_NAME: Text = Text::new(3, 128).pattern("[a-zA-Z0-9\\(\\)\\.\\-/_]+", regex!("^(?:[a-zA-Z0-9\\(\\)\\.\\-/_]+)$"));
-    pub(super) const LAUNCH_TEMPLATE_SPECIFICATION: Structure<super::LaunchTemplateSpecification> = Structure::RULE;
-    pub(super) const LIFECYCLE_HOOK_SPECIFICATION: Structure<super::LifecycleHookSpecification> = Structure::RULE;
-    pub(super) const LIFECYCLE_HOOK_SPECIFICATIONS: List<Structure<super::LifecycleHookSpecification>> = List(LIFECYCLE_HOOK_SPECIFICATION, 0, usize::MAX);
-    pub(super) const LOAD_BALANCER_NAMES: List<Text> = List(XML_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const MAX_INSTANCE_LIFETIME: Whole<i32> = Whole(i32::MIN, 2147483647);
-    pub(super) const MAX_RECORDS: Whole<u32> = Whole(1, 100);
-    pub(super) const METRIC: Structure<super::Metric> = Structure::RULE;
-    pub(super) const METRIC_DIMENSION: Structure<super::MetricDimension> = Structure::RULE;
-    pub(super) const METRIC_DIMENSION_NAME: Text = Text::new(0, usize::MAX);
-    pub(super) const METRIC_DIMENSION_VALUE: Text = Text::new(0, usize::MAX);
-    pub(super) const METRIC_DIMENSIONS: List<Structure<super::MetricDimension>> = List(METRIC_DIMENSION, 0, usize::MAX);
-    pub(super) const METRIC_GRANULARITY_IN_SECONDS: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const METRIC_NAME: Text = Text::new(0, usize::MAX);
-    pub(super) const METRIC_NAMESPACE: Text = Text::new(0, usize::MAX);
-    pub(super) const METRIC_SCALE: Double = Double(f64::NEG_INFINITY, f64::INFINITY);
-    pub(super) const METRIC_STATISTIC: Enum<super::MetricStatistic> = Enum::RULE;
-    pub(super) const METRIC_UNIT: Text = Text::new(0, usize::MAX);
-    pub(super) const METRICS: List<Text> = List(XML_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const MIN_ADJUSTMENT_MAGNITUDE: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const MIN_ADJUSTMENT_STEP: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const MIXED_INSTANCES_POLICY: Structure<super::MixedInstancesPolicy> = Structure::RULE;
-    pub(super) const OPERATOR: Structure<super::Operator> = Structure::RULE;
-    pub(super) const POLICY_INCREMENT: Whole<i32> = Whole(i32::MIN, 2147483647);
-    pub(super) const POLICY_NAMES: List<Text> = List(RESOURCE_NAME, 0, usize::MAX);
-    pub(super) const POLICY_TYPES: List<Text> = List(XML_STRING_MAX_LEN64, 0, usize::MAX);
-    pub(super) const PREDEFINED_METRIC_SPECIFICATION: Structure<super::PredefinedMetricSpecification> = Structure::RULE;
-    pub(super) const PREDICTIVE_SCALING_CONFIGURATION: Structure<super::PredictiveScalingConfiguration> = Structure::RULE;
-    pub(super) const PROCESS_NAMES: List<Text> = List(XML_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const PROPAGATE_AT_LAUNCH: Any<bool> = Any::RULE;
-    pub(super) const PROTECTED_FROM_SCALE_IN: Any<bool> = Any::RULE;
-    pub(super) const RESOURCE_NAME: Text = Text::new(1, 1600).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const RETENTION_ACTION: Enum<super::RetentionAction> = Enum::RULE;
-    pub(super) const RETENTION_TRIGGERS: Structure<super::RetentionTriggers> = Structure::RULE;
-    pub(super) const RETURN_DATA: Any<bool> = Any::RULE;
-    pub(super) const SCALING_POLICY_ENABLED: Any<bool> = Any::RULE;
-    pub(super) const SCHEDULED_ACTION_NAMES: List<Text> = List(XML_STRING_MAX_LEN255, 0, usize::MAX);
-    pub(super) const SHOULD_DECREMENT_DESIRED_CAPACITY: Any<bool> = Any::RULE;
-    pub(super) const SKIP_ZONAL_SHIFT_VALIDATION: Any<bool> = Any::RULE;
-    pub(super) const STEP_ADJUSTMENT: Structure<super::StepAdjustment> = Structure::RULE;
-    pub(super) const STEP_ADJUSTMENTS: List<Structure<super::StepAdjustment>> = List(STEP_ADJUSTMENT, 0, usize::MAX);
-    pub(super) const SUPERVISOR_CAPACITY: Whole<u32> = Whole(0, 1000);
-    pub(super) const SUPERVISOR_ID: Text = Text::new(0, usize::MAX).pattern("[0-9a-f]{9}", regex!("^(?:[0-9a-f]{9})$"));
-    pub(super) const TAG: Structure<super::Tag> = Structure::RULE;
-    pub(super) const TAG_KEY: Text = Text::new(1, 128).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const TAGS: List<Structure<super::Tag>> = List(TAG, 0, usize::MAX);
-    pub(super) const TARGET_GROUP_ARNS: List<Text> = List(XML_STRING_MAX_LEN511, 0, usize::MAX);
-    pub(super) const TARGET_TRACKING_CONFIGURATION: Structure<super::TargetTrackingConfiguration> = Structure::RULE;
-    pub(super) const TARGET_TRACKING_METRIC_DATA_QUERIES: List<Structure<super::TargetTrackingMetricDataQuery>> = List(TARGET_TRACKING_METRIC_DATA_QUERY, 0, usize::MAX);
-    pub(super) const TARGET_TRACKING_METRIC_DATA_QUERY: Structure<super::TargetTrackingMetricDataQuery> = Structure::RULE;
-    pub(super) const TARGET_TRACKING_METRIC_STAT: Structure<super::TargetTrackingMetricStat> = Structure::RULE;
-    pub(super) const TERMINATION_INSTANCE_IDS: List<Text> = List(XML_STRING_MAX_LEN19, 1, 100);
-    pub(super) const TERMINATION_POLICIES: List<Text> = List(XML_STRING_MAX_LEN1600, 0, usize::MAX);
-    pub(super) const TIMESTAMP_TYPE: Any<api_wire::timestamp::Timestamp> = Any::RULE;
-    pub(super) const TRAFFIC_SOURCE_IDENTIFIER: Structure<super::TrafficSourceIdentifier> = Structure::RULE;
-    pub(super) const TRAFFIC_SOURCES: List<Structure<super::TrafficSourceIdentifier>> = List(TRAFFIC_SOURCE_IDENTIFIER, 0, usize::MAX);
-    pub(super) const UPDATE_PLACEMENT_GROUP_PARAM: Text = Text::new(0, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const VALUES: List<Text> = List(XML_STRING, 0, usize::MAX);
-    pub(super) const WORKER_FLAG: Any<bool> = Any::RULE;
-    pub(super) const WORKER_REPORT: Structure<super::WorkerReport> = Structure::RULE;
-    pub(super) const WORKER_REPORTS: List<Structure<super::WorkerReport>> = List(WORKER_REPORT, 0, 1000);
-    pub(super) const XML_STRING: Text = Text::new(0, usize::MAX).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_MAX_LEN1600: Text = Text::new(1, 1600).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_MAX_LEN19: Text = Text::new(1, 19).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_MAX_LEN2047: Text = Text::new(1, 2047).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_MAX_LEN255: Text = Text::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_MAX_LEN32: Text = Text::new(1, 32).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_MAX_LEN5000: Text = Text::new(1, 5000).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_MAX_LEN511: Text = Text::new(1, 511).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_MAX_LEN64: Text = Text::new(1, 64).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_METRIC_LABEL: Text = Text::new(0, 2047).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
-    pub(super) const XML_STRING_METRIC_STAT: Text = Text::new(1, 100).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const ACTIVITY_IDS: ListRule<TextRule> = ListRule(XML_STRING, 0, usize::MAX);
+    pub(super) const ASCII_STRING_MAX_LEN255: TextRule = TextRule::new(1, 255).pattern("[A-Za-z0-9\\-_\\/]+", regex!("^(?:[A-Za-z0-9\\-_\\/]+)$"));
+    pub(super) const AUTO_SCALING_GROUP_DESIRED_CAPACITY: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const AUTO_SCALING_GROUP_MAX_SIZE: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const AUTO_SCALING_GROUP_MIN_SIZE: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const AUTO_SCALING_GROUP_NAMES: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const AUTO_SCALING_NOTIFICATION_TYPES: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const AVAILABILITY_ZONE_DISTRIBUTION: StructureRule<super::AvailabilityZoneDistribution> = StructureRule::RULE;
+    pub(super) const AVAILABILITY_ZONE_IDS: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const AVAILABILITY_ZONE_IMPAIRMENT_POLICY: StructureRule<super::AvailabilityZoneImpairmentPolicy> = StructureRule::RULE;
+    pub(super) const AVAILABILITY_ZONES: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const CAPACITY_DISTRIBUTION_STRATEGY: EnumRule<super::CapacityDistributionStrategy> = EnumRule::RULE;
+    pub(super) const CAPACITY_REBALANCE_ENABLED: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const CAPACITY_RESERVATION_IDS: ListRule<TextRule> = ListRule(ASCII_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const CAPACITY_RESERVATION_PREFERENCE: EnumRule<super::CapacityReservationPreference> = EnumRule::RULE;
+    pub(super) const CAPACITY_RESERVATION_RESOURCE_GROUP_ARNS: ListRule<TextRule> = ListRule(RESOURCE_NAME, 0, usize::MAX);
+    pub(super) const CAPACITY_RESERVATION_SPECIFICATION: StructureRule<super::CapacityReservationSpecification> = StructureRule::RULE;
+    pub(super) const CAPACITY_RESERVATION_TARGET: StructureRule<super::CapacityReservationTarget> = StructureRule::RULE;
+    pub(super) const CONTEXT: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const COOLDOWN: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const CUSTOMIZED_METRIC_SPECIFICATION: StructureRule<super::CustomizedMetricSpecification> = StructureRule::RULE;
+    pub(super) const DEFAULT_INSTANCE_WARMUP: IntegerRule<i32> = IntegerRule(i32::MIN, 2147483647);
+    pub(super) const DELETION_PROTECTION: EnumRule<super::DeletionProtection> = EnumRule::RULE;
+    pub(super) const DISABLE_SCALE_IN: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const ESTIMATED_INSTANCE_WARMUP: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const FILTER: StructureRule<super::Filter> = StructureRule::RULE;
+    pub(super) const FILTERS: ListRule<StructureRule<super::Filter>> = ListRule(FILTER, 0, usize::MAX);
+    pub(super) const FORCE_DELETE: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const HEALTH_CHECK_GRACE_PERIOD: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const HONOR_COOLDOWN: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const INCLUDE_DELETED_GROUPS: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const INCLUDE_INSTANCES: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const INSTANCE_IDS: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN19, 0, usize::MAX);
+    pub(super) const INSTANCE_LIFECYCLE_POLICY: StructureRule<super::InstanceLifecyclePolicy> = StructureRule::RULE;
+    pub(super) const INSTANCE_MAINTENANCE_POLICY: StructureRule<super::InstanceMaintenancePolicy> = StructureRule::RULE;
+    pub(super) const INSTANCE_PROTECTED: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const INT_PERCENT100_TO200_RESETTABLE: IntegerRule<i32> = IntegerRule(-1, 200);
+    pub(super) const INT_PERCENT_RESETTABLE: IntegerRule<i32> = IntegerRule(-1, 100);
+    pub(super) const LAUNCH_TEMPLATE_NAME: TextRule = TextRule::new(3, 128).pattern("[a-zA-Z0-9\\(\\)\\.\\-/_]+", regex!("^(?:[a-zA-Z0-9\\(\\)\\.\\-/_]+)$"));
+    pub(super) const LAUNCH_TEMPLATE_SPECIFICATION: StructureRule<super::LaunchTemplateSpecification> = StructureRule::RULE;
+    pub(super) const LIFECYCLE_HOOK_SPECIFICATION: StructureRule<super::LifecycleHookSpecification> = StructureRule::RULE;
+    pub(super) const LIFECYCLE_HOOK_SPECIFICATIONS: ListRule<StructureRule<super::LifecycleHookSpecification>> = ListRule(LIFECYCLE_HOOK_SPECIFICATION, 0, usize::MAX);
+    pub(super) const LOAD_BALANCER_NAMES: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const MAX_INSTANCE_LIFETIME: IntegerRule<i32> = IntegerRule(i32::MIN, 2147483647);
+    pub(super) const MAX_RECORDS: IntegerRule<u32> = IntegerRule(1, 100);
+    pub(super) const METRIC: StructureRule<super::Metric> = StructureRule::RULE;
+    pub(super) const METRIC_DIMENSION: StructureRule<super::MetricDimension> = StructureRule::RULE;
+    pub(super) const METRIC_DIMENSION_NAME: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const METRIC_DIMENSION_VALUE: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const METRIC_DIMENSIONS: ListRule<StructureRule<super::MetricDimension>> = ListRule(METRIC_DIMENSION, 0, usize::MAX);
+    pub(super) const METRIC_GRANULARITY_IN_SECONDS: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const METRIC_NAME: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const METRIC_NAMESPACE: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const METRIC_SCALE: DoubleRule = DoubleRule(f64::NEG_INFINITY, f64::INFINITY);
+    pub(super) const METRIC_STATISTIC: EnumRule<super::MetricStatistic> = EnumRule::RULE;
+    pub(super) const METRIC_UNIT: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const METRICS: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const MIN_ADJUSTMENT_MAGNITUDE: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const MIN_ADJUSTMENT_STEP: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const MIXED_INSTANCES_POLICY: StructureRule<super::MixedInstancesPolicy> = StructureRule::RULE;
+    pub(super) const OPERATOR: StructureRule<super::Operator> = StructureRule::RULE;
+    pub(super) const POLICY_INCREMENT: IntegerRule<i32> = IntegerRule(i32::MIN, 2147483647);
+    pub(super) const POLICY_NAMES: ListRule<TextRule> = ListRule(RESOURCE_NAME, 0, usize::MAX);
+    pub(super) const POLICY_TYPES: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN64, 0, usize::MAX);
+    pub(super) const PREDEFINED_METRIC_SPECIFICATION: StructureRule<super::PredefinedMetricSpecification> = StructureRule::RULE;
+    pub(super) const PREDICTIVE_SCALING_CONFIGURATION: StructureRule<super::PredictiveScalingConfiguration> = StructureRule::RULE;
+    pub(super) const PROCESS_NAMES: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const PROPAGATE_AT_LAUNCH: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const PROTECTED_FROM_SCALE_IN: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const RESOURCE_NAME: TextRule = TextRule::new(1, 1600).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const RETENTION_ACTION: EnumRule<super::RetentionAction> = EnumRule::RULE;
+    pub(super) const RETENTION_TRIGGERS: StructureRule<super::RetentionTriggers> = StructureRule::RULE;
+    pub(super) const RETURN_DATA: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const SCALING_POLICY_ENABLED: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const SCHEDULED_ACTION_NAMES: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN255, 0, usize::MAX);
+    pub(super) const SHOULD_DECREMENT_DESIRED_CAPACITY: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const SKIP_ZONAL_SHIFT_VALIDATION: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const STEP_ADJUSTMENT: StructureRule<super::StepAdjustment> = StructureRule::RULE;
+    pub(super) const STEP_ADJUSTMENTS: ListRule<StructureRule<super::StepAdjustment>> = ListRule(STEP_ADJUSTMENT, 0, usize::MAX);
+    pub(super) const SUPERVISOR_CAPACITY: IntegerRule<u32> = IntegerRule(0, 1000);
+    pub(super) const SUPERVISOR_ID: TextRule = TextRule::new(0, usize::MAX).pattern("[0-9a-f]{9}", regex!("^(?:[0-9a-f]{9})$"));
+    pub(super) const TAG: StructureRule<super::Tag> = StructureRule::RULE;
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const TAGS: ListRule<StructureRule<super::Tag>> = ListRule(TAG, 0, usize::MAX);
+    pub(super) const TARGET_GROUP_ARNS: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN511, 0, usize::MAX);
+    pub(super) const TARGET_TRACKING_CONFIGURATION: StructureRule<super::TargetTrackingConfiguration> = StructureRule::RULE;
+    pub(super) const TARGET_TRACKING_METRIC_DATA_QUERIES: ListRule<StructureRule<super::TargetTrackingMetricDataQuery>> = ListRule(TARGET_TRACKING_METRIC_DATA_QUERY, 0, usize::MAX);
+    pub(super) const TARGET_TRACKING_METRIC_DATA_QUERY: StructureRule<super::TargetTrackingMetricDataQuery> = StructureRule::RULE;
+    pub(super) const TARGET_TRACKING_METRIC_STAT: StructureRule<super::TargetTrackingMetricStat> = StructureRule::RULE;
+    pub(super) const TERMINATION_INSTANCE_IDS: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN19, 1, 100);
+    pub(super) const TERMINATION_POLICIES: ListRule<TextRule> = ListRule(XML_STRING_MAX_LEN1600, 0, usize::MAX);
+    pub(super) const TIMESTAMP_TYPE: AnyRule<api_wire::timestamp::Timestamp> = AnyRule::RULE;
+    pub(super) const TRAFFIC_SOURCE_IDENTIFIER: StructureRule<super::TrafficSourceIdentifier> = StructureRule::RULE;
+    pub(super) const TRAFFIC_SOURCES: ListRule<StructureRule<super::TrafficSourceIdentifier>> = ListRule(TRAFFIC_SOURCE_IDENTIFIER, 0, usize::MAX);
+    pub(super) const UPDATE_PLACEMENT_GROUP_PARAM: TextRule = TextRule::new(0, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const VALUES: ListRule<TextRule> = ListRule(XML_STRING, 0, usize::MAX);
+    pub(super) const WORKER_FLAG: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const WORKER_REPORT: StructureRule<super::WorkerReport> = StructureRule::RULE;
+    pub(super) const WORKER_REPORTS: ListRule<StructureRule<super::WorkerReport>> = ListRule(WORKER_REPORT, 0, 1000);
+    pub(super) const XML_STRING: TextRule = TextRule::new(0, usize::MAX).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_MAX_LEN1600: TextRule = TextRule::new(1, 1600).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_MAX_LEN19: TextRule = TextRule::new(1, 19).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_MAX_LEN2047: TextRule = TextRule::new(1, 2047).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_MAX_LEN255: TextRule = TextRule::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_MAX_LEN32: TextRule = TextRule::new(1, 32).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_MAX_LEN5000: TextRule = TextRule::new(1, 5000).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_MAX_LEN511: TextRule = TextRule::new(1, 511).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_MAX_LEN64: TextRule = TextRule::new(1, 64).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_METRIC_LABEL: TextRule = TextRule::new(0, 2047).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
+    pub(super) const XML_STRING_METRIC_STAT: TextRule = TextRule::new(1, 100).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", crate::is_xml);
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::timestamp::utc;
-use api_wire::validation::Request;
+use api_wire::validation::ValidatedRequest;
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 
@@ -20,7 +20,7 @@ const ACTIVITIES_MAX: usize = 50;
 /// A group with all that belongs to it. It is stored as JSON.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Group {
+pub struct ScalingGroup {
     /// Its account.
     pub account: String,
     /// Its region.
@@ -72,22 +72,22 @@ pub struct Group {
     /// The notification types for each topic's ARN.
     pub topics: BTreeMap<String, BTreeSet<String>>,
     /// Its policies by name.
-    pub policies: BTreeMap<String, Policy>,
+    pub policies: BTreeMap<String, GroupPolicy>,
     /// Its scheduled actions by name.
-    pub schedules: BTreeMap<String, Schedule>,
+    pub schedules: BTreeMap<String, ScheduledScaling>,
     /// Its workers by instance id, as last observed.
-    pub instances: BTreeMap<String, Instance>,
+    pub instances: BTreeMap<String, WorkerInstance>,
     /// The back end's error, while it fails.
     pub error: Option<String>,
     /// Its latest activities, oldest first.
-    pub activities: Vec<Activity>,
+    pub activities: Vec<GroupActivity>,
     /// How many ids it has issued.
     pub serial: u64,
 }
 
 /// A policy of a group.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Policy {
+pub struct GroupPolicy {
     /// Its ARN, which an update keeps.
     pub arn: String,
     /// The checked request, with its defaults.
@@ -99,9 +99,9 @@ pub struct Policy {
 
 /// A scheduled action. It is removed after its last run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Schedule {
+pub struct ScheduledScaling {
     pub(crate) id: String,
-    pub(crate) sizes: Sizes,
+    pub(crate) sizes: GroupSizeChange,
     pub(crate) next_ms: u64,
     pub(crate) end_ms: Option<u64>,
     pub(crate) recurrence: Option<String>,
@@ -110,9 +110,9 @@ pub struct Schedule {
 
 /// A worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Instance {
+pub struct WorkerInstance {
     /// Its state.
-    pub state: State,
+    pub state: InstanceLifecycle,
     /// When it was first seen in service.
     pub in_service_ms: Option<u64>,
     /// `ProtectedFromScaleIn`.
@@ -121,7 +121,7 @@ pub struct Instance {
 
 /// The lifecycle state of a worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum State {
+pub enum InstanceLifecycle {
     /// It is not ready.
     Pending,
     /// It works.
@@ -132,7 +132,7 @@ pub enum State {
 
 /// An entry of a group's history.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Activity {
+pub struct GroupActivity {
     /// Its UUID. A group's later activities have larger ones.
     pub id: String,
     /// When it began.
@@ -140,14 +140,14 @@ pub struct Activity {
     /// When it ended. Only a termination that a caller asks for takes time.
     pub(crate) end_ms: Option<u64>,
     /// What happened.
-    pub event: Event,
+    pub event: ActivitySubject,
     /// Why it happened, in AWS's words.
     pub cause: String,
 }
 
 /// The subject of an activity.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Event {
+pub enum ActivitySubject {
     /// The desired capacity became this number.
     Resized(u32),
     /// This instance went into service.
@@ -162,7 +162,7 @@ pub enum Event {
 
 /// New sizes for a group. Absent ones stay, but the desired capacity moves into the bounds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Sizes {
+pub(crate) struct GroupSizeChange {
     /// `MinSize`.
     pub(crate) min: Option<u32>,
     /// `MaxSize`.
@@ -171,7 +171,7 @@ pub(crate) struct Sizes {
     pub(crate) desired: Option<u32>,
 }
 
-impl Group {
+impl ScalingGroup {
     /// Its ARN.
     pub fn arn(&self) -> String {
         self.arn_of("autoScalingGroup", &self.id, "")
@@ -183,7 +183,7 @@ impl Group {
     }
 
     /// The number of its instances in a state.
-    pub fn count(&self, state: State) -> u32 {
+    pub fn count(&self, state: InstanceLifecycle) -> u32 {
         self.instances.values().filter(|own| own.state == state).count() as u32
     }
 
@@ -205,7 +205,7 @@ impl Group {
         if from != to {
             self.desired = to;
             let reason = format!("{reason} changing the desired capacity from {from} to {to}");
-            self.record(Event::Resized(to), &reason, now_ms);
+            self.record(ActivitySubject::Resized(to), &reason, now_ms);
         }
         from != to
     }
@@ -216,7 +216,7 @@ impl Group {
     /// `ValidationError` if they contradict each other. Then nothing changes.
     pub(crate) fn resize(
         &mut self,
-        sizes: Sizes,
+        sizes: GroupSizeChange,
         actor: &str,
         now_ms: u64,
     ) -> Result<(), ApiError> {
@@ -232,23 +232,28 @@ impl Group {
     }
 
     /// Adds an activity. Events of instances never push changes of capacity out of the history.
-    pub(crate) fn record(&mut self, event: Event, reason: &str, now_ms: u64) -> Activity {
-        let is_resize = |event: &Event| matches!(event, Event::Resized(_));
-        let is_alike = |old: &Activity| is_resize(&old.event) == is_resize(&event);
+    pub(crate) fn record(
+        &mut self,
+        event: ActivitySubject,
+        reason: &str,
+        now_ms: u64,
+    ) -> GroupActivity {
+        let is_resize = |event: &ActivitySubject| matches!(event, ActivitySubject::Resized(_));
+        let is_alike = |old: &GroupActivity| is_resize(&old.event) == is_resize(&event);
         if self.activities.iter().filter(|old| is_alike(old)).count() >= ACTIVITIES_MAX
             && let Some(oldest) = self.activities.iter().position(is_alike)
         {
             self.activities.remove(oldest);
         }
         let cause = format!("At {} {reason}.", utc(now_ms).format("%FT%TZ"));
-        let end_ms = (!matches!(event, Event::Terminating(_))).then_some(now_ms);
-        let activity = Activity { id: self.next_id(), time_ms: now_ms, end_ms, event, cause };
+        let end_ms = (!matches!(event, ActivitySubject::Terminating(_))).then_some(now_ms);
+        let activity = GroupActivity { id: self.next_id(), time_ms: now_ms, end_ms, event, cause };
         self.activities.push(activity.clone());
         activity
     }
 }
 
-impl Sizes {
+impl GroupSizeChange {
     /// The checked minimum and maximum, given the current ones.
     pub(crate) fn bounds(self, min: u32, max: u32) -> Result<(u32, u32), ApiError> {
         let (min, max) = (self.min.unwrap_or(min), self.max.unwrap_or(max));
@@ -264,16 +269,16 @@ impl Sizes {
     }
 }
 
-impl Event {
+impl ActivitySubject {
     /// The `Description` of its activity.
     pub fn description(&self) -> String {
         match self {
-            Event::Resized(to) => format!("Setting desired capacity to {to}"),
-            Event::Launched(id) => format!("Launching a new EC2 instance: {id}"),
-            Event::Terminating(id) | Event::Terminated(id) => {
+            ActivitySubject::Resized(to) => format!("Setting desired capacity to {to}"),
+            ActivitySubject::Launched(id) => format!("Launching a new EC2 instance: {id}"),
+            ActivitySubject::Terminating(id) | ActivitySubject::Terminated(id) => {
                 format!("Terminating EC2 instance: {id}")
             }
-            Event::Failed(error) => format!("Scaling failed. Status Reason: {error}"),
+            ActivitySubject::Failed(error) => format!("Scaling failed. Status Reason: {error}"),
         }
     }
 }

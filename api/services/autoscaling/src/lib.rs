@@ -3,7 +3,7 @@
 //! The wire types are generated from `operations.toml`. Every decision is a pure method of
 //! [`group::Group`].
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 pub mod advance;
 mod describe;
@@ -24,7 +24,7 @@ mod tests;
 pub use generated::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon EC2 Auto Scaling",
     signing_name: "autoscaling",
     version: "2011-01-01",
@@ -32,7 +32,7 @@ pub const SERVICE: Service = Service {
     xml_namespace: "http://autoscaling.amazonaws.com/doc/2011-01-01/",
     xml_errors_have_detail: false,
     invalid: &specs::VALIDATION,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };
 
 /// Whether XML can carry a string.

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::describe::time;
 use crate::errors::ensure;
-use crate::group::{Activity, Event, Group, State};
+use crate::group::{ActivitySubject, GroupActivity, InstanceLifecycle, ScalingGroup};
 use crate::settings::chosen;
 
 const LAUNCH: &str = "autoscaling:EC2_INSTANCE_LAUNCH";
@@ -17,7 +17,7 @@ const TEST: &str = "autoscaling:TEST_NOTIFICATION";
 
 /// A message for a topic.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Notification {
+pub struct ScalingNotification {
     /// The topic's ARN.
     pub topic: String,
     /// The subject.
@@ -26,7 +26,7 @@ pub struct Notification {
     pub message: String,
 }
 
-impl Group {
+impl ScalingGroup {
     /// Sets the types of notifications that a topic gets. Returns a test notification.
     ///
     /// # Errors
@@ -36,7 +36,7 @@ impl Group {
         topic: &str,
         types: &[String],
         now_ms: u64,
-    ) -> Result<Notification, ApiError> {
+    ) -> Result<ScalingNotification, ApiError> {
         let is_topic =
             Arn::parse(topic).is_some_and(|arn| arn.service == "sns" && arn.region == self.region);
         ensure!(
@@ -52,14 +52,16 @@ impl Group {
         Ok(self.notification(topic, "test notification", body))
     }
 
-    pub(crate) fn announce(&self, activity: &Activity) -> Vec<Notification> {
-        let is_shrinking = self.desired < self.count(State::InService);
+    pub(crate) fn announce(&self, activity: &GroupActivity) -> Vec<ScalingNotification> {
+        let is_shrinking = self.desired < self.count(InstanceLifecycle::InService);
         let (kind, words, instance) = match &activity.event {
-            Event::Resized(_) | Event::Terminating(_) => return Vec::new(),
-            Event::Launched(id) => (LAUNCH, "launch", id.as_str()),
-            Event::Terminated(id) => (TERMINATE, "termination", id.as_str()),
-            Event::Failed(_) if is_shrinking => (TERMINATE_ERROR, "failed termination", ""),
-            Event::Failed(_) => (LAUNCH_ERROR, "failed launch", ""),
+            ActivitySubject::Resized(_) | ActivitySubject::Terminating(_) => return Vec::new(),
+            ActivitySubject::Launched(id) => (LAUNCH, "launch", id.as_str()),
+            ActivitySubject::Terminated(id) => (TERMINATE, "termination", id.as_str()),
+            ActivitySubject::Failed(_) if is_shrinking => {
+                (TERMINATE_ERROR, "failed termination", "")
+            }
+            ActivitySubject::Failed(_) => (LAUNCH_ERROR, "failed launch", ""),
         };
         let mut body = json!(self.describe_activity(activity));
         let (start_ms, end_ms) = (activity.time_ms, activity.end_ms.unwrap_or(activity.time_ms));
@@ -74,12 +76,12 @@ impl Group {
         topics.map(|(topic, _)| self.notification(topic, words, body.clone())).collect()
     }
 
-    fn notification(&self, topic: &str, words: &str, mut body: Value) -> Notification {
+    fn notification(&self, topic: &str, words: &str, mut body: Value) -> ScalingNotification {
         body["Service"] = json!("AWS Auto Scaling");
         body["AccountId"] = json!(self.account);
         body["AutoScalingGroupName"] = json!(self.name);
         body["AutoScalingGroupARN"] = json!(self.arn());
-        Notification {
+        ScalingNotification {
             topic: topic.into(),
             subject: format!("Auto Scaling: {words} for group \"{}\"", self.name),
             message: body.to_string(),

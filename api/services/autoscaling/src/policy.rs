@@ -3,9 +3,9 @@
 use api_wire::error::ApiError;
 use serde_json::{Value, json};
 
-use crate::errors::{at_most, check_name, ensure, invalid, one_of};
+use crate::errors::{check_count, check_name, ensure, invalid, one_of};
 use crate::generated::{PutScalingPolicyInput, StepAdjustment, TargetTrackingConfiguration};
-use crate::group::{Group, Policy};
+use crate::group::{GroupPolicy, ScalingGroup};
 
 const SIMPLE: &str = "SimpleScaling";
 const STEP: &str = "StepScaling";
@@ -25,7 +25,7 @@ const MEMBERS: &[(&str, &[&str], bool)] = &[
     ("PredictiveScalingConfiguration", &[], false),
 ];
 
-impl Group {
+impl ScalingGroup {
     /// Adds or replaces a policy, and returns it.
     ///
     /// # Errors
@@ -33,20 +33,20 @@ impl Group {
     pub fn put_policy(
         &mut self,
         mut definition: PutScalingPolicyInput,
-    ) -> Result<Policy, ApiError> {
+    ) -> Result<GroupPolicy, ApiError> {
         complete(&mut definition)?;
         let name = definition.policy_name.clone();
         let arn = self.policies.remove(&name).map(|old| old.arn).unwrap_or_else(|| {
             let id = self.next_id();
             self.arn_of("scalingPolicy", &id, &format!(":policyName/{name}"))
         });
-        let policy = Policy { arn, definition, needed: None };
+        let policy = GroupPolicy { arn, definition, needed: None };
         self.policies.insert(name, policy.clone());
         Ok(policy)
     }
 
     /// The policy with this name or ARN.
-    pub fn policy(&self, name: &str) -> Option<&Policy> {
+    pub fn policy(&self, name: &str) -> Option<&GroupPolicy> {
         self.policies.get(name).or_else(|| self.policies.values().find(|own| own.arn == name))
     }
 }
@@ -56,7 +56,7 @@ pub fn group_of(arn: &str) -> Option<&str> {
     arn.split(':').nth(7)?.strip_prefix("autoScalingGroupName/")
 }
 
-impl Policy {
+impl GroupPolicy {
     /// The names of the alarms that it manages: none, the high one, or the high and the low one.
     pub fn alarm_names(&self) -> Vec<String> {
         let sides: &[&str] = match &self.definition.target_tracking_configuration {
@@ -167,7 +167,7 @@ fn complete(policy: &mut PutScalingPolicyInput) -> Result<(), ApiError> {
 
 /// The rules of `StepAdjustment` in AWS's API reference. `steps` is not empty.
 fn check_steps(steps: &[StepAdjustment]) -> Result<(), ApiError> {
-    at_most(steps.len(), 20, "steps per policy")?;
+    check_count(steps.len(), 20, "steps per policy")?;
     let mut bounds = Vec::from_iter(steps.iter().map(StepAdjustment::bounds));
     bounds.sort_by(|left, right| left.0.total_cmp(&right.0));
     for (lower, upper) in &bounds {

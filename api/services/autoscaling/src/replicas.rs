@@ -3,12 +3,12 @@
 use api_wire::foreign::excerpt;
 use serde::Deserialize;
 
-use crate::advance::Observed;
-use crate::group::{Group, SIZE_MAX, State};
+use crate::advance::BackendObservation;
+use crate::group::{InstanceLifecycle, SIZE_MAX, ScalingGroup};
 
 /// The numbers of a back end. They are untrusted.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Replicas {
+pub struct BackendReplicas {
     /// The number that it was last set to.
     pub desired: u32,
     /// Workers in any state.
@@ -22,7 +22,7 @@ pub struct Replicas {
 
 /// A Deployment or a StatefulSet of Kubernetes' `apps/v1`.
 #[derive(Deserialize)]
-pub struct Workload {
+pub struct KubernetesWorkload {
     metadata: Metadata,
     spec: Counts,
     #[serde(default)]
@@ -52,9 +52,9 @@ struct Dimension {
     failure_reason: Option<String>,
 }
 
-impl From<Workload> for Replicas {
-    fn from(workload: Workload) -> Replicas {
-        Replicas {
+impl From<KubernetesWorkload> for BackendReplicas {
+    fn from(workload: KubernetesWorkload) -> BackendReplicas {
+        BackendReplicas {
             desired: workload.spec.replicas,
             present: workload.status.replicas,
             ready: workload.status.ready_replicas,
@@ -64,14 +64,14 @@ impl From<Workload> for Replicas {
     }
 }
 
-impl Replicas {
+impl BackendReplicas {
     /// Reads a webhook's answer to a GET. Returns `None` if it is malformed.
-    pub fn of_webhook(body: &[u8]) -> Option<Replicas> {
+    pub fn of_webhook(body: &[u8]) -> Option<BackendReplicas> {
         let answer: Dimension = serde_json::from_slice(body).ok()?;
         let count = |number: f64| (number >= 0.0).then_some(number as u32);
         let reason = answer.failure_reason.as_deref().unwrap_or("no reason given");
         let has_failed = answer.scaling_status.as_deref() == Some("Failed");
-        Some(Replicas {
+        Some(BackendReplicas {
             desired: count(answer.desired_capacity)?,
             present: count(answer.actual_capacity)?,
             ready: count(answer.actual_capacity)?,
@@ -82,17 +82,17 @@ impl Replicas {
     }
 
     /// Shows the workers as numbered instances, at most [`SIZE_MAX`]. The ready ones come first.
-    pub fn observed(&self, group: &Group) -> Observed {
+    pub fn observed(&self, group: &ScalingGroup) -> BackendObservation {
         let instance = |number| {
             let state = match (number <= self.desired, number <= self.ready) {
-                (false, _) => State::Terminating,
-                (true, true) => State::InService,
-                (true, false) => State::Pending,
+                (false, _) => InstanceLifecycle::Terminating,
+                (true, true) => InstanceLifecycle::InService,
+                (true, false) => InstanceLifecycle::Pending,
             };
             (format!("i-{:.8}{number:09}", group.id), state)
         };
         let instances = (1..=self.desired.max(self.present).min(SIZE_MAX)).map(instance).collect();
-        Observed { instances, stops_by_id: false }
+        BackendObservation { instances, stops_by_id: false }
     }
 }
 
@@ -100,23 +100,30 @@ impl Replicas {
 mod tests {
     use super::*;
 
-    fn states(replicas: &Replicas) -> Vec<State> {
-        replicas.observed(&Group::default()).instances.into_values().collect()
+    fn states(replicas: &BackendReplicas) -> Vec<InstanceLifecycle> {
+        replicas.observed(&ScalingGroup::default()).instances.into_values().collect()
     }
 
     #[test]
     fn only_ready_pods_are_in_service() {
         let json = r#"{"metadata": {"resourceVersion": "7"}, "spec": {"replicas": 2},
             "status": {"replicas": 3, "readyReplicas": 1}}"#;
-        let replicas = serde_json::from_str::<Workload>(json).unwrap().into();
-        assert_eq!(states(&replicas), [State::InService, State::Pending, State::Terminating]);
+        let replicas = serde_json::from_str::<KubernetesWorkload>(json).unwrap().into();
+        assert_eq!(
+            states(&replicas),
+            [
+                InstanceLifecycle::InService,
+                InstanceLifecycle::Pending,
+                InstanceLifecycle::Terminating
+            ]
+        );
     }
 
     #[test]
     fn a_webhooks_numbers_are_checked_and_capped() {
         let read = |actual| {
             let json = format!(r#"{{"desiredCapacity": 1.0, "actualCapacity": {actual}}}"#);
-            Replicas::of_webhook(json.as_bytes()).map(|replicas| states(&replicas).len())
+            BackendReplicas::of_webhook(json.as_bytes()).map(|replicas| states(&replicas).len())
         };
         assert_eq!(["2", "1e300", "-1", "null"].map(read), [Some(2), Some(1000), None, None]);
     }

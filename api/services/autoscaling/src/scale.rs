@@ -4,12 +4,12 @@ use api_wire::error::ApiError;
 
 use crate::errors::{ensure, invalid, not_found};
 use crate::generated::{ExecutePolicyInput, PutScalingPolicyInput, specs};
-use crate::group::{Group, Policy, State};
+use crate::group::{GroupPolicy, InstanceLifecycle, ScalingGroup};
 use crate::policy::{EXACT, PERCENT};
 
 /// An alarm that runs a policy.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Breach<'a> {
+pub struct AlarmBreach<'a> {
     /// The alarm's name.
     pub alarm: &'a str,
     /// Its state, such as `ALARM`.
@@ -22,7 +22,7 @@ pub struct Breach<'a> {
     pub firing: &'a [String],
 }
 
-impl Group {
+impl ScalingGroup {
     /// Runs a policy for an alarm.
     ///
     /// # Errors
@@ -30,7 +30,7 @@ impl Group {
     pub fn trigger(
         &mut self,
         policy: &str,
-        breach: Breach<'_>,
+        breach: AlarmBreach<'_>,
         now_ms: u64,
     ) -> Result<(), ApiError> {
         let policy = self.enabled_policy(policy)?;
@@ -58,10 +58,10 @@ impl Group {
             ensure!(!has_steps, "HonorCooldown is not supported for StepScaling");
             self.check_cooldown(now_ms)?;
         }
-        let breach = Breach {
+        let breach = AlarmBreach {
             threshold: input.breach_threshold.unwrap_or_default(),
             values: input.metric_value.as_slice(),
-            ..Breach::default()
+            ..AlarmBreach::default()
         };
         self.run(&policy, breach, "a user request executed", now_ms)
     }
@@ -89,7 +89,7 @@ impl Group {
         (now_ms >= self.cooldown_end_ms).then_some(()).ok_or_else(error)
     }
 
-    fn enabled_policy(&self, name: &str) -> Result<Policy, ApiError> {
+    fn enabled_policy(&self, name: &str) -> Result<GroupPolicy, ApiError> {
         let policy = self.policy(name).ok_or_else(|| not_found("Policy", name))?;
         ensure!(policy.definition.enabled != Some(false), "The policy is disabled");
         Ok(policy.clone())
@@ -97,8 +97,8 @@ impl Group {
 
     fn run(
         &mut self,
-        policy: &Policy,
-        breach: Breach<'_>,
+        policy: &GroupPolicy,
+        breach: AlarmBreach<'_>,
         actor: &str,
         now_ms: u64,
     ) -> Result<(), ApiError> {
@@ -118,15 +118,16 @@ impl Group {
     /// repeats adds no more. Scale-in waits for the warm-up, but not for workers that never start.
     fn follow_metric(
         &mut self,
-        policy: &Policy,
-        breach: Breach<'_>,
+        policy: &GroupPolicy,
+        breach: AlarmBreach<'_>,
         now_ms: u64,
     ) -> Result<u32, ApiError> {
         let (own, desired) = (&policy.definition, self.desired);
         let newest =
             breach.values.last().ok_or_else(|| invalid("The alarm has no metric value"))?;
         let warmup = own.estimated_instance_warmup.or(self.warmup).unwrap_or(self.cooldown);
-        let in_service = self.instances.values().filter(|own| own.state == State::InService);
+        let in_service =
+            self.instances.values().filter(|own| own.state == InstanceLifecycle::InService);
         let starts = in_service.filter_map(|own| own.in_service_ms);
         let warm =
             starts.filter(|&start| warmup == 0 || after(start, warmup) <= now_ms).count() as u32;
@@ -136,7 +137,7 @@ impl Group {
             };
             match policy.alarm_names().get(1).is_some_and(|low| low == breach.alarm) {
                 true => {
-                    let needed = needed(self.count(State::InService));
+                    let needed = needed(self.count(InstanceLifecycle::InService));
                     self.agree_on_scale_in(&own.policy_name, needed, breach.firing)
                 }
                 false => needed(warm).max(desired),
@@ -148,7 +149,7 @@ impl Group {
                 _ => adjust(own, warm.min(desired), amount).max(desired),
             }
         };
-        let is_warming = warm < self.count(State::InService);
+        let is_warming = warm < self.count(InstanceLifecycle::InService);
         Ok(if is_warming { wanted.max(desired) } else { wanted })
     }
 
@@ -180,7 +181,7 @@ fn after(time_ms: u64, seconds: u32) -> u64 {
 }
 
 /// The adjustment of the matching step. A step includes the bound that is nearer to the threshold.
-fn step_for(policy: &PutScalingPolicyInput, breach: Breach<'_>) -> Result<i32, ApiError> {
+fn step_for(policy: &PutScalingPolicyInput, breach: AlarmBreach<'_>) -> Result<i32, ApiError> {
     let values = breach.values.iter().copied();
     let value = match policy.metric_aggregation_type.as_deref() {
         Some("Minimum") => values.fold(f64::INFINITY, f64::min),

@@ -7,13 +7,13 @@ use croner::Cron;
 
 use crate::errors::{check_name, ensure, invalid};
 use crate::generated::{PutScheduledUpdateGroupActionInput, specs};
-use crate::group::{Event, Group, SIZE_MAX, Schedule, Sizes};
+use crate::group::{ActivitySubject, GroupSizeChange, SIZE_MAX, ScalingGroup, ScheduledScaling};
 
 /// A time in the year 4990. `croner` searches until 5000, so from here it soon rejects a date that
 /// never comes, such as 30 February.
 const LATE_MS: u64 = 95_310_000_000_000;
 
-impl Group {
+impl ScalingGroup {
     /// Adds or replaces a scheduled action. It runs at its start time, and then by its recurrence.
     ///
     /// # Errors
@@ -26,11 +26,17 @@ impl Group {
     ) -> Result<(), ApiError> {
         let name = &input.scheduled_action_name;
         check_name(name)?;
-        let sizes =
-            Sizes { min: input.min_size, max: input.max_size, desired: input.desired_capacity };
-        ensure!(sizes != Sizes::default(), "MinSize, MaxSize or DesiredCapacity is required");
+        let sizes = GroupSizeChange {
+            min: input.min_size,
+            max: input.max_size,
+            desired: input.desired_capacity,
+        };
+        ensure!(
+            sizes != GroupSizeChange::default(),
+            "MinSize, MaxSize or DesiredCapacity is required"
+        );
         sizes.bounds(0, SIZE_MAX)?;
-        let mut new = Schedule {
+        let mut new = ScheduledScaling {
             id: self.schedules.remove(name).map_or_else(|| self.next_id(), |old| old.id),
             sizes,
             next_ms: 0,
@@ -48,7 +54,7 @@ impl Group {
         let first = start.or_else(|| new.after(now_ms));
         new.next_ms = first.ok_or_else(|| invalid("StartTime or Recurrence is required"))?;
         ensure!(new.next_ms > now_ms, "Given start time is in the past");
-        ensure!(new.lasts_until(new.next_ms), "EndTime is before the first run");
+        ensure!(new.is_active_until(new.next_ms), "EndTime is before the first run");
         if self.schedules.values().any(|other| Some(other.next_ms) == start) {
             let message = "Scheduled action with this scheduled start time already exists";
             return Err(ApiError::new(&specs::ALREADY_EXISTS_FAULT, message));
@@ -67,7 +73,7 @@ impl Group {
             }
             let last = own.at_or_before(own.end_ms.unwrap_or(now_ms).min(now_ms));
             due.push((last.max(Some(own.next_ms)), name.clone(), own.sizes));
-            let next = own.after(now_ms).filter(|&next| own.lasts_until(next));
+            let next = own.after(now_ms).filter(|&next| own.is_active_until(next));
             own.next_ms = next.unwrap_or_default();
             next.is_some()
         });
@@ -78,14 +84,14 @@ impl Group {
         for (_, name, sizes) in due {
             let actor = format!("the scheduled action {name} executed");
             if let Err(error) = self.resize(sizes, &format!("{actor} an"), now_ms) {
-                self.record(Event::Failed(error.message().into()), &actor, now_ms);
+                self.record(ActivitySubject::Failed(error.message().into()), &actor, now_ms);
             }
         }
     }
 }
 
-impl Schedule {
-    fn lasts_until(&self, time_ms: u64) -> bool {
+impl ScheduledScaling {
+    fn is_active_until(&self, time_ms: u64) -> bool {
         self.end_ms.is_none_or(|end| time_ms <= end)
     }
 

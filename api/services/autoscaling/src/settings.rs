@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 
 use api_wire::error::{ApiError, internal_failure};
-use api_wire::validation::Request;
+use api_wire::validation::ValidatedRequest;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::errors::{at_most, check_name, ensure, invalid, no_instance, one_of};
+use crate::errors::{check_count, check_name, ensure, invalid, no_instance, one_of};
 use crate::generated::{DeletionProtection, Tag, UpdateAutoScalingGroupInput, specs};
-use crate::group::{Activity, Event, Group, Sizes, State};
+use crate::group::{
+    ActivitySubject, GroupActivity, GroupSizeChange, InstanceLifecycle, ScalingGroup,
+};
 
 /// The metrics that a group can publish.
 pub const METRICS: &[&str] = &[
@@ -47,7 +49,7 @@ pub const PROCESSES: &[&str] = &[
     "InstanceRefresh",
     "ReplaceUnhealthy",
 ];
-/// The members in [`Group::options`]. Only `DeletionProtection` has an effect: the others say how
+/// The members in [`ScalingGroup::options`]. Only `DeletionProtection` has an effect: the others say how
 /// EC2 should place or replace machines.
 const OPTIONS: &[&str] = &[
     "AvailabilityZoneDistribution",
@@ -86,7 +88,7 @@ struct Settings {
     others: BTreeMap<String, Value>,
 }
 
-impl Group {
+impl ScalingGroup {
     /// Applies a request to create or update it, except for the template and the tags.
     ///
     /// # Errors
@@ -114,7 +116,8 @@ impl Group {
         self.protects_new = new.new_instances_protected_from_scale_in.unwrap_or(self.protects_new);
         self.zones = new.availability_zones.unwrap_or(self.zones.clone());
         self.subnets = new.subnets.unwrap_or(self.subnets.clone());
-        let sizes = Sizes { min: new.min_size, max: new.max_size, desired: new.desired_capacity };
+        let sizes =
+            GroupSizeChange { min: new.min_size, max: new.max_size, desired: new.desired_capacity };
         self.resize(sizes, "a user request", now_ms)
     }
 
@@ -149,7 +152,7 @@ impl Group {
         let unknown =
             || invalid(format!("The instance {id} is not part of Auto Scaling group {name}."));
         let instance = self.instances.get_mut(id).ok_or_else(unknown)?;
-        let is_late = is_protected && instance.state == State::Terminating;
+        let is_late = is_protected && instance.state == InstanceLifecycle::Terminating;
         ensure!(!is_late, "The instance {id} is not in InService or EnteringStandby or Standby.");
         instance.is_protected = is_protected;
         Ok(())
@@ -165,20 +168,20 @@ impl Group {
         id: &str,
         shrinks: bool,
         now_ms: u64,
-    ) -> Result<Activity, ApiError> {
+    ) -> Result<GroupActivity, ApiError> {
         ensure!(
             self.runs_processes,
             "Terminating an instance is not supported: this back end chooses which workers stop"
         );
         let instance = self.instances.get_mut(id).ok_or_else(|| no_instance(id))?;
-        let before = std::mem::replace(&mut instance.state, State::Terminating);
-        let event = Event::Terminating(id.to_owned());
+        let before = std::mem::replace(&mut instance.state, InstanceLifecycle::Terminating);
+        let event = ActivitySubject::Terminating(id.to_owned());
         if let Some(activity) = self.activities.iter().find(|own| own.event == event) {
             return Ok(activity.clone());
         }
         let mut reason =
             format!("instance {id} was taken out of service in response to a user request");
-        if shrinks && before != State::Terminating {
+        if shrinks && before != InstanceLifecycle::Terminating {
             let (from, min) = (self.desired, self.min);
             ensure!(
                 from > min,
@@ -220,13 +223,13 @@ impl Group {
 
     /// Returns `LimitExceeded` if it exceeds one of AWS's quotas, or is too large.
     pub fn check_limits(&self) -> Result<(), ApiError> {
-        at_most(self.policies.len(), 50, "policies per group")?;
-        at_most(self.schedules.len(), 125, "scheduled actions per group")?;
-        at_most(self.tags.len(), 50, "tags per group")?;
-        at_most(self.topics.len(), 10, "topics per group")?;
+        check_count(self.policies.len(), 50, "policies per group")?;
+        check_count(self.schedules.len(), 125, "scheduled actions per group")?;
+        check_count(self.tags.len(), 50, "tags per group")?;
+        check_count(self.topics.len(), 10, "topics per group")?;
         let policies = Vec::from_iter(self.policies.values().map(|own| &own.definition));
         let settings = json!([policies, self.schedules, self.tags, self.zones, self.options]);
-        at_most(settings.to_string().len(), SETTINGS_BYTES_MAX, "bytes of settings per group")
+        check_count(settings.to_string().len(), SETTINGS_BYTES_MAX, "bytes of settings per group")
     }
 }
 

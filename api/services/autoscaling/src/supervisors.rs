@@ -9,9 +9,9 @@ use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};
 
 use crate::RecordWorkerHeartbeatInput;
-use crate::advance::Observed;
+use crate::advance::BackendObservation;
 use crate::ensure;
-use crate::group::{Group, Instance, SIZE_MAX, State};
+use crate::group::{InstanceLifecycle, SIZE_MAX, ScalingGroup, WorkerInstance};
 
 const SUPERVISORS_MAX: usize = 100;
 /// A heartbeat without news changes the record only this often.
@@ -19,11 +19,11 @@ const RENEWAL_MS: u64 = 10_000;
 
 /// The last report of each supervisor of a group, by its id. It is stored as JSON.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Supervisors(pub BTreeMap<String, Supervisor>);
+pub struct SupervisorReports(pub BTreeMap<String, SupervisorReport>);
 
 /// A supervisor's last report.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Supervisor {
+pub struct SupervisorReport {
     /// When it was last renewed, in milliseconds since 1970.
     pub renewed_ms: u64,
     /// The most workers that it runs. Zero while it shuts down.
@@ -32,14 +32,14 @@ pub struct Supervisor {
     workers: BTreeMap<String, bool>,
 }
 
-impl Supervisors {
+impl SupervisorReports {
     /// Records a heartbeat, and returns the ids of the instances that its sender should run.
     ///
     /// # Errors
     /// `ValidationError` if the group has too many supervisors.
     pub fn record(
         &mut self,
-        group: &Group,
+        group: &ScalingGroup,
         heartbeat: &RecordWorkerHeartbeatInput,
         now_ms: u64,
     ) -> Result<Vec<String>, ApiError> {
@@ -58,32 +58,35 @@ impl Supervisors {
         if own.capacity == 0 && own.workers.is_empty() {
             self.0.remove(id);
         }
-        let wanted = assigned.into_iter().filter(|(_, state)| *state != State::Terminating);
+        let wanted =
+            assigned.into_iter().filter(|(_, state)| *state != InstanceLifecycle::Terminating);
         Ok(wanted.map(|(id, _)| id.clone()).collect())
     }
 
     /// The instances that run or are about to.
-    pub fn observed(&self, group: &Group) -> Observed {
+    pub fn observed(&self, group: &ScalingGroup) -> BackendObservation {
         let mut instances = BTreeMap::new();
         for (supervisor, own) in &self.0 {
             for (id, state) in instances_of(group, supervisor) {
-                let is_stopping = state == State::Terminating || own.capacity == 0;
+                let is_stopping = state == InstanceLifecycle::Terminating || own.capacity == 0;
                 let state = match (is_stopping, own.workers.get(id)) {
                     (true, None) => continue,
-                    (true, Some(_)) => State::Terminating,
-                    (false, Some(true)) => State::InService,
-                    (false, _) => State::Pending,
+                    (true, Some(_)) => InstanceLifecycle::Terminating,
+                    (false, Some(true)) => InstanceLifecycle::InService,
+                    (false, _) => InstanceLifecycle::Pending,
                 };
                 instances.insert(id.clone(), state);
             }
         }
-        Observed { instances, stops_by_id: true }
+        BackendObservation { instances, stops_by_id: true }
     }
 
     /// Adds pending instances up to `capacity`, each at the supervisor that has the fewest. Returns
     /// whether the supervisors had room for all.
-    pub fn launch(&self, group: &mut Group, capacity: u32) -> bool {
-        let load = |id| instances_of(group, id).filter(|(_, state)| *state != State::Terminating);
+    pub fn launch(&self, group: &mut ScalingGroup, capacity: u32) -> bool {
+        let load = |id| {
+            instances_of(group, id).filter(|(_, state)| *state != InstanceLifecycle::Terminating)
+        };
         let mut loads =
             Vec::from_iter(self.0.iter().map(|(id, own)| (load(id).count(), id, own.capacity)));
         let active: usize = loads.iter().map(|(load, ..)| load).sum();
@@ -96,8 +99,8 @@ impl Supervisors {
             };
             *load += 1;
             group.serial += 1;
-            let instance = Instance {
-                state: State::Pending,
+            let instance = WorkerInstance {
+                state: InstanceLifecycle::Pending,
                 in_service_ms: None,
                 is_protected: group.protects_new,
             };
@@ -108,9 +111,9 @@ impl Supervisors {
 }
 
 fn instances_of<'a>(
-    group: &'a Group,
+    group: &'a ScalingGroup,
     supervisor: &str,
-) -> impl Iterator<Item = (&'a String, State)> + use<'a> {
+) -> impl Iterator<Item = (&'a String, InstanceLifecycle)> + use<'a> {
     let ids = format!("i-{supervisor}00000000")..=format!("i-{supervisor}ffffffff");
     group.instances.range(ids).map(|(id, instance)| (id, instance.state))
 }

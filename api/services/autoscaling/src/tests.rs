@@ -1,30 +1,32 @@
 //! The rules that depend on time or on workers. `autoscaling/conformance.py` tests the operations.
 
 use api_wire::timestamp::Timestamp;
-use api_wire::validation::Request;
+use api_wire::validation::ValidatedRequest;
 use serde_json::{Value, json};
 
-use crate::advance::{Observed, Plan};
-use crate::group::{Event, Group, State};
-use crate::scale::Breach;
+use crate::advance::{BackendObservation, ScalingPlan};
+use crate::group::{ActivitySubject, InstanceLifecycle, ScalingGroup};
+use crate::scale::AlarmBreach;
 
 const MINUTE: u64 = 60_000;
 const HOUR: u64 = 60 * MINUTE;
 
 /// A group whose workers started at time 0.
-fn group(desired: u32) -> Group {
+fn group(desired: u32) -> ScalingGroup {
     let (name, region) = ("g".into(), "us-east-1".into());
-    let mut group = Group { name, region, desired, max: 100, cooldown: 60, ..Group::default() };
+    let mut group =
+        ScalingGroup { name, region, desired, max: 100, cooldown: 60, ..ScalingGroup::default() };
     see(&mut group, desired, 0);
     group
 }
 
-fn see(group: &mut Group, workers: u32, now_ms: u64) -> Plan {
-    let instances = (0..workers).map(|n| (format!("i-{n}"), State::InService)).collect();
-    group.advance(&Observed { instances, stops_by_id: true }, now_ms)
+fn see(group: &mut ScalingGroup, workers: u32, now_ms: u64) -> ScalingPlan {
+    let instances =
+        (0..workers).map(|n| (format!("i-{n}"), InstanceLifecycle::InService)).collect();
+    group.advance(&BackendObservation { instances, stops_by_id: true }, now_ms)
 }
 
-fn request<R: Request>(name: &str, mut members: Value) -> R {
+fn request<R: ValidatedRequest>(name: &str, mut members: Value) -> R {
     for member in ["AutoScalingGroupName", "PolicyName", "ScheduledActionName"] {
         members[member] = json!(name);
     }
@@ -32,12 +34,16 @@ fn request<R: Request>(name: &str, mut members: Value) -> R {
 }
 
 /// Runs the policy `p` with a threshold of 50, and returns the desired capacity.
-fn fire(group: &mut Group, values: &[f64], now_ms: u64) -> u32 {
-    drop(group.trigger("p", Breach { threshold: 50.0, values, ..Breach::default() }, now_ms));
+fn fire(group: &mut ScalingGroup, values: &[f64], now_ms: u64) -> u32 {
+    drop(group.trigger(
+        "p",
+        AlarmBreach { threshold: 50.0, values, ..AlarmBreach::default() },
+        now_ms,
+    ));
     group.desired
 }
 
-fn with_steps(aggregation: &str) -> Group {
+fn with_steps(aggregation: &str) -> ScalingGroup {
     let bounds = [None, Some(-20), Some(-10), Some(10), Some(20), None];
     let steps = bounds.windows(2).zip([-30, -10, 0, 10, 30]).map(|(pair, amount)| {
         json!({
@@ -54,7 +60,7 @@ fn with_steps(aggregation: &str) -> Group {
     serde_json::from_str(&json!(group).to_string()).unwrap()
 }
 
-fn track(group: &mut Group, name: &str, disables_scale_in: bool) -> Vec<String> {
+fn track(group: &mut ScalingGroup, name: &str, disables_scale_in: bool) -> Vec<String> {
     let policy = json!({
         "PolicyType": "TargetTrackingScaling",
         "TargetTrackingConfiguration": { "TargetValue": 50, "DisableScaleIn": disables_scale_in },
@@ -120,7 +126,11 @@ fn target_tracking_scales_in_only_as_far_as_all_policies_agree() {
         .map(|(name, only_out)| track(group, name, only_out).pop().unwrap());
     let mut low = |policy, alarm, value, firing| {
         group
-            .trigger(policy, Breach { alarm, values: &[value], firing, ..Breach::default() }, HOUR)
+            .trigger(
+                policy,
+                AlarmBreach { alarm, values: &[value], firing, ..AlarmBreach::default() },
+                HOUR,
+            )
             .unwrap();
         group.desired
     };
@@ -142,8 +152,8 @@ fn protected_workers_stay_until_the_group_is_deleted() {
     assert!(group.delete(false, 2).is_err());
     group.delete(true, 2).unwrap();
     let plan = see(group, 3, 3);
-    assert_eq!((plan.capacity, plan.stop.len(), plan.is_gone), (0, 3, false));
-    assert!(see(group, 0, 4).is_gone);
+    assert_eq!((plan.capacity, plan.stop.len(), plan.is_deleted), (0, 3, false));
+    assert!(see(group, 0, 4).is_deleted);
 }
 
 #[test]
@@ -151,7 +161,8 @@ fn suspension_holds_the_capacity_in_one_direction() {
     for (process, desired, capacity) in
         [("Launch", 5, 2), ("Launch", 1, 1), ("Terminate", 1, 2), ("Terminate", 5, 5)]
     {
-        let mut group = Group { desired, suspended: [(process.into(), 0)].into(), ..group(2) };
+        let mut group =
+            ScalingGroup { desired, suspended: [(process.into(), 0)].into(), ..group(2) };
         assert_eq!(see(&mut group, 2, 1).capacity, capacity);
     }
 }
@@ -169,7 +180,10 @@ fn each_event_is_announced_once_and_the_history_is_bounded() {
     assert_eq!(see(group, 69, HOUR).notifications, []);
     assert_eq!(["a", "b"].map(|error| group.fail(error, HOUR).len()), [1, 0]);
     assert_eq!(["a", "b"].map(|error| group.fail(error, 2 * HOUR).len()), [0, 1]);
-    assert_eq!((group.activities.len(), &group.activities[0].event), (51, &Event::Resized(70)));
+    assert_eq!(
+        (group.activities.len(), &group.activities[0].event),
+        (51, &ActivitySubject::Resized(70))
+    );
 }
 
 #[test]
@@ -198,5 +212,5 @@ fn a_schedule_beyond_the_bounds_fails_visibly() {
     let group = &mut group(0);
     group.put_schedule(&request("s", json!({ "StartTime": 1, "MinSize": 101 })), 0).unwrap();
     assert_eq!(see(group, 0, HOUR).capacity, 0);
-    assert!(matches!(group.activities[0].event, Event::Failed(_)));
+    assert!(matches!(group.activities[0].event, ActivitySubject::Failed(_)));
 }

@@ -30,7 +30,7 @@ pub(crate) fn too_many(collection: impl Display, max: usize) -> ApiError {
 }
 
 /// Two parameters exclude each other.
-pub(crate) fn not_together(one: impl Display, other: impl Display) -> ApiError {
+pub(crate) fn mutually_exclusive(one: impl Display, other: impl Display) -> ApiError {
     let message = format!(
         "The parameters {one} and {other} are mutually exclusive and you have specified both."
     );

@@ -7,27 +7,25 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
-    DeleteAlarms { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("AlarmNames")] }
-    DescribeAlarmHistory { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AlarmTypes"), protocol::Member::wrapped_list("AlarmHistoryItems")] }
-    DescribeAlarms { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AlarmNames"), protocol::Member::wrapped_list("AlarmTypes"), protocol::Member::wrapped_list("AlarmActions"), protocol::Member::wrapped_list("CompositeAlarms"), protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("ExcludedTagKeys"), protocol::Member::wrapped_list("IncludedTagKeys"), protocol::Member::wrapped_list("InsufficientDataActions"), protocol::Member::wrapped_list("MetricAlarms"), protocol::Member::wrapped_list("Metrics"), protocol::Member::wrapped_list("OKActions")] }
-    DescribeAlarmsForMetric { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("AlarmActions"), protocol::Member::wrapped_list("ExcludedTagKeys"), protocol::Member::wrapped_list("IncludedTagKeys"), protocol::Member::wrapped_list("InsufficientDataActions"), protocol::Member::wrapped_list("MetricAlarms"), protocol::Member::wrapped_list("Metrics"), protocol::Member::wrapped_list("OKActions")] }
-    DisableAlarmActions { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("AlarmNames")] }
-    EnableAlarmActions { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("AlarmNames")] }
-    GetMetricData { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("MetricDataQueries"), protocol::Member::wrapped_list("Messages"), protocol::Member::wrapped_list("MetricDataResults"), protocol::Member::wrapped_list("Timestamps"), protocol::Member::wrapped_list("Values")] }
-    GetMetricStatistics { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("ExtendedStatistics"), protocol::Member::wrapped_list("Statistics"), protocol::Member::wrapped_list("Datapoints"), protocol::Member::wrapped_map("ExtendedStatistics", "key", "value")] }
-    ListMetrics { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("Metrics"), protocol::Member::wrapped_list("OwningAccounts")] }
-    ListTagsForResource { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    PutCompositeAlarm { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("AlarmActions"), protocol::Member::wrapped_list("ExcludedTagKeys"), protocol::Member::wrapped_list("IncludedTagKeys"), protocol::Member::wrapped_list("InsufficientDataActions"), protocol::Member::wrapped_list("OKActions"), protocol::Member::wrapped_list("Tags")] }
-    PutMetricAlarm { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("AlarmActions"), protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("ExcludedTagKeys"), protocol::Member::wrapped_list("IncludedTagKeys"), protocol::Member::wrapped_list("InsufficientDataActions"), protocol::Member::wrapped_list("Metrics"), protocol::Member::wrapped_list("OKActions"), protocol::Member::wrapped_list("Tags")] }
-    PutMetricData { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_map("Attributes", "key", "value"), protocol::Member::wrapped_list("Counts"), protocol::Member::wrapped_list("Dimensions"), protocol::Member::wrapped_list("EntityMetricData"), protocol::Member::wrapped_map("KeyAttributes", "key", "value"), protocol::Member::wrapped_list("MetricData"), protocol::Member::wrapped_list("Values")] }
+    DeleteAlarms { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("AlarmNames")] }
+    DescribeAlarmHistory { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AlarmTypes"), protocol::CollectionMember::wrapped_list("AlarmHistoryItems")] }
+    DescribeAlarms { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AlarmNames"), protocol::CollectionMember::wrapped_list("AlarmTypes"), protocol::CollectionMember::wrapped_list("AlarmActions"), protocol::CollectionMember::wrapped_list("CompositeAlarms"), protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("ExcludedTagKeys"), protocol::CollectionMember::wrapped_list("IncludedTagKeys"), protocol::CollectionMember::wrapped_list("InsufficientDataActions"), protocol::CollectionMember::wrapped_list("MetricAlarms"), protocol::CollectionMember::wrapped_list("Metrics"), protocol::CollectionMember::wrapped_list("OKActions")] }
+    DescribeAlarmsForMetric { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("AlarmActions"), protocol::CollectionMember::wrapped_list("ExcludedTagKeys"), protocol::CollectionMember::wrapped_list("IncludedTagKeys"), protocol::CollectionMember::wrapped_list("InsufficientDataActions"), protocol::CollectionMember::wrapped_list("MetricAlarms"), protocol::CollectionMember::wrapped_list("Metrics"), protocol::CollectionMember::wrapped_list("OKActions")] }
+    DisableAlarmActions { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("AlarmNames")] }
+    EnableAlarmActions { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("AlarmNames")] }
+    GetMetricData { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("MetricDataQueries"), protocol::CollectionMember::wrapped_list("Messages"), protocol::CollectionMember::wrapped_list("MetricDataResults"), protocol::CollectionMember::wrapped_list("Timestamps"), protocol::CollectionMember::wrapped_list("Values")] }
+    GetMetricStatistics { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("ExtendedStatistics"), protocol::CollectionMember::wrapped_list("Statistics"), protocol::CollectionMember::wrapped_list("Datapoints"), protocol::CollectionMember::wrapped_map("ExtendedStatistics", "key", "value")] }
+    ListMetrics { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("Metrics"), protocol::CollectionMember::wrapped_list("OwningAccounts")] }
+    ListTagsForResource { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    PutCompositeAlarm { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("AlarmActions"), protocol::CollectionMember::wrapped_list("ExcludedTagKeys"), protocol::CollectionMember::wrapped_list("IncludedTagKeys"), protocol::CollectionMember::wrapped_list("InsufficientDataActions"), protocol::CollectionMember::wrapped_list("OKActions"), protocol::CollectionMember::wrapped_list("Tags")] }
+    PutMetricAlarm { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("AlarmActions"), protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("ExcludedTagKeys"), protocol::CollectionMember::wrapped_list("IncludedTagKeys"), protocol::CollectionMember::wrapped_list("InsufficientDataActions"), protocol::CollectionMember::wrapped_list("Metrics"), protocol::CollectionMember::wrapped_list("OKActions"), protocol::CollectionMember::wrapped_list("Tags")] }
+    PutMetricData { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value"), protocol::CollectionMember::wrapped_list("Counts"), protocol::CollectionMember::wrapped_list("Dimensions"), protocol::CollectionMember::wrapped_list("EntityMetricData"), protocol::CollectionMember::wrapped_map("KeyAttributes", "key", "value"), protocol::CollectionMember::wrapped_list("MetricData"), protocol::CollectionMember::wrapped_list("Values")] }
     SetAlarmState { on_resource: false, has_result: false, members: &[] }
-    TagResource { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    UntagResource { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("TagKeys")] }
+    TagResource { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    UntagResource { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("TagKeys")] }
 }
 
 /// Calls a macro with its own arguments, and then a row `Operation => handler,` for each operation.
@@ -84,7 +82,7 @@ pub struct ActionConfiguration {
 impl validation::Validate for ActionConfiguration {
     type Unchecked = unchecked::ActionConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alarm_tags_propagation = violations.optional(at.member("alarmTagsPropagation"), unchecked.alarm_tags_propagation, &rules::ALARM_TAGS_PROPAGATION);
         Some(Self { alarm_tags_propagation })
     }
@@ -127,7 +125,7 @@ pub struct AlarmTagsPropagation {
 impl validation::Validate for AlarmTagsPropagation {
     type Unchecked = unchecked::AlarmTagsPropagation;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let enabled = violations.required(at.member("enabled"), unchecked.enabled, &rules::ALARM_TAGS_PROPAGATION_ENABLED);
         let excluded_tag_keys = violations.optional(at.member("excludedTagKeys"), unchecked.excluded_tag_keys, &rules::ALARM_TAGS_PROPAGATION_TAG_KEYS);
         let included_tag_keys = violations.optional(at.member("includedTagKeys"), unchecked.included_tag_keys, &rules::ALARM_TAGS_PROPAGATION_TAG_KEYS);
@@ -223,7 +221,7 @@ pub struct DeleteAlarmsInput {
 impl validation::Validate for DeleteAlarmsInput {
     type Unchecked = unchecked::DeleteAlarmsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alarm_names = violations.required(at.member("alarmNames"), unchecked.alarm_names, &rules::ALARM_NAMES);
         Some(Self { alarm_names: alarm_names? })
     }
@@ -245,7 +243,7 @@ pub struct DescribeAlarmHistoryInput {
 impl validation::Validate for DescribeAlarmHistoryInput {
     type Unchecked = unchecked::DescribeAlarmHistoryInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alarm_contributor_id = violations.optional(at.member("alarmContributorId"), unchecked.alarm_contributor_id, &rules::CONTRIBUTOR_ID);
         let alarm_name = violations.optional(at.member("alarmName"), unchecked.alarm_name, &rules::ALARM_NAME);
         let alarm_types = violations.optional(at.member("alarmTypes"), unchecked.alarm_types, &rules::ALARM_TYPES);
@@ -281,7 +279,7 @@ pub struct DescribeAlarmsForMetricInput {
 impl validation::Validate for DescribeAlarmsForMetricInput {
     type Unchecked = unchecked::DescribeAlarmsForMetricInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dimensions = violations.optional(at.member("dimensions"), unchecked.dimensions, &rules::DIMENSIONS);
         let extended_statistic = violations.optional(at.member("extendedStatistic"), unchecked.extended_statistic, &rules::EXTENDED_STATISTIC);
         let metric_name = violations.required(at.member("metricName"), unchecked.metric_name, &rules::METRIC_NAME);
@@ -315,7 +313,7 @@ pub struct DescribeAlarmsInput {
 impl validation::Validate for DescribeAlarmsInput {
     type Unchecked = unchecked::DescribeAlarmsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let action_prefix = violations.optional(at.member("actionPrefix"), unchecked.action_prefix, &rules::ACTION_PREFIX);
         let alarm_name_prefix = violations.optional(at.member("alarmNamePrefix"), unchecked.alarm_name_prefix, &rules::ALARM_NAME_PREFIX);
         let alarm_names = violations.optional(at.member("alarmNames"), unchecked.alarm_names, &rules::ALARM_NAMES);
@@ -350,7 +348,7 @@ pub struct Dimension {
 impl validation::Validate for Dimension {
     type Unchecked = unchecked::Dimension;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let name = violations.required(at.member("name"), unchecked.name, &rules::DIMENSION_NAME);
         let value = violations.required(at.member("value"), unchecked.value, &rules::DIMENSION_VALUE);
         Some(Self { name: name?, value: value? })
@@ -366,7 +364,7 @@ pub struct DimensionFilter {
 impl validation::Validate for DimensionFilter {
     type Unchecked = unchecked::DimensionFilter;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let name = violations.required(at.member("name"), unchecked.name, &rules::DIMENSION_NAME);
         let value = violations.optional(at.member("value"), unchecked.value, &rules::DIMENSION_VALUE);
         Some(Self { name: name?, value })
@@ -381,7 +379,7 @@ pub struct DisableAlarmActionsInput {
 impl validation::Validate for DisableAlarmActionsInput {
     type Unchecked = unchecked::DisableAlarmActionsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alarm_names = violations.required(at.member("alarmNames"), unchecked.alarm_names, &rules::ALARM_NAMES);
         Some(Self { alarm_names: alarm_names? })
     }
@@ -395,7 +393,7 @@ pub struct EnableAlarmActionsInput {
 impl validation::Validate for EnableAlarmActionsInput {
     type Unchecked = unchecked::EnableAlarmActionsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alarm_names = violations.required(at.member("alarmNames"), unchecked.alarm_names, &rules::ALARM_NAMES);
         Some(Self { alarm_names: alarm_names? })
     }
@@ -410,7 +408,7 @@ pub struct Entity {
 impl validation::Validate for Entity {
     type Unchecked = unchecked::Entity;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let attributes = violations.optional(at.member("attributes"), unchecked.attributes, &rules::ENTITY_ATTRIBUTES_MAP);
         let key_attributes = violations.optional(at.member("keyAttributes"), unchecked.key_attributes, &rules::ENTITY_KEY_ATTRIBUTES_MAP);
         Some(Self { key_attributes, attributes })
@@ -426,7 +424,7 @@ pub struct EntityMetricData {
 impl validation::Validate for EntityMetricData {
     type Unchecked = unchecked::EntityMetricData;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let entity = violations.optional(at.member("entity"), unchecked.entity, &rules::ENTITY);
         let metric_data = violations.optional(at.member("metricData"), unchecked.metric_data, &rules::METRIC_DATA);
         Some(Self { entity, metric_data })
@@ -440,7 +438,7 @@ pub struct EvaluationCriteria {
 impl validation::Validate for EvaluationCriteria {
     type Unchecked = unchecked::EvaluationCriteria;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -462,7 +460,7 @@ pub struct EvaluationWindow {
 impl validation::Validate for EvaluationWindow {
     type Unchecked = unchecked::EvaluationWindow;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let sliding_window = violations.optional(at.member("slidingWindow"), unchecked.sliding_window, &rules::SLIDING_WINDOW);
         let wall_clock_window = violations.optional(at.member("wallClockWindow"), unchecked.wall_clock_window, &rules::WALL_CLOCK_WINDOW);
         Some(Self { wall_clock_window, sliding_window })
@@ -483,7 +481,7 @@ pub struct GetMetricDataInput {
 impl validation::Validate for GetMetricDataInput {
     type Unchecked = unchecked::GetMetricDataInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let end_time = violations.required(at.member("endTime"), unchecked.end_time, &rules::TIMESTAMP);
         let label_options = violations.optional(at.member("labelOptions"), unchecked.label_options, &rules::LABEL_OPTIONS);
         let max_datapoints = violations.optional(at.member("maxDatapoints"), unchecked.max_datapoints, &rules::GET_METRIC_DATA_MAX_DATAPOINTS);
@@ -521,7 +519,7 @@ pub struct GetMetricStatisticsInput {
 impl validation::Validate for GetMetricStatisticsInput {
     type Unchecked = unchecked::GetMetricStatisticsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dimensions = violations.optional(at.member("dimensions"), unchecked.dimensions, &rules::DIMENSIONS);
         let end_time = violations.required(at.member("endTime"), unchecked.end_time, &rules::TIMESTAMP);
         let extended_statistics = violations.optional(at.member("extendedStatistics"), unchecked.extended_statistics, &rules::EXTENDED_STATISTICS);
@@ -559,7 +557,7 @@ pub struct LabelOptions {
 impl validation::Validate for LabelOptions {
     type Unchecked = unchecked::LabelOptions;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let timezone = violations.optional(at.member("timezone"), unchecked.timezone, &rules::GET_METRIC_DATA_LABEL_TIMEZONE);
         Some(Self { timezone })
     }
@@ -579,7 +577,7 @@ pub struct ListMetricsInput {
 impl validation::Validate for ListMetricsInput {
     type Unchecked = unchecked::ListMetricsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dimensions = violations.optional(at.member("dimensions"), unchecked.dimensions, &rules::DIMENSION_FILTERS);
         let include_linked_accounts = violations.optional(at.member("includeLinkedAccounts"), unchecked.include_linked_accounts, &rules::INCLUDE_LINKED_ACCOUNTS);
         let metric_name = violations.optional(at.member("metricName"), unchecked.metric_name, &rules::METRIC_NAME);
@@ -609,7 +607,7 @@ pub struct ListTagsForResourceInput {
 impl validation::Validate for ListTagsForResourceInput {
     type Unchecked = unchecked::ListTagsForResourceInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::AMAZON_RESOURCE_NAME);
         Some(Self { resource_arn: resource_arn? })
     }
@@ -642,7 +640,7 @@ pub struct Metric {
 impl validation::Validate for Metric {
     type Unchecked = unchecked::Metric;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dimensions = violations.optional(at.member("dimensions"), unchecked.dimensions, &rules::DIMENSIONS);
         let metric_name = violations.optional(at.member("metricName"), unchecked.metric_name, &rules::METRIC_NAME);
         let namespace = violations.optional(at.member("namespace"), unchecked.namespace, &rules::NAMESPACE);
@@ -743,7 +741,7 @@ pub struct MetricDataQuery {
 impl validation::Validate for MetricDataQuery {
     type Unchecked = unchecked::MetricDataQuery;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let account_id = violations.optional(at.member("accountId"), unchecked.account_id, &rules::ACCOUNT_ID);
         let expression = violations.optional(at.member("expression"), unchecked.expression, &rules::METRIC_EXPRESSION);
         let id = violations.required(at.member("id"), unchecked.id, &rules::METRIC_ID);
@@ -787,7 +785,7 @@ pub struct MetricDatum {
 impl validation::Validate for MetricDatum {
     type Unchecked = unchecked::MetricDatum;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let counts = violations.optional(at.member("counts"), unchecked.counts, &rules::COUNTS);
         let dimensions = violations.optional(at.member("dimensions"), unchecked.dimensions, &rules::DIMENSIONS);
         let metric_name = violations.required(at.member("metricName"), unchecked.metric_name, &rules::METRIC_NAME);
@@ -816,7 +814,7 @@ pub struct MetricStat {
 impl validation::Validate for MetricStat {
     type Unchecked = unchecked::MetricStat;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let metric = violations.required(at.member("metric"), unchecked.metric, &rules::METRIC);
         let period = violations.required(at.member("period"), unchecked.period, &rules::PERIOD);
         let stat = violations.required(at.member("stat"), unchecked.stat, &rules::STAT);
@@ -856,7 +854,7 @@ pub struct PutCompositeAlarmInput {
 impl validation::Validate for PutCompositeAlarmInput {
     type Unchecked = unchecked::PutCompositeAlarmInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let action_configuration = violations.optional(at.member("actionConfiguration"), unchecked.action_configuration, &rules::ACTION_CONFIGURATION);
         let actions_enabled = violations.optional(at.member("actionsEnabled"), unchecked.actions_enabled, &rules::ACTIONS_ENABLED);
         let actions_suppressor = violations.optional(at.member("actionsSuppressor"), unchecked.actions_suppressor, &rules::ALARM_ARN);
@@ -934,7 +932,7 @@ pub struct PutMetricAlarmInput {
 impl validation::Validate for PutMetricAlarmInput {
     type Unchecked = unchecked::PutMetricAlarmInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let action_configuration = violations.optional(at.member("actionConfiguration"), unchecked.action_configuration, &rules::ACTION_CONFIGURATION);
         let actions_enabled = violations.optional(at.member("actionsEnabled"), unchecked.actions_enabled, &rules::ACTIONS_ENABLED);
         let alarm_actions = violations.optional(at.member("alarmActions"), unchecked.alarm_actions, &rules::RESOURCE_LIST);
@@ -977,7 +975,7 @@ pub struct PutMetricDataInput {
 impl validation::Validate for PutMetricDataInput {
     type Unchecked = unchecked::PutMetricDataInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let entity_metric_data = violations.optional(at.member("entityMetricData"), unchecked.entity_metric_data, &rules::ENTITY_METRIC_DATA_LIST);
         let metric_data = violations.optional(at.member("metricData"), unchecked.metric_data, &rules::METRIC_DATA);
         let namespace = violations.required(at.member("namespace"), unchecked.namespace, &rules::NAMESPACE);
@@ -1006,7 +1004,7 @@ pub struct SetAlarmStateInput {
 impl validation::Validate for SetAlarmStateInput {
     type Unchecked = unchecked::SetAlarmStateInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alarm_name = violations.required(at.member("alarmName"), unchecked.alarm_name, &rules::ALARM_NAME);
         let state_reason = violations.required(at.member("stateReason"), unchecked.state_reason, &rules::STATE_REASON);
         let state_reason_data = violations.optional(at.member("stateReasonData"), unchecked.state_reason_data, &rules::STATE_REASON_DATA);
@@ -1022,7 +1020,7 @@ pub struct SlidingWindow {
 impl validation::Validate for SlidingWindow {
     type Unchecked = unchecked::SlidingWindow;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1082,7 +1080,7 @@ pub struct StatisticSet {
 impl validation::Validate for StatisticSet {
     type Unchecked = unchecked::StatisticSet;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let maximum = violations.required(at.member("maximum"), unchecked.maximum, &rules::DATAPOINT_VALUE);
         let minimum = violations.required(at.member("minimum"), unchecked.minimum, &rules::DATAPOINT_VALUE);
         let sample_count = violations.required(at.member("sampleCount"), unchecked.sample_count, &rules::DATAPOINT_VALUE);
@@ -1109,7 +1107,7 @@ pub struct Tag {
 impl validation::Validate for Tag {
     type Unchecked = unchecked::Tag;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key = violations.required(at.member("key"), unchecked.key, &rules::TAG_KEY);
         let value = violations.required(at.member("value"), unchecked.value, &rules::TAG_VALUE);
         Some(Self { key: key?, value: value? })
@@ -1125,7 +1123,7 @@ pub struct TagResourceInput {
 impl validation::Validate for TagResourceInput {
     type Unchecked = unchecked::TagResourceInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::AMAZON_RESOURCE_NAME);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_LIST);
         Some(Self { resource_arn: resource_arn?, tags: tags? })
@@ -1145,7 +1143,7 @@ pub struct UntagResourceInput {
 impl validation::Validate for UntagResourceInput {
     type Unchecked = unchecked::UntagResourceInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::AMAZON_RESOURCE_NAME);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST);
         Some(Self { resource_arn: resource_arn?, tag_keys: tag_keys? })
@@ -1163,7 +1161,7 @@ pub struct WallClockWindow {
 impl validation::Validate for WallClockWindow {
     type Unchecked = unchecked::WallClockWindow;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1175,12 +1173,12 @@ pub struct WarmUpConfiguration {
 impl validation::Validate for WarmUpConfiguration {
     type Unchecked = unchecked::WarmUpConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
 
-impl validation::Request for DeleteAlarmsInput {
+impl validation::ValidatedRequest for DeleteAlarmsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1196,7 +1194,7 @@ impl validation::FromRequest for DeleteAlarmsInput {
     }
 }
 
-impl validation::Request for DescribeAlarmHistoryInput {
+impl validation::ValidatedRequest for DescribeAlarmHistoryInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1212,7 +1210,7 @@ impl validation::FromRequest for DescribeAlarmHistoryInput {
     }
 }
 
-impl validation::Request for DescribeAlarmsInput {
+impl validation::ValidatedRequest for DescribeAlarmsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1228,7 +1226,7 @@ impl validation::FromRequest for DescribeAlarmsInput {
     }
 }
 
-impl validation::Request for DescribeAlarmsForMetricInput {
+impl validation::ValidatedRequest for DescribeAlarmsForMetricInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1244,7 +1242,7 @@ impl validation::FromRequest for DescribeAlarmsForMetricInput {
     }
 }
 
-impl validation::Request for DisableAlarmActionsInput {
+impl validation::ValidatedRequest for DisableAlarmActionsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1260,7 +1258,7 @@ impl validation::FromRequest for DisableAlarmActionsInput {
     }
 }
 
-impl validation::Request for EnableAlarmActionsInput {
+impl validation::ValidatedRequest for EnableAlarmActionsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1276,7 +1274,7 @@ impl validation::FromRequest for EnableAlarmActionsInput {
     }
 }
 
-impl validation::Request for GetMetricDataInput {
+impl validation::ValidatedRequest for GetMetricDataInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1292,7 +1290,7 @@ impl validation::FromRequest for GetMetricDataInput {
     }
 }
 
-impl validation::Request for GetMetricStatisticsInput {
+impl validation::ValidatedRequest for GetMetricStatisticsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1308,7 +1306,7 @@ impl validation::FromRequest for GetMetricStatisticsInput {
     }
 }
 
-impl validation::Request for ListMetricsInput {
+impl validation::ValidatedRequest for ListMetricsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1324,7 +1322,7 @@ impl validation::FromRequest for ListMetricsInput {
     }
 }
 
-impl validation::Request for ListTagsForResourceInput {
+impl validation::ValidatedRequest for ListTagsForResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1340,7 +1338,7 @@ impl validation::FromRequest for ListTagsForResourceInput {
     }
 }
 
-impl validation::Request for PutCompositeAlarmInput {
+impl validation::ValidatedRequest for PutCompositeAlarmInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1356,7 +1354,7 @@ impl validation::FromRequest for PutCompositeAlarmInput {
     }
 }
 
-impl validation::Request for PutMetricAlarmInput {
+impl validation::ValidatedRequest for PutMetricAlarmInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1372,7 +1370,7 @@ impl validation::FromRequest for PutMetricAlarmInput {
     }
 }
 
-impl validation::Request for PutMetricDataInput {
+impl validation::ValidatedRequest for PutMetricDataInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1388,7 +1386,7 @@ impl validation::FromRequest for PutMetricDataInput {
     }
 }
 
-impl validation::Request for SetAlarmStateInput {
+impl validation::ValidatedRequest for SetAlarmStateInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1404,7 +1402,7 @@ impl validation::FromRequest for SetAlarmStateInput {
     }
 }
 
-impl validation::Request for TagResourceInput {
+impl validation::ValidatedRequest for TagResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1420,7 +1418,7 @@ impl validation::FromRequest for TagResourceInput {
     }
 }
 
-impl validation::Request for UntagResourceInput {
+impl validation::ValidatedRequest for UntagResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1477,7 +1475,7 @@ pub mod unchecked {
         #[serde(rename = "EndDate")]
         pub end_date: Option<api_wire::timestamp::Timestamp>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "ScanBy")]
@@ -1497,7 +1495,7 @@ pub mod unchecked {
         #[serde(rename = "Dimensions")]
         pub dimensions: Option<Vec<Dimension>>,
         #[serde(rename = "Period")]
-        pub period: Option<api_wire::integer::Integer>,
+        pub period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Unit")]
         pub unit: Option<String>,
     }
@@ -1519,7 +1517,7 @@ pub mod unchecked {
         #[serde(rename = "ActionPrefix")]
         pub action_prefix: Option<String>,
         #[serde(rename = "MaxRecords")]
-        pub max_records: Option<api_wire::integer::Integer>,
+        pub max_records: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
     }
@@ -1593,7 +1591,7 @@ pub mod unchecked {
         #[serde(rename = "ScanBy")]
         pub scan_by: Option<String>,
         #[serde(rename = "MaxDatapoints")]
-        pub max_datapoints: Option<api_wire::integer::Integer>,
+        pub max_datapoints: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "LabelOptions")]
         pub label_options: Option<LabelOptions>,
     }
@@ -1611,7 +1609,7 @@ pub mod unchecked {
         #[serde(rename = "EndTime")]
         pub end_time: Option<api_wire::timestamp::Timestamp>,
         #[serde(rename = "Period")]
-        pub period: Option<api_wire::integer::Integer>,
+        pub period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Statistics")]
         pub statistics: Option<Vec<String>>,
         #[serde(rename = "ExtendedStatistics")]
@@ -1673,7 +1671,7 @@ pub mod unchecked {
         #[serde(rename = "ReturnData")]
         pub return_data: Option<bool>,
         #[serde(rename = "Period")]
-        pub period: Option<api_wire::integer::Integer>,
+        pub period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "AccountId")]
         pub account_id: Option<String>,
     }
@@ -1687,17 +1685,17 @@ pub mod unchecked {
         #[serde(rename = "Timestamp")]
         pub timestamp: Option<api_wire::timestamp::Timestamp>,
         #[serde(rename = "Value")]
-        pub value: Option<api_wire::number::Number>,
+        pub value: Option<api_wire::number::WireFloat>,
         #[serde(rename = "StatisticValues")]
         pub statistic_values: Option<StatisticSet>,
         #[serde(rename = "Values")]
-        pub values: Option<Vec<api_wire::number::Number>>,
+        pub values: Option<Vec<api_wire::number::WireFloat>>,
         #[serde(rename = "Counts")]
-        pub counts: Option<Vec<api_wire::number::Number>>,
+        pub counts: Option<Vec<api_wire::number::WireFloat>>,
         #[serde(rename = "Unit")]
         pub unit: Option<String>,
         #[serde(rename = "StorageResolution")]
-        pub storage_resolution: Option<api_wire::integer::Integer>,
+        pub storage_resolution: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1705,7 +1703,7 @@ pub mod unchecked {
         #[serde(rename = "Metric")]
         pub metric: Option<Metric>,
         #[serde(rename = "Period")]
-        pub period: Option<api_wire::integer::Integer>,
+        pub period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Stat")]
         pub stat: Option<String>,
         #[serde(rename = "Unit")]
@@ -1733,9 +1731,9 @@ pub mod unchecked {
         #[serde(rename = "ActionsSuppressor")]
         pub actions_suppressor: Option<String>,
         #[serde(rename = "ActionsSuppressorWaitPeriod")]
-        pub actions_suppressor_wait_period: Option<api_wire::integer::Integer>,
+        pub actions_suppressor_wait_period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ActionsSuppressorExtensionPeriod")]
-        pub actions_suppressor_extension_period: Option<api_wire::integer::Integer>,
+        pub actions_suppressor_extension_period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ActionConfiguration")]
         pub action_configuration: Option<ActionConfiguration>,
     }
@@ -1765,15 +1763,15 @@ pub mod unchecked {
         #[serde(rename = "Dimensions")]
         pub dimensions: Option<Vec<Dimension>>,
         #[serde(rename = "Period")]
-        pub period: Option<api_wire::integer::Integer>,
+        pub period: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Unit")]
         pub unit: Option<String>,
         #[serde(rename = "EvaluationPeriods")]
-        pub evaluation_periods: Option<api_wire::integer::Integer>,
+        pub evaluation_periods: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DatapointsToAlarm")]
-        pub datapoints_to_alarm: Option<api_wire::integer::Integer>,
+        pub datapoints_to_alarm: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Threshold")]
-        pub threshold: Option<api_wire::number::Number>,
+        pub threshold: Option<api_wire::number::WireFloat>,
         #[serde(rename = "ComparisonOperator")]
         pub comparison_operator: Option<String>,
         #[serde(rename = "TreatMissingData")]
@@ -1793,7 +1791,7 @@ pub mod unchecked {
         #[serde(rename = "EvaluationCriteria")]
         pub evaluation_criteria: Option<EvaluationCriteria>,
         #[serde(rename = "EvaluationInterval")]
-        pub evaluation_interval: Option<api_wire::integer::Integer>,
+        pub evaluation_interval: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ActionConfiguration")]
         pub action_configuration: Option<ActionConfiguration>,
     }
@@ -1829,13 +1827,13 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct StatisticSet {
         #[serde(rename = "SampleCount")]
-        pub sample_count: Option<api_wire::number::Number>,
+        pub sample_count: Option<api_wire::number::WireFloat>,
         #[serde(rename = "Sum")]
-        pub sum: Option<api_wire::number::Number>,
+        pub sum: Option<api_wire::number::WireFloat>,
         #[serde(rename = "Minimum")]
-        pub minimum: Option<api_wire::number::Number>,
+        pub minimum: Option<api_wire::number::WireFloat>,
         #[serde(rename = "Maximum")]
-        pub maximum: Option<api_wire::number::Number>,
+        pub maximum: Option<api_wire::number::WireFloat>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1875,95 +1873,95 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const ACCOUNT_ID: Text = Text::new(1, 255);
-    pub(super) const ACTION_CONFIGURATION: Structure<super::ActionConfiguration> = Structure::RULE;
-    pub(super) const ACTION_PREFIX: Text = Text::new(1, 1024);
-    pub(super) const ACTIONS_ENABLED: Any<bool> = Any::RULE;
-    pub(super) const ALARM_ARN: Text = Text::new(1, 1600);
-    pub(super) const ALARM_DESCRIPTION: Text = Text::new(0, 1024);
-    pub(super) const ALARM_NAME: Text = Text::new(1, 255);
-    pub(super) const ALARM_NAME_PREFIX: Text = Text::new(1, 255);
-    pub(super) const ALARM_NAMES: List<Text> = List(ALARM_NAME, 0, 100);
-    pub(super) const ALARM_RULE: Text = Text::new(1, 10240);
-    pub(super) const ALARM_TAGS_PROPAGATION: Structure<super::AlarmTagsPropagation> = Structure::RULE;
-    pub(super) const ALARM_TAGS_PROPAGATION_ENABLED: Any<bool> = Any::RULE;
-    pub(super) const ALARM_TAGS_PROPAGATION_TAG_KEY: Text = Text::new(1, 128);
-    pub(super) const ALARM_TAGS_PROPAGATION_TAG_KEYS: List<Text> = List(ALARM_TAGS_PROPAGATION_TAG_KEY, 1, 50);
-    pub(super) const ALARM_TYPE: Enum<super::AlarmType> = Enum::RULE;
-    pub(super) const ALARM_TYPES: List<Enum<super::AlarmType>> = List(ALARM_TYPE, 0, usize::MAX);
-    pub(super) const AMAZON_RESOURCE_NAME: Text = Text::new(1, 1024);
-    pub(super) const COMPARISON_OPERATOR: Enum<super::ComparisonOperator> = Enum::RULE;
-    pub(super) const CONTRIBUTOR_ID: Text = Text::new(1, 16);
-    pub(super) const COUNTS: List<Double> = List(DATAPOINT_VALUE, 0, usize::MAX);
-    pub(super) const DATAPOINT_VALUE: Double = Double(f64::NEG_INFINITY, f64::INFINITY);
-    pub(super) const DATAPOINTS_TO_ALARM: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const DIMENSION: Structure<super::Dimension> = Structure::RULE;
-    pub(super) const DIMENSION_FILTER: Structure<super::DimensionFilter> = Structure::RULE;
-    pub(super) const DIMENSION_FILTERS: List<Structure<super::DimensionFilter>> = List(DIMENSION_FILTER, 0, 10);
-    pub(super) const DIMENSION_NAME: Text = Text::new(1, 255);
-    pub(super) const DIMENSION_VALUE: Text = Text::new(1, 1024);
-    pub(super) const DIMENSIONS: List<Structure<super::Dimension>> = List(DIMENSION, 0, 30);
-    pub(super) const ENTITY: Structure<super::Entity> = Structure::RULE;
-    pub(super) const ENTITY_ATTRIBUTES_MAP: Map<Text, Text> = Map(ENTITY_ATTRIBUTES_MAP_KEY_STRING, ENTITY_ATTRIBUTES_MAP_VALUE_STRING, 0, 10);
-    pub(super) const ENTITY_ATTRIBUTES_MAP_KEY_STRING: Text = Text::new(1, 256);
-    pub(super) const ENTITY_ATTRIBUTES_MAP_VALUE_STRING: Text = Text::new(1, 2048);
-    pub(super) const ENTITY_KEY_ATTRIBUTES_MAP: Map<Text, Text> = Map(ENTITY_KEY_ATTRIBUTES_MAP_KEY_STRING, ENTITY_KEY_ATTRIBUTES_MAP_VALUE_STRING, 2, 4);
-    pub(super) const ENTITY_KEY_ATTRIBUTES_MAP_KEY_STRING: Text = Text::new(1, 32);
-    pub(super) const ENTITY_KEY_ATTRIBUTES_MAP_VALUE_STRING: Text = Text::new(1, 2048);
-    pub(super) const ENTITY_METRIC_DATA: Structure<super::EntityMetricData> = Structure::RULE;
-    pub(super) const ENTITY_METRIC_DATA_LIST: List<Structure<super::EntityMetricData>> = List(ENTITY_METRIC_DATA, 0, usize::MAX);
-    pub(super) const EVALUATE_LOW_SAMPLE_COUNT_PERCENTILE: Text = Text::new(1, 255);
-    pub(super) const EVALUATION_CRITERIA: Structure<super::EvaluationCriteria> = Structure::RULE;
-    pub(super) const EVALUATION_INTERVAL: Whole<u32> = Whole(10, 3600);
-    pub(super) const EVALUATION_PERIODS: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const EVALUATION_WINDOW: Structure<super::EvaluationWindow> = Structure::RULE;
-    pub(super) const EXTENDED_STATISTIC: Text = Text::new(0, usize::MAX);
-    pub(super) const EXTENDED_STATISTICS: List<Text> = List(EXTENDED_STATISTIC, 1, 10);
-    pub(super) const GET_METRIC_DATA_LABEL_TIMEZONE: Text = Text::new(0, usize::MAX);
-    pub(super) const GET_METRIC_DATA_MAX_DATAPOINTS: Whole<i32> = Whole(i32::MIN, 2147483647);
-    pub(super) const HISTORY_ITEM_TYPE: Enum<super::HistoryItemType> = Enum::RULE;
-    pub(super) const INCLUDE_LINKED_ACCOUNTS: Any<bool> = Any::RULE;
-    pub(super) const LABEL_OPTIONS: Structure<super::LabelOptions> = Structure::RULE;
-    pub(super) const MAX_RECORDS: Whole<u32> = Whole(1, 100);
-    pub(super) const METRIC: Structure<super::Metric> = Structure::RULE;
-    pub(super) const METRIC_DATA: List<Structure<super::MetricDatum>> = List(METRIC_DATUM, 0, usize::MAX);
-    pub(super) const METRIC_DATA_QUERIES: List<Structure<super::MetricDataQuery>> = List(METRIC_DATA_QUERY, 0, usize::MAX);
-    pub(super) const METRIC_DATA_QUERY: Structure<super::MetricDataQuery> = Structure::RULE;
-    pub(super) const METRIC_DATUM: Structure<super::MetricDatum> = Structure::RULE;
-    pub(super) const METRIC_EXPRESSION: Text = Text::new(1, 2048);
-    pub(super) const METRIC_ID: Text = Text::new(1, 255);
-    pub(super) const METRIC_LABEL: Text = Text::new(0, usize::MAX);
-    pub(super) const METRIC_NAME: Text = Text::new(1, 255);
-    pub(super) const METRIC_STAT: Structure<super::MetricStat> = Structure::RULE;
-    pub(super) const NAMESPACE: Text = Text::new(1, 255).pattern("[^:].*", regex!("^(?:[^:].*)$"));
-    pub(super) const NEXT_TOKEN: Text = Text::new(0, usize::MAX);
-    pub(super) const PERIOD: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const RECENTLY_ACTIVE: Enum<super::RecentlyActive> = Enum::RULE;
-    pub(super) const RESOURCE_LIST: List<Text> = List(RESOURCE_NAME, 0, 5);
-    pub(super) const RESOURCE_NAME: Text = Text::new(1, 1024);
-    pub(super) const RETURN_DATA: Any<bool> = Any::RULE;
-    pub(super) const SCAN_BY: Enum<super::ScanBy> = Enum::RULE;
-    pub(super) const SLIDING_WINDOW: Structure<super::SlidingWindow> = Structure::RULE;
-    pub(super) const STANDARD_UNIT: Enum<super::StandardUnit> = Enum::RULE;
-    pub(super) const STAT: Text = Text::new(0, usize::MAX);
-    pub(super) const STATE_REASON: Text = Text::new(0, 1023);
-    pub(super) const STATE_REASON_DATA: Text = Text::new(0, 4000);
-    pub(super) const STATE_VALUE: Enum<super::StateValue> = Enum::RULE;
-    pub(super) const STATISTIC: Enum<super::Statistic> = Enum::RULE;
-    pub(super) const STATISTIC_SET: Structure<super::StatisticSet> = Structure::RULE;
-    pub(super) const STATISTICS: List<Enum<super::Statistic>> = List(STATISTIC, 1, 5);
-    pub(super) const STORAGE_RESOLUTION: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const STRICT_ENTITY_VALIDATION: Any<bool> = Any::RULE;
-    pub(super) const SUPPRESSOR_PERIOD: Whole<i32> = Whole(i32::MIN, 2147483647);
-    pub(super) const TAG: Structure<super::Tag> = Structure::RULE;
-    pub(super) const TAG_KEY: Text = Text::new(1, 128);
-    pub(super) const TAG_KEY_LIST: List<Text> = List(TAG_KEY, 0, usize::MAX);
-    pub(super) const TAG_LIST: List<Structure<super::Tag>> = List(TAG, 0, usize::MAX);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256);
-    pub(super) const THRESHOLD: Double = Double(f64::NEG_INFINITY, f64::INFINITY);
-    pub(super) const TIMESTAMP: Any<api_wire::timestamp::Timestamp> = Any::RULE;
-    pub(super) const TREAT_MISSING_DATA: Text = Text::new(1, 255);
-    pub(super) const VALUES: List<Double> = List(DATAPOINT_VALUE, 0, usize::MAX);
-    pub(super) const WALL_CLOCK_WINDOW: Structure<super::WallClockWindow> = Structure::RULE;
-    pub(super) const WARM_UP_CONFIGURATION: Structure<super::WarmUpConfiguration> = Structure::RULE;
+    pub(super) const ACCOUNT_ID: TextRule = TextRule::new(1, 255);
+    pub(super) const ACTION_CONFIGURATION: StructureRule<super::ActionConfiguration> = StructureRule::RULE;
+    pub(super) const ACTION_PREFIX: TextRule = TextRule::new(1, 1024);
+    pub(super) const ACTIONS_ENABLED: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const ALARM_ARN: TextRule = TextRule::new(1, 1600);
+    pub(super) const ALARM_DESCRIPTION: TextRule = TextRule::new(0, 1024);
+    pub(super) const ALARM_NAME: TextRule = TextRule::new(1, 255);
+    pub(super) const ALARM_NAME_PREFIX: TextRule = TextRule::new(1, 255);
+    pub(super) const ALARM_NAMES: ListRule<TextRule> = ListRule(ALARM_NAME, 0, 100);
+    pub(super) const ALARM_RULE: TextRule = TextRule::new(1, 10240);
+    pub(super) const ALARM_TAGS_PROPAGATION: StructureRule<super::AlarmTagsPropagation> = StructureRule::RULE;
+    pub(super) const ALARM_TAGS_PROPAGATION_ENABLED: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const ALARM_TAGS_PROPAGATION_TAG_KEY: TextRule = TextRule::new(1, 128);
+    pub(super) const ALARM_TAGS_PROPAGATION_TAG_KEYS: ListRule<TextRule> = ListRule(ALARM_TAGS_PROPAGATION_TAG_KEY, 1, 50);
+    pub(super) const ALARM_TYPE: EnumRule<super::AlarmType> = EnumRule::RULE;
+    pub(super) const ALARM_TYPES: ListRule<EnumRule<super::AlarmType>> = ListRule(ALARM_TYPE, 0, usize::MAX);
+    pub(super) const AMAZON_RESOURCE_NAME: TextRule = TextRule::new(1, 1024);
+    pub(super) const COMPARISON_OPERATOR: EnumRule<super::ComparisonOperator> = EnumRule::RULE;
+    pub(super) const CONTRIBUTOR_ID: TextRule = TextRule::new(1, 16);
+    pub(super) const COUNTS: ListRule<DoubleRule> = ListRule(DATAPOINT_VALUE, 0, usize::MAX);
+    pub(super) const DATAPOINT_VALUE: DoubleRule = DoubleRule(f64::NEG_INFINITY, f64::INFINITY);
+    pub(super) const DATAPOINTS_TO_ALARM: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const DIMENSION: StructureRule<super::Dimension> = StructureRule::RULE;
+    pub(super) const DIMENSION_FILTER: StructureRule<super::DimensionFilter> = StructureRule::RULE;
+    pub(super) const DIMENSION_FILTERS: ListRule<StructureRule<super::DimensionFilter>> = ListRule(DIMENSION_FILTER, 0, 10);
+    pub(super) const DIMENSION_NAME: TextRule = TextRule::new(1, 255);
+    pub(super) const DIMENSION_VALUE: TextRule = TextRule::new(1, 1024);
+    pub(super) const DIMENSIONS: ListRule<StructureRule<super::Dimension>> = ListRule(DIMENSION, 0, 30);
+    pub(super) const ENTITY: StructureRule<super::Entity> = StructureRule::RULE;
+    pub(super) const ENTITY_ATTRIBUTES_MAP: MapRule<TextRule, TextRule> = MapRule(ENTITY_ATTRIBUTES_MAP_KEY_STRING, ENTITY_ATTRIBUTES_MAP_VALUE_STRING, 0, 10);
+    pub(super) const ENTITY_ATTRIBUTES_MAP_KEY_STRING: TextRule = TextRule::new(1, 256);
+    pub(super) const ENTITY_ATTRIBUTES_MAP_VALUE_STRING: TextRule = TextRule::new(1, 2048);
+    pub(super) const ENTITY_KEY_ATTRIBUTES_MAP: MapRule<TextRule, TextRule> = MapRule(ENTITY_KEY_ATTRIBUTES_MAP_KEY_STRING, ENTITY_KEY_ATTRIBUTES_MAP_VALUE_STRING, 2, 4);
+    pub(super) const ENTITY_KEY_ATTRIBUTES_MAP_KEY_STRING: TextRule = TextRule::new(1, 32);
+    pub(super) const ENTITY_KEY_ATTRIBUTES_MAP_VALUE_STRING: TextRule = TextRule::new(1, 2048);
+    pub(super) const ENTITY_METRIC_DATA: StructureRule<super::EntityMetricData> = StructureRule::RULE;
+    pub(super) const ENTITY_METRIC_DATA_LIST: ListRule<StructureRule<super::EntityMetricData>> = ListRule(ENTITY_METRIC_DATA, 0, usize::MAX);
+    pub(super) const EVALUATE_LOW_SAMPLE_COUNT_PERCENTILE: TextRule = TextRule::new(1, 255);
+    pub(super) const EVALUATION_CRITERIA: StructureRule<super::EvaluationCriteria> = StructureRule::RULE;
+    pub(super) const EVALUATION_INTERVAL: IntegerRule<u32> = IntegerRule(10, 3600);
+    pub(super) const EVALUATION_PERIODS: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const EVALUATION_WINDOW: StructureRule<super::EvaluationWindow> = StructureRule::RULE;
+    pub(super) const EXTENDED_STATISTIC: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const EXTENDED_STATISTICS: ListRule<TextRule> = ListRule(EXTENDED_STATISTIC, 1, 10);
+    pub(super) const GET_METRIC_DATA_LABEL_TIMEZONE: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const GET_METRIC_DATA_MAX_DATAPOINTS: IntegerRule<i32> = IntegerRule(i32::MIN, 2147483647);
+    pub(super) const HISTORY_ITEM_TYPE: EnumRule<super::HistoryItemType> = EnumRule::RULE;
+    pub(super) const INCLUDE_LINKED_ACCOUNTS: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const LABEL_OPTIONS: StructureRule<super::LabelOptions> = StructureRule::RULE;
+    pub(super) const MAX_RECORDS: IntegerRule<u32> = IntegerRule(1, 100);
+    pub(super) const METRIC: StructureRule<super::Metric> = StructureRule::RULE;
+    pub(super) const METRIC_DATA: ListRule<StructureRule<super::MetricDatum>> = ListRule(METRIC_DATUM, 0, usize::MAX);
+    pub(super) const METRIC_DATA_QUERIES: ListRule<StructureRule<super::MetricDataQuery>> = ListRule(METRIC_DATA_QUERY, 0, usize::MAX);
+    pub(super) const METRIC_DATA_QUERY: StructureRule<super::MetricDataQuery> = StructureRule::RULE;
+    pub(super) const METRIC_DATUM: StructureRule<super::MetricDatum> = StructureRule::RULE;
+    pub(super) const METRIC_EXPRESSION: TextRule = TextRule::new(1, 2048);
+    pub(super) const METRIC_ID: TextRule = TextRule::new(1, 255);
+    pub(super) const METRIC_LABEL: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const METRIC_NAME: TextRule = TextRule::new(1, 255);
+    pub(super) const METRIC_STAT: StructureRule<super::MetricStat> = StructureRule::RULE;
+    pub(super) const NAMESPACE: TextRule = TextRule::new(1, 255).pattern("[^:].*", regex!("^(?:[^:].*)$"));
+    pub(super) const NEXT_TOKEN: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const PERIOD: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const RECENTLY_ACTIVE: EnumRule<super::RecentlyActive> = EnumRule::RULE;
+    pub(super) const RESOURCE_LIST: ListRule<TextRule> = ListRule(RESOURCE_NAME, 0, 5);
+    pub(super) const RESOURCE_NAME: TextRule = TextRule::new(1, 1024);
+    pub(super) const RETURN_DATA: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const SCAN_BY: EnumRule<super::ScanBy> = EnumRule::RULE;
+    pub(super) const SLIDING_WINDOW: StructureRule<super::SlidingWindow> = StructureRule::RULE;
+    pub(super) const STANDARD_UNIT: EnumRule<super::StandardUnit> = EnumRule::RULE;
+    pub(super) const STAT: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const STATE_REASON: TextRule = TextRule::new(0, 1023);
+    pub(super) const STATE_REASON_DATA: TextRule = TextRule::new(0, 4000);
+    pub(super) const STATE_VALUE: EnumRule<super::StateValue> = EnumRule::RULE;
+    pub(super) const STATISTIC: EnumRule<super::Statistic> = EnumRule::RULE;
+    pub(super) const STATISTIC_SET: StructureRule<super::StatisticSet> = StructureRule::RULE;
+    pub(super) const STATISTICS: ListRule<EnumRule<super::Statistic>> = ListRule(STATISTIC, 1, 5);
+    pub(super) const STORAGE_RESOLUTION: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const STRICT_ENTITY_VALIDATION: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const SUPPRESSOR_PERIOD: IntegerRule<i32> = IntegerRule(i32::MIN, 2147483647);
+    pub(super) const TAG: StructureRule<super::Tag> = StructureRule::RULE;
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128);
+    pub(super) const TAG_KEY_LIST: ListRule<TextRule> = ListRule(TAG_KEY, 0, usize::MAX);
+    pub(super) const TAG_LIST: ListRule<StructureRule<super::Tag>> = ListRule(TAG, 0, usize::MAX);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256);
+    pub(super) const THRESHOLD: DoubleRule = DoubleRule(f64::NEG_INFINITY, f64::INFINITY);
+    pub(super) const TIMESTAMP: AnyRule<api_wire::timestamp::Timestamp> = AnyRule::RULE;
+    pub(super) const TREAT_MISSING_DATA: TextRule = TextRule::new(1, 255);
+    pub(super) const VALUES: ListRule<DoubleRule> = ListRule(DATAPOINT_VALUE, 0, usize::MAX);
+    pub(super) const WALL_CLOCK_WINDOW: StructureRule<super::WallClockWindow> = StructureRule::RULE;
+    pub(super) const WARM_UP_CONFIGURATION: StructureRule<super::WarmUpConfiguration> = StructureRule::RULE;
 }

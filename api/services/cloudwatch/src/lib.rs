@@ -2,7 +2,7 @@
 //!
 //! The wire types are generated from `operations.toml`.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 pub mod alarm;
 pub mod errors;
@@ -15,7 +15,7 @@ pub mod stat;
 pub use generated::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon CloudWatch",
     signing_name: "monitoring",
     target_prefix: "GraniteServiceVersion20100801",
@@ -26,5 +26,5 @@ pub const SERVICE: Service = Service {
     xml_namespace: "http://monitoring.amazonaws.com/doc/2010-08-01/",
     xml_errors_have_detail: false,
     takes_gzip: true,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::number::Number;
+use api_wire::number::WireFloat;
 use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use api_wire::timestamp::Timestamp;
@@ -29,7 +29,7 @@ const FUTURE_S_MAX: u64 = 2 * 3_600;
 
 /// A validated call. No name has control characters.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Input {
+pub struct CheckedMetricData {
     /// The namespace, which is outside `AWS/`.
     pub namespace: String,
     /// 1 to 1,000 data points.
@@ -46,14 +46,14 @@ pub struct DataPoint {
     /// The unit.
     pub unit: StandardUnit,
     /// The samples.
-    pub samples: Samples,
+    pub samples: MetricSamples,
     timestamp: Option<Timestamp>,
     resolution_s: u64,
 }
 
 /// Samples, in finite numbers. No count is negative.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Samples {
+pub enum MetricSamples {
     /// 1 to 150 values, each with its count.
     Values(Vec<(f64, f64)>),
     /// Their count, sum, minimum and maximum.
@@ -80,7 +80,7 @@ impl DataPoint {
 /// What the wire says, unchecked.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Wire {
+pub struct RawMetricData {
     namespace: Option<String>,
     metric_data: Option<Vec<Datum>>,
     entity_metric_data: Option<Vec<OfEntity>>,
@@ -98,13 +98,13 @@ struct OfEntity {
 struct Datum {
     metric_name: Option<String>,
     dimensions: Option<Vec<Dimension>>,
-    value: Option<Number>,
+    value: Option<WireFloat>,
     statistic_values: Option<Statistics>,
-    values: Option<Vec<Number>>,
-    counts: Option<Vec<Number>>,
+    values: Option<Vec<WireFloat>>,
+    counts: Option<Vec<WireFloat>>,
     timestamp: Option<Timestamp>,
     unit: Option<String>,
-    storage_resolution: Option<Number>,
+    storage_resolution: Option<WireFloat>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -117,16 +117,16 @@ struct Dimension {
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Statistics {
-    sample_count: Option<Number>,
-    sum: Option<Number>,
-    minimum: Option<Number>,
-    maximum: Option<Number>,
+    sample_count: Option<WireFloat>,
+    sum: Option<WireFloat>,
+    minimum: Option<WireFloat>,
+    maximum: Option<WireFloat>,
 }
 
-impl protocol::Input for Input {
-    type Wire = Wire;
+impl protocol::OperationInput for CheckedMetricData {
+    type Wire = RawMetricData;
 
-    fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
+    fn check(wire: RawMetricData, _: &Caller) -> Result<CheckedMetricData, ApiError> {
         let namespace = name(wire.namespace, NAME_MAX, "Namespace")?;
         if namespace.starts_with(':') {
             return Err(errors::invalid("Namespace", namespace));
@@ -151,7 +151,7 @@ impl protocol::Input for Input {
         }
         match data.is_empty() {
             true => Err(errors::missing("MetricData")),
-            false => Ok(Input { namespace, data }),
+            false => Ok(CheckedMetricData { namespace, data }),
         }
     }
 
@@ -178,15 +178,15 @@ impl Datum {
         })
     }
 
-    fn samples(&self, path: &str) -> Result<Samples, ApiError> {
+    fn samples(&self, path: &str) -> Result<MetricSamples, ApiError> {
         let of = |member: &str| format!("{path}.{member}");
-        let both = |one, other| Err(errors::not_together(of(one), of(other)));
+        let both = |one, other| Err(errors::mutually_exclusive(of(one), of(other)));
         let values = self.values.as_deref().unwrap_or_default();
         let counts = self.counts.as_deref().unwrap_or_default();
         if !counts.is_empty() && counts.len() != values.len() {
             return Err(errors::invalid(of("Counts"), format_args!("of {} items", counts.len())));
         }
-        let counted = |(at, value): (usize, &Number)| {
+        let counted = |(at, value): (usize, &WireFloat)| {
             let times =
                 counts.get(at).map_or(Ok(1.0), |n| number(Some(*n), 0.0, path, "Counts"))?;
             Ok((number(Some(*value), -MAGNITUDE_MAX, path, "Values")?, times))
@@ -196,12 +196,13 @@ impl Datum {
             (Some(_), None, 1..) => both("Value", "Values"),
             (None, Some(_), 1..) => both("Values", "StatisticValues"),
             (None, Some(statistics), 0) => statistics.check(&of("StatisticValues")),
-            (value, None, 0) => {
-                Ok(Samples::Values(vec![(number(value, -MAGNITUDE_MAX, path, "Value")?, 1.0)]))
-            }
+            (value, None, 0) => Ok(MetricSamples::Values(vec![(
+                number(value, -MAGNITUDE_MAX, path, "Value")?,
+                1.0,
+            )])),
             (None, None, ..=VALUES_MAX) => {
                 let values: Result<_, _> = values.iter().enumerate().map(counted).collect();
-                values.map(Samples::Values)
+                values.map(MetricSamples::Values)
             }
             (None, None, _) => Err(errors::too_many(of("Values"), VALUES_MAX)),
         }
@@ -209,12 +210,12 @@ impl Datum {
 }
 
 impl Statistics {
-    fn check(&self, path: &str) -> Result<Samples, ApiError> {
+    fn check(&self, path: &str) -> Result<MetricSamples, ApiError> {
         let count = number(self.sample_count, 0.0, path, "SampleCount")?;
         let sum = number(self.sum, -MAGNITUDE_MAX, path, "Sum")?;
         let min = number(self.minimum, -MAGNITUDE_MAX, path, "Minimum")?;
         let max = number(self.maximum, min, path, "Maximum")?;
-        Ok(Samples::Statistics([count, sum, min, max]))
+        Ok(MetricSamples::Statistics([count, sum, min, max]))
     }
 }
 
@@ -254,17 +255,17 @@ fn name(text: Option<String>, bytes_max: usize, path: impl Display) -> Result<St
 }
 
 /// A required number of at least `min`.
-fn number(given: Option<Number>, min: f64, path: &str, member: &str) -> Result<f64, ApiError> {
+fn number(given: Option<WireFloat>, min: f64, path: &str, member: &str) -> Result<f64, ApiError> {
     match given {
-        Some(Number(number)) if (min..=MAGNITUDE_MAX).contains(&number) => Ok(number),
-        Some(Number(number)) => Err(errors::invalid(format_args!("{path}.{member}"), number)),
+        Some(WireFloat(number)) if (min..=MAGNITUDE_MAX).contains(&number) => Ok(number),
+        Some(WireFloat(number)) => Err(errors::invalid(format_args!("{path}.{member}"), number)),
         None => Err(errors::missing(format_args!("{path}.{member}"))),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use api_wire::protocol::Input as _;
+    use api_wire::protocol::OperationInput as _;
     use api_wire::sigv4::Signature;
     use serde_json::json;
 
@@ -273,7 +274,7 @@ mod tests {
     fn check(wire: serde_json::Value) -> Result<usize, String> {
         let caller = Caller::of(&Signature::of(None, None)).unwrap();
         let wire = serde_json::from_value(wire).unwrap();
-        let input = Input::check(wire, &caller);
+        let input = CheckedMetricData::check(wire, &caller);
         input.map(|input| input.data.len()).map_err(|error| error.message().to_owned())
     }
 

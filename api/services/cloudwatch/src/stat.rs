@@ -10,31 +10,31 @@ use crate::errors::INVALID_PARAMETER_VALUE;
 
 /// How the samples of a period become one number.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Stat {
+pub enum MetricStatistic {
     /// The count, sum, average, minimum or maximum.
     Simple(Statistic),
     /// A percentile from 0 to 100.
     Percentile(f64),
 }
 
-impl Stat {
+impl MetricStatistic {
     /// Reads a name such as `Sum` or `p99.9`. Trimmed statistics such as `tm99` are not supported.
-    pub fn parse(name: &str) -> Option<Stat> {
+    pub fn parse(name: &str) -> Option<MetricStatistic> {
         let Some(digits) = name.strip_prefix(['p', 'P']) else {
-            return Statistic::parse(name).map(Stat::Simple);
+            return Statistic::parse(name).map(MetricStatistic::Simple);
         };
         // AWS allows ten decimal places.
         let is_plain = digits.len() <= 14 && digits.chars().all(|c| c.is_ascii_digit() || c == '.');
         let percent: f64 = digits.parse().ok()?;
-        (is_plain && percent <= 100.0).then_some(Stat::Percentile(percent))
+        (is_plain && percent <= 100.0).then_some(MetricStatistic::Percentile(percent))
     }
 }
 
-impl Display for Stat {
+impl Display for MetricStatistic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Stat::Simple(statistic) => statistic.fmt(f),
-            Stat::Percentile(percent) => write!(f, "p{percent}"),
+            MetricStatistic::Simple(statistic) => statistic.fmt(f),
+            MetricStatistic::Percentile(percent) => write!(f, "p{percent}"),
         }
     }
 }

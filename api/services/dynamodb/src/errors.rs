@@ -5,9 +5,9 @@ use std::fmt::Display;
 use std::borrow::Cow;
 
 use api_wire::error::{ApiError, ErrorSpec, specs};
-use api_wire::integer::{Integer, in_range};
-use api_wire::json::Json;
-use api_wire::validation::{Quoted, Violations};
+use api_wire::integer::{WireInteger, in_range};
+use api_wire::json::JsonFragment;
+use api_wire::validation::{QuotedValue, Violations};
 use serde::Serialize;
 
 specs! {
@@ -76,7 +76,7 @@ pub fn table_exists(name: &str) -> ApiError {
 pub(crate) fn condition_failed(item: Option<&impl Serialize>) -> ApiError {
     let error = ApiError::new(&CONDITIONAL_CHECK_FAILED, "The conditional request failed");
     match item {
-        Some(item) => error.with_members([("Item", Json::of(item))].into()),
+        Some(item) => error.with_members([("Item", JsonFragment::of(item))].into()),
         None => error,
     }
 }
@@ -105,7 +105,7 @@ pub(crate) fn throughput_exceeded() -> ApiError {
 
 /// A number from `min` to `max`, or absent. Any other number is a `ValidationException`.
 pub(crate) fn within(
-    number: Option<Integer>,
+    number: Option<WireInteger>,
     member: &str,
     min: u32,
     max: u32,
@@ -124,7 +124,7 @@ pub fn too_many_tables(limit: u64) -> ApiError {
 /// A member breaks a constraint of the model. `must` continues "Member must".
 pub(crate) fn violation(value: impl Display, at: impl Display, must: impl Display) -> ApiError {
     let constraint = format!("Member must {must}");
-    Violations::single(&VALIDATION, |all| all.add(at, Quoted(value), constraint))
+    Violations::single(&VALIDATION, |all| all.add(at, QuotedValue(value), constraint))
 }
 
 /// A required member is missing.

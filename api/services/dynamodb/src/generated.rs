@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     BatchGetItem { on_resource: false, has_result: true, members: &[] }
@@ -143,7 +141,7 @@ pub struct GlobalSecondaryIndexDescription {
     #[serde(rename = "KeySchema", skip_serializing_if = "Option::is_none")]
     pub key_schema: Option<Vec<crate::table::keys::KeySchemaElement>>,
     #[serde(rename = "Projection", skip_serializing_if = "Option::is_none")]
-    pub projection: Option<crate::table::index::Projection>,
+    pub projection: Option<crate::table::index::IndexProjection>,
     #[serde(rename = "IndexStatus", skip_serializing_if = "Option::is_none")]
     pub index_status: Option<IndexStatus>,
     #[serde(rename = "Backfilling", skip_serializing_if = "Option::is_none")]
@@ -155,7 +153,7 @@ pub struct GlobalSecondaryIndexDescription {
     #[serde(rename = "ItemCount", skip_serializing_if = "Option::is_none")]
     pub item_count: Option<u64>,
     #[serde(rename = "OnDemandThroughput", skip_serializing_if = "Option::is_none")]
-    pub on_demand_throughput: Option<crate::table::capacity::OnDemand>,
+    pub on_demand_throughput: Option<crate::table::capacity::OnDemandCapacity>,
     #[serde(rename = "WarmThroughput", skip_serializing_if = "Option::is_none")]
     pub warm_throughput: Option<GlobalSecondaryIndexWarmThroughputDescription>,
 }
@@ -192,7 +190,7 @@ pub use unchecked::ListTagsOfResourceInput;
 #[derive(Debug, Default, Serialize)]
 pub struct ListTagsOfResourceOutput {
     #[serde(rename = "Tags", skip_serializing_if = "Option::is_none")]
-    pub tags: Option<Vec<api_wire::tags::Tag>>,
+    pub tags: Option<Vec<api_wire::tags::WireTag>>,
     #[serde(rename = "NextToken", skip_serializing_if = "Option::is_none")]
     pub next_token: Option<String>,
 }
@@ -206,7 +204,7 @@ pub struct LocalSecondaryIndexDescription {
     #[serde(rename = "KeySchema", skip_serializing_if = "Option::is_none")]
     pub key_schema: Option<Vec<crate::table::keys::KeySchemaElement>>,
     #[serde(rename = "Projection", skip_serializing_if = "Option::is_none")]
-    pub projection: Option<crate::table::index::Projection>,
+    pub projection: Option<crate::table::index::IndexProjection>,
     #[serde(rename = "IndexSizeBytes", skip_serializing_if = "Option::is_none")]
     pub index_size_bytes: Option<u64>,
     #[serde(rename = "ItemCount", skip_serializing_if = "Option::is_none")]
@@ -304,7 +302,7 @@ pub struct TableDescription {
     #[serde(rename = "ProvisionedThroughput", skip_serializing_if = "Option::is_none")]
     pub provisioned_throughput: Option<ProvisionedThroughputDescription>,
     #[serde(rename = "OnDemandThroughput", skip_serializing_if = "Option::is_none")]
-    pub on_demand_throughput: Option<crate::table::capacity::OnDemand>,
+    pub on_demand_throughput: Option<crate::table::capacity::OnDemandCapacity>,
     #[serde(rename = "WarmThroughput", skip_serializing_if = "Option::is_none")]
     pub warm_throughput: Option<TableWarmThroughputDescription>,
     #[serde(rename = "SSEDescription", skip_serializing_if = "Option::is_none")]
@@ -388,19 +386,19 @@ pub use unchecked::UpdateTimeToLiveInput;
 #[derive(Debug, Default, Serialize)]
 pub struct UpdateTimeToLiveOutput {
     #[serde(rename = "TimeToLiveSpecification", skip_serializing_if = "Option::is_none")]
-    pub time_to_live_specification: Option<crate::ops::table_settings::Specification>,
+    pub time_to_live_specification: Option<crate::ops::table_settings::TimeToLiveSpecification>,
 }
 
 impl validation::Validate for CreateTableInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for CreateTableInput {
+impl validation::ValidatedRequest for CreateTableInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -408,12 +406,12 @@ impl validation::Validate for DeleteTableInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DeleteTableInput {
+impl validation::ValidatedRequest for DeleteTableInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -421,12 +419,12 @@ impl validation::Validate for DescribeContinuousBackupsInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DescribeContinuousBackupsInput {
+impl validation::ValidatedRequest for DescribeContinuousBackupsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -434,12 +432,12 @@ impl validation::Validate for DescribeTableInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DescribeTableInput {
+impl validation::ValidatedRequest for DescribeTableInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -447,12 +445,12 @@ impl validation::Validate for DescribeTimeToLiveInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DescribeTimeToLiveInput {
+impl validation::ValidatedRequest for DescribeTimeToLiveInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -460,12 +458,12 @@ impl validation::Validate for ListTablesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListTablesInput {
+impl validation::ValidatedRequest for ListTablesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -473,12 +471,12 @@ impl validation::Validate for ListTagsOfResourceInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListTagsOfResourceInput {
+impl validation::ValidatedRequest for ListTagsOfResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -486,12 +484,12 @@ impl validation::Validate for TagResourceInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for TagResourceInput {
+impl validation::ValidatedRequest for TagResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -499,12 +497,12 @@ impl validation::Validate for UntagResourceInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for UntagResourceInput {
+impl validation::ValidatedRequest for UntagResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -512,12 +510,12 @@ impl validation::Validate for UpdateContinuousBackupsInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for UpdateContinuousBackupsInput {
+impl validation::ValidatedRequest for UpdateContinuousBackupsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -525,12 +523,12 @@ impl validation::Validate for UpdateTimeToLiveInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for UpdateTimeToLiveInput {
+impl validation::ValidatedRequest for UpdateTimeToLiveInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -547,29 +545,29 @@ pub mod unchecked {
         #[serde(rename = "KeySchema")]
         pub key_schema: Option<Vec<crate::table::keys::KeySchemaElement>>,
         #[serde(rename = "LocalSecondaryIndexes", default)]
-        pub local_secondary_indexes: Vec<crate::table::index::Index>,
+        pub local_secondary_indexes: Vec<crate::table::index::SecondaryIndex>,
         #[serde(rename = "GlobalSecondaryIndexes", default)]
-        pub global_secondary_indexes: Vec<crate::table::index::Index>,
+        pub global_secondary_indexes: Vec<crate::table::index::SecondaryIndex>,
         #[serde(rename = "BillingMode")]
         pub billing_mode: Option<String>,
         #[serde(rename = "ProvisionedThroughput")]
-        pub provisioned_throughput: Option<crate::table::capacity::Throughput>,
+        pub provisioned_throughput: Option<crate::table::capacity::ProvisionedCapacity>,
         #[serde(rename = "StreamSpecification")]
         pub stream_specification: Option<StreamSpecification>,
         #[serde(rename = "SSESpecification")]
         pub sse_specification: Option<SseSpecification>,
         #[serde(rename = "Tags", default)]
-        pub tags: Vec<api_wire::tags::Tag>,
+        pub tags: Vec<api_wire::tags::WireTag>,
         #[serde(rename = "TableClass")]
         pub table_class: Option<String>,
         #[serde(rename = "DeletionProtectionEnabled")]
         pub deletion_protection_enabled: Option<bool>,
         #[serde(rename = "WarmThroughput")]
-        pub warm_throughput: Option<crate::table::capacity::Warm>,
+        pub warm_throughput: Option<crate::table::capacity::WarmCapacity>,
         #[serde(rename = "ResourcePolicy")]
         pub resource_policy: Option<serde::de::IgnoredAny>,
         #[serde(rename = "OnDemandThroughput")]
-        pub on_demand_throughput: Option<crate::table::capacity::OnDemand>,
+        pub on_demand_throughput: Option<crate::table::capacity::OnDemandCapacity>,
         #[serde(rename = "GlobalTableSourceArn")]
         pub global_table_source_arn: Option<serde::de::IgnoredAny>,
         #[serde(rename = "GlobalTableSettingsReplicationMode")]
@@ -607,7 +605,7 @@ pub mod unchecked {
         #[serde(rename = "ExclusiveStartTableName")]
         pub exclusive_start_table_name: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -639,7 +637,7 @@ pub mod unchecked {
         #[serde(rename = "ResourceArn")]
         pub resource_arn: Option<String>,
         #[serde(rename = "Tags", default)]
-        pub tags: Vec<api_wire::tags::Tag>,
+        pub tags: Vec<api_wire::tags::WireTag>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -663,6 +661,6 @@ pub mod unchecked {
         #[serde(rename = "TableName")]
         pub table_name: Option<String>,
         #[serde(rename = "TimeToLiveSpecification")]
-        pub time_to_live_specification: Option<crate::ops::table_settings::Specification>,
+        pub time_to_live_specification: Option<crate::ops::table_settings::TimeToLiveSpecification>,
     }
 }

@@ -4,7 +4,7 @@
 //! The table of operations and the wire types of tables are generated from `operations.toml`.
 //! Operations on items have hand-written wire types.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 pub mod errors;
 mod expression;
@@ -21,7 +21,7 @@ pub use generated::*;
 pub use ops::*;
 
 /// The service description for the protocol layer.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon DynamoDB",
     signing_name: "dynamodb",
     target_prefix: "DynamoDB_20120810",
@@ -29,5 +29,5 @@ pub const SERVICE: Service = Service {
     json_namespace: "com.amazonaws.dynamodb.v20120810",
     throttled: errors::throughput_exceeded,
     invalid: &errors::VALIDATION,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

@@ -1,7 +1,7 @@
 //! Transaction limits and cancellation reasons.
 
 use api_wire::error::ApiError;
-use api_wire::json::Json;
+use api_wire::json::JsonFragment;
 use serde::Serialize;
 
 use super::errors;
@@ -24,16 +24,16 @@ pub fn check_total(bytes: usize) -> Result<(), ApiError> {
 }
 
 /// `TransactionCanceledException`, with a reason for each write.
-pub fn canceled(reasons: &[Reason]) -> ApiError {
+pub fn canceled(reasons: &[CancellationReason]) -> ApiError {
     let codes: Vec<&str> = reasons.iter().map(|reason| reason.code).collect();
     let message = format!(
         "Transaction cancelled, please refer cancellation reasons for specific reasons [{}]",
         codes.join(", ")
     );
     let members = [
-        ("CancellationReasons", Json::of(&reasons)),
+        ("CancellationReasons", JsonFragment::of(&reasons)),
         // The model capitalises this member for this error only.
-        ("Message", Json::of(&message)),
+        ("Message", JsonFragment::of(&message)),
     ];
     ApiError::new(&errors::TRANSACTION_CANCELED, message).with_members(members.into())
 }
@@ -41,24 +41,24 @@ pub fn canceled(reasons: &[Reason]) -> ApiError {
 /// `CancellationReason`: the result of one write in a transaction.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Reason {
+pub struct CancellationReason {
     /// `None` if the write could have been done.
     code: &'static str,
     /// The item that failed its condition, if the caller requested it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    item: Option<Json>,
+    item: Option<JsonFragment>,
     #[serde(skip_serializing_if = "Option::is_none")]
     message: Option<String>,
 }
 
-impl Reason {
+impl CancellationReason {
     /// The reason for a write's outcome.
     ///
     /// # Errors
     /// The error itself, if it concerns the whole request and not just one write.
-    pub fn of(outcome: Result<(), &ApiError>) -> Result<Reason, ApiError> {
+    pub fn of(outcome: Result<(), &ApiError>) -> Result<CancellationReason, ApiError> {
         let Err(error) = outcome else {
-            return Ok(Reason { code: "None", message: None, item: None });
+            return Ok(CancellationReason { code: "None", message: None, item: None });
         };
         let code = if error.is(&errors::CONDITIONAL_CHECK_FAILED) {
             "ConditionalCheckFailed"
@@ -68,6 +68,10 @@ impl Reason {
             return Err(error.clone());
         };
         let item = error.members().and_then(|members| members.get("Item"));
-        Ok(Reason { code, message: Some(error.message().to_owned()), item: item.cloned() })
+        Ok(CancellationReason {
+            code,
+            message: Some(error.message().to_owned()),
+            item: item.cloned(),
+        })
     }
 }

@@ -3,7 +3,7 @@
 //! A template's data describes a machine, and Millrace starts none. So the data has no types here:
 //! it is stored as the form gave it, and `xml` shows it under the names of replies.
 
-use api_wire::protocol::{self, Codec, Service};
+use api_wire::protocol::{self, Codec, ServiceSpec};
 
 pub mod errors;
 mod page;
@@ -11,20 +11,20 @@ mod parameters;
 mod template;
 mod xml;
 
-pub use page::Page;
-pub use parameters::Parameters;
+pub use page::Ec2Page;
+pub use parameters::Ec2Parameters;
 pub use template::{LaunchTemplate, TemplateVersion};
 pub use xml::DONE;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon EC2",
     signing_name: "ec2",
     version: "2016-11-15",
     protocols: &[Codec::Ec2Query],
     xml_namespace: "http://ec2.amazonaws.com/doc/2016-11-15/",
     denied: Some(&errors::UNAUTHORIZED),
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };
 
 protocol::operations! {

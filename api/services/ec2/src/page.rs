@@ -1,18 +1,18 @@
 //! A page of templates, of their tags or of their versions.
 
 use api_wire::error::{self, ApiError};
-use api_wire::page::List;
+use api_wire::page::ListIdentity;
 use api_wire::protocol::text_element;
 
 use crate::LaunchTemplate;
-use crate::parameters::{Filter, Parameters, RESOURCE_TYPE};
+use crate::parameters::{Ec2Filter, Ec2Parameters, RESOURCE_TYPE};
 use crate::xml::{element, tag};
 
 const ITEMS_MAX: i64 = 1_000;
 
 /// The items of a reply. Templates must be added in the order of their ids.
-pub struct Page<'a> {
-    given: &'a Parameters,
+pub struct Ec2Page<'a> {
+    given: &'a Ec2Parameters,
     /// The list's element in the reply.
     name: &'static str,
     /// The key of the first item. A key starts with the template's id.
@@ -22,20 +22,20 @@ pub struct Page<'a> {
     next_token: Option<String>,
 }
 
-impl<'a> Page<'a> {
+impl<'a> Ec2Page<'a> {
     /// An empty page for the list with this name in the reply.
     ///
     /// # Errors
     /// `InvalidParameterValue` for a wrong `NextToken` or `MaxResults`.
-    pub fn new(name: &'static str, given: &'a Parameters) -> Result<Page<'a>, ApiError> {
+    pub fn new(name: &'static str, given: &'a Ec2Parameters) -> Result<Ec2Page<'a>, ApiError> {
         let room = given.max_results.unwrap_or(ITEMS_MAX);
         if !(1..=ITEMS_MAX).contains(&room) {
             return Err(error::invalid_value(room, "MaxResults", "Must be from 1 to 1000."));
         }
-        let start = given.next_token.as_ref().map(|token| List::of(&[name]).open(token));
+        let start = given.next_token.as_ref().map(|token| ListIdentity::of(&[name]).open(token));
         let start = start.transpose().map_err(|_| error::invalid("NextToken", "It is unknown."))?;
         let start = start.unwrap_or_default();
-        Ok(Page { given, name, start, room, items: String::new(), next_token: None })
+        Ok(Ec2Page { given, name, start, room, items: String::new(), next_token: None })
     }
 
     /// Whether the template with this id can add an item.
@@ -45,7 +45,7 @@ impl<'a> Page<'a> {
 
     /// Adds a template if it passes the filters.
     pub fn add_template(&mut self, template: &LaunchTemplate) {
-        let passes = |filter: &Filter| match filter.name.as_str() {
+        let passes = |filter: &Ec2Filter| match filter.name.as_str() {
             "launch-template-name" => filter.matches(&template.name),
             "tag-key" => template.tags.keys().any(|key| filter.matches(key)),
             _ => template.tags.iter().any(|(key, value)| filter.matches_tag(key, value)),
@@ -60,7 +60,7 @@ impl<'a> Page<'a> {
         let owner =
             text_element("resourceId", &template.id) + &text_element("resourceType", RESOURCE_TYPE);
         for (key, value) in &template.tags {
-            let passes = |filter: &Filter| match filter.name.as_str() {
+            let passes = |filter: &Ec2Filter| match filter.name.as_str() {
                 "resource-id" => filter.matches(&template.id),
                 "resource-type" => filter.matches(RESOURCE_TYPE),
                 "key" => filter.matches(key),
@@ -101,7 +101,7 @@ impl<'a> Page<'a> {
             return;
         }
         if self.room == 0 {
-            self.next_token = Some(List::of(&[self.name]).token(key));
+            self.next_token = Some(ListIdentity::of(&[self.name]).token(key));
         } else {
             self.room -= 1;
             self.items += &element("item", content);

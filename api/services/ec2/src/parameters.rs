@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError};
-use api_wire::protocol::Input;
+use api_wire::protocol::OperationInput;
 use api_wire::sigv4::Caller;
-use api_wire::tags::{self, Rule, Tags};
+use api_wire::tags::{self, TagRule, Tags};
 use serde::Deserialize;
 
 use crate::errors::{self, ensure};
@@ -17,12 +17,12 @@ const FILTERS_MAX: usize = 10;
 pub(crate) const RESOURCE_TYPE: &str = "launch-template";
 
 /// Values by their keys in the form, such as `BlockDeviceMapping.1.Ebs.VolumeSize`.
-pub(crate) type Data = BTreeMap<String, String>;
+pub(crate) type FormValues = BTreeMap<String, String>;
 
 /// The parameters of a call. Each operation reads those that it has.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
-pub struct Parameters {
+pub struct Ec2Parameters {
     /// Only `DescribeLaunchTemplates` takes more than one.
     pub launch_template_id: Vec<String>,
     /// Only `DescribeLaunchTemplates` takes more than one.
@@ -32,20 +32,20 @@ pub struct Parameters {
     /// The tags to add or remove.
     pub tag: Vec<TagParameter>,
     pub(crate) client_token: Option<String>,
-    pub(crate) launch_template_data: Data,
+    pub(crate) launch_template_data: FormValues,
     pub(crate) version_description: Option<String>,
     pub(crate) source_version: Option<String>,
     pub(crate) set_default_version: Option<String>,
     pub(crate) launch_template_version: Vec<String>,
     pub(crate) min_version: Option<i64>,
     pub(crate) max_version: Option<i64>,
-    pub(crate) filter: Vec<Filter>,
+    pub(crate) filter: Vec<Ec2Filter>,
     pub(crate) max_results: Option<i64>,
     pub(crate) next_token: Option<String>,
     tag_specification: Vec<TagSpecification>,
     dry_run: bool,
     resolve_alias: bool,
-    operator: Data,
+    operator: FormValues,
 }
 
 /// A tag in a request.
@@ -67,15 +67,15 @@ struct TagSpecification {
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
-pub(crate) struct Filter {
+pub(crate) struct Ec2Filter {
     pub(crate) name: String,
     value: Vec<String>,
 }
 
-impl Input for Parameters {
-    type Wire = Parameters;
+impl OperationInput for Ec2Parameters {
+    type Wire = Ec2Parameters;
 
-    fn check(given: Parameters, _: &Caller) -> Result<Parameters, ApiError> {
+    fn check(given: Ec2Parameters, _: &Caller) -> Result<Ec2Parameters, ApiError> {
         ensure(given.operator.is_empty(), "Operator", "No service manages templates.")?;
         ensure(!given.resolve_alias, "ResolveAlias", "Systems Manager is not served.")?;
         let is_short = |text: &Option<String>| text.iter().all(|text| text.chars().count() <= 255);
@@ -107,7 +107,7 @@ impl Input for Parameters {
     }
 }
 
-impl Parameters {
+impl Ec2Parameters {
     /// Returns `DryRunOperation` if the caller only asks whether it has the permissions.
     pub fn check_dry_run(&self) -> Result<(), ApiError> {
         let message = "Request would have succeeded, but DryRun flag is set.";
@@ -119,10 +119,10 @@ impl Parameters {
     /// # Errors
     /// `InvalidParameterValue` for a reserved key, or a key or value of a wrong length.
     pub fn new_tags(&self) -> Result<Tags, ApiError> {
-        const RULES: tags::Pass = &[
-            (Rule::KeyLengthMax(tags::KEY_LENGTH_MAX), invalid_tag),
-            (Rule::ValueLengthMax(tags::VALUE_LENGTH_MAX), invalid_tag),
-            (Rule::NoReservedPrefixInAnyCase, invalid_tag),
+        const RULES: tags::TagRulePass = &[
+            (TagRule::KeyLengthMax(tags::KEY_LENGTH_MAX), invalid_tag),
+            (TagRule::ValueLengthMax(tags::VALUE_LENGTH_MAX), invalid_tag),
+            (TagRule::NoReservedPrefixInAnyCase, invalid_tag),
         ];
         let all = self.tag_specification.iter().flat_map(|one| &one.tag).chain(&self.tag);
         let pairs = all.map(|tag| (tag.key.clone(), tag.value.clone().unwrap_or_default()));
@@ -131,14 +131,14 @@ impl Parameters {
 
     /// Returns `InvalidParameterValue` for an unknown filter. `tag:` stands for all keys.
     pub fn check_filters(&self, known: &[&str]) -> Result<(), ApiError> {
-        self.filter.iter().try_for_each(|Filter { name, .. }| {
+        self.filter.iter().try_for_each(|Ec2Filter { name, .. }| {
             let kind = name.split_inclusive(':').next().unwrap_or_default();
             ensure(known.contains(&kind), "Filters", &format!("'{name}' is not supported."))
         })
     }
 }
 
-impl Filter {
+impl Ec2Filter {
     pub(crate) fn matches(&self, text: &str) -> bool {
         self.value.iter().any(|value| {
             value == text || value.ends_with('*') && text.starts_with(value.trim_end_matches('*'))
@@ -151,7 +151,7 @@ impl Filter {
     }
 }
 
-fn invalid_tag(at: tags::Broken<'_>) -> ApiError {
+fn invalid_tag(at: tags::TagViolation<'_>) -> ApiError {
     error::invalid_value(at.key, "Tag", "The key is reserved, or a length is out of range.")
 }
 

@@ -8,7 +8,7 @@ use api_wire::tags::Tags;
 use serde::{Deserialize, Serialize};
 
 use crate::errors::{self, ensure};
-use crate::parameters::{Data, Parameters};
+use crate::parameters::{Ec2Parameters, FormValues};
 use crate::xml::element;
 
 const TAGS_MAX: usize = 50;
@@ -37,13 +37,18 @@ pub struct TemplateVersion {
     pub(crate) created_ms: u64,
     pub(crate) created_by: String,
     pub(crate) description: Option<String>,
-    pub(crate) data: Data,
+    pub(crate) data: FormValues,
     client_token: String,
 }
 
 impl TemplateVersion {
     /// The version that a call creates. `call_id` stands in for a missing `ClientToken`.
-    pub fn new(given: &Parameters, caller: &str, call_id: String, now_ms: u64) -> TemplateVersion {
+    pub fn new(
+        given: &Ec2Parameters,
+        caller: &str,
+        call_id: String,
+        now_ms: u64,
+    ) -> TemplateVersion {
         TemplateVersion {
             created_ms: now_ms,
             created_by: caller.to_owned(),
@@ -123,7 +128,7 @@ impl LaunchTemplate {
     /// If the source does not exist, or the version would have no data.
     pub fn add_version(
         &mut self,
-        given: &Parameters,
+        given: &Ec2Parameters,
         mut new: TemplateVersion,
     ) -> Result<String, ApiError> {
         fn member(key: &str) -> &str {
@@ -146,7 +151,7 @@ impl LaunchTemplate {
     ///
     /// # Errors
     /// If the new default version does not exist.
-    pub fn modify(&mut self, given: &Parameters) -> Result<String, ApiError> {
+    pub fn modify(&mut self, given: &Ec2Parameters) -> Result<String, ApiError> {
         if let Some(version) = &given.set_default_version {
             self.default = self.number(version)?;
         }
@@ -157,7 +162,7 @@ impl LaunchTemplate {
     ///
     /// # Errors
     /// `InvalidParameterValue` for the default version, or for one that is not a number.
-    pub fn delete_versions(&mut self, given: &Parameters) -> Result<String, ApiError> {
+    pub fn delete_versions(&mut self, given: &Ec2Parameters) -> Result<String, ApiError> {
         let (mut deleted, mut missing) = (String::new(), String::new());
         for version in &given.launch_template_version {
             let no_number = |_| error::invalid_value(version, "Versions", "Must be a number.");
@@ -188,7 +193,7 @@ impl LaunchTemplate {
     }
 
     /// `DeleteTags`. A call without tags removes them all.
-    pub fn untag(&mut self, given: &Parameters) {
+    pub fn untag(&mut self, given: &Ec2Parameters) {
         self.tags.retain(|key, value| {
             let mut named = given.tag.iter().filter(|tag| tag.key == *key);
             !given.tag.is_empty() && named.all(|tag| tag.value.iter().any(|own| *own != *value))

@@ -10,24 +10,24 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 /// Makes encoders and compiles JQ expressions.
-pub trait Formats: Debug + Send + Sync {
+pub trait OutputFormats: Debug + Send + Sync {
     /// An encoder for one object.
     ///
     /// # Errors
     /// A sentence for the user, if the format cannot hold the table's columns.
-    fn encoder(&self, encoding: &Encoding) -> Result<Box<dyn Encoder>, String>;
+    fn encoder(&self, encoding: &ObjectEncoding) -> Result<Box<dyn ObjectEncoder>, String>;
 
     /// Compiles a `MetadataExtractionQuery`.
     ///
     /// # Errors
     /// A sentence for the user, if the expression is malformed or unsupported.
-    fn query(&self, expression: &str) -> Result<Arc<dyn Query>, String>;
+    fn query(&self, expression: &str) -> Result<Arc<dyn PartitionQuery>, String>;
 }
 
 /// Writes one object. The same records give the same bytes, whenever `take` is called.
 ///
 /// A call may compute for a long time, so it does not belong on a runtime thread.
-pub trait Encoder: Send {
+pub trait ObjectEncoder: Send {
     /// Adds a record. Returns a failure if it cannot be converted: then none of it is added.
     ///
     /// # Errors
@@ -43,12 +43,12 @@ pub trait Encoder: Send {
     /// Ends the object, and returns its remaining bytes.
     ///
     /// # Errors
-    /// As for [`Encoder::push`].
+    /// As for [`ObjectEncoder::push`].
     fn finish(self: Box<Self>) -> io::Result<Vec<u8>>;
 }
 
 /// A compiled JQ expression that builds an object of partition keys.
-pub trait Query: Send + Sync {
+pub trait PartitionQuery: Send + Sync {
     /// The names of the keys.
     fn names(&self) -> Vec<String>;
 
@@ -70,9 +70,9 @@ pub struct ConversionFailure {
 
 /// Everything that determines an object's bytes, apart from its records.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Encoding {
+pub enum ObjectEncoding {
     /// The records, joined without a separator.
-    Bytes(Compression),
+    Bytes(ObjectCompression),
     /// A row for each JSON object in the records.
     Table {
         /// The name and the Hive type of each column, such as `("tags", "array<string>")`.
@@ -84,15 +84,17 @@ pub enum Encoding {
     },
 }
 
-impl Encoding {
+impl ObjectEncoding {
     /// The default extension of the object's key, with its dot. It may be empty.
     pub fn extension(&self) -> &'static str {
         match self {
-            Encoding::Bytes(Compression::None) => "",
-            Encoding::Bytes(Compression::Gzip) => ".gz",
-            Encoding::Bytes(Compression::Zip) => ".zip",
-            Encoding::Bytes(Compression::Snappy | Compression::HadoopSnappy) => ".snappy",
-            Encoding::Table { format, .. } => match format {
+            ObjectEncoding::Bytes(ObjectCompression::None) => "",
+            ObjectEncoding::Bytes(ObjectCompression::Gzip) => ".gz",
+            ObjectEncoding::Bytes(ObjectCompression::Zip) => ".zip",
+            ObjectEncoding::Bytes(ObjectCompression::Snappy | ObjectCompression::HadoopSnappy) => {
+                ".snappy"
+            }
+            ObjectEncoding::Table { format, .. } => match format {
                 TableFormat::Parquet(_) => ".parquet",
                 TableFormat::Avro(_) => ".avro",
                 TableFormat::Csv => ".csv",
@@ -103,18 +105,18 @@ impl Encoding {
     /// The object's `Content-Encoding`.
     pub fn content_encoding(&self) -> Option<&'static str> {
         match self {
-            Encoding::Bytes(Compression::Gzip) => Some("gzip"),
-            Encoding::Bytes(Compression::Zip) => Some("zip"),
-            Encoding::Bytes(Compression::Snappy) => Some("snappy-java"),
-            Encoding::Bytes(Compression::HadoopSnappy) => Some("hadoop-snappy"),
-            Encoding::Bytes(Compression::None) | Encoding::Table { .. } => None,
+            ObjectEncoding::Bytes(ObjectCompression::Gzip) => Some("gzip"),
+            ObjectEncoding::Bytes(ObjectCompression::Zip) => Some("zip"),
+            ObjectEncoding::Bytes(ObjectCompression::Snappy) => Some("snappy-java"),
+            ObjectEncoding::Bytes(ObjectCompression::HadoopSnappy) => Some("hadoop-snappy"),
+            ObjectEncoding::Bytes(ObjectCompression::None) | ObjectEncoding::Table { .. } => None,
         }
     }
 }
 
 /// A `CompressionFormat`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Compression {
+pub enum ObjectCompression {
     /// `UNCOMPRESSED`.
     #[default]
     None,
@@ -153,7 +155,7 @@ pub enum TableFormat {
     /// Apache Parquet.
     Parquet(ParquetOptions),
     /// An Avro container file.
-    Avro(Codec),
+    Avro(ColumnCodec),
     /// Uncompressed CSV with a header line.
     Csv,
 }
@@ -162,7 +164,7 @@ pub enum TableFormat {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParquetOptions {
     /// `Compression`.
-    pub codec: Codec,
+    pub codec: ColumnCodec,
     /// `PageSizeBytes`.
     pub page_bytes: usize,
     /// `EnableDictionaryCompression`.
@@ -173,7 +175,7 @@ pub struct ParquetOptions {
 
 /// The compression inside a Parquet or Avro file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Codec {
+pub enum ColumnCodec {
     /// `UNCOMPRESSED`.
     None,
     /// `GZIP`. Avro calls it `deflate`.
@@ -186,20 +188,20 @@ pub enum Codec {
 #[derive(Clone, Copy, Debug)]
 pub struct BytesOnly;
 
-impl Formats for BytesOnly {
-    fn encoder(&self, encoding: &Encoding) -> Result<Box<dyn Encoder>, String> {
+impl OutputFormats for BytesOnly {
+    fn encoder(&self, encoding: &ObjectEncoding) -> Result<Box<dyn ObjectEncoder>, String> {
         match encoding {
-            Encoding::Bytes(Compression::None) => Ok(Box::new(Vec::new())),
+            ObjectEncoding::Bytes(ObjectCompression::None) => Ok(Box::new(Vec::new())),
             _ => Err("This build has no compression and no format conversion.".to_owned()),
         }
     }
 
-    fn query(&self, _: &str) -> Result<Arc<dyn Query>, String> {
+    fn query(&self, _: &str) -> Result<Arc<dyn PartitionQuery>, String> {
         Err("This build has no JQ.".to_owned())
     }
 }
 
-impl Encoder for Vec<u8> {
+impl ObjectEncoder for Vec<u8> {
     fn push(&mut self, record: &[u8]) -> io::Result<Option<ConversionFailure>> {
         self.extend_from_slice(record);
         Ok(None)

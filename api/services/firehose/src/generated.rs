@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     CreateDeliveryStream { on_resource: false, has_result: true, members: &[] }
@@ -72,7 +70,7 @@ pub struct AmazonOpenSearchServerlessDestinationConfiguration {
 impl validation::Validate for AmazonOpenSearchServerlessDestinationConfiguration {
     type Unchecked = unchecked::AmazonOpenSearchServerlessDestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -84,7 +82,7 @@ pub struct AmazonOpenSearchServerlessDestinationUpdate {
 impl validation::Validate for AmazonOpenSearchServerlessDestinationUpdate {
     type Unchecked = unchecked::AmazonOpenSearchServerlessDestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -100,7 +98,7 @@ pub struct AmazonopensearchserviceBufferingHints {
 impl validation::Validate for AmazonopensearchserviceBufferingHints {
     type Unchecked = unchecked::AmazonopensearchserviceBufferingHints;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let interval_in_seconds = violations.optional(at.member("intervalInSeconds"), unchecked.interval_in_seconds, &rules::AMAZONOPENSEARCHSERVICE_BUFFERING_INTERVAL_IN_SECONDS);
         let size_in_mbs = violations.optional(at.member("sizeInMBs"), unchecked.size_in_mbs, &rules::AMAZONOPENSEARCHSERVICE_BUFFERING_SIZE_IN_MBS);
         Some(Self { interval_in_seconds, size_in_mbs })
@@ -142,7 +140,7 @@ pub struct AmazonopensearchserviceDestinationConfiguration {
 impl validation::Validate for AmazonopensearchserviceDestinationConfiguration {
     type Unchecked = unchecked::AmazonopensearchserviceDestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let buffering_hints = violations.optional(at.member("bufferingHints"), unchecked.buffering_hints, &rules::AMAZONOPENSEARCHSERVICE_BUFFERING_HINTS);
         let cloud_watch_logging_options = violations.optional(at.member("cloudWatchLoggingOptions"), unchecked.cloud_watch_logging_options, &rules::CLOUD_WATCH_LOGGING_OPTIONS);
         let cluster_endpoint = violations.optional(at.member("clusterEndpoint"), unchecked.cluster_endpoint, &rules::AMAZONOPENSEARCHSERVICE_CLUSTER_ENDPOINT);
@@ -192,7 +190,7 @@ pub struct AmazonopensearchserviceDestinationUpdate {
 impl validation::Validate for AmazonopensearchserviceDestinationUpdate {
     type Unchecked = unchecked::AmazonopensearchserviceDestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let buffering_hints = violations.optional(at.member("bufferingHints"), unchecked.buffering_hints, &rules::AMAZONOPENSEARCHSERVICE_BUFFERING_HINTS);
         let cloud_watch_logging_options = violations.optional(at.member("cloudWatchLoggingOptions"), unchecked.cloud_watch_logging_options, &rules::CLOUD_WATCH_LOGGING_OPTIONS);
         let cluster_endpoint = violations.optional(at.member("clusterEndpoint"), unchecked.cluster_endpoint, &rules::AMAZONOPENSEARCHSERVICE_CLUSTER_ENDPOINT);
@@ -226,7 +224,7 @@ pub struct AmazonopensearchserviceRetryOptions {
 impl validation::Validate for AmazonopensearchserviceRetryOptions {
     type Unchecked = unchecked::AmazonopensearchserviceRetryOptions;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let duration_in_seconds = violations.optional(at.member("durationInSeconds"), unchecked.duration_in_seconds, &rules::AMAZONOPENSEARCHSERVICE_RETRY_DURATION_IN_SECONDS);
         Some(Self { duration_in_seconds })
     }
@@ -248,7 +246,7 @@ pub struct BufferingHints {
 impl validation::Validate for BufferingHints {
     type Unchecked = unchecked::BufferingHints;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let interval_in_seconds = violations.optional(at.member("intervalInSeconds"), unchecked.interval_in_seconds, &rules::INTERVAL_IN_SECONDS);
         let size_in_mbs = violations.optional(at.member("sizeInMBs"), unchecked.size_in_mbs, &rules::SIZE_IN_MBS);
         Some(Self { size_in_mbs, interval_in_seconds })
@@ -268,7 +266,7 @@ pub struct CloudWatchLoggingOptions {
 impl validation::Validate for CloudWatchLoggingOptions {
     type Unchecked = unchecked::CloudWatchLoggingOptions;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let enabled = violations.optional(at.member("enabled"), unchecked.enabled, &rules::BOOLEAN_OBJECT);
         let log_group_name = violations.optional(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         let log_stream_name = violations.optional(at.member("logStreamName"), unchecked.log_stream_name, &rules::LOG_STREAM_NAME);
@@ -332,7 +330,7 @@ pub struct CreateDeliveryStreamInput {
 impl validation::Validate for CreateDeliveryStreamInput {
     type Unchecked = unchecked::CreateDeliveryStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let amazon_open_search_serverless_destination_configuration = violations.optional(at.member("amazonOpenSearchServerlessDestinationConfiguration"), unchecked.amazon_open_search_serverless_destination_configuration, &rules::AMAZON_OPEN_SEARCH_SERVERLESS_DESTINATION_CONFIGURATION);
         let amazonopensearchservice_destination_configuration = violations.optional(at.member("amazonopensearchserviceDestinationConfiguration"), unchecked.amazonopensearchservice_destination_configuration, &rules::AMAZONOPENSEARCHSERVICE_DESTINATION_CONFIGURATION);
         let database_source_configuration = violations.optional(at.member("databaseSourceConfiguration"), unchecked.database_source_configuration, &rules::DATABASE_SOURCE_CONFIGURATION);
@@ -376,7 +374,7 @@ pub struct DataFormatConversionConfiguration {
 impl validation::Validate for DataFormatConversionConfiguration {
     type Unchecked = unchecked::DataFormatConversionConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let enabled = violations.optional(at.member("enabled"), unchecked.enabled, &rules::BOOLEAN_OBJECT);
         let input_format_configuration = violations.optional(at.member("inputFormatConfiguration"), unchecked.input_format_configuration, &rules::INPUT_FORMAT_CONFIGURATION);
         let output_format_configuration = violations.optional(at.member("outputFormatConfiguration"), unchecked.output_format_configuration, &rules::OUTPUT_FORMAT_CONFIGURATION);
@@ -392,7 +390,7 @@ pub struct DatabaseSourceConfiguration {
 impl validation::Validate for DatabaseSourceConfiguration {
     type Unchecked = unchecked::DatabaseSourceConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -411,7 +409,7 @@ pub struct DeleteDeliveryStreamInput {
 impl validation::Validate for DeleteDeliveryStreamInput {
     type Unchecked = unchecked::DeleteDeliveryStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let allow_force_delete = violations.optional(at.member("allowForceDelete"), unchecked.allow_force_delete, &rules::BOOLEAN_OBJECT);
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         Some(Self { delivery_stream_name: delivery_stream_name?, allow_force_delete })
@@ -469,7 +467,7 @@ pub struct DeliveryStreamEncryptionConfigurationInput {
 impl validation::Validate for DeliveryStreamEncryptionConfigurationInput {
     type Unchecked = unchecked::DeliveryStreamEncryptionConfigurationInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_arn = violations.optional(at.member("keyARN"), unchecked.key_arn, &rules::AWSKMS_KEY_ARN_FOR_SSE);
         let key_type = violations.required(at.member("keyType"), unchecked.key_type, &rules::KEY_TYPE);
         Some(Self { key_arn, key_type: key_type? })
@@ -510,7 +508,7 @@ pub struct DescribeDeliveryStreamInput {
 impl validation::Validate for DescribeDeliveryStreamInput {
     type Unchecked = unchecked::DescribeDeliveryStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         let exclusive_start_destination_id = violations.optional(at.member("exclusiveStartDestinationId"), unchecked.exclusive_start_destination_id, &rules::DESTINATION_ID);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::DESCRIBE_DELIVERY_STREAM_INPUT_LIMIT);
@@ -535,7 +533,7 @@ pub struct Deserializer {
 impl validation::Validate for Deserializer {
     type Unchecked = unchecked::Deserializer;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let hive_json_ser_de = violations.optional(at.member("hiveJsonSerDe"), unchecked.hive_json_ser_de, &rules::HIVE_JSON_SER_DE);
         let open_x_json_ser_de = violations.optional(at.member("openXJsonSerDe"), unchecked.open_x_json_ser_de, &rules::OPEN_X_JSON_SER_DE);
         Some(Self { open_x_json_ser_de, hive_json_ser_de })
@@ -551,7 +549,7 @@ pub struct DirectPutSourceConfiguration {
 impl validation::Validate for DirectPutSourceConfiguration {
     type Unchecked = unchecked::DirectPutSourceConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let throughput_hint_in_mbs = violations.required(at.member("throughputHintInMBs"), unchecked.throughput_hint_in_mbs, &rules::THROUGHPUT_HINT_IN_MBS);
         Some(Self { throughput_hint_in_mbs: throughput_hint_in_mbs? })
     }
@@ -572,7 +570,7 @@ pub struct DocumentIdOptions {
 impl validation::Validate for DocumentIdOptions {
     type Unchecked = unchecked::DocumentIdOptions;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let default_document_id_format = violations.required(at.member("defaultDocumentIdFormat"), unchecked.default_document_id_format, &rules::DEFAULT_DOCUMENT_ID_FORMAT);
         Some(Self { default_document_id_format: default_document_id_format? })
     }
@@ -589,7 +587,7 @@ pub struct DynamicPartitioningConfiguration {
 impl validation::Validate for DynamicPartitioningConfiguration {
     type Unchecked = unchecked::DynamicPartitioningConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let enabled = violations.optional(at.member("enabled"), unchecked.enabled, &rules::BOOLEAN_OBJECT);
         let retry_options = violations.optional(at.member("retryOptions"), unchecked.retry_options, &rules::RETRY_OPTIONS);
         Some(Self { retry_options, enabled })
@@ -603,7 +601,7 @@ pub struct ElasticsearchDestinationConfiguration {
 impl validation::Validate for ElasticsearchDestinationConfiguration {
     type Unchecked = unchecked::ElasticsearchDestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -615,7 +613,7 @@ pub struct ElasticsearchDestinationUpdate {
 impl validation::Validate for ElasticsearchDestinationUpdate {
     type Unchecked = unchecked::ElasticsearchDestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -631,7 +629,7 @@ pub struct EncryptionConfiguration {
 impl validation::Validate for EncryptionConfiguration {
     type Unchecked = unchecked::EncryptionConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let kms_encryption_config = violations.optional(at.member("kMSEncryptionConfig"), unchecked.kms_encryption_config, &rules::KMS_ENCRYPTION_CONFIG);
         let no_encryption_config = violations.optional(at.member("noEncryptionConfig"), unchecked.no_encryption_config, &rules::NO_ENCRYPTION_CONFIG);
         Some(Self { no_encryption_config, kms_encryption_config })
@@ -675,7 +673,7 @@ pub struct ExtendedS3DestinationConfiguration {
 impl validation::Validate for ExtendedS3DestinationConfiguration {
     type Unchecked = unchecked::ExtendedS3DestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bucket_arn = violations.required(at.member("bucketARN"), unchecked.bucket_arn, &rules::BUCKET_ARN);
         let buffering_hints = violations.optional(at.member("bufferingHints"), unchecked.buffering_hints, &rules::BUFFERING_HINTS);
         let cloud_watch_logging_options = violations.optional(at.member("cloudWatchLoggingOptions"), unchecked.cloud_watch_logging_options, &rules::CLOUD_WATCH_LOGGING_OPTIONS);
@@ -732,7 +730,7 @@ pub struct ExtendedS3DestinationUpdate {
 impl validation::Validate for ExtendedS3DestinationUpdate {
     type Unchecked = unchecked::ExtendedS3DestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bucket_arn = violations.optional(at.member("bucketARN"), unchecked.bucket_arn, &rules::BUCKET_ARN);
         let buffering_hints = violations.optional(at.member("bufferingHints"), unchecked.buffering_hints, &rules::BUFFERING_HINTS);
         let cloud_watch_logging_options = violations.optional(at.member("cloudWatchLoggingOptions"), unchecked.cloud_watch_logging_options, &rules::CLOUD_WATCH_LOGGING_OPTIONS);
@@ -760,7 +758,7 @@ pub struct GetDeliveryStatusInput {
 impl validation::Validate for GetDeliveryStatusInput {
     type Unchecked = unchecked::GetDeliveryStatusInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         Some(Self { delivery_stream_name: delivery_stream_name? })
     }
@@ -789,7 +787,7 @@ pub struct HiveJsonSerDe {
 impl validation::Validate for HiveJsonSerDe {
     type Unchecked = unchecked::HiveJsonSerDe;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let timestamp_formats = violations.optional(at.member("timestampFormats"), unchecked.timestamp_formats, &rules::LIST_OF_NON_EMPTY_STRINGS);
         Some(Self { timestamp_formats })
     }
@@ -806,7 +804,7 @@ pub struct HttpEndpointBufferingHints {
 impl validation::Validate for HttpEndpointBufferingHints {
     type Unchecked = unchecked::HttpEndpointBufferingHints;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let interval_in_seconds = violations.optional(at.member("intervalInSeconds"), unchecked.interval_in_seconds, &rules::HTTP_ENDPOINT_BUFFERING_INTERVAL_IN_SECONDS);
         let size_in_mbs = violations.optional(at.member("sizeInMBs"), unchecked.size_in_mbs, &rules::HTTP_ENDPOINT_BUFFERING_SIZE_IN_MBS);
         Some(Self { size_in_mbs, interval_in_seconds })
@@ -830,7 +828,7 @@ impl std::fmt::Debug for HttpEndpointCommonAttribute {
 impl validation::Validate for HttpEndpointCommonAttribute {
     type Unchecked = unchecked::HttpEndpointCommonAttribute;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let attribute_name = violations.required(at.member("attributeName").sensitive(), unchecked.attribute_name, &rules::HTTP_ENDPOINT_ATTRIBUTE_NAME);
         let attribute_value = violations.required(at.member("attributeValue").sensitive(), unchecked.attribute_value, &rules::HTTP_ENDPOINT_ATTRIBUTE_VALUE);
         Some(Self { attribute_name: attribute_name?, attribute_value: attribute_value? })
@@ -856,7 +854,7 @@ impl std::fmt::Debug for HttpEndpointConfiguration {
 impl validation::Validate for HttpEndpointConfiguration {
     type Unchecked = unchecked::HttpEndpointConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let access_key = violations.optional(at.member("accessKey").sensitive(), unchecked.access_key, &rules::HTTP_ENDPOINT_ACCESS_KEY);
         let name = violations.optional(at.member("name"), unchecked.name, &rules::HTTP_ENDPOINT_NAME);
         let url = violations.required(at.member("url").sensitive(), unchecked.url, &rules::HTTP_ENDPOINT_URL);
@@ -891,7 +889,7 @@ pub struct HttpEndpointDestinationConfiguration {
 impl validation::Validate for HttpEndpointDestinationConfiguration {
     type Unchecked = unchecked::HttpEndpointDestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let buffering_hints = violations.optional(at.member("bufferingHints"), unchecked.buffering_hints, &rules::HTTP_ENDPOINT_BUFFERING_HINTS);
         let cloud_watch_logging_options = violations.optional(at.member("cloudWatchLoggingOptions"), unchecked.cloud_watch_logging_options, &rules::CLOUD_WATCH_LOGGING_OPTIONS);
         let endpoint_configuration = violations.required(at.member("endpointConfiguration"), unchecked.endpoint_configuration, &rules::HTTP_ENDPOINT_CONFIGURATION);
@@ -933,7 +931,7 @@ pub struct HttpEndpointDestinationUpdate {
 impl validation::Validate for HttpEndpointDestinationUpdate {
     type Unchecked = unchecked::HttpEndpointDestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let buffering_hints = violations.optional(at.member("bufferingHints"), unchecked.buffering_hints, &rules::HTTP_ENDPOINT_BUFFERING_HINTS);
         let cloud_watch_logging_options = violations.optional(at.member("cloudWatchLoggingOptions"), unchecked.cloud_watch_logging_options, &rules::CLOUD_WATCH_LOGGING_OPTIONS);
         let endpoint_configuration = violations.optional(at.member("endpointConfiguration"), unchecked.endpoint_configuration, &rules::HTTP_ENDPOINT_CONFIGURATION);
@@ -959,7 +957,7 @@ pub struct HttpEndpointRequestConfiguration {
 impl validation::Validate for HttpEndpointRequestConfiguration {
     type Unchecked = unchecked::HttpEndpointRequestConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let common_attributes = violations.optional(at.member("commonAttributes"), unchecked.common_attributes, &rules::HTTP_ENDPOINT_COMMON_ATTRIBUTES_LIST);
         let content_encoding = violations.optional(at.member("contentEncoding"), unchecked.content_encoding, &rules::CONTENT_ENCODING);
         Some(Self { content_encoding, common_attributes })
@@ -975,7 +973,7 @@ pub struct HttpEndpointRetryOptions {
 impl validation::Validate for HttpEndpointRetryOptions {
     type Unchecked = unchecked::HttpEndpointRetryOptions;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let duration_in_seconds = violations.optional(at.member("durationInSeconds"), unchecked.duration_in_seconds, &rules::HTTP_ENDPOINT_RETRY_DURATION_IN_SECONDS);
         Some(Self { duration_in_seconds })
     }
@@ -993,7 +991,7 @@ pub struct IcebergDestinationConfiguration {
 impl validation::Validate for IcebergDestinationConfiguration {
     type Unchecked = unchecked::IcebergDestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1005,7 +1003,7 @@ pub struct IcebergDestinationUpdate {
 impl validation::Validate for IcebergDestinationUpdate {
     type Unchecked = unchecked::IcebergDestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1019,7 +1017,7 @@ pub struct InputFormatConfiguration {
 impl validation::Validate for InputFormatConfiguration {
     type Unchecked = unchecked::InputFormatConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let deserializer = violations.optional(at.member("deserializer"), unchecked.deserializer, &rules::DESERIALIZER);
         Some(Self { deserializer })
     }
@@ -1034,7 +1032,7 @@ pub struct KmsEncryptionConfig {
 impl validation::Validate for KmsEncryptionConfig {
     type Unchecked = unchecked::KmsEncryptionConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let awskms_key_arn = violations.required(at.member("aWSKMSKeyARN"), unchecked.awskms_key_arn, &rules::AWSKMS_KEY_ARN);
         Some(Self { awskms_key_arn: awskms_key_arn? })
     }
@@ -1056,7 +1054,7 @@ pub struct KinesisStreamSourceConfiguration {
 impl validation::Validate for KinesisStreamSourceConfiguration {
     type Unchecked = unchecked::KinesisStreamSourceConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let kinesis_stream_arn = violations.required(at.member("kinesisStreamARN"), unchecked.kinesis_stream_arn, &rules::KINESIS_STREAM_ARN);
         let role_arn = violations.required(at.member("roleARN"), unchecked.role_arn, &rules::ROLE_ARN);
         Some(Self { kinesis_stream_arn: kinesis_stream_arn?, role_arn: role_arn? })
@@ -1083,7 +1081,7 @@ pub struct ListDeliveryStreamsInput {
 impl validation::Validate for ListDeliveryStreamsInput {
     type Unchecked = unchecked::ListDeliveryStreamsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_type = violations.optional(at.member("deliveryStreamType"), unchecked.delivery_stream_type, &rules::DELIVERY_STREAM_TYPE);
         let exclusive_start_delivery_stream_name = violations.optional(at.member("exclusiveStartDeliveryStreamName"), unchecked.exclusive_start_delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIST_DELIVERY_STREAMS_INPUT_LIMIT);
@@ -1109,7 +1107,7 @@ pub struct ListTagsForDeliveryStreamInput {
 impl validation::Validate for ListTagsForDeliveryStreamInput {
     type Unchecked = unchecked::ListTagsForDeliveryStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         let exclusive_start_tag_key = violations.optional(at.member("exclusiveStartTagKey"), unchecked.exclusive_start_tag_key, &rules::TAG_KEY);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIST_TAGS_FOR_DELIVERY_STREAM_INPUT_LIMIT);
@@ -1132,7 +1130,7 @@ pub struct MskSourceConfiguration {
 impl validation::Validate for MskSourceConfiguration {
     type Unchecked = unchecked::MskSourceConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1154,7 +1152,7 @@ pub struct OpenXJsonSerDe {
 impl validation::Validate for OpenXJsonSerDe {
     type Unchecked = unchecked::OpenXJsonSerDe;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let case_insensitive = violations.optional(at.member("caseInsensitive"), unchecked.case_insensitive, &rules::BOOLEAN_OBJECT);
         let column_to_json_key_mappings = violations.optional(at.member("columnToJsonKeyMappings"), unchecked.column_to_json_key_mappings, &rules::COLUMN_TO_JSON_KEY_MAPPINGS);
         let convert_dots_in_json_keys_to_underscores = violations.optional(at.member("convertDotsInJsonKeysToUnderscores"), unchecked.convert_dots_in_json_keys_to_underscores, &rules::BOOLEAN_OBJECT);
@@ -1200,7 +1198,7 @@ pub struct OrcSerDe {
 impl validation::Validate for OrcSerDe {
     type Unchecked = unchecked::OrcSerDe;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let block_size_bytes = violations.optional(at.member("blockSizeBytes"), unchecked.block_size_bytes, &rules::BLOCK_SIZE_BYTES);
         let bloom_filter_columns = violations.optional(at.member("bloomFilterColumns"), unchecked.bloom_filter_columns, &rules::LIST_OF_NON_EMPTY_STRINGS_WITHOUT_WHITESPACE);
         let bloom_filter_false_positive_probability = violations.optional(at.member("bloomFilterFalsePositiveProbability"), unchecked.bloom_filter_false_positive_probability, &rules::PROPORTION);
@@ -1224,7 +1222,7 @@ pub struct OutputFormatConfiguration {
 impl validation::Validate for OutputFormatConfiguration {
     type Unchecked = unchecked::OutputFormatConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let serializer = violations.optional(at.member("serializer"), unchecked.serializer, &rules::SERIALIZER);
         Some(Self { serializer })
     }
@@ -1255,7 +1253,7 @@ pub struct ParquetSerDe {
 impl validation::Validate for ParquetSerDe {
     type Unchecked = unchecked::ParquetSerDe;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let block_size_bytes = violations.optional(at.member("blockSizeBytes"), unchecked.block_size_bytes, &rules::BLOCK_SIZE_BYTES);
         let compression = violations.optional(at.member("compression"), unchecked.compression, &rules::PARQUET_COMPRESSION);
         let enable_dictionary_compression = violations.optional(at.member("enableDictionaryCompression"), unchecked.enable_dictionary_compression, &rules::BOOLEAN_OBJECT);
@@ -1282,7 +1280,7 @@ pub struct ProcessingConfiguration {
 impl validation::Validate for ProcessingConfiguration {
     type Unchecked = unchecked::ProcessingConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let enabled = violations.optional(at.member("enabled"), unchecked.enabled, &rules::BOOLEAN_OBJECT);
         let processors = violations.optional(at.member("processors"), unchecked.processors, &rules::PROCESSOR_LIST);
         Some(Self { enabled, processors })
@@ -1300,7 +1298,7 @@ pub struct Processor {
 impl validation::Validate for Processor {
     type Unchecked = unchecked::Processor;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let parameters = violations.optional(at.member("parameters"), unchecked.parameters, &rules::PROCESSOR_PARAMETER_LIST);
         let r#type = violations.required(at.member("type"), unchecked.r#type, &rules::PROCESSOR_TYPE);
         Some(Self { r#type: r#type?, parameters })
@@ -1318,7 +1316,7 @@ pub struct ProcessorParameter {
 impl validation::Validate for ProcessorParameter {
     type Unchecked = unchecked::ProcessorParameter;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let parameter_name = violations.required(at.member("parameterName"), unchecked.parameter_name, &rules::PROCESSOR_PARAMETER_NAME);
         let parameter_value = violations.required(at.member("parameterValue"), unchecked.parameter_value, &rules::PROCESSOR_PARAMETER_VALUE);
         Some(Self { parameter_name: parameter_name?, parameter_value: parameter_value? })
@@ -1357,7 +1355,7 @@ pub struct PutRecordBatchInput {
 impl validation::Validate for PutRecordBatchInput {
     type Unchecked = unchecked::PutRecordBatchInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         let records = violations.required(at.member("records"), unchecked.records, &rules::PUT_RECORD_BATCH_REQUEST_ENTRY_LIST);
         Some(Self { delivery_stream_name: delivery_stream_name?, records: records? })
@@ -1393,7 +1391,7 @@ pub struct PutRecordInput {
 impl validation::Validate for PutRecordInput {
     type Unchecked = unchecked::PutRecordInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         let record = violations.required(at.member("record"), unchecked.record, &rules::RECORD);
         Some(Self { delivery_stream_name: delivery_stream_name?, record: record? })
@@ -1416,7 +1414,7 @@ pub struct Record {
 impl validation::Validate for Record {
     type Unchecked = unchecked::Record;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let data = violations.required(at.member("data"), unchecked.data, &rules::DATA);
         Some(Self { data: data? })
     }
@@ -1429,7 +1427,7 @@ pub struct RedshiftDestinationConfiguration {
 impl validation::Validate for RedshiftDestinationConfiguration {
     type Unchecked = unchecked::RedshiftDestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1441,7 +1439,7 @@ pub struct RedshiftDestinationUpdate {
 impl validation::Validate for RedshiftDestinationUpdate {
     type Unchecked = unchecked::RedshiftDestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1455,7 +1453,7 @@ pub struct RetryOptions {
 impl validation::Validate for RetryOptions {
     type Unchecked = unchecked::RetryOptions;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let duration_in_seconds = violations.optional(at.member("durationInSeconds"), unchecked.duration_in_seconds, &rules::RETRY_DURATION_IN_SECONDS);
         Some(Self { duration_in_seconds })
     }
@@ -1489,7 +1487,7 @@ pub struct S3DestinationConfiguration {
 impl validation::Validate for S3DestinationConfiguration {
     type Unchecked = unchecked::S3DestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bucket_arn = violations.required(at.member("bucketARN"), unchecked.bucket_arn, &rules::BUCKET_ARN);
         let buffering_hints = violations.optional(at.member("bufferingHints"), unchecked.buffering_hints, &rules::BUFFERING_HINTS);
         let cloud_watch_logging_options = violations.optional(at.member("cloudWatchLoggingOptions"), unchecked.cloud_watch_logging_options, &rules::CLOUD_WATCH_LOGGING_OPTIONS);
@@ -1525,7 +1523,7 @@ pub struct S3DestinationUpdate {
 impl validation::Validate for S3DestinationUpdate {
     type Unchecked = unchecked::S3DestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bucket_arn = violations.optional(at.member("bucketARN"), unchecked.bucket_arn, &rules::BUCKET_ARN);
         let buffering_hints = violations.optional(at.member("bufferingHints"), unchecked.buffering_hints, &rules::BUFFERING_HINTS);
         let cloud_watch_logging_options = violations.optional(at.member("cloudWatchLoggingOptions"), unchecked.cloud_watch_logging_options, &rules::CLOUD_WATCH_LOGGING_OPTIONS);
@@ -1557,7 +1555,7 @@ pub struct SchemaConfiguration {
 impl validation::Validate for SchemaConfiguration {
     type Unchecked = unchecked::SchemaConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::NON_EMPTY_STRING_WITHOUT_WHITESPACE);
         let database_name = violations.optional(at.member("databaseName"), unchecked.database_name, &rules::NON_EMPTY_STRING_WITHOUT_WHITESPACE);
         let region = violations.optional(at.member("region"), unchecked.region, &rules::NON_EMPTY_STRING_WITHOUT_WHITESPACE);
@@ -1581,7 +1579,7 @@ pub struct SecretsManagerConfiguration {
 impl validation::Validate for SecretsManagerConfiguration {
     type Unchecked = unchecked::SecretsManagerConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let enabled = violations.required(at.member("enabled"), unchecked.enabled, &rules::BOOLEAN_OBJECT);
         let role_arn = violations.optional(at.member("roleARN"), unchecked.role_arn, &rules::ROLE_ARN);
         let secret_arn = violations.optional(at.member("secretARN"), unchecked.secret_arn, &rules::SECRET_ARN);
@@ -1600,7 +1598,7 @@ pub struct Serializer {
 impl validation::Validate for Serializer {
     type Unchecked = unchecked::Serializer;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let orc_ser_de = violations.optional(at.member("orcSerDe"), unchecked.orc_ser_de, &rules::ORC_SER_DE);
         let parquet_ser_de = violations.optional(at.member("parquetSerDe"), unchecked.parquet_ser_de, &rules::PARQUET_SER_DE);
         Some(Self { parquet_ser_de, orc_ser_de })
@@ -1614,7 +1612,7 @@ pub struct SnowflakeDestinationConfiguration {
 impl validation::Validate for SnowflakeDestinationConfiguration {
     type Unchecked = unchecked::SnowflakeDestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1626,7 +1624,7 @@ pub struct SnowflakeDestinationUpdate {
 impl validation::Validate for SnowflakeDestinationUpdate {
     type Unchecked = unchecked::SnowflakeDestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1646,7 +1644,7 @@ pub struct SplunkDestinationConfiguration {
 impl validation::Validate for SplunkDestinationConfiguration {
     type Unchecked = unchecked::SplunkDestinationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1658,7 +1656,7 @@ pub struct SplunkDestinationUpdate {
 impl validation::Validate for SplunkDestinationUpdate {
     type Unchecked = unchecked::SplunkDestinationUpdate;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1672,7 +1670,7 @@ pub struct StartDeliveryStreamEncryptionInput {
 impl validation::Validate for StartDeliveryStreamEncryptionInput {
     type Unchecked = unchecked::StartDeliveryStreamEncryptionInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_encryption_configuration_input = violations.optional(at.member("deliveryStreamEncryptionConfigurationInput"), unchecked.delivery_stream_encryption_configuration_input, &rules::DELIVERY_STREAM_ENCRYPTION_CONFIGURATION_INPUT);
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         Some(Self { delivery_stream_name: delivery_stream_name?, delivery_stream_encryption_configuration_input })
@@ -1691,7 +1689,7 @@ pub struct StopDeliveryStreamEncryptionInput {
 impl validation::Validate for StopDeliveryStreamEncryptionInput {
     type Unchecked = unchecked::StopDeliveryStreamEncryptionInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         Some(Self { delivery_stream_name: delivery_stream_name? })
     }
@@ -1712,7 +1710,7 @@ pub struct Tag {
 impl validation::Validate for Tag {
     type Unchecked = unchecked::Tag;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key = violations.required(at.member("key"), unchecked.key, &rules::TAG_KEY);
         let value = violations.optional(at.member("value"), unchecked.value, &rules::TAG_VALUE);
         Some(Self { key: key?, value })
@@ -1728,7 +1726,7 @@ pub struct TagDeliveryStreamInput {
 impl validation::Validate for TagDeliveryStreamInput {
     type Unchecked = unchecked::TagDeliveryStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_DELIVERY_STREAM_INPUT_TAG_LIST);
         Some(Self { delivery_stream_name: delivery_stream_name?, tags: tags? })
@@ -1748,7 +1746,7 @@ pub struct UntagDeliveryStreamInput {
 impl validation::Validate for UntagDeliveryStreamInput {
     type Unchecked = unchecked::UntagDeliveryStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let delivery_stream_name = violations.required(at.member("deliveryStreamName"), unchecked.delivery_stream_name, &rules::DELIVERY_STREAM_NAME);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST);
         Some(Self { delivery_stream_name: delivery_stream_name?, tag_keys: tag_keys? })
@@ -1792,7 +1790,7 @@ pub struct UpdateDestinationInput {
 impl validation::Validate for UpdateDestinationInput {
     type Unchecked = unchecked::UpdateDestinationInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let amazon_open_search_serverless_destination_update = violations.optional(at.member("amazonOpenSearchServerlessDestinationUpdate"), unchecked.amazon_open_search_serverless_destination_update, &rules::AMAZON_OPEN_SEARCH_SERVERLESS_DESTINATION_UPDATE);
         let amazonopensearchservice_destination_update = violations.optional(at.member("amazonopensearchserviceDestinationUpdate"), unchecked.amazonopensearchservice_destination_update, &rules::AMAZONOPENSEARCHSERVICE_DESTINATION_UPDATE);
         let current_delivery_stream_version_id = violations.required(at.member("currentDeliveryStreamVersionId"), unchecked.current_delivery_stream_version_id, &rules::DELIVERY_STREAM_VERSION_ID);
@@ -1827,7 +1825,7 @@ pub struct VpcConfiguration {
 impl validation::Validate for VpcConfiguration {
     type Unchecked = unchecked::VpcConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let role_arn = violations.required(at.member("roleARN"), unchecked.role_arn, &rules::ROLE_ARN);
         let security_group_ids = violations.required(at.member("securityGroupIds"), unchecked.security_group_ids, &rules::SECURITY_GROUP_ID_LIST);
         let subnet_ids = violations.required(at.member("subnetIds"), unchecked.subnet_ids, &rules::SUBNET_ID_LIST);
@@ -1835,7 +1833,7 @@ impl validation::Validate for VpcConfiguration {
     }
 }
 
-impl validation::Request for CreateDeliveryStreamInput {
+impl validation::ValidatedRequest for CreateDeliveryStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1851,7 +1849,7 @@ impl validation::FromRequest for CreateDeliveryStreamInput {
     }
 }
 
-impl validation::Request for DeleteDeliveryStreamInput {
+impl validation::ValidatedRequest for DeleteDeliveryStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1867,7 +1865,7 @@ impl validation::FromRequest for DeleteDeliveryStreamInput {
     }
 }
 
-impl validation::Request for DescribeDeliveryStreamInput {
+impl validation::ValidatedRequest for DescribeDeliveryStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1883,7 +1881,7 @@ impl validation::FromRequest for DescribeDeliveryStreamInput {
     }
 }
 
-impl validation::Request for GetDeliveryStatusInput {
+impl validation::ValidatedRequest for GetDeliveryStatusInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1899,7 +1897,7 @@ impl validation::FromRequest for GetDeliveryStatusInput {
     }
 }
 
-impl validation::Request for ListDeliveryStreamsInput {
+impl validation::ValidatedRequest for ListDeliveryStreamsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1915,7 +1913,7 @@ impl validation::FromRequest for ListDeliveryStreamsInput {
     }
 }
 
-impl validation::Request for ListTagsForDeliveryStreamInput {
+impl validation::ValidatedRequest for ListTagsForDeliveryStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1931,7 +1929,7 @@ impl validation::FromRequest for ListTagsForDeliveryStreamInput {
     }
 }
 
-impl validation::Request for PutRecordInput {
+impl validation::ValidatedRequest for PutRecordInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1947,7 +1945,7 @@ impl validation::FromRequest for PutRecordInput {
     }
 }
 
-impl validation::Request for PutRecordBatchInput {
+impl validation::ValidatedRequest for PutRecordBatchInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1963,7 +1961,7 @@ impl validation::FromRequest for PutRecordBatchInput {
     }
 }
 
-impl validation::Request for StartDeliveryStreamEncryptionInput {
+impl validation::ValidatedRequest for StartDeliveryStreamEncryptionInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1979,7 +1977,7 @@ impl validation::FromRequest for StartDeliveryStreamEncryptionInput {
     }
 }
 
-impl validation::Request for StopDeliveryStreamEncryptionInput {
+impl validation::ValidatedRequest for StopDeliveryStreamEncryptionInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1995,7 +1993,7 @@ impl validation::FromRequest for StopDeliveryStreamEncryptionInput {
     }
 }
 
-impl validation::Request for TagDeliveryStreamInput {
+impl validation::ValidatedRequest for TagDeliveryStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2011,7 +2009,7 @@ impl validation::FromRequest for TagDeliveryStreamInput {
     }
 }
 
-impl validation::Request for UntagDeliveryStreamInput {
+impl validation::ValidatedRequest for UntagDeliveryStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2027,7 +2025,7 @@ impl validation::FromRequest for UntagDeliveryStreamInput {
     }
 }
 
-impl validation::Request for UpdateDestinationInput {
+impl validation::ValidatedRequest for UpdateDestinationInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2058,9 +2056,9 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct AmazonopensearchserviceBufferingHints {
         #[serde(rename = "IntervalInSeconds")]
-        pub interval_in_seconds: Option<api_wire::integer::Integer>,
+        pub interval_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "SizeInMBs")]
-        pub size_in_mbs: Option<api_wire::integer::Integer>,
+        pub size_in_mbs: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2126,15 +2124,15 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct AmazonopensearchserviceRetryOptions {
         #[serde(rename = "DurationInSeconds")]
-        pub duration_in_seconds: Option<api_wire::integer::Integer>,
+        pub duration_in_seconds: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
     pub struct BufferingHints {
         #[serde(rename = "SizeInMBs")]
-        pub size_in_mbs: Option<api_wire::integer::Integer>,
+        pub size_in_mbs: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "IntervalInSeconds")]
-        pub interval_in_seconds: Option<api_wire::integer::Integer>,
+        pub interval_in_seconds: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2224,7 +2222,7 @@ pub mod unchecked {
         #[serde(rename = "DeliveryStreamName")]
         pub delivery_stream_name: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ExclusiveStartDestinationId")]
         pub exclusive_start_destination_id: Option<String>,
     }
@@ -2240,7 +2238,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct DirectPutSourceConfiguration {
         #[serde(rename = "ThroughputHintInMBs")]
-        pub throughput_hint_in_mbs: Option<api_wire::integer::Integer>,
+        pub throughput_hint_in_mbs: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2356,9 +2354,9 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct HttpEndpointBufferingHints {
         #[serde(rename = "SizeInMBs")]
-        pub size_in_mbs: Option<api_wire::integer::Integer>,
+        pub size_in_mbs: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "IntervalInSeconds")]
-        pub interval_in_seconds: Option<api_wire::integer::Integer>,
+        pub interval_in_seconds: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2438,7 +2436,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct HttpEndpointRetryOptions {
         #[serde(rename = "DurationInSeconds")]
-        pub duration_in_seconds: Option<api_wire::integer::Integer>,
+        pub duration_in_seconds: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2472,7 +2470,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ListDeliveryStreamsInput {
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DeliveryStreamType")]
         pub delivery_stream_type: Option<String>,
         #[serde(rename = "ExclusiveStartDeliveryStreamName")]
@@ -2486,7 +2484,7 @@ pub mod unchecked {
         #[serde(rename = "ExclusiveStartTagKey")]
         pub exclusive_start_tag_key: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2506,23 +2504,23 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct OrcSerDe {
         #[serde(rename = "StripeSizeBytes")]
-        pub stripe_size_bytes: Option<api_wire::integer::Integer>,
+        pub stripe_size_bytes: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "BlockSizeBytes")]
-        pub block_size_bytes: Option<api_wire::integer::Integer>,
+        pub block_size_bytes: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "RowIndexStride")]
-        pub row_index_stride: Option<api_wire::integer::Integer>,
+        pub row_index_stride: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "EnablePadding")]
         pub enable_padding: Option<bool>,
         #[serde(rename = "PaddingTolerance")]
-        pub padding_tolerance: Option<api_wire::number::Number>,
+        pub padding_tolerance: Option<api_wire::number::WireFloat>,
         #[serde(rename = "Compression")]
         pub compression: Option<String>,
         #[serde(rename = "BloomFilterColumns")]
         pub bloom_filter_columns: Option<Vec<String>>,
         #[serde(rename = "BloomFilterFalsePositiveProbability")]
-        pub bloom_filter_false_positive_probability: Option<api_wire::number::Number>,
+        pub bloom_filter_false_positive_probability: Option<api_wire::number::WireFloat>,
         #[serde(rename = "DictionaryKeyThreshold")]
-        pub dictionary_key_threshold: Option<api_wire::number::Number>,
+        pub dictionary_key_threshold: Option<api_wire::number::WireFloat>,
         #[serde(rename = "FormatVersion")]
         pub format_version: Option<String>,
     }
@@ -2536,15 +2534,15 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ParquetSerDe {
         #[serde(rename = "BlockSizeBytes")]
-        pub block_size_bytes: Option<api_wire::integer::Integer>,
+        pub block_size_bytes: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "PageSizeBytes")]
-        pub page_size_bytes: Option<api_wire::integer::Integer>,
+        pub page_size_bytes: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Compression")]
         pub compression: Option<String>,
         #[serde(rename = "EnableDictionaryCompression")]
         pub enable_dictionary_compression: Option<bool>,
         #[serde(rename = "MaxPaddingBytes")]
-        pub max_padding_bytes: Option<api_wire::integer::Integer>,
+        pub max_padding_bytes: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "WriterVersion")]
         pub writer_version: Option<String>,
     }
@@ -2606,7 +2604,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct RetryOptions {
         #[serde(rename = "DurationInSeconds")]
-        pub duration_in_seconds: Option<api_wire::integer::Integer>,
+        pub duration_in_seconds: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2782,137 +2780,137 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const AWSKMS_KEY_ARN: Text = Text::new(1, 512).pattern("arn:.*:kms:[a-zA-Z0-9\\-]+:\\d{12}:(key|alias)/[a-zA-Z_0-9+=,.@\\-_/]+", regex!("^(?:arn:.*:kms:[a-zA-Z0-9\\-]+:[0-9]{12}:(key|alias)/[a-zA-Z_0-9+=,.@\\-_/]+)$"));
-    pub(super) const AWSKMS_KEY_ARN_FOR_SSE: Text = Text::new(1, 512).pattern("arn:.*:kms:[a-zA-Z0-9\\-]+:\\d{12}:key/[a-zA-Z_0-9+=,.@\\-_/]+", regex!("^(?:arn:.*:kms:[a-zA-Z0-9\\-]+:[0-9]{12}:key/[a-zA-Z_0-9+=,.@\\-_/]+)$"));
-    pub(super) const AMAZON_OPEN_SEARCH_SERVERLESS_DESTINATION_CONFIGURATION: Structure<super::AmazonOpenSearchServerlessDestinationConfiguration> = Structure::RULE;
-    pub(super) const AMAZON_OPEN_SEARCH_SERVERLESS_DESTINATION_UPDATE: Structure<super::AmazonOpenSearchServerlessDestinationUpdate> = Structure::RULE;
-    pub(super) const AMAZONOPENSEARCHSERVICE_BUFFERING_HINTS: Structure<super::AmazonopensearchserviceBufferingHints> = Structure::RULE;
-    pub(super) const AMAZONOPENSEARCHSERVICE_BUFFERING_INTERVAL_IN_SECONDS: Whole<u32> = Whole(0, 900);
-    pub(super) const AMAZONOPENSEARCHSERVICE_BUFFERING_SIZE_IN_MBS: Whole<u32> = Whole(1, 100);
-    pub(super) const AMAZONOPENSEARCHSERVICE_CLUSTER_ENDPOINT: Text = Text::new(1, 512).pattern("https?:.*", regex!("^(?:https?:.*)$"));
-    pub(super) const AMAZONOPENSEARCHSERVICE_DESTINATION_CONFIGURATION: Structure<super::AmazonopensearchserviceDestinationConfiguration> = Structure::RULE;
-    pub(super) const AMAZONOPENSEARCHSERVICE_DESTINATION_UPDATE: Structure<super::AmazonopensearchserviceDestinationUpdate> = Structure::RULE;
-    pub(super) const AMAZONOPENSEARCHSERVICE_DOMAIN_ARN: Text = Text::new(1, 512).pattern("arn:.*:es:[a-zA-Z0-9\\-]+:\\d{12}:domain/[a-z][-0-9a-z]{2,27}", regex!("^(?:arn:.*:es:[a-zA-Z0-9\\-]+:[0-9]{12}:domain/[a-z][-0-9a-z]{2,27})$"));
-    pub(super) const AMAZONOPENSEARCHSERVICE_INDEX_NAME: Text = Text::new(1, 80).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const AMAZONOPENSEARCHSERVICE_INDEX_ROTATION_PERIOD: Enum<super::AmazonopensearchserviceIndexRotationPeriod> = Enum::RULE;
-    pub(super) const AMAZONOPENSEARCHSERVICE_RETRY_DURATION_IN_SECONDS: Whole<u32> = Whole(0, 7200);
-    pub(super) const AMAZONOPENSEARCHSERVICE_RETRY_OPTIONS: Structure<super::AmazonopensearchserviceRetryOptions> = Structure::RULE;
-    pub(super) const AMAZONOPENSEARCHSERVICE_S3_BACKUP_MODE: Enum<super::AmazonopensearchserviceS3BackupMode> = Enum::RULE;
-    pub(super) const AMAZONOPENSEARCHSERVICE_TYPE_NAME: Text = Text::new(0, 100).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const BLOCK_SIZE_BYTES: Whole<u32> = Whole(67108864, 2147483647);
-    pub(super) const BOOLEAN_OBJECT: Any<bool> = Any::RULE;
-    pub(super) const BUCKET_ARN: Text = Text::new(1, 2048).pattern("arn:.*:s3:::[\\w\\.\\-]{1,255}", regex!("^(?:arn:.*:s3:::[[[:word:]]\\.\\-]{1,255})$"));
-    pub(super) const BUFFERING_HINTS: Structure<super::BufferingHints> = Structure::RULE;
-    pub(super) const CLOUD_WATCH_LOGGING_OPTIONS: Structure<super::CloudWatchLoggingOptions> = Structure::RULE;
-    pub(super) const COLUMN_TO_JSON_KEY_MAPPINGS: Map<Text, Text> = Map(NON_EMPTY_STRING_WITHOUT_WHITESPACE, NON_EMPTY_STRING, 0, usize::MAX);
-    pub(super) const COMPRESSION_FORMAT: Enum<super::CompressionFormat> = Enum::RULE;
-    pub(super) const CONTENT_ENCODING: Enum<super::ContentEncoding> = Enum::RULE;
-    pub(super) const CUSTOM_TIME_ZONE: Text = Text::new(0, 50).pattern("^$|[a-zA-Z/_]+", regex!("^(?:^$|[a-zA-Z/_]+)$"));
-    pub(super) const DATA: Binary = Binary(0, 1024000);
-    pub(super) const DATA_FORMAT_CONVERSION_CONFIGURATION: Structure<super::DataFormatConversionConfiguration> = Structure::RULE;
-    pub(super) const DATABASE_SOURCE_CONFIGURATION: Structure<super::DatabaseSourceConfiguration> = Structure::RULE;
-    pub(super) const DEFAULT_DOCUMENT_ID_FORMAT: Enum<super::DefaultDocumentIdFormat> = Enum::RULE;
-    pub(super) const DELIVERY_STREAM_ENCRYPTION_CONFIGURATION_INPUT: Structure<super::DeliveryStreamEncryptionConfigurationInput> = Structure::RULE;
-    pub(super) const DELIVERY_STREAM_NAME: Text = Text::new(1, 64).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
-    pub(super) const DELIVERY_STREAM_TYPE: Enum<super::DeliveryStreamType> = Enum::RULE;
-    pub(super) const DELIVERY_STREAM_VERSION_ID: Text = Text::new(1, 50).pattern("[0-9]+", regex!("^(?:[0-9]+)$"));
-    pub(super) const DESCRIBE_DELIVERY_STREAM_INPUT_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const DESERIALIZER: Structure<super::Deserializer> = Structure::RULE;
-    pub(super) const DESTINATION_ID: Text = Text::new(1, 100).pattern("[a-zA-Z0-9-]+", regex!("^(?:[a-zA-Z0-9-]+)$"));
-    pub(super) const DIRECT_PUT_SOURCE_CONFIGURATION: Structure<super::DirectPutSourceConfiguration> = Structure::RULE;
-    pub(super) const DOCUMENT_ID_OPTIONS: Structure<super::DocumentIdOptions> = Structure::RULE;
-    pub(super) const DYNAMIC_PARTITIONING_CONFIGURATION: Structure<super::DynamicPartitioningConfiguration> = Structure::RULE;
-    pub(super) const ELASTICSEARCH_DESTINATION_CONFIGURATION: Structure<super::ElasticsearchDestinationConfiguration> = Structure::RULE;
-    pub(super) const ELASTICSEARCH_DESTINATION_UPDATE: Structure<super::ElasticsearchDestinationUpdate> = Structure::RULE;
-    pub(super) const ENCRYPTION_CONFIGURATION: Structure<super::EncryptionConfiguration> = Structure::RULE;
-    pub(super) const ERROR_OUTPUT_PREFIX: Text = Text::new(0, 1024).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const EXTENDED_S3_DESTINATION_CONFIGURATION: Structure<super::ExtendedS3DestinationConfiguration> = Structure::RULE;
-    pub(super) const EXTENDED_S3_DESTINATION_UPDATE: Structure<super::ExtendedS3DestinationUpdate> = Structure::RULE;
-    pub(super) const FILE_EXTENSION: Text = Text::new(0, 128).pattern("^$|\\.[0-9a-z!\\-_.*'()]+", regex!("^(?:^$|\\.[0-9a-z!\\-_.*'()]+)$"));
-    pub(super) const HIVE_JSON_SER_DE: Structure<super::HiveJsonSerDe> = Structure::RULE;
-    pub(super) const HTTP_ENDPOINT_ACCESS_KEY: Text = Text::new(0, 4096).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const HTTP_ENDPOINT_ATTRIBUTE_NAME: Text = Text::new(1, 256).pattern("^(?!\\s*$).+", crate::patterns::is_not_blank);
-    pub(super) const HTTP_ENDPOINT_ATTRIBUTE_VALUE: Text = Text::new(0, 1024).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const HTTP_ENDPOINT_BUFFERING_HINTS: Structure<super::HttpEndpointBufferingHints> = Structure::RULE;
-    pub(super) const HTTP_ENDPOINT_BUFFERING_INTERVAL_IN_SECONDS: Whole<u32> = Whole(0, 900);
-    pub(super) const HTTP_ENDPOINT_BUFFERING_SIZE_IN_MBS: Whole<u32> = Whole(1, 64);
-    pub(super) const HTTP_ENDPOINT_COMMON_ATTRIBUTE: Structure<super::HttpEndpointCommonAttribute> = Structure::RULE;
-    pub(super) const HTTP_ENDPOINT_COMMON_ATTRIBUTES_LIST: List<Structure<super::HttpEndpointCommonAttribute>> = List(HTTP_ENDPOINT_COMMON_ATTRIBUTE, 0, 50);
-    pub(super) const HTTP_ENDPOINT_CONFIGURATION: Structure<super::HttpEndpointConfiguration> = Structure::RULE;
-    pub(super) const HTTP_ENDPOINT_DESTINATION_CONFIGURATION: Structure<super::HttpEndpointDestinationConfiguration> = Structure::RULE;
-    pub(super) const HTTP_ENDPOINT_DESTINATION_UPDATE: Structure<super::HttpEndpointDestinationUpdate> = Structure::RULE;
-    pub(super) const HTTP_ENDPOINT_NAME: Text = Text::new(1, 256).pattern("^(?!\\s*$).+", crate::patterns::is_not_blank);
-    pub(super) const HTTP_ENDPOINT_REQUEST_CONFIGURATION: Structure<super::HttpEndpointRequestConfiguration> = Structure::RULE;
-    pub(super) const HTTP_ENDPOINT_RETRY_DURATION_IN_SECONDS: Whole<u32> = Whole(0, 7200);
-    pub(super) const HTTP_ENDPOINT_RETRY_OPTIONS: Structure<super::HttpEndpointRetryOptions> = Structure::RULE;
-    pub(super) const HTTP_ENDPOINT_S3_BACKUP_MODE: Enum<super::HttpEndpointS3BackupMode> = Enum::RULE;
-    pub(super) const HTTP_ENDPOINT_URL: Text = Text::new(1, 1000).pattern("https?://.*", regex!("^(?:https?://.*)$"));
-    pub(super) const ICEBERG_DESTINATION_CONFIGURATION: Structure<super::IcebergDestinationConfiguration> = Structure::RULE;
-    pub(super) const ICEBERG_DESTINATION_UPDATE: Structure<super::IcebergDestinationUpdate> = Structure::RULE;
-    pub(super) const INPUT_FORMAT_CONFIGURATION: Structure<super::InputFormatConfiguration> = Structure::RULE;
-    pub(super) const INTERVAL_IN_SECONDS: Whole<u32> = Whole(0, 900);
-    pub(super) const KMS_ENCRYPTION_CONFIG: Structure<super::KmsEncryptionConfig> = Structure::RULE;
-    pub(super) const KEY_TYPE: Enum<super::KeyType> = Enum::RULE;
-    pub(super) const KINESIS_STREAM_ARN: Text = Text::new(1, 512).pattern("arn:.*:kinesis:[a-zA-Z0-9\\-]+:\\d{12}:stream/[a-zA-Z0-9_.-]+", regex!("^(?:arn:.*:kinesis:[a-zA-Z0-9\\-]+:[0-9]{12}:stream/[a-zA-Z0-9_.-]+)$"));
-    pub(super) const KINESIS_STREAM_SOURCE_CONFIGURATION: Structure<super::KinesisStreamSourceConfiguration> = Structure::RULE;
-    pub(super) const LIST_DELIVERY_STREAMS_INPUT_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const LIST_OF_NON_EMPTY_STRINGS: List<Text> = List(NON_EMPTY_STRING, 0, usize::MAX);
-    pub(super) const LIST_OF_NON_EMPTY_STRINGS_WITHOUT_WHITESPACE: List<Text> = List(NON_EMPTY_STRING_WITHOUT_WHITESPACE, 0, usize::MAX);
-    pub(super) const LIST_TAGS_FOR_DELIVERY_STREAM_INPUT_LIMIT: Whole<u32> = Whole(1, 50);
-    pub(super) const LOG_GROUP_NAME: Text = Text::new(0, 512).pattern("[\\.\\-_/#A-Za-z0-9]*", regex!("^(?:[\\.\\-_/#A-Za-z0-9]*)$"));
-    pub(super) const LOG_STREAM_NAME: Text = Text::new(0, 512).pattern("[^:*]*", regex!("^(?:[^:*]*)$"));
-    pub(super) const MSK_SOURCE_CONFIGURATION: Structure<super::MskSourceConfiguration> = Structure::RULE;
-    pub(super) const NO_ENCRYPTION_CONFIG: Enum<super::NoEncryptionConfig> = Enum::RULE;
-    pub(super) const NON_EMPTY_STRING: Text = Text::new(1, 1024).pattern("^(?!\\s*$).+", crate::patterns::is_not_blank);
-    pub(super) const NON_EMPTY_STRING_WITHOUT_WHITESPACE: Text = Text::new(1, 1024).pattern("^\\S+$", regex!("^(?:^[[:^space:]]+$)$"));
-    pub(super) const NON_NEGATIVE_INTEGER_OBJECT: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const OPEN_X_JSON_SER_DE: Structure<super::OpenXJsonSerDe> = Structure::RULE;
-    pub(super) const ORC_COMPRESSION: Enum<super::OrcCompression> = Enum::RULE;
-    pub(super) const ORC_FORMAT_VERSION: Enum<super::OrcFormatVersion> = Enum::RULE;
-    pub(super) const ORC_ROW_INDEX_STRIDE: Whole<u32> = Whole(1000, 2147483647);
-    pub(super) const ORC_SER_DE: Structure<super::OrcSerDe> = Structure::RULE;
-    pub(super) const ORC_STRIPE_SIZE_BYTES: Whole<u32> = Whole(8388608, 2147483647);
-    pub(super) const OUTPUT_FORMAT_CONFIGURATION: Structure<super::OutputFormatConfiguration> = Structure::RULE;
-    pub(super) const PARQUET_COMPRESSION: Enum<super::ParquetCompression> = Enum::RULE;
-    pub(super) const PARQUET_PAGE_SIZE_BYTES: Whole<u32> = Whole(65536, 2147483647);
-    pub(super) const PARQUET_SER_DE: Structure<super::ParquetSerDe> = Structure::RULE;
-    pub(super) const PARQUET_WRITER_VERSION: Enum<super::ParquetWriterVersion> = Enum::RULE;
-    pub(super) const PREFIX: Text = Text::new(0, 1024).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const PROCESSING_CONFIGURATION: Structure<super::ProcessingConfiguration> = Structure::RULE;
-    pub(super) const PROCESSOR: Structure<super::Processor> = Structure::RULE;
-    pub(super) const PROCESSOR_LIST: List<Structure<super::Processor>> = List(PROCESSOR, 0, usize::MAX);
-    pub(super) const PROCESSOR_PARAMETER: Structure<super::ProcessorParameter> = Structure::RULE;
-    pub(super) const PROCESSOR_PARAMETER_LIST: List<Structure<super::ProcessorParameter>> = List(PROCESSOR_PARAMETER, 0, usize::MAX);
-    pub(super) const PROCESSOR_PARAMETER_NAME: Enum<super::ProcessorParameterName> = Enum::RULE;
-    pub(super) const PROCESSOR_PARAMETER_VALUE: Text = Text::new(1, 5120).pattern("^(?!\\s*$).+", crate::patterns::is_not_blank);
-    pub(super) const PROCESSOR_TYPE: Enum<super::ProcessorType> = Enum::RULE;
-    pub(super) const PROPORTION: Double = Double(0_f64, 1_f64);
-    pub(super) const PUT_RECORD_BATCH_REQUEST_ENTRY_LIST: List<Structure<super::Record>> = List(RECORD, 1, 500);
-    pub(super) const RECORD: Structure<super::Record> = Structure::RULE;
-    pub(super) const REDSHIFT_DESTINATION_CONFIGURATION: Structure<super::RedshiftDestinationConfiguration> = Structure::RULE;
-    pub(super) const REDSHIFT_DESTINATION_UPDATE: Structure<super::RedshiftDestinationUpdate> = Structure::RULE;
-    pub(super) const RETRY_DURATION_IN_SECONDS: Whole<u32> = Whole(0, 7200);
-    pub(super) const RETRY_OPTIONS: Structure<super::RetryOptions> = Structure::RULE;
-    pub(super) const ROLE_ARN: Text = Text::new(1, 512).pattern("arn:.*:iam::\\d{12}:role/[a-zA-Z_0-9+=,.@\\-_/]+", regex!("^(?:arn:.*:iam::[0-9]{12}:role/[a-zA-Z_0-9+=,.@\\-_/]+)$"));
-    pub(super) const S3_BACKUP_MODE: Enum<super::S3BackupMode> = Enum::RULE;
-    pub(super) const S3_DESTINATION_CONFIGURATION: Structure<super::S3DestinationConfiguration> = Structure::RULE;
-    pub(super) const S3_DESTINATION_UPDATE: Structure<super::S3DestinationUpdate> = Structure::RULE;
-    pub(super) const SCHEMA_CONFIGURATION: Structure<super::SchemaConfiguration> = Structure::RULE;
-    pub(super) const SECRET_ARN: Text = Text::new(1, 2048).pattern("arn:.*:secretsmanager:[a-zA-Z0-9\\-]+:\\d{12}:secret:[a-zA-Z0-9\\-/_+=.@!]+", regex!("^(?:arn:.*:secretsmanager:[a-zA-Z0-9\\-]+:[0-9]{12}:secret:[a-zA-Z0-9\\-/_+=.@!]+)$"));
-    pub(super) const SECRETS_MANAGER_CONFIGURATION: Structure<super::SecretsManagerConfiguration> = Structure::RULE;
-    pub(super) const SECURITY_GROUP_ID_LIST: List<Text> = List(NON_EMPTY_STRING_WITHOUT_WHITESPACE, 1, 5);
-    pub(super) const SERIALIZER: Structure<super::Serializer> = Structure::RULE;
-    pub(super) const SIZE_IN_MBS: Whole<u32> = Whole(1, 128);
-    pub(super) const SNOWFLAKE_DESTINATION_CONFIGURATION: Structure<super::SnowflakeDestinationConfiguration> = Structure::RULE;
-    pub(super) const SNOWFLAKE_DESTINATION_UPDATE: Structure<super::SnowflakeDestinationUpdate> = Structure::RULE;
-    pub(super) const SPLUNK_DESTINATION_CONFIGURATION: Structure<super::SplunkDestinationConfiguration> = Structure::RULE;
-    pub(super) const SPLUNK_DESTINATION_UPDATE: Structure<super::SplunkDestinationUpdate> = Structure::RULE;
-    pub(super) const SUBNET_ID_LIST: List<Text> = List(NON_EMPTY_STRING_WITHOUT_WHITESPACE, 1, 16);
-    pub(super) const TAG: Structure<super::Tag> = Structure::RULE;
-    pub(super) const TAG_DELIVERY_STREAM_INPUT_TAG_LIST: List<Structure<super::Tag>> = List(TAG, 1, 50);
-    pub(super) const TAG_KEY: Text = Text::new(1, 128).pattern("^(?!aws:)[\\p{L}\\p{Z}\\p{N}_.:\\/=+\\-@%]*$", crate::patterns::is_tag_key);
-    pub(super) const TAG_KEY_LIST: List<Text> = List(TAG_KEY, 1, 50);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256).pattern("^[\\p{L}\\p{Z}\\p{N}_.:\\/=+\\-@%]*$", crate::patterns::is_tag_value);
-    pub(super) const THROUGHPUT_HINT_IN_MBS: Whole<u32> = Whole(1, 100);
-    pub(super) const VPC_CONFIGURATION: Structure<super::VpcConfiguration> = Structure::RULE;
+    pub(super) const AWSKMS_KEY_ARN: TextRule = TextRule::new(1, 512).pattern("arn:.*:kms:[a-zA-Z0-9\\-]+:\\d{12}:(key|alias)/[a-zA-Z_0-9+=,.@\\-_/]+", regex!("^(?:arn:.*:kms:[a-zA-Z0-9\\-]+:[0-9]{12}:(key|alias)/[a-zA-Z_0-9+=,.@\\-_/]+)$"));
+    pub(super) const AWSKMS_KEY_ARN_FOR_SSE: TextRule = TextRule::new(1, 512).pattern("arn:.*:kms:[a-zA-Z0-9\\-]+:\\d{12}:key/[a-zA-Z_0-9+=,.@\\-_/]+", regex!("^(?:arn:.*:kms:[a-zA-Z0-9\\-]+:[0-9]{12}:key/[a-zA-Z_0-9+=,.@\\-_/]+)$"));
+    pub(super) const AMAZON_OPEN_SEARCH_SERVERLESS_DESTINATION_CONFIGURATION: StructureRule<super::AmazonOpenSearchServerlessDestinationConfiguration> = StructureRule::RULE;
+    pub(super) const AMAZON_OPEN_SEARCH_SERVERLESS_DESTINATION_UPDATE: StructureRule<super::AmazonOpenSearchServerlessDestinationUpdate> = StructureRule::RULE;
+    pub(super) const AMAZONOPENSEARCHSERVICE_BUFFERING_HINTS: StructureRule<super::AmazonopensearchserviceBufferingHints> = StructureRule::RULE;
+    pub(super) const AMAZONOPENSEARCHSERVICE_BUFFERING_INTERVAL_IN_SECONDS: IntegerRule<u32> = IntegerRule(0, 900);
+    pub(super) const AMAZONOPENSEARCHSERVICE_BUFFERING_SIZE_IN_MBS: IntegerRule<u32> = IntegerRule(1, 100);
+    pub(super) const AMAZONOPENSEARCHSERVICE_CLUSTER_ENDPOINT: TextRule = TextRule::new(1, 512).pattern("https?:.*", regex!("^(?:https?:.*)$"));
+    pub(super) const AMAZONOPENSEARCHSERVICE_DESTINATION_CONFIGURATION: StructureRule<super::AmazonopensearchserviceDestinationConfiguration> = StructureRule::RULE;
+    pub(super) const AMAZONOPENSEARCHSERVICE_DESTINATION_UPDATE: StructureRule<super::AmazonopensearchserviceDestinationUpdate> = StructureRule::RULE;
+    pub(super) const AMAZONOPENSEARCHSERVICE_DOMAIN_ARN: TextRule = TextRule::new(1, 512).pattern("arn:.*:es:[a-zA-Z0-9\\-]+:\\d{12}:domain/[a-z][-0-9a-z]{2,27}", regex!("^(?:arn:.*:es:[a-zA-Z0-9\\-]+:[0-9]{12}:domain/[a-z][-0-9a-z]{2,27})$"));
+    pub(super) const AMAZONOPENSEARCHSERVICE_INDEX_NAME: TextRule = TextRule::new(1, 80).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const AMAZONOPENSEARCHSERVICE_INDEX_ROTATION_PERIOD: EnumRule<super::AmazonopensearchserviceIndexRotationPeriod> = EnumRule::RULE;
+    pub(super) const AMAZONOPENSEARCHSERVICE_RETRY_DURATION_IN_SECONDS: IntegerRule<u32> = IntegerRule(0, 7200);
+    pub(super) const AMAZONOPENSEARCHSERVICE_RETRY_OPTIONS: StructureRule<super::AmazonopensearchserviceRetryOptions> = StructureRule::RULE;
+    pub(super) const AMAZONOPENSEARCHSERVICE_S3_BACKUP_MODE: EnumRule<super::AmazonopensearchserviceS3BackupMode> = EnumRule::RULE;
+    pub(super) const AMAZONOPENSEARCHSERVICE_TYPE_NAME: TextRule = TextRule::new(0, 100).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const BLOCK_SIZE_BYTES: IntegerRule<u32> = IntegerRule(67108864, 2147483647);
+    pub(super) const BOOLEAN_OBJECT: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const BUCKET_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:.*:s3:::[\\w\\.\\-]{1,255}", regex!("^(?:arn:.*:s3:::[[[:word:]]\\.\\-]{1,255})$"));
+    pub(super) const BUFFERING_HINTS: StructureRule<super::BufferingHints> = StructureRule::RULE;
+    pub(super) const CLOUD_WATCH_LOGGING_OPTIONS: StructureRule<super::CloudWatchLoggingOptions> = StructureRule::RULE;
+    pub(super) const COLUMN_TO_JSON_KEY_MAPPINGS: MapRule<TextRule, TextRule> = MapRule(NON_EMPTY_STRING_WITHOUT_WHITESPACE, NON_EMPTY_STRING, 0, usize::MAX);
+    pub(super) const COMPRESSION_FORMAT: EnumRule<super::CompressionFormat> = EnumRule::RULE;
+    pub(super) const CONTENT_ENCODING: EnumRule<super::ContentEncoding> = EnumRule::RULE;
+    pub(super) const CUSTOM_TIME_ZONE: TextRule = TextRule::new(0, 50).pattern("^$|[a-zA-Z/_]+", regex!("^(?:^$|[a-zA-Z/_]+)$"));
+    pub(super) const DATA: BlobRule = BlobRule(0, 1024000);
+    pub(super) const DATA_FORMAT_CONVERSION_CONFIGURATION: StructureRule<super::DataFormatConversionConfiguration> = StructureRule::RULE;
+    pub(super) const DATABASE_SOURCE_CONFIGURATION: StructureRule<super::DatabaseSourceConfiguration> = StructureRule::RULE;
+    pub(super) const DEFAULT_DOCUMENT_ID_FORMAT: EnumRule<super::DefaultDocumentIdFormat> = EnumRule::RULE;
+    pub(super) const DELIVERY_STREAM_ENCRYPTION_CONFIGURATION_INPUT: StructureRule<super::DeliveryStreamEncryptionConfigurationInput> = StructureRule::RULE;
+    pub(super) const DELIVERY_STREAM_NAME: TextRule = TextRule::new(1, 64).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
+    pub(super) const DELIVERY_STREAM_TYPE: EnumRule<super::DeliveryStreamType> = EnumRule::RULE;
+    pub(super) const DELIVERY_STREAM_VERSION_ID: TextRule = TextRule::new(1, 50).pattern("[0-9]+", regex!("^(?:[0-9]+)$"));
+    pub(super) const DESCRIBE_DELIVERY_STREAM_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const DESERIALIZER: StructureRule<super::Deserializer> = StructureRule::RULE;
+    pub(super) const DESTINATION_ID: TextRule = TextRule::new(1, 100).pattern("[a-zA-Z0-9-]+", regex!("^(?:[a-zA-Z0-9-]+)$"));
+    pub(super) const DIRECT_PUT_SOURCE_CONFIGURATION: StructureRule<super::DirectPutSourceConfiguration> = StructureRule::RULE;
+    pub(super) const DOCUMENT_ID_OPTIONS: StructureRule<super::DocumentIdOptions> = StructureRule::RULE;
+    pub(super) const DYNAMIC_PARTITIONING_CONFIGURATION: StructureRule<super::DynamicPartitioningConfiguration> = StructureRule::RULE;
+    pub(super) const ELASTICSEARCH_DESTINATION_CONFIGURATION: StructureRule<super::ElasticsearchDestinationConfiguration> = StructureRule::RULE;
+    pub(super) const ELASTICSEARCH_DESTINATION_UPDATE: StructureRule<super::ElasticsearchDestinationUpdate> = StructureRule::RULE;
+    pub(super) const ENCRYPTION_CONFIGURATION: StructureRule<super::EncryptionConfiguration> = StructureRule::RULE;
+    pub(super) const ERROR_OUTPUT_PREFIX: TextRule = TextRule::new(0, 1024).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const EXTENDED_S3_DESTINATION_CONFIGURATION: StructureRule<super::ExtendedS3DestinationConfiguration> = StructureRule::RULE;
+    pub(super) const EXTENDED_S3_DESTINATION_UPDATE: StructureRule<super::ExtendedS3DestinationUpdate> = StructureRule::RULE;
+    pub(super) const FILE_EXTENSION: TextRule = TextRule::new(0, 128).pattern("^$|\\.[0-9a-z!\\-_.*'()]+", regex!("^(?:^$|\\.[0-9a-z!\\-_.*'()]+)$"));
+    pub(super) const HIVE_JSON_SER_DE: StructureRule<super::HiveJsonSerDe> = StructureRule::RULE;
+    pub(super) const HTTP_ENDPOINT_ACCESS_KEY: TextRule = TextRule::new(0, 4096).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const HTTP_ENDPOINT_ATTRIBUTE_NAME: TextRule = TextRule::new(1, 256).pattern("^(?!\\s*$).+", crate::patterns::is_not_blank);
+    pub(super) const HTTP_ENDPOINT_ATTRIBUTE_VALUE: TextRule = TextRule::new(0, 1024).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const HTTP_ENDPOINT_BUFFERING_HINTS: StructureRule<super::HttpEndpointBufferingHints> = StructureRule::RULE;
+    pub(super) const HTTP_ENDPOINT_BUFFERING_INTERVAL_IN_SECONDS: IntegerRule<u32> = IntegerRule(0, 900);
+    pub(super) const HTTP_ENDPOINT_BUFFERING_SIZE_IN_MBS: IntegerRule<u32> = IntegerRule(1, 64);
+    pub(super) const HTTP_ENDPOINT_COMMON_ATTRIBUTE: StructureRule<super::HttpEndpointCommonAttribute> = StructureRule::RULE;
+    pub(super) const HTTP_ENDPOINT_COMMON_ATTRIBUTES_LIST: ListRule<StructureRule<super::HttpEndpointCommonAttribute>> = ListRule(HTTP_ENDPOINT_COMMON_ATTRIBUTE, 0, 50);
+    pub(super) const HTTP_ENDPOINT_CONFIGURATION: StructureRule<super::HttpEndpointConfiguration> = StructureRule::RULE;
+    pub(super) const HTTP_ENDPOINT_DESTINATION_CONFIGURATION: StructureRule<super::HttpEndpointDestinationConfiguration> = StructureRule::RULE;
+    pub(super) const HTTP_ENDPOINT_DESTINATION_UPDATE: StructureRule<super::HttpEndpointDestinationUpdate> = StructureRule::RULE;
+    pub(super) const HTTP_ENDPOINT_NAME: TextRule = TextRule::new(1, 256).pattern("^(?!\\s*$).+", crate::patterns::is_not_blank);
+    pub(super) const HTTP_ENDPOINT_REQUEST_CONFIGURATION: StructureRule<super::HttpEndpointRequestConfiguration> = StructureRule::RULE;
+    pub(super) const HTTP_ENDPOINT_RETRY_DURATION_IN_SECONDS: IntegerRule<u32> = IntegerRule(0, 7200);
+    pub(super) const HTTP_ENDPOINT_RETRY_OPTIONS: StructureRule<super::HttpEndpointRetryOptions> = StructureRule::RULE;
+    pub(super) const HTTP_ENDPOINT_S3_BACKUP_MODE: EnumRule<super::HttpEndpointS3BackupMode> = EnumRule::RULE;
+    pub(super) const HTTP_ENDPOINT_URL: TextRule = TextRule::new(1, 1000).pattern("https?://.*", regex!("^(?:https?://.*)$"));
+    pub(super) const ICEBERG_DESTINATION_CONFIGURATION: StructureRule<super::IcebergDestinationConfiguration> = StructureRule::RULE;
+    pub(super) const ICEBERG_DESTINATION_UPDATE: StructureRule<super::IcebergDestinationUpdate> = StructureRule::RULE;
+    pub(super) const INPUT_FORMAT_CONFIGURATION: StructureRule<super::InputFormatConfiguration> = StructureRule::RULE;
+    pub(super) const INTERVAL_IN_SECONDS: IntegerRule<u32> = IntegerRule(0, 900);
+    pub(super) const KMS_ENCRYPTION_CONFIG: StructureRule<super::KmsEncryptionConfig> = StructureRule::RULE;
+    pub(super) const KEY_TYPE: EnumRule<super::KeyType> = EnumRule::RULE;
+    pub(super) const KINESIS_STREAM_ARN: TextRule = TextRule::new(1, 512).pattern("arn:.*:kinesis:[a-zA-Z0-9\\-]+:\\d{12}:stream/[a-zA-Z0-9_.-]+", regex!("^(?:arn:.*:kinesis:[a-zA-Z0-9\\-]+:[0-9]{12}:stream/[a-zA-Z0-9_.-]+)$"));
+    pub(super) const KINESIS_STREAM_SOURCE_CONFIGURATION: StructureRule<super::KinesisStreamSourceConfiguration> = StructureRule::RULE;
+    pub(super) const LIST_DELIVERY_STREAMS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const LIST_OF_NON_EMPTY_STRINGS: ListRule<TextRule> = ListRule(NON_EMPTY_STRING, 0, usize::MAX);
+    pub(super) const LIST_OF_NON_EMPTY_STRINGS_WITHOUT_WHITESPACE: ListRule<TextRule> = ListRule(NON_EMPTY_STRING_WITHOUT_WHITESPACE, 0, usize::MAX);
+    pub(super) const LIST_TAGS_FOR_DELIVERY_STREAM_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const LOG_GROUP_NAME: TextRule = TextRule::new(0, 512).pattern("[\\.\\-_/#A-Za-z0-9]*", regex!("^(?:[\\.\\-_/#A-Za-z0-9]*)$"));
+    pub(super) const LOG_STREAM_NAME: TextRule = TextRule::new(0, 512).pattern("[^:*]*", regex!("^(?:[^:*]*)$"));
+    pub(super) const MSK_SOURCE_CONFIGURATION: StructureRule<super::MskSourceConfiguration> = StructureRule::RULE;
+    pub(super) const NO_ENCRYPTION_CONFIG: EnumRule<super::NoEncryptionConfig> = EnumRule::RULE;
+    pub(super) const NON_EMPTY_STRING: TextRule = TextRule::new(1, 1024).pattern("^(?!\\s*$).+", crate::patterns::is_not_blank);
+    pub(super) const NON_EMPTY_STRING_WITHOUT_WHITESPACE: TextRule = TextRule::new(1, 1024).pattern("^\\S+$", regex!("^(?:^[[:^space:]]+$)$"));
+    pub(super) const NON_NEGATIVE_INTEGER_OBJECT: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const OPEN_X_JSON_SER_DE: StructureRule<super::OpenXJsonSerDe> = StructureRule::RULE;
+    pub(super) const ORC_COMPRESSION: EnumRule<super::OrcCompression> = EnumRule::RULE;
+    pub(super) const ORC_FORMAT_VERSION: EnumRule<super::OrcFormatVersion> = EnumRule::RULE;
+    pub(super) const ORC_ROW_INDEX_STRIDE: IntegerRule<u32> = IntegerRule(1000, 2147483647);
+    pub(super) const ORC_SER_DE: StructureRule<super::OrcSerDe> = StructureRule::RULE;
+    pub(super) const ORC_STRIPE_SIZE_BYTES: IntegerRule<u32> = IntegerRule(8388608, 2147483647);
+    pub(super) const OUTPUT_FORMAT_CONFIGURATION: StructureRule<super::OutputFormatConfiguration> = StructureRule::RULE;
+    pub(super) const PARQUET_COMPRESSION: EnumRule<super::ParquetCompression> = EnumRule::RULE;
+    pub(super) const PARQUET_PAGE_SIZE_BYTES: IntegerRule<u32> = IntegerRule(65536, 2147483647);
+    pub(super) const PARQUET_SER_DE: StructureRule<super::ParquetSerDe> = StructureRule::RULE;
+    pub(super) const PARQUET_WRITER_VERSION: EnumRule<super::ParquetWriterVersion> = EnumRule::RULE;
+    pub(super) const PREFIX: TextRule = TextRule::new(0, 1024).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const PROCESSING_CONFIGURATION: StructureRule<super::ProcessingConfiguration> = StructureRule::RULE;
+    pub(super) const PROCESSOR: StructureRule<super::Processor> = StructureRule::RULE;
+    pub(super) const PROCESSOR_LIST: ListRule<StructureRule<super::Processor>> = ListRule(PROCESSOR, 0, usize::MAX);
+    pub(super) const PROCESSOR_PARAMETER: StructureRule<super::ProcessorParameter> = StructureRule::RULE;
+    pub(super) const PROCESSOR_PARAMETER_LIST: ListRule<StructureRule<super::ProcessorParameter>> = ListRule(PROCESSOR_PARAMETER, 0, usize::MAX);
+    pub(super) const PROCESSOR_PARAMETER_NAME: EnumRule<super::ProcessorParameterName> = EnumRule::RULE;
+    pub(super) const PROCESSOR_PARAMETER_VALUE: TextRule = TextRule::new(1, 5120).pattern("^(?!\\s*$).+", crate::patterns::is_not_blank);
+    pub(super) const PROCESSOR_TYPE: EnumRule<super::ProcessorType> = EnumRule::RULE;
+    pub(super) const PROPORTION: DoubleRule = DoubleRule(0_f64, 1_f64);
+    pub(super) const PUT_RECORD_BATCH_REQUEST_ENTRY_LIST: ListRule<StructureRule<super::Record>> = ListRule(RECORD, 1, 500);
+    pub(super) const RECORD: StructureRule<super::Record> = StructureRule::RULE;
+    pub(super) const REDSHIFT_DESTINATION_CONFIGURATION: StructureRule<super::RedshiftDestinationConfiguration> = StructureRule::RULE;
+    pub(super) const REDSHIFT_DESTINATION_UPDATE: StructureRule<super::RedshiftDestinationUpdate> = StructureRule::RULE;
+    pub(super) const RETRY_DURATION_IN_SECONDS: IntegerRule<u32> = IntegerRule(0, 7200);
+    pub(super) const RETRY_OPTIONS: StructureRule<super::RetryOptions> = StructureRule::RULE;
+    pub(super) const ROLE_ARN: TextRule = TextRule::new(1, 512).pattern("arn:.*:iam::\\d{12}:role/[a-zA-Z_0-9+=,.@\\-_/]+", regex!("^(?:arn:.*:iam::[0-9]{12}:role/[a-zA-Z_0-9+=,.@\\-_/]+)$"));
+    pub(super) const S3_BACKUP_MODE: EnumRule<super::S3BackupMode> = EnumRule::RULE;
+    pub(super) const S3_DESTINATION_CONFIGURATION: StructureRule<super::S3DestinationConfiguration> = StructureRule::RULE;
+    pub(super) const S3_DESTINATION_UPDATE: StructureRule<super::S3DestinationUpdate> = StructureRule::RULE;
+    pub(super) const SCHEMA_CONFIGURATION: StructureRule<super::SchemaConfiguration> = StructureRule::RULE;
+    pub(super) const SECRET_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:.*:secretsmanager:[a-zA-Z0-9\\-]+:\\d{12}:secret:[a-zA-Z0-9\\-/_+=.@!]+", regex!("^(?:arn:.*:secretsmanager:[a-zA-Z0-9\\-]+:[0-9]{12}:secret:[a-zA-Z0-9\\-/_+=.@!]+)$"));
+    pub(super) const SECRETS_MANAGER_CONFIGURATION: StructureRule<super::SecretsManagerConfiguration> = StructureRule::RULE;
+    pub(super) const SECURITY_GROUP_ID_LIST: ListRule<TextRule> = ListRule(NON_EMPTY_STRING_WITHOUT_WHITESPACE, 1, 5);
+    pub(super) const SERIALIZER: StructureRule<super::Serializer> = StructureRule::RULE;
+    pub(super) const SIZE_IN_MBS: IntegerRule<u32> = IntegerRule(1, 128);
+    pub(super) const SNOWFLAKE_DESTINATION_CONFIGURATION: StructureRule<super::SnowflakeDestinationConfiguration> = StructureRule::RULE;
+    pub(super) const SNOWFLAKE_DESTINATION_UPDATE: StructureRule<super::SnowflakeDestinationUpdate> = StructureRule::RULE;
+    pub(super) const SPLUNK_DESTINATION_CONFIGURATION: StructureRule<super::SplunkDestinationConfiguration> = StructureRule::RULE;
+    pub(super) const SPLUNK_DESTINATION_UPDATE: StructureRule<super::SplunkDestinationUpdate> = StructureRule::RULE;
+    pub(super) const SUBNET_ID_LIST: ListRule<TextRule> = ListRule(NON_EMPTY_STRING_WITHOUT_WHITESPACE, 1, 16);
+    pub(super) const TAG: StructureRule<super::Tag> = StructureRule::RULE;
+    pub(super) const TAG_DELIVERY_STREAM_INPUT_TAG_LIST: ListRule<StructureRule<super::Tag>> = ListRule(TAG, 1, 50);
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128).pattern("^(?!aws:)[\\p{L}\\p{Z}\\p{N}_.:\\/=+\\-@%]*$", crate::patterns::is_tag_key);
+    pub(super) const TAG_KEY_LIST: ListRule<TextRule> = ListRule(TAG_KEY, 1, 50);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256).pattern("^[\\p{L}\\p{Z}\\p{N}_.:\\/=+\\-@%]*$", crate::patterns::is_tag_value);
+    pub(super) const THROUGHPUT_HINT_IN_MBS: IntegerRule<u32> = IntegerRule(1, 100);
+    pub(super) const VPC_CONFIGURATION: StructureRule<super::VpcConfiguration> = StructureRule::RULE;
 }

@@ -10,7 +10,7 @@ use chrono::{Datelike, Days, NaiveDateTime, Timelike};
 use chrono_tz::Tz;
 
 use crate::errors::{ensure, invalid};
-use crate::settings::{Bucket, Settings};
+use crate::settings::{BucketDestination, DeliverySettings};
 
 /// The namespace of the keys from JQ.
 pub const FROM_QUERY: &str = "partitionKeyFromQuery";
@@ -29,10 +29,10 @@ const EXTENSION_BYTES_MAX: usize = 32;
 
 /// What an object holds.
 #[derive(Clone, Copy, Debug)]
-pub enum Contents<'a> {
+pub enum ObjectContents<'a> {
     /// Delivered records.
     Records {
-        /// Their label from [`Bucket::partition`]. It may be empty.
+        /// Their label from [`BucketDestination::partition`]. It may be empty.
         partition: &'a str,
         /// The format's extension, with its dot. `FileExtension` replaces it.
         extension: &'a str,
@@ -41,13 +41,13 @@ pub enum Contents<'a> {
     Errors(&'a str),
 }
 
-impl Settings {
+impl DeliverySettings {
     /// The key of an object whose oldest record arrived at `arrival_ms` since the epoch. `id` must
     /// differ between objects. The same arguments give the same key.
     pub fn object_key(
         &self,
-        bucket: &Bucket,
-        contents: Contents<'_>,
+        bucket: &BucketDestination,
+        contents: ObjectContents<'_>,
         arrival_ms: u64,
         id: u128,
     ) -> String {
@@ -57,15 +57,17 @@ impl Settings {
         // Prefixes and labels were evaluated once when they were made, so this cannot fail.
         let prefix = evaluate(&template, time, id).unwrap_or_default();
         let extension = match contents {
-            Contents::Records { extension, .. } => bucket.extension.as_deref().unwrap_or(extension),
-            Contents::Errors(_) => "",
+            ObjectContents::Records { extension, .. } => {
+                bucket.extension.as_deref().unwrap_or(extension)
+            }
+            ObjectContents::Errors(_) => "",
         };
         let (time, id) = (time.format("%Y-%m-%d-%H-%M-%S"), uuid::Uuid::from_u128(id));
         format!("{prefix}{}-{}-{time}-{id}{extension}", self.name, self.version)
     }
 }
 
-impl Bucket {
+impl BucketDestination {
     /// The label of a record with these partition keys: the prefix with the keys filled in. It is
     /// empty if the prefix has no keys.
     ///
@@ -94,7 +96,7 @@ impl Bucket {
     /// A prefix of records and one of errors, with made-up partition keys and times.
     pub fn sample_prefixes(&self) -> [String; 2] {
         let label = self.label(|_, _| Some("key")).unwrap_or_default();
-        [label, self.template(Contents::Errors("processing-failed"))]
+        [label, self.template(ObjectContents::Errors("processing-failed"))]
             .map(|template| evaluate(&template, NaiveDateTime::default(), 0).unwrap_or_default())
     }
 
@@ -119,7 +121,7 @@ impl Bucket {
         )?;
         let label = self.label(|_, _| Some("key"));
         label.map_err(|reason| invalid(format!("Invalid Prefix. {reason}")))?;
-        try_out(&self.template(Contents::Errors("processing-failed")))
+        check_sample_keys(&self.template(ObjectContents::Errors("processing-failed")))
             .map_err(|reason| invalid(format!("Invalid ErrorOutputPrefix. {reason}")))?;
         ensure(
             self.time_zone.as_ref().is_none_or(|zone| zone.parse::<Tz>().is_ok()),
@@ -138,26 +140,30 @@ impl Bucket {
             },
             _ => Ok(format!("!{{{namespace}:{name}}}")),
         })?;
-        try_out(&label).map(|()| label)
+        check_sample_keys(&label).map(|()| label)
     }
 
     /// The prefix with its default parts. Only times and random strings are left to evaluate.
-    fn template(&self, contents: Contents<'_>) -> String {
+    fn template(&self, contents: ObjectContents<'_>) -> String {
         let (prefix, errors) = (&self.prefix, &self.error_prefix);
         match contents {
-            Contents::Records { partition, .. } if !partition.is_empty() => partition.to_owned(),
-            Contents::Records { .. } if prefix.contains("!{timestamp:") => prefix.clone(),
-            Contents::Records { .. } => format!("{prefix}{HOUR}"),
-            Contents::Errors(kind) if errors.contains("!{") => errors.replace(ERROR_TYPE, kind),
-            Contents::Errors(kind) if errors.is_empty() => format!("{prefix}{kind}/{HOUR}"),
-            Contents::Errors(kind) => format!("{errors}{kind}/{HOUR}"),
+            ObjectContents::Records { partition, .. } if !partition.is_empty() => {
+                partition.to_owned()
+            }
+            ObjectContents::Records { .. } if prefix.contains("!{timestamp:") => prefix.clone(),
+            ObjectContents::Records { .. } => format!("{prefix}{HOUR}"),
+            ObjectContents::Errors(kind) if errors.contains("!{") => {
+                errors.replace(ERROR_TYPE, kind)
+            }
+            ObjectContents::Errors(kind) if errors.is_empty() => format!("{prefix}{kind}/{HOUR}"),
+            ObjectContents::Errors(kind) => format!("{errors}{kind}/{HOUR}"),
         }
     }
 }
 
 /// Checks that a template gives keys that stores accept. Any other would block its stream. Only
-/// some stores accept an empty directory, so the node asks about [`Bucket::sample_prefixes`].
-fn try_out(template: &str) -> Result<(), String> {
+/// some stores accept an empty directory, so the node asks about [`BucketDestination::sample_prefixes`].
+fn check_sample_keys(template: &str) -> Result<(), String> {
     let prefix = evaluate(template, NaiveDateTime::default(), 0)?;
     let mut directories = prefix.rsplit('/');
     let tail = directories.next().unwrap_or_default();
@@ -217,27 +223,27 @@ fn expression(part: &str) -> Option<(&str, &str, &str)> {
 pub(crate) fn format_time(pattern: &str, time: NaiveDateTime) -> Option<String> {
     let (mut text, mut is_quoted) = (String::new(), false);
     let mut chars = pattern.chars().peekable();
-    while let Some(letter) = chars.next() {
-        match letter {
+    while let Some(symbol) = chars.next() {
+        match symbol {
             '\'' if chars.next_if_eq(&'\'').is_some() => text.push('\''),
             '\'' => is_quoted = !is_quoted,
             'a'..='z' | 'A'..='Z' | '[' | ']' | '{' | '#' if !is_quoted => {
-                let width = 1 + std::iter::from_fn(|| chars.next_if_eq(&letter)).count();
-                text += &time_field(letter, width, time)?;
+                let width = 1 + std::iter::from_fn(|| chars.next_if_eq(&symbol)).count();
+                text += &time_field(symbol, width, time)?;
             }
-            _ => text.push(letter),
+            _ => text.push(symbol),
         }
     }
     (!is_quoted).then_some(text)
 }
 
-fn time_field(letter: char, width: usize, time: NaiveDateTime) -> Option<String> {
+fn time_field(symbol: char, width: usize, time: NaiveDateTime) -> Option<String> {
     // A week belongs to the year of its last day, which is Saturday.
     let days_left = 6 - time.weekday().num_days_from_sunday();
     let saturday = time.checked_add_days(Days::new(days_left.into()))?;
-    let year = if letter == 'Y' { saturday } else { time }.year_ce().1;
+    let year = if symbol == 'Y' { saturday } else { time }.year_ce().1;
     let named = |format| Some(time.format(format).to_string());
-    let number = match (letter, width) {
+    let number = match (symbol, width) {
         ('y' | 'u' | 'Y', 2) => year % 100,
         ('y' | 'u' | 'Y', _) => year,
         ('Q', 1..=2) => time.month0() / 3 + 1,
@@ -266,19 +272,24 @@ mod tests {
 
     /// Sunday, 2026-12-27T20:04:05.678Z.
     const ARRIVAL_MS: u64 = 1_798_401_845_678;
-    const RECORDS: Contents<'_> = Contents::Records { partition: "", extension: ".gz" };
+    const RECORDS: ObjectContents<'_> = ObjectContents::Records { partition: "", extension: ".gz" };
 
-    fn bucket(prefix: &str, error_prefix: &str) -> Bucket {
-        Bucket { prefix: prefix.into(), error_prefix: error_prefix.into(), ..Bucket::default() }
+    fn bucket(prefix: &str, error_prefix: &str) -> BucketDestination {
+        BucketDestination {
+            prefix: prefix.into(),
+            error_prefix: error_prefix.into(),
+            ..BucketDestination::default()
+        }
     }
 
-    fn key(bucket: &Bucket, contents: Contents<'_>) -> String {
+    fn key(bucket: &BucketDestination, contents: ObjectContents<'_>) -> String {
         bucket.check().unwrap();
-        let settings = Settings { name: "orders".into(), version: 2, ..Settings::default() };
+        let settings =
+            DeliverySettings { name: "orders".into(), version: 2, ..DeliverySettings::default() };
         settings.object_key(bucket, contents, ARRIVAL_MS, 7)
     }
 
-    fn prefix(bucket: &Bucket, contents: Contents<'_>) -> String {
+    fn prefix(bucket: &BucketDestination, contents: ObjectContents<'_>) -> String {
         key(bucket, contents).split_once("orders").unwrap().0.to_owned()
     }
 
@@ -303,7 +314,7 @@ mod tests {
             ("e/", "e/failed/2026/12/27/20/"),
             ("!{timestamp:yy}/!{firehose:error-output-type}/", "26/failed/"),
         ] {
-            assert_eq!(prefix(&bucket("a/", errors), Contents::Errors("failed")), expected);
+            assert_eq!(prefix(&bucket("a/", errors), ObjectContents::Errors("failed")), expected);
         }
     }
 
@@ -343,9 +354,12 @@ mod tests {
         let label = |bytes| own.partition(&[("a".into(), "a".repeat(bytes))].into(), &[].into());
         assert!(label(TAIL_BYTES_MAX + 1).is_err());
         let contents =
-            Contents::Records { partition: &label(TAIL_BYTES_MAX).unwrap(), extension: "" };
-        let settings =
-            Settings { name: "n".repeat(64), version: u32::MAX.into(), ..Settings::default() };
+            ObjectContents::Records { partition: &label(TAIL_BYTES_MAX).unwrap(), extension: "" };
+        let settings = DeliverySettings {
+            name: "n".repeat(64),
+            version: u32::MAX.into(),
+            ..DeliverySettings::default()
+        };
         assert!(settings.object_key(&own, contents, ARRIVAL_MS, 7).len() <= 255);
     }
 
@@ -353,7 +367,8 @@ mod tests {
     fn a_record_cannot_leave_its_prefix() {
         let own = bucket("p/!{partitionKeyFromQuery:a}/!{timestamp:yyyy}/", "e/");
         let label = |value: &str| own.partition(&[("a".into(), value.into())].into(), &[].into());
-        let contents = Contents::Records { partition: &label("x/é").unwrap(), extension: "" };
+        let contents =
+            ObjectContents::Records { partition: &label("x/é").unwrap(), extension: "" };
         assert_eq!(prefix(&bucket("changed/", ""), contents), "p/x/é/2026/");
         assert!(label("/aws/lambda/f").is_ok());
         for bad in [

@@ -3,7 +3,7 @@
 //! The wire types are generated from `operations.toml`. [`destination`] turns a request into
 //! [`settings`], which is all that the workers read.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 pub mod destination;
 pub mod errors;
@@ -18,7 +18,7 @@ pub mod settings;
 pub use generated::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon Data Firehose",
     signing_name: "firehose",
     target_prefix: "Firehose_20150804",
@@ -26,5 +26,5 @@ pub const SERVICE: Service = Service {
     clock_skew_minutes: 5,
     throttled: errors::throttled,
     invalid: &specs::INVALID_ARGUMENT,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

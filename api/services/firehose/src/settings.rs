@@ -7,11 +7,11 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::formats::{Compression, JsonReader, TableFormat};
+use crate::formats::{JsonReader, ObjectCompression, TableFormat};
 
 /// What the workers need to know about a delivery stream.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Settings {
+pub struct DeliverySettings {
     /// The stream's ARN.
     pub arn: String,
     /// The stream's name.
@@ -23,17 +23,17 @@ pub struct Settings {
     /// The KMS key that encrypts buffered records.
     pub key: Option<String>,
     /// When a buffer is flushed.
-    pub buffering: Buffering,
+    pub buffering: BufferLimits,
     /// What happens to each record before it is delivered.
-    pub processing: Processing,
+    pub processing: ProcessingSteps,
     /// The bucket for error objects. It also gets the records, unless there is an `endpoint`.
-    pub bucket: Bucket,
+    pub bucket: BucketDestination,
     /// The HTTP endpoint or OpenSearch cluster that gets the records.
-    pub endpoint: Option<Endpoint>,
+    pub endpoint: Option<EndpointDestination>,
     /// How records are converted for `bucket`.
-    pub conversion: Option<Conversion>,
+    pub conversion: Option<FormatConversion>,
     /// The bucket that gets all records as they arrived.
-    pub backup: Option<Bucket>,
+    pub backup: Option<BucketDestination>,
     /// The log for errors of the source, the processors and the destination.
     pub log: Option<ErrorLog>,
 }
@@ -64,16 +64,16 @@ pub struct KinesisSource {
 
 /// `BufferingHints`. The limit that is reached first starts a flush.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Buffering {
+pub struct BufferLimits {
     /// The size of the buffered records.
     pub bytes: u64,
     /// The age of the oldest record.
     pub interval_seconds: u64,
 }
 
-/// Where and how objects are written. [`Settings::object_key`] names them.
+/// Where and how objects are written. [`DeliverySettings::object_key`] names them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Bucket {
+pub struct BucketDestination {
     /// The bucket's name.
     pub name: String,
     /// The role that writes to it.
@@ -83,9 +83,9 @@ pub struct Bucket {
     /// `ErrorOutputPrefix`, with its expressions.
     pub error_prefix: String,
     /// When the records for this bucket are flushed.
-    pub buffering: Buffering,
+    pub buffering: BufferLimits,
     /// `CompressionFormat`.
-    pub compression: Compression,
+    pub compression: ObjectCompression,
     /// `FileExtension`, with its dot.
     pub extension: Option<String>,
     /// `CustomTimeZone`. The default is UTC.
@@ -96,7 +96,7 @@ pub struct Bucket {
 
 /// An HTTP endpoint or an OpenSearch cluster. Its `Debug` output has no secrets.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Endpoint {
+pub struct EndpointDestination {
     /// `Url`, or `ClusterEndpoint` without its credentials. The path may contain a secret.
     pub url: String,
     /// The value of `X-Amz-Firehose-Access-Key`, or of `Authorization` for OpenSearch.
@@ -122,7 +122,7 @@ pub struct SearchIndex {
     pub has_ids: bool,
 }
 
-impl fmt::Debug for Endpoint {
+impl fmt::Debug for EndpointDestination {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Endpoint").finish_non_exhaustive()
     }
@@ -130,16 +130,16 @@ impl fmt::Debug for Endpoint {
 
 /// The enabled processors, in the order in which they run. The default does nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Processing {
+pub struct ProcessingSteps {
     /// `RecordDeAggregation`.
     pub deaggregation: Option<Deaggregation>,
     /// `Lambda`.
-    pub function: Option<Function>,
+    pub function: Option<TransformFunction>,
     /// The JQ expression of `MetadataExtraction`.
     pub query: Option<String>,
     /// What `AppendDelimiterToRecord` appends.
     pub delimiter: Option<Vec<u8>>,
-    /// Whether dynamic partitioning is on. Then [`Bucket::partition`] labels each record.
+    /// Whether dynamic partitioning is on. Then [`BucketDestination::partition`] labels each record.
     pub partitioned: bool,
     /// How long a dynamic partition with a rejected key is retried.
     #[serde(default)]
@@ -157,7 +157,7 @@ pub enum Deaggregation {
 
 /// A function that transforms records.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Function {
+pub struct TransformFunction {
     /// The function's ARN.
     pub arn: String,
     /// The role that invokes it.
@@ -165,12 +165,12 @@ pub struct Function {
     /// How often a failed call is repeated.
     pub retries: u32,
     /// The most bytes in one call, and the longest wait for them.
-    pub buffering: Buffering,
+    pub buffering: BufferLimits,
 }
 
 /// A `DataFormatConversionConfiguration`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Conversion {
+pub struct FormatConversion {
     /// The Glue table that has the columns.
     pub table: api_glue::TableRef,
     /// The role that reads the table.

@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     CreateDatabase { on_resource: false, has_result: true, members: &[] }
@@ -87,7 +85,7 @@ pub struct Column {
 impl validation::Validate for Column {
     type Unchecked = unchecked::Column;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let comment = violations.optional(at.member("comment"), unchecked.comment, &rules::COMMENT_STRING);
         let name = violations.required(at.member("name"), unchecked.name, &rules::NAME_STRING);
         let parameters = violations.optional(at.member("parameters"), unchecked.parameters, &rules::PARAMETERS_MAP);
@@ -106,7 +104,7 @@ pub struct CreateDatabaseRequest {
 impl validation::Validate for CreateDatabaseRequest {
     type Unchecked = unchecked::CreateDatabaseRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_input = violations.required(at.member("databaseInput"), unchecked.database_input, &rules::DATABASE_INPUT);
         let tags = violations.optional(at.member("tags"), unchecked.tags, &rules::TAGS_MAP);
@@ -132,7 +130,7 @@ pub struct CreateTableRequest {
 impl validation::Validate for CreateTableRequest {
     type Unchecked = unchecked::CreateTableRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_name = violations.required(at.member("databaseName"), unchecked.database_name, &rules::NAME_STRING);
         let name = violations.optional(at.member("name"), unchecked.name, &rules::NAME_STRING);
@@ -157,7 +155,7 @@ pub struct DataLakePrincipal {
 impl validation::Validate for DataLakePrincipal {
     type Unchecked = unchecked::DataLakePrincipal;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let data_lake_principal_identifier = violations.optional(at.member("dataLakePrincipalIdentifier"), unchecked.data_lake_principal_identifier, &rules::DATA_LAKE_PRINCIPAL_STRING);
         Some(Self { data_lake_principal_identifier })
     }
@@ -170,7 +168,7 @@ pub struct DatabaseIdentifier {
 impl validation::Validate for DatabaseIdentifier {
     type Unchecked = unchecked::DatabaseIdentifier;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -196,7 +194,7 @@ pub struct DatabaseInput {
 impl validation::Validate for DatabaseInput {
     type Unchecked = unchecked::DatabaseInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let create_table_default_permissions = violations.optional(at.member("createTableDefaultPermissions"), unchecked.create_table_default_permissions, &rules::PRINCIPAL_PERMISSIONS_LIST);
         let description = violations.optional(at.member("description"), unchecked.description, &rules::DESCRIPTION_STRING);
         let federated_database = violations.optional(at.member("federatedDatabase"), unchecked.federated_database, &rules::FEDERATED_DATABASE);
@@ -217,7 +215,7 @@ pub struct DeleteDatabaseRequest {
 impl validation::Validate for DeleteDatabaseRequest {
     type Unchecked = unchecked::DeleteDatabaseRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let name = violations.required(at.member("name"), unchecked.name, &rules::NAME_STRING);
         Some(Self { catalog_id, name: name? })
@@ -239,7 +237,7 @@ pub struct DeleteTableRequest {
 impl validation::Validate for DeleteTableRequest {
     type Unchecked = unchecked::DeleteTableRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_name = violations.required(at.member("databaseName"), unchecked.database_name, &rules::NAME_STRING);
         let name = violations.required(at.member("name"), unchecked.name, &rules::NAME_STRING);
@@ -259,7 +257,7 @@ pub struct FederatedDatabase {
 impl validation::Validate for FederatedDatabase {
     type Unchecked = unchecked::FederatedDatabase;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -271,7 +269,7 @@ pub struct FederatedTable {
 impl validation::Validate for FederatedTable {
     type Unchecked = unchecked::FederatedTable;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -285,7 +283,7 @@ pub struct GetDatabaseRequest {
 impl validation::Validate for GetDatabaseRequest {
     type Unchecked = unchecked::GetDatabaseRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let name = violations.required(at.member("name"), unchecked.name, &rules::NAME_STRING);
         Some(Self { catalog_id, name: name? })
@@ -309,7 +307,7 @@ pub struct GetPartitionIndexesRequest {
 impl validation::Validate for GetPartitionIndexesRequest {
     type Unchecked = unchecked::GetPartitionIndexesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_name = violations.required(at.member("databaseName"), unchecked.database_name, &rules::NAME_STRING);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::TOKEN);
@@ -339,7 +337,7 @@ pub struct GetTableRequest {
 impl validation::Validate for GetTableRequest {
     type Unchecked = unchecked::GetTableRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let attributes_to_get = violations.optional(at.member("attributesToGet"), unchecked.attributes_to_get, &rules::TABLE_ATTRIBUTES_LIST);
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_name = violations.required(at.member("databaseName"), unchecked.database_name, &rules::NAME_STRING);
@@ -367,7 +365,7 @@ pub struct GetTableVersionRequest {
 impl validation::Validate for GetTableVersionRequest {
     type Unchecked = unchecked::GetTableVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_name = violations.required(at.member("databaseName"), unchecked.database_name, &rules::NAME_STRING);
         let table_name = violations.required(at.member("tableName"), unchecked.table_name, &rules::NAME_STRING);
@@ -394,7 +392,7 @@ pub struct GetTableVersionsRequest {
 impl validation::Validate for GetTableVersionsRequest {
     type Unchecked = unchecked::GetTableVersionsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_name = violations.required(at.member("databaseName"), unchecked.database_name, &rules::NAME_STRING);
         let max_results = violations.optional(at.member("maxResults"), unchecked.max_results, &rules::CATALOG_GETTER_PAGE_SIZE);
@@ -420,7 +418,7 @@ pub struct GetTagsRequest {
 impl validation::Validate for GetTagsRequest {
     type Unchecked = unchecked::GetTagsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceArn"), unchecked.resource_arn, &rules::GLUE_RESOURCE_ARN);
         Some(Self { resource_arn: resource_arn? })
     }
@@ -439,7 +437,7 @@ pub struct OpenTableFormatInput {
 impl validation::Validate for OpenTableFormatInput {
     type Unchecked = unchecked::OpenTableFormatInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -455,7 +453,7 @@ pub struct Order {
 impl validation::Validate for Order {
     type Unchecked = unchecked::Order;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let column = violations.required(at.member("column"), unchecked.column, &rules::NAME_STRING);
         let sort_order = violations.required(at.member("sortOrder"), unchecked.sort_order, &rules::INTEGER_FLAG);
         Some(Self { column: column?, sort_order: sort_order? })
@@ -471,7 +469,7 @@ pub struct PartitionIndex {
 impl validation::Validate for PartitionIndex {
     type Unchecked = unchecked::PartitionIndex;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let index_name = violations.required(at.member("indexName"), unchecked.index_name, &rules::NAME_STRING);
         let keys = violations.required(at.member("keys"), unchecked.keys, &rules::KEY_LIST);
         Some(Self { keys: keys?, index_name: index_name? })
@@ -501,7 +499,7 @@ pub struct PrincipalPermissions {
 impl validation::Validate for PrincipalPermissions {
     type Unchecked = unchecked::PrincipalPermissions;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let permissions = violations.optional(at.member("permissions"), unchecked.permissions, &rules::PERMISSION_LIST);
         let principal = violations.optional(at.member("principal"), unchecked.principal, &rules::DATA_LAKE_PRINCIPAL);
         Some(Self { principal, permissions })
@@ -515,7 +513,7 @@ pub struct SchemaReference {
 impl validation::Validate for SchemaReference {
     type Unchecked = unchecked::SchemaReference;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -533,7 +531,7 @@ pub struct SerDeInfo {
 impl validation::Validate for SerDeInfo {
     type Unchecked = unchecked::SerDeInfo;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let name = violations.optional(at.member("name"), unchecked.name, &rules::NAME_STRING);
         let parameters = violations.optional(at.member("parameters"), unchecked.parameters, &rules::PARAMETERS_MAP);
         let serialization_library = violations.optional(at.member("serializationLibrary"), unchecked.serialization_library, &rules::NAME_STRING);
@@ -554,7 +552,7 @@ pub struct SkewedInfo {
 impl validation::Validate for SkewedInfo {
     type Unchecked = unchecked::SkewedInfo;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let skewed_column_names = violations.optional(at.member("skewedColumnNames"), unchecked.skewed_column_names, &rules::NAME_STRING_LIST);
         let skewed_column_value_location_maps = violations.optional(at.member("skewedColumnValueLocationMaps"), unchecked.skewed_column_value_location_maps, &rules::LOCATION_MAP);
         let skewed_column_values = violations.optional(at.member("skewedColumnValues"), unchecked.skewed_column_values, &rules::COLUMN_VALUE_STRING_LIST);
@@ -597,7 +595,7 @@ pub struct StorageDescriptor {
 impl validation::Validate for StorageDescriptor {
     type Unchecked = unchecked::StorageDescriptor;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let additional_locations = violations.optional(at.member("additionalLocations"), unchecked.additional_locations, &rules::LOCATION_STRING_LIST);
         let bucket_columns = violations.optional(at.member("bucketColumns"), unchecked.bucket_columns, &rules::NAME_STRING_LIST);
         let columns = violations.optional(at.member("columns"), unchecked.columns, &rules::COLUMN_LIST);
@@ -630,7 +628,7 @@ pub struct TableIdentifier {
 impl validation::Validate for TableIdentifier {
     type Unchecked = unchecked::TableIdentifier;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -672,7 +670,7 @@ pub struct TableInput {
 impl validation::Validate for TableInput {
     type Unchecked = unchecked::TableInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let description = violations.optional(at.member("description"), unchecked.description, &rules::DESCRIPTION_STRING);
         let federated_table = violations.optional(at.member("federatedTable"), unchecked.federated_table, &rules::FEDERATED_TABLE);
         let last_access_time = violations.optional(at.member("lastAccessTime"), unchecked.last_access_time, &rules::TIMESTAMP);
@@ -709,7 +707,7 @@ pub struct TagResourceRequest {
 impl validation::Validate for TagResourceRequest {
     type Unchecked = unchecked::TagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceArn"), unchecked.resource_arn, &rules::GLUE_RESOURCE_ARN);
         let tags_to_add = violations.required(at.member("tagsToAdd"), unchecked.tags_to_add, &rules::TAGS_MAP);
         Some(Self { resource_arn: resource_arn?, tags_to_add: tags_to_add? })
@@ -729,7 +727,7 @@ pub struct UntagResourceRequest {
 impl validation::Validate for UntagResourceRequest {
     type Unchecked = unchecked::UntagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceArn"), unchecked.resource_arn, &rules::GLUE_RESOURCE_ARN);
         let tags_to_remove = violations.required(at.member("tagsToRemove"), unchecked.tags_to_remove, &rules::TAG_KEYS_LIST);
         Some(Self { resource_arn: resource_arn?, tags_to_remove: tags_to_remove? })
@@ -750,7 +748,7 @@ pub struct UpdateDatabaseRequest {
 impl validation::Validate for UpdateDatabaseRequest {
     type Unchecked = unchecked::UpdateDatabaseRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_input = violations.required(at.member("databaseInput"), unchecked.database_input, &rules::DATABASE_INPUT);
         let name = violations.required(at.member("name"), unchecked.name, &rules::NAME_STRING);
@@ -769,7 +767,7 @@ pub struct UpdateOpenTableFormatInput {
 impl validation::Validate for UpdateOpenTableFormatInput {
     type Unchecked = unchecked::UpdateOpenTableFormatInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -790,7 +788,7 @@ pub struct UpdateTableRequest {
 impl validation::Validate for UpdateTableRequest {
     type Unchecked = unchecked::UpdateTableRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let catalog_id = violations.optional(at.member("catalogId"), unchecked.catalog_id, &rules::CATALOG_ID_STRING);
         let database_name = violations.required(at.member("databaseName"), unchecked.database_name, &rules::NAME_STRING);
         let name = violations.optional(at.member("name"), unchecked.name, &rules::NAME_STRING);
@@ -815,7 +813,7 @@ pub struct ViewDefinitionInput {
 impl validation::Validate for ViewDefinitionInput {
     type Unchecked = unchecked::ViewDefinitionInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -831,7 +829,7 @@ pub type CreateDatabaseInput = CreateDatabaseRequest;
 
 pub type CreateDatabaseOutput = CreateDatabaseResponse;
 
-impl validation::Request for CreateDatabaseRequest {
+impl validation::ValidatedRequest for CreateDatabaseRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -851,7 +849,7 @@ pub type CreateTableInput = CreateTableRequest;
 
 pub type CreateTableOutput = CreateTableResponse;
 
-impl validation::Request for CreateTableRequest {
+impl validation::ValidatedRequest for CreateTableRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -871,7 +869,7 @@ pub type DeleteDatabaseInput = DeleteDatabaseRequest;
 
 pub type DeleteDatabaseOutput = DeleteDatabaseResponse;
 
-impl validation::Request for DeleteDatabaseRequest {
+impl validation::ValidatedRequest for DeleteDatabaseRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -891,7 +889,7 @@ pub type DeleteTableInput = DeleteTableRequest;
 
 pub type DeleteTableOutput = DeleteTableResponse;
 
-impl validation::Request for DeleteTableRequest {
+impl validation::ValidatedRequest for DeleteTableRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -911,7 +909,7 @@ pub type GetDatabaseInput = GetDatabaseRequest;
 
 pub type GetDatabaseOutput = GetDatabaseResponse;
 
-impl validation::Request for GetDatabaseRequest {
+impl validation::ValidatedRequest for GetDatabaseRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -931,7 +929,7 @@ pub type GetPartitionIndexesInput = GetPartitionIndexesRequest;
 
 pub type GetPartitionIndexesOutput = GetPartitionIndexesResponse;
 
-impl validation::Request for GetPartitionIndexesRequest {
+impl validation::ValidatedRequest for GetPartitionIndexesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -951,7 +949,7 @@ pub type GetTableInput = GetTableRequest;
 
 pub type GetTableOutput = GetTableResponse;
 
-impl validation::Request for GetTableRequest {
+impl validation::ValidatedRequest for GetTableRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -971,7 +969,7 @@ pub type GetTableVersionInput = GetTableVersionRequest;
 
 pub type GetTableVersionOutput = GetTableVersionResponse;
 
-impl validation::Request for GetTableVersionRequest {
+impl validation::ValidatedRequest for GetTableVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -991,7 +989,7 @@ pub type GetTableVersionsInput = GetTableVersionsRequest;
 
 pub type GetTableVersionsOutput = GetTableVersionsResponse;
 
-impl validation::Request for GetTableVersionsRequest {
+impl validation::ValidatedRequest for GetTableVersionsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1011,7 +1009,7 @@ pub type GetTagsInput = GetTagsRequest;
 
 pub type GetTagsOutput = GetTagsResponse;
 
-impl validation::Request for GetTagsRequest {
+impl validation::ValidatedRequest for GetTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1031,7 +1029,7 @@ pub type TagResourceInput = TagResourceRequest;
 
 pub type TagResourceOutput = TagResourceResponse;
 
-impl validation::Request for TagResourceRequest {
+impl validation::ValidatedRequest for TagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1051,7 +1049,7 @@ pub type UntagResourceInput = UntagResourceRequest;
 
 pub type UntagResourceOutput = UntagResourceResponse;
 
-impl validation::Request for UntagResourceRequest {
+impl validation::ValidatedRequest for UntagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1071,7 +1069,7 @@ pub type UpdateDatabaseInput = UpdateDatabaseRequest;
 
 pub type UpdateDatabaseOutput = UpdateDatabaseResponse;
 
-impl validation::Request for UpdateDatabaseRequest {
+impl validation::ValidatedRequest for UpdateDatabaseRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1091,7 +1089,7 @@ pub type UpdateTableInput = UpdateTableRequest;
 
 pub type UpdateTableOutput = UpdateTableResponse;
 
-impl validation::Request for UpdateTableRequest {
+impl validation::ValidatedRequest for UpdateTableRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1266,7 +1264,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1284,7 +1282,7 @@ pub mod unchecked {
         #[serde(rename = "Column")]
         pub column: Option<String>,
         #[serde(rename = "SortOrder")]
-        pub sort_order: Option<api_wire::integer::Integer>,
+        pub sort_order: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1342,7 +1340,7 @@ pub mod unchecked {
         #[serde(rename = "Compressed")]
         pub compressed: Option<bool>,
         #[serde(rename = "NumberOfBuckets")]
-        pub number_of_buckets: Option<api_wire::integer::Integer>,
+        pub number_of_buckets: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "SerdeInfo")]
         pub serde_info: Option<SerDeInfo>,
         #[serde(rename = "BucketColumns")]
@@ -1376,7 +1374,7 @@ pub mod unchecked {
         #[serde(rename = "LastAnalyzedTime")]
         pub last_analyzed_time: Option<api_wire::timestamp::Timestamp>,
         #[serde(rename = "Retention")]
-        pub retention: Option<api_wire::integer::Integer>,
+        pub retention: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StorageDescriptor")]
         pub storage_descriptor: Option<StorageDescriptor>,
         #[serde(rename = "PartitionKeys")]
@@ -1458,66 +1456,66 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const BOOLEAN: Any<bool> = Any::RULE;
-    pub(super) const BOOLEAN_NULLABLE: Any<bool> = Any::RULE;
-    pub(super) const CATALOG_GETTER_PAGE_SIZE: Whole<u32> = Whole(1, 100);
-    pub(super) const CATALOG_ID_STRING: Text = Text::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
-    pub(super) const COLUMN: Structure<super::Column> = Structure::RULE;
-    pub(super) const COLUMN_LIST: List<Structure<super::Column>> = List(COLUMN, 0, usize::MAX);
-    pub(super) const COLUMN_TYPE_STRING: Text = Text::new(0, 131072).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
-    pub(super) const COLUMN_VALUE_STRING_LIST: List<Text> = List(COLUMN_VALUES_STRING, 0, usize::MAX);
-    pub(super) const COLUMN_VALUES_STRING: Text = Text::new(0, usize::MAX);
-    pub(super) const COMMENT_STRING: Text = Text::new(0, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
-    pub(super) const DATA_LAKE_PRINCIPAL: Structure<super::DataLakePrincipal> = Structure::RULE;
-    pub(super) const DATA_LAKE_PRINCIPAL_STRING: Text = Text::new(1, 255);
-    pub(super) const DATABASE_IDENTIFIER: Structure<super::DatabaseIdentifier> = Structure::RULE;
-    pub(super) const DATABASE_INPUT: Structure<super::DatabaseInput> = Structure::RULE;
-    pub(super) const DESCRIPTION_STRING: Text = Text::new(0, 2048).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\r\\n\\t]*)$"));
-    pub(super) const FEDERATED_DATABASE: Structure<super::FederatedDatabase> = Structure::RULE;
-    pub(super) const FEDERATED_TABLE: Structure<super::FederatedTable> = Structure::RULE;
-    pub(super) const FORMAT_STRING: Text = Text::new(0, 128).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
-    pub(super) const GLUE_RESOURCE_ARN: Text = Text::new(1, 10240).pattern("arn:aws(-(cn|us-gov|iso(-[bef])?))?:glue:.*", regex!("^(?:arn:aws(-(cn|us-gov|iso(-[bef])?))?:glue:.*)$"));
-    pub(super) const INTEGER: Whole<i32> = Whole(i32::MIN, 2147483647);
-    pub(super) const INTEGER_FLAG: Whole<u32> = Whole(0, 1);
-    pub(super) const KEY_LIST: List<Text> = List(NAME_STRING, 1, 100);
-    pub(super) const KEY_STRING: Text = Text::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
-    pub(super) const LOCATION_MAP: Map<Text, Text> = Map(COLUMN_VALUES_STRING, COLUMN_VALUES_STRING, 0, usize::MAX);
-    pub(super) const LOCATION_STRING: Text = Text::new(0, 2056).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\r\\n\\t]*)$"));
-    pub(super) const LOCATION_STRING_LIST: List<Text> = List(LOCATION_STRING, 0, usize::MAX);
-    pub(super) const NAME_STRING: Text = Text::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
-    pub(super) const NAME_STRING_LIST: List<Text> = List(NAME_STRING, 0, usize::MAX);
-    pub(super) const NON_NEGATIVE_INTEGER: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const OPEN_TABLE_FORMAT_INPUT: Structure<super::OpenTableFormatInput> = Structure::RULE;
-    pub(super) const ORDER: Structure<super::Order> = Structure::RULE;
-    pub(super) const ORDER_LIST: List<Structure<super::Order>> = List(ORDER, 0, usize::MAX);
-    pub(super) const PARAMETERS_MAP: Map<Text, Text> = Map(KEY_STRING, PARAMETERS_MAP_VALUE, 0, usize::MAX);
-    pub(super) const PARAMETERS_MAP_VALUE: Text = Text::new(0, 512000);
-    pub(super) const PARTITION_INDEX: Structure<super::PartitionIndex> = Structure::RULE;
-    pub(super) const PARTITION_INDEX_LIST: List<Structure<super::PartitionIndex>> = List(PARTITION_INDEX, 0, usize::MAX);
-    pub(super) const PERMISSION: Enum<super::Permission> = Enum::RULE;
-    pub(super) const PERMISSION_LIST: List<Enum<super::Permission>> = List(PERMISSION, 0, usize::MAX);
-    pub(super) const PRINCIPAL_PERMISSIONS: Structure<super::PrincipalPermissions> = Structure::RULE;
-    pub(super) const PRINCIPAL_PERMISSIONS_LIST: List<Structure<super::PrincipalPermissions>> = List(PRINCIPAL_PERMISSIONS, 0, usize::MAX);
-    pub(super) const SCHEMA_REFERENCE: Structure<super::SchemaReference> = Structure::RULE;
-    pub(super) const SER_DE_INFO: Structure<super::SerDeInfo> = Structure::RULE;
-    pub(super) const SKEWED_INFO: Structure<super::SkewedInfo> = Structure::RULE;
-    pub(super) const STORAGE_DESCRIPTOR: Structure<super::StorageDescriptor> = Structure::RULE;
-    pub(super) const TABLE_ATTRIBUTES: Enum<super::TableAttributes> = Enum::RULE;
-    pub(super) const TABLE_ATTRIBUTES_LIST: List<Enum<super::TableAttributes>> = List(TABLE_ATTRIBUTES, 0, usize::MAX);
-    pub(super) const TABLE_IDENTIFIER: Structure<super::TableIdentifier> = Structure::RULE;
-    pub(super) const TABLE_INPUT: Structure<super::TableInput> = Structure::RULE;
-    pub(super) const TABLE_TYPE_STRING: Text = Text::new(0, 255);
-    pub(super) const TAG_KEY: Text = Text::new(1, 128);
-    pub(super) const TAG_KEYS_LIST: List<Text> = List(TAG_KEY, 0, 50);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256);
-    pub(super) const TAGS_MAP: Map<Text, Text> = Map(TAG_KEY, TAG_VALUE, 0, 50);
-    pub(super) const TIMESTAMP: Any<api_wire::timestamp::Timestamp> = Any::RULE;
-    pub(super) const TOKEN: Text = Text::new(0, usize::MAX);
-    pub(super) const TRANSACTION_ID_STRING: Text = Text::new(1, 255).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const URI: Text = Text::new(1, 1024).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\r\\n\\t]*)$"));
-    pub(super) const UPDATE_OPEN_TABLE_FORMAT_INPUT: Structure<super::UpdateOpenTableFormatInput> = Structure::RULE;
-    pub(super) const VERSION_STRING: Text = Text::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
-    pub(super) const VIEW_DEFINITION_INPUT: Structure<super::ViewDefinitionInput> = Structure::RULE;
-    pub(super) const VIEW_TEXT_STRING: Text = Text::new(0, 409600);
-    pub(super) const VIEW_UPDATE_ACTION: Enum<super::ViewUpdateAction> = Enum::RULE;
+    pub(super) const BOOLEAN: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const BOOLEAN_NULLABLE: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const CATALOG_GETTER_PAGE_SIZE: IntegerRule<u32> = IntegerRule(1, 100);
+    pub(super) const CATALOG_ID_STRING: TextRule = TextRule::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
+    pub(super) const COLUMN: StructureRule<super::Column> = StructureRule::RULE;
+    pub(super) const COLUMN_LIST: ListRule<StructureRule<super::Column>> = ListRule(COLUMN, 0, usize::MAX);
+    pub(super) const COLUMN_TYPE_STRING: TextRule = TextRule::new(0, 131072).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
+    pub(super) const COLUMN_VALUE_STRING_LIST: ListRule<TextRule> = ListRule(COLUMN_VALUES_STRING, 0, usize::MAX);
+    pub(super) const COLUMN_VALUES_STRING: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const COMMENT_STRING: TextRule = TextRule::new(0, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
+    pub(super) const DATA_LAKE_PRINCIPAL: StructureRule<super::DataLakePrincipal> = StructureRule::RULE;
+    pub(super) const DATA_LAKE_PRINCIPAL_STRING: TextRule = TextRule::new(1, 255);
+    pub(super) const DATABASE_IDENTIFIER: StructureRule<super::DatabaseIdentifier> = StructureRule::RULE;
+    pub(super) const DATABASE_INPUT: StructureRule<super::DatabaseInput> = StructureRule::RULE;
+    pub(super) const DESCRIPTION_STRING: TextRule = TextRule::new(0, 2048).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\r\\n\\t]*)$"));
+    pub(super) const FEDERATED_DATABASE: StructureRule<super::FederatedDatabase> = StructureRule::RULE;
+    pub(super) const FEDERATED_TABLE: StructureRule<super::FederatedTable> = StructureRule::RULE;
+    pub(super) const FORMAT_STRING: TextRule = TextRule::new(0, 128).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
+    pub(super) const GLUE_RESOURCE_ARN: TextRule = TextRule::new(1, 10240).pattern("arn:aws(-(cn|us-gov|iso(-[bef])?))?:glue:.*", regex!("^(?:arn:aws(-(cn|us-gov|iso(-[bef])?))?:glue:.*)$"));
+    pub(super) const INTEGER: IntegerRule<i32> = IntegerRule(i32::MIN, 2147483647);
+    pub(super) const INTEGER_FLAG: IntegerRule<u32> = IntegerRule(0, 1);
+    pub(super) const KEY_LIST: ListRule<TextRule> = ListRule(NAME_STRING, 1, 100);
+    pub(super) const KEY_STRING: TextRule = TextRule::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
+    pub(super) const LOCATION_MAP: MapRule<TextRule, TextRule> = MapRule(COLUMN_VALUES_STRING, COLUMN_VALUES_STRING, 0, usize::MAX);
+    pub(super) const LOCATION_STRING: TextRule = TextRule::new(0, 2056).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\r\\n\\t]*)$"));
+    pub(super) const LOCATION_STRING_LIST: ListRule<TextRule> = ListRule(LOCATION_STRING, 0, usize::MAX);
+    pub(super) const NAME_STRING: TextRule = TextRule::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
+    pub(super) const NAME_STRING_LIST: ListRule<TextRule> = ListRule(NAME_STRING, 0, usize::MAX);
+    pub(super) const NON_NEGATIVE_INTEGER: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const OPEN_TABLE_FORMAT_INPUT: StructureRule<super::OpenTableFormatInput> = StructureRule::RULE;
+    pub(super) const ORDER: StructureRule<super::Order> = StructureRule::RULE;
+    pub(super) const ORDER_LIST: ListRule<StructureRule<super::Order>> = ListRule(ORDER, 0, usize::MAX);
+    pub(super) const PARAMETERS_MAP: MapRule<TextRule, TextRule> = MapRule(KEY_STRING, PARAMETERS_MAP_VALUE, 0, usize::MAX);
+    pub(super) const PARAMETERS_MAP_VALUE: TextRule = TextRule::new(0, 512000);
+    pub(super) const PARTITION_INDEX: StructureRule<super::PartitionIndex> = StructureRule::RULE;
+    pub(super) const PARTITION_INDEX_LIST: ListRule<StructureRule<super::PartitionIndex>> = ListRule(PARTITION_INDEX, 0, usize::MAX);
+    pub(super) const PERMISSION: EnumRule<super::Permission> = EnumRule::RULE;
+    pub(super) const PERMISSION_LIST: ListRule<EnumRule<super::Permission>> = ListRule(PERMISSION, 0, usize::MAX);
+    pub(super) const PRINCIPAL_PERMISSIONS: StructureRule<super::PrincipalPermissions> = StructureRule::RULE;
+    pub(super) const PRINCIPAL_PERMISSIONS_LIST: ListRule<StructureRule<super::PrincipalPermissions>> = ListRule(PRINCIPAL_PERMISSIONS, 0, usize::MAX);
+    pub(super) const SCHEMA_REFERENCE: StructureRule<super::SchemaReference> = StructureRule::RULE;
+    pub(super) const SER_DE_INFO: StructureRule<super::SerDeInfo> = StructureRule::RULE;
+    pub(super) const SKEWED_INFO: StructureRule<super::SkewedInfo> = StructureRule::RULE;
+    pub(super) const STORAGE_DESCRIPTOR: StructureRule<super::StorageDescriptor> = StructureRule::RULE;
+    pub(super) const TABLE_ATTRIBUTES: EnumRule<super::TableAttributes> = EnumRule::RULE;
+    pub(super) const TABLE_ATTRIBUTES_LIST: ListRule<EnumRule<super::TableAttributes>> = ListRule(TABLE_ATTRIBUTES, 0, usize::MAX);
+    pub(super) const TABLE_IDENTIFIER: StructureRule<super::TableIdentifier> = StructureRule::RULE;
+    pub(super) const TABLE_INPUT: StructureRule<super::TableInput> = StructureRule::RULE;
+    pub(super) const TABLE_TYPE_STRING: TextRule = TextRule::new(0, 255);
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128);
+    pub(super) const TAG_KEYS_LIST: ListRule<TextRule> = ListRule(TAG_KEY, 0, 50);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256);
+    pub(super) const TAGS_MAP: MapRule<TextRule, TextRule> = MapRule(TAG_KEY, TAG_VALUE, 0, 50);
+    pub(super) const TIMESTAMP: AnyRule<api_wire::timestamp::Timestamp> = AnyRule::RULE;
+    pub(super) const TOKEN: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const TRANSACTION_ID_STRING: TextRule = TextRule::new(1, 255).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const URI: TextRule = TextRule::new(1, 1024).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\r\\n\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\r\\n\\t]*)$"));
+    pub(super) const UPDATE_OPEN_TABLE_FORMAT_INPUT: StructureRule<super::UpdateOpenTableFormatInput> = StructureRule::RULE;
+    pub(super) const VERSION_STRING: TextRule = TextRule::new(1, 255).pattern("[\\u0020-\\uD7FF\\uE000-\\uFFFD\\uD800\\uDC00-\\uDBFF\\uDFFF\\t]*", regex!("^(?:[\\u0020-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}\\t]*)$"));
+    pub(super) const VIEW_DEFINITION_INPUT: StructureRule<super::ViewDefinitionInput> = StructureRule::RULE;
+    pub(super) const VIEW_TEXT_STRING: TextRule = TextRule::new(0, 409600);
+    pub(super) const VIEW_UPDATE_ACTION: EnumRule<super::ViewUpdateAction> = EnumRule::RULE;
 }

@@ -2,7 +2,7 @@
 //!
 //! The wire types are generated from `operations.toml`.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 use serde::{Deserialize, Serialize};
 
 #[rustfmt::skip]
@@ -11,14 +11,14 @@ mod generated;
 pub use generated::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "AWS Glue",
     signing_name: "glue",
     target_prefix: "AWSGlue",
     protocols: &[Codec::AwsJson11],
     clock_skew_minutes: 5,
     invalid: &specs::INVALID_INPUT,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };
 
 /// A version of a table. Letter case does not matter in the names.

@@ -29,7 +29,7 @@ pub fn compact(document: &str) -> impl Iterator<Item = char> {
 
 /// Replaces a user's or role's ARN with its unique id, wherever a policy has it as a principal.
 #[derive(Clone, Copy, Debug)]
-pub struct Binding<'a> {
+pub struct PrincipalBinding<'a> {
     /// The ARN of the user or role.
     pub arn: Arn<'a>,
     /// Its name.
@@ -38,8 +38,8 @@ pub struct Binding<'a> {
     pub id: &'a str,
 }
 
-impl Binding<'_> {
-    /// A quick test without parsing. If it is false, [`Binding::apply`] changes nothing.
+impl PrincipalBinding<'_> {
+    /// A quick test without parsing. If it is false, [`PrincipalBinding::apply`] changes nothing.
     pub fn may_apply(&self, policy: &str) -> bool {
         policy.contains(self.name) || policy.contains("\\u")
     }
@@ -95,7 +95,7 @@ mod tests {
 
     #[test]
     fn only_the_principal_and_its_sessions_are_bound() {
-        let binding = Binding {
+        let binding = PrincipalBinding {
             arn: Arn::parse("arn:aws:iam::111111111111:role/p/web").unwrap(),
             name: "web",
             id: "AROAX",

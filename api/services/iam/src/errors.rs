@@ -6,12 +6,12 @@ use crate::generated::specs;
 
 /// A quota: its name on AWS, and its value.
 #[derive(Clone, Copy, Debug)]
-pub struct Quota(pub &'static str, pub usize);
+pub struct IamQuota(pub &'static str, pub usize);
 
-impl Quota {
+impl IamQuota {
     /// Fails with `LimitExceeded` if `amount` is above the quota.
     pub fn check(self, amount: usize) -> Result<(), ApiError> {
-        let Quota(name, max) = self;
+        let IamQuota(name, max) = self;
         match amount <= max {
             true => Ok(()),
             false => Err(limit_exceeded(format!("Cannot exceed quota for {name}: {max}"))),

@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     AddClientIDToOpenIDConnectProvider { on_resource: false, has_result: false, members: &[] }
@@ -22,12 +20,12 @@ protocol::operations! {
     CreateAccount { on_resource: false, has_result: true, members: &[] }
     CreateAccountAlias { on_resource: false, has_result: false, members: &[] }
     CreateGroup { on_resource: false, has_result: true, members: &[] }
-    CreateInstanceProfile { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("Roles")] }
-    CreateOpenIDConnectProvider { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ClientIDList"), protocol::Member::wrapped_list("KeyDefinitionList"), protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("ThumbprintList")] }
-    CreatePolicy { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
+    CreateInstanceProfile { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("Roles")] }
+    CreateOpenIDConnectProvider { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("ClientIDList"), protocol::CollectionMember::wrapped_list("KeyDefinitionList"), protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("ThumbprintList")] }
+    CreatePolicy { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
     CreatePolicyVersion { on_resource: false, has_result: true, members: &[] }
-    CreateRole { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    CreateUser { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
+    CreateRole { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    CreateUser { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
     DeleteAccessKey { on_resource: false, has_result: false, members: &[] }
     DeleteAccountAlias { on_resource: false, has_result: false, members: &[] }
     DeleteGroup { on_resource: false, has_result: false, members: &[] }
@@ -46,46 +44,46 @@ protocol::operations! {
     DetachGroupPolicy { on_resource: false, has_result: false, members: &[] }
     DetachRolePolicy { on_resource: false, has_result: false, members: &[] }
     DetachUserPolicy { on_resource: false, has_result: false, members: &[] }
-    GetAccountLimits { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Limits")] }
-    GetGroup { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("Users")] }
+    GetAccountLimits { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Limits")] }
+    GetGroup { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("Users")] }
     GetGroupPolicy { on_resource: false, has_result: true, members: &[] }
-    GetInstanceProfile { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Roles"), protocol::Member::wrapped_list("Tags")] }
-    GetOpenIDConnectProvider { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ClientIDList"), protocol::Member::wrapped_list("KeyDefinitionList"), protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("ThumbprintList")] }
-    GetPolicy { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
+    GetInstanceProfile { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Roles"), protocol::CollectionMember::wrapped_list("Tags")] }
+    GetOpenIDConnectProvider { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("ClientIDList"), protocol::CollectionMember::wrapped_list("KeyDefinitionList"), protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("ThumbprintList")] }
+    GetPolicy { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
     GetPolicyVersion { on_resource: false, has_result: true, members: &[] }
-    GetRole { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
+    GetRole { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
     GetRolePolicy { on_resource: false, has_result: true, members: &[] }
-    GetUser { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
+    GetUser { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
     GetUserPolicy { on_resource: false, has_result: true, members: &[] }
-    ListAccessKeys { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AccessKeyMetadata")] }
-    ListAccountAliases { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AccountAliases")] }
-    ListAccounts { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Accounts")] }
-    ListAttachedGroupPolicies { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AttachedPolicies")] }
-    ListAttachedRolePolicies { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AttachedPolicies")] }
-    ListAttachedUserPolicies { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("AttachedPolicies")] }
-    ListEntitiesForPolicy { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PolicyGroups"), protocol::Member::wrapped_list("PolicyRoles"), protocol::Member::wrapped_list("PolicyUsers")] }
-    ListGroupPolicies { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PolicyNames")] }
-    ListGroups { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Groups")] }
-    ListGroupsForUser { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Groups")] }
-    ListInstanceProfileTags { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    ListInstanceProfiles { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("InstanceProfiles"), protocol::Member::wrapped_list("Roles"), protocol::Member::wrapped_list("Tags")] }
-    ListInstanceProfilesForRole { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("InstanceProfiles"), protocol::Member::wrapped_list("Roles"), protocol::Member::wrapped_list("Tags")] }
-    ListMFADevices { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("MFADevices")] }
-    ListOpenIDConnectProviderTags { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    ListOpenIDConnectProviders { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("OpenIDConnectProviderList")] }
-    ListPolicies { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Policies"), protocol::Member::wrapped_list("Tags")] }
-    ListPolicyTags { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    ListPolicyVersions { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Versions")] }
-    ListRolePolicies { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PolicyNames")] }
-    ListRoleTags { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    ListRoles { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Roles"), protocol::Member::wrapped_list("Tags")] }
-    ListSSHPublicKeys { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("SSHPublicKeys")] }
-    ListServiceSpecificCredentials { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ServiceSpecificCredentials")] }
-    ListSigningCertificates { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Certificates")] }
-    ListUserPolicies { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PolicyNames")] }
-    ListUserTags { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    ListUsers { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("Users")] }
-    ListVirtualMFADevices { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("VirtualMFADevices")] }
+    ListAccessKeys { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AccessKeyMetadata")] }
+    ListAccountAliases { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AccountAliases")] }
+    ListAccounts { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Accounts")] }
+    ListAttachedGroupPolicies { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AttachedPolicies")] }
+    ListAttachedRolePolicies { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AttachedPolicies")] }
+    ListAttachedUserPolicies { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("AttachedPolicies")] }
+    ListEntitiesForPolicy { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PolicyGroups"), protocol::CollectionMember::wrapped_list("PolicyRoles"), protocol::CollectionMember::wrapped_list("PolicyUsers")] }
+    ListGroupPolicies { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PolicyNames")] }
+    ListGroups { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Groups")] }
+    ListGroupsForUser { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Groups")] }
+    ListInstanceProfileTags { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    ListInstanceProfiles { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("InstanceProfiles"), protocol::CollectionMember::wrapped_list("Roles"), protocol::CollectionMember::wrapped_list("Tags")] }
+    ListInstanceProfilesForRole { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("InstanceProfiles"), protocol::CollectionMember::wrapped_list("Roles"), protocol::CollectionMember::wrapped_list("Tags")] }
+    ListMFADevices { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("MFADevices")] }
+    ListOpenIDConnectProviderTags { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    ListOpenIDConnectProviders { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("OpenIDConnectProviderList")] }
+    ListPolicies { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Policies"), protocol::CollectionMember::wrapped_list("Tags")] }
+    ListPolicyTags { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    ListPolicyVersions { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Versions")] }
+    ListRolePolicies { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PolicyNames")] }
+    ListRoleTags { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    ListRoles { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Roles"), protocol::CollectionMember::wrapped_list("Tags")] }
+    ListSSHPublicKeys { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("SSHPublicKeys")] }
+    ListServiceSpecificCredentials { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("ServiceSpecificCredentials")] }
+    ListSigningCertificates { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Certificates")] }
+    ListUserPolicies { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PolicyNames")] }
+    ListUserTags { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    ListUsers { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("Users")] }
+    ListVirtualMFADevices { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("VirtualMFADevices")] }
     PutGroupPolicy { on_resource: false, has_result: false, members: &[] }
     PutRolePermissionsBoundary { on_resource: false, has_result: false, members: &[] }
     PutRolePolicy { on_resource: false, has_result: false, members: &[] }
@@ -97,24 +95,24 @@ protocol::operations! {
     ResetAccountRootKeys { on_resource: false, has_result: true, members: &[] }
     SetAccountLimit { on_resource: false, has_result: false, members: &[] }
     SetDefaultPolicyVersion { on_resource: false, has_result: false, members: &[] }
-    SimulateCustomPolicy { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ActionNames"), protocol::Member::wrapped_list("ContextEntries"), protocol::Member::wrapped_list("ContextKeyValues"), protocol::Member::wrapped_list("OrderedOrganizationPolicyInputList"), protocol::Member::wrapped_list("PermissionsBoundaryPolicyInputList"), protocol::Member::wrapped_list("PolicyInputList"), protocol::Member::wrapped_list("ResourceArns"), protocol::Member::wrapped_list("ServiceControlPolicyInputList"), protocol::Member::wrapped_map("EvalDecisionDetails", "key", "value"), protocol::Member::wrapped_list("EvaluationResults"), protocol::Member::wrapped_list("MatchedStatements"), protocol::Member::wrapped_list("MissingContextValues"), protocol::Member::wrapped_list("ResourceSpecificResults")] }
-    SimulatePrincipalPolicy { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ActionNames"), protocol::Member::wrapped_list("ContextEntries"), protocol::Member::wrapped_list("ContextKeyValues"), protocol::Member::wrapped_list("PermissionsBoundaryPolicyInputList"), protocol::Member::wrapped_list("PolicyExclusionList"), protocol::Member::wrapped_list("PolicyInputList"), protocol::Member::wrapped_list("ResourceArns"), protocol::Member::wrapped_map("EvalDecisionDetails", "key", "value"), protocol::Member::wrapped_list("EvaluationResults"), protocol::Member::wrapped_list("MatchedStatements"), protocol::Member::wrapped_list("MissingContextValues"), protocol::Member::wrapped_list("ResourceSpecificResults")] }
-    TagInstanceProfile { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Tags")] }
-    TagOpenIDConnectProvider { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Tags")] }
-    TagPolicy { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Tags")] }
-    TagRole { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Tags")] }
-    TagUser { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("Tags")] }
-    UntagInstanceProfile { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("TagKeys")] }
-    UntagOpenIDConnectProvider { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("TagKeys")] }
-    UntagPolicy { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("TagKeys")] }
-    UntagRole { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("TagKeys")] }
-    UntagUser { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("TagKeys")] }
+    SimulateCustomPolicy { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("ActionNames"), protocol::CollectionMember::wrapped_list("ContextEntries"), protocol::CollectionMember::wrapped_list("ContextKeyValues"), protocol::CollectionMember::wrapped_list("OrderedOrganizationPolicyInputList"), protocol::CollectionMember::wrapped_list("PermissionsBoundaryPolicyInputList"), protocol::CollectionMember::wrapped_list("PolicyInputList"), protocol::CollectionMember::wrapped_list("ResourceArns"), protocol::CollectionMember::wrapped_list("ServiceControlPolicyInputList"), protocol::CollectionMember::wrapped_map("EvalDecisionDetails", "key", "value"), protocol::CollectionMember::wrapped_list("EvaluationResults"), protocol::CollectionMember::wrapped_list("MatchedStatements"), protocol::CollectionMember::wrapped_list("MissingContextValues"), protocol::CollectionMember::wrapped_list("ResourceSpecificResults")] }
+    SimulatePrincipalPolicy { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("ActionNames"), protocol::CollectionMember::wrapped_list("ContextEntries"), protocol::CollectionMember::wrapped_list("ContextKeyValues"), protocol::CollectionMember::wrapped_list("PermissionsBoundaryPolicyInputList"), protocol::CollectionMember::wrapped_list("PolicyExclusionList"), protocol::CollectionMember::wrapped_list("PolicyInputList"), protocol::CollectionMember::wrapped_list("ResourceArns"), protocol::CollectionMember::wrapped_map("EvalDecisionDetails", "key", "value"), protocol::CollectionMember::wrapped_list("EvaluationResults"), protocol::CollectionMember::wrapped_list("MatchedStatements"), protocol::CollectionMember::wrapped_list("MissingContextValues"), protocol::CollectionMember::wrapped_list("ResourceSpecificResults")] }
+    TagInstanceProfile { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    TagOpenIDConnectProvider { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    TagPolicy { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    TagRole { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    TagUser { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    UntagInstanceProfile { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("TagKeys")] }
+    UntagOpenIDConnectProvider { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("TagKeys")] }
+    UntagPolicy { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("TagKeys")] }
+    UntagRole { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("TagKeys")] }
+    UntagUser { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("TagKeys")] }
     UpdateAccessKey { on_resource: false, has_result: false, members: &[] }
     UpdateAssumeRolePolicy { on_resource: false, has_result: false, members: &[] }
     UpdateGroup { on_resource: false, has_result: false, members: &[] }
-    UpdateOpenIDConnectProviderThumbprint { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("ThumbprintList")] }
+    UpdateOpenIDConnectProviderThumbprint { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("ThumbprintList")] }
     UpdateRole { on_resource: false, has_result: true, members: &[] }
-    UpdateRoleDescription { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
+    UpdateRoleDescription { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
     UpdateUser { on_resource: false, has_result: false, members: &[] }
 }
 
@@ -294,7 +292,7 @@ pub struct AddClientIdToOpenIdConnectProviderRequest {
 impl validation::Validate for AddClientIdToOpenIdConnectProviderRequest {
     type Unchecked = unchecked::AddClientIdToOpenIdConnectProviderRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let client_id = violations.required(at.member("clientID"), unchecked.client_id, &rules::CLIENT_ID_TYPE);
         let open_id_connect_provider_arn = violations.required(at.member("openIDConnectProviderArn"), unchecked.open_id_connect_provider_arn, &rules::ARN_TYPE);
         Some(Self { open_id_connect_provider_arn: open_id_connect_provider_arn?, client_id: client_id? })
@@ -310,7 +308,7 @@ pub struct AddRoleToInstanceProfileRequest {
 impl validation::Validate for AddRoleToInstanceProfileRequest {
     type Unchecked = unchecked::AddRoleToInstanceProfileRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_profile_name = violations.required(at.member("instanceProfileName"), unchecked.instance_profile_name, &rules::INSTANCE_PROFILE_NAME_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { instance_profile_name: instance_profile_name?, role_name: role_name? })
@@ -326,7 +324,7 @@ pub struct AddUserToGroupRequest {
 impl validation::Validate for AddUserToGroupRequest {
     type Unchecked = unchecked::AddUserToGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { group_name: group_name?, user_name: user_name? })
@@ -342,7 +340,7 @@ pub struct AttachGroupPolicyRequest {
 impl validation::Validate for AttachGroupPolicyRequest {
     type Unchecked = unchecked::AttachGroupPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         Some(Self { group_name: group_name?, policy_arn: policy_arn? })
@@ -358,7 +356,7 @@ pub struct AttachRolePolicyRequest {
 impl validation::Validate for AttachRolePolicyRequest {
     type Unchecked = unchecked::AttachRolePolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name?, policy_arn: policy_arn? })
@@ -374,7 +372,7 @@ pub struct AttachUserPolicyRequest {
 impl validation::Validate for AttachUserPolicyRequest {
     type Unchecked = unchecked::AttachUserPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::USER_NAME_TYPE);
         Some(Self { user_name: user_name?, policy_arn: policy_arn? })
@@ -433,7 +431,7 @@ pub struct ContextEntry {
 impl validation::Validate for ContextEntry {
     type Unchecked = unchecked::ContextEntry;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let context_key_name = violations.optional(at.member("contextKeyName"), unchecked.context_key_name, &rules::CONTEXT_KEY_NAME_TYPE);
         let context_key_type = violations.optional(at.member("contextKeyType"), unchecked.context_key_type, &rules::CONTEXT_KEY_TYPE_ENUM);
         let context_key_values = violations.optional(at.member("contextKeyValues"), unchecked.context_key_values, &rules::CONTEXT_KEY_VALUE_LIST_TYPE);
@@ -471,7 +469,7 @@ pub struct ContextProvider {
 impl validation::Validate for ContextProvider {
     type Unchecked = unchecked::ContextProvider;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_definition_list = violations.optional(at.member("keyDefinitionList"), unchecked.key_definition_list, &rules::KEY_DEFINITION_LIST_TYPE);
         let subject_source_key = violations.required(at.member("subjectSourceKey"), unchecked.subject_source_key, &rules::CONTEXT_PROVIDER_SOURCE_KEY_TYPE);
         let subject_type_source_key = violations.optional(at.member("subjectTypeSourceKey"), unchecked.subject_type_source_key, &rules::CONTEXT_PROVIDER_SOURCE_KEY_TYPE);
@@ -491,7 +489,7 @@ pub struct ContextProviderKeyDefinition {
 impl validation::Validate for ContextProviderKeyDefinition {
     type Unchecked = unchecked::ContextProviderKeyDefinition;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let source_key = violations.required(at.member("sourceKey"), unchecked.source_key, &rules::CONTEXT_PROVIDER_SOURCE_KEY_TYPE);
         let target_key = violations.optional(at.member("targetKey"), unchecked.target_key, &rules::CONTEXT_PROVIDER_TARGET_KEY_TYPE);
         Some(Self { source_key: source_key?, target_key })
@@ -506,7 +504,7 @@ pub struct CreateAccessKeyRequest {
 impl validation::Validate for CreateAccessKeyRequest {
     type Unchecked = unchecked::CreateAccessKeyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { user_name })
     }
@@ -526,7 +524,7 @@ pub struct CreateAccountAliasRequest {
 impl validation::Validate for CreateAccountAliasRequest {
     type Unchecked = unchecked::CreateAccountAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let account_alias = violations.required(at.member("accountAlias"), unchecked.account_alias, &rules::ACCOUNT_ALIAS_TYPE);
         Some(Self { account_alias: account_alias? })
     }
@@ -541,7 +539,7 @@ pub struct CreateAccountRequest {
 impl validation::Validate for CreateAccountRequest {
     type Unchecked = unchecked::CreateAccountRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let account_alias = violations.optional(at.member("accountAlias"), unchecked.account_alias, &rules::ACCOUNT_ALIAS_TYPE);
         let account_id = violations.optional(at.member("accountId"), unchecked.account_id, &rules::CLUSTER_ACCOUNT_ID_TYPE);
         Some(Self { account_id, account_alias })
@@ -557,7 +555,7 @@ pub struct CreateGroupRequest {
 impl validation::Validate for CreateGroupRequest {
     type Unchecked = unchecked::CreateGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let path = violations.optional(at.member("path"), unchecked.path, &rules::PATH_TYPE);
         Some(Self { path, group_name: group_name? })
@@ -580,7 +578,7 @@ pub struct CreateInstanceProfileRequest {
 impl validation::Validate for CreateInstanceProfileRequest {
     type Unchecked = unchecked::CreateInstanceProfileRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_profile_name = violations.required(at.member("instanceProfileName"), unchecked.instance_profile_name, &rules::INSTANCE_PROFILE_NAME_TYPE);
         let path = violations.optional(at.member("path"), unchecked.path, &rules::PATH_TYPE);
         let tags = violations.optional(at.member("tags"), unchecked.tags, &rules::TAG_LIST_TYPE);
@@ -607,7 +605,7 @@ pub struct CreateOpenIdConnectProviderRequest {
 impl validation::Validate for CreateOpenIdConnectProviderRequest {
     type Unchecked = unchecked::CreateOpenIdConnectProviderRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let client_id_list = violations.optional(at.member("clientIDList"), unchecked.client_id_list, &rules::CLIENT_ID_LIST_TYPE);
         let context_provider = violations.optional(at.member("contextProvider"), unchecked.context_provider, &rules::CONTEXT_PROVIDER);
         let identity_center_instance_arn = violations.optional(at.member("identityCenterInstanceArn"), unchecked.identity_center_instance_arn, &rules::IDENTITY_CENTER_INSTANCE_ARN_TYPE);
@@ -638,7 +636,7 @@ pub struct CreatePolicyRequest {
 impl validation::Validate for CreatePolicyRequest {
     type Unchecked = unchecked::CreatePolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let description = violations.optional(at.member("description"), unchecked.description, &rules::POLICY_DESCRIPTION_TYPE);
         let path = violations.optional(at.member("path"), unchecked.path, &rules::POLICY_PATH_TYPE);
         let policy_document = violations.required(at.member("policyDocument"), unchecked.policy_document, &rules::POLICY_DOCUMENT_TYPE);
@@ -664,7 +662,7 @@ pub struct CreatePolicyVersionRequest {
 impl validation::Validate for CreatePolicyVersionRequest {
     type Unchecked = unchecked::CreatePolicyVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let policy_document = violations.required(at.member("policyDocument"), unchecked.policy_document, &rules::POLICY_DOCUMENT_TYPE);
         let set_as_default = violations.optional(at.member("setAsDefault"), unchecked.set_as_default, &rules::BOOLEAN_TYPE);
@@ -693,7 +691,7 @@ pub struct CreateRoleRequest {
 impl validation::Validate for CreateRoleRequest {
     type Unchecked = unchecked::CreateRoleRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let assume_role_policy_document = violations.required(at.member("assumeRolePolicyDocument"), unchecked.assume_role_policy_document, &rules::POLICY_DOCUMENT_TYPE);
         let description = violations.optional(at.member("description"), unchecked.description, &rules::ROLE_DESCRIPTION_TYPE);
         let max_session_duration = violations.optional(at.member("maxSessionDuration"), unchecked.max_session_duration, &rules::ROLE_MAX_SESSION_DURATION_TYPE);
@@ -723,7 +721,7 @@ pub struct CreateUserRequest {
 impl validation::Validate for CreateUserRequest {
     type Unchecked = unchecked::CreateUserRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let path = violations.optional(at.member("path"), unchecked.path, &rules::PATH_TYPE);
         let permissions_boundary = violations.optional(at.member("permissionsBoundary"), unchecked.permissions_boundary, &rules::ARN_TYPE);
         let tags = violations.optional(at.member("tags"), unchecked.tags, &rules::TAG_LIST_TYPE);
@@ -747,7 +745,7 @@ pub struct DeleteAccessKeyRequest {
 impl validation::Validate for DeleteAccessKeyRequest {
     type Unchecked = unchecked::DeleteAccessKeyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let access_key_id = violations.required(at.member("accessKeyId"), unchecked.access_key_id, &rules::ACCESS_KEY_ID_TYPE);
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { user_name, access_key_id: access_key_id? })
@@ -762,7 +760,7 @@ pub struct DeleteAccountAliasRequest {
 impl validation::Validate for DeleteAccountAliasRequest {
     type Unchecked = unchecked::DeleteAccountAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let account_alias = violations.required(at.member("accountAlias"), unchecked.account_alias, &rules::ACCOUNT_ALIAS_TYPE);
         Some(Self { account_alias: account_alias? })
     }
@@ -777,7 +775,7 @@ pub struct DeleteGroupPolicyRequest {
 impl validation::Validate for DeleteGroupPolicyRequest {
     type Unchecked = unchecked::DeleteGroupPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         Some(Self { group_name: group_name?, policy_name: policy_name? })
@@ -792,7 +790,7 @@ pub struct DeleteGroupRequest {
 impl validation::Validate for DeleteGroupRequest {
     type Unchecked = unchecked::DeleteGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         Some(Self { group_name: group_name? })
     }
@@ -806,7 +804,7 @@ pub struct DeleteInstanceProfileRequest {
 impl validation::Validate for DeleteInstanceProfileRequest {
     type Unchecked = unchecked::DeleteInstanceProfileRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_profile_name = violations.required(at.member("instanceProfileName"), unchecked.instance_profile_name, &rules::INSTANCE_PROFILE_NAME_TYPE);
         Some(Self { instance_profile_name: instance_profile_name? })
     }
@@ -820,7 +818,7 @@ pub struct DeleteLoginProfileRequest {
 impl validation::Validate for DeleteLoginProfileRequest {
     type Unchecked = unchecked::DeleteLoginProfileRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::USER_NAME_TYPE);
         Some(Self { user_name })
     }
@@ -834,7 +832,7 @@ pub struct DeleteOpenIdConnectProviderRequest {
 impl validation::Validate for DeleteOpenIdConnectProviderRequest {
     type Unchecked = unchecked::DeleteOpenIdConnectProviderRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let open_id_connect_provider_arn = violations.required(at.member("openIDConnectProviderArn"), unchecked.open_id_connect_provider_arn, &rules::ARN_TYPE);
         Some(Self { open_id_connect_provider_arn: open_id_connect_provider_arn? })
     }
@@ -848,7 +846,7 @@ pub struct DeletePolicyRequest {
 impl validation::Validate for DeletePolicyRequest {
     type Unchecked = unchecked::DeletePolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         Some(Self { policy_arn: policy_arn? })
     }
@@ -863,7 +861,7 @@ pub struct DeletePolicyVersionRequest {
 impl validation::Validate for DeletePolicyVersionRequest {
     type Unchecked = unchecked::DeletePolicyVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let version_id = violations.required(at.member("versionId"), unchecked.version_id, &rules::POLICY_VERSION_ID_TYPE);
         Some(Self { policy_arn: policy_arn?, version_id: version_id? })
@@ -878,7 +876,7 @@ pub struct DeleteRolePermissionsBoundaryRequest {
 impl validation::Validate for DeleteRolePermissionsBoundaryRequest {
     type Unchecked = unchecked::DeleteRolePermissionsBoundaryRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name? })
     }
@@ -893,7 +891,7 @@ pub struct DeleteRolePolicyRequest {
 impl validation::Validate for DeleteRolePolicyRequest {
     type Unchecked = unchecked::DeleteRolePolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name?, policy_name: policy_name? })
@@ -908,7 +906,7 @@ pub struct DeleteRoleRequest {
 impl validation::Validate for DeleteRoleRequest {
     type Unchecked = unchecked::DeleteRoleRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name? })
     }
@@ -922,7 +920,7 @@ pub struct DeleteUserPermissionsBoundaryRequest {
 impl validation::Validate for DeleteUserPermissionsBoundaryRequest {
     type Unchecked = unchecked::DeleteUserPermissionsBoundaryRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::USER_NAME_TYPE);
         Some(Self { user_name: user_name? })
     }
@@ -937,7 +935,7 @@ pub struct DeleteUserPolicyRequest {
 impl validation::Validate for DeleteUserPolicyRequest {
     type Unchecked = unchecked::DeleteUserPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { user_name: user_name?, policy_name: policy_name? })
@@ -952,7 +950,7 @@ pub struct DeleteUserRequest {
 impl validation::Validate for DeleteUserRequest {
     type Unchecked = unchecked::DeleteUserRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { user_name: user_name? })
     }
@@ -967,7 +965,7 @@ pub struct DetachGroupPolicyRequest {
 impl validation::Validate for DetachGroupPolicyRequest {
     type Unchecked = unchecked::DetachGroupPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         Some(Self { group_name: group_name?, policy_arn: policy_arn? })
@@ -983,7 +981,7 @@ pub struct DetachRolePolicyRequest {
 impl validation::Validate for DetachRolePolicyRequest {
     type Unchecked = unchecked::DetachRolePolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name?, policy_arn: policy_arn? })
@@ -999,7 +997,7 @@ pub struct DetachUserPolicyRequest {
 impl validation::Validate for DetachUserPolicyRequest {
     type Unchecked = unchecked::DetachUserPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::USER_NAME_TYPE);
         Some(Self { user_name: user_name?, policy_arn: policy_arn? })
@@ -1022,7 +1020,7 @@ pub struct GetAccountLimitsRequest {
 impl validation::Validate for GetAccountLimitsRequest {
     type Unchecked = unchecked::GetAccountLimitsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let account_id = violations.required(at.member("accountId"), unchecked.account_id, &rules::CLUSTER_ACCOUNT_ID_TYPE);
         Some(Self { account_id: account_id? })
     }
@@ -1043,7 +1041,7 @@ pub struct GetGroupPolicyRequest {
 impl validation::Validate for GetGroupPolicyRequest {
     type Unchecked = unchecked::GetGroupPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         Some(Self { group_name: group_name?, policy_name: policy_name? })
@@ -1070,7 +1068,7 @@ pub struct GetGroupRequest {
 impl validation::Validate for GetGroupRequest {
     type Unchecked = unchecked::GetGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
@@ -1098,7 +1096,7 @@ pub struct GetInstanceProfileRequest {
 impl validation::Validate for GetInstanceProfileRequest {
     type Unchecked = unchecked::GetInstanceProfileRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_profile_name = violations.required(at.member("instanceProfileName"), unchecked.instance_profile_name, &rules::INSTANCE_PROFILE_NAME_TYPE);
         Some(Self { instance_profile_name: instance_profile_name? })
     }
@@ -1118,7 +1116,7 @@ pub struct GetOpenIdConnectProviderRequest {
 impl validation::Validate for GetOpenIdConnectProviderRequest {
     type Unchecked = unchecked::GetOpenIdConnectProviderRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let open_id_connect_provider_arn = violations.required(at.member("openIDConnectProviderArn"), unchecked.open_id_connect_provider_arn, &rules::ARN_TYPE);
         Some(Self { open_id_connect_provider_arn: open_id_connect_provider_arn? })
     }
@@ -1150,7 +1148,7 @@ pub struct GetPolicyRequest {
 impl validation::Validate for GetPolicyRequest {
     type Unchecked = unchecked::GetPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         Some(Self { policy_arn: policy_arn? })
     }
@@ -1171,7 +1169,7 @@ pub struct GetPolicyVersionRequest {
 impl validation::Validate for GetPolicyVersionRequest {
     type Unchecked = unchecked::GetPolicyVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let version_id = violations.required(at.member("versionId"), unchecked.version_id, &rules::POLICY_VERSION_ID_TYPE);
         Some(Self { policy_arn: policy_arn?, version_id: version_id? })
@@ -1193,7 +1191,7 @@ pub struct GetRolePolicyRequest {
 impl validation::Validate for GetRolePolicyRequest {
     type Unchecked = unchecked::GetRolePolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name?, policy_name: policy_name? })
@@ -1218,7 +1216,7 @@ pub struct GetRoleRequest {
 impl validation::Validate for GetRoleRequest {
     type Unchecked = unchecked::GetRoleRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name? })
     }
@@ -1239,7 +1237,7 @@ pub struct GetUserPolicyRequest {
 impl validation::Validate for GetUserPolicyRequest {
     type Unchecked = unchecked::GetUserPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { user_name: user_name?, policy_name: policy_name? })
@@ -1264,7 +1262,7 @@ pub struct GetUserRequest {
 impl validation::Validate for GetUserRequest {
     type Unchecked = unchecked::GetUserRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { user_name })
     }
@@ -1300,7 +1298,7 @@ pub struct InlinePolicyIdentifierType {
 impl validation::Validate for InlinePolicyIdentifierType {
     type Unchecked = unchecked::InlinePolicyIdentifierType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let attachment_name = violations.required(at.member("attachmentName"), unchecked.attachment_name, &rules::ATTACHMENT_NAME);
         let attachment_type = violations.required(at.member("attachmentType"), unchecked.attachment_type, &rules::ATTACHMENT_TYPE);
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
@@ -1336,7 +1334,7 @@ pub struct ListAccessKeysRequest {
 impl validation::Validate for ListAccessKeysRequest {
     type Unchecked = unchecked::ListAccessKeysRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -1363,7 +1361,7 @@ pub struct ListAccountAliasesRequest {
 impl validation::Validate for ListAccountAliasesRequest {
     type Unchecked = unchecked::ListAccountAliasesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         Some(Self { marker, max_items })
@@ -1389,7 +1387,7 @@ pub struct ListAccountsRequest {
 impl validation::Validate for ListAccountsRequest {
     type Unchecked = unchecked::ListAccountsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         Some(Self { marker, max_items })
@@ -1417,7 +1415,7 @@ pub struct ListAttachedGroupPoliciesRequest {
 impl validation::Validate for ListAttachedGroupPoliciesRequest {
     type Unchecked = unchecked::ListAttachedGroupPoliciesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
@@ -1447,7 +1445,7 @@ pub struct ListAttachedRolePoliciesRequest {
 impl validation::Validate for ListAttachedRolePoliciesRequest {
     type Unchecked = unchecked::ListAttachedRolePoliciesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let path_prefix = violations.optional(at.member("pathPrefix"), unchecked.path_prefix, &rules::POLICY_PATH_TYPE);
@@ -1477,7 +1475,7 @@ pub struct ListAttachedUserPoliciesRequest {
 impl validation::Validate for ListAttachedUserPoliciesRequest {
     type Unchecked = unchecked::ListAttachedUserPoliciesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let path_prefix = violations.optional(at.member("pathPrefix"), unchecked.path_prefix, &rules::POLICY_PATH_TYPE);
@@ -1509,7 +1507,7 @@ pub struct ListEntitiesForPolicyRequest {
 impl validation::Validate for ListEntitiesForPolicyRequest {
     type Unchecked = unchecked::ListEntitiesForPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let entity_filter = violations.optional(at.member("entityFilter"), unchecked.entity_filter, &rules::ENTITY_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
@@ -1544,7 +1542,7 @@ pub struct ListGroupPoliciesRequest {
 impl validation::Validate for ListGroupPoliciesRequest {
     type Unchecked = unchecked::ListGroupPoliciesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
@@ -1572,7 +1570,7 @@ pub struct ListGroupsForUserRequest {
 impl validation::Validate for ListGroupsForUserRequest {
     type Unchecked = unchecked::ListGroupsForUserRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -1600,7 +1598,7 @@ pub struct ListGroupsRequest {
 impl validation::Validate for ListGroupsRequest {
     type Unchecked = unchecked::ListGroupsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let path_prefix = violations.optional(at.member("pathPrefix"), unchecked.path_prefix, &rules::PATH_PREFIX_TYPE);
@@ -1628,7 +1626,7 @@ pub struct ListInstanceProfileTagsRequest {
 impl validation::Validate for ListInstanceProfileTagsRequest {
     type Unchecked = unchecked::ListInstanceProfileTagsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_profile_name = violations.required(at.member("instanceProfileName"), unchecked.instance_profile_name, &rules::INSTANCE_PROFILE_NAME_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
@@ -1656,7 +1654,7 @@ pub struct ListInstanceProfilesForRoleRequest {
 impl validation::Validate for ListInstanceProfilesForRoleRequest {
     type Unchecked = unchecked::ListInstanceProfilesForRoleRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
@@ -1684,7 +1682,7 @@ pub struct ListInstanceProfilesRequest {
 impl validation::Validate for ListInstanceProfilesRequest {
     type Unchecked = unchecked::ListInstanceProfilesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let path_prefix = violations.optional(at.member("pathPrefix"), unchecked.path_prefix, &rules::PATH_PREFIX_TYPE);
@@ -1712,7 +1710,7 @@ pub struct ListMfaDevicesRequest {
 impl validation::Validate for ListMfaDevicesRequest {
     type Unchecked = unchecked::ListMfaDevicesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -1723,7 +1721,7 @@ impl validation::Validate for ListMfaDevicesRequest {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ListMfaDevicesResponse {
     #[serde(rename = "MFADevices")]
-    pub mfa_devices: Vec<Done>,
+    pub mfa_devices: Vec<EmptyOutput>,
     #[serde(rename = "IsTruncated", skip_serializing_if = "Option::is_none")]
     pub is_truncated: Option<bool>,
     #[serde(rename = "Marker", skip_serializing_if = "Option::is_none")]
@@ -1740,7 +1738,7 @@ pub struct ListOpenIdConnectProviderTagsRequest {
 impl validation::Validate for ListOpenIdConnectProviderTagsRequest {
     type Unchecked = unchecked::ListOpenIdConnectProviderTagsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let open_id_connect_provider_arn = violations.required(at.member("openIDConnectProviderArn"), unchecked.open_id_connect_provider_arn, &rules::ARN_TYPE);
@@ -1765,7 +1763,7 @@ pub struct ListOpenIdConnectProvidersRequest {
 impl validation::Validate for ListOpenIdConnectProvidersRequest {
     type Unchecked = unchecked::ListOpenIdConnectProvidersRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1789,7 +1787,7 @@ pub struct ListPoliciesRequest {
 impl validation::Validate for ListPoliciesRequest {
     type Unchecked = unchecked::ListPoliciesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let only_attached = violations.optional(at.member("onlyAttached"), unchecked.only_attached, &rules::BOOLEAN_TYPE);
@@ -1820,7 +1818,7 @@ pub struct ListPolicyTagsRequest {
 impl validation::Validate for ListPolicyTagsRequest {
     type Unchecked = unchecked::ListPolicyTagsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
@@ -1848,7 +1846,7 @@ pub struct ListPolicyVersionsRequest {
 impl validation::Validate for ListPolicyVersionsRequest {
     type Unchecked = unchecked::ListPolicyVersionsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
@@ -1876,7 +1874,7 @@ pub struct ListRolePoliciesRequest {
 impl validation::Validate for ListRolePoliciesRequest {
     type Unchecked = unchecked::ListRolePoliciesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
@@ -1904,7 +1902,7 @@ pub struct ListRoleTagsRequest {
 impl validation::Validate for ListRoleTagsRequest {
     type Unchecked = unchecked::ListRoleTagsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
@@ -1932,7 +1930,7 @@ pub struct ListRolesRequest {
 impl validation::Validate for ListRolesRequest {
     type Unchecked = unchecked::ListRolesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let path_prefix = violations.optional(at.member("pathPrefix"), unchecked.path_prefix, &rules::PATH_PREFIX_TYPE);
@@ -1960,7 +1958,7 @@ pub struct ListSshPublicKeysRequest {
 impl validation::Validate for ListSshPublicKeysRequest {
     type Unchecked = unchecked::ListSshPublicKeysRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::USER_NAME_TYPE);
@@ -1971,7 +1969,7 @@ impl validation::Validate for ListSshPublicKeysRequest {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ListSshPublicKeysResponse {
     #[serde(rename = "SSHPublicKeys", skip_serializing_if = "Option::is_none")]
-    pub ssh_public_keys: Option<Vec<Done>>,
+    pub ssh_public_keys: Option<Vec<EmptyOutput>>,
     #[serde(rename = "IsTruncated", skip_serializing_if = "Option::is_none")]
     pub is_truncated: Option<bool>,
     #[serde(rename = "Marker", skip_serializing_if = "Option::is_none")]
@@ -1990,7 +1988,7 @@ pub struct ListServiceSpecificCredentialsRequest {
 impl validation::Validate for ListServiceSpecificCredentialsRequest {
     type Unchecked = unchecked::ListServiceSpecificCredentialsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let all_users = violations.optional(at.member("allUsers"), unchecked.all_users, &rules::ALL_USERS);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
@@ -2003,7 +2001,7 @@ impl validation::Validate for ListServiceSpecificCredentialsRequest {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ListServiceSpecificCredentialsResponse {
     #[serde(rename = "ServiceSpecificCredentials", skip_serializing_if = "Option::is_none")]
-    pub service_specific_credentials: Option<Vec<Done>>,
+    pub service_specific_credentials: Option<Vec<EmptyOutput>>,
     #[serde(rename = "Marker", skip_serializing_if = "Option::is_none")]
     pub marker: Option<String>,
     #[serde(rename = "IsTruncated", skip_serializing_if = "Option::is_none")]
@@ -2020,7 +2018,7 @@ pub struct ListSigningCertificatesRequest {
 impl validation::Validate for ListSigningCertificatesRequest {
     type Unchecked = unchecked::ListSigningCertificatesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -2031,7 +2029,7 @@ impl validation::Validate for ListSigningCertificatesRequest {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ListSigningCertificatesResponse {
     #[serde(rename = "Certificates")]
-    pub certificates: Vec<Done>,
+    pub certificates: Vec<EmptyOutput>,
     #[serde(rename = "IsTruncated", skip_serializing_if = "Option::is_none")]
     pub is_truncated: Option<bool>,
     #[serde(rename = "Marker", skip_serializing_if = "Option::is_none")]
@@ -2048,7 +2046,7 @@ pub struct ListUserPoliciesRequest {
 impl validation::Validate for ListUserPoliciesRequest {
     type Unchecked = unchecked::ListUserPoliciesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -2076,7 +2074,7 @@ pub struct ListUserTagsRequest {
 impl validation::Validate for ListUserTagsRequest {
     type Unchecked = unchecked::ListUserTagsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -2104,7 +2102,7 @@ pub struct ListUsersRequest {
 impl validation::Validate for ListUsersRequest {
     type Unchecked = unchecked::ListUsersRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
         let path_prefix = violations.optional(at.member("pathPrefix"), unchecked.path_prefix, &rules::PATH_PREFIX_TYPE);
@@ -2132,7 +2130,7 @@ pub struct ListVirtualMfaDevicesRequest {
 impl validation::Validate for ListVirtualMfaDevicesRequest {
     type Unchecked = unchecked::ListVirtualMfaDevicesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let assignment_status = violations.optional(at.member("assignmentStatus"), unchecked.assignment_status, &rules::ASSIGNMENT_STATUS_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_ITEMS_TYPE);
@@ -2143,7 +2141,7 @@ impl validation::Validate for ListVirtualMfaDevicesRequest {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ListVirtualMfaDevicesResponse {
     #[serde(rename = "VirtualMFADevices")]
-    pub virtual_mfa_devices: Vec<Done>,
+    pub virtual_mfa_devices: Vec<EmptyOutput>,
     #[serde(rename = "IsTruncated", skip_serializing_if = "Option::is_none")]
     pub is_truncated: Option<bool>,
     #[serde(rename = "Marker", skip_serializing_if = "Option::is_none")]
@@ -2166,7 +2164,7 @@ pub struct OrderedOrganizationPolicyType {
 impl validation::Validate for OrderedOrganizationPolicyType {
     type Unchecked = unchecked::OrderedOrganizationPolicyType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let service_control_policy_input_list = violations.optional(at.member("serviceControlPolicyInputList"), unchecked.service_control_policy_input_list, &rules::SIMULATION_POLICY_LIST_TYPE);
         Some(Self { service_control_policy_input_list })
     }
@@ -2222,7 +2220,7 @@ pub struct PolicyIdentifier {
 impl validation::Validate for PolicyIdentifier {
     type Unchecked = unchecked::PolicyIdentifier;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let inline_policy_identifier = violations.optional(at.member("inlinePolicyIdentifier"), unchecked.inline_policy_identifier, &rules::INLINE_POLICY_IDENTIFIER_TYPE);
         let policy_arn = violations.optional(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let policy_type = violations.optional(at.member("policyType"), unchecked.policy_type, &rules::POLICY_IDENTIFIER_POLICY_TYPE);
@@ -2282,7 +2280,7 @@ pub struct PutGroupPolicyRequest {
 impl validation::Validate for PutGroupPolicyRequest {
     type Unchecked = unchecked::PutGroupPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let policy_document = violations.required(at.member("policyDocument"), unchecked.policy_document, &rules::POLICY_DOCUMENT_TYPE);
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
@@ -2299,7 +2297,7 @@ pub struct PutRolePermissionsBoundaryRequest {
 impl validation::Validate for PutRolePermissionsBoundaryRequest {
     type Unchecked = unchecked::PutRolePermissionsBoundaryRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let permissions_boundary = violations.required(at.member("permissionsBoundary"), unchecked.permissions_boundary, &rules::ARN_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name?, permissions_boundary: permissions_boundary? })
@@ -2316,7 +2314,7 @@ pub struct PutRolePolicyRequest {
 impl validation::Validate for PutRolePolicyRequest {
     type Unchecked = unchecked::PutRolePolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_document = violations.required(at.member("policyDocument"), unchecked.policy_document, &rules::POLICY_DOCUMENT_TYPE);
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
@@ -2333,7 +2331,7 @@ pub struct PutUserPermissionsBoundaryRequest {
 impl validation::Validate for PutUserPermissionsBoundaryRequest {
     type Unchecked = unchecked::PutUserPermissionsBoundaryRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let permissions_boundary = violations.required(at.member("permissionsBoundary"), unchecked.permissions_boundary, &rules::ARN_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::USER_NAME_TYPE);
         Some(Self { user_name: user_name?, permissions_boundary: permissions_boundary? })
@@ -2350,7 +2348,7 @@ pub struct PutUserPolicyRequest {
 impl validation::Validate for PutUserPolicyRequest {
     type Unchecked = unchecked::PutUserPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_document = violations.required(at.member("policyDocument"), unchecked.policy_document, &rules::POLICY_DOCUMENT_TYPE);
         let policy_name = violations.required(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -2367,7 +2365,7 @@ pub struct RemoveClientIdFromOpenIdConnectProviderRequest {
 impl validation::Validate for RemoveClientIdFromOpenIdConnectProviderRequest {
     type Unchecked = unchecked::RemoveClientIdFromOpenIdConnectProviderRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let client_id = violations.required(at.member("clientID"), unchecked.client_id, &rules::CLIENT_ID_TYPE);
         let open_id_connect_provider_arn = violations.required(at.member("openIDConnectProviderArn"), unchecked.open_id_connect_provider_arn, &rules::ARN_TYPE);
         Some(Self { open_id_connect_provider_arn: open_id_connect_provider_arn?, client_id: client_id? })
@@ -2383,7 +2381,7 @@ pub struct RemoveRoleFromInstanceProfileRequest {
 impl validation::Validate for RemoveRoleFromInstanceProfileRequest {
     type Unchecked = unchecked::RemoveRoleFromInstanceProfileRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_profile_name = violations.required(at.member("instanceProfileName"), unchecked.instance_profile_name, &rules::INSTANCE_PROFILE_NAME_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { instance_profile_name: instance_profile_name?, role_name: role_name? })
@@ -2399,7 +2397,7 @@ pub struct RemoveUserFromGroupRequest {
 impl validation::Validate for RemoveUserFromGroupRequest {
     type Unchecked = unchecked::RemoveUserFromGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { group_name: group_name?, user_name: user_name? })
@@ -2414,7 +2412,7 @@ pub struct ResetAccountRootKeysRequest {
 impl validation::Validate for ResetAccountRootKeysRequest {
     type Unchecked = unchecked::ResetAccountRootKeysRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let account_id = violations.required(at.member("accountId"), unchecked.account_id, &rules::CLUSTER_ACCOUNT_ID_TYPE);
         Some(Self { account_id: account_id? })
     }
@@ -2445,7 +2443,7 @@ pub struct Role {
     #[serde(rename = "Tags", skip_serializing_if = "Option::is_none")]
     pub tags: Option<Vec<Tag>>,
     #[serde(rename = "RoleLastUsed", skip_serializing_if = "Option::is_none")]
-    pub role_last_used: Option<Done>,
+    pub role_last_used: Option<EmptyOutput>,
 }
 
 #[derive(Clone, Default, PartialEq, Serialize)]
@@ -2474,7 +2472,7 @@ pub struct SetAccountLimitRequest {
 impl validation::Validate for SetAccountLimitRequest {
     type Unchecked = unchecked::SetAccountLimitRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let account_id = violations.required(at.member("accountId"), unchecked.account_id, &rules::CLUSTER_ACCOUNT_ID_TYPE);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIMIT_VALUE_TYPE);
         let name = violations.required(at.member("name"), unchecked.name, &rules::LIMIT_NAME_TYPE);
@@ -2491,7 +2489,7 @@ pub struct SetDefaultPolicyVersionRequest {
 impl validation::Validate for SetDefaultPolicyVersionRequest {
     type Unchecked = unchecked::SetDefaultPolicyVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let version_id = violations.required(at.member("versionId"), unchecked.version_id, &rules::POLICY_VERSION_ID_TYPE);
         Some(Self { policy_arn: policy_arn?, version_id: version_id? })
@@ -2517,7 +2515,7 @@ pub struct SimulateCustomPolicyRequest {
 impl validation::Validate for SimulateCustomPolicyRequest {
     type Unchecked = unchecked::SimulateCustomPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let action_names = violations.required(at.member("actionNames"), unchecked.action_names, &rules::ACTION_NAME_LIST_TYPE);
         let caller_arn = violations.optional(at.member("callerArn"), unchecked.caller_arn, &rules::RESOURCE_NAME_TYPE);
         let context_entries = violations.optional(at.member("contextEntries"), unchecked.context_entries, &rules::CONTEXT_ENTRY_LIST_TYPE);
@@ -2537,7 +2535,7 @@ impl validation::Validate for SimulateCustomPolicyRequest {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SimulatePolicyResponse {
     #[serde(rename = "EvaluationResults", skip_serializing_if = "Option::is_none")]
-    pub evaluation_results: Option<Vec<crate::simulation::Evaluation>>,
+    pub evaluation_results: Option<Vec<crate::simulation::SimulatedDecision>>,
     #[serde(rename = "IsTruncated", skip_serializing_if = "Option::is_none")]
     pub is_truncated: Option<bool>,
     #[serde(rename = "Marker", skip_serializing_if = "Option::is_none")]
@@ -2564,7 +2562,7 @@ pub struct SimulatePrincipalPolicyRequest {
 impl validation::Validate for SimulatePrincipalPolicyRequest {
     type Unchecked = unchecked::SimulatePrincipalPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let action_names = violations.required(at.member("actionNames"), unchecked.action_names, &rules::ACTION_NAME_LIST_TYPE);
         let caller_arn = violations.optional(at.member("callerArn"), unchecked.caller_arn, &rules::RESOURCE_NAME_TYPE);
         let context_entries = violations.optional(at.member("contextEntries"), unchecked.context_entries, &rules::CONTEXT_ENTRY_LIST_TYPE);
@@ -2593,7 +2591,7 @@ pub struct Tag {
 impl validation::Validate for Tag {
     type Unchecked = unchecked::Tag;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key = violations.required(at.member("key"), unchecked.key, &rules::TAG_KEY_TYPE);
         let value = violations.required(at.member("value"), unchecked.value, &rules::TAG_VALUE_TYPE);
         Some(Self { key: key?, value: value? })
@@ -2609,7 +2607,7 @@ pub struct TagInstanceProfileRequest {
 impl validation::Validate for TagInstanceProfileRequest {
     type Unchecked = unchecked::TagInstanceProfileRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_profile_name = violations.required(at.member("instanceProfileName"), unchecked.instance_profile_name, &rules::INSTANCE_PROFILE_NAME_TYPE);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_LIST_TYPE);
         Some(Self { instance_profile_name: instance_profile_name?, tags: tags? })
@@ -2625,7 +2623,7 @@ pub struct TagOpenIdConnectProviderRequest {
 impl validation::Validate for TagOpenIdConnectProviderRequest {
     type Unchecked = unchecked::TagOpenIdConnectProviderRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let open_id_connect_provider_arn = violations.required(at.member("openIDConnectProviderArn"), unchecked.open_id_connect_provider_arn, &rules::ARN_TYPE);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_LIST_TYPE);
         Some(Self { open_id_connect_provider_arn: open_id_connect_provider_arn?, tags: tags? })
@@ -2641,7 +2639,7 @@ pub struct TagPolicyRequest {
 impl validation::Validate for TagPolicyRequest {
     type Unchecked = unchecked::TagPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_LIST_TYPE);
         Some(Self { policy_arn: policy_arn?, tags: tags? })
@@ -2657,7 +2655,7 @@ pub struct TagRoleRequest {
 impl validation::Validate for TagRoleRequest {
     type Unchecked = unchecked::TagRoleRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_LIST_TYPE);
         Some(Self { role_name: role_name?, tags: tags? })
@@ -2673,7 +2671,7 @@ pub struct TagUserRequest {
 impl validation::Validate for TagUserRequest {
     type Unchecked = unchecked::TagUserRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_LIST_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { user_name: user_name?, tags: tags? })
@@ -2689,7 +2687,7 @@ pub struct UntagInstanceProfileRequest {
 impl validation::Validate for UntagInstanceProfileRequest {
     type Unchecked = unchecked::UntagInstanceProfileRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let instance_profile_name = violations.required(at.member("instanceProfileName"), unchecked.instance_profile_name, &rules::INSTANCE_PROFILE_NAME_TYPE);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST_TYPE);
         Some(Self { instance_profile_name: instance_profile_name?, tag_keys: tag_keys? })
@@ -2705,7 +2703,7 @@ pub struct UntagOpenIdConnectProviderRequest {
 impl validation::Validate for UntagOpenIdConnectProviderRequest {
     type Unchecked = unchecked::UntagOpenIdConnectProviderRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let open_id_connect_provider_arn = violations.required(at.member("openIDConnectProviderArn"), unchecked.open_id_connect_provider_arn, &rules::ARN_TYPE);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST_TYPE);
         Some(Self { open_id_connect_provider_arn: open_id_connect_provider_arn?, tag_keys: tag_keys? })
@@ -2721,7 +2719,7 @@ pub struct UntagPolicyRequest {
 impl validation::Validate for UntagPolicyRequest {
     type Unchecked = unchecked::UntagPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_arn = violations.required(at.member("policyArn"), unchecked.policy_arn, &rules::ARN_TYPE);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST_TYPE);
         Some(Self { policy_arn: policy_arn?, tag_keys: tag_keys? })
@@ -2737,7 +2735,7 @@ pub struct UntagRoleRequest {
 impl validation::Validate for UntagRoleRequest {
     type Unchecked = unchecked::UntagRoleRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST_TYPE);
         Some(Self { role_name: role_name?, tag_keys: tag_keys? })
@@ -2753,7 +2751,7 @@ pub struct UntagUserRequest {
 impl validation::Validate for UntagUserRequest {
     type Unchecked = unchecked::UntagUserRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
         Some(Self { user_name: user_name?, tag_keys: tag_keys? })
@@ -2770,7 +2768,7 @@ pub struct UpdateAccessKeyRequest {
 impl validation::Validate for UpdateAccessKeyRequest {
     type Unchecked = unchecked::UpdateAccessKeyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let access_key_id = violations.required(at.member("accessKeyId"), unchecked.access_key_id, &rules::ACCESS_KEY_ID_TYPE);
         let status = violations.required(at.member("status"), unchecked.status, &rules::STATUS_TYPE);
         let user_name = violations.optional(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -2787,7 +2785,7 @@ pub struct UpdateAssumeRolePolicyRequest {
 impl validation::Validate for UpdateAssumeRolePolicyRequest {
     type Unchecked = unchecked::UpdateAssumeRolePolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy_document = violations.required(at.member("policyDocument"), unchecked.policy_document, &rules::POLICY_DOCUMENT_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name?, policy_document: policy_document? })
@@ -2804,7 +2802,7 @@ pub struct UpdateGroupRequest {
 impl validation::Validate for UpdateGroupRequest {
     type Unchecked = unchecked::UpdateGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let group_name = violations.required(at.member("groupName"), unchecked.group_name, &rules::GROUP_NAME_TYPE);
         let new_group_name = violations.optional(at.member("newGroupName"), unchecked.new_group_name, &rules::GROUP_NAME_TYPE);
         let new_path = violations.optional(at.member("newPath"), unchecked.new_path, &rules::PATH_TYPE);
@@ -2821,7 +2819,7 @@ pub struct UpdateOpenIdConnectProviderThumbprintRequest {
 impl validation::Validate for UpdateOpenIdConnectProviderThumbprintRequest {
     type Unchecked = unchecked::UpdateOpenIdConnectProviderThumbprintRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let open_id_connect_provider_arn = violations.required(at.member("openIDConnectProviderArn"), unchecked.open_id_connect_provider_arn, &rules::ARN_TYPE);
         let thumbprint_list = violations.required(at.member("thumbprintList"), unchecked.thumbprint_list, &rules::THUMBPRINT_LIST_TYPE);
         Some(Self { open_id_connect_provider_arn: open_id_connect_provider_arn?, thumbprint_list: thumbprint_list? })
@@ -2837,7 +2835,7 @@ pub struct UpdateRoleDescriptionRequest {
 impl validation::Validate for UpdateRoleDescriptionRequest {
     type Unchecked = unchecked::UpdateRoleDescriptionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let description = violations.required(at.member("description"), unchecked.description, &rules::ROLE_DESCRIPTION_TYPE);
         let role_name = violations.required(at.member("roleName"), unchecked.role_name, &rules::ROLE_NAME_TYPE);
         Some(Self { role_name: role_name?, description: description? })
@@ -2862,7 +2860,7 @@ pub struct UpdateRoleRequest {
 impl validation::Validate for UpdateRoleRequest {
     type Unchecked = unchecked::UpdateRoleRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let description = violations.optional(at.member("description"), unchecked.description, &rules::ROLE_DESCRIPTION_TYPE);
         let max_session_duration = violations.optional(at.member("maxSessionDuration"), unchecked.max_session_duration, &rules::ROLE_MAX_SESSION_DURATION_TYPE);
         let max_signin_session_duration = violations.optional(at.member("maxSigninSessionDuration"), unchecked.max_signin_session_duration, &rules::MAX_SIGNIN_SESSION_DURATION_TYPE);
@@ -2886,7 +2884,7 @@ pub struct UpdateUserRequest {
 impl validation::Validate for UpdateUserRequest {
     type Unchecked = unchecked::UpdateUserRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let new_path = violations.optional(at.member("newPath"), unchecked.new_path, &rules::PATH_TYPE);
         let new_user_name = violations.optional(at.member("newUserName"), unchecked.new_user_name, &rules::USER_NAME_TYPE);
         let user_name = violations.required(at.member("userName"), unchecked.user_name, &rules::EXISTING_USER_NAME_TYPE);
@@ -2931,7 +2929,7 @@ enumeration!(StatusType {
 
 pub type AddClientIdToOpenIdConnectProviderInput = AddClientIdToOpenIdConnectProviderRequest;
 
-impl validation::Request for AddClientIdToOpenIdConnectProviderRequest {
+impl validation::ValidatedRequest for AddClientIdToOpenIdConnectProviderRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2949,7 +2947,7 @@ impl validation::FromRequest for AddClientIdToOpenIdConnectProviderRequest {
 
 pub type AddRoleToInstanceProfileInput = AddRoleToInstanceProfileRequest;
 
-impl validation::Request for AddRoleToInstanceProfileRequest {
+impl validation::ValidatedRequest for AddRoleToInstanceProfileRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2967,7 +2965,7 @@ impl validation::FromRequest for AddRoleToInstanceProfileRequest {
 
 pub type AddUserToGroupInput = AddUserToGroupRequest;
 
-impl validation::Request for AddUserToGroupRequest {
+impl validation::ValidatedRequest for AddUserToGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2985,7 +2983,7 @@ impl validation::FromRequest for AddUserToGroupRequest {
 
 pub type AttachGroupPolicyInput = AttachGroupPolicyRequest;
 
-impl validation::Request for AttachGroupPolicyRequest {
+impl validation::ValidatedRequest for AttachGroupPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3003,7 +3001,7 @@ impl validation::FromRequest for AttachGroupPolicyRequest {
 
 pub type AttachRolePolicyInput = AttachRolePolicyRequest;
 
-impl validation::Request for AttachRolePolicyRequest {
+impl validation::ValidatedRequest for AttachRolePolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3021,7 +3019,7 @@ impl validation::FromRequest for AttachRolePolicyRequest {
 
 pub type AttachUserPolicyInput = AttachUserPolicyRequest;
 
-impl validation::Request for AttachUserPolicyRequest {
+impl validation::ValidatedRequest for AttachUserPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3041,7 +3039,7 @@ pub type CreateAccessKeyInput = CreateAccessKeyRequest;
 
 pub type CreateAccessKeyOutput = CreateAccessKeyResponse;
 
-impl validation::Request for CreateAccessKeyRequest {
+impl validation::ValidatedRequest for CreateAccessKeyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3061,7 +3059,7 @@ pub type CreateAccountInput = CreateAccountRequest;
 
 pub type CreateAccountOutput = RootCredentials;
 
-impl validation::Request for CreateAccountRequest {
+impl validation::ValidatedRequest for CreateAccountRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3079,7 +3077,7 @@ impl validation::FromRequest for CreateAccountRequest {
 
 pub type CreateAccountAliasInput = CreateAccountAliasRequest;
 
-impl validation::Request for CreateAccountAliasRequest {
+impl validation::ValidatedRequest for CreateAccountAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3099,7 +3097,7 @@ pub type CreateGroupInput = CreateGroupRequest;
 
 pub type CreateGroupOutput = CreateGroupResponse;
 
-impl validation::Request for CreateGroupRequest {
+impl validation::ValidatedRequest for CreateGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3119,7 +3117,7 @@ pub type CreateInstanceProfileInput = CreateInstanceProfileRequest;
 
 pub type CreateInstanceProfileOutput = CreateInstanceProfileResponse;
 
-impl validation::Request for CreateInstanceProfileRequest {
+impl validation::ValidatedRequest for CreateInstanceProfileRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3139,7 +3137,7 @@ pub type CreateOpenIdConnectProviderInput = CreateOpenIdConnectProviderRequest;
 
 pub type CreateOpenIdConnectProviderOutput = CreateOpenIdConnectProviderResponse;
 
-impl validation::Request for CreateOpenIdConnectProviderRequest {
+impl validation::ValidatedRequest for CreateOpenIdConnectProviderRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3159,7 +3157,7 @@ pub type CreatePolicyInput = CreatePolicyRequest;
 
 pub type CreatePolicyOutput = CreatePolicyResponse;
 
-impl validation::Request for CreatePolicyRequest {
+impl validation::ValidatedRequest for CreatePolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3179,7 +3177,7 @@ pub type CreatePolicyVersionInput = CreatePolicyVersionRequest;
 
 pub type CreatePolicyVersionOutput = CreatePolicyVersionResponse;
 
-impl validation::Request for CreatePolicyVersionRequest {
+impl validation::ValidatedRequest for CreatePolicyVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3199,7 +3197,7 @@ pub type CreateRoleInput = CreateRoleRequest;
 
 pub type CreateRoleOutput = CreateRoleResponse;
 
-impl validation::Request for CreateRoleRequest {
+impl validation::ValidatedRequest for CreateRoleRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3219,7 +3217,7 @@ pub type CreateUserInput = CreateUserRequest;
 
 pub type CreateUserOutput = CreateUserResponse;
 
-impl validation::Request for CreateUserRequest {
+impl validation::ValidatedRequest for CreateUserRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3237,7 +3235,7 @@ impl validation::FromRequest for CreateUserRequest {
 
 pub type DeleteAccessKeyInput = DeleteAccessKeyRequest;
 
-impl validation::Request for DeleteAccessKeyRequest {
+impl validation::ValidatedRequest for DeleteAccessKeyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3255,7 +3253,7 @@ impl validation::FromRequest for DeleteAccessKeyRequest {
 
 pub type DeleteAccountAliasInput = DeleteAccountAliasRequest;
 
-impl validation::Request for DeleteAccountAliasRequest {
+impl validation::ValidatedRequest for DeleteAccountAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3273,7 +3271,7 @@ impl validation::FromRequest for DeleteAccountAliasRequest {
 
 pub type DeleteGroupInput = DeleteGroupRequest;
 
-impl validation::Request for DeleteGroupRequest {
+impl validation::ValidatedRequest for DeleteGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3291,7 +3289,7 @@ impl validation::FromRequest for DeleteGroupRequest {
 
 pub type DeleteGroupPolicyInput = DeleteGroupPolicyRequest;
 
-impl validation::Request for DeleteGroupPolicyRequest {
+impl validation::ValidatedRequest for DeleteGroupPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3309,7 +3307,7 @@ impl validation::FromRequest for DeleteGroupPolicyRequest {
 
 pub type DeleteInstanceProfileInput = DeleteInstanceProfileRequest;
 
-impl validation::Request for DeleteInstanceProfileRequest {
+impl validation::ValidatedRequest for DeleteInstanceProfileRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3327,7 +3325,7 @@ impl validation::FromRequest for DeleteInstanceProfileRequest {
 
 pub type DeleteLoginProfileInput = DeleteLoginProfileRequest;
 
-impl validation::Request for DeleteLoginProfileRequest {
+impl validation::ValidatedRequest for DeleteLoginProfileRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3345,7 +3343,7 @@ impl validation::FromRequest for DeleteLoginProfileRequest {
 
 pub type DeleteOpenIdConnectProviderInput = DeleteOpenIdConnectProviderRequest;
 
-impl validation::Request for DeleteOpenIdConnectProviderRequest {
+impl validation::ValidatedRequest for DeleteOpenIdConnectProviderRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3363,7 +3361,7 @@ impl validation::FromRequest for DeleteOpenIdConnectProviderRequest {
 
 pub type DeletePolicyInput = DeletePolicyRequest;
 
-impl validation::Request for DeletePolicyRequest {
+impl validation::ValidatedRequest for DeletePolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3381,7 +3379,7 @@ impl validation::FromRequest for DeletePolicyRequest {
 
 pub type DeletePolicyVersionInput = DeletePolicyVersionRequest;
 
-impl validation::Request for DeletePolicyVersionRequest {
+impl validation::ValidatedRequest for DeletePolicyVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3399,7 +3397,7 @@ impl validation::FromRequest for DeletePolicyVersionRequest {
 
 pub type DeleteRoleInput = DeleteRoleRequest;
 
-impl validation::Request for DeleteRoleRequest {
+impl validation::ValidatedRequest for DeleteRoleRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3417,7 +3415,7 @@ impl validation::FromRequest for DeleteRoleRequest {
 
 pub type DeleteRolePermissionsBoundaryInput = DeleteRolePermissionsBoundaryRequest;
 
-impl validation::Request for DeleteRolePermissionsBoundaryRequest {
+impl validation::ValidatedRequest for DeleteRolePermissionsBoundaryRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3435,7 +3433,7 @@ impl validation::FromRequest for DeleteRolePermissionsBoundaryRequest {
 
 pub type DeleteRolePolicyInput = DeleteRolePolicyRequest;
 
-impl validation::Request for DeleteRolePolicyRequest {
+impl validation::ValidatedRequest for DeleteRolePolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3453,7 +3451,7 @@ impl validation::FromRequest for DeleteRolePolicyRequest {
 
 pub type DeleteUserInput = DeleteUserRequest;
 
-impl validation::Request for DeleteUserRequest {
+impl validation::ValidatedRequest for DeleteUserRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3471,7 +3469,7 @@ impl validation::FromRequest for DeleteUserRequest {
 
 pub type DeleteUserPermissionsBoundaryInput = DeleteUserPermissionsBoundaryRequest;
 
-impl validation::Request for DeleteUserPermissionsBoundaryRequest {
+impl validation::ValidatedRequest for DeleteUserPermissionsBoundaryRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3489,7 +3487,7 @@ impl validation::FromRequest for DeleteUserPermissionsBoundaryRequest {
 
 pub type DeleteUserPolicyInput = DeleteUserPolicyRequest;
 
-impl validation::Request for DeleteUserPolicyRequest {
+impl validation::ValidatedRequest for DeleteUserPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3507,7 +3505,7 @@ impl validation::FromRequest for DeleteUserPolicyRequest {
 
 pub type DetachGroupPolicyInput = DetachGroupPolicyRequest;
 
-impl validation::Request for DetachGroupPolicyRequest {
+impl validation::ValidatedRequest for DetachGroupPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3525,7 +3523,7 @@ impl validation::FromRequest for DetachGroupPolicyRequest {
 
 pub type DetachRolePolicyInput = DetachRolePolicyRequest;
 
-impl validation::Request for DetachRolePolicyRequest {
+impl validation::ValidatedRequest for DetachRolePolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3543,7 +3541,7 @@ impl validation::FromRequest for DetachRolePolicyRequest {
 
 pub type DetachUserPolicyInput = DetachUserPolicyRequest;
 
-impl validation::Request for DetachUserPolicyRequest {
+impl validation::ValidatedRequest for DetachUserPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3563,7 +3561,7 @@ pub type GetAccountLimitsInput = GetAccountLimitsRequest;
 
 pub type GetAccountLimitsOutput = GetAccountLimitsResponse;
 
-impl validation::Request for GetAccountLimitsRequest {
+impl validation::ValidatedRequest for GetAccountLimitsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3583,7 +3581,7 @@ pub type GetGroupInput = GetGroupRequest;
 
 pub type GetGroupOutput = GetGroupResponse;
 
-impl validation::Request for GetGroupRequest {
+impl validation::ValidatedRequest for GetGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3603,7 +3601,7 @@ pub type GetGroupPolicyInput = GetGroupPolicyRequest;
 
 pub type GetGroupPolicyOutput = GetGroupPolicyResponse;
 
-impl validation::Request for GetGroupPolicyRequest {
+impl validation::ValidatedRequest for GetGroupPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3623,7 +3621,7 @@ pub type GetInstanceProfileInput = GetInstanceProfileRequest;
 
 pub type GetInstanceProfileOutput = GetInstanceProfileResponse;
 
-impl validation::Request for GetInstanceProfileRequest {
+impl validation::ValidatedRequest for GetInstanceProfileRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3643,7 +3641,7 @@ pub type GetOpenIdConnectProviderInput = GetOpenIdConnectProviderRequest;
 
 pub type GetOpenIdConnectProviderOutput = GetOpenIdConnectProviderResponse;
 
-impl validation::Request for GetOpenIdConnectProviderRequest {
+impl validation::ValidatedRequest for GetOpenIdConnectProviderRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3663,7 +3661,7 @@ pub type GetPolicyInput = GetPolicyRequest;
 
 pub type GetPolicyOutput = GetPolicyResponse;
 
-impl validation::Request for GetPolicyRequest {
+impl validation::ValidatedRequest for GetPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3683,7 +3681,7 @@ pub type GetPolicyVersionInput = GetPolicyVersionRequest;
 
 pub type GetPolicyVersionOutput = GetPolicyVersionResponse;
 
-impl validation::Request for GetPolicyVersionRequest {
+impl validation::ValidatedRequest for GetPolicyVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3703,7 +3701,7 @@ pub type GetRoleInput = GetRoleRequest;
 
 pub type GetRoleOutput = GetRoleResponse;
 
-impl validation::Request for GetRoleRequest {
+impl validation::ValidatedRequest for GetRoleRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3723,7 +3721,7 @@ pub type GetRolePolicyInput = GetRolePolicyRequest;
 
 pub type GetRolePolicyOutput = GetRolePolicyResponse;
 
-impl validation::Request for GetRolePolicyRequest {
+impl validation::ValidatedRequest for GetRolePolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3743,7 +3741,7 @@ pub type GetUserInput = GetUserRequest;
 
 pub type GetUserOutput = GetUserResponse;
 
-impl validation::Request for GetUserRequest {
+impl validation::ValidatedRequest for GetUserRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3763,7 +3761,7 @@ pub type GetUserPolicyInput = GetUserPolicyRequest;
 
 pub type GetUserPolicyOutput = GetUserPolicyResponse;
 
-impl validation::Request for GetUserPolicyRequest {
+impl validation::ValidatedRequest for GetUserPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3783,7 +3781,7 @@ pub type ListAccessKeysInput = ListAccessKeysRequest;
 
 pub type ListAccessKeysOutput = ListAccessKeysResponse;
 
-impl validation::Request for ListAccessKeysRequest {
+impl validation::ValidatedRequest for ListAccessKeysRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3803,7 +3801,7 @@ pub type ListAccountAliasesInput = ListAccountAliasesRequest;
 
 pub type ListAccountAliasesOutput = ListAccountAliasesResponse;
 
-impl validation::Request for ListAccountAliasesRequest {
+impl validation::ValidatedRequest for ListAccountAliasesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3823,7 +3821,7 @@ pub type ListAccountsInput = ListAccountsRequest;
 
 pub type ListAccountsOutput = ListAccountsResponse;
 
-impl validation::Request for ListAccountsRequest {
+impl validation::ValidatedRequest for ListAccountsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3843,7 +3841,7 @@ pub type ListAttachedGroupPoliciesInput = ListAttachedGroupPoliciesRequest;
 
 pub type ListAttachedGroupPoliciesOutput = ListAttachedGroupPoliciesResponse;
 
-impl validation::Request for ListAttachedGroupPoliciesRequest {
+impl validation::ValidatedRequest for ListAttachedGroupPoliciesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3863,7 +3861,7 @@ pub type ListAttachedRolePoliciesInput = ListAttachedRolePoliciesRequest;
 
 pub type ListAttachedRolePoliciesOutput = ListAttachedRolePoliciesResponse;
 
-impl validation::Request for ListAttachedRolePoliciesRequest {
+impl validation::ValidatedRequest for ListAttachedRolePoliciesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3883,7 +3881,7 @@ pub type ListAttachedUserPoliciesInput = ListAttachedUserPoliciesRequest;
 
 pub type ListAttachedUserPoliciesOutput = ListAttachedUserPoliciesResponse;
 
-impl validation::Request for ListAttachedUserPoliciesRequest {
+impl validation::ValidatedRequest for ListAttachedUserPoliciesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3903,7 +3901,7 @@ pub type ListEntitiesForPolicyInput = ListEntitiesForPolicyRequest;
 
 pub type ListEntitiesForPolicyOutput = ListEntitiesForPolicyResponse;
 
-impl validation::Request for ListEntitiesForPolicyRequest {
+impl validation::ValidatedRequest for ListEntitiesForPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3923,7 +3921,7 @@ pub type ListGroupPoliciesInput = ListGroupPoliciesRequest;
 
 pub type ListGroupPoliciesOutput = ListGroupPoliciesResponse;
 
-impl validation::Request for ListGroupPoliciesRequest {
+impl validation::ValidatedRequest for ListGroupPoliciesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3943,7 +3941,7 @@ pub type ListGroupsInput = ListGroupsRequest;
 
 pub type ListGroupsOutput = ListGroupsResponse;
 
-impl validation::Request for ListGroupsRequest {
+impl validation::ValidatedRequest for ListGroupsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3963,7 +3961,7 @@ pub type ListGroupsForUserInput = ListGroupsForUserRequest;
 
 pub type ListGroupsForUserOutput = ListGroupsForUserResponse;
 
-impl validation::Request for ListGroupsForUserRequest {
+impl validation::ValidatedRequest for ListGroupsForUserRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3983,7 +3981,7 @@ pub type ListInstanceProfileTagsInput = ListInstanceProfileTagsRequest;
 
 pub type ListInstanceProfileTagsOutput = ListInstanceProfileTagsResponse;
 
-impl validation::Request for ListInstanceProfileTagsRequest {
+impl validation::ValidatedRequest for ListInstanceProfileTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4003,7 +4001,7 @@ pub type ListInstanceProfilesInput = ListInstanceProfilesRequest;
 
 pub type ListInstanceProfilesOutput = ListInstanceProfilesResponse;
 
-impl validation::Request for ListInstanceProfilesRequest {
+impl validation::ValidatedRequest for ListInstanceProfilesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4023,7 +4021,7 @@ pub type ListInstanceProfilesForRoleInput = ListInstanceProfilesForRoleRequest;
 
 pub type ListInstanceProfilesForRoleOutput = ListInstanceProfilesForRoleResponse;
 
-impl validation::Request for ListInstanceProfilesForRoleRequest {
+impl validation::ValidatedRequest for ListInstanceProfilesForRoleRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4043,7 +4041,7 @@ pub type ListMfaDevicesInput = ListMfaDevicesRequest;
 
 pub type ListMfaDevicesOutput = ListMfaDevicesResponse;
 
-impl validation::Request for ListMfaDevicesRequest {
+impl validation::ValidatedRequest for ListMfaDevicesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4063,7 +4061,7 @@ pub type ListOpenIdConnectProviderTagsInput = ListOpenIdConnectProviderTagsReque
 
 pub type ListOpenIdConnectProviderTagsOutput = ListOpenIdConnectProviderTagsResponse;
 
-impl validation::Request for ListOpenIdConnectProviderTagsRequest {
+impl validation::ValidatedRequest for ListOpenIdConnectProviderTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4083,7 +4081,7 @@ pub type ListOpenIdConnectProvidersInput = ListOpenIdConnectProvidersRequest;
 
 pub type ListOpenIdConnectProvidersOutput = ListOpenIdConnectProvidersResponse;
 
-impl validation::Request for ListOpenIdConnectProvidersRequest {
+impl validation::ValidatedRequest for ListOpenIdConnectProvidersRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4103,7 +4101,7 @@ pub type ListPoliciesInput = ListPoliciesRequest;
 
 pub type ListPoliciesOutput = ListPoliciesResponse;
 
-impl validation::Request for ListPoliciesRequest {
+impl validation::ValidatedRequest for ListPoliciesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4123,7 +4121,7 @@ pub type ListPolicyTagsInput = ListPolicyTagsRequest;
 
 pub type ListPolicyTagsOutput = ListPolicyTagsResponse;
 
-impl validation::Request for ListPolicyTagsRequest {
+impl validation::ValidatedRequest for ListPolicyTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4143,7 +4141,7 @@ pub type ListPolicyVersionsInput = ListPolicyVersionsRequest;
 
 pub type ListPolicyVersionsOutput = ListPolicyVersionsResponse;
 
-impl validation::Request for ListPolicyVersionsRequest {
+impl validation::ValidatedRequest for ListPolicyVersionsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4163,7 +4161,7 @@ pub type ListRolePoliciesInput = ListRolePoliciesRequest;
 
 pub type ListRolePoliciesOutput = ListRolePoliciesResponse;
 
-impl validation::Request for ListRolePoliciesRequest {
+impl validation::ValidatedRequest for ListRolePoliciesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4183,7 +4181,7 @@ pub type ListRoleTagsInput = ListRoleTagsRequest;
 
 pub type ListRoleTagsOutput = ListRoleTagsResponse;
 
-impl validation::Request for ListRoleTagsRequest {
+impl validation::ValidatedRequest for ListRoleTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4203,7 +4201,7 @@ pub type ListRolesInput = ListRolesRequest;
 
 pub type ListRolesOutput = ListRolesResponse;
 
-impl validation::Request for ListRolesRequest {
+impl validation::ValidatedRequest for ListRolesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4223,7 +4221,7 @@ pub type ListSshPublicKeysInput = ListSshPublicKeysRequest;
 
 pub type ListSshPublicKeysOutput = ListSshPublicKeysResponse;
 
-impl validation::Request for ListSshPublicKeysRequest {
+impl validation::ValidatedRequest for ListSshPublicKeysRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4243,7 +4241,7 @@ pub type ListServiceSpecificCredentialsInput = ListServiceSpecificCredentialsReq
 
 pub type ListServiceSpecificCredentialsOutput = ListServiceSpecificCredentialsResponse;
 
-impl validation::Request for ListServiceSpecificCredentialsRequest {
+impl validation::ValidatedRequest for ListServiceSpecificCredentialsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4263,7 +4261,7 @@ pub type ListSigningCertificatesInput = ListSigningCertificatesRequest;
 
 pub type ListSigningCertificatesOutput = ListSigningCertificatesResponse;
 
-impl validation::Request for ListSigningCertificatesRequest {
+impl validation::ValidatedRequest for ListSigningCertificatesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4283,7 +4281,7 @@ pub type ListUserPoliciesInput = ListUserPoliciesRequest;
 
 pub type ListUserPoliciesOutput = ListUserPoliciesResponse;
 
-impl validation::Request for ListUserPoliciesRequest {
+impl validation::ValidatedRequest for ListUserPoliciesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4303,7 +4301,7 @@ pub type ListUserTagsInput = ListUserTagsRequest;
 
 pub type ListUserTagsOutput = ListUserTagsResponse;
 
-impl validation::Request for ListUserTagsRequest {
+impl validation::ValidatedRequest for ListUserTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4323,7 +4321,7 @@ pub type ListUsersInput = ListUsersRequest;
 
 pub type ListUsersOutput = ListUsersResponse;
 
-impl validation::Request for ListUsersRequest {
+impl validation::ValidatedRequest for ListUsersRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4343,7 +4341,7 @@ pub type ListVirtualMfaDevicesInput = ListVirtualMfaDevicesRequest;
 
 pub type ListVirtualMfaDevicesOutput = ListVirtualMfaDevicesResponse;
 
-impl validation::Request for ListVirtualMfaDevicesRequest {
+impl validation::ValidatedRequest for ListVirtualMfaDevicesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4361,7 +4359,7 @@ impl validation::FromRequest for ListVirtualMfaDevicesRequest {
 
 pub type PutGroupPolicyInput = PutGroupPolicyRequest;
 
-impl validation::Request for PutGroupPolicyRequest {
+impl validation::ValidatedRequest for PutGroupPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4379,7 +4377,7 @@ impl validation::FromRequest for PutGroupPolicyRequest {
 
 pub type PutRolePermissionsBoundaryInput = PutRolePermissionsBoundaryRequest;
 
-impl validation::Request for PutRolePermissionsBoundaryRequest {
+impl validation::ValidatedRequest for PutRolePermissionsBoundaryRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4397,7 +4395,7 @@ impl validation::FromRequest for PutRolePermissionsBoundaryRequest {
 
 pub type PutRolePolicyInput = PutRolePolicyRequest;
 
-impl validation::Request for PutRolePolicyRequest {
+impl validation::ValidatedRequest for PutRolePolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4415,7 +4413,7 @@ impl validation::FromRequest for PutRolePolicyRequest {
 
 pub type PutUserPermissionsBoundaryInput = PutUserPermissionsBoundaryRequest;
 
-impl validation::Request for PutUserPermissionsBoundaryRequest {
+impl validation::ValidatedRequest for PutUserPermissionsBoundaryRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4433,7 +4431,7 @@ impl validation::FromRequest for PutUserPermissionsBoundaryRequest {
 
 pub type PutUserPolicyInput = PutUserPolicyRequest;
 
-impl validation::Request for PutUserPolicyRequest {
+impl validation::ValidatedRequest for PutUserPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4451,7 +4449,7 @@ impl validation::FromRequest for PutUserPolicyRequest {
 
 pub type RemoveClientIdFromOpenIdConnectProviderInput = RemoveClientIdFromOpenIdConnectProviderRequest;
 
-impl validation::Request for RemoveClientIdFromOpenIdConnectProviderRequest {
+impl validation::ValidatedRequest for RemoveClientIdFromOpenIdConnectProviderRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4469,7 +4467,7 @@ impl validation::FromRequest for RemoveClientIdFromOpenIdConnectProviderRequest 
 
 pub type RemoveRoleFromInstanceProfileInput = RemoveRoleFromInstanceProfileRequest;
 
-impl validation::Request for RemoveRoleFromInstanceProfileRequest {
+impl validation::ValidatedRequest for RemoveRoleFromInstanceProfileRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4487,7 +4485,7 @@ impl validation::FromRequest for RemoveRoleFromInstanceProfileRequest {
 
 pub type RemoveUserFromGroupInput = RemoveUserFromGroupRequest;
 
-impl validation::Request for RemoveUserFromGroupRequest {
+impl validation::ValidatedRequest for RemoveUserFromGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4507,7 +4505,7 @@ pub type ResetAccountRootKeysInput = ResetAccountRootKeysRequest;
 
 pub type ResetAccountRootKeysOutput = RootCredentials;
 
-impl validation::Request for ResetAccountRootKeysRequest {
+impl validation::ValidatedRequest for ResetAccountRootKeysRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4525,7 +4523,7 @@ impl validation::FromRequest for ResetAccountRootKeysRequest {
 
 pub type SetAccountLimitInput = SetAccountLimitRequest;
 
-impl validation::Request for SetAccountLimitRequest {
+impl validation::ValidatedRequest for SetAccountLimitRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4543,7 +4541,7 @@ impl validation::FromRequest for SetAccountLimitRequest {
 
 pub type SetDefaultPolicyVersionInput = SetDefaultPolicyVersionRequest;
 
-impl validation::Request for SetDefaultPolicyVersionRequest {
+impl validation::ValidatedRequest for SetDefaultPolicyVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4563,7 +4561,7 @@ pub type SimulateCustomPolicyInput = SimulateCustomPolicyRequest;
 
 pub type SimulateCustomPolicyOutput = SimulatePolicyResponse;
 
-impl validation::Request for SimulateCustomPolicyRequest {
+impl validation::ValidatedRequest for SimulateCustomPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4583,7 +4581,7 @@ pub type SimulatePrincipalPolicyInput = SimulatePrincipalPolicyRequest;
 
 pub type SimulatePrincipalPolicyOutput = SimulatePolicyResponse;
 
-impl validation::Request for SimulatePrincipalPolicyRequest {
+impl validation::ValidatedRequest for SimulatePrincipalPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4601,7 +4599,7 @@ impl validation::FromRequest for SimulatePrincipalPolicyRequest {
 
 pub type TagInstanceProfileInput = TagInstanceProfileRequest;
 
-impl validation::Request for TagInstanceProfileRequest {
+impl validation::ValidatedRequest for TagInstanceProfileRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4619,7 +4617,7 @@ impl validation::FromRequest for TagInstanceProfileRequest {
 
 pub type TagOpenIdConnectProviderInput = TagOpenIdConnectProviderRequest;
 
-impl validation::Request for TagOpenIdConnectProviderRequest {
+impl validation::ValidatedRequest for TagOpenIdConnectProviderRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4637,7 +4635,7 @@ impl validation::FromRequest for TagOpenIdConnectProviderRequest {
 
 pub type TagPolicyInput = TagPolicyRequest;
 
-impl validation::Request for TagPolicyRequest {
+impl validation::ValidatedRequest for TagPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4655,7 +4653,7 @@ impl validation::FromRequest for TagPolicyRequest {
 
 pub type TagRoleInput = TagRoleRequest;
 
-impl validation::Request for TagRoleRequest {
+impl validation::ValidatedRequest for TagRoleRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4673,7 +4671,7 @@ impl validation::FromRequest for TagRoleRequest {
 
 pub type TagUserInput = TagUserRequest;
 
-impl validation::Request for TagUserRequest {
+impl validation::ValidatedRequest for TagUserRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4691,7 +4689,7 @@ impl validation::FromRequest for TagUserRequest {
 
 pub type UntagInstanceProfileInput = UntagInstanceProfileRequest;
 
-impl validation::Request for UntagInstanceProfileRequest {
+impl validation::ValidatedRequest for UntagInstanceProfileRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4709,7 +4707,7 @@ impl validation::FromRequest for UntagInstanceProfileRequest {
 
 pub type UntagOpenIdConnectProviderInput = UntagOpenIdConnectProviderRequest;
 
-impl validation::Request for UntagOpenIdConnectProviderRequest {
+impl validation::ValidatedRequest for UntagOpenIdConnectProviderRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4727,7 +4725,7 @@ impl validation::FromRequest for UntagOpenIdConnectProviderRequest {
 
 pub type UntagPolicyInput = UntagPolicyRequest;
 
-impl validation::Request for UntagPolicyRequest {
+impl validation::ValidatedRequest for UntagPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4745,7 +4743,7 @@ impl validation::FromRequest for UntagPolicyRequest {
 
 pub type UntagRoleInput = UntagRoleRequest;
 
-impl validation::Request for UntagRoleRequest {
+impl validation::ValidatedRequest for UntagRoleRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4763,7 +4761,7 @@ impl validation::FromRequest for UntagRoleRequest {
 
 pub type UntagUserInput = UntagUserRequest;
 
-impl validation::Request for UntagUserRequest {
+impl validation::ValidatedRequest for UntagUserRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4781,7 +4779,7 @@ impl validation::FromRequest for UntagUserRequest {
 
 pub type UpdateAccessKeyInput = UpdateAccessKeyRequest;
 
-impl validation::Request for UpdateAccessKeyRequest {
+impl validation::ValidatedRequest for UpdateAccessKeyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4799,7 +4797,7 @@ impl validation::FromRequest for UpdateAccessKeyRequest {
 
 pub type UpdateAssumeRolePolicyInput = UpdateAssumeRolePolicyRequest;
 
-impl validation::Request for UpdateAssumeRolePolicyRequest {
+impl validation::ValidatedRequest for UpdateAssumeRolePolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4817,7 +4815,7 @@ impl validation::FromRequest for UpdateAssumeRolePolicyRequest {
 
 pub type UpdateGroupInput = UpdateGroupRequest;
 
-impl validation::Request for UpdateGroupRequest {
+impl validation::ValidatedRequest for UpdateGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4835,7 +4833,7 @@ impl validation::FromRequest for UpdateGroupRequest {
 
 pub type UpdateOpenIdConnectProviderThumbprintInput = UpdateOpenIdConnectProviderThumbprintRequest;
 
-impl validation::Request for UpdateOpenIdConnectProviderThumbprintRequest {
+impl validation::ValidatedRequest for UpdateOpenIdConnectProviderThumbprintRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4855,7 +4853,7 @@ pub type UpdateRoleInput = UpdateRoleRequest;
 
 pub type UpdateRoleOutput = UpdateRoleResponse;
 
-impl validation::Request for UpdateRoleRequest {
+impl validation::ValidatedRequest for UpdateRoleRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4875,7 +4873,7 @@ pub type UpdateRoleDescriptionInput = UpdateRoleDescriptionRequest;
 
 pub type UpdateRoleDescriptionOutput = UpdateRoleDescriptionResponse;
 
-impl validation::Request for UpdateRoleDescriptionRequest {
+impl validation::ValidatedRequest for UpdateRoleDescriptionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -4893,7 +4891,7 @@ impl validation::FromRequest for UpdateRoleDescriptionRequest {
 
 pub type UpdateUserInput = UpdateUserRequest;
 
-impl validation::Request for UpdateUserRequest {
+impl validation::ValidatedRequest for UpdateUserRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -5080,9 +5078,9 @@ pub mod unchecked {
         #[serde(rename = "Description")]
         pub description: Option<String>,
         #[serde(rename = "MaxSessionDuration")]
-        pub max_session_duration: Option<api_wire::integer::Integer>,
+        pub max_session_duration: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxSigninSessionDuration")]
-        pub max_signin_session_duration: Option<api_wire::integer::Integer>,
+        pub max_signin_session_duration: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "PermissionsBoundary")]
         pub permissions_boundary: Option<String>,
         #[serde(rename = "Tags")]
@@ -5246,7 +5244,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5320,7 +5318,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5328,7 +5326,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5336,7 +5334,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5348,7 +5346,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5360,7 +5358,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5372,7 +5370,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5388,7 +5386,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5398,7 +5396,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5408,7 +5406,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5418,7 +5416,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5428,7 +5426,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5438,7 +5436,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5448,7 +5446,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5458,7 +5456,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5468,7 +5466,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5488,7 +5486,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5498,7 +5496,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5508,7 +5506,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5518,7 +5516,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5528,7 +5526,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5538,7 +5536,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5548,7 +5546,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5562,7 +5560,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5572,7 +5570,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5582,7 +5580,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5592,7 +5590,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5602,7 +5600,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5612,7 +5610,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5714,7 +5712,7 @@ pub mod unchecked {
         #[serde(rename = "Name")]
         pub name: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -5748,7 +5746,7 @@ pub mod unchecked {
         #[serde(rename = "ResourceHandlingOption")]
         pub resource_handling_option: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
     }
@@ -5778,7 +5776,7 @@ pub mod unchecked {
         #[serde(rename = "ResourceHandlingOption")]
         pub resource_handling_option: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
     }
@@ -5922,9 +5920,9 @@ pub mod unchecked {
         #[serde(rename = "Description")]
         pub description: Option<String>,
         #[serde(rename = "MaxSessionDuration")]
-        pub max_session_duration: Option<api_wire::integer::Integer>,
+        pub max_session_duration: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxSigninSessionDuration")]
-        pub max_signin_session_duration: Option<api_wire::integer::Integer>,
+        pub max_signin_session_duration: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ResetMaxSigninSessionDuration")]
         pub reset_max_signin_session_duration: Option<bool>,
     }
@@ -5944,73 +5942,73 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const ACTION_NAME_LIST_TYPE: List<Text> = List(ACTION_NAME_TYPE, 0, usize::MAX);
-    pub(super) const ACTION_NAME_TYPE: Text = Text::new(3, 128);
-    pub(super) const ATTACHMENT_NAME: Text = Text::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
-    pub(super) const ATTACHMENT_TYPE: Enum<super::AttachmentType> = Enum::RULE;
-    pub(super) const CONTEXT_ENTRY: Structure<super::ContextEntry> = Structure::RULE;
-    pub(super) const CONTEXT_ENTRY_LIST_TYPE: List<Structure<super::ContextEntry>> = List(CONTEXT_ENTRY, 0, usize::MAX);
-    pub(super) const CONTEXT_KEY_NAME_TYPE: Text = Text::new(5, 256);
-    pub(super) const CONTEXT_KEY_TYPE_ENUM: Enum<super::ContextKeyTypeEnum> = Enum::RULE;
-    pub(super) const CONTEXT_KEY_VALUE_LIST_TYPE: List<Text> = List(CONTEXT_KEY_VALUE_TYPE, 0, usize::MAX);
-    pub(super) const CONTEXT_KEY_VALUE_TYPE: Text = Text::new(0, 2048);
-    pub(super) const CONTEXT_PROVIDER: Structure<super::ContextProvider> = Structure::RULE;
-    pub(super) const CONTEXT_PROVIDER_KEY_DEFINITION: Structure<super::ContextProviderKeyDefinition> = Structure::RULE;
-    pub(super) const ENTITY_TYPE: Enum<super::EntityType> = Enum::RULE;
-    pub(super) const INLINE_POLICY_IDENTIFIER_TYPE: Structure<super::InlinePolicyIdentifierType> = Structure::RULE;
-    pub(super) const OPEN_ID_CONNECT_PROVIDER_URL_TYPE: Text = Text::new(1, 255);
-    pub(super) const ORDERED_ORGANIZATION_POLICY_TYPE: Structure<super::OrderedOrganizationPolicyType> = Structure::RULE;
-    pub(super) const ORGANIZATION_POLICY_LIST_TYPE: List<Structure<super::OrderedOrganizationPolicyType>> = List(ORDERED_ORGANIZATION_POLICY_TYPE, 0, 7);
-    pub(super) const POLICY_EXCLUSIONS_LIST_TYPE: List<Structure<super::PolicyIdentifier>> = List(POLICY_IDENTIFIER, 0, 256);
-    pub(super) const POLICY_IDENTIFIER: Structure<super::PolicyIdentifier> = Structure::RULE;
-    pub(super) const POLICY_IDENTIFIER_POLICY_TYPE: Enum<super::PolicyIdentifierPolicyType> = Enum::RULE;
-    pub(super) const POLICY_USAGE_TYPE: Enum<super::PolicyUsageType> = Enum::RULE;
-    pub(super) const RESOURCE_HANDLING_OPTION_TYPE: Text = Text::new(1, 64);
-    pub(super) const RESOURCE_NAME_LIST_TYPE: List<Text> = List(RESOURCE_NAME_TYPE, 0, usize::MAX);
-    pub(super) const RESOURCE_NAME_TYPE: Text = Text::new(1, 2048);
-    pub(super) const SIMULATION_POLICY_LIST_TYPE: List<Text> = List(POLICY_DOCUMENT_TYPE, 0, usize::MAX);
-    pub(super) const TAG: Structure<super::Tag> = Structure::RULE;
-    pub(super) const ACCESS_KEY_ID_TYPE: Text = Text::new(16, 128).pattern("[\\w]+", regex!("^(?:[[[:word:]]]+)$"));
-    pub(super) const ACCOUNT_ALIAS_TYPE: Text = Text::new(3, 63).pattern("^[a-z0-9]([a-z0-9]|-(?!-)){1,61}[a-z0-9]$", crate::patterns::is_alias);
-    pub(super) const ALL_USERS: Any<bool> = Any::RULE;
-    pub(super) const ARN_TYPE: Text = Text::new(20, 2048);
-    pub(super) const ASSIGNMENT_STATUS_TYPE: Enum<super::AssignmentStatusType> = Enum::RULE;
-    pub(super) const BOOLEAN_OBJECT_TYPE: Any<bool> = Any::RULE;
-    pub(super) const BOOLEAN_TYPE: Any<bool> = Any::RULE;
-    pub(super) const CLIENT_ID_LIST_TYPE: List<Text> = List(CLIENT_ID_TYPE, 0, usize::MAX);
-    pub(super) const CLIENT_ID_TYPE: Text = Text::new(1, 255);
-    pub(super) const CLUSTER_ACCOUNT_ID_TYPE: Text = Text::new(0, usize::MAX).pattern("\\d{12}", regex!("^(?:[0-9]{12})$"));
-    pub(super) const CONTEXT_PROVIDER_SOURCE_KEY_TYPE: Text = Text::new(1, 128);
-    pub(super) const CONTEXT_PROVIDER_TARGET_KEY_TYPE: Text = Text::new(1, 128);
-    pub(super) const EXISTING_USER_NAME_TYPE: Text = Text::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
-    pub(super) const GROUP_NAME_TYPE: Text = Text::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
-    pub(super) const IDENTITY_CENTER_INSTANCE_ARN_TYPE: Text = Text::new(1, 1224);
-    pub(super) const INSTANCE_PROFILE_NAME_TYPE: Text = Text::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
-    pub(super) const KEY_DEFINITION_LIST_TYPE: List<Structure<super::ContextProviderKeyDefinition>> = List(CONTEXT_PROVIDER_KEY_DEFINITION, 0, 10);
-    pub(super) const LIMIT_NAME_TYPE: Text = Text::new(0, 64);
-    pub(super) const LIMIT_VALUE_TYPE: Whole<u64> = Whole(0, 9223372036854775807);
-    pub(super) const MARKER_TYPE: Text = Text::new(1, 1024).pattern("[\\u0020-\\u00FF]+", regex!("^(?:[\\u0020-\\u00FF]+)$"));
-    pub(super) const MAX_ITEMS_TYPE: Whole<u32> = Whole(1, 1000);
-    pub(super) const MAX_SIGNIN_SESSION_DURATION_TYPE: Whole<u32> = Whole(3600, 7776000);
-    pub(super) const PATH_PREFIX_TYPE: Text = Text::new(1, 512).pattern("\\u002F[\\u0021-\\u007F]*", regex!("^(?:\\u002F[\\u0021-\\u007F]*)$"));
-    pub(super) const PATH_TYPE: Text = Text::new(1, 512).pattern("(\\u002F)|(\\u002F[\\u0021-\\u007E]+\\u002F)", regex!("^(?:(\\u002F)|(\\u002F[\\u0021-\\u007E]+\\u002F))$"));
-    pub(super) const POLICY_DESCRIPTION_TYPE: Text = Text::new(0, 1000);
-    pub(super) const POLICY_DOCUMENT_TYPE: Text = Text::new(1, 131072).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+)$"));
-    pub(super) const POLICY_NAME_TYPE: Text = Text::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
-    pub(super) const POLICY_PATH_TYPE: Text = Text::new(1, 512).pattern("((/[A-Za-z0-9\\.,\\+@=_-]+)*)/", regex!("^(?:((/[A-Za-z0-9\\.,\\+@=_-]+)*)/)$"));
-    pub(super) const POLICY_SCOPE_TYPE: Enum<super::PolicyScopeType> = Enum::RULE;
-    pub(super) const POLICY_VERSION_ID_TYPE: Text = Text::new(0, usize::MAX).pattern("v[1-9][0-9]*(\\.[A-Za-z0-9-]*)?", regex!("^(?:v[1-9][0-9]*(\\.[A-Za-z0-9-]*)?)$"));
-    pub(super) const ROLE_DESCRIPTION_TYPE: Text = Text::new(0, 1000).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u007E\\u00A1-\\u00FF]*", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u007E\\u00A1-\\u00FF]*)$"));
-    pub(super) const ROLE_MAX_SESSION_DURATION_TYPE: Whole<u32> = Whole(3600, 43200);
-    pub(super) const ROLE_NAME_TYPE: Text = Text::new(1, 64).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
-    pub(super) const SERVICE_NAME: Text = Text::new(0, usize::MAX);
-    pub(super) const STATUS_TYPE: Enum<super::StatusType> = Enum::RULE;
-    pub(super) const SUBJECT_TYPE_VALUE_TYPE: Text = Text::new(0, 128);
-    pub(super) const TAG_KEY_LIST_TYPE: List<Text> = List(TAG_KEY_TYPE, 0, 50);
-    pub(super) const TAG_KEY_TYPE: Text = Text::new(1, 128).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]+", crate::patterns::is_tag);
-    pub(super) const TAG_LIST_TYPE: List<Structure<super::Tag>> = List(TAG, 0, 50);
-    pub(super) const TAG_VALUE_TYPE: Text = Text::new(0, 256).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*", crate::patterns::is_tag);
-    pub(super) const THUMBPRINT_LIST_TYPE: List<Text> = List(THUMBPRINT_TYPE, 0, usize::MAX);
-    pub(super) const THUMBPRINT_TYPE: Text = Text::new(40, 40);
-    pub(super) const USER_NAME_TYPE: Text = Text::new(1, 64).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
+    pub(super) const ACTION_NAME_LIST_TYPE: ListRule<TextRule> = ListRule(ACTION_NAME_TYPE, 0, usize::MAX);
+    pub(super) const ACTION_NAME_TYPE: TextRule = TextRule::new(3, 128);
+    pub(super) const ATTACHMENT_NAME: TextRule = TextRule::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
+    pub(super) const ATTACHMENT_TYPE: EnumRule<super::AttachmentType> = EnumRule::RULE;
+    pub(super) const CONTEXT_ENTRY: StructureRule<super::ContextEntry> = StructureRule::RULE;
+    pub(super) const CONTEXT_ENTRY_LIST_TYPE: ListRule<StructureRule<super::ContextEntry>> = ListRule(CONTEXT_ENTRY, 0, usize::MAX);
+    pub(super) const CONTEXT_KEY_NAME_TYPE: TextRule = TextRule::new(5, 256);
+    pub(super) const CONTEXT_KEY_TYPE_ENUM: EnumRule<super::ContextKeyTypeEnum> = EnumRule::RULE;
+    pub(super) const CONTEXT_KEY_VALUE_LIST_TYPE: ListRule<TextRule> = ListRule(CONTEXT_KEY_VALUE_TYPE, 0, usize::MAX);
+    pub(super) const CONTEXT_KEY_VALUE_TYPE: TextRule = TextRule::new(0, 2048);
+    pub(super) const CONTEXT_PROVIDER: StructureRule<super::ContextProvider> = StructureRule::RULE;
+    pub(super) const CONTEXT_PROVIDER_KEY_DEFINITION: StructureRule<super::ContextProviderKeyDefinition> = StructureRule::RULE;
+    pub(super) const ENTITY_TYPE: EnumRule<super::EntityType> = EnumRule::RULE;
+    pub(super) const INLINE_POLICY_IDENTIFIER_TYPE: StructureRule<super::InlinePolicyIdentifierType> = StructureRule::RULE;
+    pub(super) const OPEN_ID_CONNECT_PROVIDER_URL_TYPE: TextRule = TextRule::new(1, 255);
+    pub(super) const ORDERED_ORGANIZATION_POLICY_TYPE: StructureRule<super::OrderedOrganizationPolicyType> = StructureRule::RULE;
+    pub(super) const ORGANIZATION_POLICY_LIST_TYPE: ListRule<StructureRule<super::OrderedOrganizationPolicyType>> = ListRule(ORDERED_ORGANIZATION_POLICY_TYPE, 0, 7);
+    pub(super) const POLICY_EXCLUSIONS_LIST_TYPE: ListRule<StructureRule<super::PolicyIdentifier>> = ListRule(POLICY_IDENTIFIER, 0, 256);
+    pub(super) const POLICY_IDENTIFIER: StructureRule<super::PolicyIdentifier> = StructureRule::RULE;
+    pub(super) const POLICY_IDENTIFIER_POLICY_TYPE: EnumRule<super::PolicyIdentifierPolicyType> = EnumRule::RULE;
+    pub(super) const POLICY_USAGE_TYPE: EnumRule<super::PolicyUsageType> = EnumRule::RULE;
+    pub(super) const RESOURCE_HANDLING_OPTION_TYPE: TextRule = TextRule::new(1, 64);
+    pub(super) const RESOURCE_NAME_LIST_TYPE: ListRule<TextRule> = ListRule(RESOURCE_NAME_TYPE, 0, usize::MAX);
+    pub(super) const RESOURCE_NAME_TYPE: TextRule = TextRule::new(1, 2048);
+    pub(super) const SIMULATION_POLICY_LIST_TYPE: ListRule<TextRule> = ListRule(POLICY_DOCUMENT_TYPE, 0, usize::MAX);
+    pub(super) const TAG: StructureRule<super::Tag> = StructureRule::RULE;
+    pub(super) const ACCESS_KEY_ID_TYPE: TextRule = TextRule::new(16, 128).pattern("[\\w]+", regex!("^(?:[[[:word:]]]+)$"));
+    pub(super) const ACCOUNT_ALIAS_TYPE: TextRule = TextRule::new(3, 63).pattern("^[a-z0-9]([a-z0-9]|-(?!-)){1,61}[a-z0-9]$", crate::patterns::is_alias);
+    pub(super) const ALL_USERS: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const ARN_TYPE: TextRule = TextRule::new(20, 2048);
+    pub(super) const ASSIGNMENT_STATUS_TYPE: EnumRule<super::AssignmentStatusType> = EnumRule::RULE;
+    pub(super) const BOOLEAN_OBJECT_TYPE: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const BOOLEAN_TYPE: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const CLIENT_ID_LIST_TYPE: ListRule<TextRule> = ListRule(CLIENT_ID_TYPE, 0, usize::MAX);
+    pub(super) const CLIENT_ID_TYPE: TextRule = TextRule::new(1, 255);
+    pub(super) const CLUSTER_ACCOUNT_ID_TYPE: TextRule = TextRule::new(0, usize::MAX).pattern("\\d{12}", regex!("^(?:[0-9]{12})$"));
+    pub(super) const CONTEXT_PROVIDER_SOURCE_KEY_TYPE: TextRule = TextRule::new(1, 128);
+    pub(super) const CONTEXT_PROVIDER_TARGET_KEY_TYPE: TextRule = TextRule::new(1, 128);
+    pub(super) const EXISTING_USER_NAME_TYPE: TextRule = TextRule::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
+    pub(super) const GROUP_NAME_TYPE: TextRule = TextRule::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
+    pub(super) const IDENTITY_CENTER_INSTANCE_ARN_TYPE: TextRule = TextRule::new(1, 1224);
+    pub(super) const INSTANCE_PROFILE_NAME_TYPE: TextRule = TextRule::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
+    pub(super) const KEY_DEFINITION_LIST_TYPE: ListRule<StructureRule<super::ContextProviderKeyDefinition>> = ListRule(CONTEXT_PROVIDER_KEY_DEFINITION, 0, 10);
+    pub(super) const LIMIT_NAME_TYPE: TextRule = TextRule::new(0, 64);
+    pub(super) const LIMIT_VALUE_TYPE: IntegerRule<u64> = IntegerRule(0, 9223372036854775807);
+    pub(super) const MARKER_TYPE: TextRule = TextRule::new(1, 1024).pattern("[\\u0020-\\u00FF]+", regex!("^(?:[\\u0020-\\u00FF]+)$"));
+    pub(super) const MAX_ITEMS_TYPE: IntegerRule<u32> = IntegerRule(1, 1000);
+    pub(super) const MAX_SIGNIN_SESSION_DURATION_TYPE: IntegerRule<u32> = IntegerRule(3600, 7776000);
+    pub(super) const PATH_PREFIX_TYPE: TextRule = TextRule::new(1, 512).pattern("\\u002F[\\u0021-\\u007F]*", regex!("^(?:\\u002F[\\u0021-\\u007F]*)$"));
+    pub(super) const PATH_TYPE: TextRule = TextRule::new(1, 512).pattern("(\\u002F)|(\\u002F[\\u0021-\\u007E]+\\u002F)", regex!("^(?:(\\u002F)|(\\u002F[\\u0021-\\u007E]+\\u002F))$"));
+    pub(super) const POLICY_DESCRIPTION_TYPE: TextRule = TextRule::new(0, 1000);
+    pub(super) const POLICY_DOCUMENT_TYPE: TextRule = TextRule::new(1, 131072).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+)$"));
+    pub(super) const POLICY_NAME_TYPE: TextRule = TextRule::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
+    pub(super) const POLICY_PATH_TYPE: TextRule = TextRule::new(1, 512).pattern("((/[A-Za-z0-9\\.,\\+@=_-]+)*)/", regex!("^(?:((/[A-Za-z0-9\\.,\\+@=_-]+)*)/)$"));
+    pub(super) const POLICY_SCOPE_TYPE: EnumRule<super::PolicyScopeType> = EnumRule::RULE;
+    pub(super) const POLICY_VERSION_ID_TYPE: TextRule = TextRule::new(0, usize::MAX).pattern("v[1-9][0-9]*(\\.[A-Za-z0-9-]*)?", regex!("^(?:v[1-9][0-9]*(\\.[A-Za-z0-9-]*)?)$"));
+    pub(super) const ROLE_DESCRIPTION_TYPE: TextRule = TextRule::new(0, 1000).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u007E\\u00A1-\\u00FF]*", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u007E\\u00A1-\\u00FF]*)$"));
+    pub(super) const ROLE_MAX_SESSION_DURATION_TYPE: IntegerRule<u32> = IntegerRule(3600, 43200);
+    pub(super) const ROLE_NAME_TYPE: TextRule = TextRule::new(1, 64).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
+    pub(super) const SERVICE_NAME: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const STATUS_TYPE: EnumRule<super::StatusType> = EnumRule::RULE;
+    pub(super) const SUBJECT_TYPE_VALUE_TYPE: TextRule = TextRule::new(0, 128);
+    pub(super) const TAG_KEY_LIST_TYPE: ListRule<TextRule> = ListRule(TAG_KEY_TYPE, 0, 50);
+    pub(super) const TAG_KEY_TYPE: TextRule = TextRule::new(1, 128).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]+", crate::patterns::is_tag);
+    pub(super) const TAG_LIST_TYPE: ListRule<StructureRule<super::Tag>> = ListRule(TAG, 0, 50);
+    pub(super) const TAG_VALUE_TYPE: TextRule = TextRule::new(0, 256).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*", crate::patterns::is_tag);
+    pub(super) const THUMBPRINT_LIST_TYPE: ListRule<TextRule> = ListRule(THUMBPRINT_TYPE, 0, usize::MAX);
+    pub(super) const THUMBPRINT_TYPE: TextRule = TextRule::new(40, 40);
+    pub(super) const USER_NAME_TYPE: TextRule = TextRule::new(1, 64).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
 }

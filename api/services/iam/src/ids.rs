@@ -35,7 +35,7 @@ pub fn account_of(access_key_id: &str) -> Option<String> {
 }
 
 fn encode(prefix: &str, number: u128, digits: usize) -> String {
-    let digit = |place| char::from(BASE_32[((number >> (5 * place)) % 32_u128) as usize]);
+    let digit = |position| char::from(BASE_32[((number >> (5 * position)) % 32_u128) as usize]);
     prefix.chars().chain((0..digits).rev().map(digit)).collect()
 }
 

@@ -1,6 +1,6 @@
 //! AWS IAM: its wire types, and the formats of ids, session tokens and policy documents.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 pub mod documents;
 pub mod errors;
@@ -15,7 +15,7 @@ pub mod token;
 pub use generated::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "AWS IAM",
     signing_name: "iam",
     version: "2010-05-08",
@@ -23,5 +23,5 @@ pub const SERVICE: Service = Service {
     xml_namespace: "https://iam.amazonaws.com/doc/2010-05-08/",
     xml_errors_have_detail: false,
     invalid: &specs::INVALID_INPUT,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

@@ -1,7 +1,9 @@
 //! The results of policy simulations. They are written by hand, because they have members that
 //! AWS's model lacks. Those are set only if the request has the option [`STORED`].
 
-use api_policy_engine::{Decision, Explanation, Matched, Request, Source};
+use api_policy_engine::{
+    AccessDecision, AccessRequest, DecisionExplanation, MatchedStatement, PolicySource,
+};
 use api_wire::arn::Arn;
 use serde::Serialize;
 
@@ -13,7 +15,7 @@ const MARKUP_BYTES: usize = 256;
 /// The decision for one action on one resource.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Evaluation {
+pub struct SimulatedDecision {
     eval_action_name: String,
     eval_resource_name: String,
     eval_decision: &'static str,
@@ -51,18 +53,18 @@ struct BoundaryDetail {
     allowed_by_permissions_boundary: bool,
 }
 
-impl Evaluation {
+impl SimulatedDecision {
     /// The result for a request, with Millrace's own members.
-    pub fn new(request: &Request<'_>, found: Explanation<'_>) -> Evaluation {
+    pub fn new(request: &AccessRequest<'_>, found: DecisionExplanation<'_>) -> SimulatedDecision {
         let detail =
             |allowed_by_permissions_boundary| BoundaryDetail { allowed_by_permissions_boundary };
-        Evaluation {
+        SimulatedDecision {
             eval_action_name: request.action.to_owned(),
             eval_resource_name: request.resource.to_owned(),
             eval_decision: match found.decision {
-                Decision::Allowed => "allowed",
-                Decision::ExplicitDeny(_) => "explicitDeny",
-                Decision::ImplicitDeny(_) | Decision::TooComplex => "implicitDeny",
+                AccessDecision::Allowed => "allowed",
+                AccessDecision::ExplicitDeny(_) => "explicitDeny",
+                AccessDecision::ImplicitDeny(_) | AccessDecision::TooComplex => "implicitDeny",
             },
             matched_statements: found.statements.iter().map(Statement::new).collect(),
             missing_context_values: found.missing_keys.into_iter().collect(),
@@ -90,17 +92,18 @@ impl Evaluation {
 
 impl Statement {
     /// A managed policy is compiled under its ARN, and an inline one as `KIND_HOLDER_NAME`.
-    fn new(matched: &Matched<'_>) -> Statement {
+    fn new(matched: &MatchedStatement<'_>) -> Statement {
         let (name, location) = (matched.policy, matched.location);
         let without_path = name.rsplit('/').next().unwrap_or(name);
         let holder = ["user", "group", "role"].into_iter().find(|kind| name.starts_with(kind));
         let (id, kind) = match (matched.source, Arn::parse(name)) {
-            (Source::Resource | Source::Trust, _) => (name, "resource"),
+            (PolicySource::Resource | PolicySource::Trust, _) => (name, "resource"),
             (_, Some(Arn { account: "aws", .. })) => (without_path, "aws-managed"),
             (_, Some(_)) => (without_path, "user-managed"),
             (_, None) => (name, holder.unwrap_or("none")),
         };
-        let position = |api_policy_engine::Position { line, column }| Position { line, column };
+        let position =
+            |api_policy_engine::DocumentPosition { line, column }| Position { line, column };
         Statement {
             source_policy_id: id.to_owned(),
             source_policy_type: kind,

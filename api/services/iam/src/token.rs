@@ -1,6 +1,6 @@
 //! Session tokens. A token holds its whole session, so no node stores anything for it.
 //!
-//! A token is base64 of a version byte, a random salt, and its [`Contents`] as JSON under
+//! A token is base64 of a version byte, a random salt, and its [`TokenContents`] as JSON under
 //! AES-256-GCM. The AES key is an HMAC of the version and the salt under the cluster's secret. So
 //! each key seals one token, and a cluster can issue any number. The access key id is the
 //! associated data.
@@ -24,11 +24,11 @@ const SESSION_BYTES_MAX: usize = 5_700;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 // A node must not ignore a restriction that a newer version has added.
 #[serde(deny_unknown_fields)]
-pub struct Session {
+pub struct TokenSession {
     /// The subject's account.
     pub account: String,
     /// The identity whose permissions the session has.
-    pub subject: Subject,
+    pub subject: SessionSubject,
     /// The name of the role session or federated user. `None` for `GetSessionToken`.
     pub name: Option<String>,
     /// The inline session policy.
@@ -47,7 +47,7 @@ pub struct Session {
 
 /// The identity behind a session. A session ends when no entity has both the name and the id.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Subject {
+pub enum SessionSubject {
     /// The account's root user.
     #[default]
     Root,
@@ -67,7 +67,7 @@ pub enum Subject {
     },
 }
 
-impl Session {
+impl TokenSession {
     /// Its size as a percentage of what a token can hold. Above 100 it cannot be issued.
     pub fn packed_percent(&self) -> u32 {
         let bytes = serde_json::to_vec(self).map_or(usize::MAX, |json| json.len());
@@ -78,18 +78,18 @@ impl Session {
 /// What a token holds.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Contents {
+pub struct TokenContents {
     /// The secret access key.
     pub secret: String,
     /// Binds a root user's session. It changes when the root keys are reset or rotated.
     pub root_id: String,
     /// The session.
-    pub session: Session,
+    pub session: TokenSession,
 }
 
-impl Contents {
+impl TokenContents {
     /// Parses a decrypted token.
-    pub fn decode(plaintext: &[u8]) -> Option<Contents> {
+    pub fn decode(plaintext: &[u8]) -> Option<TokenContents> {
         serde_json::from_slice(plaintext).ok()
     }
 
@@ -105,14 +105,14 @@ impl Contents {
 }
 
 /// The contents of a token, if it was sealed under `key` for this access key id. It may be expired.
-pub fn open(key: &[u8], access_key_id: &str, token: &str) -> Option<Contents> {
+pub fn open(key: &[u8], access_key_id: &str, token: &str) -> Option<TokenContents> {
     if token.len() > TOKEN_BYTES_MAX {
         return None;
     }
     let mut bytes = STANDARD.decode(token).ok()?;
     let (header, body) = bytes.split_at_mut_checked(1 + SALT_BYTES)?;
     let (cipher, nonce) = cipher(key, header).filter(|_| header[0] == VERSION)?;
-    Contents::decode(cipher.open_in_place(nonce, Aad::from(access_key_id), body).ok()?)
+    TokenContents::decode(cipher.open_in_place(nonce, Aad::from(access_key_id), body).ok()?)
 }
 
 fn cipher(key: &[u8], header: &[u8]) -> Option<(LessSafeKey, Nonce)> {
@@ -125,11 +125,14 @@ fn cipher(key: &[u8], header: &[u8]) -> Option<(LessSafeKey, Nonce)> {
 mod tests {
     use super::*;
 
-    fn contents(policy_bytes: usize) -> Contents {
-        Contents {
+    fn contents(policy_bytes: usize) -> TokenContents {
+        TokenContents {
             secret: "s".repeat(40),
             root_id: "r".repeat(44),
-            session: Session { policy: Some("p".repeat(policy_bytes)), ..Session::default() },
+            session: TokenSession {
+                policy: Some("p".repeat(policy_bytes)),
+                ..TokenSession::default()
+            },
         }
     }
 

@@ -9,7 +9,7 @@ use api_wire::validation::FromRequest;
 use super::consumer_id::NamedConsumer;
 use super::consumer_ref::ConsumerRef;
 use super::generated::*;
-use super::page::Page;
+use super::page::KinesisPage;
 use super::stream_ref::StreamRef;
 use super::target::addressed;
 use super::{errors, tags};
@@ -60,7 +60,7 @@ pub struct ListStreamConsumers {
     /// The stream.
     pub stream: StreamRef,
     /// The page, by name.
-    pub page: Page<String>,
+    pub page: KinesisPage<String>,
     created: Option<Timestamp>,
 }
 
@@ -71,12 +71,12 @@ impl FromRequest for ListStreamConsumers {
         let stream = StreamRef::from_arn(&request.stream_arn, caller)?;
         let (token, created) = (request.next_token.as_deref(), request.stream_creation_timestamp);
         if token.is_some() && created.is_some() {
-            return Err(errors::not_together("NextToken", "StreamCreationTimestamp"));
+            return Err(errors::mutually_exclusive("NextToken", "StreamCreationTimestamp"));
         }
         let list = ["ListStreamConsumers", &stream.to_string()];
         let length = request.max_results.unwrap_or(CONSUMERS_MAX).min(CONSUMERS_MAX);
         Ok(ListStreamConsumers {
-            page: Page::check(token, &list, length, |name| Some(name.to_owned()))?,
+            page: KinesisPage::check(token, &list, length, |name| Some(name.to_owned()))?,
             created,
             stream,
         })
@@ -99,12 +99,12 @@ impl ListStreamConsumers {
 
 impl ListStreamConsumersOutput {
     /// Fills the page from the stream's consumers, which are sorted by name and all after
-    /// [`Page::after`].
+    /// [`KinesisPage::after`].
     ///
     /// # Errors
     /// `ExpiredNextTokenException`.
     pub fn new(
-        page: &Page<String>,
+        page: &KinesisPage<String>,
         consumers: impl Iterator<Item = Consumer>,
         now_ms: u64,
     ) -> Result<Self, ApiError> {
@@ -197,7 +197,7 @@ mod tests {
             "NextToken": token,
             "StreamCreationTimestamp": 7,
         });
-        let both = errors::not_together("NextToken", "StreamCreationTimestamp");
+        let both = errors::mutually_exclusive("NextToken", "StreamCreationTimestamp");
         assert_eq!(rejection::<ListStreamConsumers>(wire), both.to_string());
         let wire = json!({ "StreamARN": stream("other"), "NextToken": token });
         assert_eq!(

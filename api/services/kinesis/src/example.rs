@@ -1,7 +1,7 @@
 //! Shared fixtures for this service's tests.
 
 use api_wire::error::ApiError;
-use api_wire::protocol::Input;
+use api_wire::protocol::OperationInput;
 use api_wire::sigv4::Caller;
 use api_wire::timestamp::Timestamp;
 use api_wire::types::{AccountId, Region};
@@ -38,12 +38,12 @@ pub(super) fn stream(name: &str) -> StreamRef {
 }
 
 /// Reads and checks an operation's input as that caller sends it, in JSON.
-pub(super) fn input<I: Input>(wire: serde_json::Value) -> Result<I, ApiError> {
+pub(super) fn input<I: OperationInput>(wire: serde_json::Value) -> Result<I, ApiError> {
     I::check(serde_json::from_value(wire).unwrap(), &caller())
 }
 
 /// An error's shape, followed by its message.
-pub(super) fn rejection<I: Input>(wire: serde_json::Value) -> String {
+pub(super) fn rejection<I: OperationInput>(wire: serde_json::Value) -> String {
     input::<I>(wire).err().map(|error| error.to_string()).unwrap_or_default()
 }
 

@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     AddTagsToStream { on_resource: false, has_result: false, members: &[] }
@@ -137,7 +135,7 @@ pub struct AddTagsToStreamInput {
 impl validation::Validate for AddTagsToStreamInput {
     type Unchecked = unchecked::AddTagsToStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_MAP);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -201,7 +199,7 @@ pub struct CreateStreamInput {
 impl validation::Validate for CreateStreamInput {
     type Unchecked = unchecked::CreateStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let max_record_size_in_ki_b = violations.optional(at.member("maxRecordSizeInKiB"), unchecked.max_record_size_in_ki_b, &rules::MAX_RECORD_SIZE_IN_KI_B);
         let record_distribution_strategy = violations.optional(at.member("recordDistributionStrategy"), unchecked.record_distribution_strategy, &rules::RECORD_DISTRIBUTION_STRATEGY);
         let shard_count = violations.optional(at.member("shardCount"), unchecked.shard_count, &rules::POSITIVE_INTEGER_OBJECT);
@@ -223,7 +221,7 @@ pub struct DecreaseStreamRetentionPeriodInput {
 impl validation::Validate for DecreaseStreamRetentionPeriodInput {
     type Unchecked = unchecked::DecreaseStreamRetentionPeriodInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let retention_period_hours = violations.required(at.member("retentionPeriodHours"), unchecked.retention_period_hours, &rules::RETENTION_PERIOD_HOURS);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -239,7 +237,7 @@ pub struct DeleteResourcePolicyInput {
 impl validation::Validate for DeleteResourcePolicyInput {
     type Unchecked = unchecked::DeleteResourcePolicyInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::RESOURCE_ARN);
         Some(Self { resource_arn: resource_arn? })
     }
@@ -255,7 +253,7 @@ pub struct DeleteStreamInput {
 impl validation::Validate for DeleteStreamInput {
     type Unchecked = unchecked::DeleteStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let enforce_consumer_deletion = violations.optional(at.member("enforceConsumerDeletion"), unchecked.enforce_consumer_deletion, &rules::BOOLEAN_OBJECT);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -273,7 +271,7 @@ pub struct DeregisterStreamConsumerInput {
 impl validation::Validate for DeregisterStreamConsumerInput {
     type Unchecked = unchecked::DeregisterStreamConsumerInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let consumer_arn = violations.optional(at.member("consumerARN"), unchecked.consumer_arn, &rules::CONSUMER_ARN);
         let consumer_name = violations.optional(at.member("consumerName"), unchecked.consumer_name, &rules::CONSUMER_NAME);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -288,7 +286,7 @@ pub struct DescribeAccountSettingsInput {
 impl validation::Validate for DescribeAccountSettingsInput {
     type Unchecked = unchecked::DescribeAccountSettingsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -306,7 +304,7 @@ pub struct DescribeLimitsInput {
 impl validation::Validate for DescribeLimitsInput {
     type Unchecked = unchecked::DescribeLimitsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -333,7 +331,7 @@ pub struct DescribeStreamConsumerInput {
 impl validation::Validate for DescribeStreamConsumerInput {
     type Unchecked = unchecked::DescribeStreamConsumerInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let consumer_arn = violations.optional(at.member("consumerARN"), unchecked.consumer_arn, &rules::CONSUMER_ARN);
         let consumer_name = violations.optional(at.member("consumerName"), unchecked.consumer_name, &rules::CONSUMER_NAME);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -358,7 +356,7 @@ pub struct DescribeStreamInput {
 impl validation::Validate for DescribeStreamInput {
     type Unchecked = unchecked::DescribeStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let exclusive_start_shard_id = violations.optional(at.member("exclusiveStartShardId"), unchecked.exclusive_start_shard_id, &rules::SHARD_ID);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::DESCRIBE_STREAM_INPUT_LIMIT);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -382,7 +380,7 @@ pub struct DescribeStreamSummaryInput {
 impl validation::Validate for DescribeStreamSummaryInput {
     type Unchecked = unchecked::DescribeStreamSummaryInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
         Some(Self { stream_name, stream_arn })
@@ -405,7 +403,7 @@ pub struct DisableEnhancedMonitoringInput {
 impl validation::Validate for DisableEnhancedMonitoringInput {
     type Unchecked = unchecked::DisableEnhancedMonitoringInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let shard_level_metrics = violations.required(at.member("shardLevelMetrics"), unchecked.shard_level_metrics, &rules::METRICS_NAME_LIST);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -423,7 +421,7 @@ pub struct EnableEnhancedMonitoringInput {
 impl validation::Validate for EnableEnhancedMonitoringInput {
     type Unchecked = unchecked::EnableEnhancedMonitoringInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let shard_level_metrics = violations.required(at.member("shardLevelMetrics"), unchecked.shard_level_metrics, &rules::METRICS_NAME_LIST);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -465,7 +463,7 @@ pub struct GetRecordsInput {
 impl validation::Validate for GetRecordsInput {
     type Unchecked = unchecked::GetRecordsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::BOOLEAN_OBJECT);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::GET_RECORDS_INPUT_LIMIT);
         let shard_iterator = violations.required(at.member("shardIterator"), unchecked.shard_iterator, &rules::SHARD_ITERATOR);
@@ -494,7 +492,7 @@ pub struct GetResourcePolicyInput {
 impl validation::Validate for GetResourcePolicyInput {
     type Unchecked = unchecked::GetResourcePolicyInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::RESOURCE_ARN);
         Some(Self { resource_arn: resource_arn? })
     }
@@ -520,7 +518,7 @@ pub struct GetShardIteratorInput {
 impl validation::Validate for GetShardIteratorInput {
     type Unchecked = unchecked::GetShardIteratorInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::BOOLEAN_OBJECT);
         let shard_id = violations.required(at.member("shardId"), unchecked.shard_id, &rules::SHARD_ID);
         let shard_iterator_type = violations.required(at.member("shardIteratorType"), unchecked.shard_iterator_type, &rules::SHARD_ITERATOR_TYPE);
@@ -548,7 +546,7 @@ pub struct IncreaseStreamRetentionPeriodInput {
 impl validation::Validate for IncreaseStreamRetentionPeriodInput {
     type Unchecked = unchecked::IncreaseStreamRetentionPeriodInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let retention_period_hours = violations.required(at.member("retentionPeriodHours"), unchecked.retention_period_hours, &rules::RETENTION_PERIOD_HOURS);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -570,7 +568,7 @@ pub struct ListShardsInput {
 impl validation::Validate for ListShardsInput {
     type Unchecked = unchecked::ListShardsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let exclusive_start_shard_id = violations.optional(at.member("exclusiveStartShardId"), unchecked.exclusive_start_shard_id, &rules::SHARD_ID);
         let max_results = violations.optional(at.member("maxResults"), unchecked.max_results, &rules::LIST_SHARDS_INPUT_LIMIT);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
@@ -601,7 +599,7 @@ pub struct ListStreamConsumersInput {
 impl validation::Validate for ListStreamConsumersInput {
     type Unchecked = unchecked::ListStreamConsumersInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let max_results = violations.optional(at.member("maxResults"), unchecked.max_results, &rules::LIST_STREAM_CONSUMERS_INPUT_LIMIT);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
         let stream_creation_timestamp = violations.optional(at.member("streamCreationTimestamp"), unchecked.stream_creation_timestamp, &rules::TIMESTAMP);
@@ -628,7 +626,7 @@ pub struct ListStreamsInput {
 impl validation::Validate for ListStreamsInput {
     type Unchecked = unchecked::ListStreamsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let exclusive_start_stream_name = violations.optional(at.member("exclusiveStartStreamName"), unchecked.exclusive_start_stream_name, &rules::STREAM_NAME);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIST_STREAMS_INPUT_LIMIT);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
@@ -656,7 +654,7 @@ pub struct ListTagsForResourceInput {
 impl validation::Validate for ListTagsForResourceInput {
     type Unchecked = unchecked::ListTagsForResourceInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::RESOURCE_ARN);
         Some(Self { resource_arn: resource_arn? })
     }
@@ -679,7 +677,7 @@ pub struct ListTagsForStreamInput {
 impl validation::Validate for ListTagsForStreamInput {
     type Unchecked = unchecked::ListTagsForStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let exclusive_start_tag_key = violations.optional(at.member("exclusiveStartTagKey"), unchecked.exclusive_start_tag_key, &rules::TAG_KEY);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIST_TAGS_FOR_STREAM_INPUT_LIMIT);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -707,7 +705,7 @@ pub struct MergeShardsInput {
 impl validation::Validate for MergeShardsInput {
     type Unchecked = unchecked::MergeShardsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let adjacent_shard_to_merge = violations.required(at.member("adjacentShardToMerge"), unchecked.adjacent_shard_to_merge, &rules::SHARD_ID);
         let shard_to_merge = violations.required(at.member("shardToMerge"), unchecked.shard_to_merge, &rules::SHARD_ID);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -735,7 +733,7 @@ pub struct MinimumThroughputBillingCommitmentInput {
 impl validation::Validate for MinimumThroughputBillingCommitmentInput {
     type Unchecked = unchecked::MinimumThroughputBillingCommitmentInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let status = violations.required(at.member("status"), unchecked.status, &rules::COMMITMENT_STATUS);
         Some(Self { status: status? })
     }
@@ -770,7 +768,7 @@ pub struct PutRecordInput {
 impl validation::Validate for PutRecordInput {
     type Unchecked = unchecked::PutRecordInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let data = violations.required(at.member("data"), unchecked.data, &rules::DATA);
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::BOOLEAN_OBJECT);
         let explicit_hash_key = violations.optional(at.member("explicitHashKey"), unchecked.explicit_hash_key, &rules::HASH_KEY);
@@ -803,7 +801,7 @@ pub struct PutRecordsInput {
 impl validation::Validate for PutRecordsInput {
     type Unchecked = unchecked::PutRecordsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::BOOLEAN_OBJECT);
         let records = violations.required(at.member("records"), unchecked.records, &rules::PUT_RECORDS_REQUEST_ENTRY_LIST);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -817,7 +815,7 @@ pub struct PutRecordsOutput {
     #[serde(rename = "FailedRecordCount", skip_serializing_if = "Option::is_none")]
     pub failed_record_count: Option<u32>,
     #[serde(rename = "Records")]
-    pub records: Vec<crate::Outcome>,
+    pub records: Vec<crate::PutRecordOutcome>,
     #[serde(rename = "EncryptionType", skip_serializing_if = "Option::is_none")]
     pub encryption_type: Option<EncryptionType>,
 }
@@ -832,7 +830,7 @@ pub struct PutRecordsRequestEntry {
 impl validation::Validate for PutRecordsRequestEntry {
     type Unchecked = unchecked::PutRecordsRequestEntry;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let data = violations.required(at.member("data"), unchecked.data, &rules::DATA);
         let explicit_hash_key = violations.optional(at.member("explicitHashKey"), unchecked.explicit_hash_key, &rules::HASH_KEY);
         let partition_key = violations.optional(at.member("partitionKey"), unchecked.partition_key, &rules::PARTITION_KEY);
@@ -849,7 +847,7 @@ pub struct PutResourcePolicyInput {
 impl validation::Validate for PutResourcePolicyInput {
     type Unchecked = unchecked::PutResourcePolicyInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let policy = violations.required(at.member("policy"), unchecked.policy, &rules::POLICY);
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::RESOURCE_ARN);
         Some(Self { resource_arn: resource_arn?, policy: policy? })
@@ -885,7 +883,7 @@ pub struct RegisterStreamConsumerInput {
 impl validation::Validate for RegisterStreamConsumerInput {
     type Unchecked = unchecked::RegisterStreamConsumerInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let consumer_name = violations.required(at.member("consumerName"), unchecked.consumer_name, &rules::CONSUMER_NAME);
         let tags = violations.optional(at.member("tags"), unchecked.tags, &rules::TAG_MAP);
         let stream_arn = violations.required(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -909,7 +907,7 @@ pub struct RemoveTagsFromStreamInput {
 impl validation::Validate for RemoveTagsFromStreamInput {
     type Unchecked = unchecked::RemoveTagsFromStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -953,7 +951,7 @@ pub struct ShardFilterInput {
 impl validation::Validate for ShardFilterInput {
     type Unchecked = unchecked::ShardFilterInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let shard_id = violations.optional(at.member("shardId"), unchecked.shard_id, &rules::SHARD_ID);
         let timestamp = violations.optional(at.member("timestamp"), unchecked.timestamp, &rules::TIMESTAMP);
         let r#type = violations.required(at.member("type"), unchecked.r#type, &rules::SHARD_FILTER_TYPE);
@@ -989,7 +987,7 @@ pub struct SplitShardInput {
 impl validation::Validate for SplitShardInput {
     type Unchecked = unchecked::SplitShardInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let new_starting_hash_key = violations.required(at.member("newStartingHashKey"), unchecked.new_starting_hash_key, &rules::HASH_KEY);
         let shard_to_split = violations.required(at.member("shardToSplit"), unchecked.shard_to_split, &rules::SHARD_ID);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -1009,7 +1007,7 @@ pub struct StartStreamEncryptionInput {
 impl validation::Validate for StartStreamEncryptionInput {
     type Unchecked = unchecked::StartStreamEncryptionInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let encryption_type = violations.required(at.member("encryptionType"), unchecked.encryption_type, &rules::ENCRYPTION_TYPE);
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -1028,7 +1026,7 @@ pub struct StartingPositionInput {
 impl validation::Validate for StartingPositionInput {
     type Unchecked = unchecked::StartingPositionInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let sequence_number = violations.optional(at.member("sequenceNumber"), unchecked.sequence_number, &rules::SEQUENCE_NUMBER);
         let timestamp = violations.optional(at.member("timestamp"), unchecked.timestamp, &rules::TIMESTAMP);
         let r#type = violations.required(at.member("type"), unchecked.r#type, &rules::SHARD_ITERATOR_TYPE);
@@ -1047,7 +1045,7 @@ pub struct StopStreamEncryptionInput {
 impl validation::Validate for StopStreamEncryptionInput {
     type Unchecked = unchecked::StopStreamEncryptionInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let encryption_type = violations.required(at.member("encryptionType"), unchecked.encryption_type, &rules::ENCRYPTION_TYPE);
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -1128,7 +1126,7 @@ pub struct StreamModeDetails {
 impl validation::Validate for StreamModeDetails {
     type Unchecked = unchecked::StreamModeDetails;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let stream_mode = violations.required(at.member("streamMode"), unchecked.stream_mode, &rules::STREAM_MODE);
         Some(Self { stream_mode: stream_mode? })
     }
@@ -1167,9 +1165,9 @@ pub struct SubscribeToShardEvent {
     pub child_shards: Option<Vec<ChildShard>>,
 }
 
-impl From<SubscribeToShardEvent> for protocol::Event<SubscribeToShardEvent> {
+impl From<SubscribeToShardEvent> for protocol::StreamEvent<SubscribeToShardEvent> {
     fn from(members: SubscribeToShardEvent) -> Self {
-        protocol::Event { name: "SubscribeToShardEvent", members }
+        protocol::StreamEvent { name: "SubscribeToShardEvent", members }
     }
 }
 
@@ -1184,7 +1182,7 @@ pub struct SubscribeToShardInput {
 impl validation::Validate for SubscribeToShardInput {
     type Unchecked = unchecked::SubscribeToShardInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let consumer_arn = violations.required(at.member("consumerARN"), unchecked.consumer_arn, &rules::CONSUMER_ARN);
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::BOOLEAN_OBJECT);
         let shard_id = violations.required(at.member("shardId"), unchecked.shard_id, &rules::SHARD_ID);
@@ -1214,7 +1212,7 @@ pub struct TagResourceInput {
 impl validation::Validate for TagResourceInput {
     type Unchecked = unchecked::TagResourceInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_MAP);
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::RESOURCE_ARN);
         Some(Self { tags: tags?, resource_arn: resource_arn? })
@@ -1230,7 +1228,7 @@ pub struct UntagResourceInput {
 impl validation::Validate for UntagResourceInput {
     type Unchecked = unchecked::UntagResourceInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST);
         let resource_arn = violations.required(at.member("resourceARN"), unchecked.resource_arn, &rules::RESOURCE_ARN);
         Some(Self { tag_keys: tag_keys?, resource_arn: resource_arn? })
@@ -1245,7 +1243,7 @@ pub struct UpdateAccountSettingsInput {
 impl validation::Validate for UpdateAccountSettingsInput {
     type Unchecked = unchecked::UpdateAccountSettingsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let minimum_throughput_billing_commitment = violations.required(at.member("minimumThroughputBillingCommitment"), unchecked.minimum_throughput_billing_commitment, &rules::MINIMUM_THROUGHPUT_BILLING_COMMITMENT_INPUT);
         Some(Self { minimum_throughput_billing_commitment: minimum_throughput_billing_commitment? })
     }
@@ -1266,7 +1264,7 @@ pub struct UpdateMaxRecordSizeInput {
 impl validation::Validate for UpdateMaxRecordSizeInput {
     type Unchecked = unchecked::UpdateMaxRecordSizeInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let max_record_size_in_ki_b = violations.required(at.member("maxRecordSizeInKiB"), unchecked.max_record_size_in_ki_b, &rules::MAX_RECORD_SIZE_IN_KI_B);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         Some(Self { stream_arn, max_record_size_in_ki_b: max_record_size_in_ki_b? })
@@ -1284,7 +1282,7 @@ pub struct UpdateShardCountInput {
 impl validation::Validate for UpdateShardCountInput {
     type Unchecked = unchecked::UpdateShardCountInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let scaling_type = violations.required(at.member("scalingType"), unchecked.scaling_type, &rules::SCALING_TYPE);
         let target_shard_count = violations.required(at.member("targetShardCount"), unchecked.target_shard_count, &rules::POSITIVE_INTEGER_OBJECT);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -1315,7 +1313,7 @@ pub struct UpdateStreamModeInput {
 impl validation::Validate for UpdateStreamModeInput {
     type Unchecked = unchecked::UpdateStreamModeInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let stream_mode_details = violations.required(at.member("streamModeDetails"), unchecked.stream_mode_details, &rules::STREAM_MODE_DETAILS);
         let warm_throughput_mi_bps = violations.optional(at.member("warmThroughputMiBps"), unchecked.warm_throughput_mi_bps, &rules::NATURAL_INTEGER_OBJECT);
         let stream_arn = violations.required(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
@@ -1332,7 +1330,7 @@ pub struct UpdateStreamRecordDistributionStrategyInput {
 impl validation::Validate for UpdateStreamRecordDistributionStrategyInput {
     type Unchecked = unchecked::UpdateStreamRecordDistributionStrategyInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let record_distribution_strategy = violations.required(at.member("recordDistributionStrategy"), unchecked.record_distribution_strategy, &rules::RECORD_DISTRIBUTION_STRATEGY);
         let stream_arn = violations.required(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         Some(Self { stream_arn: stream_arn?, record_distribution_strategy: record_distribution_strategy? })
@@ -1349,7 +1347,7 @@ pub struct UpdateStreamWarmThroughputInput {
 impl validation::Validate for UpdateStreamWarmThroughputInput {
     type Unchecked = unchecked::UpdateStreamWarmThroughputInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let warm_throughput_mi_bps = violations.required(at.member("warmThroughputMiBps"), unchecked.warm_throughput_mi_bps, &rules::NATURAL_INTEGER_OBJECT);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::STREAM_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -1375,31 +1373,31 @@ pub struct WarmThroughputObject {
     pub current_mi_bps: Option<u32>,
 }
 
-impl validation::Request for AddTagsToStreamInput {
+impl validation::ValidatedRequest for AddTagsToStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for CreateStreamInput {
+impl validation::ValidatedRequest for CreateStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for DecreaseStreamRetentionPeriodInput {
+impl validation::ValidatedRequest for DecreaseStreamRetentionPeriodInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for DeleteResourcePolicyInput {
+impl validation::ValidatedRequest for DeleteResourcePolicyInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for DeleteStreamInput {
+impl validation::ValidatedRequest for DeleteStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for DeregisterStreamConsumerInput {
+impl validation::ValidatedRequest for DeregisterStreamConsumerInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for DescribeAccountSettingsInput {
+impl validation::ValidatedRequest for DescribeAccountSettingsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1415,7 +1413,7 @@ impl validation::FromRequest for DescribeAccountSettingsInput {
     }
 }
 
-impl validation::Request for DescribeLimitsInput {
+impl validation::ValidatedRequest for DescribeLimitsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1431,115 +1429,115 @@ impl validation::FromRequest for DescribeLimitsInput {
     }
 }
 
-impl validation::Request for DescribeStreamInput {
+impl validation::ValidatedRequest for DescribeStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for DescribeStreamConsumerInput {
+impl validation::ValidatedRequest for DescribeStreamConsumerInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for DescribeStreamSummaryInput {
+impl validation::ValidatedRequest for DescribeStreamSummaryInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
 pub type DisableEnhancedMonitoringOutput = EnhancedMonitoringOutput;
 
-impl validation::Request for DisableEnhancedMonitoringInput {
+impl validation::ValidatedRequest for DisableEnhancedMonitoringInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
 pub type EnableEnhancedMonitoringOutput = EnhancedMonitoringOutput;
 
-impl validation::Request for EnableEnhancedMonitoringInput {
+impl validation::ValidatedRequest for EnableEnhancedMonitoringInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for GetRecordsInput {
+impl validation::ValidatedRequest for GetRecordsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for GetResourcePolicyInput {
+impl validation::ValidatedRequest for GetResourcePolicyInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for GetShardIteratorInput {
+impl validation::ValidatedRequest for GetShardIteratorInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for IncreaseStreamRetentionPeriodInput {
+impl validation::ValidatedRequest for IncreaseStreamRetentionPeriodInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for ListShardsInput {
+impl validation::ValidatedRequest for ListShardsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for ListStreamConsumersInput {
+impl validation::ValidatedRequest for ListStreamConsumersInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for ListStreamsInput {
+impl validation::ValidatedRequest for ListStreamsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for ListTagsForResourceInput {
+impl validation::ValidatedRequest for ListTagsForResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for ListTagsForStreamInput {
+impl validation::ValidatedRequest for ListTagsForStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for MergeShardsInput {
+impl validation::ValidatedRequest for MergeShardsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for PutRecordInput {
+impl validation::ValidatedRequest for PutRecordInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for PutRecordsInput {
+impl validation::ValidatedRequest for PutRecordsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for PutResourcePolicyInput {
+impl validation::ValidatedRequest for PutResourcePolicyInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for RegisterStreamConsumerInput {
+impl validation::ValidatedRequest for RegisterStreamConsumerInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for RemoveTagsFromStreamInput {
+impl validation::ValidatedRequest for RemoveTagsFromStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for SplitShardInput {
+impl validation::ValidatedRequest for SplitShardInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for StartStreamEncryptionInput {
+impl validation::ValidatedRequest for StartStreamEncryptionInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for StopStreamEncryptionInput {
+impl validation::ValidatedRequest for StopStreamEncryptionInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for SubscribeToShardInput {
+impl validation::ValidatedRequest for SubscribeToShardInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for TagResourceInput {
+impl validation::ValidatedRequest for TagResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for UntagResourceInput {
+impl validation::ValidatedRequest for UntagResourceInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for UpdateAccountSettingsInput {
+impl validation::ValidatedRequest for UpdateAccountSettingsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1555,23 +1553,23 @@ impl validation::FromRequest for UpdateAccountSettingsInput {
     }
 }
 
-impl validation::Request for UpdateMaxRecordSizeInput {
+impl validation::ValidatedRequest for UpdateMaxRecordSizeInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for UpdateShardCountInput {
+impl validation::ValidatedRequest for UpdateShardCountInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for UpdateStreamModeInput {
+impl validation::ValidatedRequest for UpdateStreamModeInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for UpdateStreamRecordDistributionStrategyInput {
+impl validation::ValidatedRequest for UpdateStreamRecordDistributionStrategyInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
-impl validation::Request for UpdateStreamWarmThroughputInput {
+impl validation::ValidatedRequest for UpdateStreamWarmThroughputInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1594,15 +1592,15 @@ pub mod unchecked {
         #[serde(rename = "StreamName")]
         pub stream_name: Option<String>,
         #[serde(rename = "ShardCount")]
-        pub shard_count: Option<api_wire::integer::Integer>,
+        pub shard_count: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StreamModeDetails")]
         pub stream_mode_details: Option<StreamModeDetails>,
         #[serde(rename = "Tags")]
         pub tags: Option<std::collections::BTreeMap<String, String>>,
         #[serde(rename = "WarmThroughputMiBps")]
-        pub warm_throughput_mi_bps: Option<api_wire::integer::Integer>,
+        pub warm_throughput_mi_bps: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxRecordSizeInKiB")]
-        pub max_record_size_in_ki_b: Option<api_wire::integer::Integer>,
+        pub max_record_size_in_ki_b: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "RecordDistributionStrategy")]
         pub record_distribution_strategy: Option<String>,
     }
@@ -1612,7 +1610,7 @@ pub mod unchecked {
         #[serde(rename = "StreamName")]
         pub stream_name: Option<String>,
         #[serde(rename = "RetentionPeriodHours")]
-        pub retention_period_hours: Option<api_wire::integer::Integer>,
+        pub retention_period_hours: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StreamARN")]
         pub stream_arn: Option<String>,
     }
@@ -1666,7 +1664,7 @@ pub mod unchecked {
         #[serde(rename = "StreamName")]
         pub stream_name: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ExclusiveStartShardId")]
         pub exclusive_start_shard_id: Option<String>,
         #[serde(rename = "StreamARN")]
@@ -1706,7 +1704,7 @@ pub mod unchecked {
         #[serde(rename = "ShardIterator")]
         pub shard_iterator: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StreamARN")]
         pub stream_arn: Option<String>,
         #[serde(rename = "DryRun")]
@@ -1742,7 +1740,7 @@ pub mod unchecked {
         #[serde(rename = "StreamName")]
         pub stream_name: Option<String>,
         #[serde(rename = "RetentionPeriodHours")]
-        pub retention_period_hours: Option<api_wire::integer::Integer>,
+        pub retention_period_hours: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StreamARN")]
         pub stream_arn: Option<String>,
     }
@@ -1756,7 +1754,7 @@ pub mod unchecked {
         #[serde(rename = "ExclusiveStartShardId")]
         pub exclusive_start_shard_id: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StreamCreationTimestamp")]
         pub stream_creation_timestamp: Option<api_wire::timestamp::Timestamp>,
         #[serde(rename = "ShardFilter")]
@@ -1772,7 +1770,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StreamCreationTimestamp")]
         pub stream_creation_timestamp: Option<api_wire::timestamp::Timestamp>,
     }
@@ -1780,7 +1778,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ListStreamsInput {
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ExclusiveStartStreamName")]
         pub exclusive_start_stream_name: Option<String>,
         #[serde(rename = "NextToken")]
@@ -1800,7 +1798,7 @@ pub mod unchecked {
         #[serde(rename = "ExclusiveStartTagKey")]
         pub exclusive_start_tag_key: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StreamARN")]
         pub stream_arn: Option<String>,
     }
@@ -1992,7 +1990,7 @@ pub mod unchecked {
         #[serde(rename = "StreamARN")]
         pub stream_arn: Option<String>,
         #[serde(rename = "MaxRecordSizeInKiB")]
-        pub max_record_size_in_ki_b: Option<api_wire::integer::Integer>,
+        pub max_record_size_in_ki_b: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2000,7 +1998,7 @@ pub mod unchecked {
         #[serde(rename = "StreamName")]
         pub stream_name: Option<String>,
         #[serde(rename = "TargetShardCount")]
-        pub target_shard_count: Option<api_wire::integer::Integer>,
+        pub target_shard_count: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ScalingType")]
         pub scaling_type: Option<String>,
         #[serde(rename = "StreamARN")]
@@ -2014,7 +2012,7 @@ pub mod unchecked {
         #[serde(rename = "StreamModeDetails")]
         pub stream_mode_details: Option<StreamModeDetails>,
         #[serde(rename = "WarmThroughputMiBps")]
-        pub warm_throughput_mi_bps: Option<api_wire::integer::Integer>,
+        pub warm_throughput_mi_bps: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2032,7 +2030,7 @@ pub mod unchecked {
         #[serde(rename = "StreamName")]
         pub stream_name: Option<String>,
         #[serde(rename = "WarmThroughputMiBps")]
-        pub warm_throughput_mi_bps: Option<api_wire::integer::Integer>,
+        pub warm_throughput_mi_bps: Option<api_wire::integer::WireInteger>,
     }
 }
 
@@ -2040,49 +2038,49 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const BOOLEAN_OBJECT: Any<bool> = Any::RULE;
-    pub(super) const CONSUMER_ARN: Text = Text::new(1, 2048).pattern("^(arn):aws.*:kinesis:.*:\\d{12}:.*stream\\/[a-zA-Z0-9_.-]+\\/consumer\\/[a-zA-Z0-9_.-]+:[0-9]+", crate::patterns::is_consumer_arn);
-    pub(super) const CONSUMER_NAME: Text = Text::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
-    pub(super) const DATA: Binary = Binary(0, 10485760);
-    pub(super) const DESCRIBE_STREAM_INPUT_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const ENCRYPTION_TYPE: Enum<super::EncryptionType> = Enum::RULE;
-    pub(super) const GET_RECORDS_INPUT_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const HASH_KEY: Text = Text::new(0, usize::MAX).pattern("0|([1-9]\\d{0,38})", crate::patterns::is_hash_key);
-    pub(super) const KEY_ID: Text = Text::new(1, 2048);
-    pub(super) const LIST_SHARDS_INPUT_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const LIST_STREAM_CONSUMERS_INPUT_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const LIST_STREAMS_INPUT_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const LIST_TAGS_FOR_STREAM_INPUT_LIMIT: Whole<u32> = Whole(1, 50);
-    pub(super) const MAX_RECORD_SIZE_IN_KI_B: Whole<u32> = Whole(1024, 10240);
-    pub(super) const SHARD_LEVEL_METRIC: Enum<super::ShardLevelMetric> = Enum::RULE;
-    pub(super) const METRICS_NAME_LIST: List<Enum<super::ShardLevelMetric>> = List(SHARD_LEVEL_METRIC, 1, 7);
-    pub(super) const MINIMUM_THROUGHPUT_BILLING_COMMITMENT_INPUT: Structure<super::MinimumThroughputBillingCommitmentInput> = Structure::RULE;
-    pub(super) const COMMITMENT_STATUS: Enum<super::CommitmentStatus> = Enum::RULE;
-    pub(super) const NATURAL_INTEGER_OBJECT: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const NEXT_TOKEN: Text = Text::new(1, 1048576);
-    pub(super) const PARTITION_KEY: Text = Text::new(1, 256);
-    pub(super) const POLICY: Text = Text::new(0, usize::MAX);
-    pub(super) const POSITIVE_INTEGER_OBJECT: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const PUT_RECORDS_REQUEST_ENTRY: Structure<super::PutRecordsRequestEntry> = Structure::RULE;
-    pub(super) const PUT_RECORDS_REQUEST_ENTRY_LIST: List<Structure<super::PutRecordsRequestEntry>> = List(PUT_RECORDS_REQUEST_ENTRY, 1, 500);
-    pub(super) const RECORD_DISTRIBUTION_STRATEGY: Enum<super::RecordDistributionStrategy> = Enum::RULE;
-    pub(super) const RESOURCE_ARN: Text = Text::new(1, 2048).pattern("arn:aws.*:kinesis:.*:\\d{12}:.*(stream|channel|queue)/\\S+", crate::patterns::is_resource_arn);
-    pub(super) const RETENTION_PERIOD_HOURS: Whole<i64> = Whole(i64::MIN, 9223372036854775807);
-    pub(super) const SCALING_TYPE: Enum<super::ScalingType> = Enum::RULE;
-    pub(super) const SEQUENCE_NUMBER: Text = Text::new(0, usize::MAX).pattern("0|([1-9]\\d{0,128})", crate::patterns::is_sequence_number);
-    pub(super) const SHARD_FILTER_INPUT: Structure<super::ShardFilterInput> = Structure::RULE;
-    pub(super) const SHARD_FILTER_TYPE: Enum<super::ShardFilterType> = Enum::RULE;
-    pub(super) const SHARD_ID: Text = Text::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
-    pub(super) const SHARD_ITERATOR: Text = Text::new(1, 512);
-    pub(super) const SHARD_ITERATOR_TYPE: Enum<super::ShardIteratorType> = Enum::RULE;
-    pub(super) const STARTING_POSITION_INPUT: Structure<super::StartingPositionInput> = Structure::RULE;
-    pub(super) const STREAM_ARN: Text = Text::new(1, 2048).pattern("arn:aws.*:kinesis:.*:\\d{12}:stream/\\S+", crate::patterns::is_stream_arn);
-    pub(super) const STREAM_MODE: Enum<super::StreamMode> = Enum::RULE;
-    pub(super) const STREAM_MODE_DETAILS: Structure<super::StreamModeDetails> = Structure::RULE;
-    pub(super) const STREAM_NAME: Text = Text::new(1, 128).pattern("[a-zA-Z0-9_.-]+", crate::patterns::is_name);
-    pub(super) const TAG_KEY: Text = Text::new(1, 128);
-    pub(super) const TAG_KEY_LIST: List<Text> = List(TAG_KEY, 1, 50);
-    pub(super) const TAG_MAP: Map<Text, Text> = Map(TAG_KEY, TAG_VALUE, 1, 200);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256);
-    pub(super) const TIMESTAMP: Any<api_wire::timestamp::Timestamp> = Any::RULE;
+    pub(super) const BOOLEAN_OBJECT: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const CONSUMER_ARN: TextRule = TextRule::new(1, 2048).pattern("^(arn):aws.*:kinesis:.*:\\d{12}:.*stream\\/[a-zA-Z0-9_.-]+\\/consumer\\/[a-zA-Z0-9_.-]+:[0-9]+", crate::patterns::is_consumer_arn);
+    pub(super) const CONSUMER_NAME: TextRule = TextRule::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
+    pub(super) const DATA: BlobRule = BlobRule(0, 10485760);
+    pub(super) const DESCRIBE_STREAM_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const ENCRYPTION_TYPE: EnumRule<super::EncryptionType> = EnumRule::RULE;
+    pub(super) const GET_RECORDS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const HASH_KEY: TextRule = TextRule::new(0, usize::MAX).pattern("0|([1-9]\\d{0,38})", crate::patterns::is_hash_key);
+    pub(super) const KEY_ID: TextRule = TextRule::new(1, 2048);
+    pub(super) const LIST_SHARDS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const LIST_STREAM_CONSUMERS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const LIST_STREAMS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const LIST_TAGS_FOR_STREAM_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const MAX_RECORD_SIZE_IN_KI_B: IntegerRule<u32> = IntegerRule(1024, 10240);
+    pub(super) const SHARD_LEVEL_METRIC: EnumRule<super::ShardLevelMetric> = EnumRule::RULE;
+    pub(super) const METRICS_NAME_LIST: ListRule<EnumRule<super::ShardLevelMetric>> = ListRule(SHARD_LEVEL_METRIC, 1, 7);
+    pub(super) const MINIMUM_THROUGHPUT_BILLING_COMMITMENT_INPUT: StructureRule<super::MinimumThroughputBillingCommitmentInput> = StructureRule::RULE;
+    pub(super) const COMMITMENT_STATUS: EnumRule<super::CommitmentStatus> = EnumRule::RULE;
+    pub(super) const NATURAL_INTEGER_OBJECT: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const NEXT_TOKEN: TextRule = TextRule::new(1, 1048576);
+    pub(super) const PARTITION_KEY: TextRule = TextRule::new(1, 256);
+    pub(super) const POLICY: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const POSITIVE_INTEGER_OBJECT: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const PUT_RECORDS_REQUEST_ENTRY: StructureRule<super::PutRecordsRequestEntry> = StructureRule::RULE;
+    pub(super) const PUT_RECORDS_REQUEST_ENTRY_LIST: ListRule<StructureRule<super::PutRecordsRequestEntry>> = ListRule(PUT_RECORDS_REQUEST_ENTRY, 1, 500);
+    pub(super) const RECORD_DISTRIBUTION_STRATEGY: EnumRule<super::RecordDistributionStrategy> = EnumRule::RULE;
+    pub(super) const RESOURCE_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:aws.*:kinesis:.*:\\d{12}:.*(stream|channel|queue)/\\S+", crate::patterns::is_resource_arn);
+    pub(super) const RETENTION_PERIOD_HOURS: IntegerRule<i64> = IntegerRule(i64::MIN, 9223372036854775807);
+    pub(super) const SCALING_TYPE: EnumRule<super::ScalingType> = EnumRule::RULE;
+    pub(super) const SEQUENCE_NUMBER: TextRule = TextRule::new(0, usize::MAX).pattern("0|([1-9]\\d{0,128})", crate::patterns::is_sequence_number);
+    pub(super) const SHARD_FILTER_INPUT: StructureRule<super::ShardFilterInput> = StructureRule::RULE;
+    pub(super) const SHARD_FILTER_TYPE: EnumRule<super::ShardFilterType> = EnumRule::RULE;
+    pub(super) const SHARD_ID: TextRule = TextRule::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
+    pub(super) const SHARD_ITERATOR: TextRule = TextRule::new(1, 512);
+    pub(super) const SHARD_ITERATOR_TYPE: EnumRule<super::ShardIteratorType> = EnumRule::RULE;
+    pub(super) const STARTING_POSITION_INPUT: StructureRule<super::StartingPositionInput> = StructureRule::RULE;
+    pub(super) const STREAM_ARN: TextRule = TextRule::new(1, 2048).pattern("arn:aws.*:kinesis:.*:\\d{12}:stream/\\S+", crate::patterns::is_stream_arn);
+    pub(super) const STREAM_MODE: EnumRule<super::StreamMode> = EnumRule::RULE;
+    pub(super) const STREAM_MODE_DETAILS: StructureRule<super::StreamModeDetails> = StructureRule::RULE;
+    pub(super) const STREAM_NAME: TextRule = TextRule::new(1, 128).pattern("[a-zA-Z0-9_.-]+", crate::patterns::is_name);
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128);
+    pub(super) const TAG_KEY_LIST: ListRule<TextRule> = ListRule(TAG_KEY, 1, 50);
+    pub(super) const TAG_MAP: MapRule<TextRule, TextRule> = MapRule(TAG_KEY, TAG_VALUE, 1, 200);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256);
+    pub(super) const TIMESTAMP: AnyRule<api_wire::timestamp::Timestamp> = AnyRule::RULE;
 }

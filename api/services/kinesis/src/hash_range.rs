@@ -41,7 +41,7 @@ impl HashRange {
     }
 
     /// Whether one of the two begins where the other one ends.
-    pub(crate) fn is_next_to(&self, other: &HashRange) -> bool {
+    pub(crate) fn is_adjacent_to(&self, other: &HashRange) -> bool {
         self.ends_before(other) || other.ends_before(self)
     }
 
@@ -73,7 +73,7 @@ impl HashRange {
 
     /// The range of both, if they are next to each other.
     pub fn merge(&self, other: &HashRange) -> Option<HashRange> {
-        self.is_next_to(other).then(|| HashRange {
+        self.is_adjacent_to(other).then(|| HashRange {
             first: self.first.min(other.first),
             last: self.last.max(other.last),
         })

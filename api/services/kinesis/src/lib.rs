@@ -8,7 +8,7 @@
 //! [`OnConsumer`] or [`OnResource`]. An operation that parses more, such as a shard id or a token,
 //! has an input of its own with the operation's name.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 mod consumer_id;
 mod consumer_ref;
@@ -51,26 +51,26 @@ pub use consumers::ListStreamConsumers;
 pub use generated::*;
 pub use hash_key::HashKey;
 pub use hash_range::HashRange;
-pub use page::Page;
-pub use put::{Entry, Outcome, PutRecord, PutRecords};
+pub use page::KinesisPage;
+pub use put::{PutRecord, PutRecordOutcome, PutRecords, RecordToPut};
 pub use reading::{GetRecords, GetShardIterator, RecordData, RecordKey, SubscribeToShard};
 pub use records_json::RecordsJson;
 pub use resharding::{MergeShards, SplitShard};
-pub use resource::Resource;
+pub use resource::KinesisResource;
 pub use sequence_number::SequenceNumber;
-pub use shard_filter::{Opening, ShardFilter};
+pub use shard_filter::{OpenPeriod, ShardFilter};
 pub use shard_id::ShardId;
 pub use shard_iterator::ShardIterator;
 pub use shards::ListShards;
 pub use starting_position::StartingPosition;
 pub use stream_name::StreamName;
 pub use stream_ref::StreamRef;
-pub use stream_settings::{Attributes, StreamSettings};
+pub use stream_settings::{StreamAttributes, StreamSettings};
 pub use streams::{CreateStream, DescribeStream, ListStreams, ON_DEMAND_SHARDS, StreamState};
 pub use target::{OnConsumer, OnResource, OnStream};
 
 /// The service description for the protocol layer.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon Kinesis",
     signing_name: "kinesis",
     target_prefix: "Kinesis_20131202",
@@ -78,5 +78,5 @@ pub const SERVICE: Service = Service {
     omits_empty_output: true,
     invalid: &errors::INVALID_ARGUMENT,
     clock_skew_minutes: 5,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use api_wire::error::ApiError;
-use api_wire::page::{self, List};
+use api_wire::page::{self, ListIdentity};
 
 use super::errors;
 
@@ -11,26 +11,29 @@ const TOKEN_AGE_MS_MAX: u64 = 300_000;
 
 /// The contents of a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Token {
+pub(super) struct KinesisPageToken {
     issued_ms: u64,
     /// The position at which the list continues.
-    pub(super) place: String,
+    pub(super) position: String,
 }
 
-impl Token {
+impl KinesisPageToken {
     /// Reads a token of that list.
-    pub(super) fn open(list: List, token: &str) -> Result<Token, ApiError> {
+    pub(super) fn open(list: ListIdentity, token: &str) -> Result<KinesisPageToken, ApiError> {
         let content = list.open(token).ok();
         let read = |content: String| {
-            let (issued, place) = content.split_once(' ')?;
-            Some(Token { issued_ms: issued.parse().ok()?, place: place.to_owned() })
+            let (issued, position) = content.split_once(' ')?;
+            Some(KinesisPageToken {
+                issued_ms: issued.parse().ok()?,
+                position: position.to_owned(),
+            })
         };
         content.and_then(read).ok_or_else(errors::invalid_next_token)
     }
 
     /// Encodes a new token for that list.
-    pub(super) fn seal(list: List, place: impl Display, now_ms: u64) -> String {
-        list.token(&format!("{now_ms} {place}"))
+    pub(super) fn seal(list: ListIdentity, position: impl Display, now_ms: u64) -> String {
+        list.token(&format!("{now_ms} {position}"))
     }
 
     /// Rejects a token that is too old.
@@ -44,34 +47,34 @@ impl Token {
 
 /// An unfilled page, of a list that is sorted by `K`.
 #[derive(Debug)]
-pub struct Page<K> {
-    list: List,
-    token: Option<Token>,
+pub struct KinesisPage<K> {
+    list: ListIdentity,
+    token: Option<KinesisPageToken>,
     after: Option<K>,
     length: usize,
 }
 
-impl<K: Display> Page<K> {
+impl<K: Display> KinesisPage<K> {
     /// The page of the list that `parts` identify. `read` is the inverse of `Display`.
     pub(super) fn check(
         token: Option<&str>,
         parts: &[&str],
         length: u32,
         read: impl Fn(&str) -> Option<K>,
-    ) -> Result<Page<K>, ApiError> {
-        let list = List::of(parts);
-        let token = token.map(|token| Token::open(list, token)).transpose()?;
+    ) -> Result<KinesisPage<K>, ApiError> {
+        let list = ListIdentity::of(parts);
+        let token = token.map(|token| KinesisPageToken::open(list, token)).transpose()?;
         let after = token.as_ref().map(|token| {
-            let after = read(&token.place);
+            let after = read(&token.position);
             after.ok_or_else(errors::invalid_next_token)
         });
-        Ok(Page { list, after: after.transpose()?, token, length: length as usize })
+        Ok(KinesisPage { list, after: after.transpose()?, token, length: length as usize })
     }
 
     /// The page that begins after `start`, if there is no token.
-    pub(super) fn or_after(self, start: Option<K>) -> Page<K> {
+    pub(super) fn or_after(self, start: Option<K>) -> KinesisPage<K> {
         let after = self.after.or(start);
-        Page { after, ..self }
+        KinesisPage { after, ..self }
     }
 
     /// The page starts after this item.
@@ -79,7 +82,7 @@ impl<K: Display> Page<K> {
         self.after.as_ref()
     }
 
-    /// Fills the page from items in ascending order, all after [`Page::after`]. Reads at most one
+    /// Fills the page from items in ascending order, all after [`KinesisPage::after`]. Reads at most one
     /// extra item. Returns the items and the next token.
     ///
     /// # Errors
@@ -95,7 +98,7 @@ impl<K: Display> Page<K> {
         }
         let (page, others) = page::take(items, self.length);
         let last = page.last().filter(|_| others);
-        let token = last.map(|last| Token::seal(self.list, key(last), now_ms));
+        let token = last.map(|last| KinesisPageToken::seal(self.list, key(last), now_ms));
         Ok((page, token))
     }
 }
@@ -106,8 +109,8 @@ mod tests {
 
     const NOW_MS: u64 = 1_700_000_000_000;
 
-    fn page(token: Option<&str>, list: &str) -> Result<Page<u32>, ApiError> {
-        Page::check(token, &[list], 100, |text| text.parse().ok())
+    fn page(token: Option<&str>, list: &str) -> Result<KinesisPage<u32>, ApiError> {
+        KinesisPage::check(token, &[list], 100, |text| text.parse().ok())
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Resource policies of streams and consumers. A policy is stored and returned verbatim.
 
-use api_policy_engine::{Policy, PolicyKind};
+use api_policy_engine::{CompiledPolicy, PolicyKind};
 use api_wire::error::ApiError;
 
 use super::errors;
@@ -8,21 +8,21 @@ use super::generated::{
     DeleteResourcePolicyInput, GetResourcePolicyInput, GetResourcePolicyOutput,
     PutResourcePolicyInput,
 };
-use super::resource::Resource;
+use super::resource::KinesisResource;
 use super::target::addressed;
 
 /// A policy is at most this long.
 const BYTES_MAX: usize = 20 << 10;
 
 addressed! {
-    DeleteResourcePolicyInput => Resource::from_arn(resource_arn);
-    GetResourcePolicyInput => Resource::from_arn(resource_arn);
-    PutResourcePolicyInput => Resource::from_arn(resource_arn),
+    DeleteResourcePolicyInput => KinesisResource::from_arn(resource_arn);
+    GetResourcePolicyInput => KinesisResource::from_arn(resource_arn);
+    PutResourcePolicyInput => KinesisResource::from_arn(resource_arn),
         |request| is_policy(&request.policy).then_some(()).ok_or_else(errors::invalid_policy);
 }
 
 fn is_policy(text: &str) -> bool {
-    text.len() <= BYTES_MAX && Policy::parse("", text, PolicyKind::Resource).is_ok()
+    text.len() <= BYTES_MAX && CompiledPolicy::parse("", text, PolicyKind::Resource).is_ok()
 }
 
 impl From<Option<String>> for GetResourcePolicyOutput {

@@ -21,7 +21,7 @@ const BYTES_MAX: usize = 10 << 20;
 
 /// A record to put.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub struct RecordToPut {
     /// Its content.
     pub data: Bytes,
     /// Its partition key. Only streams that distribute records themselves accept records without
@@ -32,14 +32,14 @@ pub struct Entry {
     pub hash_key: Option<HashKey>,
 }
 
-impl Entry {
-    fn parse(given: PutRecordsRequestEntry) -> Result<Entry, ApiError> {
+impl RecordToPut {
+    fn parse(given: PutRecordsRequestEntry) -> Result<RecordToPut, ApiError> {
         let explicit = given
             .explicit_hash_key
             .map(|key| HashKey::read(&key).ok_or_else(|| errors::invalid_explicit_hash_key(&key)));
         let explicit = explicit.transpose()?;
         let own = |key: &String| explicit.unwrap_or_else(|| HashKey::of(key));
-        Ok(Entry {
+        Ok(RecordToPut {
             data: given.data.0,
             hash_key: given.partition_key.as_ref().map(own),
             partition_key: given.partition_key,
@@ -58,7 +58,7 @@ pub struct PutRecord {
     /// The stream.
     pub stream: StreamRef,
     /// The record.
-    pub record: Entry,
+    pub record: RecordToPut,
     /// An earlier record of the same client and partition key. Shards keep arrival order, so this
     /// needs no further handling.
     pub after: Option<SequenceNumber>,
@@ -84,7 +84,7 @@ impl FromRequest for PutRecord {
             partition_key: request.partition_key,
         };
         Ok(PutRecord {
-            record: Entry::parse(record)?,
+            record: RecordToPut::parse(record)?,
             after: after.transpose()?,
             dry_run: request.dry_run.unwrap_or(false),
             stream,
@@ -117,7 +117,7 @@ pub struct PutRecords {
     /// The stream.
     pub stream: StreamRef,
     /// The records.
-    pub records: Vec<Entry>,
+    pub records: Vec<RecordToPut>,
     /// Whether this is a dry run.
     pub dry_run: bool,
 }
@@ -127,9 +127,9 @@ impl FromRequest for PutRecords {
 
     fn parse(request: PutRecordsInput, caller: &Caller) -> Result<Self, ApiError> {
         let stream = StreamRef::from_members(&request.stream_name, &request.stream_arn, caller)?;
-        let records = request.records.into_iter().map(Entry::parse);
-        let records: Vec<Entry> = records.collect::<Result<_, _>>()?;
-        if records.iter().map(Entry::bytes).sum::<usize>() > BYTES_MAX {
+        let records = request.records.into_iter().map(RecordToPut::parse);
+        let records: Vec<RecordToPut> = records.collect::<Result<_, _>>()?;
+        if records.iter().map(RecordToPut::bytes).sum::<usize>() > BYTES_MAX {
             return Err(errors::records_too_large(BYTES_MAX));
         }
         Ok(PutRecords { stream, records, dry_run: request.dry_run.unwrap_or(false) })
@@ -143,7 +143,7 @@ impl FromRequest for PutRecords {
 /// The result of putting a record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
-pub enum Outcome {
+pub enum PutRecordOutcome {
     /// It was put.
     #[serde(rename_all = "PascalCase")]
     Put {
@@ -162,15 +162,15 @@ pub enum Outcome {
     },
 }
 
-impl From<ApiError> for Outcome {
+impl From<ApiError> for PutRecordOutcome {
     /// Clients know two errors here: throughput exceeded and internal failure.
-    fn from(error: ApiError) -> Outcome {
+    fn from(error: ApiError) -> PutRecordOutcome {
         match error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED) {
-            true => Outcome::Failed {
+            true => PutRecordOutcome::Failed {
                 error_code: error.spec().shape,
                 error_message: error.message().to_owned(),
             },
-            false => Outcome::Failed {
+            false => PutRecordOutcome::Failed {
                 error_code: error::INTERNAL_FAILURE.shape,
                 error_message: "Internal service failure.".to_owned(),
             },
@@ -180,8 +180,12 @@ impl From<ApiError> for Outcome {
 
 impl PutRecordsOutput {
     /// One outcome for each record. Without encryption its type is absent.
-    pub fn new(records: Vec<Outcome>, encryption_type: Option<EncryptionType>) -> PutRecordsOutput {
-        let has_failed = |outcome: &&Outcome| matches!(outcome, Outcome::Failed { .. });
+    pub fn new(
+        records: Vec<PutRecordOutcome>,
+        encryption_type: Option<EncryptionType>,
+    ) -> PutRecordsOutput {
+        let has_failed =
+            |outcome: &&PutRecordOutcome| matches!(outcome, PutRecordOutcome::Failed { .. });
         PutRecordsOutput {
             failed_record_count: Some(records.iter().filter(has_failed).count() as u32),
             records,
@@ -260,7 +264,7 @@ mod tests {
                 sequence_number_for_ordering: None,
                 dry_run: None,
             };
-            <PutRecord as protocol::Input>::check(wire, &caller())
+            <PutRecord as protocol::OperationInput>::check(wire, &caller())
         };
         assert!(put(10 << 20).is_ok());
         assert_eq!(
@@ -329,7 +333,7 @@ mod tests {
             records: Some((0..count).map(|_| record()).collect()),
             dry_run: None,
         };
-        <PutRecords as protocol::Input>::check(wire, &caller())
+        <PutRecords as protocol::OperationInput>::check(wire, &caller())
     }
 
     #[test]
@@ -354,7 +358,7 @@ mod tests {
     fn each_record_has_an_outcome() {
         let sequence_number = SequenceNumber::first(ShardId(0), 1_700_000_000);
         let (shard_id, full) = (ShardId(0), errors::throughput_exceeded(ShardId(1), &stream("s")));
-        let put = Outcome::Put { sequence_number, shard_id };
+        let put = PutRecordOutcome::Put { sequence_number, shard_id };
         let outcomes = vec![put, full.into(), error::service_unavailable().into()];
         let expected = json!({
             "FailedRecordCount": 2,

@@ -210,7 +210,7 @@ impl Serialize for RecordData {
 
 #[cfg(test)]
 mod tests {
-    use api_wire::protocol::Event;
+    use api_wire::protocol::StreamEvent;
     use api_wire::timestamp::Timestamp;
     use serde_json::json;
 
@@ -350,7 +350,7 @@ mod tests {
     #[test]
     fn events_have_where_to_go_on() {
         let sequence_number = record().sequence_number;
-        let event = Event::from(SubscribeToShardEvent {
+        let event = StreamEvent::from(SubscribeToShardEvent {
             records: Vec::new(),
             continuation_sequence_number: Some(sequence_number),
             millis_behind_latest: 0,

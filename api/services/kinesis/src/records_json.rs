@@ -33,7 +33,7 @@ pub struct RecordsJson {
 
 impl RecordsJson {
     /// Whether a reply has more data than one piece.
-    pub fn suits(output: &GetRecordsOutput) -> bool {
+    pub fn should_stream(output: &GetRecordsOutput) -> bool {
         let sizes = output.records.iter().map(|record| record.data.0.len());
         sizes.sum::<usize>() > PIECE_BYTES
     }

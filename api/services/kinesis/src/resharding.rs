@@ -200,9 +200,9 @@ mod tests {
         }
         let counts =
             |open, target| format!("Current open shard count: {open} Target shard count: {target}");
-        for (open, target, how) in [(2, 5, "up over double"), (3, 1, "down below half")] {
+        for (open, target, direction) in [(2, 5, "up over double"), (3, 1, "down below half")] {
             let message = format!(
-                "InvalidArgumentException: UpdateShardCount cannot scale {how} your current open \
+                "InvalidArgumentException: UpdateShardCount cannot scale {direction} your current open \
                  shard count. {}",
                 counts(open, target)
             );

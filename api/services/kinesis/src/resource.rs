@@ -11,20 +11,20 @@ use super::stream_ref::StreamRef;
 
 /// A stream or a consumer.
 #[derive(Debug)]
-pub enum Resource {
+pub enum KinesisResource {
     /// A stream.
     Stream(StreamRef),
     /// A consumer, by its ARN.
     Consumer(NamedConsumer),
 }
 
-impl Resource {
+impl KinesisResource {
     /// The resource of a request's `ResourceARN`.
-    pub(super) fn from_arn(arn: &str, caller: &Caller) -> Result<Resource, ApiError> {
+    pub(super) fn from_arn(arn: &str, caller: &Caller) -> Result<KinesisResource, ApiError> {
         let resource = match (StreamRef::read(arn), ConsumerRef::read(arn)) {
-            (Some(stream), _) => Resource::Stream(stream),
+            (Some(stream), _) => KinesisResource::Stream(stream),
             (None, Some(consumer)) => {
-                Resource::Consumer(NamedConsumer::new(ConsumerId::Arn(consumer)))
+                KinesisResource::Consumer(NamedConsumer::new(ConsumerId::Arn(consumer)))
             }
             (None, None) => return Err(errors::resource_not_found(arn)),
         };
@@ -35,15 +35,15 @@ impl Resource {
     /// The stream, or the one that the consumer reads.
     pub fn stream(&self) -> &StreamRef {
         match self {
-            Resource::Stream(stream) => stream,
-            Resource::Consumer(consumer) => consumer.id.stream(),
+            KinesisResource::Stream(stream) => stream,
+            KinesisResource::Consumer(consumer) => consumer.id.stream(),
         }
     }
 
     pub(super) fn arn(&self) -> Arn<'_> {
         match self {
-            Resource::Stream(stream) => stream.arn(),
-            Resource::Consumer(consumer) => consumer.arn(),
+            KinesisResource::Stream(stream) => stream.arn(),
+            KinesisResource::Consumer(consumer) => consumer.arn(),
         }
     }
 }
@@ -66,7 +66,7 @@ mod tests {
         let consumer = format!("{stream}/consumer/c:7");
         for (arn, is_stream) in [(&stream, true), (&consumer, false)] {
             let resource = check(Some(arn)).unwrap();
-            assert_eq!(matches!(resource, Resource::Stream(_)), is_stream);
+            assert_eq!(matches!(resource, KinesisResource::Stream(_)), is_stream);
             assert_eq!(resource.arn().to_string(), *arn);
             assert_eq!(resource.stream().to_string(), stream);
         }

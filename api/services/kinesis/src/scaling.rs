@@ -18,14 +18,14 @@ pub struct NewShard {
     /// Its hash keys.
     pub range: HashRange,
     /// The shard that was split, or the two that were merged, the lower one first.
-    pub parents: Vec<Parent>,
+    pub parents: Vec<ParentShard>,
     /// Whether it is an intermediate shard, which never takes records.
-    pub is_passing: bool,
+    pub is_intermediate: bool,
 }
 
 /// A parent of a new shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Parent {
+pub enum ParentShard {
     /// An open shard, by index.
     Old(usize),
     /// A new shard, by index. Parents come before their children.
@@ -37,10 +37,10 @@ pub enum Parent {
 pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
     let wanted = nearly_even(open, target);
     let mut steps = Steps::default();
-    let mut places: Vec<usize> = (0..open.len()).collect();
-    places.sort_by_key(|place| open[*place].first);
-    for place in places {
-        let range = open[place];
+    let mut indexes: Vec<usize> = (0..open.len()).collect();
+    indexes.sort_by_key(|position| open[*position].first);
+    for position in indexes {
+        let range = open[position];
         let first = wanted.partition_point(|wanted| wanted.last < range.first);
         let touched = wanted[first..].iter().take_while(|wanted| wanted.first <= range.last);
         let parts: Vec<HashRange> = touched
@@ -49,15 +49,15 @@ pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
                 last: wanted.last.min(range.last),
             })
             .collect();
-        steps.split(Parent::Old(place), &parts);
+        steps.split(ParentShard::Old(position), &parts);
     }
     let pieces = std::mem::take(&mut steps.pieces);
     let mut pieces = pieces.as_slice();
     for wanted in wanted {
         let (own, rest) = pieces.split_at(pieces.partition_point(|(of, _)| of.last <= wanted.last));
         pieces = rest;
-        if let Some(Parent::New(last)) = steps.merge(own) {
-            steps.new[last].is_passing = false;
+        if let Some(ParentShard::New(last)) = steps.merge(own) {
+            steps.new[last].is_intermediate = false;
         }
     }
     steps.new
@@ -67,12 +67,12 @@ pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
 /// a few keys from where six do. Each such difference would cost a split and a merge.
 fn nearly_even(open: &[HashRange], target: usize) -> Vec<HashRange> {
     let mut ranges = HashRange::evenly(target);
-    for place in 1..ranges.len() {
-        let distance = |range: &&HashRange| range.first.0.abs_diff(ranges[place].first.0);
+    for position in 1..ranges.len() {
+        let distance = |range: &&HashRange| range.first.0.abs_diff(ranges[position].first.0);
         let nearest = open.iter().min_by_key(distance);
         if let Some(nearest) = nearest.filter(|nearest| distance(nearest) <= ROUNDING_KEYS_MAX) {
-            ranges[place].first = nearest.first;
-            ranges[place - 1].last = HashKey(nearest.first.0 - 1);
+            ranges[position].first = nearest.first;
+            ranges[position - 1].last = HashKey(nearest.first.0 - 1);
         }
     }
     ranges
@@ -83,19 +83,19 @@ fn nearly_even(open: &[HashRange], target: usize) -> Vec<HashRange> {
 struct Steps {
     new: Vec<NewShard>,
     /// The shards after all splits, by their hash keys.
-    pieces: Vec<(HashRange, Parent)>,
+    pieces: Vec<(HashRange, ParentShard)>,
 }
 
 impl Steps {
-    fn add(&mut self, range: HashRange, parents: Vec<Parent>) -> Parent {
-        self.new.push(NewShard { range, parents, is_passing: true });
-        Parent::New(self.new.len() - 1)
+    fn add(&mut self, range: HashRange, parents: Vec<ParentShard>) -> ParentShard {
+        self.new.push(NewShard { range, parents, is_intermediate: true });
+        ParentShard::New(self.new.len() - 1)
     }
 
     /// Splits a shard repeatedly until it consists of these ranges.
-    fn split(&mut self, shard: Parent, parts: &[HashRange]) {
+    fn split(&mut self, shard: ParentShard, parts: &[HashRange]) {
         let (low, high) = parts.split_at(parts.len() / 2);
-        if let (Some(low_range), Some(high_range)) = (hull(low), hull(high)) {
+        if let (Some(low_range), Some(high_range)) = (covering_range(low), covering_range(high)) {
             let low_shard = self.add(low_range, vec![shard]);
             let high_shard = self.add(high_range, vec![shard]);
             self.split(low_shard, low);
@@ -106,7 +106,7 @@ impl Steps {
     }
 
     /// Merges neighbours in pairs until one is left.
-    fn merge(&mut self, pieces: &[(HashRange, Parent)]) -> Option<Parent> {
+    fn merge(&mut self, pieces: &[(HashRange, ParentShard)]) -> Option<ParentShard> {
         let ((first, shard), (last, _)) = (pieces.first()?, pieces.last()?);
         let (low, high) = pieces.split_at(pieces.len() / 2);
         if low.is_empty() {
@@ -119,7 +119,7 @@ impl Steps {
 }
 
 /// The range from the first to the last one.
-fn hull(ranges: &[HashRange]) -> Option<HashRange> {
+fn covering_range(ranges: &[HashRange]) -> Option<HashRange> {
     let (first, last) = (ranges.first()?.first, ranges.last()?.last);
     Some(HashRange { first, last })
 }
@@ -133,11 +133,11 @@ mod tests {
     fn any(random: &mut TestRng) -> Vec<HashRange> {
         let mut ranges = vec![HashRange::evenly(1)[0]];
         for _ in 0..random.next() % 40 {
-            let place = random.next() as usize % ranges.len();
-            let range = ranges[place];
+            let position = random.next() as usize % ranges.len();
+            let range = ranges[position];
             let inside = (range.last.0 - range.first.0) / 100 * u128::from(random.next() % 100);
             if let Some((low, high)) = range.split_at(HashKey(range.first.0 + inside)) {
-                ranges[place] = high;
+                ranges[position] = high;
                 ranges.push(low);
             }
         }
@@ -145,18 +145,18 @@ mod tests {
     }
 
     /// The range of a parent.
-    fn range(open: &[HashRange], new: &[NewShard], parent: Parent) -> HashRange {
+    fn range(open: &[HashRange], new: &[NewShard], parent: ParentShard) -> HashRange {
         match parent {
-            Parent::Old(place) => open[place],
-            Parent::New(place) => new[place].range,
+            ParentShard::Old(position) => open[position],
+            ParentShard::New(position) => new[position].range,
         }
     }
 
     /// Checks a plan, and gives the number of children of each parent.
-    fn check(open: &[HashRange], target: usize) -> Vec<(Parent, usize)> {
+    fn check(open: &[HashRange], target: usize) -> Vec<(ParentShard, usize)> {
         let new = plan(open, target);
         let mut parents = Vec::new();
-        for (place, shard) in new.iter().enumerate() {
+        for (position, shard) in new.iter().enumerate() {
             let of_parents: Vec<HashRange> =
                 shard.parents.iter().map(|parent| range(open, &new, *parent)).collect();
             match of_parents[..] {
@@ -167,18 +167,19 @@ mod tests {
                 }
                 _ => panic!("{shard:?}"),
             }
-            let comes_later = |parent: &Parent| *parent >= Parent::New(place);
+            let comes_later = |parent: &ParentShard| *parent >= ParentShard::New(position);
             assert!(!shard.parents.iter().any(comes_later), "parents come first");
             parents.extend(&shard.parents);
         }
         parents.sort_unstable();
         let (is_parent, of_new) =
             (|parent| parents.binary_search(&parent).is_ok(), new.iter().enumerate());
-        for (place, shard) in of_new.clone() {
-            assert_eq!(shard.is_passing, is_parent(Parent::New(place)));
+        for (position, shard) in of_new.clone() {
+            assert_eq!(shard.is_intermediate, is_parent(ParentShard::New(position)));
         }
-        let stay = open.iter().enumerate().filter(|(place, _)| !is_parent(Parent::Old(*place)));
-        let taking = of_new.filter(|(_, shard)| !shard.is_passing);
+        let stay =
+            open.iter().enumerate().filter(|(position, _)| !is_parent(ParentShard::Old(*position)));
+        let taking = of_new.filter(|(_, shard)| !shard.is_intermediate);
         let mut left: Vec<HashRange> =
             stay.map(|(_, range)| *range).chain(taking.map(|(_, shard)| shard.range)).collect();
         left.sort_unstable();
@@ -210,7 +211,7 @@ mod tests {
             let open = HashRange::evenly(from);
             let new = plan(&open, to);
             assert_eq!(new.len(), to);
-            assert!(!new.iter().any(|shard| shard.is_passing));
+            assert!(!new.iter().any(|shard| shard.is_intermediate));
         }
     }
 
@@ -221,6 +222,6 @@ mod tests {
         let uneven = [HashRange::evenly(2)[1], quarters[0], quarters[1]];
         let new = plan(&uneven, 2);
         assert_eq!(new.len(), 1);
-        assert_eq!(new[0].parents, [Parent::Old(1), Parent::Old(2)]);
+        assert_eq!(new[0].parents, [ParentShard::Old(1), ParentShard::Old(2)]);
     }
 }

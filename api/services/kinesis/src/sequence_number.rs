@@ -34,7 +34,7 @@ const STEP: &[u8] = b"1208925819614629174706176";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SequenceNumber {
     /// The shard's creation time, in seconds since 1970.
-    pub born_seconds: u64,
+    pub shard_created_seconds: u64,
     /// The number of earlier records in the shard.
     pub index: u64,
     /// When the record arrived, in seconds since 1970.
@@ -45,13 +45,13 @@ pub struct SequenceNumber {
 
 impl SequenceNumber {
     /// The start of a shard: its `StartingSequenceNumber`, which is before all its records.
-    pub fn first(shard: ShardId, born_seconds: u64) -> SequenceNumber {
-        SequenceNumber { born_seconds, index: 0, arrived_seconds: 0, shard: shard.0 }
+    pub fn first(shard: ShardId, shard_created_seconds: u64) -> SequenceNumber {
+        SequenceNumber { shard_created_seconds, index: 0, arrived_seconds: 0, shard: shard.0 }
     }
 
     /// A `ContinuationSequenceNumber`. Reading at it and after it both begin with index `next`.
-    pub fn continuation(shard: ShardId, born_seconds: u64, next: u64) -> SequenceNumber {
-        let first = SequenceNumber::first(shard, born_seconds);
+    pub fn continuation(shard: ShardId, shard_created_seconds: u64, next: u64) -> SequenceNumber {
+        let first = SequenceNumber::first(shard, shard_created_seconds);
         // It names the record before `next`, because older nodes look at the index only.
         next.checked_sub(1).map_or(first, |index| SequenceNumber {
             index,
@@ -72,9 +72,9 @@ impl SequenceNumber {
 
     /// The end of a closed shard: its `EndingSequenceNumber`, which is after all its records. Open
     /// shards have none.
-    pub fn last(shard: ShardId, born_seconds: u64, closed_seconds: u64) -> SequenceNumber {
+    pub fn last(shard: ShardId, shard_created_seconds: u64, closed_seconds: u64) -> SequenceNumber {
         SequenceNumber {
-            born_seconds,
+            shard_created_seconds,
             index: INDEX_MAX,
             arrived_seconds: closed_seconds,
             shard: shard.0,
@@ -108,7 +108,7 @@ impl SequenceNumber {
         }
         let [high, middle, low] = limbs;
         let number = SequenceNumber {
-            born_seconds: high >> 20 & SECONDS,
+            shard_created_seconds: high >> 20 & SECONDS,
             index: high << 48 | middle >> 16,
             arrived_seconds: (middle << 28 | low >> 36) & SECONDS,
             shard: u32::try_from(low >> 4 & u64::from(u32::MAX)).ok()?,
@@ -131,9 +131,9 @@ impl SequenceNumber {
 
     /// The number in three parts of 64 bits, the most significant first.
     fn limbs(self) -> [u64; 3] {
-        let SequenceNumber { born_seconds, index, arrived_seconds, shard } = self;
+        let SequenceNumber { shard_created_seconds, index, arrived_seconds, shard } = self;
         [
-            2 << 56 | (born_seconds & SECONDS) << 20 | index >> 48,
+            2 << 56 | (shard_created_seconds & SECONDS) << 20 | index >> 48,
             index << 16 | (arrived_seconds & SECONDS) >> 28,
             arrived_seconds << 36 | u64::from(shard) << 4 | 2,
         ]
@@ -222,7 +222,7 @@ mod tests {
 
     fn any(random: &mut TestRng) -> SequenceNumber {
         SequenceNumber {
-            born_seconds: random.next() & SECONDS,
+            shard_created_seconds: random.next() & SECONDS,
             index: random.next() >> (random.next() % 64),
             arrived_seconds: random.next() & SECONDS,
             shard: random.next() as u32,
@@ -258,7 +258,7 @@ mod tests {
     #[test]
     fn numbers_have_the_form_of_aws() {
         let record = SequenceNumber {
-            born_seconds: 0x5_bff_e7b,
+            shard_created_seconds: 0x5_bff_e7b,
             index: 1,
             arrived_seconds: 1_545_084_650,
             shard: 6,

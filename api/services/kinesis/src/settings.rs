@@ -168,7 +168,7 @@ mod tests {
             )
         };
         assert_eq!((of(24), of(8760)), (String::new(), String::new()));
-        for (hours, how, bound, side) in [
+        for (hours, direction, bound, side) in [
             (23, "Minimum", 24, "short"),
             (-1, "Minimum", 24, "short"),
             (8761, "Maximum", 8760, "long"),
@@ -176,7 +176,7 @@ mod tests {
             assert_eq!(
                 of(hours),
                 format!(
-                    "InvalidArgumentException: {how} allowed retention period is {bound} hours. \
+                    "InvalidArgumentException: {direction} allowed retention period is {bound} hours. \
                      Requested retention period ({hours} hours) is too {side}."
                 )
             );
@@ -191,13 +191,13 @@ mod tests {
         let wire = json!({ "StreamName": "s", "RetentionPeriodHours": 48 });
         let input: OnStream<IncreaseStreamRetentionPeriodInput> = input(wire).unwrap();
         assert_eq!(input.new_hours(48), Ok(48));
-        let (fine, wrong) = (24, 72);
-        assert_eq!(input.new_hours(fine), Ok(48));
+        let (valid_hours, invalid_hours) = (24, 72);
+        assert_eq!(input.new_hours(valid_hours), Ok(48));
         assert_eq!(
-            input.new_hours(wrong).unwrap_err().to_string(),
+            input.new_hours(invalid_hours).unwrap_err().to_string(),
             format!(
                 "InvalidArgumentException: Requested retention period (48 hours) for stream s can \
-                 not be shorter than existing retention period ({wrong} hours). Use \
+                 not be shorter than existing retention period ({invalid_hours} hours). Use \
                  DecreaseRetentionPeriod API."
             )
         );
@@ -208,13 +208,13 @@ mod tests {
         let wire = json!({ "StreamName": "s", "RetentionPeriodHours": 48 });
         let input: OnStream<DecreaseStreamRetentionPeriodInput> = input(wire).unwrap();
         assert_eq!(input.new_hours(48), Ok(48));
-        let (fine, wrong) = (72, 24);
-        assert_eq!(input.new_hours(fine), Ok(48));
+        let (valid_hours, invalid_hours) = (72, 24);
+        assert_eq!(input.new_hours(valid_hours), Ok(48));
         assert_eq!(
-            input.new_hours(wrong).unwrap_err().to_string(),
+            input.new_hours(invalid_hours).unwrap_err().to_string(),
             format!(
                 "InvalidArgumentException: Requested retention period (48 hours) for stream s can \
-                 not be longer than existing retention period ({wrong} hours). Use \
+                 not be longer than existing retention period ({invalid_hours} hours). Use \
                  IncreaseRetentionPeriod API."
             )
         );

@@ -30,7 +30,7 @@ pub enum ShardFilter {
 
 /// The period in which a shard took records, in milliseconds since 1970.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Opening {
+pub struct OpenPeriod {
     /// The time at which it opened.
     pub opened_ms: u64,
     /// The time at which it closed, if it has.
@@ -40,7 +40,7 @@ pub struct Opening {
 impl ShardFilter {
     /// Whether a shard is listed. `horizon_ms` is how old records can be: as old as the stream, or
     /// as its retention period allows.
-    pub fn has(&self, shard: ShardId, opening: Opening, horizon_ms: u64) -> bool {
+    pub fn has(&self, shard: ShardId, opening: OpenPeriod, horizon_ms: u64) -> bool {
         let is_until = |ms| opening.closed_ms.is_none_or(|closed_ms| closed_ms > ms);
         let is_at = |ms| opening.opened_ms <= ms && is_until(ms);
         match self {
@@ -102,7 +102,7 @@ mod tests {
     fn filters_look_at_the_life_of_a_shard() {
         let at = |ms| ShardFilter::AtTimestamp(Timestamp::from_millis(ms).unwrap());
         let from = |ms| ShardFilter::FromTimestamp(Timestamp::from_millis(ms).unwrap());
-        let shard = |opened_ms, closed_ms| Opening { opened_ms, closed_ms };
+        let shard = |opened_ms, closed_ms| OpenPeriod { opened_ms, closed_ms };
         // Gone with its records, closed since, and open.
         let shards = [shard(0, Some(90)), shard(50, Some(200)), shard(200, None)];
         for (filter, listed) in [

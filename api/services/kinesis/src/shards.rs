@@ -2,14 +2,14 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::page::{self, List};
+use api_wire::page::{self, ListIdentity};
 use api_wire::sigv4::Caller;
 use api_wire::timestamp::Timestamp;
 use api_wire::validation::FromRequest;
 
 use super::errors;
 use super::generated::{ListShardsInput, ListShardsOutput, Shard};
-use super::page::Token;
+use super::page::KinesisPageToken;
 use super::shard_filter::ShardFilter;
 use super::shard_id::ShardId;
 use super::stream_ref::StreamRef;
@@ -28,7 +28,7 @@ pub struct ListShards {
     pub filter: Option<ShardFilter>,
     created: Option<Timestamp>,
     length: u32,
-    token: Option<Token>,
+    token: Option<KinesisPageToken>,
 }
 
 impl FromRequest for ListShards {
@@ -46,12 +46,12 @@ impl FromRequest for ListShards {
                 ("StreamCreationTimestamp", created.is_some()),
             ];
             return match others.iter().find(|(_, is_present)| *is_present) {
-                Some((member, _)) => Err(errors::not_together("NextToken", member)),
+                Some((member, _)) => Err(errors::mutually_exclusive("NextToken", member)),
                 None => ListShards::next(token, length, caller),
             };
         }
         if request.stream_name.is_none() && request.stream_arn.is_none() {
-            return Err(errors::one_of_needed("NextToken or StreamName"));
+            return Err(errors::one_of_required("NextToken or StreamName"));
         }
         let stream = StreamRef::from_members(&request.stream_name, &request.stream_arn, caller)?;
         let filter = request.shard_filter.map(|filter| ShardFilter::parse(filter, &stream));
@@ -73,9 +73,9 @@ impl FromRequest for ListShards {
 impl ListShards {
     /// The page for a token. The token holds the stream and the first request's other parameters.
     fn next(token: &str, length: u32, caller: &Caller) -> Result<ListShards, ApiError> {
-        let token = Token::open(list(), token)?;
+        let token = KinesisPageToken::open(list(), token)?;
         let read = || {
-            let mut parts = token.place.split(' ');
+            let mut parts = token.position.split(' ');
             let (stream, after) = (parts.next()?, parts.next()?);
             let (created, filter) = (parts.next()?, parts.next()?);
             Some(ListShards {
@@ -102,8 +102,8 @@ impl ListShards {
 }
 
 /// All streams share one list id, because each token names its stream.
-fn list() -> List {
-    List::of(&["ListShards"])
+fn list() -> ListIdentity {
+    ListIdentity::of(&["ListShards"])
 }
 
 impl ListShardsOutput {
@@ -124,8 +124,8 @@ impl ListShardsOutput {
         let next_token = shards.last().filter(|_| others).map(|last| {
             let created = input.created.map_or("-".to_owned(), |time| time.as_millis().to_string());
             let filter = input.filter.map_or("-".to_owned(), |filter| filter.to_string());
-            let place = format!("{} {} {created} {filter}", input.stream, last.shard_id);
-            Token::seal(list(), place, now_ms)
+            let position = format!("{} {} {created} {filter}", input.stream, last.shard_id);
+            KinesisPageToken::seal(list(), position, now_ms)
         });
         Ok(ListShardsOutput { shards: Some(shards), next_token })
     }

@@ -7,7 +7,7 @@ use api_wire::validation::Enumeration;
 use super::generated::{EncryptionType, RecordDistributionStrategy, ShardLevelMetric, StreamMode};
 
 /// Attributes of streams by name.
-pub type Attributes = BTreeMap<String, String>;
+pub type StreamAttributes = BTreeMap<String, String>;
 
 const RETENTION_HOURS: &str = "RetentionHours";
 const KEPT_SINCE_MS: &str = "KeptSinceMs";
@@ -65,7 +65,7 @@ impl Default for StreamSettings {
 
 impl StreamSettings {
     /// Parses the settings from attributes.
-    pub fn of(attributes: &Attributes) -> StreamSettings {
+    pub fn of(attributes: &StreamAttributes) -> StreamSettings {
         let default = StreamSettings::default();
         let text = |name: &str| attributes.get(name).filter(|value| !value.is_empty());
         let number = |name: &str| text(name)?.parse().ok();
@@ -93,7 +93,7 @@ impl StreamSettings {
     }
 
     /// The attributes for these settings. Default values are omitted.
-    pub fn attributes(&self) -> Attributes {
+    pub fn attributes(&self) -> StreamAttributes {
         let all = self.all();
         let default = StreamSettings::default().all();
         let set = all.into_iter().zip(default).filter(|(own, default)| own != default);
@@ -102,7 +102,7 @@ impl StreamSettings {
 
     /// The attribute changes that turn these settings into `new`. An empty value removes an
     /// attribute.
-    pub fn changes_to(&self, new: &StreamSettings) -> Attributes {
+    pub fn changes_to(&self, new: &StreamSettings) -> StreamAttributes {
         let (before, mut changes) = (self.attributes(), new.attributes());
         for name in before.keys() {
             changes.entry(name.clone()).or_default();
@@ -159,8 +159,8 @@ mod tests {
     #[test]
     fn settings_are_read_from_the_attributes_that_stand_for_them() {
         let default = StreamSettings::default();
-        assert_eq!(default.attributes(), Attributes::new());
-        assert_eq!(StreamSettings::of(&Attributes::new()), default);
+        assert_eq!(default.attributes(), StreamAttributes::new());
+        assert_eq!(StreamSettings::of(&StreamAttributes::new()), default);
         let attributes = all_set().attributes();
         assert_eq!(attributes.len(), 10);
         assert_eq!(attributes[SHARD_LEVEL_METRICS], "IncomingBytes,OutgoingBytes");
@@ -175,7 +175,7 @@ mod tests {
         let changes = before.changes_to(&after);
         let expected = [("KeyId", ""), ("RetentionHours", "72")];
         let expected = expected.map(|(name, value)| (name.to_owned(), value.to_owned()));
-        assert_eq!(changes, Attributes::from(expected));
-        assert_eq!(before.changes_to(&before), Attributes::new());
+        assert_eq!(changes, StreamAttributes::from(expected));
+        assert_eq!(before.changes_to(&before), StreamAttributes::new());
     }
 }

@@ -9,7 +9,7 @@ use api_wire::validation::FromRequest;
 
 use super::errors;
 use super::generated::*;
-use super::page::Page;
+use super::page::KinesisPage;
 use super::shard_id::ShardId;
 use super::stream_name::StreamName;
 use super::stream_ref::StreamRef;
@@ -190,7 +190,7 @@ fn monitoring(settings: &StreamSettings) -> Vec<EnhancedMetrics> {
 #[derive(Debug)]
 pub struct ListStreams {
     /// The page, by name.
-    pub page: Page<StreamName>,
+    pub page: KinesisPage<StreamName>,
 }
 
 impl FromRequest for ListStreams {
@@ -199,7 +199,8 @@ impl FromRequest for ListStreams {
     fn parse(request: ListStreamsInput, caller: &Caller) -> Result<Self, ApiError> {
         let list = ["ListStreams", caller.region.as_str(), caller.account.as_str()];
         let length = request.limit.unwrap_or(PAGE_MAX).min(PAGE_MAX);
-        let page = Page::check(request.next_token.as_deref(), &list, length, StreamName::parse)?;
+        let page =
+            KinesisPage::check(request.next_token.as_deref(), &list, length, StreamName::parse)?;
         let start = request.exclusive_start_stream_name.as_deref();
         Ok(ListStreams { page: page.or_after(start.and_then(StreamName::parse)) })
     }
@@ -211,12 +212,12 @@ impl FromRequest for ListStreams {
 
 impl ListStreamsOutput {
     /// Fills the page from the caller's streams, which are sorted by name and all after
-    /// [`Page::after`].
+    /// [`KinesisPage::after`].
     ///
     /// # Errors
     /// `ExpiredNextTokenException`.
     pub fn new(
-        page: &Page<StreamName>,
+        page: &KinesisPage<StreamName>,
         streams: impl Iterator<Item = StreamSummary>,
         now_ms: u64,
     ) -> Result<Self, ApiError> {

@@ -4,11 +4,11 @@ use std::ops::Bound;
 
 use api_wire::error::ApiError;
 use api_wire::page;
-use api_wire::tags::{Pass, Rule, SYMBOLS};
+use api_wire::tags::{SYMBOLS, TagRule, TagRulePass};
 
 use super::errors;
 use super::generated::*;
-use super::resource::Resource;
+use super::resource::KinesisResource;
 use super::stream_ref::StreamRef;
 use super::target::addressed;
 
@@ -16,12 +16,12 @@ pub use api_wire::tags::Tags;
 
 /// A stream or consumer has at most this many.
 pub const TAGS_MAX: usize = 50;
-const RULES: &[Pass] = &[
+const RULES: &[TagRulePass] = &[
     &[
-        (Rule::KeySymbols(SYMBOLS), |_| errors::invalid_tag_characters()),
-        (Rule::ValueSymbols(SYMBOLS), |_| errors::invalid_tag_characters()),
+        (TagRule::KeySymbols(SYMBOLS), |_| errors::invalid_tag_characters()),
+        (TagRule::ValueSymbols(SYMBOLS), |_| errors::invalid_tag_characters()),
     ],
-    &[(Rule::NoReservedPrefix, |at| errors::reserved_tag(at.key))],
+    &[(TagRule::NoReservedPrefix, |at| errors::reserved_tag(at.key))],
 ];
 
 addressed! {
@@ -29,9 +29,9 @@ addressed! {
         |request| check(&request.tags);
     ListTagsForStreamInput => StreamRef::from_members(stream_name, stream_arn);
     RemoveTagsFromStreamInput => StreamRef::from_members(stream_name, stream_arn);
-    ListTagsForResourceInput => Resource::from_arn(resource_arn);
-    TagResourceInput => Resource::from_arn(resource_arn), |request| check(&request.tags);
-    UntagResourceInput => Resource::from_arn(resource_arn);
+    ListTagsForResourceInput => KinesisResource::from_arn(resource_arn);
+    TagResourceInput => KinesisResource::from_arn(resource_arn), |request| check(&request.tags);
+    UntagResourceInput => KinesisResource::from_arn(resource_arn);
 }
 
 /// Checks the contents of a request's tags.

@@ -3,14 +3,14 @@
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
-use api_wire::validation::{FromRequest, Request};
+use api_wire::validation::{FromRequest, ValidatedRequest};
 
 use super::consumer_id::NamedConsumer;
-use super::resource::Resource;
+use super::resource::KinesisResource;
 use super::stream_ref::StreamRef;
 
 /// A request that names a stream, a consumer or a resource.
-pub(super) trait Addressed: Request {
+pub(super) trait AddressedRequest: ValidatedRequest {
     /// The type of what it names.
     type Target;
 
@@ -18,11 +18,11 @@ pub(super) trait Addressed: Request {
     fn resolve(&self, caller: &Caller) -> Result<Self::Target, ApiError>;
 }
 
-/// Implements [`Addressed`]. A row is the request, the constructor of its target with the members
+/// Implements [`AddressedRequest`]. A row is the request, the constructor of its target with the members
 /// that it takes, and optionally a further check of the request.
 macro_rules! addressed {
     ($($request:ty => $target:ident::$parse:ident($($member:ident),*) $(, $check:expr)?;)*) => {$(
-        impl $crate::target::Addressed for $request {
+        impl $crate::target::AddressedRequest for $request {
             type Target = $target;
 
             fn resolve(&self, caller: &api_wire::sigv4::Caller) -> Result<$target, ApiError> {
@@ -50,8 +50,8 @@ macro_rules! with_target {
             pub request: R,
         }
 
-        impl<R: Addressed<Target = $target>> FromRequest for $name<R> {
-            type Request = R;
+        impl<R: AddressedRequest<Target = $target>> FromRequest for $name<R> {
+            type ValidatedRequest = R;
 
             fn parse(request: R, caller: &Caller) -> Result<Self, ApiError> {
                 let $field = request.resolve(caller)?;
@@ -77,5 +77,5 @@ with_target! {
 
 with_target! {
     /// A request and the stream or consumer of its `ResourceARN`.
-    OnResource { resource: Resource }
+    OnResource { resource: KinesisResource }
 }

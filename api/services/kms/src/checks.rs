@@ -1,7 +1,7 @@
 //! The rules for requests that the model does not express.
 
 use api_wire::error::ApiError;
-use api_wire::tags::{self, Pass, Rule, Tags};
+use api_wire::tags::{self, TagRule, TagRulePass, Tags};
 
 use crate::errors::{self, invalid};
 use crate::generated::*;
@@ -118,10 +118,10 @@ pub fn tags(given: Vec<Tag>) -> Result<Tags, ApiError> {
     fn error(message: &'static str) -> ApiError {
         ApiError::new(&specs::TAG, message)
     }
-    const RULES: Pass = &[
-        (Rule::CountMax(TAGS_MAX), |_| errors::too_many_tags()),
-        (Rule::DistinctKeys, |_| error("Duplicate tag keys")),
-        (Rule::NoReservedPrefixInAnyCase, |_| error("Tags beginning with aws: are reserved")),
+    const RULES: TagRulePass = &[
+        (TagRule::CountMax(TAGS_MAX), |_| errors::too_many_tags()),
+        (TagRule::DistinctKeys, |_| error("Duplicate tag keys")),
+        (TagRule::NoReservedPrefixInAnyCase, |_| error("Tags beginning with aws: are reserved")),
     ];
     tags::check(&[RULES], given.into_iter().map(|tag| (tag.tag_key, tag.tag_value)), "")
 }

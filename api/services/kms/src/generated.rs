@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     CancelKeyDeletion { on_resource: false, has_result: true, members: &[] }
@@ -148,7 +146,7 @@ pub struct CancelKeyDeletionRequest {
 impl validation::Validate for CancelKeyDeletionRequest {
     type Unchecked = unchecked::CancelKeyDeletionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         Some(Self { key_id: key_id? })
     }
@@ -169,7 +167,7 @@ pub struct CreateAliasRequest {
 impl validation::Validate for CreateAliasRequest {
     type Unchecked = unchecked::CreateAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alias_name = violations.required(at.member("aliasName"), unchecked.alias_name, &rules::ALIAS_NAME_TYPE);
         let target_key_id = violations.required(at.member("targetKeyId"), unchecked.target_key_id, &rules::KEY_ID_TYPE);
         Some(Self { alias_name: alias_name?, target_key_id: target_key_id? })
@@ -193,7 +191,7 @@ pub struct CreateGrantRequest {
 impl validation::Validate for CreateGrantRequest {
     type Unchecked = unchecked::CreateGrantRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let constraints = violations.optional(at.member("constraints"), unchecked.constraints, &rules::GRANT_CONSTRAINTS);
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::NULLABLE_BOOLEAN_TYPE);
         let grant_tokens = violations.optional(at.member("grantTokens"), unchecked.grant_tokens, &rules::GRANT_TOKEN_LIST);
@@ -234,7 +232,7 @@ pub struct CreateKeyRequest {
 impl validation::Validate for CreateKeyRequest {
     type Unchecked = unchecked::CreateKeyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bypass_policy_lockout_safety_check = violations.optional(at.member("bypassPolicyLockoutSafetyCheck"), unchecked.bypass_policy_lockout_safety_check, &rules::BOOLEAN_TYPE);
         let custom_key_store_id = violations.optional(at.member("customKeyStoreId"), unchecked.custom_key_store_id, &rules::CUSTOM_KEY_STORE_ID_TYPE);
         let customer_master_key_spec = violations.optional(at.member("customerMasterKeySpec"), unchecked.customer_master_key_spec, &rules::CUSTOMER_MASTER_KEY_SPEC);
@@ -292,7 +290,7 @@ pub struct DecryptRequest {
 impl validation::Validate for DecryptRequest {
     type Unchecked = unchecked::DecryptRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let ciphertext_blob = violations.required(at.member("ciphertextBlob"), unchecked.ciphertext_blob, &rules::CIPHERTEXT_TYPE);
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::NULLABLE_BOOLEAN_TYPE);
         let dry_run_modifiers = violations.optional(at.member("dryRunModifiers"), unchecked.dry_run_modifiers, &rules::DRY_RUN_MODIFIER_LIST);
@@ -333,7 +331,7 @@ pub struct DeleteAliasRequest {
 impl validation::Validate for DeleteAliasRequest {
     type Unchecked = unchecked::DeleteAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alias_name = violations.required(at.member("aliasName"), unchecked.alias_name, &rules::ALIAS_NAME_TYPE);
         Some(Self { alias_name: alias_name? })
     }
@@ -348,7 +346,7 @@ pub struct DescribeKeyRequest {
 impl validation::Validate for DescribeKeyRequest {
     type Unchecked = unchecked::DescribeKeyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let grant_tokens = violations.optional(at.member("grantTokens"), unchecked.grant_tokens, &rules::GRANT_TOKEN_LIST);
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         Some(Self { key_id: key_id?, grant_tokens })
@@ -369,7 +367,7 @@ pub struct DisableKeyRequest {
 impl validation::Validate for DisableKeyRequest {
     type Unchecked = unchecked::DisableKeyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         Some(Self { key_id: key_id? })
     }
@@ -383,7 +381,7 @@ pub struct DisableKeyRotationRequest {
 impl validation::Validate for DisableKeyRotationRequest {
     type Unchecked = unchecked::DisableKeyRotationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         Some(Self { key_id: key_id? })
     }
@@ -401,7 +399,7 @@ pub struct EnableKeyRequest {
 impl validation::Validate for EnableKeyRequest {
     type Unchecked = unchecked::EnableKeyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         Some(Self { key_id: key_id? })
     }
@@ -416,7 +414,7 @@ pub struct EnableKeyRotationRequest {
 impl validation::Validate for EnableKeyRotationRequest {
     type Unchecked = unchecked::EnableKeyRotationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let rotation_period_in_days = violations.optional(at.member("rotationPeriodInDays"), unchecked.rotation_period_in_days, &rules::ROTATION_PERIOD_IN_DAYS_TYPE);
         Some(Self { key_id: key_id?, rotation_period_in_days })
@@ -442,7 +440,7 @@ impl std::fmt::Debug for EncryptRequest {
 impl validation::Validate for EncryptRequest {
     type Unchecked = unchecked::EncryptRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::NULLABLE_BOOLEAN_TYPE);
         let encryption_algorithm = violations.optional(at.member("encryptionAlgorithm"), unchecked.encryption_algorithm, &rules::ENCRYPTION_ALGORITHM_SPEC);
         let encryption_context = violations.optional(at.member("encryptionContext"), unchecked.encryption_context, &rules::ENCRYPTION_CONTEXT_TYPE);
@@ -484,7 +482,7 @@ pub struct GenerateDataKeyRequest {
 impl validation::Validate for GenerateDataKeyRequest {
     type Unchecked = unchecked::GenerateDataKeyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::NULLABLE_BOOLEAN_TYPE);
         let encryption_context = violations.optional(at.member("encryptionContext"), unchecked.encryption_context, &rules::ENCRYPTION_CONTEXT_TYPE);
         let grant_tokens = violations.optional(at.member("grantTokens"), unchecked.grant_tokens, &rules::GRANT_TOKEN_LIST);
@@ -529,7 +527,7 @@ pub struct GenerateDataKeyWithoutPlaintextRequest {
 impl validation::Validate for GenerateDataKeyWithoutPlaintextRequest {
     type Unchecked = unchecked::GenerateDataKeyWithoutPlaintextRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::NULLABLE_BOOLEAN_TYPE);
         let encryption_context = violations.optional(at.member("encryptionContext"), unchecked.encryption_context, &rules::ENCRYPTION_CONTEXT_TYPE);
         let grant_tokens = violations.optional(at.member("grantTokens"), unchecked.grant_tokens, &rules::GRANT_TOKEN_LIST);
@@ -560,7 +558,7 @@ pub struct GenerateRandomRequest {
 impl validation::Validate for GenerateRandomRequest {
     type Unchecked = unchecked::GenerateRandomRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let custom_key_store_id = violations.optional(at.member("customKeyStoreId"), unchecked.custom_key_store_id, &rules::CUSTOM_KEY_STORE_ID_TYPE);
         let number_of_bytes = violations.optional(at.member("numberOfBytes"), unchecked.number_of_bytes, &rules::NUMBER_OF_BYTES_TYPE);
         let recipient = violations.optional(at.member("recipient"), unchecked.recipient, &rules::RECIPIENT_INFO);
@@ -591,7 +589,7 @@ pub struct GetKeyPolicyRequest {
 impl validation::Validate for GetKeyPolicyRequest {
     type Unchecked = unchecked::GetKeyPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let policy_name = violations.optional(at.member("policyName"), unchecked.policy_name, &rules::POLICY_NAME_TYPE);
         Some(Self { key_id: key_id?, policy_name })
@@ -614,7 +612,7 @@ pub struct GetKeyRotationStatusRequest {
 impl validation::Validate for GetKeyRotationStatusRequest {
     type Unchecked = unchecked::GetKeyRotationStatusRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         Some(Self { key_id: key_id? })
     }
@@ -647,7 +645,7 @@ pub struct GrantConstraints {
 impl validation::Validate for GrantConstraints {
     type Unchecked = unchecked::GrantConstraints;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let encryption_context_equals = violations.optional(at.member("encryptionContextEquals"), unchecked.encryption_context_equals, &rules::ENCRYPTION_CONTEXT_TYPE);
         let encryption_context_subset = violations.optional(at.member("encryptionContextSubset"), unchecked.encryption_context_subset, &rules::ENCRYPTION_CONTEXT_TYPE);
         let source_arn = violations.optional(at.member("sourceArn"), unchecked.source_arn, &rules::GRANT_CONSTRAINT_SOURCE_ARN_TYPE);
@@ -828,7 +826,7 @@ pub struct ListAliasesRequest {
 impl validation::Validate for ListAliasesRequest {
     type Unchecked = unchecked::ListAliasesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.optional(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIMIT_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
@@ -859,7 +857,7 @@ pub struct ListGrantsRequest {
 impl validation::Validate for ListGrantsRequest {
     type Unchecked = unchecked::ListGrantsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let grant_id = violations.optional(at.member("grantId"), unchecked.grant_id, &rules::GRANT_ID_TYPE);
         let grantee_principal = violations.optional(at.member("granteePrincipal"), unchecked.grantee_principal, &rules::PRINCIPAL_ID_TYPE);
         let grantee_service_principal = violations.optional(at.member("granteeServicePrincipal"), unchecked.grantee_service_principal, &rules::SERVICE_PRINCIPAL_TYPE);
@@ -890,7 +888,7 @@ pub struct ListKeyPoliciesRequest {
 impl validation::Validate for ListKeyPoliciesRequest {
     type Unchecked = unchecked::ListKeyPoliciesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIMIT_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
@@ -919,7 +917,7 @@ pub struct ListKeyRotationsRequest {
 impl validation::Validate for ListKeyRotationsRequest {
     type Unchecked = unchecked::ListKeyRotationsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let include_key_material = violations.optional(at.member("includeKeyMaterial"), unchecked.include_key_material, &rules::INCLUDE_KEY_MATERIAL);
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIMIT_TYPE);
@@ -948,7 +946,7 @@ pub struct ListKeysRequest {
 impl validation::Validate for ListKeysRequest {
     type Unchecked = unchecked::ListKeysRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIMIT_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let resource_owners = violations.optional(at.member("resourceOwners"), unchecked.resource_owners, &rules::RESOURCE_OWNERS_LIST);
@@ -976,7 +974,7 @@ pub struct ListResourceTagsRequest {
 impl validation::Validate for ListResourceTagsRequest {
     type Unchecked = unchecked::ListResourceTagsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIMIT_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
@@ -1005,7 +1003,7 @@ pub struct ListRetirableGrantsRequest {
 impl validation::Validate for ListRetirableGrantsRequest {
     type Unchecked = unchecked::ListRetirableGrantsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIMIT_TYPE);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::MARKER_TYPE);
         let retiring_principal = violations.required(at.member("retiringPrincipal"), unchecked.retiring_principal, &rules::PRINCIPAL_ID_TYPE);
@@ -1032,7 +1030,7 @@ pub struct PutKeyPolicyRequest {
 impl validation::Validate for PutKeyPolicyRequest {
     type Unchecked = unchecked::PutKeyPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let bypass_policy_lockout_safety_check = violations.optional(at.member("bypassPolicyLockoutSafetyCheck"), unchecked.bypass_policy_lockout_safety_check, &rules::BOOLEAN_TYPE);
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let policy = violations.required(at.member("policy"), unchecked.policy, &rules::POLICY_TYPE);
@@ -1058,7 +1056,7 @@ pub struct ReEncryptRequest {
 impl validation::Validate for ReEncryptRequest {
     type Unchecked = unchecked::ReEncryptRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let ciphertext_blob = violations.required(at.member("ciphertextBlob"), unchecked.ciphertext_blob, &rules::CIPHERTEXT_TYPE);
         let destination_encryption_algorithm = violations.optional(at.member("destinationEncryptionAlgorithm"), unchecked.destination_encryption_algorithm, &rules::ENCRYPTION_ALGORITHM_SPEC);
         let destination_encryption_context = violations.optional(at.member("destinationEncryptionContext"), unchecked.destination_encryption_context, &rules::ENCRYPTION_CONTEXT_TYPE);
@@ -1100,7 +1098,7 @@ pub struct RecipientInfo {
 impl validation::Validate for RecipientInfo {
     type Unchecked = unchecked::RecipientInfo;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let attestation_document = violations.optional(at.member("attestationDocument"), unchecked.attestation_document, &rules::ATTESTATION_DOCUMENT_TYPE);
         let key_encryption_algorithm = violations.optional(at.member("keyEncryptionAlgorithm"), unchecked.key_encryption_algorithm, &rules::KEY_ENCRYPTION_MECHANISM);
         Some(Self { key_encryption_algorithm, attestation_document })
@@ -1123,7 +1121,7 @@ pub struct RetireGrantRequest {
 impl validation::Validate for RetireGrantRequest {
     type Unchecked = unchecked::RetireGrantRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::NULLABLE_BOOLEAN_TYPE);
         let grant_id = violations.optional(at.member("grantId"), unchecked.grant_id, &rules::GRANT_ID_TYPE);
         let grant_token = violations.optional(at.member("grantToken"), unchecked.grant_token, &rules::GRANT_TOKEN_TYPE);
@@ -1142,7 +1140,7 @@ pub struct RevokeGrantRequest {
 impl validation::Validate for RevokeGrantRequest {
     type Unchecked = unchecked::RevokeGrantRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::NULLABLE_BOOLEAN_TYPE);
         let grant_id = violations.required(at.member("grantId"), unchecked.grant_id, &rules::GRANT_ID_TYPE);
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
@@ -1158,7 +1156,7 @@ pub struct RotateKeyOnDemandRequest {
 impl validation::Validate for RotateKeyOnDemandRequest {
     type Unchecked = unchecked::RotateKeyOnDemandRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         Some(Self { key_id: key_id? })
     }
@@ -1202,7 +1200,7 @@ pub struct ScheduleKeyDeletionRequest {
 impl validation::Validate for ScheduleKeyDeletionRequest {
     type Unchecked = unchecked::ScheduleKeyDeletionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let pending_window_in_days = violations.optional(at.member("pendingWindowInDays"), unchecked.pending_window_in_days, &rules::PENDING_WINDOW_IN_DAYS_TYPE);
         Some(Self { key_id: key_id?, pending_window_in_days })
@@ -1232,7 +1230,7 @@ pub struct Tag {
 impl validation::Validate for Tag {
     type Unchecked = unchecked::Tag;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let tag_key = violations.required(at.member("tagKey"), unchecked.tag_key, &rules::TAG_KEY_TYPE);
         let tag_value = violations.required(at.member("tagValue"), unchecked.tag_value, &rules::TAG_VALUE_TYPE);
         Some(Self { tag_key: tag_key?, tag_value: tag_value? })
@@ -1248,7 +1246,7 @@ pub struct TagResourceRequest {
 impl validation::Validate for TagResourceRequest {
     type Unchecked = unchecked::TagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_LIST);
         Some(Self { key_id: key_id?, tags: tags? })
@@ -1264,7 +1262,7 @@ pub struct UntagResourceRequest {
 impl validation::Validate for UntagResourceRequest {
     type Unchecked = unchecked::UntagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST);
         Some(Self { key_id: key_id?, tag_keys: tag_keys? })
@@ -1280,7 +1278,7 @@ pub struct UpdateAliasRequest {
 impl validation::Validate for UpdateAliasRequest {
     type Unchecked = unchecked::UpdateAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let alias_name = violations.required(at.member("aliasName"), unchecked.alias_name, &rules::ALIAS_NAME_TYPE);
         let target_key_id = violations.required(at.member("targetKeyId"), unchecked.target_key_id, &rules::KEY_ID_TYPE);
         Some(Self { alias_name: alias_name?, target_key_id: target_key_id? })
@@ -1296,7 +1294,7 @@ pub struct UpdateKeyDescriptionRequest {
 impl validation::Validate for UpdateKeyDescriptionRequest {
     type Unchecked = unchecked::UpdateKeyDescriptionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let description = violations.required(at.member("description"), unchecked.description, &rules::DESCRIPTION_TYPE);
         let key_id = violations.required(at.member("keyId"), unchecked.key_id, &rules::KEY_ID_TYPE);
         Some(Self { key_id: key_id?, description: description? })
@@ -1307,7 +1305,7 @@ pub type CancelKeyDeletionInput = CancelKeyDeletionRequest;
 
 pub type CancelKeyDeletionOutput = CancelKeyDeletionResponse;
 
-impl validation::Request for CancelKeyDeletionRequest {
+impl validation::ValidatedRequest for CancelKeyDeletionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1325,7 +1323,7 @@ impl validation::FromRequest for CancelKeyDeletionRequest {
 
 pub type CreateAliasInput = CreateAliasRequest;
 
-impl validation::Request for CreateAliasRequest {
+impl validation::ValidatedRequest for CreateAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1345,7 +1343,7 @@ pub type CreateGrantInput = CreateGrantRequest;
 
 pub type CreateGrantOutput = CreateGrantResponse;
 
-impl validation::Request for CreateGrantRequest {
+impl validation::ValidatedRequest for CreateGrantRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1365,7 +1363,7 @@ pub type CreateKeyInput = CreateKeyRequest;
 
 pub type CreateKeyOutput = CreateKeyResponse;
 
-impl validation::Request for CreateKeyRequest {
+impl validation::ValidatedRequest for CreateKeyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1385,7 +1383,7 @@ pub type DecryptInput = DecryptRequest;
 
 pub type DecryptOutput = DecryptResponse;
 
-impl validation::Request for DecryptRequest {
+impl validation::ValidatedRequest for DecryptRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1403,7 +1401,7 @@ impl validation::FromRequest for DecryptRequest {
 
 pub type DeleteAliasInput = DeleteAliasRequest;
 
-impl validation::Request for DeleteAliasRequest {
+impl validation::ValidatedRequest for DeleteAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1423,7 +1421,7 @@ pub type DescribeKeyInput = DescribeKeyRequest;
 
 pub type DescribeKeyOutput = DescribeKeyResponse;
 
-impl validation::Request for DescribeKeyRequest {
+impl validation::ValidatedRequest for DescribeKeyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1441,7 +1439,7 @@ impl validation::FromRequest for DescribeKeyRequest {
 
 pub type DisableKeyInput = DisableKeyRequest;
 
-impl validation::Request for DisableKeyRequest {
+impl validation::ValidatedRequest for DisableKeyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1459,7 +1457,7 @@ impl validation::FromRequest for DisableKeyRequest {
 
 pub type DisableKeyRotationInput = DisableKeyRotationRequest;
 
-impl validation::Request for DisableKeyRotationRequest {
+impl validation::ValidatedRequest for DisableKeyRotationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1477,7 +1475,7 @@ impl validation::FromRequest for DisableKeyRotationRequest {
 
 pub type EnableKeyInput = EnableKeyRequest;
 
-impl validation::Request for EnableKeyRequest {
+impl validation::ValidatedRequest for EnableKeyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1495,7 +1493,7 @@ impl validation::FromRequest for EnableKeyRequest {
 
 pub type EnableKeyRotationInput = EnableKeyRotationRequest;
 
-impl validation::Request for EnableKeyRotationRequest {
+impl validation::ValidatedRequest for EnableKeyRotationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1515,7 +1513,7 @@ pub type EncryptInput = EncryptRequest;
 
 pub type EncryptOutput = EncryptResponse;
 
-impl validation::Request for EncryptRequest {
+impl validation::ValidatedRequest for EncryptRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1535,7 +1533,7 @@ pub type GenerateDataKeyInput = GenerateDataKeyRequest;
 
 pub type GenerateDataKeyOutput = GenerateDataKeyResponse;
 
-impl validation::Request for GenerateDataKeyRequest {
+impl validation::ValidatedRequest for GenerateDataKeyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1555,7 +1553,7 @@ pub type GenerateDataKeyWithoutPlaintextInput = GenerateDataKeyWithoutPlaintextR
 
 pub type GenerateDataKeyWithoutPlaintextOutput = GenerateDataKeyWithoutPlaintextResponse;
 
-impl validation::Request for GenerateDataKeyWithoutPlaintextRequest {
+impl validation::ValidatedRequest for GenerateDataKeyWithoutPlaintextRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1575,7 +1573,7 @@ pub type GenerateRandomInput = GenerateRandomRequest;
 
 pub type GenerateRandomOutput = GenerateRandomResponse;
 
-impl validation::Request for GenerateRandomRequest {
+impl validation::ValidatedRequest for GenerateRandomRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1595,7 +1593,7 @@ pub type GetKeyPolicyInput = GetKeyPolicyRequest;
 
 pub type GetKeyPolicyOutput = GetKeyPolicyResponse;
 
-impl validation::Request for GetKeyPolicyRequest {
+impl validation::ValidatedRequest for GetKeyPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1615,7 +1613,7 @@ pub type GetKeyRotationStatusInput = GetKeyRotationStatusRequest;
 
 pub type GetKeyRotationStatusOutput = GetKeyRotationStatusResponse;
 
-impl validation::Request for GetKeyRotationStatusRequest {
+impl validation::ValidatedRequest for GetKeyRotationStatusRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1635,7 +1633,7 @@ pub type ListAliasesInput = ListAliasesRequest;
 
 pub type ListAliasesOutput = ListAliasesResponse;
 
-impl validation::Request for ListAliasesRequest {
+impl validation::ValidatedRequest for ListAliasesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1655,7 +1653,7 @@ pub type ListGrantsInput = ListGrantsRequest;
 
 pub type ListGrantsOutput = ListGrantsResponse;
 
-impl validation::Request for ListGrantsRequest {
+impl validation::ValidatedRequest for ListGrantsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1675,7 +1673,7 @@ pub type ListKeyPoliciesInput = ListKeyPoliciesRequest;
 
 pub type ListKeyPoliciesOutput = ListKeyPoliciesResponse;
 
-impl validation::Request for ListKeyPoliciesRequest {
+impl validation::ValidatedRequest for ListKeyPoliciesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1695,7 +1693,7 @@ pub type ListKeyRotationsInput = ListKeyRotationsRequest;
 
 pub type ListKeyRotationsOutput = ListKeyRotationsResponse;
 
-impl validation::Request for ListKeyRotationsRequest {
+impl validation::ValidatedRequest for ListKeyRotationsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1715,7 +1713,7 @@ pub type ListKeysInput = ListKeysRequest;
 
 pub type ListKeysOutput = ListKeysResponse;
 
-impl validation::Request for ListKeysRequest {
+impl validation::ValidatedRequest for ListKeysRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1735,7 +1733,7 @@ pub type ListResourceTagsInput = ListResourceTagsRequest;
 
 pub type ListResourceTagsOutput = ListResourceTagsResponse;
 
-impl validation::Request for ListResourceTagsRequest {
+impl validation::ValidatedRequest for ListResourceTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1755,7 +1753,7 @@ pub type ListRetirableGrantsInput = ListRetirableGrantsRequest;
 
 pub type ListRetirableGrantsOutput = ListGrantsResponse;
 
-impl validation::Request for ListRetirableGrantsRequest {
+impl validation::ValidatedRequest for ListRetirableGrantsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1773,7 +1771,7 @@ impl validation::FromRequest for ListRetirableGrantsRequest {
 
 pub type PutKeyPolicyInput = PutKeyPolicyRequest;
 
-impl validation::Request for PutKeyPolicyRequest {
+impl validation::ValidatedRequest for PutKeyPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1793,7 +1791,7 @@ pub type ReEncryptInput = ReEncryptRequest;
 
 pub type ReEncryptOutput = ReEncryptResponse;
 
-impl validation::Request for ReEncryptRequest {
+impl validation::ValidatedRequest for ReEncryptRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1811,7 +1809,7 @@ impl validation::FromRequest for ReEncryptRequest {
 
 pub type RetireGrantInput = RetireGrantRequest;
 
-impl validation::Request for RetireGrantRequest {
+impl validation::ValidatedRequest for RetireGrantRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1829,7 +1827,7 @@ impl validation::FromRequest for RetireGrantRequest {
 
 pub type RevokeGrantInput = RevokeGrantRequest;
 
-impl validation::Request for RevokeGrantRequest {
+impl validation::ValidatedRequest for RevokeGrantRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1849,7 +1847,7 @@ pub type RotateKeyOnDemandInput = RotateKeyOnDemandRequest;
 
 pub type RotateKeyOnDemandOutput = RotateKeyOnDemandResponse;
 
-impl validation::Request for RotateKeyOnDemandRequest {
+impl validation::ValidatedRequest for RotateKeyOnDemandRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1869,7 +1867,7 @@ pub type ScheduleKeyDeletionInput = ScheduleKeyDeletionRequest;
 
 pub type ScheduleKeyDeletionOutput = ScheduleKeyDeletionResponse;
 
-impl validation::Request for ScheduleKeyDeletionRequest {
+impl validation::ValidatedRequest for ScheduleKeyDeletionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1887,7 +1885,7 @@ impl validation::FromRequest for ScheduleKeyDeletionRequest {
 
 pub type TagResourceInput = TagResourceRequest;
 
-impl validation::Request for TagResourceRequest {
+impl validation::ValidatedRequest for TagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1905,7 +1903,7 @@ impl validation::FromRequest for TagResourceRequest {
 
 pub type UntagResourceInput = UntagResourceRequest;
 
-impl validation::Request for UntagResourceRequest {
+impl validation::ValidatedRequest for UntagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1923,7 +1921,7 @@ impl validation::FromRequest for UntagResourceRequest {
 
 pub type UpdateAliasInput = UpdateAliasRequest;
 
-impl validation::Request for UpdateAliasRequest {
+impl validation::ValidatedRequest for UpdateAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1941,7 +1939,7 @@ impl validation::FromRequest for UpdateAliasRequest {
 
 pub type UpdateKeyDescriptionInput = UpdateKeyDescriptionRequest;
 
-impl validation::Request for UpdateKeyDescriptionRequest {
+impl validation::ValidatedRequest for UpdateKeyDescriptionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2082,7 +2080,7 @@ pub mod unchecked {
         #[serde(rename = "KeyId")]
         pub key_id: Option<String>,
         #[serde(rename = "RotationPeriodInDays")]
-        pub rotation_period_in_days: Option<api_wire::integer::Integer>,
+        pub rotation_period_in_days: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2108,7 +2106,7 @@ pub mod unchecked {
         #[serde(rename = "EncryptionContext")]
         pub encryption_context: Option<std::collections::BTreeMap<String, String>>,
         #[serde(rename = "NumberOfBytes")]
-        pub number_of_bytes: Option<api_wire::integer::Integer>,
+        pub number_of_bytes: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "KeySpec")]
         pub key_spec: Option<String>,
         #[serde(rename = "GrantTokens")]
@@ -2128,7 +2126,7 @@ pub mod unchecked {
         #[serde(rename = "KeySpec")]
         pub key_spec: Option<String>,
         #[serde(rename = "NumberOfBytes")]
-        pub number_of_bytes: Option<api_wire::integer::Integer>,
+        pub number_of_bytes: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "GrantTokens")]
         pub grant_tokens: Option<Vec<String>>,
         #[serde(rename = "DryRun")]
@@ -2138,7 +2136,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct GenerateRandomRequest {
         #[serde(rename = "NumberOfBytes")]
-        pub number_of_bytes: Option<api_wire::integer::Integer>,
+        pub number_of_bytes: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "CustomKeyStoreId")]
         pub custom_key_store_id: Option<String>,
         #[serde(rename = "Recipient")]
@@ -2174,7 +2172,7 @@ pub mod unchecked {
         #[serde(rename = "KeyId")]
         pub key_id: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
     }
@@ -2182,7 +2180,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ListGrantsRequest {
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "KeyId")]
@@ -2200,7 +2198,7 @@ pub mod unchecked {
         #[serde(rename = "KeyId")]
         pub key_id: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
     }
@@ -2212,7 +2210,7 @@ pub mod unchecked {
         #[serde(rename = "IncludeKeyMaterial")]
         pub include_key_material: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
     }
@@ -2220,7 +2218,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ListKeysRequest {
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "ResourceOwners")]
@@ -2232,7 +2230,7 @@ pub mod unchecked {
         #[serde(rename = "KeyId")]
         pub key_id: Option<String>,
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
     }
@@ -2240,7 +2238,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ListRetirableGrantsRequest {
         #[serde(rename = "Limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "RetiringPrincipal")]
@@ -2326,7 +2324,7 @@ pub mod unchecked {
         #[serde(rename = "KeyId")]
         pub key_id: Option<String>,
         #[serde(rename = "PendingWindowInDays")]
-        pub pending_window_in_days: Option<api_wire::integer::Integer>,
+        pub pending_window_in_days: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -2374,52 +2372,52 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const ALIAS_NAME_TYPE: Text = Text::new(1, 256).pattern("^[a-zA-Z0-9:/_-]+$", regex!("^(?:^[a-zA-Z0-9:/_-]+$)$"));
-    pub(super) const ATTESTATION_DOCUMENT_TYPE: Binary = Binary(1, 262144);
-    pub(super) const BOOLEAN_TYPE: Any<bool> = Any::RULE;
-    pub(super) const CIPHERTEXT_TYPE: Binary = Binary(1, 6144);
-    pub(super) const CUSTOM_KEY_STORE_ID_TYPE: Text = Text::new(1, 64);
-    pub(super) const CUSTOMER_MASTER_KEY_SPEC: Enum<super::CustomerMasterKeySpec> = Enum::RULE;
-    pub(super) const DATA_KEY_SPEC: Enum<super::DataKeySpec> = Enum::RULE;
-    pub(super) const DESCRIPTION_TYPE: Text = Text::new(0, 8192);
-    pub(super) const DRY_RUN_MODIFIER_LIST: List<Enum<super::DryRunModifierType>> = List(DRY_RUN_MODIFIER_TYPE, 0, usize::MAX);
-    pub(super) const DRY_RUN_MODIFIER_TYPE: Enum<super::DryRunModifierType> = Enum::RULE;
-    pub(super) const ENCRYPTION_ALGORITHM_SPEC: Enum<super::EncryptionAlgorithmSpec> = Enum::RULE;
-    pub(super) const ENCRYPTION_CONTEXT_KEY: Text = Text::new(0, usize::MAX);
-    pub(super) const ENCRYPTION_CONTEXT_TYPE: Map<Text, Text> = Map(ENCRYPTION_CONTEXT_KEY, ENCRYPTION_CONTEXT_VALUE, 0, usize::MAX);
-    pub(super) const ENCRYPTION_CONTEXT_VALUE: Text = Text::new(0, usize::MAX);
-    pub(super) const GRANT_CONSTRAINT_SOURCE_ARN_TYPE: Text = Text::new(20, 512).pattern("^arn:aws[a-z0-9-]*:[a-z0-9-]+:[a-z0-9-]*:[0-9]{12}:.+$", regex!("^(?:^arn:aws[a-z0-9-]*:[a-z0-9-]+:[a-z0-9-]*:[0-9]{12}:.+$)$"));
-    pub(super) const GRANT_CONSTRAINTS: Structure<super::GrantConstraints> = Structure::RULE;
-    pub(super) const GRANT_ID_TYPE: Text = Text::new(1, 128);
-    pub(super) const GRANT_NAME_TYPE: Text = Text::new(1, 256).pattern("^[a-zA-Z0-9:/_-]+$", regex!("^(?:^[a-zA-Z0-9:/_-]+$)$"));
-    pub(super) const GRANT_OPERATION: Enum<super::GrantOperation> = Enum::RULE;
-    pub(super) const GRANT_OPERATION_LIST: List<Enum<super::GrantOperation>> = List(GRANT_OPERATION, 0, usize::MAX);
-    pub(super) const GRANT_TOKEN_LIST: List<Text> = List(GRANT_TOKEN_TYPE, 0, 10);
-    pub(super) const GRANT_TOKEN_TYPE: Text = Text::new(1, 8192);
-    pub(super) const INCLUDE_KEY_MATERIAL: Enum<super::IncludeKeyMaterial> = Enum::RULE;
-    pub(super) const KEY_ENCRYPTION_MECHANISM: Enum<super::KeyEncryptionMechanism> = Enum::RULE;
-    pub(super) const KEY_ID_TYPE: Text = Text::new(1, 2048);
-    pub(super) const KEY_SPEC: Enum<super::KeySpec> = Enum::RULE;
-    pub(super) const KEY_USAGE_TYPE: Enum<super::KeyUsageType> = Enum::RULE;
-    pub(super) const LIMIT_TYPE: Whole<u32> = Whole(1, 1000);
-    pub(super) const MARKER_TYPE: Text = Text::new(1, 1024).pattern("[\\u0020-\\u00FF]*", regex!("^(?:[\\u0020-\\u00FF]*)$"));
-    pub(super) const NULLABLE_BOOLEAN_TYPE: Any<bool> = Any::RULE;
-    pub(super) const NUMBER_OF_BYTES_TYPE: Whole<u32> = Whole(1, 1024);
-    pub(super) const ORIGIN_TYPE: Enum<super::OriginType> = Enum::RULE;
-    pub(super) const PENDING_WINDOW_IN_DAYS_TYPE: Whole<u32> = Whole(7, 30);
-    pub(super) const PLAINTEXT_TYPE: Binary = Binary(1, 4096);
-    pub(super) const POLICY_NAME_TYPE: Text = Text::new(1, 128).pattern("[\\w]+", regex!("^(?:[[[:word:]]]+)$"));
-    pub(super) const POLICY_TYPE: Text = Text::new(1, 131072).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+)$"));
-    pub(super) const PRINCIPAL_ID_TYPE: Text = Text::new(1, 256).pattern("^[\\w+=,.@:/-]+$", regex!("^(?:^[[[:word:]]+=,.@:/-]+$)$"));
-    pub(super) const RECIPIENT_INFO: Structure<super::RecipientInfo> = Structure::RULE;
-    pub(super) const RESOURCE_OWNER_TYPE: Enum<super::ResourceOwnerType> = Enum::RULE;
-    pub(super) const RESOURCE_OWNERS_LIST: List<Enum<super::ResourceOwnerType>> = List(RESOURCE_OWNER_TYPE, 1, 2);
-    pub(super) const ROTATION_PERIOD_IN_DAYS_TYPE: Whole<u32> = Whole(90, 2560);
-    pub(super) const SERVICE_PRINCIPAL_TYPE: Text = Text::new(1, 128).pattern("^([A-Za-z0-9\\-]+)\\.([A-Za-z0-9\\-]+)(\\.[A-Za-z0-9\\-]+)+$", regex!("^(?:^([A-Za-z0-9\\-]+)\\.([A-Za-z0-9\\-]+)(\\.[A-Za-z0-9\\-]+)+$)$"));
-    pub(super) const TAG: Structure<super::Tag> = Structure::RULE;
-    pub(super) const TAG_KEY_LIST: List<Text> = List(TAG_KEY_TYPE, 0, usize::MAX);
-    pub(super) const TAG_KEY_TYPE: Text = Text::new(1, 128);
-    pub(super) const TAG_LIST: List<Structure<super::Tag>> = List(TAG, 0, usize::MAX);
-    pub(super) const TAG_VALUE_TYPE: Text = Text::new(0, 256);
-    pub(super) const XKS_KEY_ID_TYPE: Text = Text::new(1, 128).pattern("^[a-zA-Z0-9-_.]+$", regex!("^(?:^[a-zA-Z0-9-_.]+$)$"));
+    pub(super) const ALIAS_NAME_TYPE: TextRule = TextRule::new(1, 256).pattern("^[a-zA-Z0-9:/_-]+$", regex!("^(?:^[a-zA-Z0-9:/_-]+$)$"));
+    pub(super) const ATTESTATION_DOCUMENT_TYPE: BlobRule = BlobRule(1, 262144);
+    pub(super) const BOOLEAN_TYPE: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const CIPHERTEXT_TYPE: BlobRule = BlobRule(1, 6144);
+    pub(super) const CUSTOM_KEY_STORE_ID_TYPE: TextRule = TextRule::new(1, 64);
+    pub(super) const CUSTOMER_MASTER_KEY_SPEC: EnumRule<super::CustomerMasterKeySpec> = EnumRule::RULE;
+    pub(super) const DATA_KEY_SPEC: EnumRule<super::DataKeySpec> = EnumRule::RULE;
+    pub(super) const DESCRIPTION_TYPE: TextRule = TextRule::new(0, 8192);
+    pub(super) const DRY_RUN_MODIFIER_LIST: ListRule<EnumRule<super::DryRunModifierType>> = ListRule(DRY_RUN_MODIFIER_TYPE, 0, usize::MAX);
+    pub(super) const DRY_RUN_MODIFIER_TYPE: EnumRule<super::DryRunModifierType> = EnumRule::RULE;
+    pub(super) const ENCRYPTION_ALGORITHM_SPEC: EnumRule<super::EncryptionAlgorithmSpec> = EnumRule::RULE;
+    pub(super) const ENCRYPTION_CONTEXT_KEY: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const ENCRYPTION_CONTEXT_TYPE: MapRule<TextRule, TextRule> = MapRule(ENCRYPTION_CONTEXT_KEY, ENCRYPTION_CONTEXT_VALUE, 0, usize::MAX);
+    pub(super) const ENCRYPTION_CONTEXT_VALUE: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const GRANT_CONSTRAINT_SOURCE_ARN_TYPE: TextRule = TextRule::new(20, 512).pattern("^arn:aws[a-z0-9-]*:[a-z0-9-]+:[a-z0-9-]*:[0-9]{12}:.+$", regex!("^(?:^arn:aws[a-z0-9-]*:[a-z0-9-]+:[a-z0-9-]*:[0-9]{12}:.+$)$"));
+    pub(super) const GRANT_CONSTRAINTS: StructureRule<super::GrantConstraints> = StructureRule::RULE;
+    pub(super) const GRANT_ID_TYPE: TextRule = TextRule::new(1, 128);
+    pub(super) const GRANT_NAME_TYPE: TextRule = TextRule::new(1, 256).pattern("^[a-zA-Z0-9:/_-]+$", regex!("^(?:^[a-zA-Z0-9:/_-]+$)$"));
+    pub(super) const GRANT_OPERATION: EnumRule<super::GrantOperation> = EnumRule::RULE;
+    pub(super) const GRANT_OPERATION_LIST: ListRule<EnumRule<super::GrantOperation>> = ListRule(GRANT_OPERATION, 0, usize::MAX);
+    pub(super) const GRANT_TOKEN_LIST: ListRule<TextRule> = ListRule(GRANT_TOKEN_TYPE, 0, 10);
+    pub(super) const GRANT_TOKEN_TYPE: TextRule = TextRule::new(1, 8192);
+    pub(super) const INCLUDE_KEY_MATERIAL: EnumRule<super::IncludeKeyMaterial> = EnumRule::RULE;
+    pub(super) const KEY_ENCRYPTION_MECHANISM: EnumRule<super::KeyEncryptionMechanism> = EnumRule::RULE;
+    pub(super) const KEY_ID_TYPE: TextRule = TextRule::new(1, 2048);
+    pub(super) const KEY_SPEC: EnumRule<super::KeySpec> = EnumRule::RULE;
+    pub(super) const KEY_USAGE_TYPE: EnumRule<super::KeyUsageType> = EnumRule::RULE;
+    pub(super) const LIMIT_TYPE: IntegerRule<u32> = IntegerRule(1, 1000);
+    pub(super) const MARKER_TYPE: TextRule = TextRule::new(1, 1024).pattern("[\\u0020-\\u00FF]*", regex!("^(?:[\\u0020-\\u00FF]*)$"));
+    pub(super) const NULLABLE_BOOLEAN_TYPE: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const NUMBER_OF_BYTES_TYPE: IntegerRule<u32> = IntegerRule(1, 1024);
+    pub(super) const ORIGIN_TYPE: EnumRule<super::OriginType> = EnumRule::RULE;
+    pub(super) const PENDING_WINDOW_IN_DAYS_TYPE: IntegerRule<u32> = IntegerRule(7, 30);
+    pub(super) const PLAINTEXT_TYPE: BlobRule = BlobRule(1, 4096);
+    pub(super) const POLICY_NAME_TYPE: TextRule = TextRule::new(1, 128).pattern("[\\w]+", regex!("^(?:[[[:word:]]]+)$"));
+    pub(super) const POLICY_TYPE: TextRule = TextRule::new(1, 131072).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+)$"));
+    pub(super) const PRINCIPAL_ID_TYPE: TextRule = TextRule::new(1, 256).pattern("^[\\w+=,.@:/-]+$", regex!("^(?:^[[[:word:]]+=,.@:/-]+$)$"));
+    pub(super) const RECIPIENT_INFO: StructureRule<super::RecipientInfo> = StructureRule::RULE;
+    pub(super) const RESOURCE_OWNER_TYPE: EnumRule<super::ResourceOwnerType> = EnumRule::RULE;
+    pub(super) const RESOURCE_OWNERS_LIST: ListRule<EnumRule<super::ResourceOwnerType>> = ListRule(RESOURCE_OWNER_TYPE, 1, 2);
+    pub(super) const ROTATION_PERIOD_IN_DAYS_TYPE: IntegerRule<u32> = IntegerRule(90, 2560);
+    pub(super) const SERVICE_PRINCIPAL_TYPE: TextRule = TextRule::new(1, 128).pattern("^([A-Za-z0-9\\-]+)\\.([A-Za-z0-9\\-]+)(\\.[A-Za-z0-9\\-]+)+$", regex!("^(?:^([A-Za-z0-9\\-]+)\\.([A-Za-z0-9\\-]+)(\\.[A-Za-z0-9\\-]+)+$)$"));
+    pub(super) const TAG: StructureRule<super::Tag> = StructureRule::RULE;
+    pub(super) const TAG_KEY_LIST: ListRule<TextRule> = ListRule(TAG_KEY_TYPE, 0, usize::MAX);
+    pub(super) const TAG_KEY_TYPE: TextRule = TextRule::new(1, 128);
+    pub(super) const TAG_LIST: ListRule<StructureRule<super::Tag>> = ListRule(TAG, 0, usize::MAX);
+    pub(super) const TAG_VALUE_TYPE: TextRule = TextRule::new(0, 256);
+    pub(super) const XKS_KEY_ID_TYPE: TextRule = TextRule::new(1, 128).pattern("^[a-zA-Z0-9-_.]+$", regex!("^(?:^[a-zA-Z0-9-_.]+$)$"));
 }

@@ -3,7 +3,7 @@
 //! The wire types are generated from `operations.toml`. The other modules have the rules that need
 //! no stored key.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 pub mod checks;
 pub mod errors;
@@ -19,7 +19,7 @@ pub use key_ref::{KeyName, KeyRef};
 pub type EncryptionContext = std::collections::BTreeMap<String, String>;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "AWS KMS",
     signing_name: "kms",
     target_prefix: "TrentService",
@@ -27,5 +27,5 @@ pub const SERVICE: Service = Service {
     omits_empty_output: true,
     clock_skew_minutes: 5,
     invalid: &specs::LIMIT_EXCEEDED,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

@@ -41,7 +41,7 @@ pub fn managed(account: &str, region: &str, service: &str) -> String {
 }
 
 /// The policy that has the same effect as grants of one action to these principals.
-pub fn granting(action: &str, principals: &[&str]) -> String {
+pub fn policy_for_grants(action: &str, principals: &[&str]) -> String {
     let statement = json!({
         "Effect": "Allow",
         "Principal": {"AWS": principals},

@@ -1,7 +1,7 @@
 //! The errors that several operations return.
 
 use api_wire::error::ApiError;
-use api_wire::json::Json;
+use api_wire::json::JsonFragment;
 
 use crate::generated::specs;
 
@@ -28,7 +28,7 @@ pub fn precondition_failed(message: impl Into<String>) -> ApiError {
 /// `TooManyRequestsException`. `reason` is a value of the model's `ThrottleReason`.
 pub fn too_many_requests(reason: &str) -> ApiError {
     ApiError::new(&specs::TOO_MANY_REQUESTS, "Rate Exceeded.")
-        .with_members([("Reason", Json::of(&reason))].into())
+        .with_members([("Reason", JsonFragment::of(&reason))].into())
 }
 
 /// The error of an overloaded node.

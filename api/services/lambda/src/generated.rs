@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     AddPermission { on_resource: false, has_result: true, members: &[] }
@@ -61,287 +59,287 @@ protocol::operations! {
     UpdateFunctionEventInvokeConfig { on_resource: false, has_result: true, members: &[] }
 }
 
-pub(crate) const ROUTES: &[protocol::Route] = &[
-    protocol::Route {
+pub(crate) const ROUTES: &[protocol::RestRoute] = &[
+    protocol::RestRoute {
         operation: "AddPermission", method: "POST", path: "/2015-03-31/functions/{FunctionName}/policy",
         status: 201, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "CreateAlias", method: "POST", path: "/2015-03-31/functions/{FunctionName}/aliases",
         status: 201, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "CreateEventSourceMapping", method: "POST", path: "/2015-03-31/event-source-mappings",
         status: 202, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "CreateFunction", method: "POST", path: "/2015-03-31/functions",
         status: 201, body_bytes_max: Some(70167211),
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DeleteAlias", method: "DELETE", path: "/2015-03-31/functions/{FunctionName}/aliases/{Name}",
         status: 204, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DeleteEventSourceMapping", method: "DELETE", path: "/2015-03-31/event-source-mappings/{UUID}",
         status: 202, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DeleteFunction", method: "DELETE", path: "/2015-03-31/functions/{FunctionName}",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
-        output: &[protocol::Binding { member: "StatusCode", place: protocol::Place::Status, kind: protocol::BoundType::Integer }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "StatusCode", place: protocol::BindingLocation::Status, kind: protocol::BoundType::Integer }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DeleteFunctionConcurrency", method: "DELETE", path: "/2017-10-31/functions/{FunctionName}/concurrency",
         status: 204, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DeleteFunctionEventInvokeConfig", method: "DELETE", path: "/2019-09-25/functions/{FunctionName}/event-invoke-config",
         status: 204, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DeleteLayerVersion", method: "DELETE", path: "/2018-10-31/layers/{LayerName}/versions/{VersionNumber}",
         status: 204, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetAlias", method: "GET", path: "/2015-03-31/functions/{FunctionName}/aliases/{Name}",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetEventSourceMapping", method: "GET", path: "/2015-03-31/event-source-mappings/{UUID}",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetEventSourceMappingStatus", method: "GET", path: "/millrace/event-source-mappings/{UUID}/status",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetFunction", method: "GET", path: "/2015-03-31/functions/{FunctionName}",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetFunctionCodeSigningConfig", method: "GET", path: "/2020-06-30/functions/{FunctionName}/code-signing-config",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetFunctionConcurrency", method: "GET", path: "/2019-09-30/functions/{FunctionName}/concurrency",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetFunctionConfiguration", method: "GET", path: "/2015-03-31/functions/{FunctionName}/configuration",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetFunctionEventInvokeConfig", method: "GET", path: "/2019-09-25/functions/{FunctionName}/event-invoke-config",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetLayerVersion", method: "GET", path: "/2018-10-31/layers/{LayerName}/versions/{VersionNumber}",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetLayerVersionByArn", method: "GET", path: "/2018-10-31/layers?find=LayerVersion",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Arn", place: protocol::Place::Query("Arn"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Arn", place: protocol::BindingLocation::Query("Arn"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetPolicy", method: "GET", path: "/2015-03-31/functions/{FunctionName}/policy",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetRunnerStatus", method: "GET", path: "/millrace/runners/status",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "Invoke", method: "POST", path: "/2015-03-31/functions/{FunctionName}/invocations",
         status: 200, body_bytes_max: Some(6291456),
-        input: &[protocol::Binding { member: "InvocationType", place: protocol::Place::Header("x-amz-invocation-type"), kind: protocol::BoundType::Text }, protocol::Binding { member: "LogType", place: protocol::Place::Header("x-amz-log-type"), kind: protocol::BoundType::Text }, protocol::Binding { member: "ClientContext", place: protocol::Place::Header("x-amz-client-context"), kind: protocol::BoundType::Text }, protocol::Binding { member: "DurableExecutionName", place: protocol::Place::Header("x-amz-durable-execution-name"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Payload", place: protocol::Place::Payload, kind: protocol::BoundType::Text }, protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }, protocol::Binding { member: "TenantId", place: protocol::Place::Header("x-amz-tenant-id"), kind: protocol::BoundType::Text }],
-        output: &[protocol::Binding { member: "StatusCode", place: protocol::Place::Status, kind: protocol::BoundType::Integer }, protocol::Binding { member: "FunctionError", place: protocol::Place::Header("x-amz-function-error"), kind: protocol::BoundType::Text }, protocol::Binding { member: "LogResult", place: protocol::Place::Header("x-amz-log-result"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Payload", place: protocol::Place::Payload, kind: protocol::BoundType::Text }, protocol::Binding { member: "ExecutedVersion", place: protocol::Place::Header("x-amz-executed-version"), kind: protocol::BoundType::Text }, protocol::Binding { member: "DurableExecutionArn", place: protocol::Place::Header("x-amz-durable-execution-arn"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "InvocationType", place: protocol::BindingLocation::Header("x-amz-invocation-type"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "LogType", place: protocol::BindingLocation::Header("x-amz-log-type"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "ClientContext", place: protocol::BindingLocation::Header("x-amz-client-context"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "DurableExecutionName", place: protocol::BindingLocation::Header("x-amz-durable-execution-name"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Payload", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "TenantId", place: protocol::BindingLocation::Header("x-amz-tenant-id"), kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "StatusCode", place: protocol::BindingLocation::Status, kind: protocol::BoundType::Integer }, protocol::MemberBinding { member: "FunctionError", place: protocol::BindingLocation::Header("x-amz-function-error"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "LogResult", place: protocol::BindingLocation::Header("x-amz-log-result"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Payload", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "ExecutedVersion", place: protocol::BindingLocation::Header("x-amz-executed-version"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "DurableExecutionArn", place: protocol::BindingLocation::Header("x-amz-durable-execution-arn"), kind: protocol::BoundType::Text }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListAliases", method: "GET", path: "/2015-03-31/functions/{FunctionName}/aliases",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "FunctionVersion", place: protocol::Place::Query("FunctionVersion"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Marker", place: protocol::Place::Query("Marker"), kind: protocol::BoundType::Text }, protocol::Binding { member: "MaxItems", place: protocol::Place::Query("MaxItems"), kind: protocol::BoundType::Integer }],
+        input: &[protocol::MemberBinding { member: "FunctionVersion", place: protocol::BindingLocation::Query("FunctionVersion"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Marker", place: protocol::BindingLocation::Query("Marker"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "MaxItems", place: protocol::BindingLocation::Query("MaxItems"), kind: protocol::BoundType::Integer }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListEventSourceMappings", method: "GET", path: "/2015-03-31/event-source-mappings",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "EventSourceArn", place: protocol::Place::Query("EventSourceArn"), kind: protocol::BoundType::Text }, protocol::Binding { member: "FunctionName", place: protocol::Place::Query("FunctionName"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Marker", place: protocol::Place::Query("Marker"), kind: protocol::BoundType::Text }, protocol::Binding { member: "MaxItems", place: protocol::Place::Query("MaxItems"), kind: protocol::BoundType::Integer }],
+        input: &[protocol::MemberBinding { member: "EventSourceArn", place: protocol::BindingLocation::Query("EventSourceArn"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "FunctionName", place: protocol::BindingLocation::Query("FunctionName"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Marker", place: protocol::BindingLocation::Query("Marker"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "MaxItems", place: protocol::BindingLocation::Query("MaxItems"), kind: protocol::BoundType::Integer }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListFunctionEventInvokeConfigs", method: "GET", path: "/2019-09-25/functions/{FunctionName}/event-invoke-config/list",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Marker", place: protocol::Place::Query("Marker"), kind: protocol::BoundType::Text }, protocol::Binding { member: "MaxItems", place: protocol::Place::Query("MaxItems"), kind: protocol::BoundType::Integer }],
+        input: &[protocol::MemberBinding { member: "Marker", place: protocol::BindingLocation::Query("Marker"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "MaxItems", place: protocol::BindingLocation::Query("MaxItems"), kind: protocol::BoundType::Integer }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListFunctions", method: "GET", path: "/2015-03-31/functions",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "MasterRegion", place: protocol::Place::Query("MasterRegion"), kind: protocol::BoundType::Text }, protocol::Binding { member: "FunctionVersion", place: protocol::Place::Query("FunctionVersion"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Marker", place: protocol::Place::Query("Marker"), kind: protocol::BoundType::Text }, protocol::Binding { member: "MaxItems", place: protocol::Place::Query("MaxItems"), kind: protocol::BoundType::Integer }],
+        input: &[protocol::MemberBinding { member: "MasterRegion", place: protocol::BindingLocation::Query("MasterRegion"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "FunctionVersion", place: protocol::BindingLocation::Query("FunctionVersion"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Marker", place: protocol::BindingLocation::Query("Marker"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "MaxItems", place: protocol::BindingLocation::Query("MaxItems"), kind: protocol::BoundType::Integer }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListLayerVersions", method: "GET", path: "/2018-10-31/layers/{LayerName}/versions",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "CompatibleArchitecture", place: protocol::Place::Query("CompatibleArchitecture"), kind: protocol::BoundType::Text }, protocol::Binding { member: "CompatibleRuntime", place: protocol::Place::Query("CompatibleRuntime"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Marker", place: protocol::Place::Query("Marker"), kind: protocol::BoundType::Text }, protocol::Binding { member: "MaxItems", place: protocol::Place::Query("MaxItems"), kind: protocol::BoundType::Integer }],
+        input: &[protocol::MemberBinding { member: "CompatibleArchitecture", place: protocol::BindingLocation::Query("CompatibleArchitecture"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "CompatibleRuntime", place: protocol::BindingLocation::Query("CompatibleRuntime"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Marker", place: protocol::BindingLocation::Query("Marker"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "MaxItems", place: protocol::BindingLocation::Query("MaxItems"), kind: protocol::BoundType::Integer }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListLayers", method: "GET", path: "/2018-10-31/layers",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "CompatibleArchitecture", place: protocol::Place::Query("CompatibleArchitecture"), kind: protocol::BoundType::Text }, protocol::Binding { member: "CompatibleRuntime", place: protocol::Place::Query("CompatibleRuntime"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Marker", place: protocol::Place::Query("Marker"), kind: protocol::BoundType::Text }, protocol::Binding { member: "MaxItems", place: protocol::Place::Query("MaxItems"), kind: protocol::BoundType::Integer }, protocol::Binding { member: "States", place: protocol::Place::Query("States"), kind: protocol::BoundType::TextList }],
+        input: &[protocol::MemberBinding { member: "CompatibleArchitecture", place: protocol::BindingLocation::Query("CompatibleArchitecture"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "CompatibleRuntime", place: protocol::BindingLocation::Query("CompatibleRuntime"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Marker", place: protocol::BindingLocation::Query("Marker"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "MaxItems", place: protocol::BindingLocation::Query("MaxItems"), kind: protocol::BoundType::Integer }, protocol::MemberBinding { member: "States", place: protocol::BindingLocation::Query("States"), kind: protocol::BoundType::TextList }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListTags", method: "GET", path: "/2017-03-31/tags/{Resource}",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListVersionsByFunction", method: "GET", path: "/2015-03-31/functions/{FunctionName}/versions",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Marker", place: protocol::Place::Query("Marker"), kind: protocol::BoundType::Text }, protocol::Binding { member: "MaxItems", place: protocol::Place::Query("MaxItems"), kind: protocol::BoundType::Integer }],
+        input: &[protocol::MemberBinding { member: "Marker", place: protocol::BindingLocation::Query("Marker"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "MaxItems", place: protocol::BindingLocation::Query("MaxItems"), kind: protocol::BoundType::Integer }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "PollInvocations", method: "POST", path: "/2026-12-01/runner/poll",
         status: 200, body_bytes_max: Some(4456448),
-        input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
-        output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Body", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "Body", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "PublishLayerVersion", method: "POST", path: "/2018-10-31/layers/{LayerName}/versions",
         status: 201, body_bytes_max: Some(70167211),
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "PublishVersion", method: "POST", path: "/2015-03-31/functions/{FunctionName}/versions",
         status: 201, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "PutFunctionConcurrency", method: "PUT", path: "/2017-10-31/functions/{FunctionName}/concurrency",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "PutFunctionEventInvokeConfig", method: "PUT", path: "/2019-09-25/functions/{FunctionName}/event-invoke-config",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "PutFunctionLogs", method: "POST", path: "/2026-12-01/runner/logs",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
-        output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Body", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "Body", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ReadFunctionCode", method: "POST", path: "/2026-12-01/runner/code",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
-        output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Body", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "Body", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "RemovePermission", method: "DELETE", path: "/2015-03-31/functions/{FunctionName}/policy/{StatementId}",
         status: 204, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }, protocol::Binding { member: "RevisionId", place: protocol::Place::Query("RevisionId"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "RevisionId", place: protocol::BindingLocation::Query("RevisionId"), kind: protocol::BoundType::Text }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ReportInvocation", method: "POST", path: "/2026-12-01/runner/report",
         status: 200, body_bytes_max: Some(10485760),
-        input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
-        output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Body", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "Body", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "TagResource", method: "POST", path: "/2017-03-31/tags/{Resource}",
         status: 204, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UntagResource", method: "DELETE", path: "/2017-03-31/tags/{Resource}",
         status: 204, body_bytes_max: None,
-        input: &[protocol::Binding { member: "TagKeys", place: protocol::Place::Query("tagKeys"), kind: protocol::BoundType::TextList }],
+        input: &[protocol::MemberBinding { member: "TagKeys", place: protocol::BindingLocation::Query("tagKeys"), kind: protocol::BoundType::TextList }],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UpdateAlias", method: "PUT", path: "/2015-03-31/functions/{FunctionName}/aliases/{Name}",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UpdateEventSourceMapping", method: "PUT", path: "/2015-03-31/event-source-mappings/{UUID}",
         status: 202, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UpdateFunctionCode", method: "PUT", path: "/2015-03-31/functions/{FunctionName}/code",
         status: 200, body_bytes_max: Some(70167211),
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UpdateFunctionConfiguration", method: "PUT", path: "/2015-03-31/functions/{FunctionName}/configuration",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UpdateFunctionEventInvokeConfig", method: "POST", path: "/2019-09-25/functions/{FunctionName}/event-invoke-config",
         status: 200, body_bytes_max: None,
-        input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }],
+        input: &[protocol::MemberBinding { member: "Qualifier", place: protocol::BindingLocation::Query("Qualifier"), kind: protocol::BoundType::Text }],
         output: &[],
     },
 ];
@@ -472,7 +470,7 @@ pub struct AcceleratorConfig {
 impl validation::Validate for AcceleratorConfig {
     type Unchecked = unchecked::AcceleratorConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -496,7 +494,7 @@ pub struct AddPermissionRequest {
 impl validation::Validate for AddPermissionRequest {
     type Unchecked = unchecked::AddPermissionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let action = violations.required(at.member("action"), unchecked.action, &rules::ACTION);
         let event_source_token = violations.optional(at.member("eventSourceToken"), unchecked.event_source_token, &rules::EVENT_SOURCE_TOKEN);
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
@@ -544,7 +542,7 @@ pub struct AliasRoutingConfiguration {
 impl validation::Validate for AliasRoutingConfiguration {
     type Unchecked = unchecked::AliasRoutingConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let additional_version_weights = violations.optional(at.member("additionalVersionWeights"), unchecked.additional_version_weights, &rules::ADDITIONAL_VERSION_WEIGHTS);
         Some(Self { additional_version_weights })
     }
@@ -557,7 +555,7 @@ pub struct AmazonManagedKafkaEventSourceConfig {
 impl validation::Validate for AmazonManagedKafkaEventSourceConfig {
     type Unchecked = unchecked::AmazonManagedKafkaEventSourceConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -583,7 +581,7 @@ pub struct CapacityProviderConfig {
 impl validation::Validate for CapacityProviderConfig {
     type Unchecked = unchecked::CapacityProviderConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -606,7 +604,7 @@ pub struct CreateAliasRequest {
 impl validation::Validate for CreateAliasRequest {
     type Unchecked = unchecked::CreateAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let description = violations.optional(at.member("description"), unchecked.description, &rules::DESCRIPTION);
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
         let function_version = violations.required(at.member("functionVersion"), unchecked.function_version, &rules::VERSION_WITH_LATEST_PUBLISHED);
@@ -651,7 +649,7 @@ pub struct CreateEventSourceMappingRequest {
 impl validation::Validate for CreateEventSourceMappingRequest {
     type Unchecked = unchecked::CreateEventSourceMappingRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let amazon_managed_kafka_event_source_config = violations.optional(at.member("amazonManagedKafkaEventSourceConfig"), unchecked.amazon_managed_kafka_event_source_config, &rules::AMAZON_MANAGED_KAFKA_EVENT_SOURCE_CONFIG);
         let batch_size = violations.optional(at.member("batchSize"), unchecked.batch_size, &rules::BATCH_SIZE);
         let bisect_batch_on_function_error = violations.optional(at.member("bisectBatchOnFunctionError"), unchecked.bisect_batch_on_function_error, &rules::BISECT_BATCH_ON_FUNCTION_ERROR);
@@ -721,7 +719,7 @@ pub struct CreateFunctionRequest {
 impl validation::Validate for CreateFunctionRequest {
     type Unchecked = unchecked::CreateFunctionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let accelerator_config = violations.optional(at.member("acceleratorConfig"), unchecked.accelerator_config, &rules::ACCELERATOR_CONFIG);
         let architectures = violations.optional(at.member("architectures"), unchecked.architectures, &rules::ARCHITECTURES_LIST);
         let capacity_provider_config = violations.optional(at.member("capacityProviderConfig"), unchecked.capacity_provider_config, &rules::CAPACITY_PROVIDER_CONFIG);
@@ -765,7 +763,7 @@ pub struct DeadLetterConfig {
 impl validation::Validate for DeadLetterConfig {
     type Unchecked = unchecked::DeadLetterConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let target_arn = violations.optional(at.member("targetArn"), unchecked.target_arn, &rules::RESOURCE_ARN);
         Some(Self { target_arn })
     }
@@ -780,7 +778,7 @@ pub struct DeleteAliasRequest {
 impl validation::Validate for DeleteAliasRequest {
     type Unchecked = unchecked::DeleteAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
         let name = violations.required(at.member("name"), unchecked.name, &rules::ALIAS);
         Some(Self { function_name: function_name?, name: name? })
@@ -795,7 +793,7 @@ pub struct DeleteEventSourceMappingRequest {
 impl validation::Validate for DeleteEventSourceMappingRequest {
     type Unchecked = unchecked::DeleteEventSourceMappingRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let uuid = violations.required(at.member("uUID"), unchecked.uuid, &rules::UUID_STRING);
         Some(Self { uuid: uuid? })
     }
@@ -809,7 +807,7 @@ pub struct DeleteFunctionConcurrencyRequest {
 impl validation::Validate for DeleteFunctionConcurrencyRequest {
     type Unchecked = unchecked::DeleteFunctionConcurrencyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
         Some(Self { function_name: function_name? })
     }
@@ -824,7 +822,7 @@ pub struct DeleteFunctionEventInvokeConfigRequest {
 impl validation::Validate for DeleteFunctionEventInvokeConfigRequest {
     type Unchecked = unchecked::DeleteFunctionEventInvokeConfigRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let qualifier = violations.optional(at.member("qualifier"), unchecked.qualifier, &rules::NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER);
         Some(Self { function_name: function_name?, qualifier })
@@ -840,7 +838,7 @@ pub struct DeleteFunctionRequest {
 impl validation::Validate for DeleteFunctionRequest {
     type Unchecked = unchecked::DeleteFunctionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let qualifier = violations.optional(at.member("qualifier"), unchecked.qualifier, &rules::NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER);
         Some(Self { function_name: function_name?, qualifier })
@@ -862,7 +860,7 @@ pub struct DeleteLayerVersionRequest {
 impl validation::Validate for DeleteLayerVersionRequest {
     type Unchecked = unchecked::DeleteLayerVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let layer_name = violations.required(at.member("layerName"), unchecked.layer_name, &rules::LAYER_NAME_OR_ARN);
         let version_number = violations.required(at.member("versionNumber"), unchecked.version_number, &rules::LAYER_VERSION_NUMBER);
         Some(Self { layer_name: layer_name?, version_number: version_number? })
@@ -880,7 +878,7 @@ pub struct DestinationConfig {
 impl validation::Validate for DestinationConfig {
     type Unchecked = unchecked::DestinationConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let on_failure = violations.optional(at.member("onFailure"), unchecked.on_failure, &rules::ON_FAILURE);
         let on_success = violations.optional(at.member("onSuccess"), unchecked.on_success, &rules::ON_SUCCESS);
         Some(Self { on_success, on_failure })
@@ -894,7 +892,7 @@ pub struct DocumentDbEventSourceConfig {
 impl validation::Validate for DocumentDbEventSourceConfig {
     type Unchecked = unchecked::DocumentDbEventSourceConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -906,7 +904,7 @@ pub struct DurableConfig {
 impl validation::Validate for DurableConfig {
     type Unchecked = unchecked::DurableConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -925,7 +923,7 @@ impl std::fmt::Debug for Environment {
 impl validation::Validate for Environment {
     type Unchecked = unchecked::Environment;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let variables = violations.optional(at.member("variables").sensitive(), unchecked.variables, &rules::ENVIRONMENT_VARIABLES);
         Some(Self { variables })
     }
@@ -952,7 +950,7 @@ pub struct EphemeralStorage {
 impl validation::Validate for EphemeralStorage {
     type Unchecked = unchecked::EphemeralStorage;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let size = violations.required(at.member("size"), unchecked.size, &rules::EPHEMERAL_STORAGE_SIZE);
         Some(Self { size: size? })
     }
@@ -1035,7 +1033,7 @@ pub struct EventSourceMappingLoggingConfig {
 impl validation::Validate for EventSourceMappingLoggingConfig {
     type Unchecked = unchecked::EventSourceMappingLoggingConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let system_log_level = violations.optional(at.member("systemLogLevel"), unchecked.system_log_level, &rules::EVENT_SOURCE_MAPPING_SYSTEM_LOG_LEVEL);
         Some(Self { system_log_level })
     }
@@ -1056,7 +1054,7 @@ pub struct EventSourceMappingMetricsConfig {
 impl validation::Validate for EventSourceMappingMetricsConfig {
     type Unchecked = unchecked::EventSourceMappingMetricsConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let metrics = violations.optional(at.member("metrics"), unchecked.metrics, &rules::EVENT_SOURCE_MAPPING_METRIC_LIST);
         Some(Self { metrics })
     }
@@ -1081,7 +1079,7 @@ pub struct FileSystemConfig {
 impl validation::Validate for FileSystemConfig {
     type Unchecked = unchecked::FileSystemConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1095,7 +1093,7 @@ pub struct Filter {
 impl validation::Validate for Filter {
     type Unchecked = unchecked::Filter;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let pattern = violations.optional(at.member("pattern"), unchecked.pattern, &rules::PATTERN);
         Some(Self { pattern })
     }
@@ -1110,7 +1108,7 @@ pub struct FilterCriteria {
 impl validation::Validate for FilterCriteria {
     type Unchecked = unchecked::FilterCriteria;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let filters = violations.optional(at.member("filters"), unchecked.filters, &rules::FILTER_LIST);
         Some(Self { filters })
     }
@@ -1136,7 +1134,7 @@ impl std::fmt::Debug for FunctionCode {
 impl validation::Validate for FunctionCode {
     type Unchecked = unchecked::FunctionCode;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let image_uri = violations.optional(at.member("imageUri"), unchecked.image_uri, &rules::STRING);
         let s3_bucket = violations.optional(at.member("s3Bucket"), unchecked.s3_bucket, &rules::S3_BUCKET);
         let s3_key = violations.optional(at.member("s3Key"), unchecked.s3_key, &rules::S3_KEY);
@@ -1267,7 +1265,7 @@ pub struct FunctionRuntimeConfig {
 impl validation::Validate for FunctionRuntimeConfig {
     type Unchecked = unchecked::FunctionRuntimeConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1294,7 +1292,7 @@ pub struct GetAliasRequest {
 impl validation::Validate for GetAliasRequest {
     type Unchecked = unchecked::GetAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
         let name = violations.required(at.member("name"), unchecked.name, &rules::ALIAS);
         Some(Self { function_name: function_name?, name: name? })
@@ -1309,7 +1307,7 @@ pub struct GetEventSourceMappingRequest {
 impl validation::Validate for GetEventSourceMappingRequest {
     type Unchecked = unchecked::GetEventSourceMappingRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let uuid = violations.required(at.member("uUID"), unchecked.uuid, &rules::UUID_STRING);
         Some(Self { uuid: uuid? })
     }
@@ -1333,7 +1331,7 @@ pub struct GetFunctionCodeSigningConfigRequest {
 impl validation::Validate for GetFunctionCodeSigningConfigRequest {
     type Unchecked = unchecked::GetFunctionCodeSigningConfigRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         Some(Self { function_name: function_name? })
     }
@@ -1355,7 +1353,7 @@ pub struct GetFunctionConcurrencyRequest {
 impl validation::Validate for GetFunctionConcurrencyRequest {
     type Unchecked = unchecked::GetFunctionConcurrencyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
         Some(Self { function_name: function_name? })
     }
@@ -1376,7 +1374,7 @@ pub struct GetFunctionConfigurationRequest {
 impl validation::Validate for GetFunctionConfigurationRequest {
     type Unchecked = unchecked::GetFunctionConfigurationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let qualifier = violations.optional(at.member("qualifier"), unchecked.qualifier, &rules::NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER);
         Some(Self { function_name: function_name?, qualifier })
@@ -1392,7 +1390,7 @@ pub struct GetFunctionEventInvokeConfigRequest {
 impl validation::Validate for GetFunctionEventInvokeConfigRequest {
     type Unchecked = unchecked::GetFunctionEventInvokeConfigRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let qualifier = violations.optional(at.member("qualifier"), unchecked.qualifier, &rules::NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER);
         Some(Self { function_name: function_name?, qualifier })
@@ -1408,7 +1406,7 @@ pub struct GetFunctionRequest {
 impl validation::Validate for GetFunctionRequest {
     type Unchecked = unchecked::GetFunctionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let qualifier = violations.optional(at.member("qualifier"), unchecked.qualifier, &rules::NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER);
         Some(Self { function_name: function_name?, qualifier })
@@ -1435,7 +1433,7 @@ pub struct GetLayerVersionByArnRequest {
 impl validation::Validate for GetLayerVersionByArnRequest {
     type Unchecked = unchecked::GetLayerVersionByArnRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let arn = violations.required(at.member("arn"), unchecked.arn, &rules::LAYER_VERSION_ARN);
         Some(Self { arn: arn? })
     }
@@ -1450,7 +1448,7 @@ pub struct GetLayerVersionRequest {
 impl validation::Validate for GetLayerVersionRequest {
     type Unchecked = unchecked::GetLayerVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let layer_name = violations.required(at.member("layerName"), unchecked.layer_name, &rules::LAYER_NAME_OR_ARN);
         let version_number = violations.required(at.member("versionNumber"), unchecked.version_number, &rules::LAYER_VERSION_NUMBER);
         Some(Self { layer_name: layer_name?, version_number: version_number? })
@@ -1488,7 +1486,7 @@ pub struct GetPolicyRequest {
 impl validation::Validate for GetPolicyRequest {
     type Unchecked = unchecked::GetPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let qualifier = violations.optional(at.member("qualifier"), unchecked.qualifier, &rules::NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER);
         Some(Self { function_name: function_name?, qualifier })
@@ -1516,7 +1514,7 @@ pub struct GetRunnerStatusRequest {
 impl validation::Validate for GetRunnerStatusRequest {
     type Unchecked = unchecked::GetRunnerStatusRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -1531,7 +1529,7 @@ pub struct ImageConfig {
 impl validation::Validate for ImageConfig {
     type Unchecked = unchecked::ImageConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let command = violations.optional(at.member("command"), unchecked.command, &rules::STRING_LIST);
         let entry_point = violations.optional(at.member("entryPoint"), unchecked.entry_point, &rules::STRING_LIST);
         let working_directory = violations.optional(at.member("workingDirectory"), unchecked.working_directory, &rules::WORKING_DIRECTORY);
@@ -1560,7 +1558,7 @@ impl std::fmt::Debug for InvocationRequest {
 impl validation::Validate for InvocationRequest {
     type Unchecked = unchecked::InvocationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let client_context = violations.optional(at.member("clientContext"), unchecked.client_context, &rules::STRING);
         let durable_execution_name = violations.optional(at.member("durableExecutionName"), unchecked.durable_execution_name, &rules::DURABLE_EXECUTION_NAME);
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
@@ -1652,7 +1650,7 @@ impl std::fmt::Debug for LayerVersionContentInput {
 impl validation::Validate for LayerVersionContentInput {
     type Unchecked = unchecked::LayerVersionContentInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let s3_bucket = violations.optional(at.member("s3Bucket"), unchecked.s3_bucket, &rules::S3_BUCKET);
         let s3_key = violations.optional(at.member("s3Key"), unchecked.s3_key, &rules::S3_KEY);
         let s3_object_storage_mode = violations.optional(at.member("s3ObjectStorageMode"), unchecked.s3_object_storage_mode, &rules::S3_OBJECT_STORAGE_MODE);
@@ -1719,7 +1717,7 @@ pub struct ListAliasesRequest {
 impl validation::Validate for ListAliasesRequest {
     type Unchecked = unchecked::ListAliasesRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
         let function_version = violations.optional(at.member("functionVersion"), unchecked.function_version, &rules::VERSION_WITH_LATEST_PUBLISHED);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::STRING);
@@ -1747,7 +1745,7 @@ pub struct ListEventSourceMappingsRequest {
 impl validation::Validate for ListEventSourceMappingsRequest {
     type Unchecked = unchecked::ListEventSourceMappingsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let event_source_arn = violations.optional(at.member("eventSourceArn"), unchecked.event_source_arn, &rules::ARN);
         let function_name = violations.optional(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::STRING);
@@ -1774,7 +1772,7 @@ pub struct ListFunctionEventInvokeConfigsRequest {
 impl validation::Validate for ListFunctionEventInvokeConfigsRequest {
     type Unchecked = unchecked::ListFunctionEventInvokeConfigsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::STRING);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_FUNCTION_EVENT_INVOKE_CONFIG_LIST_ITEMS);
@@ -1801,7 +1799,7 @@ pub struct ListFunctionsRequest {
 impl validation::Validate for ListFunctionsRequest {
     type Unchecked = unchecked::ListFunctionsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_version = violations.optional(at.member("functionVersion"), unchecked.function_version, &rules::FUNCTION_VERSION);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::STRING);
         let master_region = violations.optional(at.member("masterRegion"), unchecked.master_region, &rules::MASTER_REGION);
@@ -1830,7 +1828,7 @@ pub struct ListLayerVersionsRequest {
 impl validation::Validate for ListLayerVersionsRequest {
     type Unchecked = unchecked::ListLayerVersionsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let compatible_architecture = violations.optional(at.member("compatibleArchitecture"), unchecked.compatible_architecture, &rules::ARCHITECTURE);
         let compatible_runtime = violations.optional(at.member("compatibleRuntime"), unchecked.compatible_runtime, &rules::RUNTIME);
         let layer_name = violations.required(at.member("layerName"), unchecked.layer_name, &rules::LAYER_NAME_OR_ARN);
@@ -1860,7 +1858,7 @@ pub struct ListLayersRequest {
 impl validation::Validate for ListLayersRequest {
     type Unchecked = unchecked::ListLayersRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let compatible_architecture = violations.optional(at.member("compatibleArchitecture"), unchecked.compatible_architecture, &rules::ARCHITECTURE);
         let compatible_runtime = violations.optional(at.member("compatibleRuntime"), unchecked.compatible_runtime, &rules::RUNTIME);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::STRING);
@@ -1886,7 +1884,7 @@ pub struct ListTagsRequest {
 impl validation::Validate for ListTagsRequest {
     type Unchecked = unchecked::ListTagsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource = violations.required(at.member("resource"), unchecked.resource, &rules::TAGGABLE_RESOURCE);
         Some(Self { resource: resource? })
     }
@@ -1908,7 +1906,7 @@ pub struct ListVersionsByFunctionRequest {
 impl validation::Validate for ListVersionsByFunctionRequest {
     type Unchecked = unchecked::ListVersionsByFunctionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let marker = violations.optional(at.member("marker"), unchecked.marker, &rules::STRING);
         let max_items = violations.optional(at.member("maxItems"), unchecked.max_items, &rules::MAX_LIST_ITEMS);
@@ -1949,7 +1947,7 @@ pub struct LoggingConfig {
 impl validation::Validate for LoggingConfig {
     type Unchecked = unchecked::LoggingConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let application_log_level = violations.optional(at.member("applicationLogLevel"), unchecked.application_log_level, &rules::APPLICATION_LOG_LEVEL);
         let log_format = violations.optional(at.member("logFormat"), unchecked.log_format, &rules::LOG_FORMAT);
         let log_group = violations.optional(at.member("logGroup"), unchecked.log_group, &rules::LOG_GROUP);
@@ -1967,7 +1965,7 @@ pub struct OnFailure {
 impl validation::Validate for OnFailure {
     type Unchecked = unchecked::OnFailure;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let destination = violations.optional(at.member("destination"), unchecked.destination, &rules::DESTINATION_ARN);
         Some(Self { destination })
     }
@@ -1982,7 +1980,7 @@ pub struct OnSuccess {
 impl validation::Validate for OnSuccess {
     type Unchecked = unchecked::OnSuccess;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let destination = violations.optional(at.member("destination"), unchecked.destination, &rules::DESTINATION_ARN);
         Some(Self { destination })
     }
@@ -2006,7 +2004,7 @@ pub struct ProvisionedPollerConfig {
 impl validation::Validate for ProvisionedPollerConfig {
     type Unchecked = unchecked::ProvisionedPollerConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let maximum_pollers = violations.optional(at.member("maximumPollers"), unchecked.maximum_pollers, &rules::MAXIMUM_NUMBER_OF_POLLERS);
         let minimum_pollers = violations.optional(at.member("minimumPollers"), unchecked.minimum_pollers, &rules::MINIMUM_NUMBER_OF_POLLERS);
         let poller_group_name = violations.optional(at.member("pollerGroupName"), unchecked.poller_group_name, &rules::PROVISIONED_POLLER_GROUP_NAME);
@@ -2027,7 +2025,7 @@ pub struct PublishLayerVersionRequest {
 impl validation::Validate for PublishLayerVersionRequest {
     type Unchecked = unchecked::PublishLayerVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let compatible_architectures = violations.optional(at.member("compatibleArchitectures"), unchecked.compatible_architectures, &rules::COMPATIBLE_ARCHITECTURES);
         let compatible_runtimes = violations.optional(at.member("compatibleRuntimes"), unchecked.compatible_runtimes, &rules::COMPATIBLE_RUNTIMES);
         let content = violations.required(at.member("content"), unchecked.content, &rules::LAYER_VERSION_CONTENT_INPUT);
@@ -2072,7 +2070,7 @@ pub struct PublishVersionRequest {
 impl validation::Validate for PublishVersionRequest {
     type Unchecked = unchecked::PublishVersionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let code_sha256 = violations.optional(at.member("codeSha256"), unchecked.code_sha256, &rules::STRING);
         let description = violations.optional(at.member("description"), unchecked.description, &rules::DESCRIPTION);
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
@@ -2091,7 +2089,7 @@ pub struct PutFunctionConcurrencyRequest {
 impl validation::Validate for PutFunctionConcurrencyRequest {
     type Unchecked = unchecked::PutFunctionConcurrencyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
         let reserved_concurrent_executions = violations.required(at.member("reservedConcurrentExecutions"), unchecked.reserved_concurrent_executions, &rules::RESERVED_CONCURRENT_EXECUTIONS);
         Some(Self { function_name: function_name?, reserved_concurrent_executions: reserved_concurrent_executions? })
@@ -2110,7 +2108,7 @@ pub struct PutFunctionEventInvokeConfigRequest {
 impl validation::Validate for PutFunctionEventInvokeConfigRequest {
     type Unchecked = unchecked::PutFunctionEventInvokeConfigRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let destination_config = violations.optional(at.member("destinationConfig"), unchecked.destination_config, &rules::DESTINATION_CONFIG);
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let maximum_event_age_in_seconds = violations.optional(at.member("maximumEventAgeInSeconds"), unchecked.maximum_event_age_in_seconds, &rules::MAXIMUM_EVENT_AGE_IN_SECONDS);
@@ -2131,7 +2129,7 @@ pub struct RemovePermissionRequest {
 impl validation::Validate for RemovePermissionRequest {
     type Unchecked = unchecked::RemovePermissionRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let qualifier = violations.optional(at.member("qualifier"), unchecked.qualifier, &rules::NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER);
         let revision_id = violations.optional(at.member("revisionId"), unchecked.revision_id, &rules::STRING);
@@ -2154,7 +2152,7 @@ impl std::fmt::Debug for RunnerRequest {
 impl validation::Validate for RunnerRequest {
     type Unchecked = unchecked::RunnerRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let body = violations.optional(at.member("body").sensitive(), unchecked.body, &rules::BLOB);
         Some(Self { body })
     }
@@ -2186,7 +2184,7 @@ pub struct ScalingConfig {
 impl validation::Validate for ScalingConfig {
     type Unchecked = unchecked::ScalingConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let maximum_concurrency = violations.optional(at.member("maximumConcurrency"), unchecked.maximum_concurrency, &rules::MAXIMUM_CONCURRENCY);
         Some(Self { maximum_concurrency })
     }
@@ -2199,7 +2197,7 @@ pub struct SelfManagedEventSource {
 impl validation::Validate for SelfManagedEventSource {
     type Unchecked = unchecked::SelfManagedEventSource;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -2211,7 +2209,7 @@ pub struct SelfManagedKafkaEventSourceConfig {
 impl validation::Validate for SelfManagedKafkaEventSourceConfig {
     type Unchecked = unchecked::SelfManagedKafkaEventSourceConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -2224,7 +2222,7 @@ pub struct SnapStart {
 impl validation::Validate for SnapStart {
     type Unchecked = unchecked::SnapStart;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let apply_on = violations.optional(at.member("applyOn"), unchecked.apply_on, &rules::SNAP_START_APPLY_ON);
         Some(Self { apply_on })
     }
@@ -2255,7 +2253,7 @@ pub struct SourceAccessConfiguration {
 impl validation::Validate for SourceAccessConfiguration {
     type Unchecked = unchecked::SourceAccessConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -2286,7 +2284,7 @@ pub struct TagResourceRequest {
 impl validation::Validate for TagResourceRequest {
     type Unchecked = unchecked::TagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource = violations.required(at.member("resource"), unchecked.resource, &rules::TAGGABLE_RESOURCE);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAGS);
         Some(Self { resource: resource?, tags: tags? })
@@ -2300,7 +2298,7 @@ pub struct TenancyConfig {
 impl validation::Validate for TenancyConfig {
     type Unchecked = unchecked::TenancyConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -2313,7 +2311,7 @@ pub struct TracingConfig {
 impl validation::Validate for TracingConfig {
     type Unchecked = unchecked::TracingConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let mode = violations.optional(at.member("mode"), unchecked.mode, &rules::TRACING_MODE);
         Some(Self { mode })
     }
@@ -2339,7 +2337,7 @@ pub struct UntagResourceRequest {
 impl validation::Validate for UntagResourceRequest {
     type Unchecked = unchecked::UntagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource = violations.required(at.member("resource"), unchecked.resource, &rules::TAGGABLE_RESOURCE);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST);
         Some(Self { resource: resource?, tag_keys: tag_keys? })
@@ -2359,7 +2357,7 @@ pub struct UpdateAliasRequest {
 impl validation::Validate for UpdateAliasRequest {
     type Unchecked = unchecked::UpdateAliasRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let description = violations.optional(at.member("description"), unchecked.description, &rules::DESCRIPTION);
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
         let function_version = violations.optional(at.member("functionVersion"), unchecked.function_version, &rules::VERSION_WITH_LATEST_PUBLISHED);
@@ -2399,7 +2397,7 @@ pub struct UpdateEventSourceMappingRequest {
 impl validation::Validate for UpdateEventSourceMappingRequest {
     type Unchecked = unchecked::UpdateEventSourceMappingRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let amazon_managed_kafka_event_source_config = violations.optional(at.member("amazonManagedKafkaEventSourceConfig"), unchecked.amazon_managed_kafka_event_source_config, &rules::AMAZON_MANAGED_KAFKA_EVENT_SOURCE_CONFIG);
         let batch_size = violations.optional(at.member("batchSize"), unchecked.batch_size, &rules::BATCH_SIZE);
         let bisect_batch_on_function_error = violations.optional(at.member("bisectBatchOnFunctionError"), unchecked.bisect_batch_on_function_error, &rules::BISECT_BATCH_ON_FUNCTION_ERROR);
@@ -2452,7 +2450,7 @@ impl std::fmt::Debug for UpdateFunctionCodeRequest {
 impl validation::Validate for UpdateFunctionCodeRequest {
     type Unchecked = unchecked::UpdateFunctionCodeRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let architectures = violations.optional(at.member("architectures"), unchecked.architectures, &rules::ARCHITECTURES_LIST);
         let dry_run = violations.optional(at.member("dryRun"), unchecked.dry_run, &rules::BOOLEAN);
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::FUNCTION_NAME);
@@ -2500,7 +2498,7 @@ pub struct UpdateFunctionConfigurationRequest {
 impl validation::Validate for UpdateFunctionConfigurationRequest {
     type Unchecked = unchecked::UpdateFunctionConfigurationRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let accelerator_config = violations.optional(at.member("acceleratorConfig"), unchecked.accelerator_config, &rules::ACCELERATOR_CONFIG);
         let capacity_provider_config = violations.optional(at.member("capacityProviderConfig"), unchecked.capacity_provider_config, &rules::CAPACITY_PROVIDER_CONFIG);
         let dead_letter_config = violations.optional(at.member("deadLetterConfig"), unchecked.dead_letter_config, &rules::DEAD_LETTER_CONFIG);
@@ -2540,7 +2538,7 @@ pub struct UpdateFunctionEventInvokeConfigRequest {
 impl validation::Validate for UpdateFunctionEventInvokeConfigRequest {
     type Unchecked = unchecked::UpdateFunctionEventInvokeConfigRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let destination_config = violations.optional(at.member("destinationConfig"), unchecked.destination_config, &rules::DESTINATION_CONFIG);
         let function_name = violations.required(at.member("functionName"), unchecked.function_name, &rules::NAMESPACED_FUNCTION_NAME);
         let maximum_event_age_in_seconds = violations.optional(at.member("maximumEventAgeInSeconds"), unchecked.maximum_event_age_in_seconds, &rules::MAXIMUM_EVENT_AGE_IN_SECONDS);
@@ -2560,7 +2558,7 @@ pub struct VpcConfig {
 impl validation::Validate for VpcConfig {
     type Unchecked = unchecked::VpcConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let ipv6_allowed_for_dual_stack = violations.optional(at.member("ipv6AllowedForDualStack"), unchecked.ipv6_allowed_for_dual_stack, &rules::NULLABLE_BOOLEAN);
         let security_group_ids = violations.optional(at.member("securityGroupIds"), unchecked.security_group_ids, &rules::SECURITY_GROUP_IDS);
         let subnet_ids = violations.optional(at.member("subnetIds"), unchecked.subnet_ids, &rules::SUBNET_IDS);
@@ -2584,7 +2582,7 @@ pub type AddPermissionInput = AddPermissionRequest;
 
 pub type AddPermissionOutput = AddPermissionResponse;
 
-impl validation::Request for AddPermissionRequest {
+impl validation::ValidatedRequest for AddPermissionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2604,7 +2602,7 @@ pub type CreateAliasInput = CreateAliasRequest;
 
 pub type CreateAliasOutput = AliasConfiguration;
 
-impl validation::Request for CreateAliasRequest {
+impl validation::ValidatedRequest for CreateAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2624,7 +2622,7 @@ pub type CreateEventSourceMappingInput = CreateEventSourceMappingRequest;
 
 pub type CreateEventSourceMappingOutput = EventSourceMappingConfiguration;
 
-impl validation::Request for CreateEventSourceMappingRequest {
+impl validation::ValidatedRequest for CreateEventSourceMappingRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2644,7 +2642,7 @@ pub type CreateFunctionInput = CreateFunctionRequest;
 
 pub type CreateFunctionOutput = FunctionConfiguration;
 
-impl validation::Request for CreateFunctionRequest {
+impl validation::ValidatedRequest for CreateFunctionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2662,7 +2660,7 @@ impl validation::FromRequest for CreateFunctionRequest {
 
 pub type DeleteAliasInput = DeleteAliasRequest;
 
-impl validation::Request for DeleteAliasRequest {
+impl validation::ValidatedRequest for DeleteAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2682,7 +2680,7 @@ pub type DeleteEventSourceMappingInput = DeleteEventSourceMappingRequest;
 
 pub type DeleteEventSourceMappingOutput = EventSourceMappingConfiguration;
 
-impl validation::Request for DeleteEventSourceMappingRequest {
+impl validation::ValidatedRequest for DeleteEventSourceMappingRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2702,7 +2700,7 @@ pub type DeleteFunctionInput = DeleteFunctionRequest;
 
 pub type DeleteFunctionOutput = DeleteFunctionResponse;
 
-impl validation::Request for DeleteFunctionRequest {
+impl validation::ValidatedRequest for DeleteFunctionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2720,7 +2718,7 @@ impl validation::FromRequest for DeleteFunctionRequest {
 
 pub type DeleteFunctionConcurrencyInput = DeleteFunctionConcurrencyRequest;
 
-impl validation::Request for DeleteFunctionConcurrencyRequest {
+impl validation::ValidatedRequest for DeleteFunctionConcurrencyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2738,7 +2736,7 @@ impl validation::FromRequest for DeleteFunctionConcurrencyRequest {
 
 pub type DeleteFunctionEventInvokeConfigInput = DeleteFunctionEventInvokeConfigRequest;
 
-impl validation::Request for DeleteFunctionEventInvokeConfigRequest {
+impl validation::ValidatedRequest for DeleteFunctionEventInvokeConfigRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2756,7 +2754,7 @@ impl validation::FromRequest for DeleteFunctionEventInvokeConfigRequest {
 
 pub type DeleteLayerVersionInput = DeleteLayerVersionRequest;
 
-impl validation::Request for DeleteLayerVersionRequest {
+impl validation::ValidatedRequest for DeleteLayerVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2776,7 +2774,7 @@ pub type GetAliasInput = GetAliasRequest;
 
 pub type GetAliasOutput = AliasConfiguration;
 
-impl validation::Request for GetAliasRequest {
+impl validation::ValidatedRequest for GetAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2796,7 +2794,7 @@ pub type GetEventSourceMappingInput = GetEventSourceMappingRequest;
 
 pub type GetEventSourceMappingOutput = EventSourceMappingConfiguration;
 
-impl validation::Request for GetEventSourceMappingRequest {
+impl validation::ValidatedRequest for GetEventSourceMappingRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2818,7 +2816,7 @@ pub type GetFunctionInput = GetFunctionRequest;
 
 pub type GetFunctionOutput = GetFunctionResponse;
 
-impl validation::Request for GetFunctionRequest {
+impl validation::ValidatedRequest for GetFunctionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2838,7 +2836,7 @@ pub type GetFunctionCodeSigningConfigInput = GetFunctionCodeSigningConfigRequest
 
 pub type GetFunctionCodeSigningConfigOutput = GetFunctionCodeSigningConfigResponse;
 
-impl validation::Request for GetFunctionCodeSigningConfigRequest {
+impl validation::ValidatedRequest for GetFunctionCodeSigningConfigRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2858,7 +2856,7 @@ pub type GetFunctionConcurrencyInput = GetFunctionConcurrencyRequest;
 
 pub type GetFunctionConcurrencyOutput = GetFunctionConcurrencyResponse;
 
-impl validation::Request for GetFunctionConcurrencyRequest {
+impl validation::ValidatedRequest for GetFunctionConcurrencyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2878,7 +2876,7 @@ pub type GetFunctionConfigurationInput = GetFunctionConfigurationRequest;
 
 pub type GetFunctionConfigurationOutput = FunctionConfiguration;
 
-impl validation::Request for GetFunctionConfigurationRequest {
+impl validation::ValidatedRequest for GetFunctionConfigurationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2898,7 +2896,7 @@ pub type GetFunctionEventInvokeConfigInput = GetFunctionEventInvokeConfigRequest
 
 pub type GetFunctionEventInvokeConfigOutput = FunctionEventInvokeConfig;
 
-impl validation::Request for GetFunctionEventInvokeConfigRequest {
+impl validation::ValidatedRequest for GetFunctionEventInvokeConfigRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2918,7 +2916,7 @@ pub type GetLayerVersionInput = GetLayerVersionRequest;
 
 pub type GetLayerVersionOutput = GetLayerVersionResponse;
 
-impl validation::Request for GetLayerVersionRequest {
+impl validation::ValidatedRequest for GetLayerVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2938,7 +2936,7 @@ pub type GetLayerVersionByArnInput = GetLayerVersionByArnRequest;
 
 pub type GetLayerVersionByArnOutput = GetLayerVersionResponse;
 
-impl validation::Request for GetLayerVersionByArnRequest {
+impl validation::ValidatedRequest for GetLayerVersionByArnRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2958,7 +2956,7 @@ pub type GetPolicyInput = GetPolicyRequest;
 
 pub type GetPolicyOutput = GetPolicyResponse;
 
-impl validation::Request for GetPolicyRequest {
+impl validation::ValidatedRequest for GetPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2976,7 +2974,7 @@ impl validation::FromRequest for GetPolicyRequest {
 
 pub type GetRunnerStatusInput = GetRunnerStatusRequest;
 
-impl validation::Request for GetRunnerStatusRequest {
+impl validation::ValidatedRequest for GetRunnerStatusRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -2996,7 +2994,7 @@ pub type InvokeInput = InvocationRequest;
 
 pub type InvokeOutput = InvocationResponse;
 
-impl validation::Request for InvocationRequest {
+impl validation::ValidatedRequest for InvocationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3016,7 +3014,7 @@ pub type ListAliasesInput = ListAliasesRequest;
 
 pub type ListAliasesOutput = ListAliasesResponse;
 
-impl validation::Request for ListAliasesRequest {
+impl validation::ValidatedRequest for ListAliasesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3036,7 +3034,7 @@ pub type ListEventSourceMappingsInput = ListEventSourceMappingsRequest;
 
 pub type ListEventSourceMappingsOutput = ListEventSourceMappingsResponse;
 
-impl validation::Request for ListEventSourceMappingsRequest {
+impl validation::ValidatedRequest for ListEventSourceMappingsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3056,7 +3054,7 @@ pub type ListFunctionEventInvokeConfigsInput = ListFunctionEventInvokeConfigsReq
 
 pub type ListFunctionEventInvokeConfigsOutput = ListFunctionEventInvokeConfigsResponse;
 
-impl validation::Request for ListFunctionEventInvokeConfigsRequest {
+impl validation::ValidatedRequest for ListFunctionEventInvokeConfigsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3076,7 +3074,7 @@ pub type ListFunctionsInput = ListFunctionsRequest;
 
 pub type ListFunctionsOutput = ListFunctionsResponse;
 
-impl validation::Request for ListFunctionsRequest {
+impl validation::ValidatedRequest for ListFunctionsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3096,7 +3094,7 @@ pub type ListLayerVersionsInput = ListLayerVersionsRequest;
 
 pub type ListLayerVersionsOutput = ListLayerVersionsResponse;
 
-impl validation::Request for ListLayerVersionsRequest {
+impl validation::ValidatedRequest for ListLayerVersionsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3116,7 +3114,7 @@ pub type ListLayersInput = ListLayersRequest;
 
 pub type ListLayersOutput = ListLayersResponse;
 
-impl validation::Request for ListLayersRequest {
+impl validation::ValidatedRequest for ListLayersRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3136,7 +3134,7 @@ pub type ListTagsInput = ListTagsRequest;
 
 pub type ListTagsOutput = ListTagsResponse;
 
-impl validation::Request for ListTagsRequest {
+impl validation::ValidatedRequest for ListTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3156,7 +3154,7 @@ pub type ListVersionsByFunctionInput = ListVersionsByFunctionRequest;
 
 pub type ListVersionsByFunctionOutput = ListVersionsByFunctionResponse;
 
-impl validation::Request for ListVersionsByFunctionRequest {
+impl validation::ValidatedRequest for ListVersionsByFunctionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3176,7 +3174,7 @@ pub type PollInvocationsInput = RunnerRequest;
 
 pub type PollInvocationsOutput = RunnerResponse;
 
-impl validation::Request for RunnerRequest {
+impl validation::ValidatedRequest for RunnerRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3196,7 +3194,7 @@ pub type PublishLayerVersionInput = PublishLayerVersionRequest;
 
 pub type PublishLayerVersionOutput = PublishLayerVersionResponse;
 
-impl validation::Request for PublishLayerVersionRequest {
+impl validation::ValidatedRequest for PublishLayerVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3216,7 +3214,7 @@ pub type PublishVersionInput = PublishVersionRequest;
 
 pub type PublishVersionOutput = FunctionConfiguration;
 
-impl validation::Request for PublishVersionRequest {
+impl validation::ValidatedRequest for PublishVersionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3236,7 +3234,7 @@ pub type PutFunctionConcurrencyInput = PutFunctionConcurrencyRequest;
 
 pub type PutFunctionConcurrencyOutput = Concurrency;
 
-impl validation::Request for PutFunctionConcurrencyRequest {
+impl validation::ValidatedRequest for PutFunctionConcurrencyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3256,7 +3254,7 @@ pub type PutFunctionEventInvokeConfigInput = PutFunctionEventInvokeConfigRequest
 
 pub type PutFunctionEventInvokeConfigOutput = FunctionEventInvokeConfig;
 
-impl validation::Request for PutFunctionEventInvokeConfigRequest {
+impl validation::ValidatedRequest for PutFunctionEventInvokeConfigRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3282,7 +3280,7 @@ pub type ReadFunctionCodeOutput = RunnerResponse;
 
 pub type RemovePermissionInput = RemovePermissionRequest;
 
-impl validation::Request for RemovePermissionRequest {
+impl validation::ValidatedRequest for RemovePermissionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3304,7 +3302,7 @@ pub type ReportInvocationOutput = RunnerResponse;
 
 pub type TagResourceInput = TagResourceRequest;
 
-impl validation::Request for TagResourceRequest {
+impl validation::ValidatedRequest for TagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3322,7 +3320,7 @@ impl validation::FromRequest for TagResourceRequest {
 
 pub type UntagResourceInput = UntagResourceRequest;
 
-impl validation::Request for UntagResourceRequest {
+impl validation::ValidatedRequest for UntagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3342,7 +3340,7 @@ pub type UpdateAliasInput = UpdateAliasRequest;
 
 pub type UpdateAliasOutput = AliasConfiguration;
 
-impl validation::Request for UpdateAliasRequest {
+impl validation::ValidatedRequest for UpdateAliasRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3362,7 +3360,7 @@ pub type UpdateEventSourceMappingInput = UpdateEventSourceMappingRequest;
 
 pub type UpdateEventSourceMappingOutput = EventSourceMappingConfiguration;
 
-impl validation::Request for UpdateEventSourceMappingRequest {
+impl validation::ValidatedRequest for UpdateEventSourceMappingRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3382,7 +3380,7 @@ pub type UpdateFunctionCodeInput = UpdateFunctionCodeRequest;
 
 pub type UpdateFunctionCodeOutput = FunctionConfiguration;
 
-impl validation::Request for UpdateFunctionCodeRequest {
+impl validation::ValidatedRequest for UpdateFunctionCodeRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3402,7 +3400,7 @@ pub type UpdateFunctionConfigurationInput = UpdateFunctionConfigurationRequest;
 
 pub type UpdateFunctionConfigurationOutput = FunctionConfiguration;
 
-impl validation::Request for UpdateFunctionConfigurationRequest {
+impl validation::ValidatedRequest for UpdateFunctionConfigurationRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3422,7 +3420,7 @@ pub type UpdateFunctionEventInvokeConfigInput = UpdateFunctionEventInvokeConfigR
 
 pub type UpdateFunctionEventInvokeConfigOutput = FunctionEventInvokeConfig;
 
-impl validation::Request for UpdateFunctionEventInvokeConfigRequest {
+impl validation::ValidatedRequest for UpdateFunctionEventInvokeConfigRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -3477,7 +3475,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct AliasRoutingConfiguration {
         #[serde(rename = "AdditionalVersionWeights")]
-        pub additional_version_weights: Option<std::collections::BTreeMap<String, api_wire::number::Number>>,
+        pub additional_version_weights: Option<std::collections::BTreeMap<String, api_wire::number::WireFloat>>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3511,7 +3509,7 @@ pub mod unchecked {
         #[serde(rename = "Enabled")]
         pub enabled: Option<bool>,
         #[serde(rename = "BatchSize")]
-        pub batch_size: Option<api_wire::integer::Integer>,
+        pub batch_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "FilterCriteria")]
         pub filter_criteria: Option<FilterCriteria>,
         #[serde(rename = "KMSKeyArn")]
@@ -3523,9 +3521,9 @@ pub mod unchecked {
         #[serde(rename = "ScalingConfig")]
         pub scaling_config: Option<ScalingConfig>,
         #[serde(rename = "MaximumBatchingWindowInSeconds")]
-        pub maximum_batching_window_in_seconds: Option<api_wire::integer::Integer>,
+        pub maximum_batching_window_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ParallelizationFactor")]
-        pub parallelization_factor: Option<api_wire::integer::Integer>,
+        pub parallelization_factor: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "StartingPosition")]
         pub starting_position: Option<String>,
         #[serde(rename = "StartingPositionTimestamp")]
@@ -3533,15 +3531,15 @@ pub mod unchecked {
         #[serde(rename = "DestinationConfig")]
         pub destination_config: Option<DestinationConfig>,
         #[serde(rename = "MaximumRecordAgeInSeconds")]
-        pub maximum_record_age_in_seconds: Option<api_wire::integer::Integer>,
+        pub maximum_record_age_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "BisectBatchOnFunctionError")]
         pub bisect_batch_on_function_error: Option<bool>,
         #[serde(rename = "MaximumRetryAttempts")]
-        pub maximum_retry_attempts: Option<api_wire::integer::Integer>,
+        pub maximum_retry_attempts: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Tags")]
         pub tags: Option<std::collections::BTreeMap<String, String>>,
         #[serde(rename = "TumblingWindowInSeconds")]
-        pub tumbling_window_in_seconds: Option<api_wire::integer::Integer>,
+        pub tumbling_window_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Topics")]
         pub topics: Option<Vec<String>>,
         #[serde(rename = "Queues")]
@@ -3577,9 +3575,9 @@ pub mod unchecked {
         #[serde(rename = "Description")]
         pub description: Option<String>,
         #[serde(rename = "Timeout")]
-        pub timeout: Option<api_wire::integer::Integer>,
+        pub timeout: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MemorySize")]
-        pub memory_size: Option<api_wire::integer::Integer>,
+        pub memory_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Publish")]
         pub publish: Option<bool>,
         #[serde(rename = "PublishTo")]
@@ -3701,7 +3699,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct EphemeralStorage {
         #[serde(rename = "Size")]
-        pub size: Option<api_wire::integer::Integer>,
+        pub size: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3883,7 +3881,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3895,7 +3893,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3905,7 +3903,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3917,7 +3915,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3931,7 +3929,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3943,7 +3941,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "States")]
         pub states: Option<Vec<String>>,
     }
@@ -3961,7 +3959,7 @@ pub mod unchecked {
         #[serde(rename = "Marker")]
         pub marker: Option<String>,
         #[serde(rename = "MaxItems")]
-        pub max_items: Option<api_wire::integer::Integer>,
+        pub max_items: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -3991,9 +3989,9 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ProvisionedPollerConfig {
         #[serde(rename = "MinimumPollers")]
-        pub minimum_pollers: Option<api_wire::integer::Integer>,
+        pub minimum_pollers: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaximumPollers")]
-        pub maximum_pollers: Option<api_wire::integer::Integer>,
+        pub maximum_pollers: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "PollerGroupName")]
         pub poller_group_name: Option<String>,
     }
@@ -4033,7 +4031,7 @@ pub mod unchecked {
         #[serde(rename = "FunctionName")]
         pub function_name: Option<String>,
         #[serde(rename = "ReservedConcurrentExecutions")]
-        pub reserved_concurrent_executions: Option<api_wire::integer::Integer>,
+        pub reserved_concurrent_executions: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -4043,9 +4041,9 @@ pub mod unchecked {
         #[serde(rename = "Qualifier")]
         pub qualifier: Option<String>,
         #[serde(rename = "MaximumRetryAttempts")]
-        pub maximum_retry_attempts: Option<api_wire::integer::Integer>,
+        pub maximum_retry_attempts: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaximumEventAgeInSeconds")]
-        pub maximum_event_age_in_seconds: Option<api_wire::integer::Integer>,
+        pub maximum_event_age_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DestinationConfig")]
         pub destination_config: Option<DestinationConfig>,
     }
@@ -4071,7 +4069,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ScalingConfig {
         #[serde(rename = "MaximumConcurrency")]
-        pub maximum_concurrency: Option<api_wire::integer::Integer>,
+        pub maximum_concurrency: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -4143,7 +4141,7 @@ pub mod unchecked {
         #[serde(rename = "Enabled")]
         pub enabled: Option<bool>,
         #[serde(rename = "BatchSize")]
-        pub batch_size: Option<api_wire::integer::Integer>,
+        pub batch_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "FilterCriteria")]
         pub filter_criteria: Option<FilterCriteria>,
         #[serde(rename = "KMSKeyArn")]
@@ -4155,19 +4153,19 @@ pub mod unchecked {
         #[serde(rename = "ScalingConfig")]
         pub scaling_config: Option<ScalingConfig>,
         #[serde(rename = "MaximumBatchingWindowInSeconds")]
-        pub maximum_batching_window_in_seconds: Option<api_wire::integer::Integer>,
+        pub maximum_batching_window_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ParallelizationFactor")]
-        pub parallelization_factor: Option<api_wire::integer::Integer>,
+        pub parallelization_factor: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DestinationConfig")]
         pub destination_config: Option<DestinationConfig>,
         #[serde(rename = "MaximumRecordAgeInSeconds")]
-        pub maximum_record_age_in_seconds: Option<api_wire::integer::Integer>,
+        pub maximum_record_age_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "BisectBatchOnFunctionError")]
         pub bisect_batch_on_function_error: Option<bool>,
         #[serde(rename = "MaximumRetryAttempts")]
-        pub maximum_retry_attempts: Option<api_wire::integer::Integer>,
+        pub maximum_retry_attempts: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "TumblingWindowInSeconds")]
-        pub tumbling_window_in_seconds: Option<api_wire::integer::Integer>,
+        pub tumbling_window_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "SourceAccessConfigurations")]
         pub source_access_configurations: Option<Vec<SourceAccessConfiguration>>,
         #[serde(rename = "FunctionResponseTypes")]
@@ -4223,9 +4221,9 @@ pub mod unchecked {
         #[serde(rename = "Description")]
         pub description: Option<String>,
         #[serde(rename = "Timeout")]
-        pub timeout: Option<api_wire::integer::Integer>,
+        pub timeout: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MemorySize")]
-        pub memory_size: Option<api_wire::integer::Integer>,
+        pub memory_size: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "VpcConfig")]
         pub vpc_config: Option<VpcConfig>,
         #[serde(rename = "Environment")]
@@ -4269,9 +4267,9 @@ pub mod unchecked {
         #[serde(rename = "Qualifier")]
         pub qualifier: Option<String>,
         #[serde(rename = "MaximumRetryAttempts")]
-        pub maximum_retry_attempts: Option<api_wire::integer::Integer>,
+        pub maximum_retry_attempts: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaximumEventAgeInSeconds")]
-        pub maximum_event_age_in_seconds: Option<api_wire::integer::Integer>,
+        pub maximum_event_age_in_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "DestinationConfig")]
         pub destination_config: Option<DestinationConfig>,
     }
@@ -4291,145 +4289,145 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const ACCELERATOR_CONFIG: Structure<super::AcceleratorConfig> = Structure::RULE;
-    pub(super) const ACTION: Text = Text::new(0, 10000).pattern("(lambda:[*]|lambda:[a-zA-Z]+|[*])", regex!("^(?:(lambda:[*]|lambda:[a-zA-Z]+|[*]))$"));
-    pub(super) const ADDITIONAL_VERSION: Text = Text::new(1, 1024).pattern("[0-9]+", regex!("^(?:[0-9]+)$"));
-    pub(super) const ADDITIONAL_VERSION_WEIGHTS: Map<Text, Double> = Map(ADDITIONAL_VERSION, WEIGHT, 0, usize::MAX);
-    pub(super) const ALIAS: Text = Text::new(1, 128).pattern("(?!^[0-9]+$)([a-zA-Z0-9-_]+)", crate::patterns::is_alias);
-    pub(super) const ALIAS_ROUTING_CONFIGURATION: Structure<super::AliasRoutingConfiguration> = Structure::RULE;
-    pub(super) const AMAZON_MANAGED_KAFKA_EVENT_SOURCE_CONFIG: Structure<super::AmazonManagedKafkaEventSourceConfig> = Structure::RULE;
-    pub(super) const APPLICATION_LOG_LEVEL: Enum<super::ApplicationLogLevel> = Enum::RULE;
-    pub(super) const ARCHITECTURE: Enum<super::Architecture> = Enum::RULE;
-    pub(super) const ARCHITECTURES_LIST: List<Enum<super::Architecture>> = List(ARCHITECTURE, 1, 1);
-    pub(super) const ARN: Text = Text::new(0, 10000).pattern("arn:(aws[a-zA-Z0-9-]*):([a-zA-Z0-9\\-])+:((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1})?:(\\d{12})?:(.*)", regex!("^(?:arn:(aws[a-zA-Z0-9-]*):([a-zA-Z0-9\\-])+:([a-z][a-z0-9-]*)?:([0-9]{12})?:(.*))$"));
-    pub(super) const BATCH_SIZE: Whole<u32> = Whole(1, 10000);
-    pub(super) const BISECT_BATCH_ON_FUNCTION_ERROR: Any<bool> = Any::RULE;
-    pub(super) const BLOB: Binary = Binary(0, usize::MAX);
-    pub(super) const BOOLEAN: Any<bool> = Any::RULE;
-    pub(super) const CAPACITY_PROVIDER_CONFIG: Structure<super::CapacityProviderConfig> = Structure::RULE;
-    pub(super) const CODE_SIGNING_CONFIG_ARN: Text = Text::new(0, 200).pattern("arn:(aws[a-zA-Z-]*)?:lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:code-signing-config:csc-[a-z0-9]{17}", regex!("^(?:arn:(aws[a-zA-Z-]*)?:lambda:[a-z][a-z0-9-]*:[0-9]{12}:code-signing-config:csc-[a-z0-9]{17})$"));
-    pub(super) const COMPATIBLE_ARCHITECTURES: List<Enum<super::Architecture>> = List(ARCHITECTURE, 0, 2);
-    pub(super) const COMPATIBLE_RUNTIMES: List<Text> = List(RUNTIME, 0, 15);
-    pub(super) const DATE: Any<api_wire::timestamp::Timestamp> = Any::RULE;
-    pub(super) const DEAD_LETTER_CONFIG: Structure<super::DeadLetterConfig> = Structure::RULE;
-    pub(super) const DESCRIPTION: Text = Text::new(0, 256);
-    pub(super) const DESTINATION_ARN: Text = Text::new(0, 350).pattern("$|kafka://([^.]([a-zA-Z0-9\\-_.]{0,248}))|arn:(aws[a-zA-Z0-9-]*):([a-zA-Z0-9\\-])+:((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1})?:(\\d{12})?:(.*)", regex!("^(?:$|kafka://([^.]([a-zA-Z0-9\\-_.]{0,248}))|arn:(aws[a-zA-Z0-9-]*):([a-zA-Z0-9\\-])+:([a-z][a-z0-9-]*)?:([0-9]{12})?:(.*))$"));
-    pub(super) const DESTINATION_CONFIG: Structure<super::DestinationConfig> = Structure::RULE;
-    pub(super) const DOCUMENT_DB_EVENT_SOURCE_CONFIG: Structure<super::DocumentDbEventSourceConfig> = Structure::RULE;
-    pub(super) const DURABLE_CONFIG: Structure<super::DurableConfig> = Structure::RULE;
-    pub(super) const DURABLE_EXECUTION_NAME: Text = Text::new(1, 64).pattern("[a-zA-Z0-9-_]+", regex!("^(?:[a-zA-Z0-9-_]+)$"));
-    pub(super) const ENABLED: Any<bool> = Any::RULE;
-    pub(super) const ENVIRONMENT: Structure<super::Environment> = Structure::RULE;
-    pub(super) const ENVIRONMENT_VARIABLE_NAME: Text = Text::new(0, usize::MAX).pattern("[a-zA-Z]([a-zA-Z0-9_])+", regex!("^(?:[a-zA-Z]([a-zA-Z0-9_])+)$"));
-    pub(super) const ENVIRONMENT_VARIABLE_VALUE: Text = Text::new(0, usize::MAX);
-    pub(super) const ENVIRONMENT_VARIABLES: Map<Text, Text> = Map(ENVIRONMENT_VARIABLE_NAME, ENVIRONMENT_VARIABLE_VALUE, 0, usize::MAX);
-    pub(super) const EPHEMERAL_STORAGE: Structure<super::EphemeralStorage> = Structure::RULE;
-    pub(super) const EPHEMERAL_STORAGE_SIZE: Whole<u32> = Whole(512, 32768);
-    pub(super) const EVENT_SOURCE_MAPPING_LOGGING_CONFIG: Structure<super::EventSourceMappingLoggingConfig> = Structure::RULE;
-    pub(super) const EVENT_SOURCE_MAPPING_METRIC: Enum<super::EventSourceMappingMetric> = Enum::RULE;
-    pub(super) const EVENT_SOURCE_MAPPING_METRIC_LIST: List<Enum<super::EventSourceMappingMetric>> = List(EVENT_SOURCE_MAPPING_METRIC, 0, 3);
-    pub(super) const EVENT_SOURCE_MAPPING_METRICS_CONFIG: Structure<super::EventSourceMappingMetricsConfig> = Structure::RULE;
-    pub(super) const EVENT_SOURCE_MAPPING_SYSTEM_LOG_LEVEL: Enum<super::EventSourceMappingSystemLogLevel> = Enum::RULE;
-    pub(super) const EVENT_SOURCE_POSITION: Enum<super::EventSourcePosition> = Enum::RULE;
-    pub(super) const EVENT_SOURCE_TOKEN: Text = Text::new(0, 256).pattern("[a-zA-Z0-9._\\-]+", regex!("^(?:[a-zA-Z0-9._\\-]+)$"));
-    pub(super) const FILE_SYSTEM_CONFIG: Structure<super::FileSystemConfig> = Structure::RULE;
-    pub(super) const FILE_SYSTEM_CONFIG_LIST: List<Structure<super::FileSystemConfig>> = List(FILE_SYSTEM_CONFIG, 0, 1);
-    pub(super) const FILTER: Structure<super::Filter> = Structure::RULE;
-    pub(super) const FILTER_CRITERIA: Structure<super::FilterCriteria> = Structure::RULE;
-    pub(super) const FILTER_LIST: List<Structure<super::Filter>> = List(FILTER, 0, usize::MAX);
-    pub(super) const FUNCTION_CODE: Structure<super::FunctionCode> = Structure::RULE;
-    pub(super) const FUNCTION_NAME: Text = Text::new(1, 140).pattern("(arn:(aws[a-zA-Z-]*)?:lambda:)?((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:)?(\\d{12}:)?(function:)?([a-zA-Z0-9-_]+)(:(\\$LATEST|[a-zA-Z0-9-_]+))?", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:lambda:)?([a-z][a-z0-9-]*:)?([0-9]{12}:)?(function:)?([a-zA-Z0-9-_]+)(:(\\$LATEST|[a-zA-Z0-9-_]+))?)$"));
-    pub(super) const FUNCTION_RESPONSE_TYPE: Enum<super::FunctionResponseType> = Enum::RULE;
-    pub(super) const FUNCTION_RESPONSE_TYPE_LIST: List<Enum<super::FunctionResponseType>> = List(FUNCTION_RESPONSE_TYPE, 0, 1);
-    pub(super) const FUNCTION_RUNTIME_CONFIG: Structure<super::FunctionRuntimeConfig> = Structure::RULE;
-    pub(super) const FUNCTION_URL_AUTH_TYPE: Enum<super::FunctionUrlAuthType> = Enum::RULE;
-    pub(super) const FUNCTION_VERSION: Enum<super::FunctionVersion> = Enum::RULE;
-    pub(super) const FUNCTION_VERSION_LATEST_PUBLISHED: Enum<super::FunctionVersionLatestPublished> = Enum::RULE;
-    pub(super) const HANDLER: Text = Text::new(0, 128).pattern("[^\\s]+", regex!("^(?:[^[[:space:]]]+)$"));
-    pub(super) const IMAGE_CONFIG: Structure<super::ImageConfig> = Structure::RULE;
-    pub(super) const INVOCATION_TYPE: Enum<super::InvocationType> = Enum::RULE;
-    pub(super) const INVOKED_VIA_FUNCTION_URL: Any<bool> = Any::RULE;
-    pub(super) const KMS_KEY_ARN: Text = Text::new(0, 10000).pattern("(arn:(aws[a-zA-Z-]*)?:[a-z0-9-.]+:.*)|()", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:[a-z0-9-.]+:.*)|())$"));
-    pub(super) const LAYER_LIST: List<Text> = List(LAYER_VERSION_ARN, 0, usize::MAX);
-    pub(super) const LAYER_NAME_OR_ARN: Text = Text::new(1, 2048).pattern("(arn:(aws[a-zA-Z-]*)?:lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:layer:[a-zA-Z0-9-_]{1,140}|[a-zA-Z0-9-_]{1,140})", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:lambda:[a-z][a-z0-9-]*:[0-9]{12}:layer:[a-zA-Z0-9-_]{1,140}|[a-zA-Z0-9-_]{1,140}))$"));
-    pub(super) const LAYER_STATE_FILTER: Enum<super::LayerStateFilter> = Enum::RULE;
-    pub(super) const LAYER_STATE_FILTERS: List<Enum<super::LayerStateFilter>> = List(LAYER_STATE_FILTER, 1, 5);
-    pub(super) const LAYER_VERSION_ARN: Text = Text::new(1, 2048).pattern("((arn:(aws[a-zA-Z-]*)?:lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:layer:[a-zA-Z0-9-_]+:[0-9]+)|(arn:[a-zA-Z0-9-]+:lambda:::awslayer:[a-zA-Z0-9-_]+))", regex!("^(?:((arn:(aws[a-zA-Z-]*)?:lambda:[a-z][a-z0-9-]*:[0-9]{12}:layer:[a-zA-Z0-9-_]+:[0-9]+)|(arn:[a-zA-Z0-9-]+:lambda:::awslayer:[a-zA-Z0-9-_]+)))$"));
-    pub(super) const LAYER_VERSION_CONTENT_INPUT: Structure<super::LayerVersionContentInput> = Structure::RULE;
-    pub(super) const LAYER_VERSION_NUMBER: Text = Text::new(0, usize::MAX);
-    pub(super) const LICENSE_INFO: Text = Text::new(0, 512).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const LOG_FORMAT: Enum<super::LogFormat> = Enum::RULE;
-    pub(super) const LOG_GROUP: Text = Text::new(1, 512).pattern("[\\.\\-_/#A-Za-z0-9]+", regex!("^(?:[\\.\\-_/#A-Za-z0-9]+)$"));
-    pub(super) const LOG_TYPE: Enum<super::LogType> = Enum::RULE;
-    pub(super) const LOGGING_CONFIG: Structure<super::LoggingConfig> = Structure::RULE;
-    pub(super) const MASTER_REGION: Text = Text::new(1, 50).pattern("ALL|(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}", regex!("^(?:ALL|[a-z][a-z0-9-]*)$"));
-    pub(super) const MAX_FUNCTION_EVENT_INVOKE_CONFIG_LIST_ITEMS: Whole<u32> = Whole(1, 50);
-    pub(super) const MAX_LAYER_LIST_ITEMS: Whole<u32> = Whole(1, 50);
-    pub(super) const MAX_LIST_ITEMS: Whole<u32> = Whole(1, 10000);
-    pub(super) const MAXIMUM_BATCHING_WINDOW_IN_SECONDS: Whole<u32> = Whole(0, 300);
-    pub(super) const MAXIMUM_CONCURRENCY: Whole<u32> = Whole(2, 1000);
-    pub(super) const MAXIMUM_EVENT_AGE_IN_SECONDS: Whole<u32> = Whole(60, 21600);
-    pub(super) const MAXIMUM_NUMBER_OF_POLLERS: Whole<u32> = Whole(1, 10000);
-    pub(super) const MAXIMUM_RECORD_AGE_IN_SECONDS: Whole<i32> = Whole(-1, 604800);
-    pub(super) const MAXIMUM_RETRY_ATTEMPTS: Whole<u32> = Whole(0, 2);
-    pub(super) const MAXIMUM_RETRY_ATTEMPTS_EVENT_SOURCE_MAPPING: Whole<i32> = Whole(-1, 10000);
-    pub(super) const MEMORY_SIZE: Whole<u32> = Whole(128, 32768);
-    pub(super) const MINIMUM_NUMBER_OF_POLLERS: Whole<u32> = Whole(1, 200);
-    pub(super) const NAMESPACED_FUNCTION_NAME: Text = Text::new(1, 256).pattern("(arn:(aws[a-zA-Z-]*)?:lambda:)?((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:)?(\\d{12}:)?(function:)?([a-zA-Z0-9-_\\.]+)(:(\\$LATEST(\\.PUBLISHED)?|[a-zA-Z0-9-_]+))?", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:lambda:)?([a-z][a-z0-9-]*:)?([0-9]{12}:)?(function:)?([a-zA-Z0-9-_\\.]+)(:(\\$LATEST(\\.PUBLISHED)?|[a-zA-Z0-9-_]+))?)$"));
-    pub(super) const NAMESPACED_STATEMENT_ID: Text = Text::new(1, 100).pattern("([a-zA-Z0-9-_.]+)", regex!("^(?:([a-zA-Z0-9-_.]+))$"));
-    pub(super) const NULLABLE_BOOLEAN: Any<bool> = Any::RULE;
-    pub(super) const NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER: Text = Text::new(1, 128).pattern("\\$(LATEST(\\.PUBLISHED)?)|[a-zA-Z0-9-_$]+", regex!("^(?:\\$(LATEST(\\.PUBLISHED)?)|[a-zA-Z0-9-_$]+)$"));
-    pub(super) const ON_FAILURE: Structure<super::OnFailure> = Structure::RULE;
-    pub(super) const ON_SUCCESS: Structure<super::OnSuccess> = Structure::RULE;
-    pub(super) const PACKAGE_TYPE: Enum<super::PackageType> = Enum::RULE;
-    pub(super) const PARALLELIZATION_FACTOR: Whole<u32> = Whole(1, 10);
-    pub(super) const PATTERN: Text = Text::new(0, 4096).pattern("[\\s\\S]*", regex!("^(?:[[[:space:]][[:^space:]]]*)$"));
-    pub(super) const PRINCIPAL: Text = Text::new(0, 2048).pattern("[^\\s]+", regex!("^(?:[^[[:space:]]]+)$"));
-    pub(super) const PRINCIPAL_ORG_ID: Text = Text::new(12, 34).pattern("o-[a-z0-9]{10,32}", regex!("^(?:o-[a-z0-9]{10,32})$"));
-    pub(super) const PROVISIONED_POLLER_CONFIG: Structure<super::ProvisionedPollerConfig> = Structure::RULE;
-    pub(super) const PROVISIONED_POLLER_GROUP_NAME: Text = Text::new(0, 128).pattern("[a-zA-Z0-9-_]*", regex!("^(?:[a-zA-Z0-9-_]*)$"));
-    pub(super) const QUEUE: Text = Text::new(1, 1000).pattern("[\\s\\S]*", regex!("^(?:[[[:space:]][[:^space:]]]*)$"));
-    pub(super) const QUEUES: List<Text> = List(QUEUE, 1, 1);
-    pub(super) const RESERVED_CONCURRENT_EXECUTIONS: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const RESOURCE_ARN: Text = Text::new(0, 10000).pattern("(arn:(aws[a-zA-Z-]*)?:[a-z0-9-.]+:.*)|()", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:[a-z0-9-.]+:.*)|())$"));
-    pub(super) const ROLE_ARN: Text = Text::new(0, 10000).pattern("arn:(aws[a-zA-Z-]*)?:iam::\\d{12}:role/?[a-zA-Z_0-9+=,.@\\-_/]+", regex!("^(?:arn:(aws[a-zA-Z-]*)?:iam::[0-9]{12}:role/?[a-zA-Z_0-9+=,.@\\-_/]+)$"));
-    pub(super) const RUNTIME: Text = Text::new(0, 64);
-    pub(super) const S3_BUCKET: Text = Text::new(3, 63).pattern("[0-9A-Za-z\\.\\-_]*(?<!\\.)", crate::patterns::is_bucket);
-    pub(super) const S3_KEY: Text = Text::new(1, 1024).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const S3_OBJECT_STORAGE_MODE: Enum<super::S3ObjectStorageMode> = Enum::RULE;
-    pub(super) const S3_OBJECT_VERSION: Text = Text::new(1, 1024).pattern(".*", regex!("^(?:.*)$"));
-    pub(super) const SCALING_CONFIG: Structure<super::ScalingConfig> = Structure::RULE;
-    pub(super) const SECURITY_GROUP_ID: Text = Text::new(0, 1024).pattern("sg-[0-9a-zA-Z]*", regex!("^(?:sg-[0-9a-zA-Z]*)$"));
-    pub(super) const SECURITY_GROUP_IDS: List<Text> = List(SECURITY_GROUP_ID, 0, 5);
-    pub(super) const SELF_MANAGED_EVENT_SOURCE: Structure<super::SelfManagedEventSource> = Structure::RULE;
-    pub(super) const SELF_MANAGED_KAFKA_EVENT_SOURCE_CONFIG: Structure<super::SelfManagedKafkaEventSourceConfig> = Structure::RULE;
-    pub(super) const SNAP_START: Structure<super::SnapStart> = Structure::RULE;
-    pub(super) const SNAP_START_APPLY_ON: Enum<super::SnapStartApplyOn> = Enum::RULE;
-    pub(super) const SOURCE_ACCESS_CONFIGURATION: Structure<super::SourceAccessConfiguration> = Structure::RULE;
-    pub(super) const SOURCE_ACCESS_CONFIGURATIONS: List<Structure<super::SourceAccessConfiguration>> = List(SOURCE_ACCESS_CONFIGURATION, 0, 23);
-    pub(super) const SOURCE_OWNER: Text = Text::new(0, 12).pattern("\\d{12}", regex!("^(?:[0-9]{12})$"));
-    pub(super) const STATEMENT_ID: Text = Text::new(1, 100).pattern("([a-zA-Z0-9-_]+)", regex!("^(?:([a-zA-Z0-9-_]+))$"));
-    pub(super) const STRING: Text = Text::new(0, usize::MAX);
-    pub(super) const STRING_LIST: List<Text> = List(STRING, 0, 1500);
-    pub(super) const SUBNET_ID: Text = Text::new(0, 1024).pattern("subnet-[0-9a-z]*", regex!("^(?:subnet-[0-9a-z]*)$"));
-    pub(super) const SUBNET_IDS: List<Text> = List(SUBNET_ID, 0, 16);
-    pub(super) const SYSTEM_LOG_LEVEL: Enum<super::SystemLogLevel> = Enum::RULE;
-    pub(super) const TAG_KEY: Text = Text::new(1, 128).pattern("([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)", crate::patterns::is_tag);
-    pub(super) const TAG_KEY_LIST: List<Text> = List(TAG_KEY, 0, usize::MAX);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256).pattern("([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)", crate::patterns::is_tag);
-    pub(super) const TAGGABLE_RESOURCE: Text = Text::new(1, 10000).pattern("arn:(aws[a-zA-Z-]*):lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:(function:[a-zA-Z0-9-_]+(:(\\$LATEST|[a-zA-Z0-9-_]+))?|layer:([a-zA-Z0-9-_]+)|code-signing-config:csc-[a-z0-9]{17}|event-source-mapping:[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}|(capacity-provider|network-connector):[a-zA-Z0-9-_]{1,64})", regex!("^(?:arn:(aws[a-zA-Z-]*):lambda:[a-z][a-z0-9-]*:[0-9]{12}:(function:[a-zA-Z0-9-_]+(:(\\$LATEST|[a-zA-Z0-9-_]+))?|layer:([a-zA-Z0-9-_]+)|code-signing-config:csc-[a-z0-9]{17}|event-source-mapping:[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}|(capacity-provider|network-connector):[a-zA-Z0-9-_]{1,64}))$"));
-    pub(super) const TAGS: Map<Text, Text> = Map(TAG_KEY, TAG_VALUE, 0, usize::MAX);
-    pub(super) const TENANCY_CONFIG: Structure<super::TenancyConfig> = Structure::RULE;
-    pub(super) const TENANT_ID: Text = Text::new(1, 256).pattern("[a-zA-Z0-9\\._:\\/=+\\-@ ]+", regex!("^(?:[a-zA-Z0-9\\._:\\/=+\\-@ ]+)$"));
-    pub(super) const TIMEOUT: Whole<u32> = Whole(1, 5400);
-    pub(super) const TOPIC: Text = Text::new(1, 249).pattern("[^.]([a-zA-Z0-9\\-_.]+)", regex!("^(?:[^.]([a-zA-Z0-9\\-_.]+))$"));
-    pub(super) const TOPICS: List<Text> = List(TOPIC, 1, 1);
-    pub(super) const TRACING_CONFIG: Structure<super::TracingConfig> = Structure::RULE;
-    pub(super) const TRACING_MODE: Enum<super::TracingMode> = Enum::RULE;
-    pub(super) const TUMBLING_WINDOW_IN_SECONDS: Whole<u32> = Whole(0, 900);
-    pub(super) const UUID_STRING: Text = Text::new(36, 36);
-    pub(super) const VERSION_WITH_LATEST_PUBLISHED: Text = Text::new(1, 1024).pattern("(\\$LATEST(\\.PUBLISHED)?|[0-9]+)", regex!("^(?:(\\$LATEST(\\.PUBLISHED)?|[0-9]+))$"));
-    pub(super) const VPC_CONFIG: Structure<super::VpcConfig> = Structure::RULE;
-    pub(super) const WEIGHT: Double = Double(0.0_f64, 1.0_f64);
-    pub(super) const WORKING_DIRECTORY: Text = Text::new(0, 1000);
+    pub(super) const ACCELERATOR_CONFIG: StructureRule<super::AcceleratorConfig> = StructureRule::RULE;
+    pub(super) const ACTION: TextRule = TextRule::new(0, 10000).pattern("(lambda:[*]|lambda:[a-zA-Z]+|[*])", regex!("^(?:(lambda:[*]|lambda:[a-zA-Z]+|[*]))$"));
+    pub(super) const ADDITIONAL_VERSION: TextRule = TextRule::new(1, 1024).pattern("[0-9]+", regex!("^(?:[0-9]+)$"));
+    pub(super) const ADDITIONAL_VERSION_WEIGHTS: MapRule<TextRule, DoubleRule> = MapRule(ADDITIONAL_VERSION, WEIGHT, 0, usize::MAX);
+    pub(super) const ALIAS: TextRule = TextRule::new(1, 128).pattern("(?!^[0-9]+$)([a-zA-Z0-9-_]+)", crate::patterns::is_alias);
+    pub(super) const ALIAS_ROUTING_CONFIGURATION: StructureRule<super::AliasRoutingConfiguration> = StructureRule::RULE;
+    pub(super) const AMAZON_MANAGED_KAFKA_EVENT_SOURCE_CONFIG: StructureRule<super::AmazonManagedKafkaEventSourceConfig> = StructureRule::RULE;
+    pub(super) const APPLICATION_LOG_LEVEL: EnumRule<super::ApplicationLogLevel> = EnumRule::RULE;
+    pub(super) const ARCHITECTURE: EnumRule<super::Architecture> = EnumRule::RULE;
+    pub(super) const ARCHITECTURES_LIST: ListRule<EnumRule<super::Architecture>> = ListRule(ARCHITECTURE, 1, 1);
+    pub(super) const ARN: TextRule = TextRule::new(0, 10000).pattern("arn:(aws[a-zA-Z0-9-]*):([a-zA-Z0-9\\-])+:((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1})?:(\\d{12})?:(.*)", regex!("^(?:arn:(aws[a-zA-Z0-9-]*):([a-zA-Z0-9\\-])+:([a-z][a-z0-9-]*)?:([0-9]{12})?:(.*))$"));
+    pub(super) const BATCH_SIZE: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const BISECT_BATCH_ON_FUNCTION_ERROR: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const BLOB: BlobRule = BlobRule(0, usize::MAX);
+    pub(super) const BOOLEAN: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const CAPACITY_PROVIDER_CONFIG: StructureRule<super::CapacityProviderConfig> = StructureRule::RULE;
+    pub(super) const CODE_SIGNING_CONFIG_ARN: TextRule = TextRule::new(0, 200).pattern("arn:(aws[a-zA-Z-]*)?:lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:code-signing-config:csc-[a-z0-9]{17}", regex!("^(?:arn:(aws[a-zA-Z-]*)?:lambda:[a-z][a-z0-9-]*:[0-9]{12}:code-signing-config:csc-[a-z0-9]{17})$"));
+    pub(super) const COMPATIBLE_ARCHITECTURES: ListRule<EnumRule<super::Architecture>> = ListRule(ARCHITECTURE, 0, 2);
+    pub(super) const COMPATIBLE_RUNTIMES: ListRule<TextRule> = ListRule(RUNTIME, 0, 15);
+    pub(super) const DATE: AnyRule<api_wire::timestamp::Timestamp> = AnyRule::RULE;
+    pub(super) const DEAD_LETTER_CONFIG: StructureRule<super::DeadLetterConfig> = StructureRule::RULE;
+    pub(super) const DESCRIPTION: TextRule = TextRule::new(0, 256);
+    pub(super) const DESTINATION_ARN: TextRule = TextRule::new(0, 350).pattern("$|kafka://([^.]([a-zA-Z0-9\\-_.]{0,248}))|arn:(aws[a-zA-Z0-9-]*):([a-zA-Z0-9\\-])+:((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1})?:(\\d{12})?:(.*)", regex!("^(?:$|kafka://([^.]([a-zA-Z0-9\\-_.]{0,248}))|arn:(aws[a-zA-Z0-9-]*):([a-zA-Z0-9\\-])+:([a-z][a-z0-9-]*)?:([0-9]{12})?:(.*))$"));
+    pub(super) const DESTINATION_CONFIG: StructureRule<super::DestinationConfig> = StructureRule::RULE;
+    pub(super) const DOCUMENT_DB_EVENT_SOURCE_CONFIG: StructureRule<super::DocumentDbEventSourceConfig> = StructureRule::RULE;
+    pub(super) const DURABLE_CONFIG: StructureRule<super::DurableConfig> = StructureRule::RULE;
+    pub(super) const DURABLE_EXECUTION_NAME: TextRule = TextRule::new(1, 64).pattern("[a-zA-Z0-9-_]+", regex!("^(?:[a-zA-Z0-9-_]+)$"));
+    pub(super) const ENABLED: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const ENVIRONMENT: StructureRule<super::Environment> = StructureRule::RULE;
+    pub(super) const ENVIRONMENT_VARIABLE_NAME: TextRule = TextRule::new(0, usize::MAX).pattern("[a-zA-Z]([a-zA-Z0-9_])+", regex!("^(?:[a-zA-Z]([a-zA-Z0-9_])+)$"));
+    pub(super) const ENVIRONMENT_VARIABLE_VALUE: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const ENVIRONMENT_VARIABLES: MapRule<TextRule, TextRule> = MapRule(ENVIRONMENT_VARIABLE_NAME, ENVIRONMENT_VARIABLE_VALUE, 0, usize::MAX);
+    pub(super) const EPHEMERAL_STORAGE: StructureRule<super::EphemeralStorage> = StructureRule::RULE;
+    pub(super) const EPHEMERAL_STORAGE_SIZE: IntegerRule<u32> = IntegerRule(512, 32768);
+    pub(super) const EVENT_SOURCE_MAPPING_LOGGING_CONFIG: StructureRule<super::EventSourceMappingLoggingConfig> = StructureRule::RULE;
+    pub(super) const EVENT_SOURCE_MAPPING_METRIC: EnumRule<super::EventSourceMappingMetric> = EnumRule::RULE;
+    pub(super) const EVENT_SOURCE_MAPPING_METRIC_LIST: ListRule<EnumRule<super::EventSourceMappingMetric>> = ListRule(EVENT_SOURCE_MAPPING_METRIC, 0, 3);
+    pub(super) const EVENT_SOURCE_MAPPING_METRICS_CONFIG: StructureRule<super::EventSourceMappingMetricsConfig> = StructureRule::RULE;
+    pub(super) const EVENT_SOURCE_MAPPING_SYSTEM_LOG_LEVEL: EnumRule<super::EventSourceMappingSystemLogLevel> = EnumRule::RULE;
+    pub(super) const EVENT_SOURCE_POSITION: EnumRule<super::EventSourcePosition> = EnumRule::RULE;
+    pub(super) const EVENT_SOURCE_TOKEN: TextRule = TextRule::new(0, 256).pattern("[a-zA-Z0-9._\\-]+", regex!("^(?:[a-zA-Z0-9._\\-]+)$"));
+    pub(super) const FILE_SYSTEM_CONFIG: StructureRule<super::FileSystemConfig> = StructureRule::RULE;
+    pub(super) const FILE_SYSTEM_CONFIG_LIST: ListRule<StructureRule<super::FileSystemConfig>> = ListRule(FILE_SYSTEM_CONFIG, 0, 1);
+    pub(super) const FILTER: StructureRule<super::Filter> = StructureRule::RULE;
+    pub(super) const FILTER_CRITERIA: StructureRule<super::FilterCriteria> = StructureRule::RULE;
+    pub(super) const FILTER_LIST: ListRule<StructureRule<super::Filter>> = ListRule(FILTER, 0, usize::MAX);
+    pub(super) const FUNCTION_CODE: StructureRule<super::FunctionCode> = StructureRule::RULE;
+    pub(super) const FUNCTION_NAME: TextRule = TextRule::new(1, 140).pattern("(arn:(aws[a-zA-Z-]*)?:lambda:)?((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:)?(\\d{12}:)?(function:)?([a-zA-Z0-9-_]+)(:(\\$LATEST|[a-zA-Z0-9-_]+))?", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:lambda:)?([a-z][a-z0-9-]*:)?([0-9]{12}:)?(function:)?([a-zA-Z0-9-_]+)(:(\\$LATEST|[a-zA-Z0-9-_]+))?)$"));
+    pub(super) const FUNCTION_RESPONSE_TYPE: EnumRule<super::FunctionResponseType> = EnumRule::RULE;
+    pub(super) const FUNCTION_RESPONSE_TYPE_LIST: ListRule<EnumRule<super::FunctionResponseType>> = ListRule(FUNCTION_RESPONSE_TYPE, 0, 1);
+    pub(super) const FUNCTION_RUNTIME_CONFIG: StructureRule<super::FunctionRuntimeConfig> = StructureRule::RULE;
+    pub(super) const FUNCTION_URL_AUTH_TYPE: EnumRule<super::FunctionUrlAuthType> = EnumRule::RULE;
+    pub(super) const FUNCTION_VERSION: EnumRule<super::FunctionVersion> = EnumRule::RULE;
+    pub(super) const FUNCTION_VERSION_LATEST_PUBLISHED: EnumRule<super::FunctionVersionLatestPublished> = EnumRule::RULE;
+    pub(super) const HANDLER: TextRule = TextRule::new(0, 128).pattern("[^\\s]+", regex!("^(?:[^[[:space:]]]+)$"));
+    pub(super) const IMAGE_CONFIG: StructureRule<super::ImageConfig> = StructureRule::RULE;
+    pub(super) const INVOCATION_TYPE: EnumRule<super::InvocationType> = EnumRule::RULE;
+    pub(super) const INVOKED_VIA_FUNCTION_URL: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const KMS_KEY_ARN: TextRule = TextRule::new(0, 10000).pattern("(arn:(aws[a-zA-Z-]*)?:[a-z0-9-.]+:.*)|()", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:[a-z0-9-.]+:.*)|())$"));
+    pub(super) const LAYER_LIST: ListRule<TextRule> = ListRule(LAYER_VERSION_ARN, 0, usize::MAX);
+    pub(super) const LAYER_NAME_OR_ARN: TextRule = TextRule::new(1, 2048).pattern("(arn:(aws[a-zA-Z-]*)?:lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:layer:[a-zA-Z0-9-_]{1,140}|[a-zA-Z0-9-_]{1,140})", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:lambda:[a-z][a-z0-9-]*:[0-9]{12}:layer:[a-zA-Z0-9-_]{1,140}|[a-zA-Z0-9-_]{1,140}))$"));
+    pub(super) const LAYER_STATE_FILTER: EnumRule<super::LayerStateFilter> = EnumRule::RULE;
+    pub(super) const LAYER_STATE_FILTERS: ListRule<EnumRule<super::LayerStateFilter>> = ListRule(LAYER_STATE_FILTER, 1, 5);
+    pub(super) const LAYER_VERSION_ARN: TextRule = TextRule::new(1, 2048).pattern("((arn:(aws[a-zA-Z-]*)?:lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:layer:[a-zA-Z0-9-_]+:[0-9]+)|(arn:[a-zA-Z0-9-]+:lambda:::awslayer:[a-zA-Z0-9-_]+))", regex!("^(?:((arn:(aws[a-zA-Z-]*)?:lambda:[a-z][a-z0-9-]*:[0-9]{12}:layer:[a-zA-Z0-9-_]+:[0-9]+)|(arn:[a-zA-Z0-9-]+:lambda:::awslayer:[a-zA-Z0-9-_]+)))$"));
+    pub(super) const LAYER_VERSION_CONTENT_INPUT: StructureRule<super::LayerVersionContentInput> = StructureRule::RULE;
+    pub(super) const LAYER_VERSION_NUMBER: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const LICENSE_INFO: TextRule = TextRule::new(0, 512).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const LOG_FORMAT: EnumRule<super::LogFormat> = EnumRule::RULE;
+    pub(super) const LOG_GROUP: TextRule = TextRule::new(1, 512).pattern("[\\.\\-_/#A-Za-z0-9]+", regex!("^(?:[\\.\\-_/#A-Za-z0-9]+)$"));
+    pub(super) const LOG_TYPE: EnumRule<super::LogType> = EnumRule::RULE;
+    pub(super) const LOGGING_CONFIG: StructureRule<super::LoggingConfig> = StructureRule::RULE;
+    pub(super) const MASTER_REGION: TextRule = TextRule::new(1, 50).pattern("ALL|(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}", regex!("^(?:ALL|[a-z][a-z0-9-]*)$"));
+    pub(super) const MAX_FUNCTION_EVENT_INVOKE_CONFIG_LIST_ITEMS: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const MAX_LAYER_LIST_ITEMS: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const MAX_LIST_ITEMS: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const MAXIMUM_BATCHING_WINDOW_IN_SECONDS: IntegerRule<u32> = IntegerRule(0, 300);
+    pub(super) const MAXIMUM_CONCURRENCY: IntegerRule<u32> = IntegerRule(2, 1000);
+    pub(super) const MAXIMUM_EVENT_AGE_IN_SECONDS: IntegerRule<u32> = IntegerRule(60, 21600);
+    pub(super) const MAXIMUM_NUMBER_OF_POLLERS: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const MAXIMUM_RECORD_AGE_IN_SECONDS: IntegerRule<i32> = IntegerRule(-1, 604800);
+    pub(super) const MAXIMUM_RETRY_ATTEMPTS: IntegerRule<u32> = IntegerRule(0, 2);
+    pub(super) const MAXIMUM_RETRY_ATTEMPTS_EVENT_SOURCE_MAPPING: IntegerRule<i32> = IntegerRule(-1, 10000);
+    pub(super) const MEMORY_SIZE: IntegerRule<u32> = IntegerRule(128, 32768);
+    pub(super) const MINIMUM_NUMBER_OF_POLLERS: IntegerRule<u32> = IntegerRule(1, 200);
+    pub(super) const NAMESPACED_FUNCTION_NAME: TextRule = TextRule::new(1, 256).pattern("(arn:(aws[a-zA-Z-]*)?:lambda:)?((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:)?(\\d{12}:)?(function:)?([a-zA-Z0-9-_\\.]+)(:(\\$LATEST(\\.PUBLISHED)?|[a-zA-Z0-9-_]+))?", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:lambda:)?([a-z][a-z0-9-]*:)?([0-9]{12}:)?(function:)?([a-zA-Z0-9-_\\.]+)(:(\\$LATEST(\\.PUBLISHED)?|[a-zA-Z0-9-_]+))?)$"));
+    pub(super) const NAMESPACED_STATEMENT_ID: TextRule = TextRule::new(1, 100).pattern("([a-zA-Z0-9-_.]+)", regex!("^(?:([a-zA-Z0-9-_.]+))$"));
+    pub(super) const NULLABLE_BOOLEAN: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const NUMERIC_LATEST_PUBLISHED_OR_ALIAS_QUALIFIER: TextRule = TextRule::new(1, 128).pattern("\\$(LATEST(\\.PUBLISHED)?)|[a-zA-Z0-9-_$]+", regex!("^(?:\\$(LATEST(\\.PUBLISHED)?)|[a-zA-Z0-9-_$]+)$"));
+    pub(super) const ON_FAILURE: StructureRule<super::OnFailure> = StructureRule::RULE;
+    pub(super) const ON_SUCCESS: StructureRule<super::OnSuccess> = StructureRule::RULE;
+    pub(super) const PACKAGE_TYPE: EnumRule<super::PackageType> = EnumRule::RULE;
+    pub(super) const PARALLELIZATION_FACTOR: IntegerRule<u32> = IntegerRule(1, 10);
+    pub(super) const PATTERN: TextRule = TextRule::new(0, 4096).pattern("[\\s\\S]*", regex!("^(?:[[[:space:]][[:^space:]]]*)$"));
+    pub(super) const PRINCIPAL: TextRule = TextRule::new(0, 2048).pattern("[^\\s]+", regex!("^(?:[^[[:space:]]]+)$"));
+    pub(super) const PRINCIPAL_ORG_ID: TextRule = TextRule::new(12, 34).pattern("o-[a-z0-9]{10,32}", regex!("^(?:o-[a-z0-9]{10,32})$"));
+    pub(super) const PROVISIONED_POLLER_CONFIG: StructureRule<super::ProvisionedPollerConfig> = StructureRule::RULE;
+    pub(super) const PROVISIONED_POLLER_GROUP_NAME: TextRule = TextRule::new(0, 128).pattern("[a-zA-Z0-9-_]*", regex!("^(?:[a-zA-Z0-9-_]*)$"));
+    pub(super) const QUEUE: TextRule = TextRule::new(1, 1000).pattern("[\\s\\S]*", regex!("^(?:[[[:space:]][[:^space:]]]*)$"));
+    pub(super) const QUEUES: ListRule<TextRule> = ListRule(QUEUE, 1, 1);
+    pub(super) const RESERVED_CONCURRENT_EXECUTIONS: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const RESOURCE_ARN: TextRule = TextRule::new(0, 10000).pattern("(arn:(aws[a-zA-Z-]*)?:[a-z0-9-.]+:.*)|()", regex!("^(?:(arn:(aws[a-zA-Z-]*)?:[a-z0-9-.]+:.*)|())$"));
+    pub(super) const ROLE_ARN: TextRule = TextRule::new(0, 10000).pattern("arn:(aws[a-zA-Z-]*)?:iam::\\d{12}:role/?[a-zA-Z_0-9+=,.@\\-_/]+", regex!("^(?:arn:(aws[a-zA-Z-]*)?:iam::[0-9]{12}:role/?[a-zA-Z_0-9+=,.@\\-_/]+)$"));
+    pub(super) const RUNTIME: TextRule = TextRule::new(0, 64);
+    pub(super) const S3_BUCKET: TextRule = TextRule::new(3, 63).pattern("[0-9A-Za-z\\.\\-_]*(?<!\\.)", crate::patterns::is_bucket);
+    pub(super) const S3_KEY: TextRule = TextRule::new(1, 1024).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const S3_OBJECT_STORAGE_MODE: EnumRule<super::S3ObjectStorageMode> = EnumRule::RULE;
+    pub(super) const S3_OBJECT_VERSION: TextRule = TextRule::new(1, 1024).pattern(".*", regex!("^(?:.*)$"));
+    pub(super) const SCALING_CONFIG: StructureRule<super::ScalingConfig> = StructureRule::RULE;
+    pub(super) const SECURITY_GROUP_ID: TextRule = TextRule::new(0, 1024).pattern("sg-[0-9a-zA-Z]*", regex!("^(?:sg-[0-9a-zA-Z]*)$"));
+    pub(super) const SECURITY_GROUP_IDS: ListRule<TextRule> = ListRule(SECURITY_GROUP_ID, 0, 5);
+    pub(super) const SELF_MANAGED_EVENT_SOURCE: StructureRule<super::SelfManagedEventSource> = StructureRule::RULE;
+    pub(super) const SELF_MANAGED_KAFKA_EVENT_SOURCE_CONFIG: StructureRule<super::SelfManagedKafkaEventSourceConfig> = StructureRule::RULE;
+    pub(super) const SNAP_START: StructureRule<super::SnapStart> = StructureRule::RULE;
+    pub(super) const SNAP_START_APPLY_ON: EnumRule<super::SnapStartApplyOn> = EnumRule::RULE;
+    pub(super) const SOURCE_ACCESS_CONFIGURATION: StructureRule<super::SourceAccessConfiguration> = StructureRule::RULE;
+    pub(super) const SOURCE_ACCESS_CONFIGURATIONS: ListRule<StructureRule<super::SourceAccessConfiguration>> = ListRule(SOURCE_ACCESS_CONFIGURATION, 0, 23);
+    pub(super) const SOURCE_OWNER: TextRule = TextRule::new(0, 12).pattern("\\d{12}", regex!("^(?:[0-9]{12})$"));
+    pub(super) const STATEMENT_ID: TextRule = TextRule::new(1, 100).pattern("([a-zA-Z0-9-_]+)", regex!("^(?:([a-zA-Z0-9-_]+))$"));
+    pub(super) const STRING: TextRule = TextRule::new(0, usize::MAX);
+    pub(super) const STRING_LIST: ListRule<TextRule> = ListRule(STRING, 0, 1500);
+    pub(super) const SUBNET_ID: TextRule = TextRule::new(0, 1024).pattern("subnet-[0-9a-z]*", regex!("^(?:subnet-[0-9a-z]*)$"));
+    pub(super) const SUBNET_IDS: ListRule<TextRule> = ListRule(SUBNET_ID, 0, 16);
+    pub(super) const SYSTEM_LOG_LEVEL: EnumRule<super::SystemLogLevel> = EnumRule::RULE;
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128).pattern("([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)", crate::patterns::is_tag);
+    pub(super) const TAG_KEY_LIST: ListRule<TextRule> = ListRule(TAG_KEY, 0, usize::MAX);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256).pattern("([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)", crate::patterns::is_tag);
+    pub(super) const TAGGABLE_RESOURCE: TextRule = TextRule::new(1, 10000).pattern("arn:(aws[a-zA-Z-]*):lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:(function:[a-zA-Z0-9-_]+(:(\\$LATEST|[a-zA-Z0-9-_]+))?|layer:([a-zA-Z0-9-_]+)|code-signing-config:csc-[a-z0-9]{17}|event-source-mapping:[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}|(capacity-provider|network-connector):[a-zA-Z0-9-_]{1,64})", regex!("^(?:arn:(aws[a-zA-Z-]*):lambda:[a-z][a-z0-9-]*:[0-9]{12}:(function:[a-zA-Z0-9-_]+(:(\\$LATEST|[a-zA-Z0-9-_]+))?|layer:([a-zA-Z0-9-_]+)|code-signing-config:csc-[a-z0-9]{17}|event-source-mapping:[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}|(capacity-provider|network-connector):[a-zA-Z0-9-_]{1,64}))$"));
+    pub(super) const TAGS: MapRule<TextRule, TextRule> = MapRule(TAG_KEY, TAG_VALUE, 0, usize::MAX);
+    pub(super) const TENANCY_CONFIG: StructureRule<super::TenancyConfig> = StructureRule::RULE;
+    pub(super) const TENANT_ID: TextRule = TextRule::new(1, 256).pattern("[a-zA-Z0-9\\._:\\/=+\\-@ ]+", regex!("^(?:[a-zA-Z0-9\\._:\\/=+\\-@ ]+)$"));
+    pub(super) const TIMEOUT: IntegerRule<u32> = IntegerRule(1, 5400);
+    pub(super) const TOPIC: TextRule = TextRule::new(1, 249).pattern("[^.]([a-zA-Z0-9\\-_.]+)", regex!("^(?:[^.]([a-zA-Z0-9\\-_.]+))$"));
+    pub(super) const TOPICS: ListRule<TextRule> = ListRule(TOPIC, 1, 1);
+    pub(super) const TRACING_CONFIG: StructureRule<super::TracingConfig> = StructureRule::RULE;
+    pub(super) const TRACING_MODE: EnumRule<super::TracingMode> = EnumRule::RULE;
+    pub(super) const TUMBLING_WINDOW_IN_SECONDS: IntegerRule<u32> = IntegerRule(0, 900);
+    pub(super) const UUID_STRING: TextRule = TextRule::new(36, 36);
+    pub(super) const VERSION_WITH_LATEST_PUBLISHED: TextRule = TextRule::new(1, 1024).pattern("(\\$LATEST(\\.PUBLISHED)?|[0-9]+)", regex!("^(?:(\\$LATEST(\\.PUBLISHED)?|[0-9]+))$"));
+    pub(super) const VPC_CONFIG: StructureRule<super::VpcConfig> = StructureRule::RULE;
+    pub(super) const WEIGHT: DoubleRule = DoubleRule(0.0_f64, 1.0_f64);
+    pub(super) const WORKING_DIRECTORY: TextRule = TextRule::new(0, 1000);
 }

@@ -2,7 +2,7 @@
 //!
 //! The wire types and the routes are generated from `operations.toml`.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 pub mod archive;
 pub mod batch_response;
@@ -17,7 +17,7 @@ pub mod runtimes;
 pub use generated::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "AWS Lambda",
     signing_name: "lambda",
     protocols: &[Codec::RestJson],
@@ -25,5 +25,5 @@ pub const SERVICE: Service = Service {
     clock_skew_minutes: 5,
     throttled: errors::throttled,
     invalid: &specs::INVALID_PARAMETER_VALUE,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

@@ -1,7 +1,7 @@
 //! How functions share the processes and the memory of one runner.
 //!
 //! Only the runner knows the invocations of all coordinators, so it decides what starts. Each poll
-//! has a copy of its [`Room`], and the coordinator applies the same rules to choose a runner.
+//! has a copy of its [`RunnerCapacity`], and the coordinator applies the same rules to choose a runner.
 //! No running invocation is ever ended to make room, so the rules keep some room free.
 
 use std::collections::BTreeMap;
@@ -19,17 +19,17 @@ const GROWTH_FACTOR: u32 = 4;
 /// What a runner has, and who uses it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Room {
+pub struct RunnerCapacity {
     /// The runner's limits.
     pub total: Capacity,
     /// The function that has waited longest for its only process, over all coordinators.
     /// Only the copy in a poll has it.
-    pub next: Option<Demand>,
+    pub next: Option<InvocationDemand>,
     used: Capacity,
     reserved: Capacity,
     /// The part of `reserved` that its functions do not use.
     idle: Capacity,
-    /// By [`Demand::function`]. A poll has only the functions of its coordinator.
+    /// By [`InvocationDemand::function`]. A poll has only the functions of its coordinator.
     shares: BTreeMap<String, Share>,
 }
 
@@ -50,7 +50,7 @@ pub struct Capacity {
 
 /// What one invocation asks of a runner.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Demand {
+pub struct InvocationDemand {
     /// The function's account.
     pub account: String,
     /// The function's unqualified ARN.
@@ -63,9 +63,9 @@ pub struct Demand {
 
 /// One runner's part of a function's reserved concurrency.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Reservation {
+pub struct ConcurrencyReservation {
     /// What each process needs.
-    pub demand: Demand,
+    pub demand: InvocationDemand,
     /// The number of processes.
     pub processes: u32,
     /// An account's lower ranks are served first. Ranks differ between runners.
@@ -74,38 +74,38 @@ pub struct Reservation {
 
 /// What a coordinator asks a runner to keep free.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Claims {
+pub struct CapacityClaims {
     /// `None` keeps the earlier ones, because a new coordinator has not read the catalog yet.
-    pub reservations: Option<Vec<Reservation>>,
-    /// Its candidate for [`Room::next`], and the milliseconds that this has waited.
-    pub next: Option<(Demand, u64)>,
+    pub reservations: Option<Vec<ConcurrencyReservation>>,
+    /// Its candidate for [`RunnerCapacity::next`], and the milliseconds that this has waited.
+    pub next: Option<(InvocationDemand, u64)>,
 }
 
-impl Room {
+impl RunnerCapacity {
     /// A runner without invocations.
-    pub fn new(total: Capacity) -> Room {
-        Room { total, ..Room::default() }
+    pub fn new(total: Capacity) -> RunnerCapacity {
+        RunnerCapacity { total, ..RunnerCapacity::default() }
     }
 
     /// Whether an invocation may start now.
-    pub fn admits(&self, demand: &Demand) -> bool {
+    pub fn admits(&self, demand: &InvocationDemand) -> bool {
         if self.has_reserved(demand) {
-            return self.free().holds(demand.capacity());
+            return self.free().contains(demand.capacity());
         }
         let next = self.next.as_ref().filter(|next| next.function != demand.function);
         // A first process need not wait while room for a larger function is collected.
         let next = next.filter(|next| self.runs(demand) || self.fits(next, Capacity::default()));
-        self.fits(demand, next.map(Demand::capacity).unwrap_or_default())
+        self.fits(demand, next.map(InvocationDemand::capacity).unwrap_or_default())
     }
 
     /// Whether the function's reservation covers one more invocation.
-    pub fn has_reserved(&self, demand: &Demand) -> bool {
+    pub fn has_reserved(&self, demand: &InvocationDemand) -> bool {
         let share = self.share(demand);
-        share.reserved.holds(share.used + demand.capacity())
+        share.reserved.contains(share.used + demand.capacity())
     }
 
     /// Whether the function has an invocation here.
-    pub fn runs(&self, demand: &Demand) -> bool {
+    pub fn runs(&self, demand: &InvocationDemand) -> bool {
         self.share(demand).used.processes > 0
     }
 
@@ -115,21 +115,21 @@ impl Room {
     }
 
     /// Counts an invocation.
-    pub fn occupy(&mut self, demand: &Demand) {
+    pub fn occupy(&mut self, demand: &InvocationDemand) {
         self.change(&demand.function, |share| share.used = share.used + demand.capacity());
     }
 
-    /// Undoes [`Room::occupy`].
-    pub fn release(&mut self, demand: &Demand) {
+    /// Undoes [`RunnerCapacity::occupy`].
+    pub fn release(&mut self, demand: &InvocationDemand) {
         self.change(&demand.function, |share| share.used = share.used - demand.capacity());
     }
 
     /// Replaces all reservations by what [`grant`] allows of `wanted`.
-    pub fn reserve(&mut self, wanted: Vec<Reservation>) {
+    pub fn reserve(&mut self, wanted: Vec<ConcurrencyReservation>) {
         for function in Vec::from_iter(self.shares.keys().cloned()) {
             self.change(&function, |share| share.reserved = Capacity::default());
         }
-        for Reservation { demand, processes, .. } in grant(self.total, wanted) {
+        for ConcurrencyReservation { demand, processes, .. } in grant(self.total, wanted) {
             let reserved = Capacity { processes, memory_mb: processes * demand.memory_mb };
             self.change(&demand.function, |share| share.reserved = reserved);
         }
@@ -137,31 +137,35 @@ impl Room {
 
     /// The copy for a coordinator with these invocations and reservations. It leaves the
     /// invocations out, because the coordinator knows sooner when they start and end.
-    pub fn for_coordinator(&self, running: &[Demand], reservations: &[Reservation]) -> Room {
+    pub fn for_coordinator(
+        &self,
+        running: &[InvocationDemand],
+        reservations: &[ConcurrencyReservation],
+    ) -> RunnerCapacity {
         let own = running.iter().chain(reservations.iter().map(|one| &one.demand));
         let shares = own.map(|demand| (demand.function.clone(), self.share(demand))).collect();
-        let mut room = Room { shares, next: None, ..*self };
+        let mut room = RunnerCapacity { shares, next: None, ..*self };
         running.iter().for_each(|demand| room.release(demand));
         room
     }
 
     /// Whether an invocation fits outside all reservations, and leaves `aside` free.
-    fn fits(&self, demand: &Demand, aside: Capacity) -> bool {
+    fn fits(&self, demand: &InvocationDemand, headroom: Capacity) -> bool {
         let (share, own) = (self.share(demand), demand.capacity());
         let spare =
             if demand.is_awaited { Capacity::default() } else { self.total.part(SPARE_PARTS) };
-        let is_oversized = !(self.total - self.reserved).holds(own + spare);
+        let is_oversized = !(self.total - self.reserved).contains(own + spare);
         // The function could otherwise never start.
         if is_oversized && !self.runs(demand) {
-            return self.free().holds(own + aside);
+            return self.free().contains(own + headroom);
         }
         let for_others = (share.used - share.reserved).map(|used| used.div_ceil(GROWTH_FACTOR));
         // A quarter of a few large processes is too little for a helper of the same size.
         let for_others = if self.runs(demand) { for_others.zip(own, u32::max) } else { for_others };
-        self.free().holds(own + aside + self.idle + spare.zip(for_others, u32::max))
+        self.free().contains(own + headroom + self.idle + spare.zip(for_others, u32::max))
     }
 
-    fn share(&self, demand: &Demand) -> Share {
+    fn share(&self, demand: &InvocationDemand) -> Share {
         self.shares.get(&demand.function).copied().unwrap_or_default()
     }
 
@@ -181,9 +185,12 @@ impl Room {
 
 /// Cuts reservations down to what a runner of `total` sets aside. Accounts get equal parts of that,
 /// and the functions of an account take turns.
-pub fn grant(total: Capacity, mut wanted: Vec<Reservation>) -> Vec<Reservation> {
+pub fn grant(
+    total: Capacity,
+    mut wanted: Vec<ConcurrencyReservation>,
+) -> Vec<ConcurrencyReservation> {
     let mut left = total.part(RESERVED_PARTS);
-    wanted.retain(|one| left.holds(one.demand.capacity()));
+    wanted.retain(|one| left.contains(one.demand.capacity()));
     wanted.sort_by(|a, b| (&a.demand.account, a.rank).cmp(&(&b.demand.account, b.rank)));
     // Each wanted process, with the part of the runner that its account would then have.
     let mut steps = Vec::new();
@@ -200,16 +207,18 @@ pub fn grant(total: Capacity, mut wanted: Vec<Reservation>) -> Vec<Reservation> 
     steps.sort_by_key(|(weight, one)| (*weight, one.rank));
     let mut granted = BTreeMap::new();
     for (_, one) in steps {
-        if left.holds(one.demand.capacity()) {
+        if left.contains(one.demand.capacity()) {
             left = left - one.demand.capacity();
             let entry = granted.entry(&one.demand.function);
-            entry.or_insert_with(|| Reservation { processes: 0, ..one.clone() }).processes += 1;
+            entry
+                .or_insert_with(|| ConcurrencyReservation { processes: 0, ..one.clone() })
+                .processes += 1;
         }
     }
     granted.into_values().collect()
 }
 
-impl Demand {
+impl InvocationDemand {
     /// One process with its memory.
     pub fn capacity(&self) -> Capacity {
         Capacity { processes: 1, memory_mb: self.memory_mb }
@@ -218,7 +227,7 @@ impl Demand {
 
 impl Capacity {
     /// Whether `other` has no more processes and no more memory.
-    pub fn holds(self, other: Capacity) -> bool {
+    pub fn contains(self, other: Capacity) -> bool {
         self.processes >= other.processes && self.memory_mb >= other.memory_mb
     }
 
@@ -266,10 +275,15 @@ mod tests {
 
     #[test]
     fn backlogs_leave_room_for_each_other_and_together_for_calls() {
-        let mut room = Room::new(Capacity { processes: 16, memory_mb: 4096 });
+        let mut room = RunnerCapacity::new(Capacity { processes: 16, memory_mb: 4096 });
         let mut fill = |function: &str, is_awaited: bool| {
             let function = function.to_owned();
-            let demand = Demand { function, memory_mb: 128, is_awaited, ..Demand::default() };
+            let demand = InvocationDemand {
+                function,
+                memory_mb: 128,
+                is_awaited,
+                ..InvocationDemand::default()
+            };
             let mut started = 0;
             while room.admits(&demand) {
                 room.occupy(&demand);

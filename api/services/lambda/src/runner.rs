@@ -1,7 +1,7 @@
 //! The protocol between runners and a cluster. It is an extension of Lambda's API.
 //!
 //! Each call is a POST with a JSON body to any node, signed for the service `lambda`. A runner
-//! keeps one [`Poll`] open for each coordinator, and sends the next as soon as it has the answer.
+//! keeps one [`RunnerPoll`] open for each coordinator, and sends the next as soon as it has the answer.
 //! Polls also are its heartbeats.
 //!
 //! An invocation outlives its coordinator. The next one answers the first poll only with its own
@@ -13,13 +13,13 @@ use std::time::Duration;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
-use crate::room::{Claims, Demand, Room};
+use crate::room::{CapacityClaims, InvocationDemand, RunnerCapacity};
 
-/// `PollInvocations` takes a [`Poll`] and returns [`Work`].
+/// `PollInvocations` takes a [`RunnerPoll`] and returns [`RunnerWork`].
 pub const POLL_PATH: &str = "/2026-12-01/runner/poll";
-/// `ReportInvocation` takes a [`Report`] and returns a [`Work::term`]. It is safe to retry.
+/// `ReportInvocation` takes a [`InvocationReport`] and returns a [`RunnerWork::term`]. It is safe to retry.
 pub const REPORT_PATH: &str = "/2026-12-01/runner/report";
-/// `PutFunctionLogs` takes [`Logs`].
+/// `PutFunctionLogs` takes [`ProcessLogs`].
 pub const LOGS_PATH: &str = "/2026-12-01/runner/logs";
 /// `ReadFunctionCode` takes [`ReadCode`] and returns raw bytes of the zip file.
 pub const CODE_PATH: &str = "/2026-12-01/runner/code";
@@ -29,7 +29,7 @@ pub const COORDINATORS: u32 = 4;
 /// The longest time that a coordinator keeps a poll waiting.
 pub const POLL_WAIT: Duration = Duration::from_secs(2);
 /// A runner's lease ends this long after it sent the last poll that was answered. The coordinator
-/// then gives up its invocations. See [`Invocation::needs_lease`].
+/// then gives up its invocations. See [`FunctionInvocation::needs_lease`].
 pub const LEASE: Duration = Duration::from_secs(12);
 /// While an invocation waits for room, its coordinator answers polls that are this old.
 pub const REFRESH: Duration = Duration::from_millis(100);
@@ -37,14 +37,14 @@ pub const REFRESH: Duration = Duration::from_millis(100);
 pub const PAYLOAD_BYTES_MAX: usize = 6 << 20;
 /// AWS's limit on the event of an asynchronous invocation.
 pub const EVENT_BYTES_MAX: usize = 1 << 20;
-/// The most bytes of [`Poll::tickets`]. Further invocations are not adopted.
+/// The most bytes of [`RunnerPoll::tickets`]. Further invocations are not adopted.
 pub const TICKETS_BYTES_MAX: usize = 2 << 20;
-/// The largest [`Report::log_tail`].
+/// The largest [`InvocationReport::log_tail`].
 pub const TAIL_BYTES_MAX: usize = 4096;
 
 /// Asks one coordinator for invocations.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Poll {
+pub struct RunnerPoll {
     /// The runner's id, which is new at each start. Up to 128 bytes.
     pub runner: String,
     /// The coordinator, below [`COORDINATORS`].
@@ -61,45 +61,45 @@ pub struct Poll {
     /// Why the runner has no sandbox, if it has none.
     pub unsandboxed: Option<String>,
     /// The runner's processes and memory, without this coordinator's invocations.
-    pub room: Room,
+    pub room: RunnerCapacity,
     /// This coordinator's invocations, from their arrival until their report is acknowledged or
     /// they are cancelled. The coordinator gives up all others.
     pub running: Vec<String>,
     /// The invocations whose report this term has acknowledged, until they are cancelled.
     #[serde(default)]
     pub reported: Vec<String>,
-    /// The [`Work::term`] of the last answer, or 0.
+    /// The [`RunnerWork::term`] of the last answer, or 0.
     #[serde(default)]
     pub term: u64,
-    /// The [`Invocation::ticket`] of each of `running`, until this term has answered such a poll.
+    /// The [`FunctionInvocation::ticket`] of each of `running`, until this term has answered such a poll.
     #[serde(default)]
     pub tickets: BTreeMap<String, String>,
 }
 
-impl Poll {
+impl RunnerPoll {
     /// Whether the runner takes this account's functions.
     pub fn serves(&self, account: &str) -> bool {
         self.accounts.is_empty() || self.accounts.iter().any(|own| own == account)
     }
 }
 
-/// The answer to a [`Poll`].
+/// The answer to a [`RunnerPoll`].
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Work {
+pub struct RunnerWork {
     /// A random number that names the coordinator's term. If the poll named another one, this
     /// answer is otherwise empty and does not renew the lease.
     pub term: u64,
     /// Invocations to end and forget, before any new one starts.
     pub cancel: Vec<String>,
     /// Invocations to start.
-    pub invocations: Vec<Invocation>,
+    pub invocations: Vec<FunctionInvocation>,
     /// What to keep free.
-    pub claims: Claims,
+    pub claims: CapacityClaims,
 }
 
 /// One attempt to run a function.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Invocation {
+pub struct FunctionInvocation {
     /// The attempt's id in this protocol.
     pub id: String,
     /// What the next coordinator needs to adopt the invocation. It is opaque to runners.
@@ -107,7 +107,7 @@ pub struct Invocation {
     /// Whether a retry must not overlap with it. At the end of the [`LEASE`], the runner ends such
     /// an invocation and reports it as lost.
     pub needs_lease: bool,
-    /// Whether its event may have ended other runners. See [`Ending::Isolated`].
+    /// Whether its event may have ended other runners. See [`InvocationEnd::Isolated`].
     pub is_suspect: bool,
     /// The id that the function sees. Retries of an event share it.
     pub request_id: String,
@@ -117,20 +117,20 @@ pub struct Invocation {
     pub client_context: Option<String>,
     /// The X-Ray header.
     pub trace: String,
-    /// Whether the caller wants [`Report::log_tail`].
+    /// Whether the caller wants [`InvocationReport::log_tail`].
     pub wants_tail: bool,
-    /// What it takes of the runner's [`Room`].
-    pub demand: Demand,
+    /// What it takes of the runner's [`RunnerCapacity`].
+    pub demand: InvocationDemand,
     /// The event.
     #[serde(with = "base64_bytes")]
     pub payload: Bytes,
     /// How to start a process.
-    pub environment: Environment,
+    pub environment: ProcessEnvironment,
 }
 
 /// The settings of a function's processes.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Environment {
+pub struct ProcessEnvironment {
     /// A process can be reused for the same id, while its credentials outlast the timeout.
     pub id: String,
     /// The function's account.
@@ -156,13 +156,13 @@ pub struct Environment {
     /// `None` if the `LogFormat` is `Text`.
     pub json_logs: Option<LogLevels>,
     /// The zip file.
-    pub code: Code,
+    pub code: CodeArchive,
     /// The zip files of its layers. A later one replaces the files of an earlier one.
-    pub layers: Vec<Code>,
+    pub layers: Vec<CodeArchive>,
     /// The ARN of the function's role.
     pub role: String,
     /// A session of the function's role.
-    pub credentials: Credentials,
+    pub credentials: FunctionCredentials,
 }
 
 /// The lowest levels that JSON logs include, such as `INFO`.
@@ -176,7 +176,7 @@ pub struct LogLevels {
 
 /// A zip file.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Code {
+pub struct CodeArchive {
     /// Its name in [`ReadCode`].
     pub id: String,
     /// Its SHA-256, in Base64.
@@ -187,7 +187,7 @@ pub struct Code {
 
 /// Temporary credentials.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub struct Credentials {
+pub struct FunctionCredentials {
     /// The access key id.
     pub access_key_id: String,
     /// The secret access key.
@@ -198,7 +198,7 @@ pub struct Credentials {
     pub valid_seconds: u64,
 }
 
-impl std::fmt::Debug for Credentials {
+impl std::fmt::Debug for FunctionCredentials {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(&self.access_key_id)
     }
@@ -206,14 +206,14 @@ impl std::fmt::Debug for Credentials {
 
 /// The end of an invocation.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Report {
+pub struct InvocationReport {
     /// The coordinator that handed it out.
     pub coordinator: u32,
-    /// See [`Invocation::id`].
+    /// See [`FunctionInvocation::id`].
     pub id: String,
     /// How it ended.
-    pub ending: Ending,
-    /// See [`Ending`].
+    pub ending: InvocationEnd,
+    /// See [`InvocationEnd`].
     #[serde(with = "base64_bytes")]
     pub payload: Bytes,
     /// The event of an adopted invocation, if it has at most [`EVENT_BYTES_MAX`].
@@ -227,7 +227,7 @@ pub struct Report {
 
 /// How an invocation ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Ending {
+pub enum InvocationEnd {
     /// The payload is the function's result.
     Succeeded,
     /// The function threw, exited, timed out or could not be loaded. The payload is JSON with
@@ -244,16 +244,16 @@ pub enum Ending {
 
 /// Output of one process: up to 1 MiB and 10,000 lines.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Logs {
+pub struct ProcessLogs {
     /// The function's account.
     pub account: String,
     /// The function's region.
     pub region: String,
     /// The function's name.
     pub name: String,
-    /// See [`Environment::role`]. It needs the permission to write logs.
+    /// See [`ProcessEnvironment::role`]. It needs the permission to write logs.
     pub role: String,
-    /// See [`Environment::log_group`].
+    /// See [`ProcessEnvironment::log_group`].
     pub group: String,
     /// The name of the log stream.
     pub stream: String,
@@ -267,7 +267,7 @@ pub struct Logs {
 /// Asks for the next part of a zip file, of a few MiB at most.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ReadCode {
-    /// See [`Code::id`].
+    /// See [`CodeArchive::id`].
     pub id: String,
     /// The number of bytes that earlier calls returned.
     pub offset: u64,

@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     CreateLogGroup { on_resource: false, has_result: false, members: &[] }
@@ -87,7 +85,7 @@ pub struct CreateLogGroupRequest {
 impl validation::Validate for CreateLogGroupRequest {
     type Unchecked = unchecked::CreateLogGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let deletion_protection_enabled = violations.optional(at.member("deletionProtectionEnabled"), unchecked.deletion_protection_enabled, &rules::DELETION_PROTECTION_ENABLED);
         let kms_key_id = violations.optional(at.member("kmsKeyId"), unchecked.kms_key_id, &rules::KMS_KEY_ID);
         let log_group_class = violations.optional(at.member("logGroupClass"), unchecked.log_group_class, &rules::LOG_GROUP_CLASS);
@@ -106,7 +104,7 @@ pub struct CreateLogStreamRequest {
 impl validation::Validate for CreateLogStreamRequest {
     type Unchecked = unchecked::CreateLogStreamRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         let log_stream_name = violations.required(at.member("logStreamName"), unchecked.log_stream_name, &rules::LOG_STREAM_NAME);
         Some(Self { log_group_name: log_group_name?, log_stream_name: log_stream_name? })
@@ -128,7 +126,7 @@ pub struct DeleteLogGroupRequest {
 impl validation::Validate for DeleteLogGroupRequest {
     type Unchecked = unchecked::DeleteLogGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         Some(Self { log_group_name: log_group_name? })
     }
@@ -143,7 +141,7 @@ pub struct DeleteLogStreamRequest {
 impl validation::Validate for DeleteLogStreamRequest {
     type Unchecked = unchecked::DeleteLogStreamRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         let log_stream_name = violations.required(at.member("logStreamName"), unchecked.log_stream_name, &rules::LOG_STREAM_NAME);
         Some(Self { log_group_name: log_group_name?, log_stream_name: log_stream_name? })
@@ -158,7 +156,7 @@ pub struct DeleteRetentionPolicyRequest {
 impl validation::Validate for DeleteRetentionPolicyRequest {
     type Unchecked = unchecked::DeleteRetentionPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         Some(Self { log_group_name: log_group_name? })
     }
@@ -179,7 +177,7 @@ pub struct DescribeLogGroupsRequest {
 impl validation::Validate for DescribeLogGroupsRequest {
     type Unchecked = unchecked::DescribeLogGroupsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let account_identifiers = violations.optional(at.member("accountIdentifiers"), unchecked.account_identifiers, &rules::ACCOUNT_IDS);
         let include_linked_accounts = violations.optional(at.member("includeLinkedAccounts"), unchecked.include_linked_accounts, &rules::INCLUDE_LINKED_ACCOUNTS);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::DESCRIBE_LIMIT);
@@ -214,7 +212,7 @@ pub struct DescribeLogStreamsRequest {
 impl validation::Validate for DescribeLogStreamsRequest {
     type Unchecked = unchecked::DescribeLogStreamsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let descending = violations.optional(at.member("descending"), unchecked.descending, &rules::DESCENDING);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::DESCRIBE_LIMIT);
         let log_group_identifier = violations.optional(at.member("logGroupIdentifier"), unchecked.log_group_identifier, &rules::LOG_GROUP_IDENTIFIER);
@@ -251,7 +249,7 @@ pub struct FilterLogEventsRequest {
 impl validation::Validate for FilterLogEventsRequest {
     type Unchecked = unchecked::FilterLogEventsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let end_time = violations.optional(at.member("endTime"), unchecked.end_time, &rules::TIMESTAMP);
         let filter_pattern = violations.optional(at.member("filterPattern"), unchecked.filter_pattern, &rules::FILTER_PATTERN);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::EVENTS_LIMIT);
@@ -305,7 +303,7 @@ pub struct GetLogEventsRequest {
 impl validation::Validate for GetLogEventsRequest {
     type Unchecked = unchecked::GetLogEventsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let end_time = violations.optional(at.member("endTime"), unchecked.end_time, &rules::TIMESTAMP);
         let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::EVENTS_LIMIT);
         let log_group_identifier = violations.optional(at.member("logGroupIdentifier"), unchecked.log_group_identifier, &rules::LOG_GROUP_IDENTIFIER);
@@ -341,7 +339,7 @@ pub struct InputLogEvent {
 impl validation::Validate for InputLogEvent {
     type Unchecked = unchecked::InputLogEvent;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let message = violations.required(at.member("message"), unchecked.message, &rules::EVENT_MESSAGE);
         let timestamp = violations.required(at.member("timestamp"), unchecked.timestamp, &rules::TIMESTAMP);
         Some(Self { timestamp: timestamp?, message: message? })
@@ -356,7 +354,7 @@ pub struct ListTagsForResourceRequest {
 impl validation::Validate for ListTagsForResourceRequest {
     type Unchecked = unchecked::ListTagsForResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceArn"), unchecked.resource_arn, &rules::AMAZON_RESOURCE_NAME);
         Some(Self { resource_arn: resource_arn? })
     }
@@ -376,7 +374,7 @@ pub struct ListTagsLogGroupRequest {
 impl validation::Validate for ListTagsLogGroupRequest {
     type Unchecked = unchecked::ListTagsLogGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         Some(Self { log_group_name: log_group_name? })
     }
@@ -472,7 +470,7 @@ pub struct PutLogEventsRequest {
 impl validation::Validate for PutLogEventsRequest {
     type Unchecked = unchecked::PutLogEventsRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_events = violations.required(at.member("logEvents"), unchecked.log_events, &rules::INPUT_LOG_EVENTS);
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         let log_stream_name = violations.required(at.member("logStreamName"), unchecked.log_stream_name, &rules::LOG_STREAM_NAME);
@@ -497,7 +495,7 @@ pub struct PutRetentionPolicyRequest {
 impl validation::Validate for PutRetentionPolicyRequest {
     type Unchecked = unchecked::PutRetentionPolicyRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         let retention_in_days = violations.required(at.member("retentionInDays"), unchecked.retention_in_days, &rules::DAYS);
         Some(Self { log_group_name: log_group_name?, retention_in_days: retention_in_days? })
@@ -531,7 +529,7 @@ pub struct TagLogGroupRequest {
 impl validation::Validate for TagLogGroupRequest {
     type Unchecked = unchecked::TagLogGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAGS);
         Some(Self { log_group_name: log_group_name?, tags: tags? })
@@ -547,7 +545,7 @@ pub struct TagResourceRequest {
 impl validation::Validate for TagResourceRequest {
     type Unchecked = unchecked::TagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceArn"), unchecked.resource_arn, &rules::AMAZON_RESOURCE_NAME);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAGS);
         Some(Self { resource_arn: resource_arn?, tags: tags? })
@@ -563,7 +561,7 @@ pub struct UntagLogGroupRequest {
 impl validation::Validate for UntagLogGroupRequest {
     type Unchecked = unchecked::UntagLogGroupRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::TAG_LIST);
         Some(Self { log_group_name: log_group_name?, tags: tags? })
@@ -579,7 +577,7 @@ pub struct UntagResourceRequest {
 impl validation::Validate for UntagResourceRequest {
     type Unchecked = unchecked::UntagResourceRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let resource_arn = violations.required(at.member("resourceArn"), unchecked.resource_arn, &rules::AMAZON_RESOURCE_NAME);
         let tag_keys = violations.required(at.member("tagKeys"), unchecked.tag_keys, &rules::TAG_KEY_LIST);
         Some(Self { resource_arn: resource_arn?, tag_keys: tag_keys? })
@@ -588,7 +586,7 @@ impl validation::Validate for UntagResourceRequest {
 
 pub type CreateLogGroupInput = CreateLogGroupRequest;
 
-impl validation::Request for CreateLogGroupRequest {
+impl validation::ValidatedRequest for CreateLogGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -606,7 +604,7 @@ impl validation::FromRequest for CreateLogGroupRequest {
 
 pub type CreateLogStreamInput = CreateLogStreamRequest;
 
-impl validation::Request for CreateLogStreamRequest {
+impl validation::ValidatedRequest for CreateLogStreamRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -624,7 +622,7 @@ impl validation::FromRequest for CreateLogStreamRequest {
 
 pub type DeleteLogGroupInput = DeleteLogGroupRequest;
 
-impl validation::Request for DeleteLogGroupRequest {
+impl validation::ValidatedRequest for DeleteLogGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -642,7 +640,7 @@ impl validation::FromRequest for DeleteLogGroupRequest {
 
 pub type DeleteLogStreamInput = DeleteLogStreamRequest;
 
-impl validation::Request for DeleteLogStreamRequest {
+impl validation::ValidatedRequest for DeleteLogStreamRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -660,7 +658,7 @@ impl validation::FromRequest for DeleteLogStreamRequest {
 
 pub type DeleteRetentionPolicyInput = DeleteRetentionPolicyRequest;
 
-impl validation::Request for DeleteRetentionPolicyRequest {
+impl validation::ValidatedRequest for DeleteRetentionPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -680,7 +678,7 @@ pub type DescribeLogGroupsInput = DescribeLogGroupsRequest;
 
 pub type DescribeLogGroupsOutput = DescribeLogGroupsResponse;
 
-impl validation::Request for DescribeLogGroupsRequest {
+impl validation::ValidatedRequest for DescribeLogGroupsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -700,7 +698,7 @@ pub type DescribeLogStreamsInput = DescribeLogStreamsRequest;
 
 pub type DescribeLogStreamsOutput = DescribeLogStreamsResponse;
 
-impl validation::Request for DescribeLogStreamsRequest {
+impl validation::ValidatedRequest for DescribeLogStreamsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -720,7 +718,7 @@ pub type FilterLogEventsInput = FilterLogEventsRequest;
 
 pub type FilterLogEventsOutput = FilterLogEventsResponse;
 
-impl validation::Request for FilterLogEventsRequest {
+impl validation::ValidatedRequest for FilterLogEventsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -740,7 +738,7 @@ pub type GetLogEventsInput = GetLogEventsRequest;
 
 pub type GetLogEventsOutput = GetLogEventsResponse;
 
-impl validation::Request for GetLogEventsRequest {
+impl validation::ValidatedRequest for GetLogEventsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -760,7 +758,7 @@ pub type ListTagsForResourceInput = ListTagsForResourceRequest;
 
 pub type ListTagsForResourceOutput = ListTagsForResourceResponse;
 
-impl validation::Request for ListTagsForResourceRequest {
+impl validation::ValidatedRequest for ListTagsForResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -780,7 +778,7 @@ pub type ListTagsLogGroupInput = ListTagsLogGroupRequest;
 
 pub type ListTagsLogGroupOutput = ListTagsLogGroupResponse;
 
-impl validation::Request for ListTagsLogGroupRequest {
+impl validation::ValidatedRequest for ListTagsLogGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -800,7 +798,7 @@ pub type PutLogEventsInput = PutLogEventsRequest;
 
 pub type PutLogEventsOutput = PutLogEventsResponse;
 
-impl validation::Request for PutLogEventsRequest {
+impl validation::ValidatedRequest for PutLogEventsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -818,7 +816,7 @@ impl validation::FromRequest for PutLogEventsRequest {
 
 pub type PutRetentionPolicyInput = PutRetentionPolicyRequest;
 
-impl validation::Request for PutRetentionPolicyRequest {
+impl validation::ValidatedRequest for PutRetentionPolicyRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -836,7 +834,7 @@ impl validation::FromRequest for PutRetentionPolicyRequest {
 
 pub type TagLogGroupInput = TagLogGroupRequest;
 
-impl validation::Request for TagLogGroupRequest {
+impl validation::ValidatedRequest for TagLogGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -854,7 +852,7 @@ impl validation::FromRequest for TagLogGroupRequest {
 
 pub type TagResourceInput = TagResourceRequest;
 
-impl validation::Request for TagResourceRequest {
+impl validation::ValidatedRequest for TagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -872,7 +870,7 @@ impl validation::FromRequest for TagResourceRequest {
 
 pub type UntagLogGroupInput = UntagLogGroupRequest;
 
-impl validation::Request for UntagLogGroupRequest {
+impl validation::ValidatedRequest for UntagLogGroupRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -890,7 +888,7 @@ impl validation::FromRequest for UntagLogGroupRequest {
 
 pub type UntagResourceInput = UntagResourceRequest;
 
-impl validation::Request for UntagResourceRequest {
+impl validation::ValidatedRequest for UntagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::INVALID_PARAMETER;
 }
 
@@ -963,7 +961,7 @@ pub mod unchecked {
         #[serde(rename = "nextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "includeLinkedAccounts")]
         pub include_linked_accounts: Option<bool>,
         #[serde(rename = "logGroupClass")]
@@ -987,7 +985,7 @@ pub mod unchecked {
         #[serde(rename = "nextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1001,15 +999,15 @@ pub mod unchecked {
         #[serde(rename = "logStreamNamePrefix")]
         pub log_stream_name_prefix: Option<String>,
         #[serde(rename = "startTime")]
-        pub start_time: Option<api_wire::integer::Integer>,
+        pub start_time: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "endTime")]
-        pub end_time: Option<api_wire::integer::Integer>,
+        pub end_time: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "filterPattern")]
         pub filter_pattern: Option<String>,
         #[serde(rename = "nextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "startFromHead")]
         pub start_from_head: Option<bool>,
     }
@@ -1023,13 +1021,13 @@ pub mod unchecked {
         #[serde(rename = "logStreamName")]
         pub log_stream_name: Option<String>,
         #[serde(rename = "startTime")]
-        pub start_time: Option<api_wire::integer::Integer>,
+        pub start_time: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "endTime")]
-        pub end_time: Option<api_wire::integer::Integer>,
+        pub end_time: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "nextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "limit")]
-        pub limit: Option<api_wire::integer::Integer>,
+        pub limit: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "startFromHead")]
         pub start_from_head: Option<bool>,
     }
@@ -1037,7 +1035,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct InputLogEvent {
         #[serde(rename = "timestamp")]
-        pub timestamp: Option<api_wire::integer::Integer>,
+        pub timestamp: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "message")]
         pub message: Option<String>,
     }
@@ -1069,7 +1067,7 @@ pub mod unchecked {
         #[serde(rename = "logGroupName")]
         pub log_group_name: Option<String>,
         #[serde(rename = "retentionInDays")]
-        pub retention_in_days: Option<api_wire::integer::Integer>,
+        pub retention_in_days: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1109,34 +1107,34 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const ACCOUNT_ID: Text = Text::new(12, 12).pattern("^\\d{12}$", regex!("^(?:^[0-9]{12}$)$"));
-    pub(super) const ACCOUNT_IDS: List<Text> = List(ACCOUNT_ID, 0, 20);
-    pub(super) const AMAZON_RESOURCE_NAME: Text = Text::new(1, 1011).pattern("[\\w#+=/:,.@-]*", regex!("^(?:[[[:word:]]#+=/:,.@-]*)$"));
-    pub(super) const DAYS: Whole<i32> = Whole(i32::MIN, 2147483647);
-    pub(super) const DELETION_PROTECTION_ENABLED: Any<bool> = Any::RULE;
-    pub(super) const DESCENDING: Any<bool> = Any::RULE;
-    pub(super) const DESCRIBE_LIMIT: Whole<u32> = Whole(1, 50);
-    pub(super) const DESCRIBE_LOG_GROUPS_LOG_GROUP_IDENTIFIERS: List<Text> = List(LOG_GROUP_IDENTIFIER, 1, 50);
-    pub(super) const EVENT_MESSAGE: Text = Text::new(1, usize::MAX);
-    pub(super) const EVENTS_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const FILTER_PATTERN: Text = Text::new(0, 1024);
-    pub(super) const INCLUDE_LINKED_ACCOUNTS: Any<bool> = Any::RULE;
-    pub(super) const INPUT_LOG_EVENT: Structure<super::InputLogEvent> = Structure::RULE;
-    pub(super) const INPUT_LOG_EVENTS: List<Structure<super::InputLogEvent>> = List(INPUT_LOG_EVENT, 1, 10000);
-    pub(super) const INPUT_LOG_STREAM_NAMES: List<Text> = List(LOG_STREAM_NAME, 1, 100);
-    pub(super) const KMS_KEY_ID: Text = Text::new(0, 256);
-    pub(super) const LOG_GROUP_CLASS: Enum<super::LogGroupClass> = Enum::RULE;
-    pub(super) const LOG_GROUP_IDENTIFIER: Text = Text::new(1, 2048).pattern("[\\w#+=/:,.@-]*", regex!("^(?:[[[:word:]]#+=/:,.@-]*)$"));
-    pub(super) const LOG_GROUP_NAME: Text = Text::new(1, 512).pattern("[\\.\\-_/#A-Za-z0-9]+", regex!("^(?:[\\.\\-_/#A-Za-z0-9]+)$"));
-    pub(super) const LOG_GROUP_NAME_PATTERN: Text = Text::new(0, 512).pattern("[\\.\\-_/#A-Za-z0-9]*", regex!("^(?:[\\.\\-_/#A-Za-z0-9]*)$"));
-    pub(super) const LOG_STREAM_NAME: Text = Text::new(1, 512).pattern("[^:*]*", regex!("^(?:[^:*]*)$"));
-    pub(super) const NEXT_TOKEN: Text = Text::new(1, usize::MAX);
-    pub(super) const ORDER_BY: Enum<super::OrderBy> = Enum::RULE;
-    pub(super) const START_FROM_HEAD: Any<bool> = Any::RULE;
-    pub(super) const TAG_KEY: Text = Text::new(1, 128).pattern("^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]+)$", crate::is_tag);
-    pub(super) const TAG_KEY_LIST: List<Text> = List(TAG_KEY, 0, 50);
-    pub(super) const TAG_LIST: List<Text> = List(TAG_KEY, 1, usize::MAX);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256).pattern("^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)$", crate::is_tag);
-    pub(super) const TAGS: Map<Text, Text> = Map(TAG_KEY, TAG_VALUE, 1, 50);
-    pub(super) const TIMESTAMP: Whole<u64> = Whole(0, 9223372036854775807);
+    pub(super) const ACCOUNT_ID: TextRule = TextRule::new(12, 12).pattern("^\\d{12}$", regex!("^(?:^[0-9]{12}$)$"));
+    pub(super) const ACCOUNT_IDS: ListRule<TextRule> = ListRule(ACCOUNT_ID, 0, 20);
+    pub(super) const AMAZON_RESOURCE_NAME: TextRule = TextRule::new(1, 1011).pattern("[\\w#+=/:,.@-]*", regex!("^(?:[[[:word:]]#+=/:,.@-]*)$"));
+    pub(super) const DAYS: IntegerRule<i32> = IntegerRule(i32::MIN, 2147483647);
+    pub(super) const DELETION_PROTECTION_ENABLED: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const DESCENDING: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const DESCRIBE_LIMIT: IntegerRule<u32> = IntegerRule(1, 50);
+    pub(super) const DESCRIBE_LOG_GROUPS_LOG_GROUP_IDENTIFIERS: ListRule<TextRule> = ListRule(LOG_GROUP_IDENTIFIER, 1, 50);
+    pub(super) const EVENT_MESSAGE: TextRule = TextRule::new(1, usize::MAX);
+    pub(super) const EVENTS_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const FILTER_PATTERN: TextRule = TextRule::new(0, 1024);
+    pub(super) const INCLUDE_LINKED_ACCOUNTS: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const INPUT_LOG_EVENT: StructureRule<super::InputLogEvent> = StructureRule::RULE;
+    pub(super) const INPUT_LOG_EVENTS: ListRule<StructureRule<super::InputLogEvent>> = ListRule(INPUT_LOG_EVENT, 1, 10000);
+    pub(super) const INPUT_LOG_STREAM_NAMES: ListRule<TextRule> = ListRule(LOG_STREAM_NAME, 1, 100);
+    pub(super) const KMS_KEY_ID: TextRule = TextRule::new(0, 256);
+    pub(super) const LOG_GROUP_CLASS: EnumRule<super::LogGroupClass> = EnumRule::RULE;
+    pub(super) const LOG_GROUP_IDENTIFIER: TextRule = TextRule::new(1, 2048).pattern("[\\w#+=/:,.@-]*", regex!("^(?:[[[:word:]]#+=/:,.@-]*)$"));
+    pub(super) const LOG_GROUP_NAME: TextRule = TextRule::new(1, 512).pattern("[\\.\\-_/#A-Za-z0-9]+", regex!("^(?:[\\.\\-_/#A-Za-z0-9]+)$"));
+    pub(super) const LOG_GROUP_NAME_PATTERN: TextRule = TextRule::new(0, 512).pattern("[\\.\\-_/#A-Za-z0-9]*", regex!("^(?:[\\.\\-_/#A-Za-z0-9]*)$"));
+    pub(super) const LOG_STREAM_NAME: TextRule = TextRule::new(1, 512).pattern("[^:*]*", regex!("^(?:[^:*]*)$"));
+    pub(super) const NEXT_TOKEN: TextRule = TextRule::new(1, usize::MAX);
+    pub(super) const ORDER_BY: EnumRule<super::OrderBy> = EnumRule::RULE;
+    pub(super) const START_FROM_HEAD: AnyRule<bool> = AnyRule::RULE;
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128).pattern("^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]+)$", crate::is_tag);
+    pub(super) const TAG_KEY_LIST: ListRule<TextRule> = ListRule(TAG_KEY, 0, 50);
+    pub(super) const TAG_LIST: ListRule<TextRule> = ListRule(TAG_KEY, 1, usize::MAX);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256).pattern("^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)$", crate::is_tag);
+    pub(super) const TAGS: MapRule<TextRule, TextRule> = MapRule(TAG_KEY, TAG_VALUE, 1, 50);
+    pub(super) const TIMESTAMP: IntegerRule<u64> = IntegerRule(0, 9223372036854775807);
 }

@@ -2,7 +2,7 @@
 //!
 //! The wire types are generated from `operations.toml`.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 mod checks;
 #[rustfmt::skip]
@@ -12,16 +12,16 @@ mod put;
 
 pub use checks::*;
 pub use generated::*;
-pub use pattern::Pattern;
+pub use pattern::LogFilterPattern;
 pub use put::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon CloudWatch Logs",
     signing_name: "logs",
     target_prefix: "Logs_20140328",
     protocols: &[Codec::AwsJson11],
     clock_skew_minutes: 5,
     invalid: &specs::INVALID_PARAMETER,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

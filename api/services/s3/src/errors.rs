@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use api_wire::error::{ApiError, ErrorSpec, SERVICE_UNAVAILABLE, specs};
-use api_wire::json::Json;
+use api_wire::json::JsonFragment;
 use api_wire::signature::AuthError;
 
 specs! {
@@ -132,7 +132,7 @@ pub fn naming(error: ApiError, bucket: &str, key: &str) -> ApiError {
     if error.members().is_some() {
         return error;
     }
-    error.with_members([(element, Json::of(&name))].into())
+    error.with_members([(element, JsonFragment::of(&name))].into())
 }
 
 /// The client's error for a store's. A denial concerns the node's credentials, so it is not the
@@ -157,8 +157,8 @@ pub fn store_failed(reason: impl Display) -> ApiError {
 }
 
 /// [`NOT_IMPLEMENTED`]. `what` is the object of a sentence.
-pub fn not_implemented(what: impl Display) -> ApiError {
-    ApiError::new(&NOT_IMPLEMENTED, format!("This S3 gateway does not support {what}."))
+pub fn not_implemented(feature: impl Display) -> ApiError {
+    ApiError::new(&NOT_IMPLEMENTED, format!("This S3 gateway does not support {feature}."))
 }
 
 /// [`INVALID_ARGUMENT`].

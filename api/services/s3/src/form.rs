@@ -12,13 +12,13 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use crate::errors::{access_denied, invalid_argument};
-use crate::input::{self, Input, OF_SIGNATURE, set_header};
+use crate::input::{self, OF_SIGNATURE, S3Input, set_header};
 use crate::payload::UPLOAD_BYTES_MAX;
 use crate::{names, routes, signature, xml};
 
 /// A form's fields, by their names in lower case.
 #[derive(Default)]
-pub struct Form(pub BTreeMap<String, String>);
+pub struct UploadForm(pub BTreeMap<String, String>);
 
 #[derive(Deserialize)]
 struct Policy {
@@ -33,7 +33,7 @@ enum Condition {
     Operator(String, Value, Value),
 }
 
-impl Form {
+impl UploadForm {
     /// A field, or the empty string.
     pub fn field(&self, name: &str) -> &str {
         self.0.get(name).map_or("", String::as_str)
@@ -42,8 +42,12 @@ impl Form {
     /// Gives `input` the form's key and headers. Returns all fields that stand for headers.
     ///
     /// # Errors
-    /// As for [`Input::parse`].
-    pub fn complete(&mut self, input: &mut Input, file_name: &str) -> Result<HeaderMap, ApiError> {
+    /// As for [`S3Input::parse`].
+    pub fn complete(
+        &mut self,
+        input: &mut S3Input,
+        file_name: &str,
+    ) -> Result<HeaderMap, ApiError> {
         let file_name = file_name.rsplit(['/', '\\']).next().unwrap_or_default();
         input.key = self.field("key").replacen("${filename}", file_name, 2);
         names::check_key(&input.key)?;

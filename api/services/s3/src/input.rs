@@ -9,7 +9,7 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue};
 
 use crate::errors::{self, invalid_argument, not_implemented};
-use crate::routes::Scope;
+use crate::routes::PathScope;
 use crate::source::CopySource;
 use crate::{Operation, names, versions, xml};
 
@@ -64,7 +64,7 @@ pub fn set_header(headers: &mut HeaderMap, name: &str, value: &str) -> Result<()
 
 /// A validated request, without its body.
 #[derive(Debug)]
-pub struct Input {
+pub struct S3Input {
     /// The operation.
     pub operation: Operation,
     /// Empty for `ListBuckets`.
@@ -83,13 +83,13 @@ pub struct Input {
     pub is_virtual_host: bool,
 }
 
-impl Input {
+impl S3Input {
     /// Reads a request. A host below one of `domains` names the bucket. Presigned URLs carry
     /// `x-amz-` headers in their query, and these are added to `head`.
     ///
     /// # Errors
     /// If a name or a value is invalid. `NotImplemented` for an unknown operation or option.
-    pub fn parse(head: &mut Parts, domains: &[String]) -> Result<Input, ApiError> {
+    pub fn parse(head: &mut Parts, domains: &[String]) -> Result<S3Input, ApiError> {
         let query = names::pairs(head.uri.query().unwrap_or_default())?;
         let parameters = own_parameters(&query, &mut head.headers)?;
         let in_host = bucket_in_host(head, domains);
@@ -124,7 +124,7 @@ impl Input {
             // The store must copy exactly what is authorized.
             set_header(&mut headers, "x-amz-copy-source", &source.header())?;
         }
-        Ok(Input {
+        Ok(S3Input {
             operation,
             bucket,
             key,
@@ -180,7 +180,7 @@ fn bucket_in_host(head: &Parts, domains: &[String]) -> Option<String> {
 }
 
 /// The scope, the bucket and the key.
-fn locate(head: &Parts, in_host: Option<&str>) -> Result<(Scope, String, String), ApiError> {
+fn locate(head: &Parts, in_host: Option<&str>) -> Result<(PathScope, String, String), ApiError> {
     let path = names::decode(head.uri.path())?;
     if is_for_control(head) {
         let resource_arn = path.strip_prefix(CONTROL_PATH).unwrap_or_default();
@@ -188,25 +188,25 @@ fn locate(head: &Parts, in_host: Option<&str>) -> Result<(Scope, String, String)
             .split_once(":s3:::")
             .ok_or_else(|| not_implemented("S3 Control beyond a bucket's tags"))?;
         names::check_bucket(bucket)?;
-        return Ok((Scope::Control, bucket.to_owned(), String::new()));
+        return Ok((PathScope::Control, bucket.to_owned(), String::new()));
     }
     let path = path.strip_prefix('/').unwrap_or(&path);
     let (bucket, key) = match in_host {
         Some(bucket) => (bucket, path),
-        None if path.is_empty() => return Ok((Scope::Account, String::new(), String::new())),
+        None if path.is_empty() => return Ok((PathScope::Account, String::new(), String::new())),
         None => path.split_once('/').unwrap_or((path, "")),
     };
     names::check_bucket(bucket)?;
     if key.is_empty() {
-        return Ok((Scope::Bucket, bucket.to_owned(), String::new()));
+        return Ok((PathScope::Bucket, bucket.to_owned(), String::new()));
     }
     let copies = head.headers.contains_key("x-amz-copy-source");
-    let scope = if copies { Scope::Copy } else { Scope::Object };
+    let scope = if copies { PathScope::Copy } else { PathScope::Object };
     Ok((scope, bucket.to_owned(), key.to_owned()))
 }
 
 fn check_parameter(operation: Operation, name: &str, value: &str) -> Result<(), ApiError> {
-    if !operation.takes_parameter(name) {
+    if !operation.accepts_parameter(name) {
         return Err(not_implemented(format_args!("the parameter {name}")));
     }
     let is_valid = match name {
@@ -235,7 +235,7 @@ pub(crate) fn for_store(operation: Operation, given: &HeaderMap) -> Result<Heade
     for name in given.keys() {
         let values = given.get_all(name).iter().map(HeaderValue::as_bytes);
         let mut value = String::from_utf8_lossy(&Vec::from_iter(values).join(&b',')).into_owned();
-        if !operation.takes_header(name.as_str(), &value) {
+        if !operation.forwards_header(name.as_str(), &value) {
             if operation.absorbs_header(name.as_str(), &value) {
                 continue;
             }

@@ -1,6 +1,6 @@
 //! Amazon S3: routes, signatures, payloads and documents. The README lists what is served.
 
-use api_wire::protocol::{Codec, Framing, Service, operations};
+use api_wire::protocol::{Codec, Framing, ServiceSpec, operations};
 
 pub mod errors;
 pub mod form;
@@ -18,7 +18,7 @@ pub mod versions;
 pub mod xml;
 
 /// S3, and S3 Control, which has the same signing name.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon S3",
     signing_name: "s3",
     protocols: &[Codec::RestXml],
@@ -26,7 +26,7 @@ pub const SERVICE: Service = Service {
     invalid: &errors::INVALID_ARGUMENT,
     denied: Some(&errors::ACCESS_DENIED),
     auth_error: Some(errors::unauthenticated),
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };
 
 /// The framing of S3's errors.

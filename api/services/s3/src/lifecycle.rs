@@ -2,7 +2,7 @@
 
 use api_wire::error::ApiError;
 use api_wire::protocol::Body;
-use api_wire::tags::Tag;
+use api_wire::tags::WireTag;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -41,7 +41,7 @@ struct Rule {
 #[serde(rename_all = "PascalCase", deny_unknown_fields)]
 struct Filter {
     prefix: Option<String>,
-    tag: Option<Tag>,
+    tag: Option<WireTag>,
     object_size_greater_than: Option<u64>,
     object_size_less_than: Option<u64>,
     and: Option<AllOf>,
@@ -52,7 +52,7 @@ struct Filter {
 struct AllOf {
     prefix: Option<String>,
     #[serde(default)]
-    tag: Vec<Tag>,
+    tag: Vec<WireTag>,
     object_size_greater_than: Option<u64>,
     object_size_less_than: Option<u64>,
 }

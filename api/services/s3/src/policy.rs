@@ -2,7 +2,9 @@
 
 use std::net::IpAddr;
 
-use api_policy::{Condition, Document, Effect, Policy, Principal, Quantifier, Statement};
+use api_policy::{
+    Effect, ParsedCondition, ParsedPolicy, ParsedPrincipal, ParsedStatement, PolicyJson, Quantifier,
+};
 use api_policy_engine::PolicyKind;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
@@ -37,11 +39,12 @@ impl BucketPolicy {
         let no_json = || malformed("Policies must be valid JSON and the first byte must be '{'");
         let text = std::str::from_utf8(body).ok().filter(|text| text.starts_with('{'));
         let text = text.ok_or_else(no_json)?;
-        let mut document = Document::new(serde_json::from_str(text).map_err(|_| no_json())?)
+        let mut document = PolicyJson::new(serde_json::from_str(text).map_err(|_| no_json())?)
             .ok_or_else(|| malformed("Missing required field Statement"))?;
-        api_policy_engine::Policy::parse("", text, PolicyKind::Resource).map_err(malformed)?;
+        api_policy_engine::CompiledPolicy::parse("", text, PolicyKind::Resource)
+            .map_err(malformed)?;
         document.normalize(region);
-        let statements = Policy::parse(&document).ok_or_else(no_json)?.statements;
+        let statements = ParsedPolicy::parse(&document).ok_or_else(no_json)?.statements;
         statements.iter().try_for_each(|statement| check(statement, bucket))?;
         let json = document.into_json();
         if json.len() > BYTES_MAX {
@@ -53,7 +56,7 @@ impl BucketPolicy {
     }
 }
 
-fn check(statement: &Statement, bucket: &str) -> Result<(), ApiError> {
+fn check(statement: &ParsedStatement, bucket: &str) -> Result<(), ApiError> {
     let is_of_s3 = |action: &String| action == "*" || action.to_lowercase().starts_with("s3:");
     let is_in_bucket = |resource: &String| {
         Arn::parse(resource).is_some_and(|arn| {
@@ -70,10 +73,10 @@ fn check(statement: &Statement, bucket: &str) -> Result<(), ApiError> {
     }))
 }
 
-fn is_public(statement: &Statement) -> bool {
-    let is_anyone = |principal: &Principal| match principal {
-        Principal::Aws(name) => name == "*",
-        other => *other == Principal::Anyone,
+fn is_public(statement: &ParsedStatement) -> bool {
+    let is_anyone = |principal: &ParsedPrincipal| match principal {
+        ParsedPrincipal::Aws(name) => name == "*",
+        other => *other == ParsedPrincipal::Anyone,
     };
     let principals = statement.principals.as_ref();
     statement.effect == Effect::Allow
@@ -81,7 +84,7 @@ fn is_public(statement: &Statement) -> bool {
         && !statement.conditions.iter().any(limits_callers)
 }
 
-fn limits_callers(condition: &Condition) -> bool {
+fn limits_callers(condition: &ParsedCondition) -> bool {
     // These hold for a caller that lacks the key.
     if condition.if_exists || condition.quantifier == Some(Quantifier::ForAllValues) {
         return false;

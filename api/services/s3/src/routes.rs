@@ -7,7 +7,7 @@ use crate::settings::OWNERSHIPS;
 
 /// What a request's path names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scope {
+pub enum PathScope {
     /// Nothing.
     Account,
     /// A bucket.
@@ -22,11 +22,11 @@ pub enum Scope {
 
 /// An operation's row.
 #[derive(Clone, Copy, Debug)]
-pub struct Route {
+pub struct S3Route {
     /// The HTTP method.
     pub method: &'static str,
     /// What the path names.
-    pub scope: Scope,
+    pub scope: PathScope,
     /// The query parameter that selects the operation, or empty.
     pub selector: &'static str,
     /// Its action in policies, without `s3:`, by AWS's Service Authorization Reference.
@@ -66,8 +66,8 @@ pub fn is_stored(header: &str) -> bool {
 }
 
 #[rustfmt::skip]
-fn row(operation: Operation) -> (&'static str, Scope, &'static str, &'static str) {
-    use {Operation::*, Scope::*};
+fn row(operation: Operation) -> (&'static str, PathScope, &'static str, &'static str) {
+    use {Operation::*, PathScope::*};
     match operation {
         ListBuckets => ("GET", Account, "", "ListAllMyBuckets"),
         CreateBucket => ("PUT", Bucket, "", "CreateBucket"),
@@ -137,9 +137,9 @@ fn row(operation: Operation) -> (&'static str, Scope, &'static str, &'static str
 
 impl Operation {
     /// Its row.
-    pub fn route(self) -> Route {
+    pub fn route(self) -> S3Route {
         let (method, scope, selector, action) = row(self);
-        Route { method, scope, selector, action }
+        S3Route { method, scope, selector, action }
     }
 
     /// Whether it reads one object, or something of it.
@@ -148,7 +148,7 @@ impl Operation {
         matches!(self, GetObject | HeadObject | GetObjectTagging | GetObjectAcl)
     }
 
-    pub(crate) fn takes_parameter(self, name: &str) -> bool {
+    pub(crate) fn accepts_parameter(self, name: &str) -> bool {
         use Operation::*;
         let lists_objects = matches!(self, ListObjects | ListObjectsV2 | ListObjectVersions);
         match name {
@@ -178,7 +178,7 @@ impl Operation {
     }
 
     /// Whether a header is passed on to the store.
-    pub(crate) fn takes_header(self, name: &str, value: &str) -> bool {
+    pub(crate) fn forwards_header(self, name: &str, value: &str) -> bool {
         use Operation::*;
         let reads = matches!(self, GetObject | HeadObject);
         let creates = matches!(self, PutObject | PostObject | CopyObject | CreateMultipartUpload);
@@ -191,7 +191,7 @@ impl Operation {
             | "x-amz-copy-source-if-match"
             | "x-amz-copy-source-if-none-match"
             | "x-amz-copy-source-if-modified-since"
-            | "x-amz-copy-source-if-unmodified-since" => self.route().scope == Scope::Copy,
+            | "x-amz-copy-source-if-unmodified-since" => self.route().scope == PathScope::Copy,
             "x-amz-copy-source-range" => self == UploadPartCopy,
             "x-amz-metadata-directive" | "x-amz-tagging-directive" => self == CopyObject,
             "x-amz-mp-object-size" => self == CompleteMultipartUpload,

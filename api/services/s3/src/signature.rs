@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use api_wire::error::ApiError;
-use api_wire::signature::{AuthError, Head, SignedRequest, SigningKey, payload_hash};
+use api_wire::signature::{AuthError, SignedHead, SignedRequest, SigningKey, payload_hash};
 use api_wire::sigv4::{Caller, Signature};
 use api_wire::types::{AccountId, Region};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -14,7 +14,7 @@ use ring::hmac;
 
 use crate::SERVICE;
 use crate::errors::{self, URL_EXPIRED};
-use crate::input::{Input, header};
+use crate::input::{S3Input, header};
 
 pub(crate) const PAYLOAD_HASH: &str = "x-amz-content-sha256";
 pub(crate) const UNSIGNED: &str = "UNSIGNED-PAYLOAD";
@@ -23,7 +23,7 @@ pub(crate) const UNSIGNED: &str = "UNSIGNED-PAYLOAD";
 ///
 /// # Errors
 /// If its credential is malformed.
-pub fn caller(head: &Parts, input: &Input) -> Result<Caller, ApiError> {
+pub fn caller(head: &Parts, input: &S3Input) -> Result<Caller, ApiError> {
     match input.values("AWSAccessKeyId").next() {
         Some(key) => Ok(caller_of_version_2(key)),
         None => Caller::of(&Signature::of(header(&head.headers, AUTHORIZATION), head.uri.query())),
@@ -38,21 +38,21 @@ pub(crate) fn caller_of_version_2(access_key: &str) -> Caller {
     }
 }
 
-/// Verifies the head that [`Input::parse`] has completed. The body is checked later, by
+/// Verifies the head that [`S3Input::parse`] has completed. The body is checked later, by
 /// [`Payload`](crate::payload::Payload) with the returned chain.
 ///
 /// # Errors
 /// If the signature is malformed, wrong or expired, or leaves out an `x-amz-` header.
 pub fn verify(
     head: &Parts,
-    input: &Input,
+    input: &S3Input,
     secret: &str,
     now_ms: u64,
-) -> Result<Option<Chain>, AuthError> {
+) -> Result<Option<SignatureChain>, AuthError> {
     if input.values("AWSAccessKeyId").next().is_some() {
         return verify_url_of_version_2(head, input, secret, now_ms).map(|()| None);
     }
-    let signed = SignedRequest::parse(Head { normalizes_path: false, ..head.into() })?;
+    let signed = SignedRequest::parse(SignedHead { normalizes_path: false, ..head.into() })?;
     // Otherwise the holder of a URL for an upload could add `x-amz-copy-source`.
     let is_covered = |name: &&str| {
         let in_query = input.query.iter().any(|(given, _)| given.eq_ignore_ascii_case(name));
@@ -75,7 +75,7 @@ pub fn verify(
         AuthError::Skewed(_) if is_presigned => AuthError::Skewed(URL_EXPIRED.to_owned()),
         error => error,
     })?;
-    Ok(Some(Chain {
+    Ok(Some(SignatureChain {
         key,
         time_and_scope: format!("{}\n{}", signed.time(), signed.scope()),
         previous: signed.signature().to_owned(),
@@ -89,7 +89,7 @@ fn amz_headers(head: &Parts) -> BTreeSet<&str> {
 
 fn verify_url_of_version_2(
     head: &Parts,
-    input: &Input,
+    input: &S3Input,
     secret: &str,
     now_ms: u64,
 ) -> Result<(), AuthError> {
@@ -144,13 +144,13 @@ pub(crate) fn mismatch() -> AuthError {
 }
 
 /// The signatures of an `aws-chunked` body. Each covers the one before it.
-pub struct Chain {
+pub struct SignatureChain {
     key: SigningKey,
     time_and_scope: String,
     previous: String,
 }
 
-impl Chain {
+impl SignatureChain {
     pub(crate) fn verify_chunk(&mut self, sha256: &[u8], signature: &str) -> Result<(), ApiError> {
         let hashes = format!("{}\n{}", payload_hash(b""), hex::encode(sha256));
         self.verify("PAYLOAD", &hashes, signature)
@@ -183,7 +183,7 @@ mod tests {
     #[test]
     fn chunks_and_trailers_have_the_signatures_that_aws_publishes() {
         let scope = "20130524/us-east-1/s3/aws4_request";
-        let after = |previous: &str| Chain {
+        let after = |previous: &str| SignatureChain {
             key: SigningKey::derive("wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", scope),
             time_and_scope: format!("20130524T000000Z\n{scope}"),
             previous: previous.to_owned(),

@@ -2,7 +2,7 @@
 
 use api_wire::error::ApiError;
 use api_wire::protocol::Body;
-use api_wire::tags::{self, Broken, Pass, Rule, Tag, Tags};
+use api_wire::tags::{self, TagRule, TagRulePass, TagViolation, Tags, WireTag};
 use api_wire::types::Region;
 use bytes::Bytes;
 use http::header::CONTENT_TYPE;
@@ -87,7 +87,7 @@ pub struct Listing {
     next_marker: String,
     encoding_type: Option<String>,
     #[serde(default)]
-    contents: Vec<Listed>,
+    contents: Vec<ListedObject>,
     #[serde(default)]
     common_prefixes: Vec<CommonPrefix>,
 }
@@ -95,7 +95,7 @@ pub struct Listing {
 /// An object in a listing.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Listed {
+pub struct ListedObject {
     /// Its key.
     pub key: String,
     /// In bytes.
@@ -126,9 +126,9 @@ pub(crate) fn listed_name(name: &str, encoding: Option<&str>) -> Option<String> 
 
 /// A page of a listing, with decoded names. It keeps the store's order, which need not be S3's.
 #[derive(Default)]
-pub struct Page {
+pub struct ObjectPage {
     /// The objects.
-    pub objects: Vec<Listed>,
+    pub objects: Vec<ListedObject>,
     /// The common prefixes.
     pub prefixes: Vec<String>,
     /// The last name, if another page follows.
@@ -137,7 +137,7 @@ pub struct Page {
 
 impl Listing {
     /// Returns `None` if a name is not UTF-8, or if a truncated page has no marker.
-    pub fn page(mut self) -> Option<Page> {
+    pub fn page(mut self) -> Option<ObjectPage> {
         let decode = |name: &str| listed_name(name, self.encoding_type.as_deref());
         for object in &mut self.contents {
             object.key = decode(&object.key)?;
@@ -151,7 +151,7 @@ impl Listing {
         let last =
             last.cloned().max_by_key(|name| (markers.contains(&Some(name.clone())), name.clone()));
         let last = last.or(markers[0].clone()).filter(|name| !name.is_empty());
-        Some(Page {
+        Some(ObjectPage {
             next: if self.is_truncated { Some(last?) } else { None },
             objects: self.contents,
             prefixes,
@@ -162,7 +162,7 @@ impl Listing {
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 struct TagList {
-    tag: Vec<Tag>,
+    tag: Vec<WireTag>,
 }
 
 impl TagList {
@@ -195,17 +195,17 @@ pub fn too_many_tags(count_max: usize) -> ApiError {
 }
 
 pub(crate) fn check_tags(given: Vec<(String, String)>, count_max: usize) -> Result<Tags, ApiError> {
-    fn invalid(broken: Broken<'_>) -> ApiError {
+    fn invalid(broken: TagViolation<'_>) -> ApiError {
         let message = format!("The tag '{}' is invalid, or a key is repeated.", broken.key);
         ApiError::new(&errors::INVALID_TAG, message)
     }
-    const RULES: Pass = &[
-        (Rule::DistinctKeys, invalid),
-        (Rule::KeyLengthMax(tags::KEY_LENGTH_MAX), invalid),
-        (Rule::ValueLengthMax(tags::VALUE_LENGTH_MAX), invalid),
-        (Rule::KeySymbols(tags::SYMBOLS), invalid),
-        (Rule::ValueSymbols(tags::SYMBOLS), invalid),
-        (Rule::NoReservedPrefix, invalid),
+    const RULES: TagRulePass = &[
+        (TagRule::DistinctKeys, invalid),
+        (TagRule::KeyLengthMax(tags::KEY_LENGTH_MAX), invalid),
+        (TagRule::ValueLengthMax(tags::VALUE_LENGTH_MAX), invalid),
+        (TagRule::KeySymbols(tags::SYMBOLS), invalid),
+        (TagRule::ValueSymbols(tags::SYMBOLS), invalid),
+        (TagRule::NoReservedPrefix, invalid),
     ];
     if given.len() > count_max {
         return Err(too_many_tags(count_max));
@@ -286,13 +286,13 @@ pub fn deletions(document: &[u8]) -> Result<(Vec<Deletion>, bool), ApiError> {
 pub struct Completion {
     /// The parts in ascending order.
     #[serde(rename = "Part")]
-    pub parts: Vec<Part>,
+    pub parts: Vec<UploadedPart>,
 }
 
 /// An uploaded part.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Part {
+pub struct UploadedPart {
     /// From 1 to 10,000.
     pub part_number: u32,
     /// As its upload returned it.

@@ -8,7 +8,7 @@ use api_wire::timestamp::{Timestamp, utc};
 use api_wire::types::MessageId;
 use serde::Serialize;
 
-use super::endpoint::Protocol;
+use super::endpoint::DeliveryProtocol;
 use super::topic_attributes::Map;
 
 const SMS_ROLE: &str = "DeliveryStatusIAMRole";
@@ -32,15 +32,17 @@ pub fn roles(attributes: &Map) -> impl Iterator<Item = &str> {
 
 impl StatusLog {
     /// A topic's logging settings for a protocol.
-    pub fn of_topic(attributes: &Map, protocol: Protocol) -> StatusLog {
+    pub fn of_topic(attributes: &Map, protocol: DeliveryProtocol) -> StatusLog {
         let prefix = match protocol {
-            Protocol::Application => "Application",
-            Protocol::Firehose => "Firehose",
-            Protocol::Http | Protocol::Https => "HTTP",
-            Protocol::Lambda => "Lambda",
-            Protocol::Sqs => "SQS",
+            DeliveryProtocol::Application => "Application",
+            DeliveryProtocol::Firehose => "Firehose",
+            DeliveryProtocol::Http | DeliveryProtocol::Https => "HTTP",
+            DeliveryProtocol::Lambda => "Lambda",
+            DeliveryProtocol::Sqs => "SQS",
             // AWS has no such logs for email. SMS logging is an account setting.
-            Protocol::Email | Protocol::EmailJson | Protocol::Sms => return StatusLog::default(),
+            DeliveryProtocol::Email | DeliveryProtocol::EmailJson | DeliveryProtocol::Sms => {
+                return StatusLog::default();
+            }
         };
         StatusLog::of_feedback(attributes, prefix)
     }
@@ -200,10 +202,13 @@ mod tests {
                 (0..10_000_u128).map(|n| MessageId((n * 0x9e37_79b9_7f4a_7c15).to_be_bytes()));
             ids.filter(|id| log.role(*id, is_success).is_some()).count()
         };
-        assert!((2_500..3_500).contains(&count(Protocol::Sqs, true)));
-        assert_eq!(count(Protocol::Sqs, false), 0);
-        assert_eq!((count(Protocol::Lambda, true), count(Protocol::Lambda, false)), (0, 10_000));
-        assert_eq!(count(Protocol::Http, true), 0, "without a role");
+        assert!((2_500..3_500).contains(&count(DeliveryProtocol::Sqs, true)));
+        assert_eq!(count(DeliveryProtocol::Sqs, false), 0);
+        assert_eq!(
+            (count(DeliveryProtocol::Lambda, true), count(DeliveryProtocol::Lambda, false)),
+            (0, 10_000)
+        );
+        assert_eq!(count(DeliveryProtocol::Http, true), 0, "without a role");
     }
 
     #[test]

@@ -15,7 +15,7 @@ use super::wire::required;
 
 /// A delivery protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Protocol {
+pub enum DeliveryProtocol {
     /// To a platform endpoint.
     Application,
     /// As text in an email.
@@ -36,61 +36,61 @@ pub enum Protocol {
     Sqs,
 }
 
-impl Protocol {
+impl DeliveryProtocol {
     /// All protocols.
-    pub const ALL: [Protocol; 9] = [
-        Protocol::Application,
-        Protocol::Email,
-        Protocol::EmailJson,
-        Protocol::Firehose,
-        Protocol::Http,
-        Protocol::Https,
-        Protocol::Lambda,
-        Protocol::Sms,
-        Protocol::Sqs,
+    pub const ALL: [DeliveryProtocol; 9] = [
+        DeliveryProtocol::Application,
+        DeliveryProtocol::Email,
+        DeliveryProtocol::EmailJson,
+        DeliveryProtocol::Firehose,
+        DeliveryProtocol::Http,
+        DeliveryProtocol::Https,
+        DeliveryProtocol::Lambda,
+        DeliveryProtocol::Sms,
+        DeliveryProtocol::Sqs,
     ];
 
     /// Its name in requests.
     pub fn as_str(self) -> &'static str {
         match self {
-            Protocol::Application => "application",
-            Protocol::Email => "email",
-            Protocol::EmailJson => "email-json",
-            Protocol::Firehose => "firehose",
-            Protocol::Http => "http",
-            Protocol::Https => "https",
-            Protocol::Lambda => "lambda",
-            Protocol::Sms => "sms",
-            Protocol::Sqs => "sqs",
+            DeliveryProtocol::Application => "application",
+            DeliveryProtocol::Email => "email",
+            DeliveryProtocol::EmailJson => "email-json",
+            DeliveryProtocol::Firehose => "firehose",
+            DeliveryProtocol::Http => "http",
+            DeliveryProtocol::Https => "https",
+            DeliveryProtocol::Lambda => "lambda",
+            DeliveryProtocol::Sms => "sms",
+            DeliveryProtocol::Sqs => "sqs",
         }
     }
 
     /// The protocol of that name.
-    pub fn named(name: &str) -> Option<Protocol> {
-        Protocol::ALL.into_iter().find(|protocol| protocol.as_str() == name)
+    pub fn named(name: &str) -> Option<DeliveryProtocol> {
+        DeliveryProtocol::ALL.into_iter().find(|protocol| protocol.as_str() == name)
     }
 
     /// Whether the owner of an address has to confirm every subscription. For a queue, see
-    /// [`Endpoint::needs_confirmation`].
+    /// [`SubscriptionEndpoint::needs_confirmation`].
     pub fn needs_confirmation(self) -> bool {
-        use Protocol::{Email, EmailJson, Http, Https};
+        use DeliveryProtocol::{Email, EmailJson, Http, Https};
         matches!(self, Email | EmailJson | Http | Https)
     }
 
     /// Whether it can deliver a message without the envelope around it.
     pub(crate) fn delivers_raw(self) -> bool {
-        use Protocol::{Firehose, Http, Https, Sqs};
+        use DeliveryProtocol::{Firehose, Http, Https, Sqs};
         matches!(self, Firehose | Http | Https | Sqs)
     }
 
     /// Whether it takes messages of more than 256 KiB.
     pub(crate) fn takes_large_messages(self) -> bool {
-        use Protocol::{Firehose, Lambda, Sqs};
+        use DeliveryProtocol::{Firehose, Lambda, Sqs};
         matches!(self, Firehose | Lambda | Sqs)
     }
 }
 
-impl fmt::Display for Protocol {
+impl fmt::Display for DeliveryProtocol {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
@@ -98,29 +98,29 @@ impl fmt::Display for Protocol {
 
 /// The destination of a subscription's messages.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Endpoint {
+pub struct SubscriptionEndpoint {
     /// The delivery protocol.
-    pub protocol: Protocol,
+    pub protocol: DeliveryProtocol,
     /// The URL, the ARN, the phone number or the address.
     pub address: String,
 }
 
-impl Endpoint {
+impl SubscriptionEndpoint {
     /// Validates an endpoint for a subscription to a topic.
     pub(super) fn check(
         protocol: Option<String>,
         address: Option<String>,
         topic: &TopicName,
-    ) -> Result<Endpoint, ApiError> {
+    ) -> Result<SubscriptionEndpoint, ApiError> {
         let name = required(protocol, "protocol")?;
-        let protocol = Protocol::named(&name).ok_or_else(|| {
+        let protocol = DeliveryProtocol::named(&name).ok_or_else(|| {
             invalid(format_args!("Amazon SNS does not support this protocol string: {name}"))
         })?;
-        if topic.is_fifo() && protocol != Protocol::Sqs {
+        if topic.is_fifo() && protocol != DeliveryProtocol::Sqs {
             return Err(invalid(format_args!("Invalid protocol type: {protocol}")));
         }
         let address = check_address(protocol, address.unwrap_or_default())?;
-        let endpoint = Endpoint { protocol, address };
+        let endpoint = SubscriptionEndpoint { protocol, address };
         if endpoint.is_fifo_queue() && !topic.is_fifo() {
             let reason = "FIFO SQS Queues can not be subscribed to standard SNS topics";
             // AWS says twice that it is invalid.
@@ -137,20 +137,20 @@ impl Endpoint {
 
     /// The queue, if it is one.
     pub fn queue(&self) -> Option<QueueArn> {
-        let is_queue = self.protocol == Protocol::Sqs;
+        let is_queue = self.protocol == DeliveryProtocol::Sqs;
         is_queue.then(|| QueueArn::read(&self.address)).flatten()
     }
 
     /// The app on a device, if it is one.
     pub fn app(&self) -> Option<EndpointRef> {
-        let is_app = self.protocol == Protocol::Application;
+        let is_app = self.protocol == DeliveryProtocol::Application;
         is_app.then(|| EndpointRef::read(&self.address)).flatten()
     }
 
     /// The phone, if it is one. Its address need not have the plus sign.
     pub fn phone(&self) -> Option<PhoneNumber> {
         let digits = self.address.trim_start_matches('+');
-        let is_phone = self.protocol == Protocol::Sms;
+        let is_phone = self.protocol == DeliveryProtocol::Sms;
         is_phone.then(|| PhoneNumber::parse(&format!("+{digits}"))).flatten()
     }
 
@@ -174,18 +174,20 @@ pub fn hide_password(address: &str) -> String {
 }
 
 /// Validates and normalises an address. Phone numbers lose their separators.
-fn check_address(protocol: Protocol, address: String) -> Result<String, ApiError> {
+fn check_address(protocol: DeliveryProtocol, address: String) -> Result<String, ApiError> {
     let (fits, rejection) = match protocol {
-        Protocol::Application => {
+        DeliveryProtocol::Application => {
             let rejection = format!("Application endpoint arn invalid:{address}");
             (EndpointRef::read(&address).is_some(), rejection)
         }
-        Protocol::Email | Protocol::EmailJson => (is_email(&address), "Email address".to_owned()),
-        Protocol::Firehose => (
+        DeliveryProtocol::Email | DeliveryProtocol::EmailJson => {
+            (is_email(&address), "Email address".to_owned())
+        }
+        DeliveryProtocol::Firehose => (
             is_resource(&address, "firehose", "deliverystream/"),
             "Firehose endpoint ARN".to_owned(),
         ),
-        Protocol::Http | Protocol::Https => {
+        DeliveryProtocol::Http | DeliveryProtocol::Https => {
             let host = address.strip_prefix(protocol.as_str());
             let host = host.and_then(|rest| rest.strip_prefix("://"));
             (
@@ -193,17 +195,19 @@ fn check_address(protocol: Protocol, address: String) -> Result<String, ApiError
                 "Endpoint must match the specified protocol".to_owned(),
             )
         }
-        Protocol::Lambda => {
+        DeliveryProtocol::Lambda => {
             (is_resource(&address, "lambda", "function:"), "Lambda endpoint ARN".to_owned())
         }
-        Protocol::Sms => {
+        DeliveryProtocol::Sms => {
             let number = phone_number(&address);
             return number.ok_or_else(|| {
                 let message = format!("Invalid SMS endpoint: {address}");
                 ApiError::new(&errors::INVALID_PARAMETER, message)
             });
         }
-        Protocol::Sqs => (QueueArn::read(&address).is_some(), "SQS endpoint ARN".to_owned()),
+        DeliveryProtocol::Sqs => {
+            (QueueArn::read(&address).is_some(), "SQS endpoint ARN".to_owned())
+        }
     };
     if fits { Ok(address) } else { Err(invalid(rejection)) }
 }
@@ -242,7 +246,8 @@ mod tests {
 
     fn check(topic: &str, protocol: &str, address: &str) -> Result<String, String> {
         let topic = TopicName::parse(topic).unwrap();
-        let endpoint = Endpoint::check(Some(protocol.into()), Some(address.into()), &topic);
+        let endpoint =
+            SubscriptionEndpoint::check(Some(protocol.into()), Some(address.into()), &topic);
         let address = endpoint.map(|endpoint| endpoint.address);
         address.map_err(|error| error.message().replacen("Invalid parameter: ", "", 1))
     }
@@ -280,11 +285,12 @@ mod tests {
 
     #[test]
     fn a_phone_is_known_without_the_plus_sign() {
-        let endpoint = |protocol| Endpoint { protocol, address: "15551234567".to_owned() };
-        let phone = endpoint(Protocol::Sms).phone();
+        let endpoint =
+            |protocol| SubscriptionEndpoint { protocol, address: "15551234567".to_owned() };
+        let phone = endpoint(DeliveryProtocol::Sms).phone();
         assert_eq!(phone, PhoneNumber::parse("+15551234567"));
-        assert_eq!(endpoint(Protocol::Email).phone(), None);
-        assert_eq!(endpoint(Protocol::Application).app(), None);
+        assert_eq!(endpoint(DeliveryProtocol::Email).phone(), None);
+        assert_eq!(endpoint(DeliveryProtocol::Application).app(), None);
     }
 
     #[test]

@@ -6,7 +6,7 @@
 use std::fmt::Display;
 
 use api_wire::error::{ApiError, ErrorSpec, specs};
-use api_wire::validation::{Quoted, Violations};
+use api_wire::validation::{QuotedValue, Violations};
 
 /// A row whose shape name is its code plus `Exception`.
 macro_rules! exception {
@@ -101,14 +101,14 @@ pub(crate) fn no_value(parameter: &str) -> ApiError {
 }
 
 /// [`VALIDATION_ERROR`]: the value at a place in the request breaks a bound of the model.
-pub(crate) fn constraint(value: &str, place: &str, must: impl Display) -> ApiError {
+pub(crate) fn constraint(value: &str, path: &str, must: impl Display) -> ApiError {
     let constraint = format!("Member must {must}");
-    Violations::single(&VALIDATION_ERROR, |all| all.add(place, Quoted(value), constraint))
+    Violations::single(&VALIDATION_ERROR, |all| all.add(path, QuotedValue(value), constraint))
 }
 
 /// [`VALIDATION_ERROR`]: a required member is missing.
-pub(crate) fn missing(place: &str) -> ApiError {
-    Violations::single(&VALIDATION_ERROR, |all| all.missing(place))
+pub(crate) fn missing(path: &str) -> ApiError {
+    Violations::single(&VALIDATION_ERROR, |all| all.missing(path))
 }
 
 /// [`INVALID_PARAMETER_VALUE`]: an attribute of a message breaks a rule.

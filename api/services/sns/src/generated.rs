@@ -7,52 +7,50 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
-    AddPermission { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_list("AWSAccountId"), protocol::Member::wrapped_list("ActionName")] }
+    AddPermission { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_list("AWSAccountId"), protocol::CollectionMember::wrapped_list("ActionName")] }
     CheckIfPhoneNumberIsOptedOut { on_resource: false, has_result: true, members: &[] }
     ConfirmSubscription { on_resource: false, has_result: true, members: &[] }
-    CreatePlatformApplication { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
-    CreatePlatformEndpoint { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
+    CreatePlatformApplication { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
+    CreatePlatformEndpoint { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
     CreateSMSSandboxPhoneNumber { on_resource: false, has_result: true, members: &[] }
-    CreateTopic { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value"), protocol::Member::wrapped_list("Tags")] }
+    CreateTopic { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value"), protocol::CollectionMember::wrapped_list("Tags")] }
     DeleteEndpoint { on_resource: false, has_result: false, members: &[] }
     DeletePlatformApplication { on_resource: false, has_result: false, members: &[] }
     DeleteSMSSandboxPhoneNumber { on_resource: false, has_result: true, members: &[] }
     DeleteTopic { on_resource: false, has_result: false, members: &[] }
     GetDataProtectionPolicy { on_resource: false, has_result: true, members: &[] }
-    GetEndpointAttributes { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
-    GetPlatformApplicationAttributes { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
-    GetSMSAttributes { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("attributes"), protocol::Member::wrapped_map("attributes", "key", "value")] }
+    GetEndpointAttributes { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
+    GetPlatformApplicationAttributes { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
+    GetSMSAttributes { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("attributes"), protocol::CollectionMember::wrapped_map("attributes", "key", "value")] }
     GetSMSSandboxAccountStatus { on_resource: false, has_result: true, members: &[] }
-    GetSubscriptionAttributes { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
-    GetTopicAttributes { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
-    ListEndpointsByPlatformApplication { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value"), protocol::Member::wrapped_list("Endpoints")] }
-    ListOriginationNumbers { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("NumberCapabilities"), protocol::Member::wrapped_list("PhoneNumbers")] }
-    ListPhoneNumbersOptedOut { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("phoneNumbers")] }
-    ListPlatformApplications { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value"), protocol::Member::wrapped_list("PlatformApplications")] }
-    ListSMSSandboxPhoneNumbers { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PhoneNumbers")] }
-    ListSubscriptions { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Subscriptions")] }
-    ListSubscriptionsByTopic { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Subscriptions")] }
-    ListTagsForResource { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
-    ListTopics { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Topics")] }
+    GetSubscriptionAttributes { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
+    GetTopicAttributes { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
+    ListEndpointsByPlatformApplication { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value"), protocol::CollectionMember::wrapped_list("Endpoints")] }
+    ListOriginationNumbers { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("NumberCapabilities"), protocol::CollectionMember::wrapped_list("PhoneNumbers")] }
+    ListPhoneNumbersOptedOut { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("phoneNumbers")] }
+    ListPlatformApplications { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value"), protocol::CollectionMember::wrapped_list("PlatformApplications")] }
+    ListSMSSandboxPhoneNumbers { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PhoneNumbers")] }
+    ListSubscriptions { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Subscriptions")] }
+    ListSubscriptionsByTopic { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Subscriptions")] }
+    ListTagsForResource { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
+    ListTopics { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Topics")] }
     OptInPhoneNumber { on_resource: false, has_result: true, members: &[] }
-    Publish { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("MessageAttributes", "Name", "Value")] }
-    PublishBatch { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("MessageAttributes", "Name", "Value"), protocol::Member::wrapped_list("PublishBatchRequestEntries"), protocol::Member::wrapped_list("Failed"), protocol::Member::wrapped_list("Successful")] }
+    Publish { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("MessageAttributes", "Name", "Value")] }
+    PublishBatch { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("MessageAttributes", "Name", "Value"), protocol::CollectionMember::wrapped_list("PublishBatchRequestEntries"), protocol::CollectionMember::wrapped_list("Failed"), protocol::CollectionMember::wrapped_list("Successful")] }
     PutDataProtectionPolicy { on_resource: false, has_result: false, members: &[] }
     RemovePermission { on_resource: false, has_result: false, members: &[] }
-    SetEndpointAttributes { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
-    SetPlatformApplicationAttributes { on_resource: false, has_result: false, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
-    SetSMSAttributes { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("attributes", "key", "value")] }
+    SetEndpointAttributes { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
+    SetPlatformApplicationAttributes { on_resource: false, has_result: false, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
+    SetSMSAttributes { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("attributes", "key", "value")] }
     SetSubscriptionAttributes { on_resource: false, has_result: false, members: &[] }
     SetTopicAttributes { on_resource: false, has_result: false, members: &[] }
-    Subscribe { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_map("Attributes", "key", "value")] }
-    TagResource { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags")] }
+    Subscribe { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_map("Attributes", "key", "value")] }
+    TagResource { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("Tags")] }
     Unsubscribe { on_resource: false, has_result: false, members: &[] }
-    UntagResource { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("TagKeys")] }
+    UntagResource { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("TagKeys")] }
     VerifySMSSandboxPhoneNumber { on_resource: false, has_result: true, members: &[] }
 }
 
@@ -311,7 +309,7 @@ pub use unchecked::ListTagsForResourceRequest;
 #[derive(Debug, Default, Serialize)]
 pub struct ListTagsForResourceResponse {
     #[serde(rename = "Tags", skip_serializing_if = "Option::is_none")]
-    pub tags: Option<Vec<api_wire::tags::Tag>>,
+    pub tags: Option<Vec<api_wire::tags::WireTag>>,
 }
 
 pub use unchecked::ListTopicsInput;
@@ -377,7 +375,7 @@ pub struct PublishBatchResponse {
     #[serde(rename = "Successful")]
     pub successful: Vec<PublishBatchResultEntry>,
     #[serde(rename = "Failed")]
-    pub failed: Vec<api_sqs::batch::Failed>,
+    pub failed: Vec<api_sqs::batch::FailedBatchEntry>,
 }
 
 #[derive(Debug, Serialize)]
@@ -497,12 +495,12 @@ impl validation::Validate for AddPermissionInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for AddPermissionInput {
+impl validation::ValidatedRequest for AddPermissionInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -512,12 +510,12 @@ impl validation::Validate for CheckIfPhoneNumberIsOptedOutInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for CheckIfPhoneNumberIsOptedOutInput {
+impl validation::ValidatedRequest for CheckIfPhoneNumberIsOptedOutInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -527,12 +525,12 @@ impl validation::Validate for ConfirmSubscriptionInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ConfirmSubscriptionInput {
+impl validation::ValidatedRequest for ConfirmSubscriptionInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -542,12 +540,12 @@ impl validation::Validate for CreatePlatformApplicationInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for CreatePlatformApplicationInput {
+impl validation::ValidatedRequest for CreatePlatformApplicationInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -557,12 +555,12 @@ impl validation::Validate for CreatePlatformEndpointInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for CreatePlatformEndpointInput {
+impl validation::ValidatedRequest for CreatePlatformEndpointInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -572,12 +570,12 @@ impl validation::Validate for CreateSmsSandboxPhoneNumberInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for CreateSmsSandboxPhoneNumberInput {
+impl validation::ValidatedRequest for CreateSmsSandboxPhoneNumberInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -587,12 +585,12 @@ impl validation::Validate for CreateTopicInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for CreateTopicInput {
+impl validation::ValidatedRequest for CreateTopicInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -600,12 +598,12 @@ impl validation::Validate for DeleteEndpointInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DeleteEndpointInput {
+impl validation::ValidatedRequest for DeleteEndpointInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -613,12 +611,12 @@ impl validation::Validate for DeletePlatformApplicationInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DeletePlatformApplicationInput {
+impl validation::ValidatedRequest for DeletePlatformApplicationInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -628,12 +626,12 @@ impl validation::Validate for DeleteSmsSandboxPhoneNumberInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DeleteSmsSandboxPhoneNumberInput {
+impl validation::ValidatedRequest for DeleteSmsSandboxPhoneNumberInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -641,12 +639,12 @@ impl validation::Validate for DeleteTopicInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DeleteTopicInput {
+impl validation::ValidatedRequest for DeleteTopicInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -656,12 +654,12 @@ impl validation::Validate for GetDataProtectionPolicyInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetDataProtectionPolicyInput {
+impl validation::ValidatedRequest for GetDataProtectionPolicyInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -671,12 +669,12 @@ impl validation::Validate for GetEndpointAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetEndpointAttributesInput {
+impl validation::ValidatedRequest for GetEndpointAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -686,12 +684,12 @@ impl validation::Validate for GetPlatformApplicationAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetPlatformApplicationAttributesInput {
+impl validation::ValidatedRequest for GetPlatformApplicationAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -701,12 +699,12 @@ impl validation::Validate for GetSmsAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetSmsAttributesInput {
+impl validation::ValidatedRequest for GetSmsAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -728,12 +726,12 @@ impl validation::Validate for GetSmsSandboxAccountStatusInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetSmsSandboxAccountStatusInput {
+impl validation::ValidatedRequest for GetSmsSandboxAccountStatusInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -755,12 +753,12 @@ impl validation::Validate for GetSubscriptionAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetSubscriptionAttributesInput {
+impl validation::ValidatedRequest for GetSubscriptionAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -770,12 +768,12 @@ impl validation::Validate for GetTopicAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetTopicAttributesInput {
+impl validation::ValidatedRequest for GetTopicAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -785,12 +783,12 @@ impl validation::Validate for ListEndpointsByPlatformApplicationInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListEndpointsByPlatformApplicationInput {
+impl validation::ValidatedRequest for ListEndpointsByPlatformApplicationInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -802,12 +800,12 @@ impl validation::Validate for ListOriginationNumbersRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListOriginationNumbersRequest {
+impl validation::ValidatedRequest for ListOriginationNumbersRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -817,12 +815,12 @@ impl validation::Validate for ListPhoneNumbersOptedOutInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListPhoneNumbersOptedOutInput {
+impl validation::ValidatedRequest for ListPhoneNumbersOptedOutInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -832,12 +830,12 @@ impl validation::Validate for ListPlatformApplicationsInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListPlatformApplicationsInput {
+impl validation::ValidatedRequest for ListPlatformApplicationsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -847,12 +845,12 @@ impl validation::Validate for ListSmsSandboxPhoneNumbersInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListSmsSandboxPhoneNumbersInput {
+impl validation::ValidatedRequest for ListSmsSandboxPhoneNumbersInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -862,12 +860,12 @@ impl validation::Validate for ListSubscriptionsInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListSubscriptionsInput {
+impl validation::ValidatedRequest for ListSubscriptionsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -877,12 +875,12 @@ impl validation::Validate for ListSubscriptionsByTopicInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListSubscriptionsByTopicInput {
+impl validation::ValidatedRequest for ListSubscriptionsByTopicInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -894,12 +892,12 @@ impl validation::Validate for ListTagsForResourceRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListTagsForResourceRequest {
+impl validation::ValidatedRequest for ListTagsForResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -909,12 +907,12 @@ impl validation::Validate for ListTopicsInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListTopicsInput {
+impl validation::ValidatedRequest for ListTopicsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -924,12 +922,12 @@ impl validation::Validate for OptInPhoneNumberInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for OptInPhoneNumberInput {
+impl validation::ValidatedRequest for OptInPhoneNumberInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -939,12 +937,12 @@ impl validation::Validate for PublishInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for PublishInput {
+impl validation::ValidatedRequest for PublishInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -954,12 +952,12 @@ impl validation::Validate for PublishBatchInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for PublishBatchInput {
+impl validation::ValidatedRequest for PublishBatchInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -967,12 +965,12 @@ impl validation::Validate for PutDataProtectionPolicyInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for PutDataProtectionPolicyInput {
+impl validation::ValidatedRequest for PutDataProtectionPolicyInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -980,12 +978,12 @@ impl validation::Validate for RemovePermissionInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for RemovePermissionInput {
+impl validation::ValidatedRequest for RemovePermissionInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -993,12 +991,12 @@ impl validation::Validate for SetEndpointAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SetEndpointAttributesInput {
+impl validation::ValidatedRequest for SetEndpointAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1006,12 +1004,12 @@ impl validation::Validate for SetPlatformApplicationAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SetPlatformApplicationAttributesInput {
+impl validation::ValidatedRequest for SetPlatformApplicationAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1021,12 +1019,12 @@ impl validation::Validate for SetSmsAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SetSmsAttributesInput {
+impl validation::ValidatedRequest for SetSmsAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1034,12 +1032,12 @@ impl validation::Validate for SetSubscriptionAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SetSubscriptionAttributesInput {
+impl validation::ValidatedRequest for SetSubscriptionAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1047,12 +1045,12 @@ impl validation::Validate for SetTopicAttributesInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SetTopicAttributesInput {
+impl validation::ValidatedRequest for SetTopicAttributesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1062,12 +1060,12 @@ impl validation::Validate for SubscribeInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SubscribeInput {
+impl validation::ValidatedRequest for SubscribeInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1079,12 +1077,12 @@ impl validation::Validate for TagResourceRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for TagResourceRequest {
+impl validation::ValidatedRequest for TagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1092,12 +1090,12 @@ impl validation::Validate for UnsubscribeInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for UnsubscribeInput {
+impl validation::ValidatedRequest for UnsubscribeInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1109,12 +1107,12 @@ impl validation::Validate for UntagResourceRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for UntagResourceRequest {
+impl validation::ValidatedRequest for UntagResourceRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1124,12 +1122,12 @@ impl validation::Validate for VerifySmsSandboxPhoneNumberInput {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for VerifySmsSandboxPhoneNumberInput {
+impl validation::ValidatedRequest for VerifySmsSandboxPhoneNumberInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -1308,7 +1306,7 @@ impl std::fmt::Debug for DeleteSmsSandboxPhoneNumberInput {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -1328,7 +1326,7 @@ impl std::fmt::Debug for DeleteSmsSandboxPhoneNumberInput {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -1392,7 +1390,7 @@ impl std::fmt::Debug for OptInPhoneNumberInput {
         #[serde(rename = "Id")]
         pub id: Option<String>,
         #[serde(rename = "Message")]
-        pub message: Option<api_wire::text::Text>,
+        pub message: Option<api_wire::text::SharedText>,
         #[serde(rename = "Subject")]
         pub subject: Option<String>,
         #[serde(rename = "MessageStructure")]
@@ -1414,7 +1412,7 @@ impl std::fmt::Debug for OptInPhoneNumberInput {
         #[serde(rename = "PhoneNumber")]
         pub phone_number: Option<String>,
         #[serde(rename = "Message")]
-        pub message: Option<api_wire::text::Text>,
+        pub message: Option<api_wire::text::SharedText>,
         #[serde(rename = "Subject")]
         pub subject: Option<String>,
         #[serde(rename = "MessageStructure")]

@@ -5,7 +5,7 @@
 //! push operations are in [`platform`], and SMS operations in [`sms`]. Deliveries to queues use the
 //! types of [`api_sqs`].
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 mod attribute_error;
 pub mod delivery_policy;
@@ -39,7 +39,7 @@ pub use generated::*;
 pub use ops::*;
 
 /// The service description for the protocol layer.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon SNS",
     signing_name: "sns",
     version: "2010-03-31",
@@ -48,5 +48,5 @@ pub const SERVICE: Service = Service {
     xml_errors_have_detail: false,
     invalid: &errors::INVALID_PARAMETER,
     denied: Some(&errors::AUTHORIZATION_ERROR),
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use api_sqs::trace_header;
 use api_wire::error::ApiError;
-use api_wire::text::Text;
+use api_wire::text::SharedText;
 use bytes::Bytes;
 use sha2::{Digest, Sha256};
 
-use super::endpoint::Protocol;
+use super::endpoint::DeliveryProtocol;
 use super::errors::{self, invalid, invalid_because};
 use super::generated::PublishAttributeValue;
 use super::message_attributes::{self, MessageAttribute};
@@ -23,7 +23,7 @@ const ID_LENGTH_MAX: usize = 128;
 /// The members of a message that `Publish` and the entries of a batch have in common.
 #[derive(Debug, Default)]
 pub(super) struct UncheckedPublishMessage {
-    pub(super) message: Option<Text>,
+    pub(super) message: Option<SharedText>,
     pub(super) subject: Option<String>,
     pub(super) structure: Option<String>,
     pub(super) attributes: Option<BTreeMap<String, PublishAttributeValue>>,
@@ -35,7 +35,7 @@ pub(super) struct UncheckedPublishMessage {
 
 /// A message that passed all checks that do not need its topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Published {
+pub struct PublishedMessage {
     /// The message in UTF-8. For a message with per-protocol bodies, this is the whole document.
     pub body: Bytes,
     /// The per-protocol bodies, if any.
@@ -55,13 +55,13 @@ pub(super) fn invalid_subject() -> ApiError {
     invalid("Subject")
 }
 
-impl Published {
+impl PublishedMessage {
     /// The first step of validation. `place` is the message's path in the request.
     pub(super) fn check(
         message: UncheckedPublishMessage,
-        place: &str,
-    ) -> Result<Published, ApiError> {
-        let Text(body) = required(message.message, &format!("{place}message"))?;
+        path: &str,
+    ) -> Result<PublishedMessage, ApiError> {
+        let SharedText(body) = required(message.message, &format!("{path}message"))?;
         if body.is_empty() {
             return Err(invalid("Empty message"));
         }
@@ -70,10 +70,10 @@ impl Published {
         }
         let is_structured = message.structure.as_deref() == Some("json");
         let structure = is_structured.then(|| ByProtocol::read(&body, message.only_key));
-        Ok(Published {
+        Ok(PublishedMessage {
             structure: structure.transpose()?,
             subject: message.subject,
-            attributes: message_attributes::check(message.attributes, place)?,
+            attributes: message_attributes::check(message.attributes, path)?,
             deduplication_id: check_id(message.deduplication_id, "MessageDeduplicationId")?,
             message_group_id: check_id(message.message_group_id, "MessageGroupId")?,
             body,
@@ -86,7 +86,7 @@ impl Published {
     }
 
     /// The body for subscribers of a protocol.
-    pub fn text(&self, protocol: Protocol) -> &Bytes {
+    pub fn text(&self, protocol: DeliveryProtocol) -> &Bytes {
         let texts = self.structure.as_ref();
         texts.map_or(&self.body, |texts| texts.text(protocol))
     }
@@ -96,7 +96,7 @@ impl Published {
     ///
     /// # Errors
     /// `InvalidParameter` if it is too long, or lacks what its topic's type requires.
-    pub fn prepare(mut self, topic: &TopicSettings) -> Result<Published, ApiError> {
+    pub fn prepare(mut self, topic: &TopicSettings) -> Result<PublishedMessage, ApiError> {
         if self.size() > topic.message_bytes_max {
             return Err(errors::message_too_long());
         }
@@ -156,13 +156,15 @@ mod tests {
     use super::super::topic_attributes::Map;
     use super::*;
 
-    fn message(change: impl Fn(&mut UncheckedPublishMessage)) -> Result<Published, ApiError> {
+    fn message(
+        change: impl Fn(&mut UncheckedPublishMessage),
+    ) -> Result<PublishedMessage, ApiError> {
         let mut wire = UncheckedPublishMessage {
             message: Some("Test".to_owned().into()),
             ..UncheckedPublishMessage::default()
         };
         change(&mut wire);
-        Published::check(wire, "")
+        PublishedMessage::check(wire, "")
     }
 
     #[test]
@@ -179,7 +181,7 @@ mod tests {
 
     #[test]
     fn a_message_is_not_empty() {
-        let empty = message(|wire| wire.message = Some(Text::default()));
+        let empty = message(|wire| wire.message = Some(SharedText::default()));
         assert_eq!(empty.unwrap_err(), invalid("Empty message"));
         let missing = message(|wire| wire.message = None);
         assert_eq!(missing.unwrap_err(), errors::missing("message"));
@@ -191,8 +193,8 @@ mod tests {
         let fifo = TopicSettings { fifo: true, ..standard };
         let by_content = TopicSettings { content_based_deduplication: true, ..fifo };
         let grouped = message(|wire| wire.message_group_id = Some("g".to_owned())).unwrap();
-        let whole = Published { deduplication_id: Some("d".to_owned()), ..grouped.clone() };
-        let id = |message: &Published, topic| {
+        let whole = PublishedMessage { deduplication_id: Some("d".to_owned()), ..grouped.clone() };
+        let id = |message: &PublishedMessage, topic| {
             let prepared = message.clone().prepare(topic);
             prepared.map(|message| message.deduplication_id.unwrap_or_default())
         };
@@ -216,7 +218,7 @@ mod tests {
         let topic = TopicSettings::of(&Map::new());
         let long = long.unwrap();
         assert!(long.clone().prepare(&topic).is_ok());
-        let longer = Published { body: "x".repeat(262_145).into(), ..long };
+        let longer = PublishedMessage { body: "x".repeat(262_145).into(), ..long };
         assert_eq!(longer.prepare(&topic).unwrap_err(), errors::message_too_long());
     }
 }

@@ -24,14 +24,14 @@ const SCALE_END: i64 = 126;
 /// request.
 pub fn check(
     wire: Option<BTreeMap<String, PublishAttributeValue>>,
-    place: &str,
+    path: &str,
 ) -> Result<Vec<MessageAttribute>, ApiError> {
     let check = |(name, value): (String, PublishAttributeValue)| {
         check_name(&name)?;
         let data_type = value
             .data_type
             .clone()
-            .ok_or_else(|| missing(&format!("{place}messageAttributes.{name}.member.dataType")))?;
+            .ok_or_else(|| missing(&format!("{path}messageAttributes.{name}.member.dataType")))?;
         check_value(name, data_type, value)
     };
     wire.unwrap_or_default().into_iter().map(check).collect()

@@ -7,9 +7,9 @@ use api_wire::parsing;
 use bytes::Bytes;
 use serde_json::Value;
 
-use super::endpoint::Protocol;
+use super::endpoint::DeliveryProtocol;
 use super::errors::invalid;
-use super::platform::Platform;
+use super::platform::PushPlatform;
 
 /// The key of the body for protocols that have none of their own.
 const DEFAULT: &str = "default";
@@ -52,13 +52,13 @@ impl ByProtocol {
     }
 
     /// The body for a protocol.
-    pub fn text(&self, protocol: Protocol) -> &Bytes {
+    pub fn text(&self, protocol: DeliveryProtocol) -> &Bytes {
         self.text_for(protocol.as_str())
     }
 
     /// The body for a push platform, and whether it is specific to that platform. If so, it is the
     /// push service's payload.
-    pub fn for_platform(&self, platform: Platform) -> (&Bytes, bool) {
+    pub fn for_platform(&self, platform: PushPlatform) -> (&Bytes, bool) {
         let own = self.others.get(platform.as_str());
         (own.unwrap_or(&self.default), own.is_some())
     }
@@ -85,8 +85,8 @@ mod tests {
     fn a_protocol_without_a_text_gets_the_default() {
         let message = r#"{"default":"a","sqs":"{\"b\":1}","http":5,"default":"c"}"#;
         let texts = read(message).unwrap();
-        assert_eq!(texts.text(Protocol::Sqs), r#"{"b":1}"#);
-        assert_eq!(texts.text(Protocol::Http), "c");
+        assert_eq!(texts.text(DeliveryProtocol::Sqs), r#"{"b":1}"#);
+        assert_eq!(texts.text(DeliveryProtocol::Http), "c");
         assert_eq!(texts.text_for("GCM"), "c");
     }
 
@@ -94,15 +94,15 @@ mod tests {
     fn a_platform_has_a_text_of_its_own() {
         let message = br#"{"default":"a","GCM":"{}","apns":"b"}"#;
         let texts = ByProtocol::read(message, None).unwrap();
-        assert_eq!(texts.for_platform(Platform::Gcm), (&Bytes::from("{}"), true));
-        assert_eq!(texts.for_platform(Platform::Apns), (&Bytes::from("a"), false));
+        assert_eq!(texts.for_platform(PushPlatform::Gcm), (&Bytes::from("{}"), true));
+        assert_eq!(texts.for_platform(PushPlatform::Apns), (&Bytes::from("a"), false));
     }
 
     #[test]
     fn a_single_endpoint_needs_no_default() {
         let read = |key| ByProtocol::read(br#"{"GCM":"{}"}"#, Some(key));
         let texts = read("GCM").unwrap();
-        assert_eq!(texts.for_platform(Platform::Gcm), (&Bytes::from("{}"), true));
+        assert_eq!(texts.for_platform(PushPlatform::Gcm), (&Bytes::from("{}"), true));
         let rejection = "JSON must contain an entry for 'default' or 'APNS'.";
         assert_eq!(read("APNS"), Err(invalid(rejection)));
     }

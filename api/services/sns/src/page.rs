@@ -4,10 +4,10 @@ use std::fmt::Display;
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::integer::{Integer, in_range};
-use api_wire::page::{self, List};
+use api_wire::integer::{WireInteger, in_range};
+use api_wire::page::{self, ListIdentity};
 use api_wire::sigv4::Caller;
-use api_wire::validation::{FromRequest, Request};
+use api_wire::validation::{FromRequest, ValidatedRequest};
 
 use super::errors::{constraint, invalid};
 
@@ -17,16 +17,16 @@ pub const PAGE_LENGTH: usize = 100;
 /// The input of an operation that lists items of the caller's account and region.
 #[derive(Debug)]
 pub struct AccountListing<R: AccountListRequest> {
-    pub page: Page<R::Key>,
+    pub page: SnsPage<R::Key>,
 }
 
 /// A request that becomes an [`AccountListing`].
-pub trait AccountListRequest: Request {
+pub trait AccountListRequest: ValidatedRequest {
     /// The list is sorted by this key.
     type Key;
 
     /// Checks the request's token and page size.
-    fn page(self, caller: &Caller) -> Result<Page<Self::Key>, ApiError>;
+    fn page(self, caller: &Caller) -> Result<SnsPage<Self::Key>, ApiError>;
 }
 
 impl<R: AccountListRequest> FromRequest for AccountListing<R> {
@@ -43,13 +43,13 @@ impl<R: AccountListRequest> FromRequest for AccountListing<R> {
 
 /// An unfilled page, of a list that is sorted by `K`.
 #[derive(Debug)]
-pub struct Page<K> {
-    list: List,
+pub struct SnsPage<K> {
+    list: ListIdentity,
     after: Option<K>,
     length: usize,
 }
 
-impl<K: Display> Page<K> {
+impl<K: Display> SnsPage<K> {
     /// The page of the list that `parts` identify. `read` is the inverse of `Display`.
     ///
     /// # Errors
@@ -58,40 +58,40 @@ impl<K: Display> Page<K> {
         token: Option<String>,
         parts: &[&str],
         read: impl Fn(&str) -> Option<K>,
-    ) -> Result<Page<K>, ApiError> {
-        let list = List::of(parts);
+    ) -> Result<SnsPage<K>, ApiError> {
+        let list = ListIdentity::of(parts);
         let open = |token: String| {
             let last = list.open(&token).ok();
             last.and_then(|last| read(&last)).ok_or_else(|| invalid("NextToken"))
         };
         let token = token.filter(|token| !token.is_empty());
-        Ok(Page { list, after: token.map(open).transpose()?, length: PAGE_LENGTH })
+        Ok(SnsPage { list, after: token.map(open).transpose()?, length: PAGE_LENGTH })
     }
 
-    /// Like [`Page::check`], for an operation's list of the caller's account and region.
+    /// Like [`SnsPage::check`], for an operation's list of the caller's account and region.
     pub(super) fn of_account(
         operation: &str,
         token: Option<String>,
         caller: &Caller,
         read: impl Fn(&str) -> Option<K>,
-    ) -> Result<Page<K>, ApiError> {
-        Page::check(token, &[operation, caller.region.as_str(), caller.account.as_str()], read)
+    ) -> Result<SnsPage<K>, ApiError> {
+        SnsPage::check(token, &[operation, caller.region.as_str(), caller.account.as_str()], read)
     }
 
     /// Sets the page size from `MaxResults`, which may be up to `most`.
     pub(super) fn of_length(
         self,
-        max_results: Option<Integer>,
-        most: u32,
-    ) -> Result<Page<K>, ApiError> {
-        let length = in_range(max_results, 1, most).map_err(|number| {
+        max_results: Option<WireInteger>,
+        length_max: u32,
+    ) -> Result<SnsPage<K>, ApiError> {
+        let length = in_range(max_results, 1, length_max).map_err(|number| {
             let bound = match number {
                 ..1 => "have value greater than or equal to 1".to_owned(),
-                _ => format!("have value less than or equal to {most}"),
+                _ => format!("have value less than or equal to {length_max}"),
             };
             constraint(&number.to_string(), "maxResults", bound)
         })?;
-        Ok(Page { length: length.unwrap_or(most) as usize, ..self })
+        Ok(SnsPage { length: length.unwrap_or(length_max) as usize, ..self })
     }
 
     /// The last item of the previous page. This page starts after it.
@@ -99,7 +99,7 @@ impl<K: Display> Page<K> {
         self.after.as_ref()
     }
 
-    /// Fills the page from items in ascending order, all after [`Page::after`]. Reads at most one
+    /// Fills the page from items in ascending order, all after [`SnsPage::after`]. Reads at most one
     /// extra item. Returns the items and the next token.
     pub(super) fn fill<T>(
         &self,
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn pages_follow_one_another() {
-        let page = |token, list| Page::check(token, &[list], |text| text.parse::<u32>().ok());
+        let page = |token, list| SnsPage::check(token, &[list], |text| text.parse::<u32>().ok());
         let first = page(None, "a").unwrap();
         let (items, token) = first.fill(1..=150, |item| *item);
         assert_eq!((items.len(), first.after()), (100, None));
@@ -134,7 +134,7 @@ mod tests {
     #[test]
     fn some_pages_have_the_length_that_callers_want() {
         let page = |length: i64| {
-            let page = Page::check(None, &["a"], |text| text.parse::<u32>().ok()).unwrap();
+            let page = SnsPage::check(None, &["a"], |text| text.parse::<u32>().ok()).unwrap();
             let length = serde_json::from_value(length.into()).unwrap();
             page.of_length(length, 30).map(|page| page.fill(1..=50, |item| *item))
         };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use api_policy::{Document, Editor, Permission, Policy};
+use api_policy::{ParsedPolicy, PermissionGrant, PolicyEditor, PolicyJson};
 use api_policy_engine::PolicyKind;
 use api_wire::error::ApiError;
 use api_wire::parsing;
@@ -69,8 +69,8 @@ pub fn default_policy(topic: &TopicRef) -> String {
 /// The canonical form of a policy: its members in the order in which they came, without spaces.
 pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
     let no_policy = || AttributeError::Same(invalid("Policy Error: null"));
-    let document = parsing::json(text).ok().and_then(Document::new);
-    let policy = document.as_ref().and_then(Policy::parse).ok_or_else(no_policy)?;
+    let document = parsing::json(text).ok().and_then(PolicyJson::new);
+    let policy = document.as_ref().and_then(ParsedPolicy::parse).ok_or_else(no_policy)?;
     if policy.statements.iter().any(|one| one.principals.is_none()) {
         return Err(no_policy());
     }
@@ -94,7 +94,7 @@ pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
     if canonical.len() > POLICY_BYTES_MAX {
         return Err(AttributeError::Value("Policy".to_owned()));
     }
-    api_policy_engine::Policy::parse(ATTRIBUTE, &canonical, PolicyKind::Resource)
+    api_policy_engine::CompiledPolicy::parse(ATTRIBUTE, &canonical, PolicyKind::Resource)
         .map_err(|_| no_policy())?;
     Ok(canonical)
 }
@@ -114,7 +114,7 @@ pub fn with_permission(attributes: &Map, permission: &TopicGrant) -> Result<Map,
     if policy.has(&permission.label) {
         return Err(errors::statement_exists());
     }
-    policy.add(&Permission {
+    policy.add(&PermissionGrant {
         label: &permission.label,
         partition: topic.arn().partition,
         accounts: permission.accounts.iter().map(|id| id.as_str()).collect(),
@@ -137,15 +137,15 @@ pub fn without_permission(attributes: &Map, permission: &TopicRevocation) -> Map
 }
 
 /// Opens the topic's policy. An edit sorts the members at every depth.
-fn edit(attributes: &Map, topic: &TopicRef) -> Editor {
+fn edit(attributes: &Map, topic: &TopicRef) -> PolicyEditor {
     let default = || default_policy(topic);
     let policy = attributes.get(ATTRIBUTE).cloned().unwrap_or_else(default);
     let sorted = parsing::json::<Value>(&policy).unwrap_or_default().to_string();
-    let editor = Editor::parse(&sorted).unwrap_or_default();
+    let editor = PolicyEditor::parse(&sorted).unwrap_or_default();
     editor.with_defaults("__default_policy_ID")
 }
 
-fn with_policy(attributes: &Map, policy: Editor) -> Map {
+fn with_policy(attributes: &Map, policy: PolicyEditor) -> Map {
     let mut attributes = attributes.clone();
     attributes.insert(ATTRIBUTE.to_owned(), policy.into_json());
     attributes

@@ -1,7 +1,9 @@
 //! The rules for tags of topics.
 
 use api_wire::error::ApiError;
-use api_wire::tags::{self, Broken, KEY_LENGTH_MAX, Pass, Rule, SYMBOLS, VALUE_LENGTH_MAX};
+use api_wire::tags::{
+    self, KEY_LENGTH_MAX, SYMBOLS, TagRule, TagRulePass, TagViolation, VALUE_LENGTH_MAX,
+};
 
 use super::errors::{self, constraint, invalid, invalid_because, missing};
 use super::generated::TopicTag;
@@ -11,14 +13,14 @@ pub use api_wire::tags::Tags;
 /// The most tags that a topic can have.
 pub const TAGS_MAX: u32 = 50;
 /// The rules beyond the model's bounds.
-const RULES: &[Pass] = &[
+const RULES: &[TagRulePass] = &[
     &[
-        (Rule::DistinctKeys, |_| invalid("Duplicated keys are not allowed.")),
-        (Rule::CountMax(TAGS_MAX as usize), |_| errors::too_many_tags()),
-        (Rule::KeySymbols(SYMBOLS), bad_symbol),
-        (Rule::ValueSymbols(SYMBOLS), bad_symbol),
+        (TagRule::DistinctKeys, |_| invalid("Duplicated keys are not allowed.")),
+        (TagRule::CountMax(TAGS_MAX as usize), |_| errors::too_many_tags()),
+        (TagRule::KeySymbols(SYMBOLS), bad_symbol),
+        (TagRule::ValueSymbols(SYMBOLS), bad_symbol),
     ],
-    &[(Rule::NoReservedPrefixInAnyCase, system_tag)],
+    &[(TagRule::NoReservedPrefixInAnyCase, system_tag)],
 ];
 
 /// Checks the tags of a request.
@@ -48,11 +50,11 @@ pub(super) fn check_keys(keys: Vec<String>) -> Result<Vec<String>, ApiError> {
     Ok(keys)
 }
 
-fn bad_symbol(_: Broken<'_>) -> ApiError {
+fn bad_symbol(_: TagViolation<'_>) -> ApiError {
     invalid_because("Tags", "The given tag(s) contain invalid characters")
 }
 
-fn system_tag(_: Broken<'_>) -> ApiError {
+fn system_tag(_: TagViolation<'_>) -> ApiError {
     invalid_because("Tags", "Caller is an end user and not allowed to mutate system tags")
 }
 

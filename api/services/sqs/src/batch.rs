@@ -1,6 +1,6 @@
 //! Shared batch handling. A batch has up to ten entries with ids, which can fail individually.
 
-use api_wire::error::{ApiError, Fault};
+use api_wire::error::{ApiError, FaultParty};
 use api_wire::types::text;
 use serde::Serialize;
 
@@ -33,7 +33,7 @@ text!(EntryId);
 
 /// An entry with a valid id. Its content may be rejected individually.
 #[derive(Debug)]
-pub struct Entry<T> {
+pub struct BatchRequestEntry<T> {
     /// Its id.
     pub id: EntryId,
     /// The content, or the error that the response lists for it.
@@ -46,7 +46,7 @@ pub fn check<W, T>(
     entries: Option<Vec<W>>,
     item: &str,
     split: impl Fn(usize, W) -> (Option<String>, Result<T, ApiError>),
-) -> Result<Vec<Entry<T>>, ApiError> {
+) -> Result<Vec<BatchRequestEntry<T>>, ApiError> {
     let wire = entries.unwrap_or_default();
     if wire.is_empty() {
         return Err(errors::empty_batch_request(item));
@@ -54,15 +54,15 @@ pub fn check<W, T>(
     if wire.len() > ENTRIES_MAX {
         return Err(errors::too_many_entries(wire.len(), ENTRIES_MAX));
     }
-    let mut entries: Vec<Entry<T>> = Vec::with_capacity(wire.len());
-    for (place, entry) in (1..).zip(wire) {
-        let (id, content) = split(place, entry);
+    let mut entries: Vec<BatchRequestEntry<T>> = Vec::with_capacity(wire.len());
+    for (position, entry) in (1..).zip(wire) {
+        let (id, content) = split(position, entry);
         let id = EntryId::parse(id.unwrap_or_default());
         let id = id.ok_or_else(errors::invalid_batch_entry_id)?;
         if entries.iter().any(|earlier| earlier.id == id) {
             return Err(errors::batch_entry_ids_not_distinct(id.as_str()));
         }
-        entries.push(Entry { id, content });
+        entries.push(BatchRequestEntry { id, content });
     }
     Ok(entries)
 }
@@ -71,29 +71,29 @@ pub fn check<W, T>(
 pub(super) fn receipt(
     handle: Option<String>,
     item: &str,
-    place: usize,
+    position: usize,
 ) -> Result<ReceiptHandle, ApiError> {
     let handle = handle.filter(|handle| !handle.is_empty());
-    let handle = handle.ok_or_else(|| errors::empty_value(item, place, "ReceiptHandle"))?;
+    let handle = handle.ok_or_else(|| errors::empty_value(item, position, "ReceiptHandle"))?;
     ReceiptHandle::parse(&handle).map_err(|_| errors::receipt_handle_is_invalid_in_batch(&handle))
 }
 
 /// An entry that failed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Failed {
+pub struct FailedBatchEntry {
     id: EntryId,
     sender_fault: bool,
     code: &'static str,
     message: String,
 }
 
-impl Failed {
+impl FailedBatchEntry {
     /// The entry `id`, which failed with `error`.
-    pub fn new(id: EntryId, error: &ApiError) -> Failed {
-        Failed {
+    pub fn new(id: EntryId, error: &ApiError) -> FailedBatchEntry {
+        FailedBatchEntry {
             id,
-            sender_fault: error.spec().fault == Fault::Sender,
+            sender_fault: error.spec().fault == FaultParty::Sender,
             code: error.spec().query_code,
             message: error.message().to_owned(),
         }
@@ -109,7 +109,7 @@ pub struct BatchOutput<T> {
     pub successful: Vec<T>,
     /// The failed entries.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub failed: Vec<Failed>,
+    pub failed: Vec<FailedBatchEntry>,
 }
 
 impl<T> Default for BatchOutput<T> {

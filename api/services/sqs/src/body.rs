@@ -27,8 +27,8 @@ pub fn bad_character(text: &[u8]) -> Option<BadCharacter> {
     let mut blocks = text.chunks(BLOCK_BYTES).enumerate();
     let at = blocks.find_map(|(number, block)| {
         let begin = number * BLOCK_BYTES;
-        let mut places = begin..begin + block.len();
-        if is_plain(block) { None } else { places.find(is_bad) }
+        let mut offsets = begin..begin + block.len();
+        if is_plain(block) { None } else { offsets.find(is_bad) }
     })?;
     let rest = std::str::from_utf8(&text[at..]).unwrap_or("\u{fffd}");
     rest.chars().next().map(BadCharacter)

@@ -3,7 +3,7 @@
 
 use api_wire::error::{ApiError, invalid_value};
 
-use super::attributes::{REDRIVE_POLICY, Redrive};
+use super::attributes::{QueueRedrivePolicy, REDRIVE_POLICY};
 
 macro_rules! rejections {
     ($($(#[$doc:meta])* $name:ident = $reason:literal;)*) => {
@@ -27,10 +27,10 @@ rejections! {
 
 /// Its redrive allow policy does not admit the source. AWS shows the policy in another form here.
 pub fn target_denies(redrive_policy: &str) -> ApiError {
-    let policy = Redrive::read(redrive_policy).map_or_else(
+    let policy = QueueRedrivePolicy::read(redrive_policy).map_or_else(
         || redrive_policy.to_owned(),
         |policy| {
-            let Redrive { receives_max, target } = policy;
+            let QueueRedrivePolicy { receives_max, target } = policy;
             format!("RedrivePolicy(maxReceiveCount={receives_max}, deadLetterTargetArn={target})")
         },
     );

@@ -7,30 +7,28 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     AddPermission { on_resource: true, has_result: false, members: &[] }
     CancelMessageMoveTask { on_resource: false, has_result: true, members: &[] }
     ChangeMessageVisibility { on_resource: true, has_result: false, members: &[] }
-    ChangeMessageVisibilityBatch { on_resource: true, has_result: true, members: &[protocol::Member::list("Entries", "ChangeMessageVisibilityBatchRequestEntry"), protocol::Member::list("Successful", "ChangeMessageVisibilityBatchResultEntry")] }
+    ChangeMessageVisibilityBatch { on_resource: true, has_result: true, members: &[protocol::CollectionMember::list("Entries", "ChangeMessageVisibilityBatchRequestEntry"), protocol::CollectionMember::list("Successful", "ChangeMessageVisibilityBatchResultEntry")] }
     CreateQueue { on_resource: false, has_result: true, members: &[] }
     DeleteMessage { on_resource: true, has_result: false, members: &[] }
-    DeleteMessageBatch { on_resource: true, has_result: true, members: &[protocol::Member::list("Entries", "DeleteMessageBatchRequestEntry"), protocol::Member::list("Successful", "DeleteMessageBatchResultEntry")] }
+    DeleteMessageBatch { on_resource: true, has_result: true, members: &[protocol::CollectionMember::list("Entries", "DeleteMessageBatchRequestEntry"), protocol::CollectionMember::list("Successful", "DeleteMessageBatchResultEntry")] }
     DeleteQueue { on_resource: true, has_result: false, members: &[] }
     GetQueueAttributes { on_resource: true, has_result: true, members: &[] }
     GetQueueUrl { on_resource: true, has_result: true, members: &[] }
     ListDeadLetterSourceQueues { on_resource: true, has_result: true, members: &[] }
-    ListMessageMoveTasks { on_resource: false, has_result: true, members: &[protocol::Member::list("Results", "ListMessageMoveTasksResultEntry")] }
+    ListMessageMoveTasks { on_resource: false, has_result: true, members: &[protocol::CollectionMember::list("Results", "ListMessageMoveTasksResultEntry")] }
     ListQueueTags { on_resource: true, has_result: true, members: &[] }
     ListQueues { on_resource: false, has_result: true, members: &[] }
     PurgeQueue { on_resource: true, has_result: false, members: &[] }
     ReceiveMessage { on_resource: true, has_result: true, members: &[] }
     RemovePermission { on_resource: true, has_result: false, members: &[] }
     SendMessage { on_resource: true, has_result: true, members: &[] }
-    SendMessageBatch { on_resource: true, has_result: true, members: &[protocol::Member::list("Entries", "SendMessageBatchRequestEntry"), protocol::Member::list("Successful", "SendMessageBatchResultEntry")] }
+    SendMessageBatch { on_resource: true, has_result: true, members: &[protocol::CollectionMember::list("Entries", "SendMessageBatchRequestEntry"), protocol::CollectionMember::list("Successful", "SendMessageBatchResultEntry")] }
     SetQueueAttributes { on_resource: true, has_result: false, members: &[] }
     StartMessageMoveTask { on_resource: false, has_result: true, members: &[] }
     TagQueue { on_resource: true, has_result: false, members: &[] }
@@ -185,7 +183,7 @@ pub struct ReceiveMessageResultEntry {
     #[serde(rename = "MD5OfBody")]
     pub md5_of_body: crate::md5::Md5Hex,
     #[serde(rename = "Body")]
-    pub body: api_wire::text::Text,
+    pub body: api_wire::text::SharedText,
     #[serde(rename = "Attributes", skip_serializing_if = "std::collections::BTreeMap::is_empty")]
     pub attributes: std::collections::BTreeMap<&'static str, String>,
     #[serde(rename = "MD5OfMessageAttributes", skip_serializing_if = "Option::is_none")]
@@ -264,12 +262,12 @@ impl validation::Validate for AddPermissionRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for AddPermissionRequest {
+impl validation::ValidatedRequest for AddPermissionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -281,12 +279,12 @@ impl validation::Validate for CancelMessageMoveTaskRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for CancelMessageMoveTaskRequest {
+impl validation::ValidatedRequest for CancelMessageMoveTaskRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -296,12 +294,12 @@ impl validation::Validate for ChangeMessageVisibilityRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ChangeMessageVisibilityRequest {
+impl validation::ValidatedRequest for ChangeMessageVisibilityRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -311,12 +309,12 @@ impl validation::Validate for ChangeMessageVisibilityBatchRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ChangeMessageVisibilityBatchRequest {
+impl validation::ValidatedRequest for ChangeMessageVisibilityBatchRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -328,12 +326,12 @@ impl validation::Validate for CreateQueueRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for CreateQueueRequest {
+impl validation::ValidatedRequest for CreateQueueRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -343,12 +341,12 @@ impl validation::Validate for DeleteMessageRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DeleteMessageRequest {
+impl validation::ValidatedRequest for DeleteMessageRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -358,12 +356,12 @@ impl validation::Validate for DeleteMessageBatchRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DeleteMessageBatchRequest {
+impl validation::ValidatedRequest for DeleteMessageBatchRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -373,12 +371,12 @@ impl validation::Validate for DeleteQueueRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for DeleteQueueRequest {
+impl validation::ValidatedRequest for DeleteQueueRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -390,12 +388,12 @@ impl validation::Validate for GetQueueAttributesRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetQueueAttributesRequest {
+impl validation::ValidatedRequest for GetQueueAttributesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -407,12 +405,12 @@ impl validation::Validate for GetQueueUrlRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for GetQueueUrlRequest {
+impl validation::ValidatedRequest for GetQueueUrlRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -424,12 +422,12 @@ impl validation::Validate for ListDeadLetterSourceQueuesRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListDeadLetterSourceQueuesRequest {
+impl validation::ValidatedRequest for ListDeadLetterSourceQueuesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -441,12 +439,12 @@ impl validation::Validate for ListMessageMoveTasksRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListMessageMoveTasksRequest {
+impl validation::ValidatedRequest for ListMessageMoveTasksRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -458,12 +456,12 @@ impl validation::Validate for ListQueueTagsRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListQueueTagsRequest {
+impl validation::ValidatedRequest for ListQueueTagsRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -475,12 +473,12 @@ impl validation::Validate for ListQueuesRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ListQueuesRequest {
+impl validation::ValidatedRequest for ListQueuesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -490,12 +488,12 @@ impl validation::Validate for PurgeQueueRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for PurgeQueueRequest {
+impl validation::ValidatedRequest for PurgeQueueRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -507,12 +505,12 @@ impl validation::Validate for ReceiveMessageRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for ReceiveMessageRequest {
+impl validation::ValidatedRequest for ReceiveMessageRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -522,12 +520,12 @@ impl validation::Validate for RemovePermissionRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for RemovePermissionRequest {
+impl validation::ValidatedRequest for RemovePermissionRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -539,12 +537,12 @@ impl validation::Validate for SendMessageRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SendMessageRequest {
+impl validation::ValidatedRequest for SendMessageRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -554,12 +552,12 @@ impl validation::Validate for SendMessageBatchRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SendMessageBatchRequest {
+impl validation::ValidatedRequest for SendMessageBatchRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -569,12 +567,12 @@ impl validation::Validate for SetQueueAttributesRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for SetQueueAttributesRequest {
+impl validation::ValidatedRequest for SetQueueAttributesRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -586,12 +584,12 @@ impl validation::Validate for StartMessageMoveTaskRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for StartMessageMoveTaskRequest {
+impl validation::ValidatedRequest for StartMessageMoveTaskRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -601,12 +599,12 @@ impl validation::Validate for TagQueueRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for TagQueueRequest {
+impl validation::ValidatedRequest for TagQueueRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -616,12 +614,12 @@ impl validation::Validate for UntagQueueRequest {
     type Unchecked = Self;
 
     #[inline]
-    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self, _: &validation::MemberPath, _: &mut validation::Violations) -> Option<Self> {
         Some(unchecked)
     }
 }
 
-impl validation::Request for UntagQueueRequest {
+impl validation::ValidatedRequest for UntagQueueRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = crate::SERVICE.invalid;
 }
 
@@ -662,7 +660,7 @@ pub mod unchecked {
         #[serde(rename = "ReceiptHandle")]
         pub receipt_handle: Option<String>,
         #[serde(rename = "VisibilityTimeout")]
-        pub visibility_timeout: Option<api_wire::integer::Integer>,
+        pub visibility_timeout: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -672,7 +670,7 @@ pub mod unchecked {
         #[serde(rename = "ReceiptHandle")]
         pub receipt_handle: Option<String>,
         #[serde(rename = "VisibilityTimeout")]
-        pub visibility_timeout: Option<api_wire::integer::Integer>,
+        pub visibility_timeout: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -738,7 +736,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -746,7 +744,7 @@ pub mod unchecked {
         #[serde(rename = "SourceArn")]
         pub source_arn: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -762,7 +760,7 @@ pub mod unchecked {
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]
@@ -796,11 +794,11 @@ pub mod unchecked {
         #[serde(rename = "MessageAttributeNames")]
         pub message_attribute_names: Option<Vec<String>>,
         #[serde(rename = "MaxNumberOfMessages")]
-        pub max_number_of_messages: Option<api_wire::integer::Integer>,
+        pub max_number_of_messages: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "VisibilityTimeout")]
-        pub visibility_timeout: Option<api_wire::integer::Integer>,
+        pub visibility_timeout: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "WaitTimeSeconds")]
-        pub wait_time_seconds: Option<api_wire::integer::Integer>,
+        pub wait_time_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "ReceiveRequestAttemptId")]
         pub receive_request_attempt_id: Option<String>,
     }
@@ -826,9 +824,9 @@ pub mod unchecked {
         #[serde(rename = "Id")]
         pub id: Option<String>,
         #[serde(rename = "MessageBody")]
-        pub message_body: Option<api_wire::text::Text>,
+        pub message_body: Option<api_wire::text::SharedText>,
         #[serde(rename = "DelaySeconds")]
-        pub delay_seconds: Option<api_wire::integer::Integer>,
+        pub delay_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MessageAttributes")]
         pub message_attributes: Option<std::collections::BTreeMap<String, MessageAttributeValue>>,
         #[serde(rename = "MessageSystemAttributes")]
@@ -844,9 +842,9 @@ pub mod unchecked {
         #[serde(rename = "QueueUrl")]
         pub queue_url: Option<String>,
         #[serde(rename = "MessageBody")]
-        pub message_body: Option<api_wire::text::Text>,
+        pub message_body: Option<api_wire::text::SharedText>,
         #[serde(rename = "DelaySeconds")]
-        pub delay_seconds: Option<api_wire::integer::Integer>,
+        pub delay_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MessageAttributes")]
         pub message_attributes: Option<std::collections::BTreeMap<String, MessageAttributeValue>>,
         #[serde(rename = "MessageSystemAttributes")]
@@ -872,7 +870,7 @@ pub mod unchecked {
         #[serde(rename = "DestinationArn")]
         pub destination_arn: Option<String>,
         #[serde(rename = "MaxNumberOfMessagesPerSecond")]
-        pub max_number_of_messages_per_second: Option<api_wire::integer::Integer>,
+        pub max_number_of_messages_per_second: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Debug, Default, Deserialize)]

@@ -4,7 +4,7 @@
 //! has error messages of its own. A request is checked in two steps: in `ops` without the queue,
 //! then against [`attributes::QueueSettings`].
 
-use api_wire::protocol::{Codec, Member, Service};
+use api_wire::protocol::{Codec, CollectionMember, ServiceSpec};
 
 pub mod attributes;
 pub mod batch;
@@ -33,7 +33,7 @@ pub use generated::*;
 pub use ops::*;
 
 /// The service description for the protocol layer.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon SQS",
     signing_name: "sqs",
     target_prefix: "AmazonSQS",
@@ -57,25 +57,25 @@ pub const SERVICE: Service = Service {
 };
 
 /// Names of lists and maps in forms and XML, from the service model of 2012-11-05.
-const MEMBERS: &[Member] = &[
-    Member::list("AWSAccountIds", "AWSAccountId"),
-    Member::list("Actions", "ActionName"),
-    Member::list("AttributeNames", "AttributeName"),
-    Member::map("Attributes", "Attribute", "Name", "Value"),
-    Member::list("BinaryListValues", "BinaryListValue"),
-    Member::list("Failed", "BatchResultErrorEntry"),
-    Member::list("MessageAttributeNames", "MessageAttributeName"),
-    Member::map("MessageAttributes", "MessageAttribute", "Name", "Value"),
-    Member::list("MessageSystemAttributeNames", "MessageSystemAttributeName"),
-    Member::map("MessageSystemAttributes", "MessageSystemAttribute", "Name", "Value"),
-    Member::list("Messages", "Message"),
-    Member::list("QueueUrls", "QueueUrl"),
-    Member::list("StringListValues", "StringListValue"),
-    Member::list("TagKeys", "TagKey"),
-    Member::map("Tags", "Tag", "Key", "Value"),
+const MEMBERS: &[CollectionMember] = &[
+    CollectionMember::list("AWSAccountIds", "AWSAccountId"),
+    CollectionMember::list("Actions", "ActionName"),
+    CollectionMember::list("AttributeNames", "AttributeName"),
+    CollectionMember::map("Attributes", "Attribute", "Name", "Value"),
+    CollectionMember::list("BinaryListValues", "BinaryListValue"),
+    CollectionMember::list("Failed", "BatchResultErrorEntry"),
+    CollectionMember::list("MessageAttributeNames", "MessageAttributeName"),
+    CollectionMember::map("MessageAttributes", "MessageAttribute", "Name", "Value"),
+    CollectionMember::list("MessageSystemAttributeNames", "MessageSystemAttributeName"),
+    CollectionMember::map("MessageSystemAttributes", "MessageSystemAttribute", "Name", "Value"),
+    CollectionMember::list("Messages", "Message"),
+    CollectionMember::list("QueueUrls", "QueueUrl"),
+    CollectionMember::list("StringListValues", "StringListValue"),
+    CollectionMember::list("TagKeys", "TagKey"),
+    CollectionMember::map("Tags", "Tag", "Key", "Value"),
     // Two members of the model begin with a lower-case letter.
-    Member::list("queueUrls", "QueueUrl"),
-    Member::map("tags", "Tag", "Key", "Value"),
+    CollectionMember::list("queueUrls", "QueueUrl"),
+    CollectionMember::map("tags", "Tag", "Key", "Value"),
 ];
 
 /// Lists that begin with a lower-case letter where the query protocol answers in JSON.

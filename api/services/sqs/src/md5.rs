@@ -5,7 +5,7 @@ use std::fmt;
 use md5::{Digest, Md5};
 use serde::{Serialize, Serializer};
 
-use super::message_attributes::{MessageAttribute, Transport};
+use super::message_attributes::{AttributeTransport, MessageAttribute};
 
 /// A digest, shown as 32 hexadecimal digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,8 +30,8 @@ impl Md5Hex {
             add(&mut digest, attribute.name.as_bytes());
             add(&mut digest, attribute.data_type.as_bytes());
             digest.update([match attribute.transport() {
-                Transport::Text => 1,
-                Transport::Binary => 2,
+                AttributeTransport::Text => 1,
+                AttributeTransport::Binary => 2,
             }]);
             add(&mut digest, &attribute.value);
         }

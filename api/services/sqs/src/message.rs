@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api_wire::error::{ApiError, invalid_value, missing_parameter};
-use api_wire::text::Text;
+use api_wire::text::SharedText;
 use bytes::Bytes;
 use sha2::{Digest, Sha256};
 
@@ -21,11 +21,11 @@ const DELAY_SECONDS_MAX: u32 = 900;
 
 /// The wire form of a message, for single sends and batch entries.
 #[derive(Debug, Default)]
-pub struct MessageWire {
+pub struct UncheckedMessage {
     /// `MessageBody`.
-    pub body: Option<Text>,
+    pub body: Option<SharedText>,
     /// `DelaySeconds`.
-    pub delay_seconds: Option<wire::Integer>,
+    pub delay_seconds: Option<wire::WireInteger>,
     /// `MessageAttributes`.
     pub attributes: Option<BTreeMap<String, MessageAttributeValue>>,
     /// `MessageSystemAttributes`.
@@ -66,12 +66,12 @@ pub struct PreparedMessage {
     /// Its deduplication id, given or made from the body; empty on standard queues.
     pub deduplication_id: String,
     /// The digests for the reply.
-    pub digests: Digests,
+    pub digests: MessageDigests,
 }
 
 /// The digests of a message that a reply to its sender carries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Digests {
+pub struct MessageDigests {
     /// The digest of the body.
     pub body: Md5Hex,
     /// The digest of the message attributes, if any.
@@ -89,7 +89,7 @@ pub enum SentBy {
     Batch,
 }
 
-impl MessageWire {
+impl UncheckedMessage {
     /// The message's contribution to the batch size, whether or not it is valid.
     pub fn size(&self) -> usize {
         let attributes = self.attributes.iter().flatten();
@@ -100,9 +100,9 @@ impl MessageWire {
 
 impl OutgoingMessage {
     /// The first step of validation.
-    pub fn check(message: MessageWire) -> Result<OutgoingMessage, ApiError> {
+    pub fn check(message: UncheckedMessage) -> Result<OutgoingMessage, ApiError> {
         let body = message.body.filter(|text| !text.0.is_empty());
-        let Text(body) = body.ok_or_else(|| missing_parameter("MessageBody"))?;
+        let SharedText(body) = body.ok_or_else(|| missing_parameter("MessageBody"))?;
         if let Some(bad) = body::bad_character(&body) {
             return Err(errors::bad_character_in_body(bad));
         }
@@ -200,8 +200,8 @@ impl OutgoingMessage {
         }
     }
 
-    fn digests(&self) -> Digests {
-        Digests {
+    fn digests(&self) -> MessageDigests {
+        MessageDigests {
             body: Md5Hex::of_body(&self.body),
             attributes: Md5Hex::of_attributes(self.attributes.iter()),
             system_attributes: Md5Hex::of_attributes(self.given_trace.iter()),

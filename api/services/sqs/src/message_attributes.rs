@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api_wire::error::ApiError;
-use api_wire::text::Text;
+use api_wire::text::SharedText;
 use api_wire::types::Blob;
 use bytes::Bytes;
 use serde::{Serialize, Serializer};
@@ -32,7 +32,7 @@ pub struct MessageAttribute {
 
 /// The wire field that carries a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Transport {
+pub enum AttributeTransport {
     /// As `StringValue`.
     Text,
     /// As `BinaryValue`.
@@ -41,9 +41,9 @@ pub enum Transport {
 
 impl MessageAttribute {
     /// The wire field of the value, determined by the type's first part.
-    pub fn transport(&self) -> Transport {
+    pub fn transport(&self) -> AttributeTransport {
         let base = self.data_type.split('.').next();
-        if base == Some("Binary") { Transport::Binary } else { Transport::Text }
+        if base == Some("Binary") { AttributeTransport::Binary } else { AttributeTransport::Text }
     }
 
     /// The attribute as receivers get it: numbers in plain notation.
@@ -93,7 +93,7 @@ impl Serialize for ReturnedAttributes {
 #[serde(rename_all = "PascalCase")]
 struct ValueOutput {
     #[serde(skip_serializing_if = "Option::is_none")]
-    string_value: Option<Text>,
+    string_value: Option<SharedText>,
     #[serde(skip_serializing_if = "Option::is_none")]
     binary_value: Option<Blob>,
     data_type: String,
@@ -104,8 +104,8 @@ impl ValueOutput {
     fn of(attribute: &MessageAttribute) -> ValueOutput {
         let value = attribute.value.clone();
         let (string_value, binary_value) = match attribute.transport() {
-            Transport::Text => (Some(Text(value)), None),
-            Transport::Binary => (None, Some(Blob(value))),
+            AttributeTransport::Text => (Some(SharedText(value)), None),
+            AttributeTransport::Binary => (None, Some(Blob(value))),
         };
         ValueOutput { string_value, binary_value, data_type: attribute.data_type.clone() }
     }

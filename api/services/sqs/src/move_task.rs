@@ -26,7 +26,7 @@ pub struct TaskHandle {
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Document {
+struct TaskHandleDocument {
     task_id: String,
     source_arn: String,
 }
@@ -40,7 +40,7 @@ impl TaskHandle {
     }
 
     fn read(handle: &str) -> Option<TaskHandle> {
-        let document: Document = parsing::json(&base64_text::decode(handle)).ok()?;
+        let document: TaskHandleDocument = parsing::json(&base64_text::decode(handle)).ok()?;
         Some(TaskHandle {
             id: MessageId::parse(&document.task_id)?.0,
             source: QueueArn::read(&document.source_arn)?,
@@ -48,7 +48,7 @@ impl TaskHandle {
     }
 
     fn text(&self) -> String {
-        let document = Document {
+        let document = TaskHandleDocument {
             task_id: MessageId(self.id).to_string(),
             source_arn: self.source.to_string(),
         };

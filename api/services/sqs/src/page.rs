@@ -1,7 +1,7 @@
 //! Pagination of name lists: page start, page size and the next token.
 
 use api_wire::error::{ApiError, INVALID_PARAMETER_VALUE, invalid};
-use api_wire::page::{self, BadToken, List};
+use api_wire::page::{self, BadToken, ListIdentity};
 
 use super::wire;
 
@@ -19,7 +19,7 @@ pub(crate) struct PageRequest {
 impl PageRequest {
     /// Checks the two members that every list has.
     pub(super) fn check(
-        max_results: Option<wire::Integer>,
+        max_results: Option<wire::WireInteger>,
         next_token: Option<String>,
     ) -> Result<PageRequest, ApiError> {
         let reason = "MaxResults must be an integer between 1 and 1000.";
@@ -32,10 +32,14 @@ impl PageRequest {
 
     /// The page of the list that `parts` identify. Fails with `InvalidParameterValue` if the token
     /// is invalid or belongs to another list.
-    pub(super) fn of(&self, parts: &[&str]) -> Result<Page, ApiError> {
-        let list = List::of(parts);
+    pub(super) fn of(&self, parts: &[&str]) -> Result<QueueListPage, ApiError> {
+        let list = ListIdentity::of(parts);
         let after = self.token.as_deref().map(|token| list.open(token));
-        Ok(Page { list, results_max: self.results_max, after: after.transpose().map_err(reject)? })
+        Ok(QueueListPage {
+            list,
+            results_max: self.results_max,
+            after: after.transpose().map_err(reject)?,
+        })
     }
 }
 
@@ -52,19 +56,19 @@ fn reject(token: BadToken) -> ApiError {
 
 /// An unfilled page.
 #[derive(Debug)]
-pub struct Page {
-    list: List,
+pub struct QueueListPage {
+    list: ListIdentity,
     results_max: Option<u32>,
     after: Option<String>,
 }
 
-impl Page {
+impl QueueListPage {
     /// The last name of the previous page. This page starts after it.
     pub fn after(&self) -> Option<&str> {
         self.after.as_deref()
     }
 
-    /// Fills the page from names in ascending order, all after [`Page::after`]. Reads one extra
+    /// Fills the page from names in ascending order, all after [`QueueListPage::after`]. Reads one extra
     /// name to detect further pages. Returns the queues' URLs and the next token.
     pub fn fill<'a>(
         &self,

@@ -6,7 +6,7 @@
 //! name means the caller's own queue, as on AWS. So does ElasticMQ's `/queue/<queue>`.
 
 use api_wire::arn::Arn;
-use api_wire::endpoint::{Endpoint, REGION_MARK};
+use api_wire::endpoint::{EndpointUrl, REGION_MARK};
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::types::{AccountId, Region};
@@ -15,7 +15,12 @@ use super::errors;
 use super::queue_name::QueueName;
 
 /// The URL of the queue that is known to have this name.
-pub fn queue_url(endpoint: &Endpoint, region: &Region, account: &AccountId, name: &str) -> String {
+pub fn queue_url(
+    endpoint: &EndpointUrl,
+    region: &Region,
+    account: &AccountId,
+    name: &str,
+) -> String {
     if *region == Region::default_region() {
         format!("{endpoint}/{account}/{name}")
     } else {
@@ -78,7 +83,7 @@ impl QueueRef {
     }
 
     /// The queue's URL for a client that reaches the service there.
-    pub fn url(&self, endpoint: &Endpoint) -> String {
+    pub fn url(&self, endpoint: &EndpointUrl) -> String {
         queue_url(endpoint, &self.region, &self.account, self.name.as_str())
     }
 

@@ -1,7 +1,7 @@
 //! The rules for tags of queues.
 
 use api_wire::error::{ApiError, INVALID_PARAMETER_VALUE};
-use api_wire::tags::{self, KEY_LENGTH_MAX, Pass, Rule, VALUE_LENGTH_MAX};
+use api_wire::tags::{self, KEY_LENGTH_MAX, TagRule, TagRulePass, VALUE_LENGTH_MAX};
 
 use super::errors;
 
@@ -10,13 +10,13 @@ pub use api_wire::tags::Tags;
 /// The most tags that a queue can have.
 pub const TAGS_MAX: u32 = 50;
 const SYMBOLS: &str = "_.:/=+-@'";
-const RULES: &[Pass] = &[&[
-    (Rule::CountMax(TAGS_MAX as usize), |at| errors::too_many_tags(at.resource)),
-    (Rule::KeyLengthMax(KEY_LENGTH_MAX), |_| bad_length("keys", 1, KEY_LENGTH_MAX)),
-    (Rule::NoReservedPrefixInAnyCase, |_| errors::system_tag()),
-    (Rule::KeySymbols(SYMBOLS), |_| bad_symbol("keys")),
-    (Rule::ValueLengthMax(VALUE_LENGTH_MAX), |_| bad_length("values", 0, VALUE_LENGTH_MAX)),
-    (Rule::ValueSymbols(SYMBOLS), |_| bad_symbol("values")),
+const RULES: &[TagRulePass] = &[&[
+    (TagRule::CountMax(TAGS_MAX as usize), |at| errors::too_many_tags(at.resource)),
+    (TagRule::KeyLengthMax(KEY_LENGTH_MAX), |_| bad_length("keys", 1, KEY_LENGTH_MAX)),
+    (TagRule::NoReservedPrefixInAnyCase, |_| errors::system_tag()),
+    (TagRule::KeySymbols(SYMBOLS), |_| bad_symbol("keys")),
+    (TagRule::ValueLengthMax(VALUE_LENGTH_MAX), |_| bad_length("values", 0, VALUE_LENGTH_MAX)),
+    (TagRule::ValueSymbols(SYMBOLS), |_| bad_symbol("values")),
 ]];
 
 /// Checks tags for the queue of that name.

@@ -5,7 +5,7 @@ use api_wire::sigv4::Caller;
 
 use super::queue_url::QueueRef;
 
-pub(super) use api_wire::integer::{Integer, in_range};
+pub(super) use api_wire::integer::{WireInteger, in_range};
 
 /// A member that must be there and not be empty.
 pub(super) fn required(value: Option<String>, member: &str) -> Result<String, ApiError> {
@@ -19,7 +19,7 @@ pub(super) fn queue(url: Option<String>, caller: &Caller) -> Result<QueueRef, Ap
 
 /// Checks that an optional number is within bounds.
 pub(super) fn ranged(
-    value: Option<Integer>,
+    value: Option<WireInteger>,
     member: &str,
     min: u32,
     max: u32,

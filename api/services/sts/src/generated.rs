@@ -7,16 +7,14 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
-    AssumeRole { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PolicyArns"), protocol::Member::wrapped_list("ProvidedContexts"), protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("TransitiveTagKeys")] }
-    AssumeRoleWithWebIdentity { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PolicyArns")] }
+    AssumeRole { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PolicyArns"), protocol::CollectionMember::wrapped_list("ProvidedContexts"), protocol::CollectionMember::wrapped_list("Tags"), protocol::CollectionMember::wrapped_list("TransitiveTagKeys")] }
+    AssumeRoleWithWebIdentity { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PolicyArns")] }
     GetAccessKeyInfo { on_resource: false, has_result: true, members: &[] }
     GetCallerIdentity { on_resource: false, has_result: true, members: &[] }
-    GetFederationToken { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("PolicyArns"), protocol::Member::wrapped_list("Tags")] }
+    GetFederationToken { on_resource: false, has_result: true, members: &[protocol::CollectionMember::wrapped_list("PolicyArns"), protocol::CollectionMember::wrapped_list("Tags")] }
     GetSessionToken { on_resource: false, has_result: true, members: &[] }
 }
 
@@ -71,7 +69,7 @@ pub struct AssumeRoleRequest {
 impl validation::Validate for AssumeRoleRequest {
     type Unchecked = unchecked::AssumeRoleRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let duration_seconds = violations.optional(at.member("durationSeconds"), unchecked.duration_seconds, &rules::ROLE_DURATION_SECONDS_TYPE);
         let external_id = violations.optional(at.member("externalId"), unchecked.external_id, &rules::EXTERNAL_ID_TYPE);
         let minimum_session_token_size = violations.optional(at.member("minimumSessionTokenSize"), unchecked.minimum_session_token_size, &rules::MINIMUM_SESSION_TOKEN_SIZE_TYPE);
@@ -126,7 +124,7 @@ impl std::fmt::Debug for AssumeRoleWithWebIdentityRequest {
 impl validation::Validate for AssumeRoleWithWebIdentityRequest {
     type Unchecked = unchecked::AssumeRoleWithWebIdentityRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let duration_seconds = violations.optional(at.member("durationSeconds"), unchecked.duration_seconds, &rules::ROLE_DURATION_SECONDS_TYPE);
         let minimum_session_token_size = violations.optional(at.member("minimumSessionTokenSize"), unchecked.minimum_session_token_size, &rules::MINIMUM_SESSION_TOKEN_SIZE_TYPE);
         let policy = violations.optional(at.member("policy"), unchecked.policy, &rules::SESSION_POLICY_DOCUMENT_TYPE);
@@ -203,7 +201,7 @@ pub struct GetAccessKeyInfoRequest {
 impl validation::Validate for GetAccessKeyInfoRequest {
     type Unchecked = unchecked::GetAccessKeyInfoRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let access_key_id = violations.required(at.member("accessKeyId"), unchecked.access_key_id, &rules::ACCESS_KEY_ID_TYPE);
         Some(Self { access_key_id: access_key_id? })
     }
@@ -222,7 +220,7 @@ pub struct GetCallerIdentityRequest {
 impl validation::Validate for GetCallerIdentityRequest {
     type Unchecked = unchecked::GetCallerIdentityRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         Some(Self {  })
     }
 }
@@ -250,7 +248,7 @@ pub struct GetFederationTokenRequest {
 impl validation::Validate for GetFederationTokenRequest {
     type Unchecked = unchecked::GetFederationTokenRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let duration_seconds = violations.optional(at.member("durationSeconds"), unchecked.duration_seconds, &rules::DURATION_SECONDS_TYPE);
         let minimum_session_token_size = violations.optional(at.member("minimumSessionTokenSize"), unchecked.minimum_session_token_size, &rules::MINIMUM_SESSION_TOKEN_SIZE_TYPE);
         let name = violations.required(at.member("name"), unchecked.name, &rules::USER_NAME_TYPE);
@@ -286,7 +284,7 @@ pub struct GetSessionTokenRequest {
 impl validation::Validate for GetSessionTokenRequest {
     type Unchecked = unchecked::GetSessionTokenRequest;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let duration_seconds = violations.optional(at.member("durationSeconds"), unchecked.duration_seconds, &rules::DURATION_SECONDS_TYPE);
         let minimum_session_token_size = violations.optional(at.member("minimumSessionTokenSize"), unchecked.minimum_session_token_size, &rules::MINIMUM_SESSION_TOKEN_SIZE_TYPE);
         let serial_number = violations.optional(at.member("serialNumber"), unchecked.serial_number, &rules::SERIAL_NUMBER_TYPE);
@@ -313,7 +311,7 @@ pub struct PolicyDescriptorType {
 impl validation::Validate for PolicyDescriptorType {
     type Unchecked = unchecked::PolicyDescriptorType;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let arn = violations.required(at.member("arn"), unchecked.arn, &rules::ARN_TYPE);
         Some(Self { arn: arn? })
     }
@@ -328,7 +326,7 @@ pub struct ProvidedContext {
 impl validation::Validate for ProvidedContext {
     type Unchecked = unchecked::ProvidedContext;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let context_assertion = violations.optional(at.member("contextAssertion"), unchecked.context_assertion, &rules::CONTEXT_ASSERTION_TYPE);
         let provider_arn = violations.optional(at.member("providerArn"), unchecked.provider_arn, &rules::ARN_TYPE);
         Some(Self { provider_arn, context_assertion })
@@ -344,7 +342,7 @@ pub struct Tag {
 impl validation::Validate for Tag {
     type Unchecked = unchecked::Tag;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let key = violations.required(at.member("key"), unchecked.key, &rules::TAG_KEY_TYPE);
         let value = violations.required(at.member("value"), unchecked.value, &rules::TAG_VALUE_TYPE);
         Some(Self { key: key?, value: value? })
@@ -355,7 +353,7 @@ pub type AssumeRoleInput = AssumeRoleRequest;
 
 pub type AssumeRoleOutput = AssumeRoleResponse;
 
-impl validation::Request for AssumeRoleRequest {
+impl validation::ValidatedRequest for AssumeRoleRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -375,7 +373,7 @@ pub type AssumeRoleWithWebIdentityInput = AssumeRoleWithWebIdentityRequest;
 
 pub type AssumeRoleWithWebIdentityOutput = AssumeRoleWithWebIdentityResponse;
 
-impl validation::Request for AssumeRoleWithWebIdentityRequest {
+impl validation::ValidatedRequest for AssumeRoleWithWebIdentityRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -395,7 +393,7 @@ pub type GetAccessKeyInfoInput = GetAccessKeyInfoRequest;
 
 pub type GetAccessKeyInfoOutput = GetAccessKeyInfoResponse;
 
-impl validation::Request for GetAccessKeyInfoRequest {
+impl validation::ValidatedRequest for GetAccessKeyInfoRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -415,7 +413,7 @@ pub type GetCallerIdentityInput = GetCallerIdentityRequest;
 
 pub type GetCallerIdentityOutput = GetCallerIdentityResponse;
 
-impl validation::Request for GetCallerIdentityRequest {
+impl validation::ValidatedRequest for GetCallerIdentityRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -435,7 +433,7 @@ pub type GetFederationTokenInput = GetFederationTokenRequest;
 
 pub type GetFederationTokenOutput = GetFederationTokenResponse;
 
-impl validation::Request for GetFederationTokenRequest {
+impl validation::ValidatedRequest for GetFederationTokenRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -455,7 +453,7 @@ pub type GetSessionTokenInput = GetSessionTokenRequest;
 
 pub type GetSessionTokenOutput = GetSessionTokenResponse;
 
-impl validation::Request for GetSessionTokenRequest {
+impl validation::ValidatedRequest for GetSessionTokenRequest {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -486,7 +484,7 @@ pub mod unchecked {
         #[serde(rename = "Policy")]
         pub policy: Option<String>,
         #[serde(rename = "DurationSeconds")]
-        pub duration_seconds: Option<api_wire::integer::Integer>,
+        pub duration_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Tags")]
         pub tags: Option<Vec<Tag>>,
         #[serde(rename = "TransitiveTagKeys")]
@@ -502,7 +500,7 @@ pub mod unchecked {
         #[serde(rename = "ProvidedContexts")]
         pub provided_contexts: Option<Vec<ProvidedContext>>,
         #[serde(rename = "MinimumSessionTokenSize")]
-        pub minimum_session_token_size: Option<api_wire::integer::Integer>,
+        pub minimum_session_token_size: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -520,9 +518,9 @@ pub mod unchecked {
         #[serde(rename = "Policy")]
         pub policy: Option<String>,
         #[serde(rename = "DurationSeconds")]
-        pub duration_seconds: Option<api_wire::integer::Integer>,
+        pub duration_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MinimumSessionTokenSize")]
-        pub minimum_session_token_size: Option<api_wire::integer::Integer>,
+        pub minimum_session_token_size: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -544,23 +542,23 @@ pub mod unchecked {
         #[serde(rename = "PolicyArns")]
         pub policy_arns: Option<Vec<PolicyDescriptorType>>,
         #[serde(rename = "DurationSeconds")]
-        pub duration_seconds: Option<api_wire::integer::Integer>,
+        pub duration_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Tags")]
         pub tags: Option<Vec<Tag>>,
         #[serde(rename = "MinimumSessionTokenSize")]
-        pub minimum_session_token_size: Option<api_wire::integer::Integer>,
+        pub minimum_session_token_size: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
     pub struct GetSessionTokenRequest {
         #[serde(rename = "DurationSeconds")]
-        pub duration_seconds: Option<api_wire::integer::Integer>,
+        pub duration_seconds: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "SerialNumber")]
         pub serial_number: Option<String>,
         #[serde(rename = "TokenCode")]
         pub token_code: Option<String>,
         #[serde(rename = "MinimumSessionTokenSize")]
-        pub minimum_session_token_size: Option<api_wire::integer::Integer>,
+        pub minimum_session_token_size: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -590,29 +588,29 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const POLICY_DESCRIPTOR_TYPE: Structure<super::PolicyDescriptorType> = Structure::RULE;
-    pub(super) const PROVIDED_CONTEXT: Structure<super::ProvidedContext> = Structure::RULE;
-    pub(super) const PROVIDED_CONTEXTS_LIST_TYPE: List<Structure<super::ProvidedContext>> = List(PROVIDED_CONTEXT, 1, 5);
-    pub(super) const TAG: Structure<super::Tag> = Structure::RULE;
-    pub(super) const ACCESS_KEY_ID_TYPE: Text = Text::new(16, 128).pattern("[\\w]*", regex!("^(?:[[[:word:]]]*)$"));
-    pub(super) const ARN_TYPE: Text = Text::new(20, 2048).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u007E\\u0085\\u00A0-\\uD7FF\\uE000-\\uFFFD\\u10000-\\u10FFFF]+", crate::patterns::is_printable);
-    pub(super) const CLIENT_TOKEN_TYPE: Text = Text::new(4, 20000);
-    pub(super) const CONTEXT_ASSERTION_TYPE: Text = Text::new(4, 3072);
-    pub(super) const DURATION_SECONDS_TYPE: Whole<u32> = Whole(900, 129600);
-    pub(super) const EXTERNAL_ID_TYPE: Text = Text::new(2, 1224).pattern("[\\w+=,.@:\\/-]*", regex!("^(?:[[[:word:]]+=,.@:\\/-]*)$"));
-    pub(super) const MINIMUM_SESSION_TOKEN_SIZE_TYPE: Whole<u32> = Whole(0, 4096);
-    pub(super) const POLICY_DESCRIPTOR_LIST_TYPE: List<Structure<super::PolicyDescriptorType>> = List(POLICY_DESCRIPTOR_TYPE, 0, 10);
-    pub(super) const ROLE_DURATION_SECONDS_TYPE: Whole<u32> = Whole(900, 43200);
-    pub(super) const ROLE_SESSION_NAME_TYPE: Text = Text::new(2, 64).pattern("[\\w+=,.@-]*", regex!("^(?:[[[:word:]]+=,.@-]*)$"));
-    pub(super) const SERIAL_NUMBER_TYPE: Text = Text::new(9, 256).pattern("[\\w+=/:,.@-]*", regex!("^(?:[[[:word:]]+=/:,.@-]*)$"));
-    pub(super) const SESSION_POLICY_DOCUMENT_TYPE: Text = Text::new(1, 2048).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+)$"));
-    pub(super) const SOURCE_IDENTITY_TYPE: Text = Text::new(2, 256).pattern("[\\w+=,.@-]*", regex!("^(?:[[[:word:]]+=,.@-]*)$"));
-    pub(super) const TAG_KEY_LIST_TYPE: List<Text> = List(TAG_KEY_TYPE, 0, 50);
-    pub(super) const TAG_KEY_TYPE: Text = Text::new(1, 128).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]+", crate::patterns::is_tag_text);
-    pub(super) const TAG_LIST_TYPE: List<Structure<super::Tag>> = List(TAG, 0, 50);
-    pub(super) const TAG_VALUE_TYPE: Text = Text::new(0, 256).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*", crate::patterns::is_tag_text);
-    pub(super) const TOKEN_CODE_TYPE: Text = Text::new(6, 6).pattern("[\\d]*", regex!("^(?:[[0-9]]*)$"));
-    pub(super) const UNRESTRICTED_SESSION_POLICY_DOCUMENT_TYPE: Text = Text::new(1, usize::MAX).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+)$"));
-    pub(super) const URL_TYPE: Text = Text::new(4, 2048);
-    pub(super) const USER_NAME_TYPE: Text = Text::new(2, 32).pattern("[\\w+=,.@-]*", regex!("^(?:[[[:word:]]+=,.@-]*)$"));
+    pub(super) const POLICY_DESCRIPTOR_TYPE: StructureRule<super::PolicyDescriptorType> = StructureRule::RULE;
+    pub(super) const PROVIDED_CONTEXT: StructureRule<super::ProvidedContext> = StructureRule::RULE;
+    pub(super) const PROVIDED_CONTEXTS_LIST_TYPE: ListRule<StructureRule<super::ProvidedContext>> = ListRule(PROVIDED_CONTEXT, 1, 5);
+    pub(super) const TAG: StructureRule<super::Tag> = StructureRule::RULE;
+    pub(super) const ACCESS_KEY_ID_TYPE: TextRule = TextRule::new(16, 128).pattern("[\\w]*", regex!("^(?:[[[:word:]]]*)$"));
+    pub(super) const ARN_TYPE: TextRule = TextRule::new(20, 2048).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u007E\\u0085\\u00A0-\\uD7FF\\uE000-\\uFFFD\\u10000-\\u10FFFF]+", crate::patterns::is_printable);
+    pub(super) const CLIENT_TOKEN_TYPE: TextRule = TextRule::new(4, 20000);
+    pub(super) const CONTEXT_ASSERTION_TYPE: TextRule = TextRule::new(4, 3072);
+    pub(super) const DURATION_SECONDS_TYPE: IntegerRule<u32> = IntegerRule(900, 129600);
+    pub(super) const EXTERNAL_ID_TYPE: TextRule = TextRule::new(2, 1224).pattern("[\\w+=,.@:\\/-]*", regex!("^(?:[[[:word:]]+=,.@:\\/-]*)$"));
+    pub(super) const MINIMUM_SESSION_TOKEN_SIZE_TYPE: IntegerRule<u32> = IntegerRule(0, 4096);
+    pub(super) const POLICY_DESCRIPTOR_LIST_TYPE: ListRule<StructureRule<super::PolicyDescriptorType>> = ListRule(POLICY_DESCRIPTOR_TYPE, 0, 10);
+    pub(super) const ROLE_DURATION_SECONDS_TYPE: IntegerRule<u32> = IntegerRule(900, 43200);
+    pub(super) const ROLE_SESSION_NAME_TYPE: TextRule = TextRule::new(2, 64).pattern("[\\w+=,.@-]*", regex!("^(?:[[[:word:]]+=,.@-]*)$"));
+    pub(super) const SERIAL_NUMBER_TYPE: TextRule = TextRule::new(9, 256).pattern("[\\w+=/:,.@-]*", regex!("^(?:[[[:word:]]+=/:,.@-]*)$"));
+    pub(super) const SESSION_POLICY_DOCUMENT_TYPE: TextRule = TextRule::new(1, 2048).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+)$"));
+    pub(super) const SOURCE_IDENTITY_TYPE: TextRule = TextRule::new(2, 256).pattern("[\\w+=,.@-]*", regex!("^(?:[[[:word:]]+=,.@-]*)$"));
+    pub(super) const TAG_KEY_LIST_TYPE: ListRule<TextRule> = ListRule(TAG_KEY_TYPE, 0, 50);
+    pub(super) const TAG_KEY_TYPE: TextRule = TextRule::new(1, 128).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]+", crate::patterns::is_tag_text);
+    pub(super) const TAG_LIST_TYPE: ListRule<StructureRule<super::Tag>> = ListRule(TAG, 0, 50);
+    pub(super) const TAG_VALUE_TYPE: TextRule = TextRule::new(0, 256).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*", crate::patterns::is_tag_text);
+    pub(super) const TOKEN_CODE_TYPE: TextRule = TextRule::new(6, 6).pattern("[\\d]*", regex!("^(?:[[0-9]]*)$"));
+    pub(super) const UNRESTRICTED_SESSION_POLICY_DOCUMENT_TYPE: TextRule = TextRule::new(1, usize::MAX).pattern("[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+", regex!("^(?:[\\u0009\\u000A\\u000D\\u0020-\\u00FF]+)$"));
+    pub(super) const URL_TYPE: TextRule = TextRule::new(4, 2048);
+    pub(super) const USER_NAME_TYPE: TextRule = TextRule::new(2, 32).pattern("[\\w+=,.@-]*", regex!("^(?:[[[:word:]]+=,.@-]*)$"));
 }

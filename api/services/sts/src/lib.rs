@@ -1,6 +1,6 @@
 //! AWS STS: temporary credentials, and the tokens of identity providers.
 
-use api_wire::protocol::{Codec, Service};
+use api_wire::protocol::{Codec, ServiceSpec};
 
 #[rustfmt::skip]
 mod generated;
@@ -11,12 +11,12 @@ pub mod session;
 pub use generated::*;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "AWS STS",
     signing_name: "sts",
     version: "2011-06-15",
     protocols: &[Codec::Query],
     xml_namespace: "https://sts.amazonaws.com/doc/2011-06-15/",
     xml_errors_have_detail: false,
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };

@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use api_wire::error::{ApiError, ErrorSpec};
-use api_wire::tags::{self, KEY_LENGTH_MAX, Pass, Rule, SYMBOLS, Tags, VALUE_LENGTH_MAX};
+use api_wire::tags::{self, KEY_LENGTH_MAX, SYMBOLS, TagRule, TagRulePass, Tags, VALUE_LENGTH_MAX};
 
 use crate::generated::{Tag, specs};
 
 const TAGS_MAX: usize = 50;
 static INVALID_VALUE: ErrorSpec = ErrorSpec::sender("InvalidParameterValue");
 
-/// A session's tags and source identity. The fields are valid if [`Attributes::new`] made them.
+/// A session's tags and source identity. The fields are valid if [`SessionAttributes::new`] made them.
 #[derive(Clone, Debug, Default)]
-pub struct Attributes {
+pub struct SessionAttributes {
     /// Policies see them as `aws:PrincipalTag/KEY`.
     pub tags: Tags,
     /// The keys of the tags that pass to the next session in a chain of roles.
@@ -21,7 +21,7 @@ pub struct Attributes {
     pub source_identity: Option<String>,
 }
 
-impl Attributes {
+impl SessionAttributes {
     /// Checks attributes from a request or from a provider's token.
     ///
     /// # Errors
@@ -30,7 +30,7 @@ impl Attributes {
         given: &[Tag],
         transitive_keys: &[String],
         source_identity: Option<String>,
-    ) -> Result<Attributes, ApiError> {
+    ) -> Result<SessionAttributes, ApiError> {
         let pairs = given.iter().map(|tag| (tag.key.clone(), tag.value.clone()));
         let tags = tags::check(&[TAG_RULES], pairs, "")?;
         let folded = fold(tags.keys());
@@ -46,7 +46,7 @@ impl Attributes {
             "The source identity is invalid."
         } else {
             let transitive_keys = transitive_keys.iter().cloned().collect();
-            return Ok(Attributes { tags, transitive_keys, source_identity });
+            return Ok(SessionAttributes { tags, transitive_keys, source_identity });
         };
         Err(ApiError::new(&INVALID_VALUE, message))
     }
@@ -55,7 +55,7 @@ impl Attributes {
     ///
     /// # Errors
     /// If these attributes would change any of that.
-    pub fn inherit(mut self, passed: Attributes) -> Result<Attributes, ApiError> {
+    pub fn inherit(mut self, passed: SessionAttributes) -> Result<SessionAttributes, ApiError> {
         if !fold(self.tags.keys()).is_disjoint(&fold(passed.tags.keys())) {
             let message = "One of the specified transitive tag keys can't be set because it \
                            conflicts with a transitive tag key from the calling session.";
@@ -74,18 +74,18 @@ impl Attributes {
     }
 }
 
-const TAG_RULES: Pass = &[
-    (Rule::CountMax(TAGS_MAX), |_| {
+const TAG_RULES: TagRulePass = &[
+    (TagRule::CountMax(TAGS_MAX), |_| {
         ApiError::new(&INVALID_VALUE, format!("A session has at most {TAGS_MAX} tags."))
     }),
-    (Rule::KeyLengthMax(KEY_LENGTH_MAX), invalid_tag),
-    (Rule::ValueLengthMax(VALUE_LENGTH_MAX), invalid_tag),
-    (Rule::KeySymbols(SYMBOLS), invalid_tag),
-    (Rule::ValueSymbols(SYMBOLS), invalid_tag),
-    (Rule::NoReservedPrefixInAnyCase, invalid_tag),
+    (TagRule::KeyLengthMax(KEY_LENGTH_MAX), invalid_tag),
+    (TagRule::ValueLengthMax(VALUE_LENGTH_MAX), invalid_tag),
+    (TagRule::KeySymbols(SYMBOLS), invalid_tag),
+    (TagRule::ValueSymbols(SYMBOLS), invalid_tag),
+    (TagRule::NoReservedPrefixInAnyCase, invalid_tag),
 ];
 
-fn invalid_tag(at: tags::Broken<'_>) -> ApiError {
+fn invalid_tag(at: tags::TagViolation<'_>) -> ApiError {
     ApiError::new(&INVALID_VALUE, format!("The session tag {:?} is invalid.", at.key))
 }
 

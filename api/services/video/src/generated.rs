@@ -7,9 +7,7 @@ use api_wire::protocol;
 use api_wire::validation::{self, enumeration};
 use serde::Serialize;
 
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Done {}
+pub use api_wire::protocol::EmptyOutput;
 
 protocol::operations! {
     CreateStream { on_resource: false, has_result: true, members: &[] }
@@ -33,116 +31,116 @@ protocol::operations! {
     UpdateStream { on_resource: false, has_result: true, members: &[] }
 }
 
-pub(crate) const ROUTES: &[protocol::Route] = &[
-    protocol::Route {
+pub(crate) const ROUTES: &[protocol::RestRoute] = &[
+    protocol::RestRoute {
         operation: "CreateStream", method: "POST", path: "/createStream",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DeleteStream", method: "POST", path: "/deleteStream",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DescribeNotificationConfiguration", method: "POST", path: "/describeNotificationConfiguration",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "DescribeStream", method: "POST", path: "/describeStream",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetClip", method: "POST", path: "/getClip",
         status: 200, body_bytes_max: None,
         input: &[],
-        output: &[protocol::Binding { member: "ContentType", place: protocol::Place::Header("content-type"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Payload", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "ContentType", place: protocol::BindingLocation::Header("content-type"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Payload", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetDASHStreamingSessionURL", method: "POST", path: "/getDASHStreamingSessionURL",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetDataEndpoint", method: "POST", path: "/getDataEndpoint",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetHLSStreamingSessionURL", method: "POST", path: "/getHLSStreamingSessionURL",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetImages", method: "POST", path: "/getImages",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetMedia", method: "POST", path: "/getMedia",
         status: 200, body_bytes_max: None,
         input: &[],
-        output: &[protocol::Binding { member: "ContentType", place: protocol::Place::Header("content-type"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Payload", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "ContentType", place: protocol::BindingLocation::Header("content-type"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Payload", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "GetMediaForFragmentList", method: "POST", path: "/getMediaForFragmentList",
         status: 200, body_bytes_max: None,
         input: &[],
-        output: &[protocol::Binding { member: "ContentType", place: protocol::Place::Header("content-type"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Payload", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::MemberBinding { member: "ContentType", place: protocol::BindingLocation::Header("content-type"), kind: protocol::BoundType::Text }, protocol::MemberBinding { member: "Payload", place: protocol::BindingLocation::Payload, kind: protocol::BoundType::Text }],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListFragments", method: "POST", path: "/listFragments",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListStreams", method: "POST", path: "/listStreams",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "ListTagsForStream", method: "POST", path: "/listTagsForStream",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "TagStream", method: "POST", path: "/tagStream",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UntagStream", method: "POST", path: "/untagStream",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UpdateDataRetention", method: "POST", path: "/updateDataRetention",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UpdateNotificationConfiguration", method: "POST", path: "/updateNotificationConfiguration",
         status: 200, body_bytes_max: None,
         input: &[],
         output: &[],
     },
-    protocol::Route {
+    protocol::RestRoute {
         operation: "UpdateStream", method: "POST", path: "/updateStream",
         status: 200, body_bytes_max: None,
         input: &[],
@@ -225,7 +223,7 @@ pub struct ClipFragmentSelector {
 impl validation::Validate for ClipFragmentSelector {
     type Unchecked = unchecked::ClipFragmentSelector;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let fragment_selector_type = violations.required(at.member("fragmentSelectorType"), unchecked.fragment_selector_type, &rules::CLIP_FRAGMENT_SELECTOR_TYPE);
         let timestamp_range = violations.required(at.member("timestampRange"), unchecked.timestamp_range, &rules::CLIP_TIMESTAMP_RANGE);
         Some(Self { fragment_selector_type: fragment_selector_type?, timestamp_range: timestamp_range? })
@@ -246,7 +244,7 @@ pub struct ClipTimestampRange {
 impl validation::Validate for ClipTimestampRange {
     type Unchecked = unchecked::ClipTimestampRange;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let end_timestamp = violations.required(at.member("endTimestamp"), unchecked.end_timestamp, &rules::TIMESTAMP);
         let start_timestamp = violations.required(at.member("startTimestamp"), unchecked.start_timestamp, &rules::TIMESTAMP);
         Some(Self { start_timestamp: start_timestamp?, end_timestamp: end_timestamp? })
@@ -281,7 +279,7 @@ pub struct CreateStreamInput {
 impl validation::Validate for CreateStreamInput {
     type Unchecked = unchecked::CreateStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let data_retention_in_hours = violations.optional(at.member("dataRetentionInHours"), unchecked.data_retention_in_hours, &rules::DATA_RETENTION_IN_HOURS);
         let device_name = violations.optional(at.member("deviceName"), unchecked.device_name, &rules::DEVICE_NAME);
         let kms_key_id = violations.optional(at.member("kmsKeyId"), unchecked.kms_key_id, &rules::KMS_KEY_ID);
@@ -318,7 +316,7 @@ pub struct DashFragmentSelector {
 impl validation::Validate for DashFragmentSelector {
     type Unchecked = unchecked::DashFragmentSelector;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let fragment_selector_type = violations.optional(at.member("fragmentSelectorType"), unchecked.fragment_selector_type, &rules::DASH_FRAGMENT_SELECTOR_TYPE);
         let timestamp_range = violations.optional(at.member("timestampRange"), unchecked.timestamp_range, &rules::DASH_TIMESTAMP_RANGE);
         Some(Self { fragment_selector_type, timestamp_range })
@@ -345,7 +343,7 @@ pub struct DashTimestampRange {
 impl validation::Validate for DashTimestampRange {
     type Unchecked = unchecked::DashTimestampRange;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let end_timestamp = violations.optional(at.member("endTimestamp"), unchecked.end_timestamp, &rules::TIMESTAMP);
         let start_timestamp = violations.optional(at.member("startTimestamp"), unchecked.start_timestamp, &rules::TIMESTAMP);
         Some(Self { start_timestamp, end_timestamp })
@@ -366,7 +364,7 @@ pub struct DeleteStreamInput {
 impl validation::Validate for DeleteStreamInput {
     type Unchecked = unchecked::DeleteStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let current_version = violations.optional(at.member("currentVersion"), unchecked.current_version, &rules::VERSION);
         let stream_arn = violations.required(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         Some(Self { stream_arn: stream_arn?, current_version })
@@ -386,7 +384,7 @@ pub struct DescribeNotificationConfigurationInput {
 impl validation::Validate for DescribeNotificationConfigurationInput {
     type Unchecked = unchecked::DescribeNotificationConfigurationInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
         Some(Self { stream_name, stream_arn })
@@ -408,7 +406,7 @@ pub struct DescribeStreamInput {
 impl validation::Validate for DescribeStreamInput {
     type Unchecked = unchecked::DescribeStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
         Some(Self { stream_name, stream_arn })
@@ -453,7 +451,7 @@ pub struct FragmentSelector {
 impl validation::Validate for FragmentSelector {
     type Unchecked = unchecked::FragmentSelector;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let fragment_selector_type = violations.required(at.member("fragmentSelectorType"), unchecked.fragment_selector_type, &rules::FRAGMENT_SELECTOR_TYPE);
         let timestamp_range = violations.required(at.member("timestampRange"), unchecked.timestamp_range, &rules::TIMESTAMP_RANGE);
         Some(Self { fragment_selector_type: fragment_selector_type?, timestamp_range: timestamp_range? })
@@ -475,7 +473,7 @@ pub struct GetClipInput {
 impl validation::Validate for GetClipInput {
     type Unchecked = unchecked::GetClipInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let clip_fragment_selector = violations.required(at.member("clipFragmentSelector"), unchecked.clip_fragment_selector, &rules::CLIP_FRAGMENT_SELECTOR);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -506,7 +504,7 @@ pub struct GetDashStreamingSessionUrlInput {
 impl validation::Validate for GetDashStreamingSessionUrlInput {
     type Unchecked = unchecked::GetDashStreamingSessionUrlInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let dash_fragment_selector = violations.optional(at.member("dASHFragmentSelector"), unchecked.dash_fragment_selector, &rules::DASH_FRAGMENT_SELECTOR);
         let display_fragment_number = violations.optional(at.member("displayFragmentNumber"), unchecked.display_fragment_number, &rules::DASH_DISPLAY_FRAGMENT_NUMBER);
         let display_fragment_timestamp = violations.optional(at.member("displayFragmentTimestamp"), unchecked.display_fragment_timestamp, &rules::DASH_DISPLAY_FRAGMENT_TIMESTAMP);
@@ -535,7 +533,7 @@ pub struct GetDataEndpointInput {
 impl validation::Validate for GetDataEndpointInput {
     type Unchecked = unchecked::GetDataEndpointInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let api_name = violations.required(at.member("aPIName"), unchecked.api_name, &rules::API_NAME);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -565,7 +563,7 @@ pub struct GetHlsStreamingSessionUrlInput {
 impl validation::Validate for GetHlsStreamingSessionUrlInput {
     type Unchecked = unchecked::GetHlsStreamingSessionUrlInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let container_format = violations.optional(at.member("containerFormat"), unchecked.container_format, &rules::CONTAINER_FORMAT);
         let discontinuity_mode = violations.optional(at.member("discontinuityMode"), unchecked.discontinuity_mode, &rules::HLS_DISCONTINUITY_MODE);
         let display_fragment_timestamp = violations.optional(at.member("displayFragmentTimestamp"), unchecked.display_fragment_timestamp, &rules::HLS_DISPLAY_FRAGMENT_TIMESTAMP);
@@ -604,7 +602,7 @@ pub struct GetImagesInput {
 impl validation::Validate for GetImagesInput {
     type Unchecked = unchecked::GetImagesInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let end_timestamp = violations.required(at.member("endTimestamp"), unchecked.end_timestamp, &rules::TIMESTAMP);
         let format = violations.required(at.member("format"), unchecked.format, &rules::FORMAT);
         let format_config = violations.optional(at.member("formatConfig"), unchecked.format_config, &rules::FORMAT_CONFIG);
@@ -639,7 +637,7 @@ pub struct GetMediaForFragmentListInput {
 impl validation::Validate for GetMediaForFragmentListInput {
     type Unchecked = unchecked::GetMediaForFragmentListInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let fragments = violations.required(at.member("fragments"), unchecked.fragments, &rules::FRAGMENT_NUMBER_LIST);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -665,7 +663,7 @@ pub struct GetMediaInput {
 impl validation::Validate for GetMediaInput {
     type Unchecked = unchecked::GetMediaInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let start_selector = violations.required(at.member("startSelector"), unchecked.start_selector, &rules::START_SELECTOR);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -701,7 +699,7 @@ pub struct HlsFragmentSelector {
 impl validation::Validate for HlsFragmentSelector {
     type Unchecked = unchecked::HlsFragmentSelector;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let fragment_selector_type = violations.optional(at.member("fragmentSelectorType"), unchecked.fragment_selector_type, &rules::HLS_FRAGMENT_SELECTOR_TYPE);
         let timestamp_range = violations.optional(at.member("timestampRange"), unchecked.timestamp_range, &rules::HLS_TIMESTAMP_RANGE);
         Some(Self { fragment_selector_type, timestamp_range })
@@ -728,7 +726,7 @@ pub struct HlsTimestampRange {
 impl validation::Validate for HlsTimestampRange {
     type Unchecked = unchecked::HlsTimestampRange;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let end_timestamp = violations.optional(at.member("endTimestamp"), unchecked.end_timestamp, &rules::TIMESTAMP);
         let start_timestamp = violations.optional(at.member("startTimestamp"), unchecked.start_timestamp, &rules::TIMESTAMP);
         Some(Self { start_timestamp, end_timestamp })
@@ -767,7 +765,7 @@ pub struct ListFragmentsInput {
 impl validation::Validate for ListFragmentsInput {
     type Unchecked = unchecked::ListFragmentsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let fragment_selector = violations.optional(at.member("fragmentSelector"), unchecked.fragment_selector, &rules::FRAGMENT_SELECTOR);
         let max_results = violations.optional(at.member("maxResults"), unchecked.max_results, &rules::LIST_FRAGMENTS_MAX_RESULTS);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
@@ -795,7 +793,7 @@ pub struct ListStreamsInput {
 impl validation::Validate for ListStreamsInput {
     type Unchecked = unchecked::ListStreamsInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let max_results = violations.optional(at.member("maxResults"), unchecked.max_results, &rules::LIST_STREAMS_INPUT_LIMIT);
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
         let stream_name_condition = violations.optional(at.member("streamNameCondition"), unchecked.stream_name_condition, &rules::STREAM_NAME_CONDITION);
@@ -821,7 +819,7 @@ pub struct ListTagsForStreamInput {
 impl validation::Validate for ListTagsForStreamInput {
     type Unchecked = unchecked::ListTagsForStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -848,7 +846,7 @@ pub struct NotificationConfiguration {
 impl validation::Validate for NotificationConfiguration {
     type Unchecked = unchecked::NotificationConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let destination_config = violations.required(at.member("destinationConfig"), unchecked.destination_config, &rules::NOTIFICATION_DESTINATION_CONFIG);
         let status = violations.required(at.member("status"), unchecked.status, &rules::CONFIGURATION_STATUS);
         Some(Self { status: status?, destination_config: destination_config? })
@@ -864,7 +862,7 @@ pub struct NotificationDestinationConfig {
 impl validation::Validate for NotificationDestinationConfig {
     type Unchecked = unchecked::NotificationDestinationConfig;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let uri = violations.required(at.member("uri"), unchecked.uri, &rules::DESTINATION_URI);
         Some(Self { uri: uri? })
     }
@@ -881,7 +879,7 @@ pub struct StartSelector {
 impl validation::Validate for StartSelector {
     type Unchecked = unchecked::StartSelector;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let after_fragment_number = violations.optional(at.member("afterFragmentNumber"), unchecked.after_fragment_number, &rules::FRAGMENT_NUMBER_STRING);
         let continuation_token = violations.optional(at.member("continuationToken"), unchecked.continuation_token, &rules::CONTINUATION_TOKEN);
         let start_selector_type = violations.required(at.member("startSelectorType"), unchecked.start_selector_type, &rules::START_SELECTOR_TYPE);
@@ -937,7 +935,7 @@ pub struct StreamNameCondition {
 impl validation::Validate for StreamNameCondition {
     type Unchecked = unchecked::StreamNameCondition;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let comparison_operator = violations.optional(at.member("comparisonOperator"), unchecked.comparison_operator, &rules::COMPARISON_OPERATOR);
         let comparison_value = violations.optional(at.member("comparisonValue"), unchecked.comparison_value, &rules::STREAM_NAME);
         Some(Self { comparison_operator, comparison_value })
@@ -952,7 +950,7 @@ pub struct StreamStorageConfiguration {
 impl validation::Validate for StreamStorageConfiguration {
     type Unchecked = unchecked::StreamStorageConfiguration;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let default_storage_tier = violations.required(at.member("defaultStorageTier"), unchecked.default_storage_tier, &rules::DEFAULT_STORAGE_TIER);
         Some(Self { default_storage_tier: default_storage_tier? })
     }
@@ -968,7 +966,7 @@ pub struct TagStreamInput {
 impl validation::Validate for TagStreamInput {
     type Unchecked = unchecked::TagStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
         let tags = violations.required(at.member("tags"), unchecked.tags, &rules::RESOURCE_TAGS);
@@ -989,7 +987,7 @@ pub struct TimestampRange {
 impl validation::Validate for TimestampRange {
     type Unchecked = unchecked::TimestampRange;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let end_timestamp = violations.required(at.member("endTimestamp"), unchecked.end_timestamp, &rules::TIMESTAMP);
         let start_timestamp = violations.required(at.member("startTimestamp"), unchecked.start_timestamp, &rules::TIMESTAMP);
         Some(Self { start_timestamp: start_timestamp?, end_timestamp: end_timestamp? })
@@ -1006,7 +1004,7 @@ pub struct UntagStreamInput {
 impl validation::Validate for UntagStreamInput {
     type Unchecked = unchecked::UntagStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
         let tag_key_list = violations.required(at.member("tagKeyList"), unchecked.tag_key_list, &rules::TAG_KEY_LIST);
@@ -1030,7 +1028,7 @@ pub struct UpdateDataRetentionInput {
 impl validation::Validate for UpdateDataRetentionInput {
     type Unchecked = unchecked::UpdateDataRetentionInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let current_version = violations.required(at.member("currentVersion"), unchecked.current_version, &rules::VERSION);
         let data_retention_change_in_hours = violations.required(at.member("dataRetentionChangeInHours"), unchecked.data_retention_change_in_hours, &rules::DATA_RETENTION_CHANGE_IN_HOURS);
         let operation = violations.required(at.member("operation"), unchecked.operation, &rules::UPDATE_DATA_RETENTION_OPERATION);
@@ -1059,7 +1057,7 @@ pub struct UpdateNotificationConfigurationInput {
 impl validation::Validate for UpdateNotificationConfigurationInput {
     type Unchecked = unchecked::UpdateNotificationConfigurationInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let notification_configuration = violations.optional(at.member("notificationConfiguration"), unchecked.notification_configuration, &rules::NOTIFICATION_CONFIGURATION);
         let stream_arn = violations.optional(at.member("streamARN"), unchecked.stream_arn, &rules::RESOURCE_ARN);
         let stream_name = violations.optional(at.member("streamName"), unchecked.stream_name, &rules::STREAM_NAME);
@@ -1083,7 +1081,7 @@ pub struct UpdateStreamInput {
 impl validation::Validate for UpdateStreamInput {
     type Unchecked = unchecked::UpdateStreamInput;
 
-    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+    fn validate(unchecked: Self::Unchecked, at: &validation::MemberPath, violations: &mut validation::Violations) -> Option<Self> {
         let current_version = violations.required(at.member("currentVersion"), unchecked.current_version, &rules::VERSION);
         let device_name = violations.optional(at.member("deviceName"), unchecked.device_name, &rules::DEVICE_NAME);
         let media_type = violations.optional(at.member("mediaType"), unchecked.media_type, &rules::MEDIA_TYPE);
@@ -1097,7 +1095,7 @@ impl validation::Validate for UpdateStreamInput {
 pub struct UpdateStreamOutput {
 }
 
-impl validation::Request for CreateStreamInput {
+impl validation::ValidatedRequest for CreateStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1113,7 +1111,7 @@ impl validation::FromRequest for CreateStreamInput {
     }
 }
 
-impl validation::Request for DeleteStreamInput {
+impl validation::ValidatedRequest for DeleteStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1129,7 +1127,7 @@ impl validation::FromRequest for DeleteStreamInput {
     }
 }
 
-impl validation::Request for DescribeNotificationConfigurationInput {
+impl validation::ValidatedRequest for DescribeNotificationConfigurationInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1145,7 +1143,7 @@ impl validation::FromRequest for DescribeNotificationConfigurationInput {
     }
 }
 
-impl validation::Request for DescribeStreamInput {
+impl validation::ValidatedRequest for DescribeStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1161,7 +1159,7 @@ impl validation::FromRequest for DescribeStreamInput {
     }
 }
 
-impl validation::Request for GetClipInput {
+impl validation::ValidatedRequest for GetClipInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1177,7 +1175,7 @@ impl validation::FromRequest for GetClipInput {
     }
 }
 
-impl validation::Request for GetDashStreamingSessionUrlInput {
+impl validation::ValidatedRequest for GetDashStreamingSessionUrlInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1193,7 +1191,7 @@ impl validation::FromRequest for GetDashStreamingSessionUrlInput {
     }
 }
 
-impl validation::Request for GetDataEndpointInput {
+impl validation::ValidatedRequest for GetDataEndpointInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1209,7 +1207,7 @@ impl validation::FromRequest for GetDataEndpointInput {
     }
 }
 
-impl validation::Request for GetHlsStreamingSessionUrlInput {
+impl validation::ValidatedRequest for GetHlsStreamingSessionUrlInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1225,7 +1223,7 @@ impl validation::FromRequest for GetHlsStreamingSessionUrlInput {
     }
 }
 
-impl validation::Request for GetImagesInput {
+impl validation::ValidatedRequest for GetImagesInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1241,7 +1239,7 @@ impl validation::FromRequest for GetImagesInput {
     }
 }
 
-impl validation::Request for GetMediaInput {
+impl validation::ValidatedRequest for GetMediaInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1257,7 +1255,7 @@ impl validation::FromRequest for GetMediaInput {
     }
 }
 
-impl validation::Request for GetMediaForFragmentListInput {
+impl validation::ValidatedRequest for GetMediaForFragmentListInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1273,7 +1271,7 @@ impl validation::FromRequest for GetMediaForFragmentListInput {
     }
 }
 
-impl validation::Request for ListFragmentsInput {
+impl validation::ValidatedRequest for ListFragmentsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1289,7 +1287,7 @@ impl validation::FromRequest for ListFragmentsInput {
     }
 }
 
-impl validation::Request for ListStreamsInput {
+impl validation::ValidatedRequest for ListStreamsInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1305,7 +1303,7 @@ impl validation::FromRequest for ListStreamsInput {
     }
 }
 
-impl validation::Request for ListTagsForStreamInput {
+impl validation::ValidatedRequest for ListTagsForStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1321,7 +1319,7 @@ impl validation::FromRequest for ListTagsForStreamInput {
     }
 }
 
-impl validation::Request for TagStreamInput {
+impl validation::ValidatedRequest for TagStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1337,7 +1335,7 @@ impl validation::FromRequest for TagStreamInput {
     }
 }
 
-impl validation::Request for UntagStreamInput {
+impl validation::ValidatedRequest for UntagStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1353,7 +1351,7 @@ impl validation::FromRequest for UntagStreamInput {
     }
 }
 
-impl validation::Request for UpdateDataRetentionInput {
+impl validation::ValidatedRequest for UpdateDataRetentionInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1369,7 +1367,7 @@ impl validation::FromRequest for UpdateDataRetentionInput {
     }
 }
 
-impl validation::Request for UpdateNotificationConfigurationInput {
+impl validation::ValidatedRequest for UpdateNotificationConfigurationInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1385,7 +1383,7 @@ impl validation::FromRequest for UpdateNotificationConfigurationInput {
     }
 }
 
-impl validation::Request for UpdateStreamInput {
+impl validation::ValidatedRequest for UpdateStreamInput {
     const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
 }
 
@@ -1432,7 +1430,7 @@ pub mod unchecked {
         #[serde(rename = "KmsKeyId")]
         pub kms_key_id: Option<String>,
         #[serde(rename = "DataRetentionInHours")]
-        pub data_retention_in_hours: Option<api_wire::integer::Integer>,
+        pub data_retention_in_hours: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Tags")]
         pub tags: Option<std::collections::BTreeMap<String, String>>,
         #[serde(rename = "StreamStorageConfiguration")]
@@ -1512,9 +1510,9 @@ pub mod unchecked {
         #[serde(rename = "DASHFragmentSelector")]
         pub dash_fragment_selector: Option<DashFragmentSelector>,
         #[serde(rename = "Expires")]
-        pub expires: Option<api_wire::integer::Integer>,
+        pub expires: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxManifestFragmentResults")]
-        pub max_manifest_fragment_results: Option<api_wire::integer::Integer>,
+        pub max_manifest_fragment_results: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1544,9 +1542,9 @@ pub mod unchecked {
         #[serde(rename = "DisplayFragmentTimestamp")]
         pub display_fragment_timestamp: Option<String>,
         #[serde(rename = "Expires")]
-        pub expires: Option<api_wire::integer::Integer>,
+        pub expires: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxMediaPlaylistFragmentResults")]
-        pub max_media_playlist_fragment_results: Option<api_wire::integer::Integer>,
+        pub max_media_playlist_fragment_results: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1562,17 +1560,17 @@ pub mod unchecked {
         #[serde(rename = "EndTimestamp")]
         pub end_timestamp: Option<api_wire::timestamp::Timestamp>,
         #[serde(rename = "SamplingInterval")]
-        pub sampling_interval: Option<api_wire::integer::Integer>,
+        pub sampling_interval: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "Format")]
         pub format: Option<String>,
         #[serde(rename = "FormatConfig")]
         pub format_config: Option<std::collections::BTreeMap<String, String>>,
         #[serde(rename = "WidthPixels")]
-        pub width_pixels: Option<api_wire::integer::Integer>,
+        pub width_pixels: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "HeightPixels")]
-        pub height_pixels: Option<api_wire::integer::Integer>,
+        pub height_pixels: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
     }
@@ -1620,7 +1618,7 @@ pub mod unchecked {
         #[serde(rename = "StreamARN")]
         pub stream_arn: Option<String>,
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "FragmentSelector")]
@@ -1630,7 +1628,7 @@ pub mod unchecked {
     #[derive(Default, Deserialize)]
     pub struct ListStreamsInput {
         #[serde(rename = "MaxResults")]
-        pub max_results: Option<api_wire::integer::Integer>,
+        pub max_results: Option<api_wire::integer::WireInteger>,
         #[serde(rename = "NextToken")]
         pub next_token: Option<String>,
         #[serde(rename = "StreamNameCondition")]
@@ -1726,7 +1724,7 @@ pub mod unchecked {
         #[serde(rename = "Operation")]
         pub operation: Option<String>,
         #[serde(rename = "DataRetentionChangeInHours")]
-        pub data_retention_change_in_hours: Option<api_wire::integer::Integer>,
+        pub data_retention_change_in_hours: Option<api_wire::integer::WireInteger>,
     }
 
     #[derive(Default, Deserialize)]
@@ -1758,66 +1756,66 @@ pub mod unchecked {
 mod rules {
     use api_wire::validation::*;
 
-    pub(super) const API_NAME: Enum<super::ApiName> = Enum::RULE;
-    pub(super) const CLIP_FRAGMENT_SELECTOR: Structure<super::ClipFragmentSelector> = Structure::RULE;
-    pub(super) const CLIP_FRAGMENT_SELECTOR_TYPE: Enum<super::ClipFragmentSelectorType> = Enum::RULE;
-    pub(super) const CLIP_TIMESTAMP_RANGE: Structure<super::ClipTimestampRange> = Structure::RULE;
-    pub(super) const COMPARISON_OPERATOR: Enum<super::ComparisonOperator> = Enum::RULE;
-    pub(super) const CONFIGURATION_STATUS: Enum<super::ConfigurationStatus> = Enum::RULE;
-    pub(super) const CONTAINER_FORMAT: Enum<super::ContainerFormat> = Enum::RULE;
-    pub(super) const CONTINUATION_TOKEN: Text = Text::new(1, 128).pattern("^[a-zA-Z0-9_\\.\\-]+$", regex!("^(?:^[a-zA-Z0-9_\\.\\-]+$)$"));
-    pub(super) const DASH_DISPLAY_FRAGMENT_NUMBER: Enum<super::DashDisplayFragmentNumber> = Enum::RULE;
-    pub(super) const DASH_DISPLAY_FRAGMENT_TIMESTAMP: Enum<super::DashDisplayFragmentTimestamp> = Enum::RULE;
-    pub(super) const DASH_FRAGMENT_SELECTOR: Structure<super::DashFragmentSelector> = Structure::RULE;
-    pub(super) const DASH_FRAGMENT_SELECTOR_TYPE: Enum<super::DashFragmentSelectorType> = Enum::RULE;
-    pub(super) const DASH_MAX_RESULTS: Whole<u64> = Whole(1, 5000);
-    pub(super) const DASH_PLAYBACK_MODE: Enum<super::DashPlaybackMode> = Enum::RULE;
-    pub(super) const DASH_TIMESTAMP_RANGE: Structure<super::DashTimestampRange> = Structure::RULE;
-    pub(super) const DATA_RETENTION_CHANGE_IN_HOURS: Whole<u32> = Whole(1, 2147483647);
-    pub(super) const DATA_RETENTION_IN_HOURS: Whole<u32> = Whole(0, 2147483647);
-    pub(super) const DEFAULT_STORAGE_TIER: Enum<super::DefaultStorageTier> = Enum::RULE;
-    pub(super) const DESTINATION_URI: Text = Text::new(1, 255).pattern("^[a-zA-Z_0-9]+:(//)?([^/]+)/?([^*]*)$", regex!("^(?:^[a-zA-Z_0-9]+:(//)?([^/]+)/?([^*]*)$)$"));
-    pub(super) const DEVICE_NAME: Text = Text::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
-    pub(super) const EXPIRES: Whole<u32> = Whole(300, 43200);
-    pub(super) const FORMAT: Enum<super::Format> = Enum::RULE;
-    pub(super) const FORMAT_CONFIG: Map<Enum<super::FormatConfigKey>, Text> = Map(FORMAT_CONFIG_KEY, FORMAT_CONFIG_VALUE, 1, 1);
-    pub(super) const FORMAT_CONFIG_KEY: Enum<super::FormatConfigKey> = Enum::RULE;
-    pub(super) const FORMAT_CONFIG_VALUE: Text = Text::new(0, 256).pattern("^[a-zA-Z_0-9]+", regex!("^(?:^[a-zA-Z_0-9]+)$"));
-    pub(super) const FRAGMENT_NUMBER_LIST: List<Text> = List(FRAGMENT_NUMBER_STRING, 1, 1000);
-    pub(super) const FRAGMENT_NUMBER_STRING: Text = Text::new(1, 128).pattern("^[0-9]+$", regex!("^(?:^[0-9]+$)$"));
-    pub(super) const FRAGMENT_SELECTOR: Structure<super::FragmentSelector> = Structure::RULE;
-    pub(super) const FRAGMENT_SELECTOR_TYPE: Enum<super::FragmentSelectorType> = Enum::RULE;
-    pub(super) const GET_IMAGES_MAX_RESULTS: Whole<u64> = Whole(1, 100);
-    pub(super) const HLS_DISCONTINUITY_MODE: Enum<super::HlsDiscontinuityMode> = Enum::RULE;
-    pub(super) const HLS_DISPLAY_FRAGMENT_TIMESTAMP: Enum<super::HlsDisplayFragmentTimestamp> = Enum::RULE;
-    pub(super) const HLS_FRAGMENT_SELECTOR: Structure<super::HlsFragmentSelector> = Structure::RULE;
-    pub(super) const HLS_FRAGMENT_SELECTOR_TYPE: Enum<super::HlsFragmentSelectorType> = Enum::RULE;
-    pub(super) const HLS_MAX_RESULTS: Whole<u64> = Whole(1, 5000);
-    pub(super) const HLS_PLAYBACK_MODE: Enum<super::HlsPlaybackMode> = Enum::RULE;
-    pub(super) const HLS_TIMESTAMP_RANGE: Structure<super::HlsTimestampRange> = Structure::RULE;
-    pub(super) const HEIGHT_PIXELS: Whole<u32> = Whole(1, 2160);
-    pub(super) const IMAGE_SELECTOR_TYPE: Enum<super::ImageSelectorType> = Enum::RULE;
-    pub(super) const KMS_KEY_ID: Text = Text::new(1, 2048).pattern(".+", regex!("^(?:.+)$"));
-    pub(super) const LIST_FRAGMENTS_MAX_RESULTS: Whole<u64> = Whole(1, 1000);
-    pub(super) const LIST_STREAMS_INPUT_LIMIT: Whole<u32> = Whole(1, 10000);
-    pub(super) const MEDIA_TYPE: Text = Text::new(1, 128).pattern("[\\w\\-\\.\\+]+/[\\w\\-\\.\\+]+(,[\\w\\-\\.\\+]+/[\\w\\-\\.\\+]+)*", regex!("^(?:[[[:word:]]\\-\\.\\+]+/[[[:word:]]\\-\\.\\+]+(,[[[:word:]]\\-\\.\\+]+/[[[:word:]]\\-\\.\\+]+)*)$"));
-    pub(super) const NEXT_TOKEN: Text = Text::new(0, 4096).pattern("[a-zA-Z0-9+/=]*", regex!("^(?:[a-zA-Z0-9+/=]*)$"));
-    pub(super) const NOTIFICATION_CONFIGURATION: Structure<super::NotificationConfiguration> = Structure::RULE;
-    pub(super) const NOTIFICATION_DESTINATION_CONFIG: Structure<super::NotificationDestinationConfig> = Structure::RULE;
-    pub(super) const RESOURCE_ARN: Text = Text::new(1, 1024).pattern("arn:[a-z\\d-]+:kinesisvideo:[a-z0-9-]+:[0-9]+:[a-z]+/[a-zA-Z0-9_.-]+/[0-9]+", regex!("^(?:arn:[a-z[0-9]-]+:kinesisvideo:[a-z0-9-]+:[0-9]+:[a-z]+/[a-zA-Z0-9_.-]+/[0-9]+)$"));
-    pub(super) const RESOURCE_TAGS: Map<Text, Text> = Map(TAG_KEY, TAG_VALUE, 1, 50);
-    pub(super) const SAMPLING_INTERVAL: Whole<i32> = Whole(i32::MIN, 2147483647);
-    pub(super) const START_SELECTOR: Structure<super::StartSelector> = Structure::RULE;
-    pub(super) const START_SELECTOR_TYPE: Enum<super::StartSelectorType> = Enum::RULE;
-    pub(super) const STREAM_NAME: Text = Text::new(1, 256).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
-    pub(super) const STREAM_NAME_CONDITION: Structure<super::StreamNameCondition> = Structure::RULE;
-    pub(super) const STREAM_STORAGE_CONFIGURATION: Structure<super::StreamStorageConfiguration> = Structure::RULE;
-    pub(super) const TAG_KEY: Text = Text::new(1, 128).pattern("^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)$", crate::is_tag);
-    pub(super) const TAG_KEY_LIST: List<Text> = List(TAG_KEY, 1, 50);
-    pub(super) const TAG_VALUE: Text = Text::new(0, 256).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*", crate::is_tag);
-    pub(super) const TIMESTAMP: Any<api_wire::timestamp::Timestamp> = Any::RULE;
-    pub(super) const TIMESTAMP_RANGE: Structure<super::TimestampRange> = Structure::RULE;
-    pub(super) const UPDATE_DATA_RETENTION_OPERATION: Enum<super::UpdateDataRetentionOperation> = Enum::RULE;
-    pub(super) const VERSION: Text = Text::new(1, 64).pattern("[a-zA-Z0-9]+", regex!("^(?:[a-zA-Z0-9]+)$"));
-    pub(super) const WIDTH_PIXELS: Whole<u32> = Whole(1, 3840);
+    pub(super) const API_NAME: EnumRule<super::ApiName> = EnumRule::RULE;
+    pub(super) const CLIP_FRAGMENT_SELECTOR: StructureRule<super::ClipFragmentSelector> = StructureRule::RULE;
+    pub(super) const CLIP_FRAGMENT_SELECTOR_TYPE: EnumRule<super::ClipFragmentSelectorType> = EnumRule::RULE;
+    pub(super) const CLIP_TIMESTAMP_RANGE: StructureRule<super::ClipTimestampRange> = StructureRule::RULE;
+    pub(super) const COMPARISON_OPERATOR: EnumRule<super::ComparisonOperator> = EnumRule::RULE;
+    pub(super) const CONFIGURATION_STATUS: EnumRule<super::ConfigurationStatus> = EnumRule::RULE;
+    pub(super) const CONTAINER_FORMAT: EnumRule<super::ContainerFormat> = EnumRule::RULE;
+    pub(super) const CONTINUATION_TOKEN: TextRule = TextRule::new(1, 128).pattern("^[a-zA-Z0-9_\\.\\-]+$", regex!("^(?:^[a-zA-Z0-9_\\.\\-]+$)$"));
+    pub(super) const DASH_DISPLAY_FRAGMENT_NUMBER: EnumRule<super::DashDisplayFragmentNumber> = EnumRule::RULE;
+    pub(super) const DASH_DISPLAY_FRAGMENT_TIMESTAMP: EnumRule<super::DashDisplayFragmentTimestamp> = EnumRule::RULE;
+    pub(super) const DASH_FRAGMENT_SELECTOR: StructureRule<super::DashFragmentSelector> = StructureRule::RULE;
+    pub(super) const DASH_FRAGMENT_SELECTOR_TYPE: EnumRule<super::DashFragmentSelectorType> = EnumRule::RULE;
+    pub(super) const DASH_MAX_RESULTS: IntegerRule<u64> = IntegerRule(1, 5000);
+    pub(super) const DASH_PLAYBACK_MODE: EnumRule<super::DashPlaybackMode> = EnumRule::RULE;
+    pub(super) const DASH_TIMESTAMP_RANGE: StructureRule<super::DashTimestampRange> = StructureRule::RULE;
+    pub(super) const DATA_RETENTION_CHANGE_IN_HOURS: IntegerRule<u32> = IntegerRule(1, 2147483647);
+    pub(super) const DATA_RETENTION_IN_HOURS: IntegerRule<u32> = IntegerRule(0, 2147483647);
+    pub(super) const DEFAULT_STORAGE_TIER: EnumRule<super::DefaultStorageTier> = EnumRule::RULE;
+    pub(super) const DESTINATION_URI: TextRule = TextRule::new(1, 255).pattern("^[a-zA-Z_0-9]+:(//)?([^/]+)/?([^*]*)$", regex!("^(?:^[a-zA-Z_0-9]+:(//)?([^/]+)/?([^*]*)$)$"));
+    pub(super) const DEVICE_NAME: TextRule = TextRule::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
+    pub(super) const EXPIRES: IntegerRule<u32> = IntegerRule(300, 43200);
+    pub(super) const FORMAT: EnumRule<super::Format> = EnumRule::RULE;
+    pub(super) const FORMAT_CONFIG: MapRule<EnumRule<super::FormatConfigKey>, TextRule> = MapRule(FORMAT_CONFIG_KEY, FORMAT_CONFIG_VALUE, 1, 1);
+    pub(super) const FORMAT_CONFIG_KEY: EnumRule<super::FormatConfigKey> = EnumRule::RULE;
+    pub(super) const FORMAT_CONFIG_VALUE: TextRule = TextRule::new(0, 256).pattern("^[a-zA-Z_0-9]+", regex!("^(?:^[a-zA-Z_0-9]+)$"));
+    pub(super) const FRAGMENT_NUMBER_LIST: ListRule<TextRule> = ListRule(FRAGMENT_NUMBER_STRING, 1, 1000);
+    pub(super) const FRAGMENT_NUMBER_STRING: TextRule = TextRule::new(1, 128).pattern("^[0-9]+$", regex!("^(?:^[0-9]+$)$"));
+    pub(super) const FRAGMENT_SELECTOR: StructureRule<super::FragmentSelector> = StructureRule::RULE;
+    pub(super) const FRAGMENT_SELECTOR_TYPE: EnumRule<super::FragmentSelectorType> = EnumRule::RULE;
+    pub(super) const GET_IMAGES_MAX_RESULTS: IntegerRule<u64> = IntegerRule(1, 100);
+    pub(super) const HLS_DISCONTINUITY_MODE: EnumRule<super::HlsDiscontinuityMode> = EnumRule::RULE;
+    pub(super) const HLS_DISPLAY_FRAGMENT_TIMESTAMP: EnumRule<super::HlsDisplayFragmentTimestamp> = EnumRule::RULE;
+    pub(super) const HLS_FRAGMENT_SELECTOR: StructureRule<super::HlsFragmentSelector> = StructureRule::RULE;
+    pub(super) const HLS_FRAGMENT_SELECTOR_TYPE: EnumRule<super::HlsFragmentSelectorType> = EnumRule::RULE;
+    pub(super) const HLS_MAX_RESULTS: IntegerRule<u64> = IntegerRule(1, 5000);
+    pub(super) const HLS_PLAYBACK_MODE: EnumRule<super::HlsPlaybackMode> = EnumRule::RULE;
+    pub(super) const HLS_TIMESTAMP_RANGE: StructureRule<super::HlsTimestampRange> = StructureRule::RULE;
+    pub(super) const HEIGHT_PIXELS: IntegerRule<u32> = IntegerRule(1, 2160);
+    pub(super) const IMAGE_SELECTOR_TYPE: EnumRule<super::ImageSelectorType> = EnumRule::RULE;
+    pub(super) const KMS_KEY_ID: TextRule = TextRule::new(1, 2048).pattern(".+", regex!("^(?:.+)$"));
+    pub(super) const LIST_FRAGMENTS_MAX_RESULTS: IntegerRule<u64> = IntegerRule(1, 1000);
+    pub(super) const LIST_STREAMS_INPUT_LIMIT: IntegerRule<u32> = IntegerRule(1, 10000);
+    pub(super) const MEDIA_TYPE: TextRule = TextRule::new(1, 128).pattern("[\\w\\-\\.\\+]+/[\\w\\-\\.\\+]+(,[\\w\\-\\.\\+]+/[\\w\\-\\.\\+]+)*", regex!("^(?:[[[:word:]]\\-\\.\\+]+/[[[:word:]]\\-\\.\\+]+(,[[[:word:]]\\-\\.\\+]+/[[[:word:]]\\-\\.\\+]+)*)$"));
+    pub(super) const NEXT_TOKEN: TextRule = TextRule::new(0, 4096).pattern("[a-zA-Z0-9+/=]*", regex!("^(?:[a-zA-Z0-9+/=]*)$"));
+    pub(super) const NOTIFICATION_CONFIGURATION: StructureRule<super::NotificationConfiguration> = StructureRule::RULE;
+    pub(super) const NOTIFICATION_DESTINATION_CONFIG: StructureRule<super::NotificationDestinationConfig> = StructureRule::RULE;
+    pub(super) const RESOURCE_ARN: TextRule = TextRule::new(1, 1024).pattern("arn:[a-z\\d-]+:kinesisvideo:[a-z0-9-]+:[0-9]+:[a-z]+/[a-zA-Z0-9_.-]+/[0-9]+", regex!("^(?:arn:[a-z[0-9]-]+:kinesisvideo:[a-z0-9-]+:[0-9]+:[a-z]+/[a-zA-Z0-9_.-]+/[0-9]+)$"));
+    pub(super) const RESOURCE_TAGS: MapRule<TextRule, TextRule> = MapRule(TAG_KEY, TAG_VALUE, 1, 50);
+    pub(super) const SAMPLING_INTERVAL: IntegerRule<i32> = IntegerRule(i32::MIN, 2147483647);
+    pub(super) const START_SELECTOR: StructureRule<super::StartSelector> = StructureRule::RULE;
+    pub(super) const START_SELECTOR_TYPE: EnumRule<super::StartSelectorType> = EnumRule::RULE;
+    pub(super) const STREAM_NAME: TextRule = TextRule::new(1, 256).pattern("[a-zA-Z0-9_.-]+", regex!("^(?:[a-zA-Z0-9_.-]+)$"));
+    pub(super) const STREAM_NAME_CONDITION: StructureRule<super::StreamNameCondition> = StructureRule::RULE;
+    pub(super) const STREAM_STORAGE_CONFIGURATION: StructureRule<super::StreamStorageConfiguration> = StructureRule::RULE;
+    pub(super) const TAG_KEY: TextRule = TextRule::new(1, 128).pattern("^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)$", crate::is_tag);
+    pub(super) const TAG_KEY_LIST: ListRule<TextRule> = ListRule(TAG_KEY, 1, 50);
+    pub(super) const TAG_VALUE: TextRule = TextRule::new(0, 256).pattern("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*", crate::is_tag);
+    pub(super) const TIMESTAMP: AnyRule<api_wire::timestamp::Timestamp> = AnyRule::RULE;
+    pub(super) const TIMESTAMP_RANGE: StructureRule<super::TimestampRange> = StructureRule::RULE;
+    pub(super) const UPDATE_DATA_RETENTION_OPERATION: EnumRule<super::UpdateDataRetentionOperation> = EnumRule::RULE;
+    pub(super) const VERSION: TextRule = TextRule::new(1, 64).pattern("[a-zA-Z0-9]+", regex!("^(?:[a-zA-Z0-9]+)$"));
+    pub(super) const WIDTH_PIXELS: IntegerRule<u32> = IntegerRule(1, 3840);
 }

@@ -2,8 +2,8 @@
 //!
 //! The wire types and the routes are generated from `operations.toml`.
 
-use api_wire::protocol::{Codec, Service};
-use api_wire::tags::{self, Pass, Rule};
+use api_wire::protocol::{Codec, ServiceSpec};
+use api_wire::tags::{self, TagRule, TagRulePass};
 
 pub mod errors;
 #[rustfmt::skip]
@@ -14,7 +14,7 @@ pub use generated::*;
 pub use names::NamesStream;
 
 /// How the protocols serve this service.
-pub const SERVICE: Service = Service {
+pub const SERVICE: ServiceSpec = ServiceSpec {
     title: "Amazon Kinesis Video Streams",
     signing_name: "kinesisvideo",
     protocols: &[Codec::RestJson],
@@ -23,11 +23,11 @@ pub const SERVICE: Service = Service {
     throttled: errors::throttled,
     invalid: &specs::INVALID_ARGUMENT,
     denied: Some(&errors::DENIED),
-    ..Service::UNKNOWN
+    ..ServiceSpec::UNKNOWN
 };
 
 /// The model's pattern of tag keys and values.
 fn is_tag(text: &str) -> bool {
-    const SYMBOLS: Pass = &[(Rule::KeySymbols("_.:/=+-@"), |at| errors::invalid(at.key))];
+    const SYMBOLS: TagRulePass = &[(TagRule::KeySymbols("_.:/=+-@"), |at| errors::invalid(at.key))];
     tags::check(&[SYMBOLS], [(text.to_owned(), String::new())], "").is_ok()
 }

@@ -1,9 +1,9 @@
 //! The same for tables: each has one schema and one item.
 
-use api::dynamodb::item::{Find, Page, WriteInput, WriteOutput};
-use api::dynamodb::table::{Contents, TableRef, TableSettings};
-use api::dynamodb::transaction::Reason;
-use api::dynamodb::value::{Item, read_item};
+use api::dynamodb::item::{ItemPage, ItemSearch, WriteItemInput, WriteItemOutput};
+use api::dynamodb::table::{TableRef, TableSettings, TableSize};
+use api::dynamodb::transaction::CancellationReason;
+use api::dynamodb::value::{ItemAttributes, decode_item};
 use api::dynamodb::{self, *};
 use api::error::ApiError;
 
@@ -29,20 +29,20 @@ fn settings() -> TableSettings {
     TableSettings::of(&attributes.into()).unwrap()
 }
 
-fn item() -> Item {
-    read_item(ITEM.as_bytes()).unwrap()
+fn item() -> ItemAttributes {
+    decode_item(ITEM.as_bytes()).unwrap()
 }
 
-fn page(table: &TableRef, find: &Find) -> Result<Page, ApiError> {
+fn page(table: &TableRef, find: &ItemSearch) -> Result<ItemPage, ApiError> {
     let settings = settings();
-    find.places(&settings)?;
-    let mut pager = find.pager(&settings, 0)?;
+    find.position_range(&settings)?;
+    let mut pager = find.page_builder(&settings, 0)?;
     pager.add(item());
     Ok(pager.finish(table, false))
 }
 
 fn description(table: &TableRef, settings: TableSettings) -> TableDescription {
-    let contents = Contents { items: 1, bytes: ITEM.len() as u64 };
+    let contents = TableSize { items: 1, bytes: ITEM.len() as u64 };
     TableDescription::new(table, settings, CREATED_MS, contents)
 }
 
@@ -53,8 +53,8 @@ impl Server {
             BatchGetItem => {
                 let input: dynamodb::BatchGetItem = self.decode()?;
                 let mut output = BatchGetItemOutput::default();
-                for asked in &input.tables {
-                    output.add(asked, &asked.keys[0], Some(item()));
+                for requested in &input.tables {
+                    output.add(requested, &requested.keys[0], Some(item()));
                 }
                 self.reply(&output)
             }
@@ -86,8 +86,8 @@ impl Server {
             TransactGetItems => {
                 let input: dynamodb::TransactGetItems = self.decode()?;
                 let mut output = TransactGetItemsOutput::default();
-                for asked in &input.items {
-                    output.add(asked, Some(item()))?;
+                for requested in &input.items {
+                    output.add(requested, Some(item()))?;
                 }
                 self.reply(&output)
             }
@@ -100,13 +100,13 @@ impl Server {
         }
     }
 
-    fn write(&self, input: &WriteInput) -> Answer {
+    fn write(&self, input: &WriteItemInput) -> Answer {
         input.write.key(&settings().keys()?)?;
         let before = Some(item());
         let after = input.write.apply(&settings(), before.as_ref())?;
         let (before, after) = (before.as_ref(), after.as_ref());
-        self.reply(&WriteOutput {
-            attributes: input.write.answer(input.returns, before, after),
+        self.reply(&WriteItemOutput {
+            attributes: input.write.returned_attributes(input.returns, before, after),
             report: input.reports.of_write(&input.table, &settings(), [before, after]),
         })
     }
@@ -117,10 +117,11 @@ impl Server {
         let outcomes = outcomes.map(|(_, write)| write.apply(&settings(), Some(&item())).map(drop));
         let outcomes: Vec<Result<(), ApiError>> = outcomes.collect();
         if outcomes.iter().all(Result::is_ok) {
-            return self.reply(&Done {});
+            return self.reply(&EmptyOutput {});
         }
-        let reasons = outcomes.iter().map(|outcome| Reason::of(outcome.as_ref().copied()));
-        let reasons: Vec<Reason> = reasons.collect::<Result<_, _>>()?;
+        let reasons =
+            outcomes.iter().map(|outcome| CancellationReason::of(outcome.as_ref().copied()));
+        let reasons: Vec<CancellationReason> = reasons.collect::<Result<_, _>>()?;
         Err(transaction::canceled(&reasons))
     }
 
@@ -185,11 +186,11 @@ impl Server {
             }
             TagResource => {
                 self.decode::<dynamodb::TagTable>()?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             UntagResource => {
                 self.decode::<dynamodb::UntagTable>()?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             UpdateContinuousBackups => {
                 self.decode::<dynamodb::UpdateContinuousBackups>()?;

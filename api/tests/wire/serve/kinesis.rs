@@ -3,7 +3,7 @@
 use api::error::ApiError;
 use api::kinesis::tags::Tags;
 use api::kinesis::*;
-use api::protocol::Event;
+use api::protocol::StreamEvent;
 use api::timestamp::Timestamp;
 use bytes::Bytes;
 use futures::stream;
@@ -18,7 +18,7 @@ impl Server {
     pub(super) fn kinesis(&mut self, operation: Operation) -> Answer {
         if !operation.spec().has_result {
             self.changed(operation)?;
-            return self.reply(&Done {});
+            return self.reply(&EmptyOutput {});
         }
         match operation {
             Operation::GetRecords => self.get_records(),
@@ -304,7 +304,7 @@ impl Server {
         exists(&input.stream)?;
         input.check_created(CREATED_MS)?;
         let listed = shards(input.after).filter(|shard| {
-            let opening = Opening {
+            let opening = OpenPeriod {
                 opened_ms: CREATED_MS,
                 closed_ms: shard.sequence_number_range.ending_sequence_number.map(|_| NOW_MS),
             };
@@ -364,7 +364,7 @@ impl Server {
             if record.hash_key == Some(HashKey::MAX) {
                 return errors::throughput_exceeded(ShardId(1), &input.stream).into();
             }
-            Outcome::Put { sequence_number: number(index), shard_id: ShardId(1) }
+            PutRecordOutcome::Put { sequence_number: number(index), shard_id: ShardId(1) }
         });
         self.reply(&PutRecordsOutput::new(outcomes.collect(), None))
     }
@@ -372,7 +372,7 @@ impl Server {
     fn subscribe_to_shard(&mut self) -> Answer {
         let input: SubscribeToShard = self.decode()?;
         exists(&input.consumer.stream)?;
-        let event = Event::from(SubscribeToShardEvent {
+        let event = StreamEvent::from(SubscribeToShardEvent {
             records: vec![record()],
             continuation_sequence_number: Some(record().sequence_number),
             millis_behind_latest: 0,
@@ -442,7 +442,12 @@ fn child() -> ChildShard {
 }
 
 fn number(index: u64) -> SequenceNumber {
-    SequenceNumber { born_seconds: 1_700_000_000, index, arrived_seconds: 1_700_000_060, shard: 1 }
+    SequenceNumber {
+        shard_created_seconds: 1_700_000_000,
+        index,
+        arrived_seconds: 1_700_000_060,
+        shard: 1,
+    }
 }
 
 fn record() -> Record {

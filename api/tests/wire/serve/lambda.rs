@@ -43,7 +43,7 @@ impl Server {
             }
             Operation::UntagResource => {
                 let _: UntagResourceInput = self.decode()?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             other => Err(errors::invalid(format!("{other:?} has no capture"))),
         }

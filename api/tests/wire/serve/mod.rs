@@ -1,12 +1,12 @@
 //! A server without a cluster: decodes a request as the node does and answers from thin air.
 
 use api::cloudwatch;
-use api::endpoint::Endpoint;
+use api::endpoint::EndpointUrl;
 use api::error::{self, ApiError};
-use api::protocol::{Body, Input, Operation as _, Recognised};
-use api::services::{self, Call, recognise};
-use api::sqs::attributes::{self, Map, QueueSettings};
-use api::sqs::batch::{BatchOutput, DoneEntry, Entry, Failed};
+use api::protocol::{Body, OperationInput, RecognisedRequest, ServiceOperation as _};
+use api::services::{self, AnyCall, recognise};
+use api::sqs::attributes::{self, QueueAttributeMap, QueueSettings};
+use api::sqs::batch::{BatchOutput, BatchRequestEntry, DoneEntry, FailedBatchEntry};
 use api::sqs::message::{PreparedMessage, SentBy};
 use api::sqs::message_attributes::MessageAttribute;
 use api::sqs::move_task::{MoveTaskStatus, TaskHandle};
@@ -15,7 +15,7 @@ use api::sqs::queue_url::{QueueRef, queue_url};
 use api::sqs::receipt::ReceiptHandle;
 use api::sqs::sequence_number::SequenceNumber;
 use api::sqs::tags::{TAGS_MAX, Tags};
-use api::sqs::{self, DeliveredMessage, Done, MoveTaskEntry, OnQueue, dead_letters, errors};
+use api::sqs::{self, DeliveredMessage, EmptyOutput, MoveTaskEntry, OnQueue, dead_letters, errors};
 use api::sts::{self, GetCallerIdentityInput, GetCallerIdentityOutput};
 use api::types::{AccountId, MessageId};
 use bytes::Bytes;
@@ -47,7 +47,7 @@ const REDRIVE_POLICY: &str =
     r#"{"deadLetterTargetArn":"arn:aws:sqs:us-east-1:000000000000:dead","maxReceiveCount":3}"#;
 
 /// What became of a request.
-pub(crate) struct Served {
+pub(crate) struct ServedRequest {
     /// What the handler understood.
     pub(crate) decoded: Vec<String>,
     /// What it answered.
@@ -55,21 +55,23 @@ pub(crate) struct Served {
 }
 
 /// Serves one request.
-pub(crate) fn serve(head: &Parts, body: &Bytes) -> Served {
-    match recognise(head, body).and_then(Recognised::authenticate) {
+pub(crate) fn serve(head: &Parts, body: &Bytes) -> ServedRequest {
+    match recognise(head, body).and_then(RecognisedRequest::authenticate) {
         Ok(call) => {
             let mut server = Server { decoded: vec![format!("{:?}", call.caller)], call };
             let answer = server.dispatch();
             let response = answer.unwrap_or_else(|error| server.call.fail(&error, REQUEST_ID));
-            Served { decoded: server.decoded, response }
+            ServedRequest { decoded: server.decoded, response }
         }
-        Err(rejected) => Served { decoded: Vec::new(), response: rejected.respond(REQUEST_ID) },
+        Err(rejected) => {
+            ServedRequest { decoded: Vec::new(), response: rejected.respond(REQUEST_ID) }
+        }
     }
 }
 
 /// Where all requests of the transcripts go.
-fn endpoint() -> Endpoint {
-    Endpoint::parse("http://localhost:4566").unwrap()
+fn endpoint() -> EndpointUrl {
+    EndpointUrl::parse("http://localhost:4566").unwrap()
 }
 
 fn task_handle(source: QueueArn) -> TaskHandle {
@@ -82,7 +84,7 @@ fn known_task(task: &TaskHandle) -> Result<(), ApiError> {
 }
 
 struct Server {
-    call: Call,
+    call: AnyCall,
     decoded: Vec<String>,
 }
 
@@ -91,16 +93,16 @@ type Answer = Result<Response<Body>, ApiError>;
 impl Server {
     fn dispatch(&mut self) -> Answer {
         match self.call.operation {
-            services::Operation::Sqs(operation) => self.sqs(operation),
-            services::Operation::Sns(operation) => self.sns(operation),
-            services::Operation::DynamoDb(operation) => self.dynamodb(operation),
-            services::Operation::Kinesis(operation) => self.kinesis(operation),
-            services::Operation::Lambda(operation) => self.lambda(operation),
-            services::Operation::CloudWatch(cloudwatch::Operation::PutMetricData) => {
-                let _: cloudwatch::put_metric_data::Input = self.decode()?;
-                self.reply(&cloudwatch::Done {})
+            services::AnyOperation::Sqs(operation) => self.sqs(operation),
+            services::AnyOperation::Sns(operation) => self.sns(operation),
+            services::AnyOperation::DynamoDb(operation) => self.dynamodb(operation),
+            services::AnyOperation::Kinesis(operation) => self.kinesis(operation),
+            services::AnyOperation::Lambda(operation) => self.lambda(operation),
+            services::AnyOperation::CloudWatch(cloudwatch::Operation::PutMetricData) => {
+                let _: cloudwatch::put_metric_data::CheckedMetricData = self.decode()?;
+                self.reply(&cloudwatch::EmptyOutput {})
             }
-            services::Operation::Sts(sts::Operation::GetCallerIdentity) => {
+            services::AnyOperation::Sts(sts::Operation::GetCallerIdentity) => {
                 decode!(self, _input: GetCallerIdentityInput => {});
                 let caller = &self.call.caller;
                 self.reply(&GetCallerIdentityOutput {
@@ -130,25 +132,25 @@ impl Server {
             DeleteQueue => {
                 decode!(self, input: OnQueue<sqs::DeleteQueueInput> => { queue: input.queue });
                 exists(&input.queue)?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             PurgeQueue => {
                 decode!(self, input: OnQueue<sqs::PurgeQueueInput> => { queue: input.queue });
                 exists(&input.queue)?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             GetQueueAttributes => self.get_queue_attributes(),
             SetQueueAttributes => {
                 let input: sqs::SetQueueAttributes = self.decode()?;
                 let changes = input.changes.apply_to(&exists(&input.queue)?)?;
                 self.decoded.push(format!("changes {changes:?}"));
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             TagQueue => self.tag_queue(),
             UntagQueue => {
                 let input: sqs::UntagQueue = self.decode()?;
                 exists(&input.queue)?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             ListQueueTags => {
                 decode!(self, input: OnQueue<sqs::ListQueueTagsInput> => { queue: input.queue });
@@ -159,12 +161,12 @@ impl Server {
             AddPermission => {
                 let input: sqs::AddQueuePermission = self.decode()?;
                 exists(&input.queue)?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             RemovePermission => {
                 let input: sqs::RemoveQueuePermission = self.decode()?;
                 exists(&input.queue)?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             StartMessageMoveTask => {
                 let input: sqs::StartMessageMoveTask = self.decode()?;
@@ -186,7 +188,7 @@ impl Server {
                 let input: sqs::DeleteMessage = self.decode()?;
                 exists(&input.queue)?;
                 input.receipt?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             DeleteMessageBatch => {
                 let input: sqs::DeleteMessageBatch = self.decode()?;
@@ -196,7 +198,7 @@ impl Server {
                 let input: sqs::ChangeMessageVisibility = self.decode()?;
                 exists(&input.queue)?;
                 input.change?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             ChangeMessageVisibilityBatch => {
                 let input: sqs::ChangeMessageVisibilityBatch = self.decode()?;
@@ -205,7 +207,7 @@ impl Server {
         }
     }
 
-    fn decode<I: Input + Debug>(&mut self) -> Result<I, ApiError> {
+    fn decode<I: OperationInput + Debug>(&mut self) -> Result<I, ApiError> {
         let input = self.call.decode::<I>()?;
         // Transcripts call every input `Input`, whatever the name of its type is.
         let shown = format!("{input:?}");
@@ -308,7 +310,7 @@ impl Server {
         if tags.len() > TAGS_MAX as usize {
             return Err(errors::too_many_tags(input.queue.name.as_str()));
         }
-        self.reply(&Done {})
+        self.reply(&EmptyOutput {})
     }
 
     fn get_queue_attributes(&mut self) -> Answer {
@@ -340,7 +342,7 @@ impl Server {
         let (queue, trace) = (input.queue.clone(), self.call.trace.clone());
         let settings = QueueSettings::of(&exists(&queue)?);
         let mut output = BatchOutput::default();
-        for Entry { id, content } in input.prepare(&settings, trace.as_deref())? {
+        for BatchRequestEntry { id, content } in input.prepare(&settings, trace.as_deref())? {
             match content.inspect(|message| self.prepared(message)) {
                 Ok(message) => output.successful.push(sqs::SendMessageBatchResultEntry::new(
                     id,
@@ -348,7 +350,7 @@ impl Server {
                     MESSAGE_ID,
                     sequence(&queue),
                 )),
-                Err(error) => output.failed.push(Failed::new(id, &error)),
+                Err(error) => output.failed.push(FailedBatchEntry::new(id, &error)),
             }
         }
         self.reply(&output)
@@ -410,7 +412,7 @@ fn failure(queue: &str) -> Option<ApiError> {
 }
 
 /// The attributes of a queue, which its name decides.
-fn exists(queue: &QueueRef) -> Result<Map, ApiError> {
+fn exists(queue: &QueueRef) -> Result<QueueAttributeMap, ApiError> {
     let name = queue.name.as_str();
     if let Some(error) = failure(name) {
         return Err(error);
@@ -469,12 +471,12 @@ fn delivered(queue: &QueueRef) -> DeliveredMessage {
     }
 }
 
-fn done<T>(entries: Vec<Entry<T>>) -> BatchOutput<DoneEntry> {
+fn done<T>(entries: Vec<BatchRequestEntry<T>>) -> BatchOutput<DoneEntry> {
     let mut output = BatchOutput::default();
-    for Entry { id, content } in entries {
+    for BatchRequestEntry { id, content } in entries {
         match content {
             Ok(_) => output.successful.push(DoneEntry { id }),
-            Err(error) => output.failed.push(Failed::new(id, &error)),
+            Err(error) => output.failed.push(FailedBatchEntry::new(id, &error)),
         }
     }
     output

@@ -10,10 +10,10 @@ use api::sns::platform::{
 use api::sns::topic_attributes::Map;
 use api::sns::{
     CreatePlatformApplicationOutput, CreatePlatformEndpointOutput, DeleteEndpointInput,
-    DeletePlatformApplicationInput, Done, GetEndpointAttributesInput, GetEndpointAttributesOutput,
-    GetPlatformApplicationAttributesInput, GetPlatformApplicationAttributesOutput,
-    ListEndpointsByPlatformApplicationOutput, ListPlatformApplicationsInput,
-    ListPlatformApplicationsOutput, Operation, errors,
+    DeletePlatformApplicationInput, EmptyOutput, GetEndpointAttributesInput,
+    GetEndpointAttributesOutput, GetPlatformApplicationAttributesInput,
+    GetPlatformApplicationAttributesOutput, ListEndpointsByPlatformApplicationOutput,
+    ListPlatformApplicationsInput, ListPlatformApplicationsOutput, Operation, errors,
 };
 
 use super::{Answer, MESSAGE_ID, Server};
@@ -43,13 +43,13 @@ impl Server {
                 decode!(self, input: OnPlatformEndpoint<DeleteEndpointInput> => {
                     endpoint: input.endpoint,
                 });
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             DeletePlatformApplication => {
                 decode!(self, input: OnPlatformApplication<DeletePlatformApplicationInput> => {
                     application: input.application,
                 });
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             GetEndpointAttributes => {
                 decode!(self, input: OnPlatformEndpoint<GetEndpointAttributesInput> => {
@@ -72,14 +72,14 @@ impl Server {
                 let input: PlatformEndpointUpdate = self.decode()?;
                 let after = endpoint(&input.endpoint)?.changed(input.change);
                 self.decoded.push(format!("after {after:?}"));
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             SetPlatformApplicationAttributes => {
                 let input: PlatformApplicationUpdate = self.decode()?;
                 let current = application(&input.application)?;
                 let after = input.change()?.apply_to(&current);
                 self.decoded.push(format!("after {after:?}"));
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             _ => self.sms(operation),
         }

@@ -1,17 +1,17 @@
 //! The same for SNS. What a topic is like, its name says.
 
 use api::error::ApiError;
-use api::sns::endpoint::{Endpoint, Protocol};
-use api::sns::message::Published;
+use api::sns::endpoint::{DeliveryProtocol, SubscriptionEndpoint};
+use api::sns::message::PublishedMessage;
 use api::sns::page::AccountListing;
 use api::sns::subscription_arn::{SubscriptionId, SubscriptionRef};
 use api::sns::tags::Tags;
 use api::sns::topic_arn::TopicRef;
-use api::sns::topic_attributes::{Map, SubscriptionCounts, TopicSettings};
+use api::sns::topic_attributes::{Map, SubscriptionTotals, TopicSettings};
 use api::sns::topic_name::TopicName;
 use api::sns::{
     BatchPublication, ConfirmSubscriptionOutput, ConfirmationAttempt, CreateTopicOutput,
-    DeleteTopicInput, Done, EmptyDataProtectionPolicy, GetDataProtectionPolicyInput,
+    DeleteTopicInput, EmptyDataProtectionPolicy, EmptyOutput, GetDataProtectionPolicyInput,
     GetDataProtectionPolicyOutput, GetSubscriptionAttributesInput, GetSubscriptionAttributesOutput,
     GetTopicAttributesInput, GetTopicAttributesOutput, ListSubscriptionsByTopicOutput,
     ListSubscriptionsInput, ListSubscriptionsOutput, ListTagsForResourceInput,
@@ -22,7 +22,7 @@ use api::sns::{
     TopicUntagging, TopicUpdate, UnsubscribeInput, UntagResourceOutput, errors,
     subscription_attributes, topic_attributes,
 };
-use api::sqs::batch::{Entry, Failed};
+use api::sqs::batch::{BatchRequestEntry, FailedBatchEntry};
 use api::sqs::sequence_number::SequenceNumber;
 use api::timestamp::Timestamp;
 
@@ -35,13 +35,13 @@ impl Server {
             AddPermission => {
                 let input: TopicGrant = self.decode()?;
                 exists(&input.topic)?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             ConfirmSubscription => self.confirm_subscription(),
             CreateTopic => self.create_topic(),
             DeleteTopic => {
                 decode!(self, input: OnTopic<DeleteTopicInput> => { topic: input.topic });
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             GetDataProtectionPolicy => {
                 decode!(self, input: OnTopic<GetDataProtectionPolicyInput> => {
@@ -61,19 +61,20 @@ impl Server {
             PutDataProtectionPolicy => {
                 let input: EmptyDataProtectionPolicy = self.decode()?;
                 exists(&input.topic)?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             RemovePermission => {
                 let input: TopicRevocation = self.decode()?;
                 exists(&input.topic)?;
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             SetSubscriptionAttributes => self.set_subscription_attributes(),
             SetTopicAttributes => {
                 let input: TopicUpdate = self.decode()?;
-                let after = input.change.apply_to(&exists(&input.topic)?, [Protocol::Sqs])?;
+                let after =
+                    input.change.apply_to(&exists(&input.topic)?, [DeliveryProtocol::Sqs])?;
                 self.decoded.push(format!("after {after:?}"));
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             Subscribe => self.subscribe(),
             TagResource => {
@@ -85,7 +86,7 @@ impl Server {
                 decode!(self, input: OnSubscription<UnsubscribeInput> => {
                     subscription: input.subscription,
                 });
-                self.reply(&Done {})
+                self.reply(&EmptyOutput {})
             }
             UntagResource => {
                 let input: TopicUntagging = self.decode()?;
@@ -150,10 +151,11 @@ impl Server {
     fn get_topic_attributes(&mut self) -> Answer {
         decode!(self, input: OnTopic<GetTopicAttributesInput> => { topic: input.topic });
         let attributes = exists(&input.topic)?;
-        let counts = SubscriptionCounts { confirmed: 2, pending: 1, deleted: 0 };
+        let counts = SubscriptionTotals { confirmed: 2, pending: 1, deleted: 0 };
         let archive = TopicSettings::of(&attributes).archive_ms;
         let begin = archive.and_then(|_| Timestamp::from_millis(1_700_000_000_123));
-        let attributes = topic_attributes::shown(&input.topic, &attributes, counts, begin);
+        let attributes =
+            topic_attributes::visible_attributes(&input.topic, &attributes, counts, begin);
         self.reply(&GetTopicAttributesOutput { attributes: Some(attributes) })
     }
 
@@ -183,7 +185,8 @@ impl Server {
             effective_delivery_policy: None,
         };
         let policy = ("FilterPolicy".to_owned(), r#"{"a":["<b>"]}"#.to_owned());
-        let attributes = subscription_attributes::shown(&Map::from([policy]), &described);
+        let attributes =
+            subscription_attributes::visible_attributes(&Map::from([policy]), &described);
         self.reply(&GetSubscriptionAttributesOutput { attributes: Some(attributes) })
     }
 
@@ -193,7 +196,7 @@ impl Server {
         let topic = TopicSettings::of(&exists(&input.subscription.topic)?);
         let after = input.change.apply_to(&Map::new(), &listed.endpoint, &topic)?;
         self.decoded.push(format!("after {after:?}"));
-        self.reply(&Done {})
+        self.reply(&EmptyOutput {})
     }
 
     fn publish(&mut self) -> Answer {
@@ -217,21 +220,22 @@ impl Server {
         let input: BatchPublication = self.decode()?;
         let settings = TopicSettings::of(&exists(&input.topic)?);
         let mut output = PublishBatchOutput::default();
-        for Entry { id, content } in input.prepare(&settings)? {
+        for BatchRequestEntry { id, content } in input.prepare(&settings)? {
             match content {
                 Ok(_) => output.successful.push(PublishBatchResultEntry {
                     id,
                     message_id: MESSAGE_ID,
                     sequence_number: settings.fifo.then_some(SequenceNumber(41)),
                 }),
-                Err(error) => output.failed.push(Failed::new(id, &error)),
+                Err(error) => output.failed.push(FailedBatchEntry::new(id, &error)),
             }
         }
         self.reply(&output)
     }
 
-    fn published(&mut self, message: &Published) {
-        let sent = [Protocol::Sqs, Protocol::Email].map(|protocol| message.text(protocol));
+    fn published(&mut self, message: &PublishedMessage) {
+        let sent =
+            [DeliveryProtocol::Sqs, DeliveryProtocol::Email].map(|protocol| message.text(protocol));
         self.decoded.push(format!(
             "prepared deduplication_id={:?} sqs={:?} email={:?}",
             message.deduplication_id, sent[0], sent[1]
@@ -278,10 +282,13 @@ fn listed(topic: &TopicRef) -> impl Iterator<Item = ListedSubscription> + use<> 
     let of = |number, protocol, address: &str, pending| ListedSubscription {
         subscription: subscription(topic, number),
         owner: topic.account.clone(),
-        endpoint: Endpoint { protocol, address: address.to_owned() },
+        endpoint: SubscriptionEndpoint { protocol, address: address.to_owned() },
         pending,
     };
-    let both = [of(1, Protocol::Sqs, queue, false), of(2, Protocol::Email, "a@example.com", true)];
+    let both = [
+        of(1, DeliveryProtocol::Sqs, queue, false),
+        of(2, DeliveryProtocol::Email, "a@example.com", true),
+    ];
     both.into_iter()
 }
 

@@ -6,17 +6,17 @@ use std::collections::BTreeMap;
 const HEADER_BYTES_MAX: usize = 4 << 10;
 
 /// One way to authenticate that a server offers.
-pub(super) struct Challenge {
+pub(super) struct AuthChallenge {
     /// In lower case.
     pub(super) scheme: String,
     /// By their names in lower case, without quotes.
     parameters: BTreeMap<String, String>,
 }
 
-impl Challenge {
+impl AuthChallenge {
     /// Reads all challenges of a header, and skips what is malformed.
-    pub(super) fn all(header: &str) -> Vec<Challenge> {
-        let mut challenges: Vec<Challenge> = Vec::new();
+    pub(super) fn all(header: &str) -> Vec<AuthChallenge> {
+        let mut challenges: Vec<AuthChallenge> = Vec::new();
         let mut rest = if header.len() <= HEADER_BYTES_MAX { header } else { "" };
         loop {
             rest = rest.trim_start_matches([' ', '\t', ',']);
@@ -26,7 +26,7 @@ impl Challenge {
             let (name, after) = take_until(rest, &[' ', '\t', ',', '=']);
             let name = name.to_ascii_lowercase();
             let Some(after) = after.trim_start().strip_prefix('=') else {
-                challenges.push(Challenge { scheme: name, parameters: BTreeMap::new() });
+                challenges.push(AuthChallenge { scheme: name, parameters: BTreeMap::new() });
                 rest = after;
                 continue;
             };

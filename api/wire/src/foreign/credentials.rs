@@ -8,23 +8,23 @@ use md5::Md5;
 use percent_encoding::percent_decode_str;
 use sha2::{Digest, Sha256};
 
-use super::challenge::Challenge;
+use super::challenge::AuthChallenge;
 
 /// Each challenge is answered once, so its nonce is always used for the first time.
 const NONCE_COUNT: &str = "00000001";
 
 /// A user name and a password.
-pub struct Credentials {
+pub struct UserPassword {
     user: Vec<u8>,
     password: Vec<u8>,
 }
 
-impl Credentials {
+impl UserPassword {
     /// The credentials of `scheme://user:password@host`. In `user@host` the password is empty.
-    pub fn of(url: &Uri) -> Option<Credentials> {
+    pub fn of(url: &Uri) -> Option<UserPassword> {
         let (both, _) = url.authority()?.as_str().rsplit_once('@')?;
         let (user, password) = both.split_once(':').unwrap_or((both, ""));
-        Some(Credentials {
+        Some(UserPassword {
             user: percent_decode_str(user).collect(),
             password: percent_decode_str(password).collect(),
         })
@@ -49,7 +49,7 @@ impl Credentials {
         let headers = headers.get_all(WWW_AUTHENTICATE).iter();
         let headers = headers.filter_map(|header| str::from_utf8(header.as_bytes()).ok());
         let mut offers_basic = false;
-        for challenge in headers.flat_map(Challenge::all) {
+        for challenge in headers.flat_map(AuthChallenge::all) {
             offers_basic |= challenge.scheme == "basic";
             if challenge.scheme == "digest"
                 && let Some(header) = self.digest(&challenge, url, body, &format!("{random:032x}"))
@@ -61,7 +61,13 @@ impl Credentials {
     }
 
     /// Returns `None` if the challenge is incomplete or demands something unsupported.
-    fn digest(&self, challenge: &Challenge, url: &Uri, body: &[u8], own: &str) -> Option<String> {
+    fn digest(
+        &self,
+        challenge: &AuthChallenge,
+        url: &Uri,
+        body: &[u8],
+        own: &str,
+    ) -> Option<String> {
         let (realm, nonce) = (challenge.get("realm")?, challenge.get("nonce")?);
         let algorithm = challenge.get("algorithm").unwrap_or("MD5");
         let name = algorithm.to_ascii_lowercase();

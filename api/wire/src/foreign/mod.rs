@@ -15,7 +15,7 @@ use serde::Deserialize;
 mod challenge;
 mod credentials;
 
-pub use credentials::Credentials;
+pub use credentials::UserPassword;
 
 /// The longest pause or token lifetime that an external server can specify.
 pub const SPAN_MAX: Duration = Duration::from_secs(3_600);

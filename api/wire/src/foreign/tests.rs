@@ -13,7 +13,7 @@ fn header(name: impl Into<HeaderName>, value: &str) -> HeaderMap {
 fn authorization(url: &str, challenge: &str) -> Option<String> {
     let url: Uri = url.parse().unwrap();
     let headers = header(WWW_AUTHENTICATE, challenge);
-    let answer = Credentials::of(&url)?.answer(&headers, &url, b"x", 7)?;
+    let answer = UserPassword::of(&url)?.answer(&headers, &url, b"x", 7)?;
     Some(String::from_utf8_lossy(answer.as_bytes()).into_owned())
 }
 

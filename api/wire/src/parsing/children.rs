@@ -3,7 +3,7 @@
 use serde::de::{DeserializeSeed, Error, MapAccess, SeqAccess};
 
 use super::budget;
-use super::guard::{Guard, Role};
+use super::guard::{Guard, ValueRole};
 use super::mismatch::{self, RewordedError};
 
 /// A `BTreeMap` allocates room for this many entries at once.
@@ -15,30 +15,30 @@ const SLOTS_EACH: usize = 2;
 
 /// The items of a list or the entries of a map. It gives no size hint: CBOR announces lengths that
 /// the input need not have.
-pub(super) struct Children<A, const JSON: bool> {
+pub(super) struct GuardedChildren<A, const JSON: bool> {
     access: A,
-    role: Role,
+    role: ValueRole,
     /// The position of the parent in the path.
     parent: usize,
     count: usize,
 }
 
-impl<A, const JSON: bool> Children<A, JSON> {
-    pub(super) fn new(access: A, role: Role) -> Self {
-        Children { access, role, parent: mismatch::position(), count: 0 }
+impl<A, const JSON: bool> GuardedChildren<A, JSON> {
+    pub(super) fn new(access: A, role: ValueRole) -> Self {
+        GuardedChildren { access, role, parent: mismatch::position(), count: 0 }
     }
 
     /// Charges the slots that the current child adds.
     fn charge<E: Error>(&self, slot_bytes: usize, slots_min: usize) -> Result<(), E> {
         match (self.role, self.count) {
-            (Role::Struct, _) => Ok(()),
+            (ValueRole::Struct, _) => Ok(()),
             (_, 1) => charge(slots_min * slot_bytes),
             _ => charge(SLOTS_EACH * slot_bytes),
         }
     }
 }
 
-impl<'de, A: SeqAccess<'de>, const JSON: bool> SeqAccess<'de> for Children<A, JSON> {
+impl<'de, A: SeqAccess<'de>, const JSON: bool> SeqAccess<'de> for GuardedChildren<A, JSON> {
     type Error = RewordedError<A::Error>;
 
     fn next_element_seed<S: DeserializeSeed<'de>>(
@@ -47,7 +47,7 @@ impl<'de, A: SeqAccess<'de>, const JSON: bool> SeqAccess<'de> for Children<A, JS
     ) -> Result<Option<S::Value>, Self::Error> {
         mismatch::enter_item(self.count);
         self.count += 1;
-        let item = self.access.next_element_seed(Guard::<S, JSON>(seed, Role::Value));
+        let item = self.access.next_element_seed(Guard::<S, JSON>(seed, ValueRole::Value));
         let item = item.map_err(RewordedError)?;
         mismatch::truncate_path(self.parent);
         if item.is_some() {
@@ -57,7 +57,7 @@ impl<'de, A: SeqAccess<'de>, const JSON: bool> SeqAccess<'de> for Children<A, JS
     }
 }
 
-impl<'de, A: MapAccess<'de>, const JSON: bool> MapAccess<'de> for Children<A, JSON> {
+impl<'de, A: MapAccess<'de>, const JSON: bool> MapAccess<'de> for GuardedChildren<A, JSON> {
     type Error = RewordedError<A::Error>;
 
     fn next_key_seed<S: DeserializeSeed<'de>>(
@@ -65,7 +65,7 @@ impl<'de, A: MapAccess<'de>, const JSON: bool> MapAccess<'de> for Children<A, JS
         seed: S,
     ) -> Result<Option<S::Value>, Self::Error> {
         self.count += 1;
-        let key = self.access.next_key_seed(Guard::<S, JSON>(seed, Role::Key));
+        let key = self.access.next_key_seed(Guard::<S, JSON>(seed, ValueRole::Key));
         let key = key.map_err(RewordedError)?;
         if key.is_some() {
             self.charge::<Self::Error>(size_of::<S::Value>(), MAP_SLOTS_MIN)?;
@@ -78,7 +78,7 @@ impl<'de, A: MapAccess<'de>, const JSON: bool> MapAccess<'de> for Children<A, JS
         seed: S,
     ) -> Result<S::Value, Self::Error> {
         self.charge::<Self::Error>(size_of::<S::Value>(), MAP_SLOTS_MIN)?;
-        let value = self.access.next_value_seed(Guard::<S, JSON>(seed, Role::Value));
+        let value = self.access.next_value_seed(Guard::<S, JSON>(seed, ValueRole::Value));
         let value = value.map_err(RewordedError)?;
         mismatch::truncate_path(self.parent);
         Ok(value)

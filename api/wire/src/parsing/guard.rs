@@ -8,7 +8,7 @@ use serde::de::{
     Deserialize, DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Unexpected, Visitor,
 };
 
-use super::children::Children;
+use super::children::GuardedChildren;
 use super::mismatch::{self, RewordedError};
 
 /// The name under which ciborium passes a tagged value as an enum.
@@ -22,17 +22,17 @@ pub(crate) struct Guarded<T, const JSON: bool>(pub(crate) T);
 impl<'de, T: Deserialize<'de>, const JSON: bool> Deserialize<'de> for Guarded<T, JSON> {
     fn deserialize<D: Deserializer<'de>>(parser: D) -> Result<Self, D::Error> {
         mismatch::truncate_path(0);
-        let value = T::deserialize(Guard::<D, JSON>(parser, Role::Value));
+        let value = T::deserialize(Guard::<D, JSON>(parser, ValueRole::Value));
         value.map(Guarded).map_err(inner_error)
     }
 }
 
 /// Wraps a deserializer, a seed or a visitor.
-pub(super) struct Guard<X, const JSON: bool>(pub(super) X, pub(super) Role);
+pub(super) struct Guard<X, const JSON: bool>(pub(super) X, pub(super) ValueRole);
 
 /// The kind of value being parsed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum ValueRole {
     Value,
     /// The key of a map entry or the name of a member. It becomes part of the path.
     Key,
@@ -82,7 +82,7 @@ impl<'de, D: Deserializer<'de>, const JSON: bool> Deserializer<'de> for Guard<D,
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Self::Error> {
-        let visitor = Guard::<V, JSON>(visitor, Role::Struct);
+        let visitor = Guard::<V, JSON>(visitor, ValueRole::Struct);
         if JSON {
             self.0.deserialize_any(visitor).map_err(RewordedError)
         } else {
@@ -145,7 +145,7 @@ macro_rules! scalars {
 macro_rules! strings {
     ($($method:ident($type:ty))*) => {$(
         fn $method<E: Error>(self, text: $type) -> Result<V::Value, E> {
-            if self.1 == Role::Key {
+            if self.1 == ValueRole::Key {
                 enter_member::<E>(&text)?;
             }
             self.0.$method(text).map_err(inner_error)
@@ -182,14 +182,14 @@ impl<'de, V: Visitor<'de>, const JSON: bool> Visitor<'de> for Guard<V, JSON> {
 
     fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<V::Value, A::Error> {
         // serde would take a list as the members of a structure, in their order.
-        if self.1 == Role::Struct {
+        if self.1 == ValueRole::Struct {
             return Err(inner_error(Error::invalid_type(Unexpected::Seq, &self)));
         }
-        self.0.visit_seq(Children::<A, JSON>::new(items, self.1)).map_err(inner_error)
+        self.0.visit_seq(GuardedChildren::<A, JSON>::new(items, self.1)).map_err(inner_error)
     }
 
     fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<V::Value, A::Error> {
-        self.0.visit_map(Children::<A, JSON>::new(entries, self.1)).map_err(inner_error)
+        self.0.visit_map(GuardedChildren::<A, JSON>::new(entries, self.1)).map_err(inner_error)
     }
 }
 

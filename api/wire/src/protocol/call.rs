@@ -6,10 +6,10 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::body::Body;
-use super::event_stream::Event;
+use super::event_stream::StreamEvent;
 use super::framing::Framing;
 use super::input::RawInput;
-use super::service::Operation;
+use super::service::ServiceOperation;
 use crate::arn::Arn;
 use crate::error::ApiError;
 use crate::parsing::budget;
@@ -18,7 +18,7 @@ use crate::types::parse_uuid;
 
 /// A request whose operation is known but whose caller is not. Its input cannot be read yet.
 #[derive(Debug)]
-pub struct Recognised<'a, O> {
+pub struct RecognisedRequest<'a, O> {
     /// The requested operation.
     pub operation: O,
     /// The framing of the response.
@@ -33,7 +33,7 @@ pub struct Recognised<'a, O> {
 
 /// A request whose operation and caller are known.
 #[derive(Debug)]
-pub struct Call<O> {
+pub struct ApiCall<O> {
     /// The requested operation.
     pub operation: O,
     /// The caller.
@@ -51,29 +51,30 @@ pub struct Call<O> {
 
 /// A request that is answered without being dispatched.
 #[derive(Debug)]
-pub struct Rejected {
+pub struct RejectedRequest {
     /// The framing of the response.
     pub framing: Framing,
     /// The error to return.
     pub error: ApiError,
 }
 
-impl Rejected {
+impl RejectedRequest {
     /// The response.
     pub fn respond(&self, request_id: &str) -> Response<Body> {
         self.framing.fail(&self.error, request_id)
     }
 }
 
-impl<O: Operation> Recognised<'_, O> {
+impl<O: ServiceOperation> RecognisedRequest<'_, O> {
     /// Reads who the caller claims to be. The node verifies that claim, because it has the secrets.
     ///
     /// # Errors
     /// If the request has credentials that cannot be read.
-    pub fn authenticate(self) -> Result<Call<O>, Rejected> {
+    pub fn authenticate(self) -> Result<ApiCall<O>, RejectedRequest> {
         let framing = self.framing;
-        let caller = Caller::of(&self.signature).map_err(|error| Rejected { framing, error })?;
-        Ok(Call {
+        let caller =
+            Caller::of(&self.signature).map_err(|error| RejectedRequest { framing, error })?;
+        Ok(ApiCall {
             operation: self.operation,
             caller,
             framing,
@@ -85,8 +86,12 @@ impl<O: Operation> Recognised<'_, O> {
     }
 }
 
+/// The output of operations that return nothing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct EmptyOutput {}
+
 /// The input of one operation: read from its wire form, valid by construction.
-pub trait Input: Sized {
+pub trait OperationInput: Sized {
     /// The unchecked wire form.
     type Wire: DeserializeOwned;
 
@@ -99,16 +104,16 @@ pub trait Input: Sized {
     fn resource<'a>(&'a self, caller: &'a Caller) -> Option<Arn<'a>>;
 }
 
-impl<O: Operation> Call<O> {
+impl<O: ServiceOperation> ApiCall<O> {
     /// A call whose service reads the input itself.
     pub fn streamed(
         operation: O,
         caller: Caller,
         framing: Framing,
         headers: &HeaderMap,
-    ) -> Call<O> {
+    ) -> ApiCall<O> {
         let header = |name| headers.get(name)?.to_str().ok();
-        Call {
+        ApiCall {
             operation,
             caller,
             framing,
@@ -119,19 +124,19 @@ impl<O: Operation> Call<O> {
         }
     }
 
-    /// Reads and checks the input. `I` must be the input of [`Call::operation`].
+    /// Reads and checks the input. `I` must be the input of [`ApiCall::operation`].
     ///
     /// # Errors
     /// If the input is invalid, or has more values than a request of its size may have.
-    pub fn decode<I: Input>(&self) -> Result<I, ApiError> {
+    pub fn decode<I: OperationInput>(&self) -> Result<I, ApiError> {
         self.decode_as::<O, I>()
     }
 
-    /// [`Call::decode`] with only the protocols of `P`, the operations of the call's service.
+    /// [`ApiCall::decode`] with only the protocols of `P`, the operations of the call's service.
     ///
     /// # Errors
-    /// As for [`Call::decode`].
-    pub fn decode_as<P: Operation, I: Input>(&self) -> Result<I, ApiError> {
+    /// As for [`ApiCall::decode`].
+    pub fn decode_as<P: ServiceOperation, I: OperationInput>(&self) -> Result<I, ApiError> {
         budget::within(self.input.body.len(), || {
             match self.input.read::<P, _>(self.framing, self.operation.spec()) {
                 Ok(wire) => I::check(wire, &self.caller),
@@ -142,8 +147,8 @@ impl<O: Operation> Call<O> {
     }
 
     /// Converts the operation to another type, such as that of a single service.
-    pub fn with_operation<P>(self, operation: P) -> Call<P> {
-        Call {
+    pub fn with_operation<P>(self, operation: P) -> ApiCall<P> {
+        ApiCall {
             operation,
             caller: self.caller,
             framing: self.framing,
@@ -164,8 +169,8 @@ impl<O: Operation> Call<O> {
         self.reply_as::<O, T>(output, request_id)
     }
 
-    /// [`Call::reply`] with only the protocols of `P`, the operations of the call's service.
-    pub fn reply_as<P: Operation, T: Serialize>(
+    /// [`ApiCall::reply`] with only the protocols of `P`, the operations of the call's service.
+    pub fn reply_as<P: ServiceOperation, T: Serialize>(
         &self,
         output: &T,
         request_id: &str,
@@ -178,7 +183,7 @@ impl<O: Operation> Call<O> {
     pub fn stream<T: Serialize, E: Serialize + 'static>(
         &self,
         first: &T,
-        events: impl Stream<Item = Result<Event<E>, ApiError>> + Send + 'static,
+        events: impl Stream<Item = Result<StreamEvent<E>, ApiError>> + Send + 'static,
         request_id: &str,
     ) -> Response<Body> {
         self.framing.stream::<O, T, E>(first, events, request_id)

@@ -83,7 +83,7 @@ impl Codec {
 /// The decoders and encoders that a list of protocols needs.
 ///
 /// Generic code asks in a `const` block, so that the compiler does not instantiate the others.
-pub(super) struct Formats {
+pub(super) struct CodecSet {
     pub(super) json: bool,
     pub(super) cbor: bool,
     pub(super) query: bool,
@@ -91,8 +91,8 @@ pub(super) struct Formats {
     pub(super) rest: bool,
 }
 
-impl Formats {
-    pub(super) const fn of(mut protocols: &[Codec]) -> Formats {
+impl CodecSet {
+    pub(super) const fn of(mut protocols: &[Codec]) -> CodecSet {
         let (mut json, mut cbor, mut query, mut rest) = (false, false, false, false);
         let mut ec2 = false;
         while let [codec, others @ ..] = protocols {
@@ -106,6 +106,6 @@ impl Formats {
             }
             protocols = others;
         }
-        Formats { json, cbor, query, ec2, rest }
+        CodecSet { json, cbor, query, ec2, rest }
     }
 }

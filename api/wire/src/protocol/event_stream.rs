@@ -19,7 +19,7 @@ use serde::Serialize;
 
 use super::codec::Codec;
 use super::framing::Framing;
-use super::service::Operation;
+use super::service::ServiceOperation;
 use crate::error::{self, ApiError};
 
 /// The media type of a body of events.
@@ -30,7 +30,7 @@ const INITIAL: &str = "initial-response";
 
 /// One event of a reply that is a stream.
 #[derive(Clone, Debug)]
-pub struct Event<T> {
+pub struct StreamEvent<T> {
     /// Its name in the service's model.
     pub name: &'static str,
     /// Its members.
@@ -39,15 +39,15 @@ pub struct Event<T> {
 
 /// The messages of a response. An error ends them. Returns `None` if the output cannot be encoded,
 /// or if the protocol has no initial response. Only protocols with targets have one.
-pub(super) fn messages<O: Operation, T: Serialize, E: Serialize + 'static>(
+pub(super) fn messages<O: ServiceOperation, T: Serialize, E: Serialize + 'static>(
     framing: Framing,
     first: &T,
-    events: impl Stream<Item = Result<Event<E>, ApiError>> + Send + 'static,
+    events: impl Stream<Item = Result<StreamEvent<E>, ApiError>> + Send + 'static,
 ) -> Option<Pin<Box<dyn Stream<Item = Bytes> + Send>>> {
     framing.codec.has_target().then_some(())?;
     let first = event::<O, T>(framing, INITIAL, first)?;
     let events = events.flat_map(move |next| {
-        let next = next.and_then(|Event { name, members }| {
+        let next = next.and_then(|StreamEvent { name, members }| {
             event::<O, E>(framing, name, &members).ok_or_else(error::internal_failure)
         });
         let end = next.is_err().then_some(None);
@@ -58,7 +58,11 @@ pub(super) fn messages<O: Operation, T: Serialize, E: Serialize + 'static>(
     Some(Box::pin(stream::iter([first]).chain(until_error)))
 }
 
-fn event<O: Operation, T: Serialize>(framing: Framing, name: &str, members: &T) -> Option<Bytes> {
+fn event<O: ServiceOperation, T: Serialize>(
+    framing: Framing,
+    name: &str,
+    members: &T,
+) -> Option<Bytes> {
     let headers = [
         (":message-type", "event"),
         (":event-type", name),

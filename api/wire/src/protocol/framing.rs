@@ -6,10 +6,10 @@ use http::{HeaderValue, Response, StatusCode};
 use serde::Serialize;
 
 use super::body::Body;
-use super::codec::{Codec, Formats};
-use super::event_stream::{self, Event};
-use super::members::Members;
-use super::service::{Operation, OperationSpec, Service};
+use super::codec::{Codec, CodecSet};
+use super::event_stream::{self, StreamEvent};
+use super::members::CollectionMembers;
+use super::service::{OperationSpec, ServiceOperation, ServiceSpec};
 use super::{aws_json, cbor, query_json, rest_json, xml};
 use crate::error::{self, ApiError};
 
@@ -19,7 +19,7 @@ pub struct Framing {
     /// The codec that the caller speaks.
     pub codec: Codec,
     /// The service being called.
-    pub service: &'static Service,
+    pub service: &'static ServiceSpec,
 }
 
 /// The value of `smithy-protocol` for Smithy RPC v2 with CBOR.
@@ -32,23 +32,23 @@ const QUERY_ERROR: HeaderName = HeaderName::from_static("x-amzn-query-error");
 impl Framing {
     /// A successful response. An output that cannot be encoded is an internal failure, which tests
     /// rule out.
-    pub(super) fn reply<O: Operation, T: Serialize>(
+    pub(super) fn reply<O: ServiceOperation, T: Serialize>(
         self,
         operation: &'static OperationSpec,
         output: &T,
         request_id: &str,
     ) -> Response<Body> {
         let body = match self.codec {
-            Codec::Query if const { Formats::of(O::PROTOCOLS).query } => {
+            Codec::Query if const { CodecSet::of(O::PROTOCOLS).query } => {
                 xml::reply(self, operation, output, request_id).ok()
             }
-            Codec::QueryInJson if const { Formats::of(O::PROTOCOLS).query } => {
+            Codec::QueryInJson if const { CodecSet::of(O::PROTOCOLS).query } => {
                 query_json::reply(self, operation, output, request_id).ok()
             }
-            Codec::Ec2Query if const { Formats::of(O::PROTOCOLS).ec2 } => {
+            Codec::Ec2Query if const { CodecSet::of(O::PROTOCOLS).ec2 } => {
                 xml::ec2_reply(self.service, operation, output, request_id)
             }
-            Codec::RestJson if const { Formats::of(O::PROTOCOLS).rest } => {
+            Codec::RestJson if const { CodecSet::of(O::PROTOCOLS).rest } => {
                 let mut routes = self.service.routes.iter();
                 let route = routes.find(|route| route.operation == operation.name);
                 let encoded = route.and_then(|route| rest_json::encode(route, output));
@@ -95,10 +95,10 @@ impl Framing {
 
     /// A successful response that continues with events. `first` is the initial output. The first
     /// error ends the stream.
-    pub(super) fn stream<O: Operation, T: Serialize, E: Serialize + 'static>(
+    pub(super) fn stream<O: ServiceOperation, T: Serialize, E: Serialize + 'static>(
         self,
         first: &T,
-        events: impl Stream<Item = Result<Event<E>, ApiError>> + Send + 'static,
+        events: impl Stream<Item = Result<StreamEvent<E>, ApiError>> + Send + 'static,
         request_id: &str,
     ) -> Response<Body> {
         let Some(messages) = event_stream::messages::<O, T, E>(self, first, events) else {
@@ -153,24 +153,27 @@ impl Framing {
     }
 
     /// The service's error for a request that would make `what` larger than `bytes_max`.
-    pub fn too_large(self, what: &str, bytes_max: usize) -> ApiError {
-        let message = format!("The {what} would be larger than the limit of {bytes_max} bytes.");
+    pub fn too_large(self, subject: &str, bytes_max: usize) -> ApiError {
+        let message = format!("The {subject} would be larger than the limit of {bytes_max} bytes.");
         ApiError::new(self.service.invalid, message)
     }
 
     /// The names of the operation's lists and maps.
-    pub(super) fn members(self, operation: &'static OperationSpec) -> Members {
-        Members { operation: operation.members, service: self.service.members }
+    pub(super) fn members(self, operation: &'static OperationSpec) -> CollectionMembers {
+        CollectionMembers { operation: operation.members, service: self.service.members }
     }
 
     /// Encodes a structure in the object format of the caller's protocol. Returns `None` if the
     /// protocol has no such format or encoding fails.
-    pub(super) fn object<O: Operation, T: Serialize>(self, structure: &T) -> Option<Vec<u8>> {
+    pub(super) fn object<O: ServiceOperation, T: Serialize>(
+        self,
+        structure: &T,
+    ) -> Option<Vec<u8>> {
         match self.codec {
-            Codec::AwsJson10 | Codec::AwsJson11 if const { Formats::of(O::PROTOCOLS).json } => {
+            Codec::AwsJson10 | Codec::AwsJson11 if const { CodecSet::of(O::PROTOCOLS).json } => {
                 aws_json::encode(structure).ok()
             }
-            Codec::Cbor | Codec::RpcCbor if const { Formats::of(O::PROTOCOLS).cbor } => {
+            Codec::Cbor | Codec::RpcCbor if const { CodecSet::of(O::PROTOCOLS).cbor } => {
                 cbor::encode(self.codec, structure)
             }
             _ => None,

@@ -6,9 +6,9 @@ use bytes::Bytes;
 use flate2::read::MultiGzDecoder;
 use http::request::Parts;
 
-use super::call::Rejected;
+use super::call::RejectedRequest;
 use super::recognise::framing_and_encoding;
-use super::service::Entry;
+use super::service::ServiceEntry;
 use crate::error::{self, ApiError};
 
 pub(super) const GZIP: &str = "gzip";
@@ -22,11 +22,11 @@ const UNPACKED_BASE_BYTES: usize = 2 << 20;
 /// If the body cannot be unpacked, or is then longer than `bytes_max`, or than 2 MiB plus twice its
 /// compressed length.
 pub fn decompress<O>(
-    table: &'static [Entry<O>],
+    table: &'static [ServiceEntry<O>],
     head: &Parts,
     body: Bytes,
     bytes_max: usize,
-) -> Result<Bytes, Rejected> {
+) -> Result<Bytes, RejectedRequest> {
     if !head.headers.contains_key(http::header::CONTENT_ENCODING) {
         return Ok(body);
     }
@@ -35,7 +35,7 @@ pub fn decompress<O>(
         return Ok(body);
     }
     let bytes_max = bytes_max.min(UNPACKED_BASE_BYTES + 2 * body.len());
-    unpack(&body, bytes_max).map_err(|error| Rejected { framing, error })
+    unpack(&body, bytes_max).map_err(|error| RejectedRequest { framing, error })
 }
 
 fn unpack(body: &[u8], bytes_max: usize) -> Result<Bytes, ApiError> {

@@ -3,11 +3,11 @@
 use bytes::Bytes;
 use serde::de::DeserializeOwned;
 
-use super::codec::{Codec, Formats};
+use super::codec::{Codec, CodecSet};
 use super::framing::Framing;
-use super::query::{self, Charset, Form};
-use super::route::{BoundMembers, Route};
-use super::service::{Operation, OperationSpec};
+use super::query::{self, Charset, QueryForm};
+use super::route::{BoundMembers, RestRoute};
+use super::service::{OperationSpec, ServiceOperation};
 use super::{aws_json, cbor, rest_json, without_bom};
 use crate::error::{self, ApiError};
 use crate::text;
@@ -28,7 +28,7 @@ pub(super) enum OutsideBody {
     /// Those of a form.
     Form(FormParts),
     /// Members in the path, in the URL's query and in headers.
-    BoundMembers(&'static Route, BoundMembers),
+    BoundMembers(&'static RestRoute, BoundMembers),
 }
 
 /// The parts of a form that are outside the body.
@@ -44,7 +44,7 @@ pub(super) struct FormParts {
 
 impl RawInput {
     /// Reads the input of the operation in the caller's protocol.
-    pub(super) fn read<O: Operation, T: DeserializeOwned>(
+    pub(super) fn read<O: ServiceOperation, T: DeserializeOwned>(
         &self,
         framing: Framing,
         operation: &'static OperationSpec,
@@ -52,16 +52,16 @@ impl RawInput {
         let body = without_bom(&self.body);
         let is_cbor = matches!(framing.codec, Codec::Cbor | Codec::RpcCbor);
         text::with_request_body(&self.body, || match &self.outside_body {
-            OutsideBody::Form(form) if const { Formats::of(O::PROTOCOLS).query } => {
+            OutsideBody::Form(form) if const { CodecSet::of(O::PROTOCOLS).query } => {
                 form.read(body, framing, operation)
             }
-            OutsideBody::BoundMembers(route, bound) if const { Formats::of(O::PROTOCOLS).rest } => {
+            OutsideBody::BoundMembers(route, bound) if const { CodecSet::of(O::PROTOCOLS).rest } => {
                 rest_json::decode(route, bound, &self.body)
             }
-            OutsideBody::Nothing if is_cbor && const { Formats::of(O::PROTOCOLS).cbor } => {
+            OutsideBody::Nothing if is_cbor && const { CodecSet::of(O::PROTOCOLS).cbor } => {
                 cbor::decode(framing.codec, &self.body)
             }
-            OutsideBody::Nothing if !is_cbor && const { Formats::of(O::PROTOCOLS).json } => {
+            OutsideBody::Nothing if !is_cbor && const { CodecSet::of(O::PROTOCOLS).json } => {
                 aws_json::decode(body)
             }
             // `recognise` accepts only the protocols of the operation's service.
@@ -77,7 +77,7 @@ impl FormParts {
         framing: Framing,
         operation: &'static OperationSpec,
     ) -> Result<T, ApiError> {
-        let mut form = Form::default();
+        let mut form = QueryForm::default();
         form.read(body, self.charset).map_err(|e| e.0)?;
         if let Some(url_query) = &self.url_query {
             form.read(url_query.as_bytes(), Charset::Utf8).map_err(|e| e.0)?;

@@ -9,20 +9,20 @@
 
 /// A row: one member that holds a list or a map.
 #[derive(Debug)]
-pub struct Member {
+pub struct CollectionMember {
     /// The member's name in the model, which is its name in JSON.
     pub name: &'static str,
     /// The name of one item in a form and in XML.
     pub item: &'static str,
     /// The kind of collection.
-    pub kind: Kind,
+    pub kind: CollectionKind,
     /// Whether the items are nested inside the member's own name.
     pub wrapped: bool,
 }
 
 /// The kind of collection that a member holds.
 #[derive(Debug)]
-pub enum Kind {
+pub enum CollectionKind {
     /// Items.
     List,
     /// Pairs.
@@ -34,10 +34,10 @@ pub enum Kind {
     },
 }
 
-impl Member {
+impl CollectionMember {
     /// A list.
-    pub const fn list(name: &'static str, item: &'static str) -> Member {
-        Member { name, item, kind: Kind::List, wrapped: false }
+    pub const fn list(name: &'static str, item: &'static str) -> CollectionMember {
+        CollectionMember { name, item, kind: CollectionKind::List, wrapped: false }
     }
 
     /// A map.
@@ -46,18 +46,22 @@ impl Member {
         item: &'static str,
         key: &'static str,
         value: &'static str,
-    ) -> Member {
-        Member { name, item, kind: Kind::Map { key, value }, wrapped: false }
+    ) -> CollectionMember {
+        CollectionMember { name, item, kind: CollectionKind::Map { key, value }, wrapped: false }
     }
 
     /// A list that wraps its items.
-    pub const fn wrapped_list(name: &'static str) -> Member {
-        Member { wrapped: true, ..Member::list(name, "member") }
+    pub const fn wrapped_list(name: &'static str) -> CollectionMember {
+        CollectionMember { wrapped: true, ..CollectionMember::list(name, "member") }
     }
 
     /// A map that wraps its pairs.
-    pub const fn wrapped_map(name: &'static str, key: &'static str, value: &'static str) -> Member {
-        Member { wrapped: true, ..Member::map(name, "entry", key, value) }
+    pub const fn wrapped_map(
+        name: &'static str,
+        key: &'static str,
+        value: &'static str,
+    ) -> CollectionMember {
+        CollectionMember { wrapped: true, ..CollectionMember::map(name, "entry", key, value) }
     }
 
     /// The prefix of the member's keys in a form.
@@ -68,22 +72,22 @@ impl Member {
 
 /// The rows that apply to one operation. Its own rows take precedence over its service's.
 #[derive(Clone, Copy, Debug)]
-pub struct Members {
+pub struct CollectionMembers {
     /// Rows of the operation.
-    pub operation: &'static [Member],
+    pub operation: &'static [CollectionMember],
     /// Rows of the whole service.
-    pub service: &'static [Member],
+    pub service: &'static [CollectionMember],
 }
 
-impl Members {
+impl CollectionMembers {
     /// The row of the member `name`.
-    pub fn get(&self, name: &str) -> Option<&'static Member> {
+    pub fn get(&self, name: &str) -> Option<&'static CollectionMember> {
         self.operation.iter().chain(self.service).find(|member| member.name == name)
     }
 
     /// The row of the member `name` in a response. An operation has two rows of one name if its
     /// request and its response differ: the request's comes first.
-    pub(super) fn in_response(&self, name: &str) -> Option<&'static Member> {
+    pub(super) fn in_response(&self, name: &str) -> Option<&'static CollectionMember> {
         let mut rows = self.operation.iter().rev().chain(self.service);
         rows.find(|member| member.name == name)
     }

@@ -1,7 +1,7 @@
 //! Wire protocols: which operation a request asks for, and how inputs, outputs and errors look.
 //!
 //! This module is independent of services and operations. Their differences come from a table that
-//! is passed in ([`Entry`], [`Service`], [`OperationSpec`], [`Member`]).
+//! is passed in ([`ServiceEntry`], [`ServiceSpec`], [`OperationSpec`], [`CollectionMember`]).
 
 mod aws_json;
 mod body;
@@ -24,17 +24,17 @@ mod service;
 mod xml;
 
 pub use body::{Body, ByteStream};
-pub use call::{Call, Input, Recognised, Rejected};
+pub use call::{ApiCall, EmptyOutput, OperationInput, RecognisedRequest, RejectedRequest};
 pub use codec::Codec;
 pub use event_reader::{EventMessage, EventReader};
-pub use event_stream::Event;
+pub use event_stream::StreamEvent;
 pub use framing::Framing;
 pub use gzip::decompress;
-pub use members::{Kind, Member, Members};
+pub use members::{CollectionKind, CollectionMember, CollectionMembers};
 pub use operations::operations;
 pub use recognise::{body_bytes_max, framing_of, recognise};
-pub use route::{Binding, BoundType, Place, Route};
-pub use service::{Entry, Operation, OperationSpec, Service};
+pub use route::{BindingLocation, BoundType, MemberBinding, RestRoute};
+pub use service::{OperationSpec, ServiceEntry, ServiceOperation, ServiceSpec};
 pub use xml::text_element;
 
 /// Strips the UTF-8 byte order mark that some programs send.

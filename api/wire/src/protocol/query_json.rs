@@ -8,7 +8,7 @@ use serde::ser::{self, Error as _, Impossible};
 use serde_json::{Error, Map, Value, json};
 
 use super::framing::Framing;
-use super::members::{Kind, Member, Members};
+use super::members::{CollectionKind, CollectionMember, CollectionMembers};
 use super::service::OperationSpec;
 use crate::error::ApiError;
 
@@ -60,9 +60,9 @@ fn renamed(result: Value, names: &[(&str, &str)]) -> Value {
 /// One value to write.
 #[derive(Clone, Copy)]
 struct Json {
-    members: Members,
+    members: CollectionMembers,
     /// The table's row for it, if it is a list or a map.
-    member: Option<&'static Member>,
+    member: Option<&'static CollectionMember>,
 }
 
 macro_rules! plain {
@@ -145,7 +145,7 @@ impl ser::Serializer for Json {
 
     fn serialize_map(self, _: Option<usize>) -> Result<Pairs, Error> {
         match self.member.map(|member| &member.kind) {
-            Some(Kind::Map { key, value }) => Ok(Pairs {
+            Some(CollectionKind::Map { key, value }) => Ok(Pairs {
                 members: self.members,
                 names: (*key, *value),
                 key: Value::Null,
@@ -198,7 +198,7 @@ fn unsupported<T>() -> Result<T, Error> {
 
 /// The members of a structure.
 struct Fields {
-    members: Members,
+    members: CollectionMembers,
     fields: Map<String, Value>,
 }
 
@@ -229,7 +229,7 @@ impl ser::SerializeStruct for Fields {
 
 /// The items of a list.
 struct Items {
-    members: Members,
+    members: CollectionMembers,
     items: Vec<Value>,
 }
 
@@ -250,7 +250,7 @@ impl ser::SerializeSeq for Items {
 
 /// The pairs of a map, an object each.
 struct Pairs {
-    members: Members,
+    members: CollectionMembers,
     names: (&'static str, &'static str),
     key: Value,
     items: Vec<Value>,

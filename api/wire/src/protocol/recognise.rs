@@ -17,13 +17,13 @@ use bytes::Bytes;
 use http::request::Parts;
 use http::{HeaderMap, Method};
 
-use super::call::{Recognised, Rejected};
+use super::call::{RecognisedRequest, RejectedRequest};
 use super::codec::Codec;
 use super::framing::{Framing, RPC_V2_CBOR};
 use super::gzip::GZIP;
 use super::input::{FormParts, OutsideBody, RawInput};
 use super::query::{self, Charset};
-use super::service::{Entry, Operation, Service};
+use super::service::{ServiceEntry, ServiceOperation, ServiceSpec};
 use super::without_bom;
 use crate::endpoint;
 use crate::error::{self, ApiError};
@@ -34,10 +34,10 @@ use crate::types::parse_uuid;
 const FORM: &str = "application/x-www-form-urlencoded";
 
 /// The fallback for services that are not in the table.
-static UNKNOWN: Service = Service::UNKNOWN;
+static UNKNOWN: ServiceSpec = ServiceSpec::UNKNOWN;
 
 /// The response framing when only the request head is known, for example if the body is too long.
-pub fn framing_of<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Framing {
+pub fn framing_of<O: ServiceOperation>(table: &'static [ServiceEntry<O>], head: &Parts) -> Framing {
     let request = Request::of(head, &[]);
     // A body that is labelled as a form most likely is one.
     let is_form = request.media_type().eq_ignore_ascii_case(FORM);
@@ -46,7 +46,10 @@ pub fn framing_of<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Fra
 }
 
 /// The limit of a request's body, if its route has one of its own.
-pub fn body_bytes_max<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Option<usize> {
+pub fn body_bytes_max<O: ServiceOperation>(
+    table: &'static [ServiceEntry<O>],
+    head: &Parts,
+) -> Option<usize> {
     let path = Some(head.uri.path()).filter(|path| *path != "/")?;
     let framing = Some(framing_of(table, head)).filter(|it| it.codec == Codec::RestJson)?;
     framing.service.route(&head.method, path, head.uri.query())?.0.body_bytes_max
@@ -56,17 +59,17 @@ pub fn body_bytes_max<O: Operation>(table: &'static [Entry<O>], head: &Parts) ->
 ///
 /// # Errors
 /// If the request names no operation of a service that is served.
-pub fn recognise<'a, O: Operation>(
-    table: &'static [Entry<O>],
+pub fn recognise<'a, O: ServiceOperation>(
+    table: &'static [ServiceEntry<O>],
     head: &'a Parts,
     body: &'a Bytes,
-) -> Result<Recognised<'a, O>, Rejected> {
+) -> Result<RecognisedRequest<'a, O>, RejectedRequest> {
     let request = Request::of(head, body);
     let may_be_form = request.target.is_none() || request.media_type().eq_ignore_ascii_case(FORM);
     let action = may_be_form.then(|| request.parameter("Action")).flatten();
     let signature = request.signature();
     let (entry, framing) = choose(table, &request, action.as_deref(), &signature);
-    let reject = |error| Rejected { framing, error };
+    let reject = |error| RejectedRequest { framing, error };
     check_encoding(&request, framing.service).map_err(reject)?;
     let found = match framing.codec {
         Codec::AwsJson10 | Codec::AwsJson11 | Codec::Cbor => target_operation(entry, &request),
@@ -84,7 +87,7 @@ pub fn recognise<'a, O: Operation>(
         let checksum = u128::from(crc32c::crc32c(url.as_bytes()));
         *id = (u128::from_be_bytes(*id) ^ checksum).to_be_bytes();
     }
-    Ok(Recognised {
+    Ok(RecognisedRequest {
         operation,
         framing,
         signature,
@@ -97,7 +100,7 @@ pub fn recognise<'a, O: Operation>(
 
 /// The response framing and `Content-Encoding` of a request whose body is still compressed.
 pub(super) fn framing_and_encoding<'a, O>(
-    table: &'static [Entry<O>],
+    table: &'static [ServiceEntry<O>],
     head: &'a Parts,
 ) -> (Framing, &'a str) {
     let request = Request::of(head, &[]);
@@ -108,11 +111,11 @@ pub(super) fn framing_and_encoding<'a, O>(
 
 /// The service, if it is in the table, and the response framing.
 fn choose<O>(
-    table: &'static [Entry<O>],
+    table: &'static [ServiceEntry<O>],
     request: &Request<'_>,
     action: Option<&str>,
     signature: &Signature<'_>,
-) -> (Option<&'static Entry<O>>, Framing) {
+) -> (Option<&'static ServiceEntry<O>>, Framing) {
     let entry = find(table, request, action, signature);
     let names_none = request.target.is_none() && signature.service().is_none();
     let default = table.first().filter(|_| names_none);
@@ -123,12 +126,12 @@ fn choose<O>(
 
 /// The service that a request names.
 fn find<O>(
-    table: &'static [Entry<O>],
+    table: &'static [ServiceEntry<O>],
     request: &Request<'_>,
     action: Option<&str>,
     signature: &Signature<'_>,
-) -> Option<&'static Entry<O>> {
-    let named = |column: fn(&Service) -> &'static str, name: Option<&str>| {
+) -> Option<&'static ServiceEntry<O>> {
+    let named = |column: fn(&ServiceSpec) -> &'static str, name: Option<&str>| {
         let name = name.filter(|name| !name.is_empty())?;
         table.iter().find(|entry| column(&entry.service) == name)
     };
@@ -136,10 +139,10 @@ fn find<O>(
         let version = action.and_then(|_| request.parameter("Version"));
         named(|service| service.version, version.as_deref())
     };
-    let has_route = |entry: &&Entry<O>| {
+    let has_route = |entry: &&ServiceEntry<O>| {
         entry.service.route(request.method, request.path, request.url_query).is_some()
     };
-    let has_action = |entry: &&Entry<O>| action.and_then(|name| entry.named(name)).is_some();
+    let has_action = |entry: &&ServiceEntry<O>| action.and_then(|name| entry.named(name)).is_some();
     let prefix = request.target.and_then(|target| target.split_once('.'));
     let prefix = prefix.or_else(|| request.rpc()).map(|(prefix, _)| prefix);
     named(|service| service.target_prefix, prefix)
@@ -149,11 +152,11 @@ fn find<O>(
         .or_else(|| table.iter().find(has_action))
 }
 
-fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
-    let said = Codec::of_media_type(request.media_type());
-    let has_target = !has_action && (request.target.is_some() || said.is_some());
-    let has_routes = service.speaks(Codec::RestJson);
-    if request.rpc().is_some() && service.speaks(Codec::RpcCbor) {
+fn codec(service: &ServiceSpec, request: &Request<'_>, has_action: bool) -> Codec {
+    let declared = Codec::of_media_type(request.media_type());
+    let has_target = !has_action && (request.target.is_some() || declared.is_some());
+    let has_routes = service.supports(Codec::RestJson);
+    if request.rpc().is_some() && service.supports(Codec::RpcCbor) {
         return Codec::RpcCbor;
     }
     // The body of a REST call may have any media type, and may look like a form.
@@ -162,8 +165,8 @@ fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
     } else if service.protocols == [Codec::Ec2Query] {
         Codec::Ec2Query
     } else if has_target {
-        service.target_codec(said)
-    } else if service.speaks(Codec::Query) && (has_action || !has_routes) {
+        service.target_codec(declared)
+    } else if service.supports(Codec::Query) && (has_action || !has_routes) {
         match request.accepts_json() {
             true => Codec::QueryInJson,
             false => Codec::Query,
@@ -171,7 +174,7 @@ fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
     } else if has_routes {
         Codec::RestJson
     } else {
-        service.target_codec(said)
+        service.target_codec(declared)
     }
 }
 
@@ -179,7 +182,7 @@ fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
 /// cases.
 ///
 /// [`decompress`]: super::decompress
-fn check_encoding(request: &Request<'_>, service: &Service) -> Result<(), ApiError> {
+fn check_encoding(request: &Request<'_>, service: &ServiceSpec) -> Result<(), ApiError> {
     let encoding = request.content_encoding.unwrap_or_default().trim();
     let is_gzip = service.takes_gzip && encoding.eq_ignore_ascii_case(GZIP);
     if encoding.is_empty() || encoding.eq_ignore_ascii_case("identity") || is_gzip {
@@ -195,7 +198,7 @@ fn check_encoding(request: &Request<'_>, service: &Service) -> Result<(), ApiErr
 type Found<O> = Result<(O, OutsideBody), ApiError>;
 
 /// The operation of a target.
-fn target_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
+fn target_operation<O>(entry: Option<&ServiceEntry<O>>, request: &Request<'_>) -> Found<O> {
     let unknown = |message| ApiError::new(&error::UNKNOWN_OPERATION, message);
     let Some(target) = request.target else {
         return Err(unknown("The request must contain the header X-Amz-Target.".to_owned()));
@@ -214,7 +217,7 @@ fn target_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found
 }
 
 /// The operation at the end of a path of Smithy RPC v2.
-fn rpc_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
+fn rpc_operation<O>(entry: Option<&ServiceEntry<O>>, request: &Request<'_>) -> Found<O> {
     let (service, name) = request.rpc().unwrap_or_default();
     let found = entry.and_then(|entry| {
         let is_its_own = entry.service.target_prefix == service;
@@ -228,8 +231,8 @@ fn rpc_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O>
 }
 
 /// The operation of a form.
-fn query_operation<O: Operation>(
-    entry: Option<&Entry<O>>,
+fn query_operation<O: ServiceOperation>(
+    entry: Option<&ServiceEntry<O>>,
     request: &Request<'_>,
     action: Option<&str>,
 ) -> Found<O> {
@@ -251,7 +254,7 @@ fn query_operation<O: Operation>(
 }
 
 /// The operation of a method and a path.
-fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
+fn rest_operation<O>(entry: Option<&ServiceEntry<O>>, request: &Request<'_>) -> Found<O> {
     let found = entry.and_then(|entry| {
         let (route, mut members) =
             entry.service.route(request.method, request.path, request.url_query)?;
@@ -316,7 +319,7 @@ impl<'a> Request<'a> {
             authorization: None,
         };
         for (name, value) in &head.headers {
-            let said = match name.as_str() {
+            let declared = match name.as_str() {
                 "x-amz-target" => &mut request.target,
                 "content-type" => &mut request.content_type,
                 "content-encoding" => &mut request.content_encoding,
@@ -329,8 +332,8 @@ impl<'a> Request<'a> {
                 _ => continue,
             };
             // The first header of a name counts.
-            if said.is_none() {
-                *said = header_text(value);
+            if declared.is_none() {
+                *declared = header_text(value);
             }
         }
         request

@@ -1,6 +1,6 @@
 //! REST with JSON bodies, as in AWS Lambda.
 //!
-//! Inputs and outputs are the same structs as in AWS JSON. A [`Route`] names the members that
+//! Inputs and outputs are the same structs as in AWS JSON. A [`RestRoute`] names the members that
 //! travel outside the JSON object, and this module moves them into it or out of it.
 
 use http::{HeaderValue, Response, StatusCode};
@@ -9,14 +9,14 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
 use super::aws_json;
-use super::route::{Place, Route};
+use super::route::{BindingLocation, RestRoute};
 use super::without_bom;
-use crate::error::{self, ApiError, Fault};
+use crate::error::{self, ApiError, FaultParty};
 use crate::parsing::Guarded;
 
 /// Decodes an input. `bound` has the members that were found in the request's head.
 pub(super) fn decode<T: DeserializeOwned>(
-    route: &Route,
+    route: &RestRoute,
     bound: &[(&'static str, Value)],
     body: &[u8],
 ) -> Result<T, ApiError> {
@@ -29,9 +29,9 @@ pub(super) fn decode<T: DeserializeOwned>(
 }
 
 /// All members of an input as one object.
-fn gather(route: &Route, bound: &[(&str, Value)], body: &[u8]) -> Result<Value, ApiError> {
+fn gather(route: &RestRoute, bound: &[(&str, Value)], body: &[u8]) -> Result<Value, ApiError> {
     let mut members = Map::new();
-    match route.input.iter().find(|binding| binding.place == Place::Payload) {
+    match route.input.iter().find(|binding| binding.place == BindingLocation::Payload) {
         Some(_) if body.is_empty() => {}
         Some(payload) => {
             let blob = base64_simd::STANDARD.encode_to_string(body);
@@ -47,7 +47,7 @@ fn gather(route: &Route, bound: &[(&str, Value)], body: &[u8]) -> Result<Value, 
 }
 
 /// Encodes an output. Returns `None` if a member does not fit its place.
-pub(super) fn encode<T: Serialize>(route: &Route, output: &T) -> Option<Response<Vec<u8>>> {
+pub(super) fn encode<T: Serialize>(route: &RestRoute, output: &T) -> Option<Response<Vec<u8>>> {
     let mut response = Response::new(Vec::new());
     *response.status_mut() = StatusCode::from_u16(route.status).ok()?;
     let body = match route.output {
@@ -61,22 +61,26 @@ pub(super) fn encode<T: Serialize>(route: &Route, output: &T) -> Option<Response
 }
 
 /// Moves an output's bound members to the response's head, and returns the body.
-fn scatter(route: &Route, mut output: Value, response: &mut Response<Vec<u8>>) -> Option<Vec<u8>> {
+fn scatter(
+    route: &RestRoute,
+    mut output: Value,
+    response: &mut Response<Vec<u8>>,
+) -> Option<Vec<u8>> {
     let mut payload = None;
     for binding in route.output {
         match (&binding.place, output.as_object_mut()?.remove(binding.member)) {
-            (Place::Payload, blob) => {
+            (BindingLocation::Payload, blob) => {
                 let blob = blob.as_ref().and_then(Value::as_str).unwrap_or_default();
                 payload = Some(crate::base64_text::decode(blob));
             }
-            (Place::Status, Some(status)) => {
+            (BindingLocation::Status, Some(status)) => {
                 *response.status_mut() = status.to_string().parse().ok()?;
             }
-            (Place::Header(name), Some(value)) => {
+            (BindingLocation::Header(name), Some(value)) => {
                 let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
                 response.headers_mut().insert(*name, HeaderValue::try_from(text).ok()?);
             }
-            (Place::Query(_), _) | (_, None) => {}
+            (BindingLocation::Query(_), _) | (_, None) => {}
         }
     }
     payload.or_else(|| aws_json::encode(&output).ok())
@@ -87,8 +91,8 @@ pub(super) fn error(error: &ApiError) -> Vec<u8> {
     let mut object = json!(error.members().cloned().unwrap_or_default());
     for member in error.spec().rest_members {
         object[member] = match (*member, error.spec().fault) {
-            ("Type", Fault::Sender) => "User".into(),
-            ("Type", Fault::Receiver) => "Service".into(),
+            ("Type", FaultParty::Sender) => "User".into(),
+            ("Type", FaultParty::Receiver) => "Service".into(),
             _ => error.message().into(),
         };
     }

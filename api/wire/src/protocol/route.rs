@@ -9,7 +9,7 @@ use super::query;
 
 /// A row: one operation.
 #[derive(Debug)]
-pub struct Route {
+pub struct RestRoute {
     /// The operation's name.
     pub operation: &'static str,
     /// Its HTTP method.
@@ -22,25 +22,25 @@ pub struct Route {
     /// The limit of a request's body, if it is not the node's general one.
     pub body_bytes_max: Option<usize>,
     /// The input's members that are in neither the path nor the JSON object.
-    pub input: &'static [Binding],
+    pub input: &'static [MemberBinding],
     /// The output's members that are not in the JSON object.
-    pub output: &'static [Binding],
+    pub output: &'static [MemberBinding],
 }
 
 /// One member outside the JSON object.
 #[derive(Debug)]
-pub struct Binding {
+pub struct MemberBinding {
     /// The member's name in the model.
     pub member: &'static str,
     /// The member's location.
-    pub place: Place,
+    pub place: BindingLocation,
     /// The member's type.
     pub kind: BoundType,
 }
 
 /// The location of a member.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum BindingLocation {
     /// In the URL's query, by this name.
     Query(&'static str),
     /// In the header of this name, in lower case.
@@ -67,7 +67,7 @@ pub enum BoundType {
 /// Members that were found outside the body, and their values.
 pub(super) type BoundMembers = Vec<(&'static str, Value)>;
 
-impl Route {
+impl RestRoute {
     /// The members in a path, if it is the operation's. A slash at the end does not matter.
     pub(super) fn labels(
         &self,
@@ -100,9 +100,9 @@ impl Route {
 
     /// The members in the URL's query and in headers.
     pub(super) fn bound(&self, url_query: Option<&str>, headers: &HeaderMap) -> BoundMembers {
-        let value = |binding: &Binding| {
+        let value = |binding: &MemberBinding| {
             let value = match binding.place {
-                Place::Query(name) => {
+                BindingLocation::Query(name) => {
                     let mut values = query::values_of(url_query?.as_bytes(), name);
                     let first = values.next()?;
                     match binding.kind {
@@ -110,10 +110,10 @@ impl Route {
                         kind => kind.value(&first),
                     }
                 }
-                Place::Header(name) => {
+                BindingLocation::Header(name) => {
                     binding.kind.value(&String::from_utf8_lossy(headers.get(name)?.as_bytes()))
                 }
-                Place::Payload | Place::Status => return None,
+                BindingLocation::Payload | BindingLocation::Status => return None,
             };
             Some((binding.member, value))
         };

@@ -6,13 +6,13 @@ use std::fmt::Debug;
 use http::Method;
 
 use super::codec::Codec;
-use super::members::Member;
-use super::route::{BoundMembers, Route};
+use super::members::CollectionMember;
+use super::route::{BoundMembers, RestRoute};
 use crate::error::{self, ApiError, AuthError, ErrorSpec};
 
 /// A service as protocols see it.
 #[derive(Debug)]
-pub struct Service {
+pub struct ServiceSpec {
     /// The display name, such as `Amazon SQS`.
     pub title: &'static str,
     /// Its name in credential scopes, such as `sqs`.
@@ -32,13 +32,13 @@ pub struct Service {
     /// Whether its XML errors have an element `Detail`, which is empty.
     pub xml_errors_have_detail: bool,
     /// Lists and maps that all its operations name alike.
-    pub members: &'static [Member],
+    pub members: &'static [CollectionMember],
     /// Members of results with another name where the query protocol answers in JSON.
     pub query_json_names: &'static [(&'static str, &'static str)],
     /// The member that a resource's own path stands for, if resources have paths.
     pub resource_member: Option<&'static str>,
     /// The routes of its REST operations. The first matching row wins.
-    pub routes: &'static [Route],
+    pub routes: &'static [RestRoute],
     /// Whether it takes bodies that are compressed with gzip, as its model says.
     pub takes_gzip: bool,
     /// Whether operations without output answer with an empty body instead of an empty object.
@@ -55,10 +55,10 @@ pub struct Service {
     pub clock_skew_minutes: u64,
 }
 
-impl Service {
+impl ServiceSpec {
     /// The placeholder for a service that is not in the table. It uses the errors of AWS's common
     /// framework. Rows also take their defaults from it, as `..Service::UNKNOWN`.
-    pub const UNKNOWN: Service = Service {
+    pub const UNKNOWN: ServiceSpec = ServiceSpec {
         title: "",
         signing_name: "",
         target_prefix: "",
@@ -81,15 +81,15 @@ impl Service {
         clock_skew_minutes: 15,
     };
 
-    pub(super) fn speaks(&self, codec: Codec) -> bool {
+    pub(super) fn supports(&self, codec: Codec) -> bool {
         self.protocols.contains(&codec)
     }
 
     /// The codec of a request with a target: the declared one, if the service supports it.
-    pub(super) fn target_codec(&self, said: Option<Codec>) -> Codec {
-        let spoken = said.filter(|codec| self.speaks(*codec));
+    pub(super) fn target_codec(&self, declared: Option<Codec>) -> Codec {
+        let supported = declared.filter(|codec| self.supports(*codec));
         let own = || self.protocols.iter().copied().find(|codec| codec.has_target());
-        spoken.or_else(own).unwrap_or(Codec::AwsJson10)
+        supported.or_else(own).unwrap_or(Codec::AwsJson10)
     }
 
     /// The operation at a path, and the members bound to the path. The first match wins.
@@ -98,7 +98,7 @@ impl Service {
         method: &Method,
         path: &str,
         url_query: Option<&str>,
-    ) -> Option<(&'static Route, BoundMembers)> {
+    ) -> Option<(&'static RestRoute, BoundMembers)> {
         let mut found = self.routes.iter();
         found.find_map(|route| Some((route, route.labels(method, path, url_query)?)))
     }
@@ -106,14 +106,14 @@ impl Service {
 
 /// A row of a table of services. `O` is any operation of any service in the table.
 #[derive(Debug)]
-pub struct Entry<O: 'static> {
+pub struct ServiceEntry<O: 'static> {
     /// The service.
-    pub service: Service,
+    pub service: ServiceSpec,
     /// Looks up an operation by name.
     pub operation: fn(&str) -> Option<O>,
 }
 
-impl<O> Entry<O> {
+impl<O> ServiceEntry<O> {
     /// The service's operation of that name.
     pub(super) fn named(&self, name: &str) -> Option<O> {
         (self.operation)(name)
@@ -121,7 +121,7 @@ impl<O> Entry<O> {
 }
 
 /// An operation of any service in a table.
-pub trait Operation: Copy + Debug + 'static {
+pub trait ServiceOperation: Copy + Debug + 'static {
     /// The protocols that calls of these operations can arrive in. A [`Call`](super::Call) compiles
     /// only their decoders and encoders for each input and output, which saves build time and code.
     const PROTOCOLS: &'static [Codec] = Codec::ALL;
@@ -140,5 +140,5 @@ pub struct OperationSpec {
     /// Whether its output has members; one without has no result element in XML.
     pub has_result: bool,
     /// List and map names that are specific to this operation.
-    pub members: &'static [Member],
+    pub members: &'static [CollectionMember],
 }

@@ -15,7 +15,7 @@ const ESCAPED_IN_PATH: &AsciiSet = &ESCAPED.remove(b'/');
 
 /// The parts of a request's head that a signature can cover.
 #[derive(Clone, Copy)]
-pub struct Head<'a> {
+pub struct SignedHead<'a> {
     /// Such as `POST`.
     pub method: &'a str,
     /// The URL's host and port. HTTP/2 sends them instead of the header `Host`.
@@ -30,9 +30,9 @@ pub struct Head<'a> {
     pub normalizes_path: bool,
 }
 
-impl<'a> From<&'a Parts> for Head<'a> {
-    fn from(parts: &'a Parts) -> Head<'a> {
-        Head {
+impl<'a> From<&'a Parts> for SignedHead<'a> {
+    fn from(parts: &'a Parts) -> SignedHead<'a> {
+        SignedHead {
             method: parts.method.as_str(),
             authority: parts.uri.authority().map(|authority| authority.as_str()),
             path: parts.uri.path(),
@@ -43,7 +43,7 @@ impl<'a> From<&'a Parts> for Head<'a> {
     }
 }
 
-impl<'a> Head<'a> {
+impl<'a> SignedHead<'a> {
     /// The session token, from its header or from a presigned URL.
     pub fn session_token(&self) -> Option<Cow<'a, str>> {
         let token = self.header(super::TOKEN_HEADER).map(Cow::Borrowed);

@@ -4,7 +4,7 @@
 //! and the others with 400 and different names.
 
 use crate::error::{self, ApiError, AuthError, ErrorSpec};
-use crate::protocol::{Codec, Service};
+use crate::protocol::{Codec, ServiceSpec};
 
 /// An error as services with REST or the query protocol send it, and as the others do.
 type Pair = [ErrorSpec; 2];
@@ -19,13 +19,13 @@ static EXPIRED_TOKEN: Pair = pair("ExpiredTokenException", "ExpiredToken");
 static MISMATCH: Pair = pair("InvalidSignatureException", "SignatureDoesNotMatch");
 static DENIED: Pair = pair("AccessDeniedException", "AccessDenied");
 
-impl Service {
+impl ServiceSpec {
     /// The service's error for a request that was not authenticated.
     pub fn unauthenticated(&self, error: AuthError) -> ApiError {
         if let Some(own) = self.auth_error {
             return own(error);
         }
-        let token_is = |what| format!("The security token included in the request is {what}");
+        let token_is = |problem| format!("The security token included in the request is {problem}");
         let (spec, message) = match error {
             AuthError::Unsigned => {
                 (self.pick(&UNSIGNED), "Request is missing Authentication Token".to_owned())

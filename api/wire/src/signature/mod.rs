@@ -8,7 +8,7 @@ mod errors;
 mod sign;
 mod verify;
 
-pub use canonical::Head;
+pub use canonical::SignedHead;
 pub use sign::{RequestSigner, SignedFor};
 pub use verify::{SignedRequest, SigningKey, payload_hash};
 

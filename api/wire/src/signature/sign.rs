@@ -4,7 +4,7 @@ use http::header::{AUTHORIZATION, InvalidHeaderValue};
 use http::{HeaderMap, HeaderName, HeaderValue, Request};
 
 use super::verify::{TIME_FORMAT, string_to_sign};
-use super::{Head, SigningKey, TOKEN_HEADER};
+use super::{SignedHead, SigningKey, TOKEN_HEADER};
 use crate::sigv4::ALGORITHM;
 use crate::timestamp::utc;
 
@@ -54,7 +54,7 @@ impl RequestSigner {
             request.headers_mut().insert(TOKEN_HEADER, secret_value(token)?);
         }
         let names = signed_names(request.headers());
-        let head = Head {
+        let head = SignedHead {
             method: request.method().as_str(),
             authority: None,
             path: request.uri().path(),

@@ -6,8 +6,8 @@ use std::borrow::Cow;
 use hex::FromHex;
 use ring::{digest, hmac};
 
-use super::{AuthError, Head, TOKEN};
-use crate::protocol::Service;
+use super::{AuthError, SignedHead, TOKEN};
+use crate::protocol::ServiceSpec;
 use crate::sigv4::{ALGORITHM, Signature, field, parse_time};
 use crate::timestamp::utc;
 
@@ -18,7 +18,7 @@ const EXPIRES_SECONDS_MAX: u64 = 604_800;
 
 /// A request with a well-formed signature, which is not verified yet.
 pub struct SignedRequest<'a> {
-    head: Head<'a>,
+    head: SignedHead<'a>,
     credential: Signature<'a>,
     signed_headers: Cow<'a, str>,
     signature: Cow<'a, str>,
@@ -75,7 +75,7 @@ impl<'a> SignedRequest<'a> {
     ///
     /// # Errors
     /// [`AuthError::Unsigned`] or [`AuthError::Incomplete`].
-    pub fn parse(head: Head<'a>) -> Result<SignedRequest<'a>, AuthError> {
+    pub fn parse(head: SignedHead<'a>) -> Result<SignedRequest<'a>, AuthError> {
         let authorization = head.header(http::header::AUTHORIZATION);
         let credential = Signature::of(authorization, Some(head.query));
         credential.0.as_ref().ok_or(AuthError::Unsigned)?;
@@ -132,7 +132,7 @@ impl<'a> SignedRequest<'a> {
     /// [`AuthError::Mismatch`] or [`AuthError::Skewed`].
     pub fn verify(
         &self,
-        service: &Service,
+        service: &ServiceSpec,
         key: &SigningKey,
         payload_hash: &str,
         now_ms: u64,
@@ -188,7 +188,7 @@ impl<'a> SignedRequest<'a> {
     }
 
     /// SQS adds the canonical request. That is left out here if it would show a session token.
-    fn explain_mismatch(&self, service: &Service, payload_hash: &str) -> String {
+    fn explain_mismatch(&self, service: &ServiceSpec, payload_hash: &str) -> String {
         let message = "The request signature we calculated does not match the signature you \
                        provided. Check your AWS Secret Access Key and signing method. Consult the \
                        service documentation for details.";
@@ -205,7 +205,7 @@ impl<'a> SignedRequest<'a> {
     }
 }
 
-fn time_in_headers<'a>(head: &Head<'a>) -> Option<Cow<'a, str>> {
+fn time_in_headers<'a>(head: &SignedHead<'a>) -> Option<Cow<'a, str>> {
     head.header("x-amz-date").map(Cow::Borrowed).or_else(|| {
         let date = head.header("date")?;
         let parsed = chrono::DateTime::parse_from_rfc2822(date);
@@ -226,7 +226,7 @@ fn lifetime_ms(seconds: &str) -> Result<u64, AuthError> {
 
 /// An unsigned target would let an eavesdropper turn one operation into another. A repeated name
 /// would let a small request have a huge canonical form.
-fn check_signed_headers(head: &Head<'_>, names: &str) -> Result<(), AuthError> {
+fn check_signed_headers(head: &SignedHead<'_>, names: &str) -> Result<(), AuthError> {
     let has = |wanted| names.split(';').any(|name| name == wanted);
     let message = if !has("host") {
         "'Host' must be a 'SignedHeader' in the AWS Authorization."

@@ -1,7 +1,7 @@
 //! Validation of requests against their service's model, with AWS's messages.
 //!
 //! The code that `api/codegen` generates is built on this module. A request is decoded into a
-//! struct whose members are all optional. [`Validate`] applies a [`Rule`] to each member, collects
+//! struct whose members are all optional. [`Validate`] applies a [`ShapeRule`] to each member, collects
 //! the [`Violations`], and builds the struct that handlers get.
 
 mod enumeration;
@@ -14,13 +14,16 @@ use serde::de::DeserializeOwned;
 
 use crate::arn::Arn;
 use crate::error::{ApiError, ErrorSpec};
-use crate::protocol::Input;
+use crate::protocol::OperationInput;
 use crate::sigv4::Caller;
 
 pub use ::regex::Regex;
 pub use enumeration::{Enumeration, enumeration};
-pub use rules::{Any, Binary, Double, Enum, List, Map, Rule, Structure, Text, Whole, regex};
-pub use violations::{Path, Quoted, Violations};
+pub use rules::{
+    AnyRule, BlobRule, DoubleRule, EnumRule, IntegerRule, ListRule, MapRule, ShapeRule,
+    StructureRule, TextRule, regex,
+};
+pub use violations::{MemberPath, QuotedValue, Violations};
 
 /// A structure of a request that satisfies the constraints of its model.
 pub trait Validate: Sized {
@@ -28,8 +31,11 @@ pub trait Validate: Sized {
     type Unchecked: DeserializeOwned;
 
     /// Checks all members. Returns `None` only after it has added a violation.
-    fn validate(unchecked: Self::Unchecked, at: &Path, violations: &mut Violations)
-    -> Option<Self>;
+    fn validate(
+        unchecked: Self::Unchecked,
+        at: &MemberPath,
+        violations: &mut Violations,
+    ) -> Option<Self>;
 }
 
 /// Recursive structures contain themselves in a box.
@@ -38,7 +44,7 @@ impl<T: Validate> Validate for Box<T> {
 
     fn validate(
         unchecked: Self::Unchecked,
-        at: &Path,
+        at: &MemberPath,
         violations: &mut Violations,
     ) -> Option<Self> {
         T::validate(*unchecked, at, violations).map(Box::new)
@@ -46,7 +52,7 @@ impl<T: Validate> Validate for Box<T> {
 }
 
 /// The whole request of an operation.
-pub trait Request: Validate {
+pub trait ValidatedRequest: Validate {
     /// The service's error for violations.
     const REJECTION: &'static ErrorSpec;
 
@@ -56,25 +62,25 @@ pub trait Request: Validate {
     /// [`Request::REJECTION`], which lists the violations.
     fn validated(unchecked: Self::Unchecked) -> Result<Self, ApiError> {
         let mut violations = Violations::default();
-        let request = Self::validate(unchecked, &Path::ROOT, &mut violations);
+        let request = Self::validate(unchecked, &MemberPath::ROOT, &mut violations);
         violations.into_result(Self::REJECTION)?;
         Ok(request.expect("a request without violations is complete"))
     }
 }
 
-/// A handler's input that is built from a valid request. Implementing this makes it an [`Input`].
+/// A handler's input that is built from a valid request. Implementing this makes it an [`OperationInput`].
 pub trait FromRequest: Sized {
     /// The generated request.
-    type Request: Request;
+    type Request: ValidatedRequest;
 
     /// Parses names, ARNs and tokens, and applies the rules that the model cannot express.
     fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError>;
 
-    /// See [`Input::resource`].
+    /// See [`OperationInput::resource`].
     fn arn<'a>(&'a self, caller: &'a Caller) -> Option<Arn<'a>>;
 }
 
-impl<T: FromRequest> Input for T {
+impl<T: FromRequest> OperationInput for T {
     type Wire = <T::Request as Validate>::Unchecked;
 
     fn check(wire: Self::Wire, caller: &Caller) -> Result<T, ApiError> {

@@ -1,4 +1,4 @@
-//! The constraints that a model can put on a value: one [`Rule`] for each kind of shape.
+//! The constraints that a model can put on a value: one [`ShapeRule`] for each kind of shape.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Display};
@@ -6,13 +6,13 @@ use std::marker::PhantomData;
 
 use super::Validate;
 use super::enumeration::Enumeration;
-use super::violations::{Path, Violations};
-use crate::integer::Integer;
-use crate::number::Number;
+use super::violations::{MemberPath, Violations};
+use crate::integer::WireInteger;
+use crate::number::WireFloat;
 use crate::types::Blob;
 
 /// The constraints of one shape.
-pub trait Rule {
+pub trait ShapeRule {
     /// The value as it is decoded.
     type Unchecked;
     /// The value as a handler gets it.
@@ -22,7 +22,7 @@ pub trait Rule {
     fn check(
         &self,
         value: Self::Unchecked,
-        at: &Path,
+        at: &MemberPath,
         violations: &mut Violations,
     ) -> Option<Self::Valid>;
 
@@ -49,7 +49,13 @@ struct Length(usize, usize);
 
 impl Length {
     #[inline]
-    fn check(self, length: usize, value: &dyn Display, at: &Path, violations: &mut Violations) {
+    fn check(
+        self,
+        length: usize,
+        value: &dyn Display,
+        at: &MemberPath,
+        violations: &mut Violations,
+    ) {
         if length < self.0 {
             violations.broken(at, value, &at_least("length", self.0));
         } else if length > self.1 {
@@ -58,12 +64,12 @@ impl Length {
     }
 }
 
-fn at_least(what: &str, min: impl Display) -> String {
-    format!("Member must have {what} greater than or equal to {min}")
+fn at_least(subject: &str, min: impl Display) -> String {
+    format!("Member must have {subject} greater than or equal to {min}")
 }
 
-fn at_most(what: &str, max: impl Display) -> String {
-    format!("Member must have {what} less than or equal to {max}")
+fn at_most(subject: &str, max: impl Display) -> String {
+    format!("Member must have {subject} less than or equal to {max}")
 }
 
 /// A value that is formatted only if a violation shows it.
@@ -76,21 +82,21 @@ impl<F: Fn() -> String> Display for Lazy<F> {
 }
 
 /// A string. Its length counts characters.
-pub struct Text {
+pub struct TextRule {
     length: Length,
     /// The pattern as messages show it.
     pattern: Option<&'static str>,
     matches: fn(&str) -> bool,
 }
 
-impl Text {
+impl TextRule {
     /// Any string of `min` to `max` characters.
-    pub const fn new(min: usize, max: usize) -> Text {
-        Text { length: Length(min, max), pattern: None, matches: |_| true }
+    pub const fn new(min: usize, max: usize) -> TextRule {
+        TextRule { length: Length(min, max), pattern: None, matches: |_| true }
     }
 
     /// Adds a pattern: how messages show it, and what tests a whole string against it.
-    pub const fn pattern(mut self, shown: &'static str, matches: fn(&str) -> bool) -> Text {
+    pub const fn pattern(mut self, shown: &'static str, matches: fn(&str) -> bool) -> TextRule {
         self.pattern = Some(shown);
         self.matches = matches;
         self
@@ -102,7 +108,7 @@ impl Text {
     }
 }
 
-/// A matcher for [`Text::pattern`]. Its expression is compiled on first use.
+/// A matcher for [`TextRule::pattern`]. Its expression is compiled on first use.
 #[macro_export]
 macro_rules! regex {
     ($expression:literal) => {
@@ -118,12 +124,12 @@ macro_rules! regex {
 
 pub use crate::regex;
 
-impl Rule for Text {
+impl ShapeRule for TextRule {
     type Unchecked = String;
     type Valid = String;
 
     #[inline]
-    fn check(&self, value: String, at: &Path, violations: &mut Violations) -> Option<String> {
+    fn check(&self, value: String, at: &MemberPath, violations: &mut Violations) -> Option<String> {
         if !(self.matches)(&value) {
             violations.broken(at, &value, &self.pattern_constraint().unwrap_or_default());
         }
@@ -147,11 +153,11 @@ impl Rule for Text {
 }
 
 /// A string that is a value of `E`.
-pub struct Enum<E>(PhantomData<E>);
+pub struct EnumRule<E>(PhantomData<E>);
 
-impl<E: Enumeration> Enum<E> {
+impl<E: Enumeration> EnumRule<E> {
     /// The rule has no parameters.
-    pub const RULE: Enum<E> = Enum(PhantomData);
+    pub const RULE: EnumRule<E> = EnumRule(PhantomData);
 
     fn constraint() -> String {
         let names: Vec<&str> = E::ALL.iter().map(|value| value.name()).collect();
@@ -159,11 +165,11 @@ impl<E: Enumeration> Enum<E> {
     }
 }
 
-impl<E: Enumeration> Rule for Enum<E> {
+impl<E: Enumeration> ShapeRule for EnumRule<E> {
     type Unchecked = String;
     type Valid = E;
 
-    fn check(&self, value: String, at: &Path, violations: &mut Violations) -> Option<E> {
+    fn check(&self, value: String, at: &MemberPath, violations: &mut Violations) -> Option<E> {
         let parsed = E::parse(&value);
         if parsed.is_none() {
             violations.broken(at, &value, &Self::constraint());
@@ -181,31 +187,36 @@ impl<E: Enumeration> Rule for Enum<E> {
 }
 
 /// An integer between two inclusive bounds.
-pub struct Whole<T>(pub T, pub T);
+pub struct IntegerRule<T>(pub T, pub T);
 
-impl<T: Copy + Display + Into<i128> + TryFrom<i64>> Rule for Whole<T> {
-    type Unchecked = Integer;
+impl<T: Copy + Display + Into<i128> + TryFrom<i64>> ShapeRule for IntegerRule<T> {
+    type Unchecked = WireInteger;
     type Valid = T;
 
-    fn check(&self, value: Integer, at: &Path, violations: &mut Violations) -> Option<T> {
+    fn check(&self, value: WireInteger, at: &MemberPath, violations: &mut Violations) -> Option<T> {
         let value = value.get()?;
         check_range(i128::from(value), (self.0.into(), self.1.into()), at, violations);
         T::try_from(value).ok()
     }
 
-    fn is_blank(value: &Integer) -> bool {
+    fn is_blank(value: &WireInteger) -> bool {
         value.get().is_none()
     }
 }
 
 /// A floating-point number between two inclusive bounds, which may be infinite.
-pub struct Double(pub f64, pub f64);
+pub struct DoubleRule(pub f64, pub f64);
 
-impl Rule for Double {
-    type Unchecked = Number;
+impl ShapeRule for DoubleRule {
+    type Unchecked = WireFloat;
     type Valid = f64;
 
-    fn check(&self, Number(value): Number, at: &Path, violations: &mut Violations) -> Option<f64> {
+    fn check(
+        &self,
+        WireFloat(value): WireFloat,
+        at: &MemberPath,
+        violations: &mut Violations,
+    ) -> Option<f64> {
         check_range(value, (self.0, self.1), at, violations);
         Some(value)
     }
@@ -215,7 +226,7 @@ impl Rule for Double {
 fn check_range<T: Copy + Display + PartialOrd>(
     value: T,
     (min, max): (T, T),
-    at: &Path,
+    at: &MemberPath,
     violations: &mut Violations,
 ) {
     if value > max {
@@ -226,14 +237,14 @@ fn check_range<T: Copy + Display + PartialOrd>(
 }
 
 /// A blob with inclusive bounds of its length in bytes.
-pub struct Binary(pub usize, pub usize);
+pub struct BlobRule(pub usize, pub usize);
 
-impl Rule for Binary {
+impl ShapeRule for BlobRule {
     type Unchecked = Blob;
     type Valid = Blob;
 
     #[inline]
-    fn check(&self, value: Blob, at: &Path, violations: &mut Violations) -> Option<Blob> {
+    fn check(&self, value: Blob, at: &MemberPath, violations: &mut Violations) -> Option<Blob> {
         let bytes = value.0.len();
         let shown = Lazy(|| format!("java.nio.HeapByteBuffer[pos=0 lim={bytes} cap={bytes}]"));
         Length(self.0, self.1).check(bytes, &shown, at, violations);
@@ -242,53 +253,58 @@ impl Rule for Binary {
 }
 
 /// A value that has no constraints: a boolean or a timestamp.
-pub struct Any<T>(PhantomData<T>);
+pub struct AnyRule<T>(PhantomData<T>);
 
-impl<T> Any<T> {
+impl<T> AnyRule<T> {
     /// The rule has no parameters.
-    pub const RULE: Any<T> = Any(PhantomData);
+    pub const RULE: AnyRule<T> = AnyRule(PhantomData);
 }
 
-impl<T> Rule for Any<T> {
+impl<T> ShapeRule for AnyRule<T> {
     type Unchecked = T;
     type Valid = T;
 
-    fn check(&self, value: T, _: &Path, _: &mut Violations) -> Option<T> {
+    fn check(&self, value: T, _: &MemberPath, _: &mut Violations) -> Option<T> {
         Some(value)
     }
 }
 
 /// A structure inside a request.
-pub struct Structure<T>(PhantomData<T>);
+pub struct StructureRule<T>(PhantomData<T>);
 
-impl<T> Structure<T> {
+impl<T> StructureRule<T> {
     /// The rule has no parameters.
-    pub const RULE: Structure<T> = Structure(PhantomData);
+    pub const RULE: StructureRule<T> = StructureRule(PhantomData);
 }
 
-impl<T: Validate> Rule for Structure<T> {
+impl<T: Validate> ShapeRule for StructureRule<T> {
     type Unchecked = T::Unchecked;
     type Valid = T;
 
-    fn check(&self, value: T::Unchecked, at: &Path, violations: &mut Violations) -> Option<T> {
+    fn check(
+        &self,
+        value: T::Unchecked,
+        at: &MemberPath,
+        violations: &mut Violations,
+    ) -> Option<T> {
         T::validate(value, at, violations)
     }
 }
 
 /// A list: the rule of its items, and the inclusive bounds of their number.
-pub struct List<R>(pub R, pub usize, pub usize);
+pub struct ListRule<R>(pub R, pub usize, pub usize);
 
-impl<R: Rule> Rule for List<R> {
+impl<R: ShapeRule> ShapeRule for ListRule<R> {
     type Unchecked = Vec<R::Unchecked>;
     type Valid = Vec<R::Valid>;
 
     fn check(
         &self,
         items: Self::Unchecked,
-        at: &Path,
+        at: &MemberPath,
         violations: &mut Violations,
     ) -> Option<Self::Valid> {
-        let List(rule, min, max) = self;
+        let ListRule(rule, min, max) = self;
         let shown = Lazy(|| match items.iter().map(R::as_str).collect::<Option<Vec<_>>>() {
             Some(strings) => format!("[{}]", strings.join(", ")),
             // AWS lists the Java class of each item here.
@@ -310,28 +326,28 @@ impl<R: Rule> Rule for List<R> {
 }
 
 /// A map: the rules of its keys and its values, and the inclusive bounds of their number.
-pub struct Map<K, V>(pub K, pub V, pub usize, pub usize);
+pub struct MapRule<K, V>(pub K, pub V, pub usize, pub usize);
 
-impl<K: Rule<Unchecked = String, Valid: Ord>, V: Rule> Rule for Map<K, V> {
+impl<K: ShapeRule<Unchecked = String, Valid: Ord>, V: ShapeRule> ShapeRule for MapRule<K, V> {
     type Unchecked = BTreeMap<String, V::Unchecked>;
     type Valid = BTreeMap<K::Valid, V::Valid>;
 
     fn check(
         &self,
         map: Self::Unchecked,
-        at: &Path,
+        at: &MemberPath,
         violations: &mut Violations,
     ) -> Option<Self::Valid> {
-        let Map(key_rule, value_rule, min, max) = self;
+        let MapRule(key_rule, value_rule, min, max) = self;
         let shown = Lazy(|| {
             let pair = |(key, value)| format!("{key}={}", V::as_str(value).unwrap_or("..."));
             format!("{{{}}}", map.iter().map(pair).collect::<Vec<_>>().join(", "))
         });
         let keys = map.keys().find_map(|key| key_rule.constraints_if_broken(key));
         let values = map.values().find_map(|value| value_rule.constraints_if_broken(value));
-        for (what, broken) in [("Map keys", &keys), ("Map value", &values)] {
+        for (subject, broken) in [("Map keys", &keys), ("Map value", &values)] {
             if let Some(constraints) = broken {
-                violations.broken(at, &shown, &must_satisfy(what, constraints));
+                violations.broken(at, &shown, &must_satisfy(subject, constraints));
             }
         }
         Length(*min, *max).check(map.len(), &shown, at, violations);
@@ -344,6 +360,6 @@ impl<K: Rule<Unchecked = String, Valid: Ord>, V: Rule> Rule for Map<K, V> {
     }
 }
 
-fn must_satisfy(what: &str, constraints: &str) -> String {
-    format!("{what} must satisfy constraint: [{constraints}]")
+fn must_satisfy(subject: &str, constraints: &str) -> String {
+    format!("{subject} must satisfy constraint: [{constraints}]")
 }

@@ -4,8 +4,8 @@ use serde_json::json;
 
 use super::*;
 use crate::error::INVALID_PARAMETER_VALUE;
-use crate::integer::Integer;
-use crate::number::Number;
+use crate::integer::WireInteger;
+use crate::number::WireFloat;
 
 enumeration!(PositionType {
     AfterSequenceNumber = "AFTER_SEQUENCE_NUMBER",
@@ -15,21 +15,22 @@ enumeration!(PositionType {
     TrimHorizon = "TRIM_HORIZON",
 });
 
-const NAME: Text = Text::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^[a-zA-Z0-9_.-]+$"));
-const SEQUENCE_NUMBER: Text =
-    Text::new(0, usize::MAX).pattern(r"0|([1-9]\d{0,128})", regex!("^(0|[1-9][0-9]{0,128})$"));
-const POSITION: Enum<PositionType> = Enum::RULE;
-const LIMIT: Whole<u32> = Whole(1, 10_000);
+const NAME: TextRule =
+    TextRule::new(1, 128).pattern("[a-zA-Z0-9_.-]+", regex!("^[a-zA-Z0-9_.-]+$"));
+const SEQUENCE_NUMBER: TextRule =
+    TextRule::new(0, usize::MAX).pattern(r"0|([1-9]\d{0,128})", regex!("^(0|[1-9][0-9]{0,128})$"));
+const POSITION: EnumRule<PositionType> = EnumRule::RULE;
+const LIMIT: IntegerRule<u32> = IntegerRule(1, 10_000);
 
-fn at(name: &'static str) -> Path<'static> {
-    Path::ROOT.member(name)
+fn at(name: &'static str) -> MemberPath<'static> {
+    MemberPath::ROOT.member(name)
 }
 
 fn string(value: &str) -> Option<String> {
     Some(value.to_owned())
 }
 
-fn integer(number: i64) -> Option<Integer> {
+fn integer(number: i64) -> Option<WireInteger> {
     serde_json::from_value(json!(number)).unwrap()
 }
 
@@ -86,7 +87,7 @@ fn missing_members_and_wrong_numbers_are_violations() {
     let mut found = Violations::default();
     found.optional(at("limit"), integer(100_000), &LIMIT);
     found.required(at("target"), None, &LIMIT);
-    found.required(at("records"), None, &List(NAME, 1, 500));
+    found.required(at("records"), None, &ListRule(NAME, 1, 500));
     found.required(at("type"), None, &POSITION);
     assert_eq!(
         message(found),
@@ -101,14 +102,14 @@ fn missing_members_and_wrong_numbers_are_violations() {
 #[test]
 fn nan_is_in_no_range() {
     let mut found = Violations::default();
-    found.required(at("ratio"), Some(Number(f64::NAN)), &Double(0.0, 1.0));
+    found.required(at("ratio"), Some(WireFloat(f64::NAN)), &DoubleRule(0.0, 1.0));
     assert!(message(found).contains("Value 'NaN' at 'ratio'"));
 }
 
 #[test]
 fn sensitive_values_are_not_shown() {
     let mut found = Violations::default();
-    found.required(at("password").sensitive(), string("secret"), &Text::new(8, 64));
+    found.required(at("password").sensitive(), string("secret"), &TextRule::new(8, 64));
     assert_eq!(
         message(found),
         "1 validation error detected: Value at 'password' failed to satisfy constraint: \

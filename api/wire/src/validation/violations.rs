@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display};
 
-use super::rules::Rule;
+use super::rules::ShapeRule;
 use crate::error::{ApiError, ErrorSpec};
 
 /// A message lists at most this many violations.
@@ -37,7 +37,7 @@ impl Violations {
         self.push(format_args!("Value at '{at}' failed to satisfy constraint: {constraint}"));
     }
 
-    /// Adds a violation. `value` is shown as it is, so most values need [`Quoted`].
+    /// Adds a violation. `value` is shown as it is, so most values need [`QuotedValue`].
     pub fn add(&mut self, at: impl Display, value: impl Display, constraint: impl Display) {
         self.push(format_args!(
             "Value {value} at '{at}' failed to satisfy constraint: {constraint}"
@@ -50,9 +50,9 @@ impl Violations {
     }
 
     /// Checks a member that may be missing.
-    pub fn optional<R: Rule>(
+    pub fn optional<R: ShapeRule>(
         &mut self,
-        at: Path,
+        at: MemberPath,
         value: Option<R::Unchecked>,
         rule: &R,
     ) -> Option<R::Valid> {
@@ -60,9 +60,9 @@ impl Violations {
     }
 
     /// Checks a member that must be present.
-    pub fn required<R: Rule>(
+    pub fn required<R: ShapeRule>(
         &mut self,
-        at: Path,
+        at: MemberPath,
         value: Option<R::Unchecked>,
         rule: &R,
     ) -> Option<R::Valid> {
@@ -77,10 +77,15 @@ impl Violations {
 
     /// Adds a violation with the quoted value, or without it if the member is sensitive.
     #[cold]
-    pub(super) fn broken(&mut self, at: &Path, value: &dyn Display, constraint: &dyn Display) {
+    pub(super) fn broken(
+        &mut self,
+        at: &MemberPath,
+        value: &dyn Display,
+        constraint: &dyn Display,
+    ) {
         match at.is_sensitive {
             true => self.add_without_value(at, constraint),
-            false => self.add(at, Quoted(value), constraint),
+            false => self.add(at, QuotedValue(value), constraint),
         }
     }
 
@@ -100,9 +105,9 @@ impl Display for Violations {
 }
 
 /// A value in single quotes, as violations show it.
-pub struct Quoted<T>(pub T);
+pub struct QuotedValue<T>(pub T);
 
-impl<T: Display> Display for Quoted<T> {
+impl<T: Display> Display for QuotedValue<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "'{}'", self.0)
     }
@@ -111,9 +116,9 @@ impl<T: Display> Display for Quoted<T> {
 /// The position of a value in a request, such as `records.2.member.data`. It lives on the stack
 /// and is formatted only for a violation.
 #[derive(Clone, Copy)]
-pub struct Path<'a> {
+pub struct MemberPath<'a> {
     /// `None` for the request itself.
-    parent: Option<&'a Path<'a>>,
+    parent: Option<&'a MemberPath<'a>>,
     step: Step<'a>,
     is_sensitive: bool,
 }
@@ -125,25 +130,25 @@ enum Step<'a> {
     Item(&'a dyn Display),
 }
 
-impl<'a> Path<'a> {
+impl<'a> MemberPath<'a> {
     /// The request itself.
-    pub const ROOT: Path<'static> =
-        Path { parent: None, step: Step::Member(""), is_sensitive: false };
+    pub const ROOT: MemberPath<'static> =
+        MemberPath { parent: None, step: Step::Member(""), is_sensitive: false };
 
     /// A member of this structure. AWS writes its name with a lower-case first letter.
     #[inline]
-    pub fn member(&'a self, name: &'a str) -> Path<'a> {
+    pub fn member(&'a self, name: &'a str) -> MemberPath<'a> {
         self.then(Step::Member(name))
     }
 
     /// Keeps the value, and all values inside it, out of messages.
-    pub fn sensitive(mut self) -> Path<'a> {
+    pub fn sensitive(mut self) -> MemberPath<'a> {
         self.is_sensitive = true;
         self
     }
 
     #[inline]
-    pub(super) fn item(&'a self, key: &'a dyn Display) -> Path<'a> {
+    pub(super) fn item(&'a self, key: &'a dyn Display) -> MemberPath<'a> {
         self.then(Step::Item(key))
     }
 
@@ -156,12 +161,12 @@ impl<'a> Path<'a> {
     }
 
     #[inline]
-    fn then(&'a self, step: Step<'a>) -> Path<'a> {
-        Path { parent: Some(self), step, is_sensitive: self.is_sensitive }
+    fn then(&'a self, step: Step<'a>) -> MemberPath<'a> {
+        MemberPath { parent: Some(self), step, is_sensitive: self.is_sensitive }
     }
 }
 
-impl Display for Path<'_> {
+impl Display for MemberPath<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(parent) = self.parent.filter(|parent| parent.parent.is_some()) {
             write!(f, "{parent}.")?;

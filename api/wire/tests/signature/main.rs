@@ -2,9 +2,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a test")]
 
-use api_wire::protocol::Service;
+use api_wire::protocol::ServiceSpec;
 use api_wire::signature::{
-    AuthError, Head, RequestSigner, SignedFor, SignedRequest, SigningKey, payload_hash,
+    AuthError, RequestSigner, SignedFor, SignedHead, SignedRequest, SigningKey, payload_hash,
 };
 use http::{HeaderMap, HeaderName, Request};
 use serde::Deserialize;
@@ -40,7 +40,7 @@ impl Vector {
         for (name, value) in lines.map(|line| line.split_once(':').unwrap()) {
             headers.append(name.parse::<HeaderName>().unwrap(), value.trim().parse().unwrap());
         }
-        let signed = SignedRequest::parse(Head {
+        let signed = SignedRequest::parse(SignedHead {
             method,
             authority: None,
             path,
@@ -48,7 +48,8 @@ impl Vector {
             headers: &headers,
             normalizes_path: self.normalize,
         })?;
-        let service = Service { signing_name: self.service.clone().leak(), ..Service::UNKNOWN };
+        let service =
+            ServiceSpec { signing_name: self.service.clone().leak(), ..ServiceSpec::UNKNOWN };
         let key = SigningKey::derive(&self.secret, signed.scope());
         signed.verify(&service, &key, &payload_hash(body.as_bytes()), self.now_ms)
     }

@@ -13,43 +13,43 @@ use std::time::Duration;
 use sim_tests::now;
 use sim_tests::rng::Rng;
 use sim_tests::services::sqs::seldom;
-use sim_tests::services::{Context, Run, Setting, WORKLOADS};
+use sim_tests::services::{RunSetting, RunningWorkload, WORKLOADS, WorkloadContext};
 use tokio::io::AsyncReadExt;
 use tokio::task::LocalSet;
 
-use crate::plan::Plan;
-use crate::record::{Line, Record, unix_ms};
-use sdk::Sdk;
+use crate::plan::ChaosPlan;
+use crate::record::{HistoryLine, HistoryWriter, unix_ms};
+use sdk::SharedSdk;
 
+mod call_options;
 mod calls;
 mod failure;
 pub mod restore;
 mod sdk;
 mod steady;
-mod terms;
 
 /// How long a client of a queue that is seldom used does nothing, at most.
-const SELDOM: Duration = Duration::from_secs(180);
+const OCCASIONAL: Duration = Duration::from_secs(180);
 
 /// Runs the clients of the plan in this directory.
 ///
 /// # Errors
 /// If there is no plan, or no history can be written.
 pub fn run(directory: &Path) -> anyhow::Result<()> {
-    let plan = Rc::new(Plan::read(directory)?);
-    let record = Arc::new(Record::create(directory)?);
+    let plan = Rc::new(ChaosPlan::read(directory)?);
+    let record = Arc::new(HistoryWriter::create(directory)?);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     now::begin();
-    record.add(&Line::Clock(unix_ms()));
+    record.add(&HistoryLine::Clock(unix_ms()));
     println!("loading");
-    let sdk = Arc::new(Sdk::new(&plan, record.clone()));
+    let sdk = Arc::new(SharedSdk::new(&plan, record.clone()));
     LocalSet::new().block_on(&runtime, async {
         let mut stdin = tokio::io::stdin();
         tokio::select! {
             // Whoever tells us to end means it.
             biased;
-            _ = stdin.read_u8() => record.add(&Line::Hanging(sdk.under_way())),
-            () = all(&plan, &sdk) => record.add(&Line::Emptied),
+            _ = stdin.read_u8() => record.add(&HistoryLine::Hanging(sdk.in_flight())),
+            () = all(&plan, &sdk) => record.add(&HistoryLine::Emptied),
         }
     });
     // The runtime's thread may still wait for standard input.
@@ -57,20 +57,20 @@ pub fn run(directory: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-async fn all(plan: &Rc<Plan>, sdk: &Arc<Sdk>) {
-    let setting = Setting {
+async fn all(plan: &Rc<ChaosPlan>, sdk: &Arc<SharedSdk>) {
+    let setting = RunSetting {
         nodes: plan.nodes,
         load_end: Duration::from_millis(plan.load_ms),
-        ..Setting::default()
+        ..RunSetting::default()
     };
     let rng = Rng::new(plan.seed).child("clients");
-    let context = |number: usize, name: &str| Context {
+    let context = |number: usize, name: &str| WorkloadContext {
         name: format!("{name}-{number}"),
         client: Arc::new(sdk.client(format!("c{number}"))),
         rng: rng.child(&format!("{name} {number}")),
         setting,
     };
-    let mut work: Vec<(String, Run)> = Vec::new();
+    let mut work: Vec<(String, RunningWorkload)> = Vec::new();
     for name in &plan.steady {
         let (plan, sdk) = (plan.clone(), sdk.clone());
         let context = context(work.len(), name);
@@ -84,14 +84,14 @@ async fn all(plan: &Rc<Plan>, sdk: &Arc<Sdk>) {
     }
     for number in 0..plan.seldom {
         let name = format!("seldom-{number}");
-        let run = seldom(context(work.len(), "seldom"), SELDOM);
+        let run = seldom(context(work.len(), "seldom"), OCCASIONAL);
         work.push((name, run));
     }
     let named = work.into_iter().enumerate().map(|(number, (name, run))| async move {
         if let Err(error) = run.await {
-            sdk.record.add(&Line::Failed(format!("{name}: {error:#}")));
+            sdk.record.add(&HistoryLine::Failed(format!("{name}: {error:#}")));
         }
-        sdk.under_way.done(&format!("c{number}"));
+        sdk.in_flight.done(&format!("c{number}"));
     });
     futures::future::join_all(named).await;
 }

@@ -13,14 +13,14 @@ use std::time::Duration;
 use anyhow::{Context, bail, ensure};
 use futures::future::{join, join_all, try_join, try_join_all};
 use serde_json::{Value, json};
-use sim_tests::history::Outcome;
-use sim_tests::services::{Client, Manner, Request, SERVICES};
+use sim_tests::history::CallOutcome;
+use sim_tests::services::{CallStyle, ClientRequest, SERVICES, WorkloadClient};
 use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
 
-use super::sdk::{Named, Sdk};
-use crate::plan::Plan;
-use crate::record::Record;
-use crate::target::local::Local;
+use super::sdk::{NamedClient, SharedSdk};
+use crate::plan::ChaosPlan;
+use crate::record::HistoryWriter;
+use crate::target::local::LocalTarget;
 
 /// Where clients write, and the queues in which that must be found.
 const FLOWS: [(&str, &[&str]); 6] = [
@@ -41,9 +41,9 @@ const AFTERWARDS: std::ops::Range<u64> = 1_000_000_000..1_000_000_020;
 ///
 /// # Errors
 /// If a step fails, or anything is missing or out of order.
-pub async fn run(plan: &Plan, directory: &Path, local: &Local) -> anyhow::Result<()> {
+pub async fn run(plan: &ChaosPlan, directory: &Path, local: &LocalTarget) -> anyhow::Result<()> {
     sim_tests::now::begin();
-    let sdk = Arc::new(Sdk::new(plan, Arc::new(Record::create(directory)?)));
+    let sdk = Arc::new(SharedSdk::new(plan, Arc::new(HistoryWriter::create(directory)?)));
     let user = &User(sdk.client("c0".to_owned()));
     user.create().await?;
     let acknowledged = FLOWS.map(|_| RefCell::new(BTreeSet::new()));
@@ -56,11 +56,11 @@ pub async fn run(plan: &Plan, directory: &Path, local: &Local) -> anyhow::Result
         sleep(half).await;
         user.redrive().await?;
         let promised = acknowledged.clone().map(RefCell::into_inner);
-        let trouble = async {
+        let disruption = async {
             user.split().await?;
             local.crash(plan.nodes).await
         };
-        try_join(local.backup(), trouble).await?;
+        try_join(local.backup(), disruption).await?;
         local.destroy().await.map(|()| promised)
     };
     let promised = tokio::select! {
@@ -76,7 +76,7 @@ pub async fn run(plan: &Plan, directory: &Path, local: &Local) -> anyhow::Result
     Ok(())
 }
 
-struct User(Named);
+struct User(NamedClient);
 
 impl User {
     async fn create(&self) -> anyhow::Result<()> {
@@ -233,14 +233,14 @@ impl User {
     }
 
     async fn call(&self, name: &str, op: &'static str, input: Value) -> anyhow::Result<Value> {
-        let request = Request {
+        let request = ClientRequest {
             service: SERVICES.iter().find(|it| it.name == name).context("no such service")?,
             label: "restore",
             operation: op,
             input,
         };
-        match self.0.call_so(Manner::PATIENT, request).await {
-            Outcome::Done(reply) => Ok(reply),
+        match self.0.call_with(CallStyle::SDK_DEFAULT, request).await {
+            CallOutcome::Done(reply) => Ok(reply),
             other => bail!("{op}: {other:?}"),
         }
     }

@@ -7,40 +7,42 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const BEREAVE: Fault = Fault {
+pub(super) const BEREAVE: ChaosFault = ChaosFault {
     name: "bereave",
-    about: "one node goes on alone by unsafe-recover; the others come back with old data",
-    lasts_s: 2..6,
+    description: "one node goes on alone by unsafe-recover; the others come back with old data",
+    duration_s: 2..6,
     heals_s: 90,
     once: false,
     spares_majority: false,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     stage.target.can_recover().await?;
     let nodes = stage.target.members();
-    let survivor = occasion.node(&stage);
+    let survivor = context.node(&stage);
     let others = stage.others(survivor);
     let hit = stage.led_by(&nodes).await;
-    occasion
-        .begun(format!("nodes {others:?} are lost, and node {survivor} goes on without them"), hit);
+    context.record_start(
+        format!("nodes {others:?} are lost, and node {survivor} goes on without them"),
+        hit,
+    );
     stage.hold_clients(true)?;
     let recovered = recover(&stage, &nodes, survivor).await;
     // They must come to their end in any case.
     stage.hold_clients(false)?;
     recovered?;
-    occasion.over().await;
+    context.wait_for_end().await;
     for node in &others {
         stage.target.start(*node).await?;
     }
     stage.await_ready(&nodes).await
 }
 
-async fn recover(stage: &Stage, nodes: &[u64], survivor: u64) -> anyhow::Result<()> {
+async fn recover(stage: &ChaosStage, nodes: &[u64], survivor: u64) -> anyhow::Result<()> {
     stage.await_caught_up(survivor).await?;
     for node in nodes {
         stage.target.kill(*node).await?;

@@ -3,27 +3,27 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const BLACKOUT: Fault = Fault {
+pub(super) const BLACKOUT: ChaosFault = ChaosFault {
     name: "blackout",
-    about: "SIGKILL of all nodes at once",
-    lasts_s: 1..4,
+    description: "SIGKILL of all nodes at once",
+    duration_s: 1..4,
     heals_s: 6,
     once: false,
     spares_majority: false,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     let nodes = stage.target.members();
     let hit = stage.led_by(&nodes).await;
     for node in &nodes {
         stage.target.kill(*node).await?;
     }
-    occasion.begun("all nodes are killed".to_owned(), hit);
-    occasion.over().await;
+    context.record_start("all nodes are killed".to_owned(), hit);
+    context.wait_for_end().await;
     for node in &nodes {
         stage.target.start(*node).await?;
     }

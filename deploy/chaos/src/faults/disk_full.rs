@@ -2,25 +2,25 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const DISK_FULL: Fault = Fault {
+pub(super) const DISK_FULL: ChaosFault = ChaosFault {
     name: "disk_full",
-    about: "a full disk under one node",
-    lasts_s: 15..30,
+    description: "a full disk under one node",
+    duration_s: 15..30,
     heals_s: 6,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     let node = stage.target.small_disk()?;
     let hit = stage.led_by(&[node]).await;
     stage.target.fill_disk(node).await?;
-    occasion.begun(format!("the disk of node {node} is full"), hit);
-    occasion.over().await;
+    context.record_start(format!("the disk of node {node} is full"), hit);
+    context.wait_for_end().await;
     stage.target.free_disk(node).await?;
     stage.await_ready(&[node]).await
 }

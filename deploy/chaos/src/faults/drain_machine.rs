@@ -2,27 +2,27 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const DRAIN_MACHINE: Fault = Fault {
+pub(super) const DRAIN_MACHINE: ChaosFault = ChaosFault {
     name: "drain_machine",
-    about: "kubectl drain of the machine under a node, and uncordon",
-    lasts_s: 5..15,
+    description: "kubectl drain of the machine under a node, and uncordon",
+    duration_s: 5..15,
     heals_s: 30,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let node = occasion.node(&stage);
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let node = context.node(&stage);
     let hit = stage.led_by(&[node]).await;
     let machine = stage.target.machine(node).await?;
-    occasion.begun(format!("{machine}, the machine under node {node}, is drained"), hit);
+    context.record_start(format!("{machine}, the machine under node {node}, is drained"), hit);
     let drained = stage.target.drain_machine(&machine).await;
-    occasion.over().await;
-    stage.target.give_back(&machine).await?;
+    context.wait_for_end().await;
+    stage.target.uncordon_machine(&machine).await?;
     drained?;
     stage.await_ready(&stage.target.members()).await
 }

@@ -2,25 +2,25 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const HIDE: Fault = Fault {
+pub(super) const HIDE: ChaosFault = ChaosFault {
     name: "hide",
-    about: "two-way partition between a node and the clients",
-    lasts_s: 2..8,
+    description: "two-way partition between a node and the clients",
+    duration_s: 2..8,
     heals_s: 3,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let node = occasion.node(&stage);
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let node = context.node(&stage);
     let pairs = stage.both_ways(&[node], &[crate::target::CLIENTS]);
     stage.cut(&pairs).await?;
-    occasion.begun(format!("node {node} is cut off from the clients"), Vec::new());
-    occasion.over().await;
-    stage.mend(&pairs).await?;
+    context.record_start(format!("node {node} is cut off from the clients"), Vec::new());
+    context.wait_for_end().await;
+    stage.heal(&pairs).await?;
     stage.await_ready(&[node]).await
 }

@@ -3,28 +3,30 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const ISOLATE_LEADER: Fault = Fault {
+pub(super) const ISOLATE_LEADER: ChaosFault = ChaosFault {
     name: "isolate_leader",
-    about: "two-way partition between the leader of a queue and all other nodes",
-    lasts_s: 3..8,
+    description: "two-way partition between the leader of a queue and all other nodes",
+    duration_s: 3..8,
     heals_s: 4,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let (queue, node) = stage.any_leader(&mut occasion).await?;
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let (queue, node) = stage.any_leader(&mut context).await?;
     let hit = stage.led_by(&[node]).await;
     let others = stage.others(node);
     let pairs = stage.both_ways(&[node], &others);
     stage.cut(&pairs).await?;
-    occasion
-        .begun(format!("node {node}, the leader of {queue}, is cut off from the other nodes"), hit);
-    occasion.over().await;
-    stage.mend(&pairs).await?;
+    context.record_start(
+        format!("node {node}, the leader of {queue}, is cut off from the other nodes"),
+        hit,
+    );
+    context.wait_for_end().await;
+    stage.heal(&pairs).await?;
     stage.await_ready(&stage.target.members()).await
 }

@@ -2,23 +2,23 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const JOIN: Fault = Fault {
+pub(super) const JOIN: ChaosFault = ChaosFault {
     name: "join",
-    about: "a further node joins",
-    lasts_s: 0..1,
+    description: "a further node joins",
+    duration_s: 0..1,
     heals_s: 10,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     let node = stage.target.join().await?;
-    occasion.begun(format!("node {node} joins"), Vec::new());
+    context.record_start(format!("node {node} joins"), Vec::new());
     stage.await_ready(&[node]).await?;
-    occasion.over().await;
+    context.wait_for_end().await;
     Ok(())
 }

@@ -2,25 +2,25 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const KILL: Fault = Fault {
+pub(super) const KILL: ChaosFault = ChaosFault {
     name: "kill",
-    about: "SIGKILL of a node, which starts again",
-    lasts_s: 1..6,
+    description: "SIGKILL of a node, which starts again",
+    duration_s: 1..6,
     heals_s: 4,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let node = occasion.node(&stage);
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let node = context.node(&stage);
     let hit = stage.led_by(&[node]).await;
     stage.target.kill(node).await?;
-    occasion.begun(format!("node {node} is killed"), hit);
-    occasion.over().await;
+    context.record_start(format!("node {node} is killed"), hit);
+    context.wait_for_end().await;
     stage.target.start(node).await?;
     stage.await_ready(&[node]).await
 }

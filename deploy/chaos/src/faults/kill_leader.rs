@@ -2,25 +2,25 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const KILL_LEADER: Fault = Fault {
+pub(super) const KILL_LEADER: ChaosFault = ChaosFault {
     name: "kill_leader",
-    about: "SIGKILL of the node that leads a queue of the steady load",
-    lasts_s: 3..6,
+    description: "SIGKILL of the node that leads a queue of the steady load",
+    duration_s: 3..6,
     heals_s: 4,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let (queue, node) = stage.any_leader(&mut occasion).await?;
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let (queue, node) = stage.any_leader(&mut context).await?;
     let hit = stage.led_by(&[node]).await;
     stage.target.kill(node).await?;
-    occasion.begun(format!("node {node}, the leader of {queue}, is killed"), hit);
-    occasion.over().await;
+    context.record_start(format!("node {node}, the leader of {queue}, is killed"), hit);
+    context.wait_for_end().await;
     stage.target.start(node).await?;
     stage.await_ready(&[node]).await
 }

@@ -3,20 +3,20 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const LEAVE: Fault = Fault {
+pub(super) const LEAVE: ChaosFault = ChaosFault {
     name: "leave",
-    about: "a node is drained and removed, after another one has joined if need be",
-    lasts_s: 0..1,
+    description: "a node is drained and removed, after another one has joined if need be",
+    duration_s: 0..1,
     heals_s: 25,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     stage.target.can_leave().await?;
     let joined = if stage.target.members().len() as u64 <= stage.founders {
         let node = stage.target.join().await?;
@@ -25,12 +25,14 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     } else {
         None
     };
-    let node = stage.target.leaver(&mut occasion.rng, joined);
-    let what =
+    let node = stage.target.node_to_remove(&mut context.rng, joined);
+    let description =
         joined.map_or_else(String::new, |joined| format!(", after node {joined} has joined"));
-    occasion
-        .begun(format!("node {node} is drained and removed{what}"), stage.led_by(&[node]).await);
+    context.record_start(
+        format!("node {node} is drained and removed{description}"),
+        stage.led_by(&[node]).await,
+    );
     stage.target.leave(node).await?;
-    occasion.over().await;
+    context.wait_for_end().await;
     stage.await_ready(&stage.target.members()).await
 }

@@ -1,9 +1,9 @@
-//! What goes wrong. A fault is a file with a [`Fault`] in it, and a line in [`FAULTS`]; if seeds
-//! may draw it, one in [`DRAWN`].
+//! What goes wrong. A fault is a file with a [`ChaosFault`] in it, and a line in [`FAULTS`]; if seeds
+//! may draw it, one in [`DEFAULT_FAULTS`].
 //!
 //! A fault is told as a story: it does something, says so, waits until it is over, and mends what
 //! it broke. When a run is interrupted the wait ends at once, so that the mending is always done.
-//! What a target cannot do is an [`Unsupported`](crate::target::Unsupported) before the fault has
+//! What a target cannot do is an [`UnsupportedFault`](crate::target::UnsupportedFault) before the fault has
 //! begun, and leaves it out.
 
 use std::future::Future;
@@ -11,7 +11,7 @@ use std::ops::Range;
 use std::pin::Pin;
 use std::rc::Rc;
 
-use crate::stage::{Occasion, Stage};
+use crate::stage::{ChaosStage, FaultContext};
 
 mod bereave;
 mod blackout;
@@ -36,13 +36,13 @@ mod ruin;
 mod upheaval;
 
 /// A kind of fault.
-pub struct Fault {
+pub struct ChaosFault {
     /// Its name, in schedules and reports.
     pub name: &'static str,
     /// What it is, for `chaos faults`.
-    pub about: &'static str,
+    pub description: &'static str,
     /// How long it lasts when it is drawn.
-    pub lasts_s: Range<u64>,
+    pub duration_s: Range<u64>,
     /// How long mending takes, about.
     pub heals_s: u64,
     /// Whether it makes sense only once in a run.
@@ -50,14 +50,14 @@ pub struct Fault {
     /// Whether each group keeps a working majority. Then no queue may stop for long.
     pub spares_majority: bool,
     /// Makes it happen, and mends it.
-    pub run: fn(Rc<Stage>, Occasion) -> Run,
+    pub run: fn(Rc<ChaosStage>, FaultContext) -> RunningFault,
 }
 
 /// A fault that happens.
-pub type Run = Pin<Box<dyn Future<Output = anyhow::Result<()>>>>;
+pub type RunningFault = Pin<Box<dyn Future<Output = anyhow::Result<()>>>>;
 
 /// All kinds.
-pub const FAULTS: &[&Fault] = &[
+pub const FAULTS: &[&ChaosFault] = &[
     &kill::KILL,
     &kill_leader::KILL_LEADER,
     &blackout::BLACKOUT,
@@ -82,7 +82,7 @@ pub const FAULTS: &[&Fault] = &[
 ];
 
 /// What seeds draw from for a local cluster.
-pub const DRAWN: &[&Fault] = &[
+pub const DEFAULT_FAULTS: &[&ChaosFault] = &[
     &kill::KILL,
     &kill_leader::KILL_LEADER,
     &blackout::BLACKOUT,
@@ -102,7 +102,7 @@ pub const DRAWN: &[&Fault] = &[
 ];
 
 /// What seeds draw from for a release on Kubernetes.
-pub const DRAWN_ON_KUBERNETES: &[&Fault] = &[
+pub const DEFAULT_KUBERNETES_FAULTS: &[&ChaosFault] = &[
     &kill::KILL,
     &kill_leader::KILL_LEADER,
     &partition::PARTITION,
@@ -114,6 +114,6 @@ pub const DRAWN_ON_KUBERNETES: &[&Fault] = &[
 ];
 
 /// The kind of that name.
-pub fn named(name: &str) -> Option<&'static Fault> {
+pub fn by_name(name: &str) -> Option<&'static ChaosFault> {
     FAULTS.iter().copied().find(|fault| fault.name == name)
 }

@@ -2,27 +2,27 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const PARTITION: Fault = Fault {
+pub(super) const PARTITION: ChaosFault = ChaosFault {
     name: "partition",
-    about: "two-way partition between two groups of nodes",
-    lasts_s: 3..10,
+    description: "two-way partition between two groups of nodes",
+    duration_s: 3..10,
     heals_s: 4,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let (one, other) = occasion.two_sides(&stage);
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let (one, other) = context.two_sides(&stage);
     let fewer = if one.len() < other.len() { &one } else { &other };
     let hit = stage.led_by(fewer).await;
     let pairs = stage.both_ways(&one, &other);
     stage.cut(&pairs).await?;
-    occasion.begun(format!("nodes {one:?} and {other:?} are cut off from each other"), hit);
-    occasion.over().await;
-    stage.mend(&pairs).await?;
+    context.record_start(format!("nodes {one:?} and {other:?} are cut off from each other"), hit);
+    context.wait_for_end().await;
+    stage.heal(&pairs).await?;
     stage.await_ready(&stage.target.members()).await
 }

@@ -4,28 +4,28 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const PAUSE: Fault = Fault {
+pub(super) const PAUSE: ChaosFault = ChaosFault {
     name: "pause",
-    about: "SIGSTOP of a node",
-    lasts_s: 2..10,
+    description: "SIGSTOP of a node",
+    duration_s: 2..10,
     heals_s: 3,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let node = match occasion.rng.percent(50) && !occasion.has_node() {
-        true => stage.any_leader(&mut occasion).await?.1,
-        false => occasion.node(&stage),
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let node = match context.rng.percent(50) && !context.has_node() {
+        true => stage.any_leader(&mut context).await?.1,
+        false => context.node(&stage),
     };
     let hit = stage.led_by(&[node]).await;
     stage.target.freeze(node).await?;
-    occasion.begun(format!("node {node} stands still"), hit);
-    occasion.over().await;
+    context.record_start(format!("node {node} stands still"), hit);
+    context.wait_for_end().await;
     stage.target.thaw(node).await?;
     stage.await_ready(&[node]).await
 }

@@ -2,27 +2,27 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
-use crate::target::Shape;
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
+use crate::target::LinkImpairment;
 
-pub(super) const RATE: Fault = Fault {
+pub(super) const RATE: ChaosFault = ChaosFault {
     name: "rate",
-    about: "a rate limit on the link of a node",
-    lasts_s: 4..10,
+    description: "a rate limit on the link of a node",
+    duration_s: 4..10,
     heals_s: 4,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let node = occasion.node(&stage);
-    let kbit = *occasion.rng.pick(&[256, 1_000, 8_000]);
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let node = context.node(&stage);
+    let kbit = *context.rng.pick(&[256, 1_000, 8_000]);
     let hit = stage.led_by(&[node]).await;
-    stage.target.shape(node, Shape::Rate { kbit }).await?;
-    occasion.begun(format!("the link of node {node} has {kbit} kbit/s"), hit);
-    occasion.over().await;
+    stage.target.shape(node, LinkImpairment::Rate { kbit }).await?;
+    context.record_start(format!("the link of node {node} has {kbit} kbit/s"), hit);
+    context.wait_for_end().await;
     stage.target.unshape(node).await?;
     stage.await_ready(&[node]).await
 }

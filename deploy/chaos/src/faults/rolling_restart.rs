@@ -3,29 +3,30 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const ROLLING_RESTART: Fault = Fault {
+pub(super) const ROLLING_RESTART: ChaosFault = ChaosFault {
     name: "rolling_restart",
-    about: "all nodes are restarted politely, one after the other",
-    lasts_s: 0..1,
+    description: "all nodes are restarted politely, one after the other",
+    duration_s: 0..1,
     heals_s: 20,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     let nodes = stage.target.members();
-    occasion.begun(format!("a rolling restart of nodes {nodes:?}"), stage.led_by(&nodes).await);
+    context
+        .record_start(format!("a rolling restart of nodes {nodes:?}"), stage.led_by(&nodes).await);
     for node in nodes {
-        if occasion.interrupted() {
+        if context.interrupted() {
             break;
         }
         stage.target.restart(node).await?;
         stage.await_ready(&[node]).await?;
     }
-    occasion.over().await;
+    context.wait_for_end().await;
     Ok(())
 }

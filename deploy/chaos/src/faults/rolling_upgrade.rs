@@ -2,25 +2,27 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const ROLLING_UPGRADE: Fault = Fault {
+pub(super) const ROLLING_UPGRADE: ChaosFault = ChaosFault {
     name: "rolling_upgrade",
-    about: "all nodes are upgraded to another version, one after the other",
-    lasts_s: 0..1,
+    description: "all nodes are upgraded to another version, one after the other",
+    duration_s: 0..1,
     heals_s: 20,
     once: true,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let what = stage.target.begin_upgrade()?;
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let description = stage.target.begin_upgrade()?;
     let nodes = stage.target.members();
-    occasion
-        .begun(format!("a rolling upgrade of nodes {nodes:?}{what}"), stage.led_by(&nodes).await);
+    context.record_start(
+        format!("a rolling upgrade of nodes {nodes:?}{description}"),
+        stage.led_by(&nodes).await,
+    );
     stage.target.upgrade(&nodes).await?;
-    occasion.over().await;
+    context.wait_for_end().await;
     stage.await_ready(&nodes).await
 }

@@ -8,28 +8,28 @@
 use std::rc::Rc;
 use std::time::Duration;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
 /// A node that is not ready so long after its start does not come back with this disk.
 const TIMEOUT: Duration = Duration::from_secs(15);
 
-pub(super) const ROT: Fault = Fault {
+pub(super) const ROT: ChaosFault = ChaosFault {
     name: "rot",
-    about: "a node is killed, and bits of its files flip or a file loses its end",
-    lasts_s: 1..4,
+    description: "a node is killed, and bits of its files flip or a file loses its end",
+    duration_s: 1..4,
     heals_s: 30,
     once: false,
     spares_majority: true,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
-    let node = occasion.node(&stage);
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
+    let node = context.node(&stage);
     let hit = stage.led_by(&[node]).await;
-    let what = stage.target.spoil(node, &mut occasion.rng).await?;
-    occasion.begun(format!("node {node} is killed; {what}"), hit);
-    occasion.over().await;
+    let description = stage.target.corrupt(node, &mut context.rng).await?;
+    context.record_start(format!("node {node} is killed; {description}"), hit);
+    context.wait_for_end().await;
     stage.target.start(node).await?;
     let back = stage.target.await_ready(node);
     if tokio::time::timeout(TIMEOUT, back).await.is_err() {
@@ -38,6 +38,6 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
             .journal
             .note(format!("node {node} gets an empty disk and a new number; it said: {rejection}"));
     }
-    stage.target.is_sound(node)?;
+    stage.target.expect_healthy(node)?;
     stage.await_ready(&stage.target.members()).await
 }

@@ -3,26 +3,26 @@
 
 use std::rc::Rc;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
-pub(super) const RUIN: Fault = Fault {
+pub(super) const RUIN: ChaosFault = ChaosFault {
     name: "ruin",
-    about: "most nodes lose their data: proves that the judge sees it, never drawn",
-    lasts_s: 1..2,
+    description: "most nodes lose their data: proves that the judge sees it, never drawn",
+    duration_s: 1..2,
     heals_s: 5,
     once: true,
     spares_majority: false,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     let mut nodes = stage.target.members();
     nodes.truncate(nodes.len() / 2 + 1);
     let hit = stage.led_by(&nodes).await;
     stage.target.wipe(&nodes).await?;
-    occasion.begun(format!("nodes {nodes:?} lose their data"), hit);
-    occasion.over().await;
+    context.record_start(format!("nodes {nodes:?} lose their data"), hit);
+    context.wait_for_end().await;
     for node in &nodes {
         stage.target.start(*node).await?;
     }

@@ -4,30 +4,30 @@
 use std::rc::Rc;
 use std::time::Duration;
 
-use super::{Fault, Run};
-use crate::stage::{Occasion, Stage};
+use super::{ChaosFault, RunningFault};
+use crate::stage::{ChaosStage, FaultContext};
 
 /// Between the beginning of the change and what goes wrong with it.
 const HEAD_START: Duration = Duration::from_millis(700);
 
-pub(super) const UPHEAVAL: Fault = Fault {
+pub(super) const UPHEAVAL: ChaosFault = ChaosFault {
     name: "upheaval",
-    about: "a node joins and one leaves while the network is cut and a leader is killed",
-    lasts_s: 3..8,
+    description: "a node joins and one leaves while the network is cut and a leader is killed",
+    duration_s: 3..8,
     heals_s: 60,
     once: false,
     spares_majority: false,
-    run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
+    run: |stage, context| -> RunningFault { Box::pin(run(stage, context)) },
 };
 
-async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
+async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     stage.target.can_leave().await?;
-    let (_, leader) = stage.any_leader(&mut occasion).await?;
+    let (_, leader) = stage.any_leader(&mut context).await?;
     let joined = stage.target.join().await?;
-    let leaver = stage.target.leaver(&mut occasion.rng, Some(joined));
-    let (one, other) = occasion.two_sides(&stage);
+    let leaver = stage.target.node_to_remove(&mut context.rng, Some(joined));
+    let (one, other) = context.two_sides(&stage);
     let hit = stage.led_by(&[leader, leaver]).await;
-    occasion.begun(
+    context.record_start(
         format!(
             "node {joined} joins and node {leaver} leaves; {one:?} and {other:?} are cut off from each \
              other, and node {leader} is killed"
@@ -35,19 +35,19 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
         hit,
     );
     let leaving = stage.target.leave(leaver);
-    let trouble = async {
+    let disruption = async {
         tokio::time::sleep(HEAD_START).await;
         let pairs = stage.both_ways(&one, &other);
         stage.cut(&pairs).await?;
         stage.target.kill(leader).await?;
-        occasion.over().await;
-        stage.mend(&pairs).await?;
+        context.wait_for_end().await;
+        stage.heal(&pairs).await?;
         if stage.target.members().contains(&leader) {
             stage.target.start(leader).await?;
         }
         anyhow::Ok(())
     };
-    let (left, troubled) = tokio::join!(leaving, trouble);
+    let (left, troubled) = tokio::join!(leaving, disruption);
     troubled?;
     if let Err(error) = left {
         // Without a majority a drain may have been rejected: ask for it again.

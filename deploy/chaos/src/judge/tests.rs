@@ -1,23 +1,23 @@
 //! Histories with something planted in them.
 
 use serde_json::{Value, json};
-use sim_tests::history::Resource;
+use sim_tests::history::CallResource;
 
 use super::*;
-use crate::record::{Line, Record};
+use crate::record::{HistoryLine, HistoryWriter};
 
 /// A run's record, call by call, each a millisecond long and a millisecond after the one before.
 struct Story {
     directory: tempfile::TempDir,
-    record: Record,
+    record: HistoryWriter,
     at: u64,
 }
 
 impl Story {
     fn new() -> Story {
         let directory = tempfile::tempdir().unwrap();
-        let record = Record::create(directory.path()).unwrap();
-        record.add(&Line::Clock(1_000));
+        let record = HistoryWriter::create(directory.path()).unwrap();
+        record.add(&HistoryLine::Clock(1_000));
         let mut story = Story { directory, record, at: 0 };
         let attributes = json!({"VisibilityTimeout": "15", "FifoQueue": "true"});
         story.call(
@@ -33,10 +33,10 @@ impl Story {
         self.call_on(queue(), operation, input, reply);
     }
 
-    fn call_on(&mut self, resource: Resource, operation: &str, input: Value, reply: Value) {
+    fn call_on(&mut self, resource: CallResource, operation: &str, input: Value, reply: Value) {
         let n = self.record.number();
         self.at += 1_000;
-        self.record.add(&Line::Began {
+        self.record.add(&HistoryLine::Began {
             n,
             at: self.at,
             client: "c0".to_owned(),
@@ -45,7 +45,7 @@ impl Story {
             input,
         });
         self.at += 1_000;
-        self.record.add(&Line::Done { n, at: self.at, attempts: 1, reply });
+        self.record.add(&HistoryLine::Done { n, at: self.at, attempts: 1, reply });
     }
 
     fn send(&mut self, body: &str, sequence: u64) {
@@ -59,7 +59,7 @@ impl Story {
     /// A call on a topic.
     fn topic(&mut self, operation: &str, mut input: Value, reply: Value) {
         input["TopicArn"] = "arn:aws:sns:us-east-1:000000000000:t.fifo".into();
-        let topic = Resource { service: "sns".to_owned(), label: "t.fifo".to_owned() };
+        let topic = CallResource { service: "sns".to_owned(), label: "t.fifo".to_owned() };
         self.call_on(topic, operation, input, reply);
     }
 
@@ -90,23 +90,23 @@ impl Story {
     }
 
     /// The rules that are broken.
-    fn verdict(self, events: &[Event], emptied: bool) -> Vec<String> {
+    fn verdict(self, events: &[ChaosEvent], emptied: bool) -> Vec<String> {
         if emptied {
-            self.record.add(&Line::Emptied);
+            self.record.add(&HistoryLine::Emptied);
         }
         let seen = record::read(self.directory.path()).unwrap();
-        let entry = |event: &Event| Entry { unix_ms: 2_000, event: event.clone() };
+        let entry = |event: &ChaosEvent| ChaosLogEntry { unix_ms: 2_000, event: event.clone() };
         let judged = of(plan(), seen, events.iter().map(entry).collect());
         judged.violations.into_iter().map(|violation| violation.rule).collect()
     }
 }
 
-fn queue() -> Resource {
-    Resource { service: "sqs".to_owned(), label: "q.fifo".to_owned() }
+fn queue() -> CallResource {
+    CallResource { service: "sqs".to_owned(), label: "q.fifo".to_owned() }
 }
 
-fn plan() -> Plan {
-    Plan {
+fn plan() -> ChaosPlan {
+    ChaosPlan {
         seed: 1,
         nodes: 3,
         load_ms: 1_000,
@@ -154,7 +154,7 @@ fn a_lost_message_is_found() {
 fn what_was_not_emptied_is_not_lost_yet() {
     let mut story = two();
     story.taken("a");
-    assert_eq!(story.verdict(&[Event::Interrupted], false), [""; 0]);
+    assert_eq!(story.verdict(&[ChaosEvent::Interrupted], false), [""; 0]);
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn a_message_from_after_the_end_of_its_subscription_is_found() {
 fn a_send_without_an_end_may_have_been_done() {
     let mut story = Story::new();
     let n = story.record.number();
-    story.record.add(&Line::Began {
+    story.record.add(&HistoryLine::Began {
         n,
         at: story.at,
         client: "c0".to_owned(),
@@ -263,8 +263,9 @@ fn what_the_harness_saw_counts() {
     let mut story = two();
     story.taken("a");
     story.taken("b");
-    let wrong = Event::Wrong { rule: "nodes stay up".to_owned(), what: "node 1 ended".to_owned() };
-    assert_eq!(story.verdict(&[wrong], true), ["nodes stay up"]);
+    let violation =
+        ChaosEvent::Wrong { rule: "nodes stay up".to_owned(), what: "node 1 ended".to_owned() };
+    assert_eq!(story.verdict(&[violation], true), ["nodes stay up"]);
 }
 
 /// The pauses that are found if sends succeed only in these seconds. Each fault is its kind, and
@@ -277,18 +278,18 @@ fn pauses(sends: &[u64], faults: &[(&str, u64, u64)], pause_ms_max: u64) -> Vec<
     }
     let mut events = Vec::new();
     for (fault, (kind, begun, healed)) in faults.iter().copied().enumerate() {
-        let begin = Event::Begun {
+        let begin = ChaosEvent::Begun {
             fault,
             kind: kind.to_owned(),
             what: format!("{kind} lasts"),
             hit: Vec::new(),
         };
-        for (second, event) in [(begun, begin), (healed, Event::Healed { fault })] {
+        for (second, event) in [(begun, begin), (healed, ChaosEvent::Healed { fault })] {
             let unix_ms = 1_000 + second * 1_000;
-            events.push(Entry { unix_ms, event });
+            events.push(ChaosLogEntry { unix_ms, event });
         }
     }
-    let plan = Plan { load_ms: 60_000, steady: vec![queue().label], pause_ms_max, ..plan() };
+    let plan = ChaosPlan { load_ms: 60_000, steady: vec![queue().label], pause_ms_max, ..plan() };
     let judged = of(plan, record::read(story.directory.path()).unwrap(), events);
     judged.violations.into_iter().map(|violation| violation.what).collect()
 }

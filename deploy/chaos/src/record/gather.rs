@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use sim_tests::history::{Call, Outcome};
+use sim_tests::history::{CallOutcome, RecordedCall};
 
-use super::{Line, Read};
+use super::{HistoryLine, RecordedHistory};
 
 /// Operations that clients call.
 pub const OPERATIONS: &[&str] = &[
@@ -47,14 +47,14 @@ pub const OPERATIONS: &[&str] = &[
 /// What the lines so far say.
 #[derive(Default)]
 struct Gathered {
-    read: Read,
+    read: RecordedHistory,
     /// Calls without an end.
-    begun: BTreeMap<usize, Call>,
+    started: BTreeMap<usize, RecordedCall>,
     /// When the last call ended.
     last: u64,
 }
 
-pub(super) fn gather(lines: Vec<Line>) -> Read {
+pub(super) fn gather(lines: Vec<HistoryLine>) -> RecordedHistory {
     let mut gathered = Gathered::default();
     for line in lines {
         gathered.add(line);
@@ -63,12 +63,12 @@ pub(super) fn gather(lines: Vec<Line>) -> Read {
 }
 
 impl Gathered {
-    fn add(&mut self, line: Line) {
+    fn add(&mut self, line: HistoryLine) {
         match line {
-            Line::Began { n, at, client, resource, operation, input } => {
+            HistoryLine::Began { n, at, client, resource, operation, input } => {
                 // No rule looks at an unknown operation.
                 let operation = OPERATIONS.iter().find(|known| **known == operation);
-                let call = Call {
+                let call = RecordedCall {
                     number: 0,
                     client,
                     resource,
@@ -77,30 +77,30 @@ impl Gathered {
                     ended: Duration::from_micros(at),
                     attempts: 0,
                     input,
-                    outcome: Outcome::Unknown("the clients ended".to_owned()),
+                    outcome: CallOutcome::Unknown("the clients ended".to_owned()),
                 };
-                self.begun.insert(n, call);
+                self.started.insert(n, call);
             }
-            Line::Done { n, at, attempts, reply } => {
-                self.ended(n, at, attempts, Outcome::Done(reply))
+            HistoryLine::Done { n, at, attempts, reply } => {
+                self.ended(n, at, attempts, CallOutcome::Done(reply))
             }
-            Line::Rejected { n, at, attempts, error } => {
-                self.ended(n, at, attempts, Outcome::Rejected(error))
+            HistoryLine::Rejected { n, at, attempts, error } => {
+                self.ended(n, at, attempts, CallOutcome::Rejected(error))
             }
-            Line::Unknown { n, at, attempts, why } => {
-                self.ended(n, at, attempts, Outcome::Unknown(why))
+            HistoryLine::Unknown { n, at, attempts, why: reason } => {
+                self.ended(n, at, attempts, CallOutcome::Unknown(reason))
             }
-            Line::Clock(unix_ms) => self.read.began_unix_ms = unix_ms,
-            Line::Shed { .. } => self.read.shed += 1,
-            Line::Failed(what) => self.read.failed.push(what),
-            Line::Hanging(what) => self.read.hanging = Some(what),
-            Line::Emptied => self.read.emptied = true,
+            HistoryLine::Clock(unix_ms) => self.read.began_unix_ms = unix_ms,
+            HistoryLine::Shed { .. } => self.read.shed += 1,
+            HistoryLine::Failed(description) => self.read.failed.push(description),
+            HistoryLine::Hanging(description) => self.read.unfinished_calls = Some(description),
+            HistoryLine::Emptied => self.read.is_drained = true,
         }
     }
 
-    fn ended(&mut self, n: usize, at: u64, attempts: usize, outcome: Outcome) {
+    fn ended(&mut self, n: usize, at: u64, attempts: usize, outcome: CallOutcome) {
         self.last = at;
-        if let Some(mut call) = self.begun.remove(&n) {
+        if let Some(mut call) = self.started.remove(&n) {
             call.ended = Duration::from_micros(at);
             (call.attempts, call.outcome) = (attempts, outcome);
             self.push(call);
@@ -108,16 +108,16 @@ impl Gathered {
     }
 
     /// Calls without an end come last. Nobody knows what they did.
-    fn end(mut self) -> Read {
+    fn end(mut self) -> RecordedHistory {
         let last = Duration::from_micros(self.last);
-        for (_, mut call) in std::mem::take(&mut self.begun) {
+        for (_, mut call) in std::mem::take(&mut self.started) {
             call.ended = call.began.max(last);
             self.push(call);
         }
         self.read
     }
 
-    fn push(&mut self, mut call: Call) {
+    fn push(&mut self, mut call: RecordedCall) {
         call.number = self.read.history.0.len();
         self.read.history.0.push(call);
     }

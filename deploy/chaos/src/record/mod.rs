@@ -12,13 +12,13 @@ use anyhow::Context;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sim_tests::history::Resource;
+use sim_tests::history::CallResource;
 
 mod gather;
 mod read;
 
 pub use gather::OPERATIONS;
-pub use read::{Read, read};
+pub use read::{RecordedHistory, read};
 
 /// The file in a run's directory.
 pub const FILE: &str = "history.jsonl";
@@ -26,7 +26,7 @@ pub const FILE: &str = "history.jsonl";
 /// One line. Times are microseconds since the clients began.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Line {
+pub enum HistoryLine {
     /// When the clients began, as milliseconds of Unix time.
     Clock(u64),
     /// A call began.
@@ -38,7 +38,7 @@ pub enum Line {
         /// Who calls.
         client: String,
         /// What it is on.
-        resource: Resource,
+        resource: CallResource,
         /// The operation.
         operation: String,
         /// Its input.
@@ -93,20 +93,20 @@ pub enum Line {
 }
 
 /// Writes lines.
-pub struct Record {
+pub struct HistoryWriter {
     file: Mutex<File>,
     next: AtomicUsize,
 }
 
-impl Record {
+impl HistoryWriter {
     /// Begins a history.
     ///
     /// # Errors
     /// If the file cannot be made.
-    pub fn create(directory: &Path) -> anyhow::Result<Record> {
+    pub fn create(directory: &Path) -> anyhow::Result<HistoryWriter> {
         let path = directory.join(FILE);
         let file = OpenOptions::new().create_new(true).append(true).open(&path);
-        Ok(Record {
+        Ok(HistoryWriter {
             file: Mutex::new(file.with_context(|| path.display().to_string())?),
             next: AtomicUsize::new(0),
         })
@@ -121,7 +121,7 @@ impl Record {
     ///
     /// # Panics
     /// If it cannot be written.
-    pub fn add(&self, line: &Line) {
+    pub fn add(&self, line: &HistoryLine) {
         let mut text = serde_json::to_vec(line).expect("lines are JSON");
         text.push(b'\n');
         let written = self.file.lock().write_all(&text);
@@ -142,18 +142,18 @@ pub fn micros(time: Duration) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use sim_tests::history::Outcome;
+    use sim_tests::history::CallOutcome;
 
     use super::*;
 
     #[test]
     fn a_torn_history_is_read_up_to_its_end() {
         let directory = tempfile::tempdir().unwrap();
-        let record = Record::create(directory.path()).unwrap();
-        record.add(&Line::Clock(5));
-        let resource = Resource { service: "sqs".to_owned(), label: "q".to_owned() };
+        let record = HistoryWriter::create(directory.path()).unwrap();
+        record.add(&HistoryLine::Clock(5));
+        let resource = CallResource { service: "sqs".to_owned(), label: "q".to_owned() };
         for body in ["a", "b"] {
-            record.add(&Line::Began {
+            record.add(&HistoryLine::Began {
                 n: record.number(),
                 at: 10,
                 client: "c".to_owned(),
@@ -163,14 +163,14 @@ mod tests {
             });
         }
         let reply = serde_json::json!({"MessageId": "id"});
-        record.add(&Line::Done { n: 1, at: 20, attempts: 2, reply });
+        record.add(&HistoryLine::Done { n: 1, at: 20, attempts: 2, reply });
         record.file.lock().write_all(b"{\"done\":{\"n\":0,").unwrap();
         let read = read(directory.path()).unwrap();
         assert_eq!(read.began_unix_ms, 5);
         assert_eq!(read.history.0.len(), 2);
         assert_eq!(read.history.0[0].input["MessageBody"], "b");
         assert_eq!(read.history.0[0].resource, resource);
-        assert!(matches!(read.history.0[1].outcome, Outcome::Unknown(_)));
+        assert!(matches!(read.history.0[1].outcome, CallOutcome::Unknown(_)));
         assert_eq!(read.history.0[1].ended, Duration::from_micros(20));
     }
 }

@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use super::numbers::Numbers;
+use super::statistics::RunStatistics;
 use super::{markdown, plot, verdict};
-use crate::judge::Judged;
+use crate::judge::JudgedRun;
 
 const STYLE: &str = "body{font:15px/1.5 sans-serif;color:#1c2733;max-width:1180px;margin:2em auto;padding:0 1em}\
 h1{font-size:1.5em}h2{font-size:1.15em;margin-top:2em}table{border-collapse:collapse;font-size:14px}\
@@ -12,7 +12,7 @@ td,th{padding:.25em .7em;border-bottom:1px solid #dde3ea;text-align:left;vertica
 th{background:#f2f5f8}.verdict{padding:.6em 1em;border-radius:4px;font-weight:bold}\
 .good{background:#e2f4e6}.bad{background:#fbe3e1}.note{color:#5b6875;font-size:14px}svg{width:100%;height:auto}";
 
-pub(super) fn of(judged: &Judged, numbers: &Numbers) -> String {
+pub(super) fn render(judged: &JudgedRun, numbers: &RunStatistics) -> String {
     let mut out = String::new();
     let seed = judged.plan.seed;
     let good = judged.violations.is_empty() && !judged.interrupted;
@@ -33,7 +33,7 @@ pub(super) fn of(judged: &Judged, numbers: &Numbers) -> String {
             .collect();
         list(&mut out, &lines);
     }
-    let _ = write!(out, "<h2>Calls over time</h2>{}", plot::of(numbers));
+    let _ = write!(out, "<h2>Calls over time</h2>{}", plot::render(numbers));
     let _ = write!(out, "<h2>Unavailability by fault</h2>");
     table(&mut out, markdown::kinds(numbers));
     let _ = write!(
@@ -42,7 +42,7 @@ pub(super) fn of(judged: &Judged, numbers: &Numbers) -> String {
         escape(markdown::EXPLANATION)
     );
     table(&mut out, markdown::spans(numbers));
-    list(&mut out, &markdown::left_out(judged));
+    list(&mut out, &markdown::skipped_faults(judged));
     let _ = write!(out, "<h2>Calls</h2>");
     table(&mut out, markdown::calls(numbers));
     out + "</body></html>\n"

@@ -2,15 +2,15 @@
 
 use std::fmt::Write;
 
-use super::numbers::{Numbers, percentile};
+use super::statistics::{RunStatistics, percentile};
 use super::verdict;
-use crate::journal::Event;
-use crate::judge::Judged;
+use crate::journal::ChaosEvent;
+use crate::judge::JudgedRun;
 
 /// Violations beyond these say nothing new.
 const SHOWN: usize = 20;
 
-pub(super) fn of(judged: &Judged, numbers: &Numbers) -> String {
+pub(super) fn render(judged: &JudgedRun, numbers: &RunStatistics) -> String {
     let mut out = String::new();
     let plan = &judged.plan;
     let _ = writeln!(out, "# Chaos run, seed {}\n", plan.seed);
@@ -32,7 +32,7 @@ pub(super) fn of(judged: &Judged, numbers: &Numbers) -> String {
     let _ = writeln!(out, "\n## What was done\n");
     let [head, rows] = spans(numbers);
     table(&mut out, &head[0], &rows);
-    for line in left_out(judged) {
+    for line in skipped_faults(judged) {
         let _ = writeln!(out, "- {line}");
     }
     let _ = writeln!(out, "\n## Calls\n");
@@ -50,7 +50,7 @@ are calls of the steady load that still failed after the SDK's own retries.";
 type Table = [Vec<Vec<String>>; 2];
 
 /// What a run was, in lines.
-pub(super) fn facts(judged: &Judged, numbers: &Numbers) -> Vec<String> {
+pub(super) fn facts(judged: &JudgedRun, numbers: &RunStatistics) -> Vec<String> {
     let plan = &judged.plan;
     let made: usize = numbers.calls.values().map(|[made, ..]| made).sum();
     let failed: usize = numbers.calls.values().map(|[.., failed]| failed).sum();
@@ -77,10 +77,10 @@ pub(super) fn facts(judged: &Judged, numbers: &Numbers) -> Vec<String> {
             numbers.quiet_gap
         ),
     ];
-    if judged.seen.shed > 0 {
+    if judged.recorded.shed > 0 {
         facts.push(format!(
             "{} sends were left out because too many had not ended",
-            judged.seen.shed
+            judged.recorded.shed
         ));
     }
     facts.extend(plan.versions.iter().map(|version| format!("version: {version}")));
@@ -88,7 +88,7 @@ pub(super) fn facts(judged: &Judged, numbers: &Numbers) -> Vec<String> {
 }
 
 /// Unavailability by kind of fault.
-pub(super) fn kinds(numbers: &Numbers) -> Table {
+pub(super) fn kinds(numbers: &RunStatistics) -> Table {
     let head = ["fault", "times", "hit, p50", "hit, max", "others, p50", "others, max", "given up"];
     let rows = numbers.kinds.iter().map(|(name, kind)| {
         let [hit, other] = [&kind.hit, &kind.other];
@@ -106,17 +106,17 @@ pub(super) fn kinds(numbers: &Numbers) -> Table {
 }
 
 /// What was done when.
-pub(super) fn spans(numbers: &Numbers) -> Table {
+pub(super) fn spans(numbers: &RunStatistics) -> Table {
     let head = ["#", "begun", "over", "healed", "fault", "what", "hit", "others", "given up"];
     let rows = numbers.spans.iter().map(|span| {
         let gap = |gap: Option<f64>| gap.map_or("-".to_owned(), |gap| format!("{gap:.2} s"));
         vec![
             span.fault.to_string(),
-            format!("{:.1} s", span.begun),
-            format!("{:.1} s", span.over),
+            format!("{:.1} s", span.started),
+            format!("{:.1} s", span.ended),
             format!("{:.1} s", span.healed),
             span.kind.clone(),
-            span.what.clone(),
+            span.description.clone(),
             gap(span.hit_gap),
             gap(span.other_gap),
             span.failed.to_string(),
@@ -126,10 +126,11 @@ pub(super) fn spans(numbers: &Numbers) -> Table {
 }
 
 /// Faults that did not happen, and what else is worth knowing.
-pub(super) fn left_out(judged: &Judged) -> Vec<String> {
+pub(super) fn skipped_faults(judged: &JudgedRun) -> Vec<String> {
     let lines = judged.events.iter().filter_map(|entry| match &entry.event {
-        event @ (Event::Skipped { .. } | Event::Note { .. } | Event::Interrupted) => {
-            let at = (entry.unix_ms as f64 - judged.seen.began_unix_ms as f64) / 1000.0;
+        event
+        @ (ChaosEvent::Skipped { .. } | ChaosEvent::Note { .. } | ChaosEvent::Interrupted) => {
+            let at = (entry.unix_ms as f64 - judged.recorded.began_unix_ms as f64) / 1000.0;
             Some(format!("{at:.1} s: {event}"))
         }
         _ => None,
@@ -138,7 +139,7 @@ pub(super) fn left_out(judged: &Judged) -> Vec<String> {
 }
 
 /// Calls by operation.
-pub(super) fn calls(numbers: &Numbers) -> Table {
+pub(super) fn calls(numbers: &RunStatistics) -> Table {
     let head = ["operation", "calls", "rejected", "given up"].map(str::to_owned);
     let rows = numbers.calls.iter().map(|(operation, counts)| {
         let counts = counts.iter().map(ToString::to_string);

@@ -2,29 +2,29 @@
 
 use std::path::Path;
 
-use crate::judge::Judged;
+use crate::judge::JudgedRun;
 
 mod html;
 mod markdown;
-mod numbers;
 mod plot;
+mod statistics;
 
-pub use numbers::Numbers;
+pub use statistics::RunStatistics;
 
 /// Writes both into the run's directory, and gives the text.
 ///
 /// # Errors
 /// If they cannot be written.
-pub fn write(directory: &Path, judged: &Judged) -> anyhow::Result<String> {
-    let numbers = Numbers::of(judged);
-    let text = markdown::of(judged, &numbers);
+pub fn write(directory: &Path, judged: &JudgedRun) -> anyhow::Result<String> {
+    let numbers = RunStatistics::compute(judged);
+    let text = markdown::render(judged, &numbers);
     std::fs::write(directory.join("report.md"), &text)?;
-    std::fs::write(directory.join("report.html"), html::of(judged, &numbers))?;
+    std::fs::write(directory.join("report.html"), html::render(judged, &numbers))?;
     Ok(text)
 }
 
 /// The verdict in one sentence.
-fn verdict(judged: &Judged) -> String {
+fn verdict(judged: &JudgedRun) -> String {
     let violations = judged.violations.len();
     match (violations, judged.interrupted) {
         (0, false) => "PASSED: no rule was broken.".to_owned(),

@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use super::html::escape;
-use super::numbers::{Numbers, Second};
+use super::statistics::{RunStatistics, SecondStatistics};
 
 const WIDTH: f64 = 1180.0;
 const LEFT: f64 = 64.0;
@@ -33,12 +33,12 @@ impl Panel {
 }
 
 /// The plot as SVG.
-pub(super) fn of(numbers: &Numbers) -> String {
+pub(super) fn render(numbers: &RunStatistics) -> String {
     let seconds = &numbers.seconds;
     let time = (seconds.len() as f64).max(1.0);
     let x = |at: f64| LEFT + (WIDTH - LEFT - RIGHT) * (at.clamp(0.0, time) / time);
     let most = seconds.iter().map(|second| second.done.max(second.failed)).max().unwrap_or(0);
-    let calls = Panel { top: LABELS, max: nice(most as f64), from: None };
+    let calls = Panel { top: LABELS, max: round_axis_max(most as f64), from: None };
     let slowest =
         seconds.iter().filter_map(|second| second.latency).map(|(_, p99)| p99).fold(0.1, f64::max);
     let latency = Panel {
@@ -65,7 +65,7 @@ pub(super) fn of(numbers: &Numbers) -> String {
         decades.push(decades[decades.len() - 1] * 10.0);
     }
     grid(&mut out, &latency, "seconds for a steady send", &decades);
-    let done = |second: &Second| Some(second.done as f64);
+    let done = |second: &SecondStatistics| Some(second.done as f64);
     line(&mut out, seconds, &x, &calls, "#2266aa", done);
     bars(&mut out, seconds, &x, &calls);
     line(&mut out, seconds, &x, &latency, "#2266aa", |second| Some(second.latency?.0));
@@ -76,14 +76,14 @@ pub(super) fn of(numbers: &Numbers) -> String {
     out + "</svg>"
 }
 
-fn faults(out: &mut String, numbers: &Numbers, x: &impl Fn(f64) -> f64, bottom: f64) {
+fn faults(out: &mut String, numbers: &RunStatistics, x: &impl Fn(f64) -> f64, bottom: f64) {
     for span in &numbers.spans {
-        let (begun, over, healed) = (x(span.begun), x(span.over), x(span.healed));
+        let (begun, over, healed) = (x(span.started), x(span.ended), x(span.healed));
         let height = bottom - LABELS;
-        let what = escape(&format!("{}: {}", span.fault, span.what));
+        let description = escape(&format!("{}: {}", span.fault, span.description));
         let _ = write!(
             out,
-            "<g><title>{what}</title>\
+            "<g><title>{description}</title>\
              <rect x=\"{begun:.1}\" y=\"{LABELS}\" width=\"{:.1}\" height=\"{height}\" fill=\"#f6d5d0\"/>\
              <rect x=\"{over:.1}\" y=\"{LABELS}\" width=\"{:.1}\" height=\"{height}\" fill=\"#fbf0dc\"/>\
              <text transform=\"translate({:.1} {}) rotate(-45)\" font-size=\"11\" fill=\"#7a2b20\">{} {}</text></g>",
@@ -120,11 +120,11 @@ fn grid(out: &mut String, panel: &Panel, title: &str, values: &[f64]) {
 /// A line with holes where there is no value.
 fn line(
     out: &mut String,
-    seconds: &[Second],
+    seconds: &[SecondStatistics],
     x: &impl Fn(f64) -> f64,
     panel: &Panel,
     colour: &str,
-    value: impl Fn(&Second) -> Option<f64>,
+    value: impl Fn(&SecondStatistics) -> Option<f64>,
 ) {
     let mut path = String::new();
     let mut pen = 'M';
@@ -141,7 +141,7 @@ fn line(
         write!(out, "<path d=\"{path}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"1.5\"/>");
 }
 
-fn bars(out: &mut String, seconds: &[Second], x: &impl Fn(f64) -> f64, panel: &Panel) {
+fn bars(out: &mut String, seconds: &[SecondStatistics], x: &impl Fn(f64) -> f64, panel: &Panel) {
     for (at, second) in seconds.iter().enumerate().filter(|(_, second)| second.failed > 0) {
         let (left, right) = (x(at as f64), x(at as f64 + 1.0));
         let y = panel.y(second.failed as f64).min(panel.top + PANEL - 2.0);
@@ -191,7 +191,7 @@ fn axis(out: &mut String, time: f64, x: &impl Fn(f64) -> f64, bottom: f64, load_
 }
 
 /// A round number that is no less.
-fn nice(value: f64) -> f64 {
+fn round_axis_max(value: f64) -> f64 {
     let unit = 10_f64.powf(value.max(1.0).log10().floor());
     let steps = [1.0, 2.0, 4.0, 6.0, 8.0, 10.0].into_iter();
     let mut steps = steps.map(|step| step * unit).filter(|step| *step >= value);

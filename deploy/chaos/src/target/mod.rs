@@ -4,46 +4,46 @@
 use sim_tests::rng::Rng;
 use std::fmt;
 
-mod abilities;
+mod capabilities;
 pub mod kubernetes;
 pub mod local;
 mod status;
 
-use kubernetes::Kubernetes;
-use local::Local;
-pub use status::{Member, Replica, Status};
+use kubernetes::KubernetesTarget;
+use local::LocalTarget;
+pub use status::{ObservedMember, ObservedReplica, ObservedStatus};
 
 /// Stands for the clients where nodes have numbers: nodes begin at 1.
 pub const CLIENTS: u64 = 0;
 
 /// Where the cluster runs.
-pub enum Target {
+pub enum ChaosTarget {
     /// Processes in network namespaces of this machine.
-    Local(Box<Local>),
+    Local(Box<LocalTarget>),
     /// Pods.
-    Kubernetes(Kubernetes),
+    Kubernetes(KubernetesTarget),
 }
 
 /// What a target cannot do, and why. A fault that needs it is left out.
 #[derive(Debug)]
-pub struct Unsupported(pub String);
+pub struct UnsupportedFault(pub String);
 
-impl std::error::Error for Unsupported {}
+impl std::error::Error for UnsupportedFault {}
 
-impl fmt::Display for Unsupported {
+impl fmt::Display for UnsupportedFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
 
 /// A fault cannot be made here.
-pub(crate) fn unsupported<T>(why: impl Into<String>) -> anyhow::Result<T> {
-    Err(Unsupported(why.into()).into())
+pub(crate) fn unsupported<T>(reason: impl Into<String>) -> anyhow::Result<T> {
+    Err(UnsupportedFault(reason.into()).into())
 }
 
 /// What can be wrong with a link.
 #[derive(Clone, Copy, Debug)]
-pub enum Shape {
+pub enum LinkImpairment {
     /// So many of a thousand packets get lost.
     Loss {
         /// Of a thousand.
@@ -65,22 +65,22 @@ pub enum Shape {
 macro_rules! either {
     ($self:ident, $target:ident => $does:expr) => {
         match $self {
-            Target::Local($target) => $does,
-            Target::Kubernetes($target) => $does,
+            ChaosTarget::Local($target) => $does,
+            ChaosTarget::Kubernetes($target) => $does,
         }
     };
 }
 
-/// Errors are those of the target; what it cannot do at all is an [`Unsupported`].
+/// Errors are those of the target; what it cannot do at all is an [`UnsupportedFault`].
 #[allow(clippy::missing_errors_doc)] // said above for all
-impl Target {
+impl ChaosTarget {
     /// The nodes that belong to the cluster.
     pub fn members(&self) -> Vec<u64> {
         either!(self, target => target.members())
     }
 
     /// What a node says, if it says anything soon.
-    pub async fn status(&self, node: u64) -> Option<Status> {
+    pub async fn status(&self, node: u64) -> Option<ObservedStatus> {
         either!(self, target => target.status(node).await)
     }
 
@@ -125,8 +125,8 @@ impl Target {
     }
 
     /// The node that shall leave, if this one has just joined.
-    pub fn leaver(&self, rng: &mut Rng, joined: Option<u64>) -> u64 {
-        either!(self, target => target.leaver(rng, joined))
+    pub fn node_to_remove(&self, rng: &mut Rng, joined: Option<u64>) -> u64 {
+        either!(self, target => target.node_to_remove(rng, joined))
     }
 
     /// Drains a node, takes it out of the cluster and ends it.
@@ -140,7 +140,7 @@ impl Target {
     }
 
     /// Everything passes again.
-    pub async fn mend(&self, from: u64, to: u64) -> anyhow::Result<()> {
-        either!(self, target => target.mend(from, to).await)
+    pub async fn heal(&self, from: u64, to: u64) -> anyhow::Result<()> {
+        either!(self, target => target.heal(from, to).await)
     }
 }

@@ -4,21 +4,21 @@ use serde::Deserialize;
 
 /// What a node says about itself, as far as faults need it.
 #[derive(Debug, Default, Deserialize)]
-pub struct Status {
+pub struct ObservedStatus {
     /// Its number in the cluster.
     #[serde(default)]
     pub node: u64,
     /// Its replicas.
     #[serde(default)]
-    pub replicas: Vec<Replica>,
+    pub replicas: Vec<ObservedReplica>,
     /// The members that it knows.
     #[serde(default)]
-    pub members: Vec<Member>,
+    pub members: Vec<ObservedMember>,
 }
 
 /// A replica.
 #[derive(Debug, Deserialize)]
-pub struct Replica {
+pub struct ObservedReplica {
     /// `account/region/name` of its queue.
     pub queue: Option<String>,
     /// Whether it leads.
@@ -36,7 +36,7 @@ pub struct Replica {
 
 /// A member.
 #[derive(Debug, Deserialize)]
-pub struct Member {
+pub struct ObservedMember {
     /// Its number.
     pub id: u64,
     /// The version that it runs.

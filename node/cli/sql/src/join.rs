@@ -12,8 +12,8 @@ use bytes::Bytes;
 use prost::Message;
 use rusqlite::types::ValueRef;
 
-use crate::record::Record;
-use crate::scan::{Bounds, Scan};
+use crate::record::SqlRecord;
+use crate::scan::{ScanBounds, StreamScan};
 
 /// The index is in memory, and takes 24 bytes for a record.
 const RECORDS_MAX: usize = 20_000_000;
@@ -33,7 +33,10 @@ struct Entry {
 }
 
 impl LocalCopy {
-    pub(crate) fn load(mut scan: Scan, hash: impl Fn(&Record) -> u32) -> Result<LocalCopy> {
+    pub(crate) fn load(
+        mut scan: StreamScan,
+        hash: impl Fn(&SqlRecord) -> u32,
+    ) -> Result<LocalCopy> {
         let mut file = BufWriter::new(tempfile::tempfile().context(WRITE_FAILED)?);
         let (mut index, mut offset) = (Vec::new(), 0);
         while let Some(record) = scan.next()? {
@@ -57,16 +60,16 @@ impl LocalCopy {
     }
 
     /// The positions of the records that may match.
-    pub(crate) fn find(&self, hash: u32, bounds: &Bounds) -> Range<usize> {
+    pub(crate) fn find(&self, hash: u32, bounds: &ScanBounds) -> Range<usize> {
         let position = |ms| self.index.partition_point(|it| (it.hash, it.arrived_ms) < (hash, ms));
         position(bounds.from_ms.unwrap_or(0))..position(bounds.to_ms.map_or(u64::MAX, |ms| ms + 1))
     }
 
-    pub(crate) fn read(&self, position: usize) -> Result<Record> {
+    pub(crate) fn read(&self, position: usize) -> Result<SqlRecord> {
         let entry = &self.index[position];
         let mut encoded = vec![0; entry.bytes as usize];
         self.file.read_exact_at(&mut encoded, entry.offset)?;
-        Ok(Record::decode(Bytes::from(encoded))?)
+        Ok(SqlRecord::decode(Bytes::from(encoded))?)
     }
 }
 

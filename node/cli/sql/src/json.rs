@@ -22,8 +22,8 @@ pub(crate) fn register(db: &Connection) -> rusqlite::Result<()> {
                 return Ok((Value::Null, None));
             };
             let path = call.get_or_create_aux(1, |path| match path {
-                ValueRef::Integer(index) => Ok(Path(vec![Step::Index(index)])),
-                _ => path.as_str().ok().and_then(Path::parse).ok_or("bad JSON path"),
+                ValueRef::Integer(index) => Ok(JsonPath(vec![Step::Index(index)])),
+                _ => path.as_str().ok().and_then(JsonPath::parse).ok_or("bad JSON path"),
             })?;
             let found = path.find(json);
             let is_nested = found.is_some_and(|json| json.starts_with(['{', '[']));
@@ -38,7 +38,7 @@ pub(crate) fn register(db: &Connection) -> rusqlite::Result<()> {
 
 /// A place in a JSON document.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Path(Vec<Step>);
+pub(crate) struct JsonPath(Vec<Step>);
 
 #[derive(Clone, PartialEq)]
 enum Step {
@@ -47,12 +47,12 @@ enum Step {
     Index(i64),
 }
 
-impl Path {
+impl JsonPath {
     /// Parses a member's name, or a path such as `$.items[#-1]."unit price"`.
-    pub(crate) fn parse(text: &str) -> Option<Path> {
+    pub(crate) fn parse(text: &str) -> Option<JsonPath> {
         let Some(mut rest) = text.strip_prefix('$').or(text.starts_with('[').then_some(text))
         else {
-            return Some(Path(vec![Step::Member(text.to_owned())]));
+            return Some(JsonPath(vec![Step::Member(text.to_owned())]));
         };
         let mut steps = Vec::new();
         while !rest.is_empty() {
@@ -69,7 +69,7 @@ impl Path {
             };
             steps.push(Step::Member(step.to_owned()));
         }
-        Some(Path(steps))
+        Some(JsonPath(steps))
     }
 
     /// The JSON at this place, if the whole document is valid.

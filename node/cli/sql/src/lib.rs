@@ -5,12 +5,12 @@ use std::io::{IsTerminal, stderr, stdin};
 use std::sync::Arc;
 
 use futures::future::BoxFuture;
-use node_client::Target;
+use node_client::ApiTarget;
 use node_client::terminal::note;
 use raft::env::Env;
 use tokio::signal::unix::{SignalKind, signal};
 
-use crate::scan::Source;
+use crate::scan::ScanSource;
 
 mod join;
 mod json;
@@ -24,7 +24,7 @@ mod table;
 
 /// Flags of `sql`.
 #[derive(clap::Args, Debug)]
-pub struct Flags {
+pub struct SqlFlags {
     /// Queries, separated by semicolons [default: a prompt, or standard input].
     query: Option<String>,
     /// Print new records as they arrive. To start earlier, add WHERE arrived > ago('1h').
@@ -32,24 +32,24 @@ pub struct Flags {
     follow: bool,
     /// Output format.
     #[arg(long, value_enum, default_value_t)]
-    output: output::Format,
+    output: output::ResultFormat,
     #[command(flatten)]
-    target: Target,
+    target: ApiTarget,
 }
 
 /// Runs the command. The future is boxed so that it is compiled in this crate.
 ///
 /// # Errors
 /// If a query fails, except at the prompt.
-pub fn run(flags: Flags, env: Env) -> BoxFuture<'static, anyhow::Result<()>> {
+pub fn run(flags: SqlFlags, env: Env) -> BoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async { tokio::task::spawn_blocking(move || session(&flags, &env)).await? })
 }
 
-fn session(flags: &Flags, env: &Env) -> anyhow::Result<()> {
-    let source = || Arc::new(Source::new(&flags.target, env, flags.follow));
-    let run = |script: &str, source: Arc<Source>| {
+fn session(flags: &SqlFlags, env: &Env) -> anyhow::Result<()> {
+    let source = || Arc::new(ScanSource::new(&flags.target, env, flags.follow));
+    let run = |script: &str, source: Arc<ScanSource>| {
         let mut statements = syntax::statements(script).into_iter();
-        statements.try_for_each(|place| query::run(script, place, &source, flags.output))
+        statements.try_for_each(|span| query::run(script, span, &source, flags.output))
     };
     if let Some(script) = &flags.query {
         return run(script, source());
@@ -58,7 +58,7 @@ fn session(flags: &Flags, env: &Env) -> anyhow::Result<()> {
         return run(&std::io::read_to_string(stdin())?, source());
     }
     note(prompt::HELP);
-    let mut prompt = prompt::Prompt::open();
+    let mut prompt = prompt::SqlPrompt::open();
     while let Some(script) = prompt.read()? {
         let source = source();
         let cancel = source.cancel.clone();

@@ -4,19 +4,19 @@ use std::io::{IsTerminal, stdout};
 use std::time::Duration;
 
 use indicatif::{ProgressDrawTarget, ProgressStyle};
-use node_client::terminal::{self, Table, escape, escape_json};
+use node_client::terminal::{self, TerminalTable, escape, escape_json};
 use rusqlite::Rows;
 use rusqlite::types::ValueRef;
 use serde_json::json;
 
-use crate::scan::Source;
+use crate::scan::ScanSource;
 
 /// A table's columns are aligned for this much text at a time.
 const BATCH_BYTES: usize = 64 << 10;
 const TICK: Duration = Duration::from_millis(200);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, clap::ValueEnum)]
-pub(crate) enum Format {
+pub(crate) enum ResultFormat {
     /// Aligned columns.
     #[default]
     Table,
@@ -29,8 +29,8 @@ pub(crate) enum Format {
 pub(crate) fn print(
     names: &[&str],
     rows: Rows<'_>,
-    format: Format,
-    source: &Source,
+    format: ResultFormat,
+    source: &ScanSource,
 ) -> rusqlite::Result<()> {
     let progress = &source.progress;
     if !source.follow {
@@ -45,9 +45,9 @@ pub(crate) fn print(
         names,
         format,
         source,
-        table: Table::new(&Vec::from_iter(header.iter().map(String::as_str))),
+        table: TerminalTable::new(&Vec::from_iter(header.iter().map(String::as_str))),
         is_terminal: stdout().is_terminal(),
-        has_begun: false,
+        has_started: false,
     };
     let result = printer.run(rows);
     progress.finish_and_clear();
@@ -56,11 +56,11 @@ pub(crate) fn print(
 
 struct Printer<'a> {
     names: &'a [&'a str],
-    format: Format,
-    source: &'a Source,
-    table: Table,
+    format: ResultFormat,
+    source: &'a ScanSource,
+    table: TerminalTable,
     is_terminal: bool,
-    has_begun: bool,
+    has_started: bool,
 }
 
 impl Printer<'_> {
@@ -80,7 +80,7 @@ impl Printer<'_> {
                 batch.push(cells);
             }
         }
-        if self.format == Format::Table && batch.is_empty() && !self.has_begun {
+        if self.format == ResultFormat::Table && batch.is_empty() && !self.has_started {
             self.source.progress.suspend(|| terminal::note("no rows"));
         }
         self.write(batch, "]");
@@ -90,17 +90,17 @@ impl Printer<'_> {
     /// Writes whole lines, because the progress overwrites the last one. In a JSON array, `end`
     /// follows the batch.
     fn write(&mut self, batch: Vec<Vec<String>>, end: &str) {
-        let is_first = !std::mem::replace(&mut self.has_begun, true);
+        let is_first = !std::mem::replace(&mut self.has_started, true);
         let objects = batch.iter().map(|row| format!("{{{}}}", row.join(",")));
         let lines = match self.format {
-            Format::Table => self.table.lines(&batch),
-            Format::Csv => {
+            ResultFormat::Table => self.table.lines(&batch),
+            ResultFormat::Csv => {
                 let header = self.names.iter().map(|&name| self.cell(name, name.into()));
                 let header = is_first.then(|| Vec::from_iter(header));
                 header.iter().chain(&batch).map(|row| row.join(",")).collect()
             }
-            Format::Json if self.source.follow => objects.collect(),
-            Format::Json => {
+            ResultFormat::Json if self.source.follow => objects.collect(),
+            ResultFormat::Json => {
                 let start = if is_first { '[' } else { ' ' };
                 vec![format!("{start}{}{end}", Vec::from_iter(objects).join(",\n "))]
             }
@@ -118,11 +118,11 @@ impl Printer<'_> {
             ValueRef::Blob(bytes) => json!(base64_simd::STANDARD.encode_to_string(bytes)),
         };
         match (self.format, value.as_str()) {
-            (Format::Json, _) => escape_json(&format!("{}:{value}", json!(name))),
-            (Format::Csv, None) if value.is_null() => String::new(),
+            (ResultFormat::Json, _) => escape_json(&format!("{}:{value}", json!(name))),
+            (ResultFormat::Csv, None) if value.is_null() => String::new(),
             (_, None) => value.to_string(),
-            (Format::Table, Some(text)) => text.to_owned(),
-            (Format::Csv, Some(text)) => {
+            (ResultFormat::Table, Some(text)) => text.to_owned(),
+            (ResultFormat::Csv, Some(text)) => {
                 let text = if self.is_terminal { escape(text) } else { text.to_owned() };
                 match text.is_empty() || text.contains([',', '"', '\n', '\r']) {
                     true => format!("\"{}\"", text.replace('"', "\"\"")),

@@ -20,19 +20,19 @@ const CTRL_D: char = '\x04';
 const CTRL_K: char = '\x0b';
 const CTRL_U: char = '\x15';
 
-pub(crate) struct Prompt {
+pub(crate) struct SqlPrompt {
     terminal: Term,
     file: Option<PathBuf>,
     /// The newest entry comes first.
     history: Vec<String>,
 }
 
-impl Prompt {
-    pub(crate) fn open() -> Prompt {
+impl SqlPrompt {
+    pub(crate) fn open() -> SqlPrompt {
         let file = std::env::home_dir().map(|home| home.join(HISTORY_FILE));
         let saved = file.as_ref().and_then(|file| std::fs::read(file).ok());
         let history = serde_json::from_slice(&saved.unwrap_or_default()).unwrap_or_default();
-        Prompt { terminal: Term::stderr(), file, history }
+        SqlPrompt { terminal: Term::stderr(), file, history }
     }
 
     /// Reads lines until one ends with a semicolon. Returns `None` when the user leaves.

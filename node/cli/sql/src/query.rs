@@ -12,10 +12,10 @@ use rusqlite::functions::FunctionFlags;
 use rusqlite::hooks::{AuthAction, AuthContext, Authorization};
 use rusqlite::{Connection, Error};
 
-use crate::json::{self, Path};
-use crate::output::{self, Format};
-use crate::scan::Source;
-use crate::table::{PLAN_MARK, Stream};
+use crate::json::{self, JsonPath};
+use crate::output::{self, ResultFormat};
+use crate::scan::ScanSource;
+use crate::table::{PLAN_MARK, StreamTable};
 use crate::{record, syntax};
 
 /// The number of SQLite's instructions between two checks for Ctrl-C.
@@ -26,16 +26,16 @@ const NOT_FOLLOWABLE: &str = "--follow filters and projects one stream, and cann
 /// Runs the statement at `place`, and prints its rows.
 pub(crate) fn run(
     script: &str,
-    place: Range<usize>,
-    source: &Arc<Source>,
-    format: Format,
+    span: Range<usize>,
+    source: &Arc<ScanSource>,
+    format: ResultFormat,
 ) -> Result<()> {
-    let sql = &script[place.clone()];
+    let sql = &script[span.clone()];
     let (rewritten, paths) = syntax::extract_paths(sql);
     let mut db = open(source)?;
     declare_streams(&db, sql, source, &paths).map_err(|error| match error {
         Error::SqlInputError { msg, offset: offset @ 0.., .. } => {
-            let offset = place.start + offset as usize;
+            let offset = span.start + offset as usize;
             let advice = match msg.starts_with("no such column") {
                 true => "\nnext: for a member of the record's JSON, write data->>'NAME'",
                 false => "",
@@ -56,7 +56,7 @@ pub(crate) fn run(
     printed.map_err(|error| source.failure.lock().take().unwrap_or(anyhow::anyhow!("{error}")))
 }
 
-fn open(source: &Source) -> Result<Connection> {
+fn open(source: &ScanSource) -> Result<Connection> {
     let mut db = Connection::open_in_memory()?;
     // A sort keeps runs of 4 MB in memory, and two more threads write them to disk.
     db.execute_batch("PRAGMA temp_store = FILE; PRAGMA cache_size = -4000")?;
@@ -80,8 +80,8 @@ fn open(source: &Source) -> Result<Connection> {
 fn declare_streams(
     db: &Connection,
     sql: &str,
-    source: &Arc<Source>,
-    paths: &[Path],
+    source: &Arc<ScanSource>,
+    paths: &[JsonPath],
 ) -> rusqlite::Result<()> {
     let mut previous = None;
     while let Err(error) = db.prepare(sql) {
@@ -92,7 +92,7 @@ fn declare_streams(
         let name = missing.filter(|name| previous.as_ref() != Some(name)).ok_or(error)?;
         previous = Some(name.clone());
         let (source, paths) = (source.clone(), paths.to_vec());
-        Stream { name, source, paths }.register(db)?;
+        StreamTable { name, source, paths }.register(db)?;
     }
     Ok(())
 }
@@ -114,8 +114,8 @@ fn count_references(db: &mut Connection, sql: &str) -> Option<usize> {
 
 /// Whether the outermost loop reads the only stream, and nothing waits for its end.
 fn can_follow(db: &Connection, sql: &str) -> Result<bool> {
-    let explain = |what: &str, column: &str| -> rusqlite::Result<Vec<String>> {
-        let mut statement = db.prepare(&format!("EXPLAIN {what} {sql}"))?;
+    let explain = |prefix: &str, column: &str| -> rusqlite::Result<Vec<String>> {
+        let mut statement = db.prepare(&format!("EXPLAIN {prefix} {sql}"))?;
         statement.query_map([], |row| row.get(column))?.collect()
     };
     let plan = explain("QUERY PLAN", "detail")?;

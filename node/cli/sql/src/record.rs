@@ -6,7 +6,7 @@ use api_firehose::records::{self, aggregates};
 use bytes::Bytes;
 use rusqlite::types::ValueRef;
 
-use crate::json::{self, Path};
+use crate::json::{self, JsonPath};
 
 /// The columns of each stream. A hidden column for each JSON path of the query follows them.
 pub(crate) const COLUMNS: &str = "shard TEXT, sequence_number TEXT, partition_key TEXT, \
@@ -23,7 +23,7 @@ const TIME_FORMAT: &str = "%F %T%.3f";
 
 /// A record, or a part of a KPL aggregate. Joins write it to temporary files.
 #[derive(Clone, prost::Message)]
-pub(crate) struct Record {
+pub(crate) struct SqlRecord {
     #[prost(bytes = "bytes")]
     pub(crate) shard: Bytes,
     #[prost(bytes = "bytes")]
@@ -38,12 +38,12 @@ pub(crate) struct Record {
     pub(crate) subsequence_number: u64,
 }
 
-impl Record {
+impl SqlRecord {
     /// The value of a column. It is built in `text` if the record does not hold it.
     pub(crate) fn column<'a>(
         &'a self,
         column: usize,
-        paths: &[Path],
+        paths: &[JsonPath],
         text: &'a mut String,
     ) -> ValueRef<'a> {
         match column {
@@ -61,15 +61,15 @@ impl Record {
     }
 
     /// The parts, if this is a KPL aggregate.
-    pub(crate) fn unpack(&self) -> Option<Vec<Record>> {
+    pub(crate) fn unpack(&self) -> Option<Vec<SqlRecord>> {
         // No aggregate starts with ASCII. The check saves an allocation for most records.
         self.data.first().filter(|byte| !byte.is_ascii())?;
-        let parts = aggregates::split_kpl(&records::Record {
+        let parts = aggregates::split_kpl(&records::DeliveryRecord {
             data: self.data.clone(),
             kinesis: Some(Arc::default()),
             ..Default::default()
         })?;
-        let part = |part: records::Record| Record {
+        let part = |part: records::DeliveryRecord| SqlRecord {
             partition_key: Bytes::from_owner(SharedKey(part.kinesis.unwrap_or_default())),
             data: part.data,
             subsequence_number: part.subsequence,

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use bytes::Bytes;
 use indicatif::ProgressBar;
-use node_client::{Connection, Target, has_code};
+use node_client::{ApiConnection, ApiTarget, has_code};
 use parking_lot::Mutex;
 use raft::env::Env;
 use serde::Deserialize;
@@ -18,7 +18,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use crate::record::Record;
+use crate::record::SqlRecord;
 
 /// Each connection holds at most one page. Two more pages are on their way to the query.
 const CONNECTIONS: usize = 4;
@@ -30,8 +30,8 @@ const PAGE_RECORDS_MAX: usize = 10_000;
 const PAUSE: Duration = Duration::from_millis(500);
 
 /// What the scans of a query share.
-pub(crate) struct Source {
-    target: Target,
+pub(crate) struct ScanSource {
+    target: ApiTarget,
     env: Env,
     pub(crate) follow: bool,
     pub(crate) cancel: CancellationToken,
@@ -41,9 +41,9 @@ pub(crate) struct Source {
     pub(crate) failure: Mutex<Option<anyhow::Error>>,
 }
 
-impl Source {
-    pub(crate) fn new(target: &Target, env: &Env, follow: bool) -> Source {
-        Source {
+impl ScanSource {
+    pub(crate) fn new(target: &ApiTarget, env: &Env, follow: bool) -> ScanSource {
+        ScanSource {
             target: target.clone(),
             env: env.clone(),
             follow,
@@ -56,25 +56,25 @@ impl Source {
 
 /// The part of a stream that a query needs. Both times are inclusive. A scan may return more.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct Bounds {
+pub(crate) struct ScanBounds {
     pub(crate) shard: Option<String>,
     pub(crate) from_ms: Option<u64>,
     pub(crate) to_ms: Option<u64>,
 }
 
 /// A scan in progress. Dropping it stops the reading.
-pub(crate) struct Scan {
+pub(crate) struct StreamScan {
     pages: mpsc::Receiver<Page>,
-    records: std::vec::IntoIter<Record>,
-    parts: std::vec::IntoIter<Record>,
+    records: std::vec::IntoIter<SqlRecord>,
+    parts: std::vec::IntoIter<SqlRecord>,
     _stop: DropGuard,
 }
 
 /// `None` marks the end, so that an interrupted scan never looks complete.
-type Page = Result<Option<Vec<Record>>>;
+type Page = Result<Option<Vec<SqlRecord>>>;
 
-impl Scan {
-    pub(crate) fn start(source: &Arc<Source>, stream: &str, bounds: &Bounds) -> Scan {
+impl StreamScan {
+    pub(crate) fn start(source: &Arc<ScanSource>, stream: &str, bounds: &ScanBounds) -> StreamScan {
         let (sender, pages) = mpsc::channel(1);
         let member = if stream.starts_with("arn:") { "StreamARN" } else { "StreamName" };
         let (source, stream, bounds) = (source.clone(), json!({ member: stream }), bounds.clone());
@@ -83,7 +83,7 @@ impl Scan {
             let end = read_stream(&source, &stream, bounds, &sender).await;
             let _ = sender.send(end.map(|()| None)).await;
         }));
-        Scan {
+        StreamScan {
             pages,
             records: Default::default(),
             parts: Default::default(),
@@ -92,7 +92,7 @@ impl Scan {
     }
 
     /// Blocks until the next record has been read.
-    pub(crate) fn next(&mut self) -> Result<Option<Record>> {
+    pub(crate) fn next(&mut self) -> Result<Option<SqlRecord>> {
         loop {
             if let Some(part) = self.parts.next() {
                 return Ok(Some(part));
@@ -111,9 +111,9 @@ impl Scan {
 }
 
 async fn read_stream(
-    source: &Source,
+    source: &ScanSource,
     stream: &Value,
-    mut bounds: Bounds,
+    mut bounds: ScanBounds,
     pages: &mpsc::Sender<Page>,
 ) -> Result<()> {
     if source.follow {
@@ -170,7 +170,7 @@ async fn read_stream(
 
 /// The parents of each shard.
 async fn list_shards(
-    connection: &mut Connection,
+    connection: &mut ApiConnection,
     stream: &Value,
 ) -> Result<BTreeMap<String, Vec<String>>> {
     let (mut shards, mut input) = (BTreeMap::new(), stream.clone());
@@ -209,7 +209,7 @@ struct Shard {
 
 impl Shard {
     /// Reads a page, which is empty if the call must be repeated.
-    async fn read(&mut self, connection: &mut Connection) -> Result<Vec<Record>> {
+    async fn read(&mut self, connection: &mut ApiConnection) -> Result<Vec<SqlRecord>> {
         if let Some(due) = self.due.filter(|due| *due > Instant::now()) {
             tokio::time::sleep_until(due).await;
         }
@@ -225,7 +225,7 @@ impl Shard {
         Ok(Vec::new())
     }
 
-    async fn get_records(&mut self, connection: &mut Connection) -> Result<Bytes> {
+    async fn get_records(&mut self, connection: &mut ApiConnection) -> Result<Bytes> {
         if self.iterator.is_none() {
             let mut input = self.stream.clone();
             input["ShardId"] = json!(self.id);
@@ -256,7 +256,7 @@ impl Shard {
         connection.stream_bytes("GetRecords", input.to_string().into()).await
     }
 
-    fn advance(&mut self, body: &Bytes) -> Result<Vec<Record>> {
+    fn advance(&mut self, body: &Bytes) -> Result<Vec<SqlRecord>> {
         let output: Output<'_> = serde_json::from_str(str::from_utf8(body)?)?;
         let records = decode(&self.id, body, &output.records)?;
         if let Some(last) = output.records.last() {
@@ -283,14 +283,14 @@ impl Shard {
 }
 
 /// Makes records that share two buffers: `body` and the decoded data.
-fn decode(shard: &str, body: &Bytes, records: &[Encoded<'_>]) -> Result<Vec<Record>> {
+fn decode(shard: &str, body: &Bytes, records: &[Encoded<'_>]) -> Result<Vec<SqlRecord>> {
     let (mut data, mut ends) = (Vec::with_capacity(body.len() / 4 * 3), vec![0]);
     for record in records {
         base64_simd::STANDARD.decode_append(&*record.data, &mut data)?;
         ends.push(data.len());
     }
     let (data, shard) = (Bytes::from(data), Bytes::from(shard.to_owned()));
-    let records = records.iter().zip(ends.windows(2)).map(|(record, ends)| Record {
+    let records = records.iter().zip(ends.windows(2)).map(|(record, ends)| SqlRecord {
         shard: shard.clone(),
         sequence_number: body.slice_ref(record.sequence_number.as_bytes()),
         partition_key: match &record.partition_key {

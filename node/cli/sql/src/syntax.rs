@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex::{Captures, Match, Regex};
 
-use crate::json::Path;
+use crate::json::JsonPath;
 use crate::record::format_time;
 
 /// A comment, a string, a quoted name, a word, or any other character. The first three may be
@@ -30,7 +30,7 @@ pub(crate) fn statements(script: &str) -> Vec<Range<usize>> {
 
 /// Replaces each `data->>'path'` with a hidden column, and returns the paths. A join can index a
 /// column, and a sort then carries the value instead of the whole record.
-pub(crate) fn extract_paths(sql: &str) -> (String, Vec<Path>) {
+pub(crate) fn extract_paths(sql: &str) -> (String, Vec<JsonPath>) {
     let pattern = format!("{EXTRACTION}(?: *= *{EXTRACTION})?|{TOKEN}");
     let pattern = Regex::new(&pattern).expect("it is valid");
     // For a comparison with text, SQLite converts an expression but not a column. A plus sign
@@ -44,16 +44,16 @@ pub(crate) fn extract_paths(sql: &str) -> (String, Vec<Path>) {
     let mut paths = Vec::new();
     let sql = pattern.replace_all(sql, |found: &Captures<'_>| {
         let mut column = |table: usize| {
-            let path = Path::parse(found.get(table + 1)?.as_str())?;
+            let path = JsonPath::parse(found.get(table + 1)?.as_str())?;
             let known = paths.iter().position(|it| *it == path);
             let number = known.unwrap_or(paths.len());
             paths.extend(known.is_none().then_some(path));
             Some(found[table].to_owned() + &path_column(number))
         };
         // `||` binds as tightly as `->>`, and a second quote continues the string.
-        let place = found.get_match().range();
+        let span = found.get_match().range();
         let is_part =
-            sql[..place.start].trim_end().ends_with("||") || sql[place.end..].starts_with('\'');
+            sql[..span.start].trim_end().ends_with("||") || sql[span.end..].starts_with('\'');
         match (column(1).filter(|_| !is_part), column(3)) {
             (Some(left), Some(right)) => format!("{left} = {right}"),
             (Some(only), None) if found.get(4).is_none() => format!("{sign}{only}"),

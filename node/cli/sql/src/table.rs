@@ -16,9 +16,9 @@ use rusqlite::vtab::{Context, Filters, IndexInfo, Module, VTab, VTabConnection, 
 use rusqlite::{Connection, Error, Result, ffi};
 
 use crate::join::{LocalCopy, hash_value};
-use crate::json::Path;
-use crate::record::{ARRIVED, COLUMNS, Record, SHARD, parse_time};
-use crate::scan::{Bounds, Scan, Source};
+use crate::json::JsonPath;
+use crate::record::{ARRIVED, COLUMNS, SHARD, SqlRecord, parse_time};
+use crate::scan::{ScanBounds, ScanSource, StreamScan};
 use crate::syntax::path_column;
 
 /// Marks the scan of a stream in `EXPLAIN QUERY PLAN`.
@@ -28,13 +28,13 @@ const BAD_TIME: &str =
 
 /// A stream in a query.
 #[derive(Clone)]
-pub(crate) struct Stream {
+pub(crate) struct StreamTable {
     pub(crate) name: String,
-    pub(crate) source: Arc<Source>,
-    pub(crate) paths: Vec<Path>,
+    pub(crate) source: Arc<ScanSource>,
+    pub(crate) paths: Vec<JsonPath>,
 }
 
-impl Stream {
+impl StreamTable {
     pub(crate) fn register(self, db: &Connection) -> Result<()> {
         const MODULE: Module<Table> = Module::eponymous_only_module().without_rowid();
         db.create_module(self.name.clone().as_str(), &MODULE, Some(AssertUnwindSafe(self)))
@@ -49,7 +49,7 @@ impl Stream {
 #[repr(C)]
 struct Table {
     base: ffi::sqlite3_vtab,
-    stream: Stream,
+    stream: StreamTable,
     plans: RefCell<Vec<Plan>>,
 }
 
@@ -58,7 +58,7 @@ struct Table {
 struct Plan {
     arguments: Vec<Argument>,
     /// The bounds that all loops have had so far. The others depend on the outer row.
-    common: Option<Bounds>,
+    common: Option<ScanBounds>,
     copy: Option<Arc<LocalCopy>>,
 }
 
@@ -76,7 +76,7 @@ unsafe impl Send for Table {}
 
 // SAFETY: the type is `repr(C)` and starts with SQLite's base.
 unsafe impl VTab for Table {
-    type Aux = AssertUnwindSafe<Stream>;
+    type Aux = AssertUnwindSafe<StreamTable>;
     type Cursor<'a> = Cursor<'a>;
 
     fn connect(
@@ -138,8 +138,8 @@ unsafe impl VTab for Table {
 
 impl Plan {
     /// Starts a loop. The first one reads the stream, and later ones share a copy.
-    fn start(&mut self, stream: &Stream, values: &Filters<'_>) -> anyhow::Result<Rows> {
-        let (mut bounds, mut key) = (Bounds::default(), DefaultHasher::new());
+    fn start(&mut self, stream: &StreamTable, values: &Filters<'_>) -> anyhow::Result<Rows> {
+        let (mut bounds, mut key) = (ScanBounds::default(), DefaultHasher::new());
         for (n, argument) in self.arguments.iter().enumerate() {
             let value: Value = values.get(n)?;
             let value = ValueRef::from(&value);
@@ -153,7 +153,7 @@ impl Plan {
                 Argument::Key(_) => hash_value(value, &mut key),
             }
         }
-        let scan = |bounds: &Bounds| Scan::start(&stream.source, &stream.name, bounds);
+        let scan = |bounds: &ScanBounds| StreamScan::start(&stream.source, &stream.name, bounds);
         let Some(common) = &mut self.common else {
             return Ok(Rows::Scan(scan(self.common.insert(bounds))));
         };
@@ -167,7 +167,7 @@ impl Plan {
         Ok(Rows::Copy(copy.find(key.finish() as u32, &bounds), copy))
     }
 
-    fn hash(&self, stream: &Stream, record: &Record) -> u32 {
+    fn hash(&self, stream: &StreamTable, record: &SqlRecord) -> u32 {
         let mut key = DefaultHasher::new();
         for argument in &self.arguments {
             if let Argument::Key(column) = argument {
@@ -183,12 +183,12 @@ struct Cursor<'a> {
     base: ffi::sqlite3_vtab_cursor,
     table: &'a Table,
     rows: Rows,
-    record: Option<Record>,
+    record: Option<SqlRecord>,
 }
 
 enum Rows {
     Empty,
-    Scan(Scan),
+    Scan(StreamScan),
     Copy(Range<usize>, Arc<LocalCopy>),
 }
 

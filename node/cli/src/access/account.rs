@@ -1,17 +1,17 @@
 //! `millrace account`. It calls operations that Millrace adds to IAM, so AWS's tools lack them.
 
 use clap::Subcommand;
-use node_client::terminal::Table;
-use node_client::{Connection, text};
+use node_client::terminal::TerminalTable;
+use node_client::{ApiConnection, text};
 use raft::command::catalog::AccountLimit;
 use raft::env::Env;
 use serde_json::Value;
 
-use super::{Shared, items};
+use super::{SharedAccessFlags, items};
 
 /// The subcommands of `account`.
 #[derive(Subcommand, Debug)]
-pub enum Account {
+pub enum AccountCommand {
     /// Create an account, and print its root user's credentials. They are shown only once.
     Create {
         /// A name for the account.
@@ -44,25 +44,25 @@ pub enum Account {
     },
 }
 
-impl Account {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl AccountCommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let mut connection = shared.target.client(env).await?;
         let issued = match self {
-            Account::List => return list(&mut connection, shared).await,
-            Account::Show { id } => return show(&mut connection, shared, id).await,
-            Account::Limit { id, name, value } => {
+            AccountCommand::List => return list(&mut connection, shared).await,
+            AccountCommand::Show { id } => return show(&mut connection, shared, id).await,
+            AccountCommand::Limit { id, name, value } => {
                 let value = value.map(|value| value.to_string());
                 let mut members = vec![("AccountId", id.as_str()), ("Name", name)];
                 members.extend(value.as_deref().map(|value| ("Limit", value)));
                 connection.iam("SetAccountLimit", &members).await?;
                 return show(&mut connection, shared, id).await;
             }
-            Account::Create { alias, id } => {
+            AccountCommand::Create { alias, id } => {
                 let members = [("AccountAlias", alias), ("AccountId", id)].into_iter();
                 let given = members.filter_map(|(name, value)| Some((name, value.as_deref()?)));
                 connection.iam("CreateAccount", &given.collect::<Vec<_>>()).await?
             }
-            Account::ResetKeys { id } => {
+            AccountCommand::ResetKeys { id } => {
                 connection.iam("ResetAccountRootKeys", &[("AccountId", id)]).await?
             }
         };
@@ -78,16 +78,23 @@ impl Account {
     }
 }
 
-async fn show(connection: &mut Connection, shared: &Shared, id: &str) -> anyhow::Result<()> {
+async fn show(
+    connection: &mut ApiConnection,
+    shared: &SharedAccessFlags,
+    id: &str,
+) -> anyhow::Result<()> {
     let limits = &connection.iam("GetAccountLimits", &[("AccountId", id)]).await?["Limits"];
     let number = |value: &Value| value.as_u64().map_or("none".to_owned(), |n| n.to_string());
     let row =
         |it: &Value| [text(&it["Name"]).to_owned(), number(&it["Used"]), number(&it["Limit"])];
-    shared.print(limits, Table::new(&["NAME", "USED", "LIMIT"]).lines(items(limits).map(row)));
+    shared.print(
+        limits,
+        TerminalTable::new(&["NAME", "USED", "LIMIT"]).lines(items(limits).map(row)),
+    );
     Ok(())
 }
 
-async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+async fn list(connection: &mut ApiConnection, shared: &SharedAccessFlags) -> anyhow::Result<()> {
     let (mut accounts, mut page) = (Vec::new(), Value::Null);
     loop {
         let marker = page["Marker"].as_str().map(|marker| ("Marker", marker));

@@ -4,24 +4,24 @@
 use std::io::Write;
 
 use clap::{Args, Subcommand};
-use node_client::{Connection, Target, text};
+use node_client::{ApiConnection, ApiTarget, text};
 use raft::env::Env;
 use serde_json::Value;
 
-use crate::{Output, print};
+use crate::{OutputFormat, print};
 
 mod account;
 mod policy;
 
-pub use account::Account;
-pub use policy::Policy;
+pub use account::AccountCommand;
+pub use policy::PolicyCommand;
 
 /// Flags of a command with subcommands.
 #[derive(Args, Debug)]
-pub struct Flags<C: Subcommand> {
+pub struct AccessFlags<C: Subcommand> {
     /// The endpoint and the output format.
     #[command(flatten)]
-    pub shared: Shared,
+    pub shared: SharedAccessFlags,
     /// The subcommand.
     #[command(subcommand)]
     pub command: C,
@@ -29,28 +29,33 @@ pub struct Flags<C: Subcommand> {
 
 /// Flags that all of these commands have.
 #[derive(Args, Debug)]
-pub struct Shared {
+pub struct SharedAccessFlags {
     /// The endpoint and the credentials.
     #[command(flatten)]
-    pub target: Target,
+    pub target: ApiTarget,
     /// Output format.
     #[arg(long, value_enum, default_value_t, global = true, display_order = 100)]
-    pub(crate) output: Output,
+    pub(crate) output: OutputFormat,
 }
 
-impl Shared {
+impl SharedAccessFlags {
     /// Ends a command that has changed a resource. As JSON, it prints the operation's output.
-    pub(crate) fn done(&self, what: &str, name: &str, output: Value) -> anyhow::Result<()> {
+    pub(crate) fn print_result(
+        &self,
+        action: &str,
+        name: &str,
+        output: Value,
+    ) -> anyhow::Result<()> {
         let output = if output.is_null() { serde_json::json!({}) } else { output };
-        self.print(&output, [format!("{what} {name}")]);
+        self.print(&output, [format!("{action} {name}")]);
         Ok(())
     }
 
     /// Prints an item of an endless list on one line. Returns whether the output is still open.
     pub(crate) fn print_item(&self, item: &Value, line: &str) -> bool {
         let line = match self.output {
-            Output::Json => node_client::terminal::escape_json(&item.to_string()),
-            Output::Table => node_client::terminal::escape(line),
+            OutputFormat::Json => node_client::terminal::escape_json(&item.to_string()),
+            OutputFormat::Table => node_client::terminal::escape(line),
         };
         writeln!(std::io::stdout(), "{line}").is_ok()
     }
@@ -58,20 +63,20 @@ impl Shared {
     /// Prints a result as JSON, or as these lines.
     pub(crate) fn print(&self, result: &Value, lines: impl IntoIterator<Item = String>) {
         match self.output {
-            Output::Json => print::json(&format!("{result:#}")),
-            Output::Table => print::lines(lines),
+            OutputFormat::Json => print::json(&format!("{result:#}")),
+            OutputFormat::Table => print::lines(lines),
         }
     }
 }
 
-pub(crate) async fn whoami(env: &Env, shared: &Shared) -> anyhow::Result<()> {
+pub(crate) async fn whoami(env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
     let identity = shared.target.client(env).await?.identity().await?;
     shared.print(&identity, [text(&identity["Arn"]).to_owned()]);
     Ok(())
 }
 
 /// The ARN of a role in the caller's account, unless `role` is an ARN already.
-pub(crate) async fn role_arn(client: &mut Connection, role: String) -> anyhow::Result<String> {
+pub(crate) async fn role_arn(client: &mut ApiConnection, role: String) -> anyhow::Result<String> {
     if role.starts_with("arn:") {
         return Ok(role);
     }

@@ -3,25 +3,25 @@
 
 use anyhow::{Context, ensure};
 use clap::{Args, Subcommand};
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use raft::env::Env;
 use serde_json::Value;
 
-use super::{Shared, items};
+use super::{SharedAccessFlags, items};
 
 /// The subcommands of `policy`.
 #[derive(Subcommand, Debug)]
-pub enum Policy {
+pub enum PolicyCommand {
     /// Show whether an action is allowed, and which statements decide that.
     ///
     /// This covers the principal's policies and boundary, and the resource's own policy. It needs
     /// the permission iam:SimulatePrincipalPolicy.
-    Explain(Explain),
+    Explain(ExplainFlags),
 }
 
 /// Flags of `policy explain`.
 #[derive(Args, Debug)]
-pub struct Explain {
+pub struct ExplainFlags {
     /// The action, such as sqs:SendMessage.
     action: String,
     /// The resource's ARN.
@@ -36,9 +36,9 @@ pub struct Explain {
     context: Vec<String>,
 }
 
-impl Policy {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
-        let Policy::Explain(explain) = self;
+impl PolicyCommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
+        let PolicyCommand::Explain(explain) = self;
         explain.check()?;
         let mut connection = shared.target.client(env).await?;
         let principal = explain.principal(&mut connection).await?;
@@ -58,10 +58,10 @@ impl Policy {
     }
 }
 
-impl Explain {
+impl ExplainFlags {
     /// Rejects questions that would get a misleading "Denied".
     fn check(&self) -> anyhow::Result<()> {
-        let Explain { action, resource, .. } = self;
+        let ExplainFlags { action, resource, .. } = self;
         ensure!(resource == "*" || resource.starts_with("arn:"), "{resource} is not an ARN");
         let is_batched = ["sqs:", "sns:"].iter().any(|service| action.starts_with(service));
         if let Some(single) = action.strip_suffix("Batch").filter(|_| is_batched) {
@@ -75,7 +75,7 @@ impl Explain {
     }
 
     /// The ARN of the user or role.
-    async fn principal(&self, connection: &mut Connection) -> anyhow::Result<String> {
+    async fn principal(&self, connection: &mut ApiConnection) -> anyhow::Result<String> {
         let own = connection.identity().await?;
         let named = self.principal.as_deref().unwrap_or(text(&own["Arn"]));
         let (account, name) = match named.splitn(6, ':').collect::<Vec<_>>()[..] {

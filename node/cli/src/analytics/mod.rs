@@ -6,20 +6,20 @@ use anyhow::bail;
 use api_admin::{Kind, Overview, OverviewInput, Resource};
 use clap::{Arg, Args, Subcommand};
 use node_client::api::ANALYTICS;
-use node_client::progress::Progress;
-use node_client::{Connection, is_not_found, text};
+use node_client::progress::ProgressDisplay;
+use node_client::{ApiConnection, is_not_found, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use crate::access::{Shared, items, role_arn};
-use crate::logs::{Logs, printable};
-use crate::manage::{Create, Delete};
+use crate::access::{SharedAccessFlags, items, role_arn};
+use crate::logs::{LogsFlags, printable};
+use crate::manage::{CreateFlags, DeleteFlags};
 use crate::map::explain;
 use crate::print::{self, section, table};
 
 pub(crate) mod settings;
 
-use settings::Settings;
+use settings::ApplicationFlags;
 
 const POLL_PAUSE: Duration = Duration::from_millis(500);
 /// How many operations and snapshots `show` lists.
@@ -32,7 +32,7 @@ const MISMATCH_ADVICE: &str = "the snapshot does not fit this code; to run it wi
 
 /// The subcommands of `analytics`.
 #[derive(Subcommand, Debug)]
-pub enum Analytics {
+pub enum AnalyticsCommand {
     /// List the applications, with the errors of those that fail.
     List,
     /// Show an application's status, dashboard, and recent operations and snapshots.
@@ -45,10 +45,10 @@ pub enum Analytics {
     Create {
         /// The name and further settings.
         #[command(flatten)]
-        create: Create,
+        create: CreateFlags,
         /// The code and its settings.
         #[command(flatten)]
-        settings: Settings,
+        settings: ApplicationFlags,
         /// The name or ARN of the role that it runs as.
         #[arg(long)]
         role: String,
@@ -60,7 +60,7 @@ pub enum Analytics {
     Start {
         /// The application.
         #[command(flatten)]
-        operation: Operation,
+        operation: OperationFlags,
         /// Start from this snapshot instead.
         #[arg(long)]
         snapshot: Option<String>,
@@ -72,10 +72,10 @@ pub enum Analytics {
     Update {
         /// The application.
         #[command(flatten)]
-        operation: Operation,
+        operation: OperationFlags,
         /// What to change.
         #[command(flatten)]
-        settings: Settings,
+        settings: ApplicationFlags,
         /// The name or ARN of another role.
         #[arg(long)]
         role: Option<String>,
@@ -84,7 +84,7 @@ pub enum Analytics {
     Stop {
         /// The application.
         #[command(flatten)]
-        operation: Operation,
+        operation: OperationFlags,
         /// Stop at once. The next start continues from the last checkpoint.
         #[arg(long)]
         force: bool,
@@ -95,10 +95,10 @@ pub enum Analytics {
         name: String,
         /// Which part of it.
         #[command(flatten)]
-        logs: Logs,
+        logs: LogsFlags,
     },
     /// Stop an application, and delete it with its snapshots.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
 fn require_code(flag: Arg) -> Arg {
@@ -108,13 +108,13 @@ fn require_code(flag: Arg) -> Arg {
     }
 }
 
-impl Analytics {
-    pub(crate) async fn run(self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl AnalyticsCommand {
+    pub(crate) async fn run(self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let client = &mut shared.target.client(env).await?;
         match self {
-            Analytics::List => list(client, shared).await,
-            Analytics::Show { name } => show(client, shared, &name).await,
-            Analytics::Create { create, settings, role, runtime } => {
+            AnalyticsCommand::List => list(client, shared).await,
+            AnalyticsCommand::Show { name } => show(client, shared, &name).await,
+            AnalyticsCommand::Create { create, settings, role, runtime } => {
                 let input = json!({
                     "RuntimeEnvironment": runtime,
                     "ServiceExecutionRole": role_arn(client, role).await?,
@@ -122,9 +122,9 @@ impl Analytics {
                 });
                 let input = create.input("ApplicationName", input);
                 let output = client.invoke(ANALYTICS, "CreateApplication", &input).await?;
-                shared.done("created the application", &create.name, output)
+                shared.print_result("created the application", &create.name, output)
             }
-            Analytics::Start { operation, snapshot, no_snapshot } => {
+            AnalyticsCommand::Start { operation, snapshot, no_snapshot } => {
                 let kind = match snapshot {
                     Some(_) => "RESTORE_FROM_CUSTOM_SNAPSHOT",
                     None if no_snapshot => "SKIP_RESTORE_FROM_SNAPSHOT",
@@ -135,7 +135,7 @@ impl Analytics {
                     json!({ "ApplicationRestoreType": kind, "SnapshotName": snapshot });
                 operation.run(client, shared, ["StartApplication", "started"], input).await
             }
-            Analytics::Update { operation, settings, role } => {
+            AnalyticsCommand::Update { operation, settings, role } => {
                 let current = describe(client, &operation.name).await?;
                 let mut input = json!({
                     "CurrentApplicationVersionId": current["ApplicationVersionId"],
@@ -146,22 +146,22 @@ impl Analytics {
                 }
                 operation.run(client, shared, ["UpdateApplication", "updated"], input).await
             }
-            Analytics::Stop { operation, force } => {
+            AnalyticsCommand::Stop { operation, force } => {
                 let input = json!({ "Force": force });
                 operation.run(client, shared, ["StopApplication", "stopped"], input).await
             }
-            Analytics::Logs { name, logs } => {
+            AnalyticsCommand::Logs { name, logs } => {
                 let source = log_source(&describe(client, &name).await?);
                 logs.print(env, client, shared, source).await
             }
-            Analytics::Delete(flags) => delete(client, shared, &flags).await,
+            AnalyticsCommand::Delete(flags) => delete(client, shared, &flags).await,
         }
     }
 }
 
 /// Flags of the commands that begin an operation.
 #[derive(Args, Debug)]
-pub struct Operation {
+pub struct OperationFlags {
     /// The application's name.
     name: String,
     /// Return once the operation has begun.
@@ -169,20 +169,20 @@ pub struct Operation {
     no_wait: bool,
 }
 
-impl Operation {
+impl OperationFlags {
     async fn run(
         &self,
-        client: &mut Connection,
-        shared: &Shared,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
         [operation, done]: [&str; 2],
         input: Value,
     ) -> anyhow::Result<()> {
         let name = &self.name;
         let output = call(client, operation, name, input).await?;
         if self.no_wait {
-            return shared.done(&format!("began {operation} for"), name, output);
+            return shared.print_result(&format!("began {operation} for"), name, output);
         }
-        let mut progress = Progress::delayed();
+        let mut progress = ProgressDisplay::delayed();
         let details = loop {
             let details = details(client, name, &output).await?;
             let application = describe(client, name).await?;
@@ -198,19 +198,19 @@ impl Operation {
                 };
                 bail!("{operation} failed, and {name} is {status}: {cause}\nnext: {advice}");
             }
-            progress.say(format!("{name} is {status}"));
+            progress.print_line(format!("{name} is {status}"));
             tokio::time::sleep(POLL_PAUSE).await;
         };
-        shared.done(&format!("{done} the application"), name, details)
+        shared.print_result(&format!("{done} the application"), name, details)
     }
 }
 
-async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+async fn list(client: &mut ApiConnection, shared: &SharedAccessFlags) -> anyhow::Result<()> {
     let mut all = client
         .list(ANALYTICS, "ListApplications", "ApplicationSummaries", ["NextToken"; 2])
         .await?;
     let resources = on_map(client).await;
-    let trouble = Vec::from_iter(all.iter_mut().flat_map(|one| add_health(one, &resources)));
+    let problems = Vec::from_iter(all.iter_mut().flat_map(|one| add_health(one, &resources)));
     let members = [
         "ApplicationName",
         "ApplicationStatus",
@@ -220,12 +220,12 @@ async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
     ];
     let rows = all.iter().map(|one| cells(one, members));
     let lines = table(["NAME", "STATUS", "VERSION", "RUNTIME", "HEALTH"], rows);
-    shared.print(&json!({ "ApplicationSummaries": all }), lines.into_iter().chain(trouble));
+    shared.print(&json!({ "ApplicationSummaries": all }), lines.into_iter().chain(problems));
     Ok(())
 }
 
 /// AWS's API calls a failing job `RUNNING`. The map knows better, if the caller may see it.
-async fn on_map(client: &mut Connection) -> Vec<Resource> {
+async fn on_map(client: &mut ApiConnection) -> Vec<Resource> {
     let input = OverviewInput { kinds: Some(vec![Kind::Application]) };
     let overview = client.admin::<Overview>("GetOverview", &input).await;
     overview.map(|all| all.resources).unwrap_or_default()
@@ -238,15 +238,19 @@ fn add_health(application: &mut Value, resources: &[Resource]) -> Vec<String> {
         return Vec::new();
     };
     application["Health"] = json!(resource.detail);
-    let Some(trouble) = &resource.trouble else {
+    let Some(problems) = &resource.trouble else {
         return Vec::new();
     };
-    application["Trouble"] = json!(trouble);
-    let explained = explain(&resource.name, trouble).join("\n");
+    application["Trouble"] = json!(problems);
+    let explained = explain(&resource.name, problems).join("\n");
     format!("\n{explained}").lines().map(str::to_owned).collect()
 }
 
-async fn show(client: &mut Connection, shared: &Shared, name: &str) -> anyhow::Result<()> {
+async fn show(
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
+    name: &str,
+) -> anyhow::Result<()> {
     let mut found = describe(client, name).await?;
     // The rest is left out if the caller may not see it, or the application does not run.
     let (url, recent) = (json!({ "UrlType": "FLINK_DASHBOARD_URL" }), json!({ "Limit": RECENT }));
@@ -264,12 +268,12 @@ async fn show(client: &mut Connection, shared: &Shared, name: &str) -> anyhow::R
     if let Some(failed) = failed {
         found["LastFailure"] = details(client, name, failed).await.unwrap_or_default();
     }
-    let mut trouble = add_health(&mut found, &on_map(client).await);
+    let mut problems = add_health(&mut found, &on_map(client).await);
     // The summary already ends with the error of a failed operation.
     if found["Trouble"]["Summary"].as_str() == cause(&found["LastFailure"]) {
-        trouble.clear();
+        problems.clear();
     }
-    shared.print(&found, summary(&found).into_iter().chain(trouble));
+    shared.print(&found, summary(&found).into_iter().chain(problems));
     Ok(())
 }
 
@@ -303,27 +307,31 @@ fn summary(found: &Value) -> Vec<String> {
     lines
 }
 
-async fn delete(client: &mut Connection, shared: &Shared, flags: &Delete) -> anyhow::Result<()> {
+async fn delete(
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
+    flags: &DeleteFlags,
+) -> anyhow::Result<()> {
     let name = &flags.name;
     let created = describe(client, name).await?["CreateTimestamp"].take();
     flags.confirm("application")?;
     let output =
         call(client, "DeleteApplication", name, json!({ "CreateTimestamp": created })).await?;
-    let mut progress = Progress::delayed();
+    let mut progress = ProgressDisplay::delayed();
     loop {
         match describe(client, name).await {
             Ok(found) if found["CreateTimestamp"] == created => {
-                progress.say(format!("{name} is DELETING"))
+                progress.print_line(format!("{name} is DELETING"))
             }
             Err(error) if !is_not_found(&error) => return Err(error),
-            _ => return shared.done("deleted the application", name, output),
+            _ => return shared.print_result("deleted the application", name, output),
         }
         tokio::time::sleep(POLL_PAUSE).await;
     }
 }
 
 async fn call(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     operation: &str,
     name: &str,
     mut input: Value,
@@ -332,12 +340,12 @@ async fn call(
     client.invoke(ANALYTICS, operation, &input).await
 }
 
-async fn describe(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
+async fn describe(client: &mut ApiConnection, name: &str) -> anyhow::Result<Value> {
     Ok(call(client, "DescribeApplication", name, json!({})).await?["ApplicationDetail"].take())
 }
 
 /// Describes the operation that `named` has the id of.
-async fn details(client: &mut Connection, name: &str, named: &Value) -> anyhow::Result<Value> {
+async fn details(client: &mut ApiConnection, name: &str, named: &Value) -> anyhow::Result<Value> {
     let input = json!({ "OperationId": named["OperationId"] });
     let mut output = call(client, "DescribeApplicationOperation", name, input).await?;
     Ok(output["ApplicationOperationInfoDetails"].take())

@@ -19,7 +19,7 @@ const CHECKPOINT_PAUSE_MS: u64 = 5_000;
 /// Flags of `create` and `update`.
 #[derive(Args, Debug)]
 #[group(skip)]
-pub struct Settings {
+pub struct ApplicationFlags {
     /// A Flink SQL script, a jar, or the s3:// URL of a jar.
     code: Option<String>,
     /// How many copies of each operator run. A new application has 1.
@@ -33,7 +33,7 @@ pub struct Settings {
     property: Vec<(String, String, String)>,
 }
 
-impl Settings {
+impl ApplicationFlags {
     /// An `ApplicationConfiguration`.
     pub(super) fn create(&self) -> anyhow::Result<Value> {
         let mut all = self.code_and_flink()?;

@@ -15,16 +15,16 @@ use raft::env::Env;
 use raft::group::LastEntry;
 use raft::machine::row::number_in_key;
 use raft::machine::{Machine, MachineKind, MessageRow, tables, tier};
-use raft::peers::Throttle;
+use raft::peers::ByteThrottle;
 use raft::peers::pb::{HeldPayloads, LogId, SnapshotRequest, SnapshotRow};
 use raft::types::GroupId;
 use tokio::time::Instant;
 
 use super::Tier;
-use super::nodes::Nodes;
-use super::numbers::Numbers;
-use super::repository::{Batch, Repository};
-use super::sharing::{Claim, Copies};
+use super::nodes::BackupNodes;
+use super::numbers::NumberRanges;
+use super::repository::{BackupBatch, BackupRepository};
+use super::sharing::{BackupProgress, SharedCopies};
 
 /// The most bounds that a node accepts. Payloads beyond them are sent again, but not stored again.
 const BOUNDS_MAX: usize = 131_072;
@@ -33,33 +33,33 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(30);
 
 type Rows = BTreeMap<Bytes, Bytes>;
 
-pub(super) struct Copier {
-    pub(super) nodes: Nodes,
-    pub(super) repository: Repository,
+pub(super) struct BackupCopier {
+    pub(super) nodes: BackupNodes,
+    pub(super) repository: BackupRepository,
     pub(super) tier: Tier,
-    pub(super) pace: Throttle,
+    pub(super) pace: ByteThrottle,
     pub(super) env: Env,
-    pub(super) claim: Claim,
+    pub(super) claim: BackupProgress,
     /// Whether this is a run of `--full`. Later runs reuse its work only if it finishes.
     pub(super) is_full: bool,
     /// The latest copy of each group, which may be unfinished.
-    pub(super) known: RefCell<Copies>,
+    pub(super) latest: RefCell<SharedCopies>,
     /// The latest finished copy of each group. An earlier run's stands in if this run's fails.
-    pub(super) usable: RefCell<Copies>,
+    pub(super) usable: RefCell<SharedCopies>,
     /// When `known` was last stored.
-    pub(super) noted: Cell<Instant>,
+    pub(super) progress_saved_at: Cell<Instant>,
 }
 
-impl Copier {
+impl BackupCopier {
     /// Reads or changes the copy of a group.
-    pub(super) fn saved<T>(&self, group: u64, with: impl FnOnce(&mut SavedGroup) -> T) -> T {
-        with(self.known.borrow_mut().entry(group).or_default())
+    pub(super) fn with_copy<T>(&self, group: u64, with: impl FnOnce(&mut SavedGroup) -> T) -> T {
+        with(self.latest.borrow_mut().entry(group).or_default())
     }
 
-    pub(super) async fn note_progress(&self) -> anyhow::Result<()> {
-        self.noted.set(Instant::now());
-        let groups = if self.is_full { Copies::new() } else { self.known.borrow().clone() };
-        self.claim.note(&self.repository, groups).await
+    pub(super) async fn save_progress(&self) -> anyhow::Result<()> {
+        self.progress_saved_at.set(Instant::now());
+        let groups = if self.is_full { SharedCopies::new() } else { self.latest.borrow().clone() };
+        self.claim.renew(&self.repository, groups).await
     }
 
     pub(super) async fn catalog(&self) -> anyhow::Result<Machine> {
@@ -72,7 +72,7 @@ impl Copier {
     /// A group's members, unless it is deleted, or parked in the state of its copy.
     pub(super) async fn if_changed(&self, group: u64) -> anyhow::Result<Option<Vec<String>>> {
         let members = self.nodes.members(group).await?;
-        let at = self.saved(group, |it| match it.header.is_empty() || !it.lost.is_empty() {
+        let at = self.with_copy(group, |it| match it.header.is_empty() || !it.lost.is_empty() {
             true => (0, 0),
             false => (it.term, it.index),
         });
@@ -88,12 +88,12 @@ impl Copier {
             let (rows, header) = self.read(&leader, group).await?;
             let (tiered, lost) = self.copy_tiered(group, &rows).await?;
             let rows = self.repository.put_rows(rows).await?;
-            self.saved(group, |it| {
+            self.with_copy(group, |it| {
                 (it.header, it.rows, it.arrivals) = (header, rows, position.arrivals);
                 (it.tiered, it.lost) = (tiered, lost);
             });
         }
-        self.saved(group, |it| {
+        self.with_copy(group, |it| {
             it.run.clone_from(&self.repository.run);
             self.usable.borrow_mut().insert(group, it.clone());
         });
@@ -103,7 +103,7 @@ impl Copier {
     /// Stores a snapshot's new payloads, and returns its other rows and its header.
     async fn read(&self, leader: &str, group: u64) -> anyhow::Result<(Rows, Bytes)> {
         let mut incoming = Incoming::default();
-        let held = self.saved(group, |it| {
+        let held = self.with_copy(group, |it| {
             it.header.clear();
             it.packs.iter().for_each(|pack| incoming.stored.add(&pack.bounds));
             let (term, index, mut bounds) = (it.term, it.index, incoming.stored.bounds());
@@ -119,12 +119,12 @@ impl Copier {
             if request.held.take().is_some() && !chunk.omits {
                 // After a recovery, a number may stand for another payload.
                 incoming = Incoming::default();
-                self.saved(group, |it| it.packs.clear());
+                self.with_copy(group, |it| it.packs.clear());
             }
             (request.snapshot_id, request.number) = (chunk.snapshot_id, chunk.number + 1);
             let applied = chunk.applied.context("a chunk has no log id")?;
-            self.saved(group, |it| (it.term, it.index) = (applied.term, applied.index));
-            self.pass(chunk.encoded_len()).await?;
+            self.with_copy(group, |it| (it.term, it.index) = (applied.term, applied.index));
+            self.throttle(chunk.encoded_len()).await?;
             chunk.rows.into_iter().try_for_each(|row| incoming.add(row))?;
             if let Some(header) = chunk.header {
                 break header;
@@ -139,7 +139,7 @@ impl Copier {
         self.store_pack(group, &mut incoming).await?;
         // The leader may have applied more since its last cut.
         let last = LastEntry::of_header(&header, self.env.level).context("an invalid header")?;
-        self.saved(group, |it| {
+        self.with_copy(group, |it| {
             (it.term, it.index) = (last.term, last.index);
             it.packs.retain_mut(|pack| {
                 pack.bounds = incoming.live.within(&pack.bounds);
@@ -153,7 +153,7 @@ impl Copier {
         let bounds = std::mem::take(&mut incoming.in_pack).bounds();
         if !bounds.is_empty() {
             let digest = self.repository.put(incoming.pack.take().encode_to_vec()).await?;
-            self.saved(group, |it| it.packs.push(Pack { digest, bounds }));
+            self.with_copy(group, |it| it.packs.push(Pack { digest, bounds }));
         }
         Ok(())
     }
@@ -167,19 +167,20 @@ impl Copier {
     ) -> anyhow::Result<(BTreeMap<String, String>, Vec<String>)> {
         let (mut tiered, mut lost) = (BTreeMap::new(), Vec::new());
         let rows = rows.iter().filter(|(key, _)| key.first() == Some(&tables::OBJECTS));
-        let objects = tier::Objects::from_values(rows.map(|(_, value)| value.clone()).collect())?;
-        for object in objects.from(0) {
+        let objects =
+            tier::TierObjects::from_values(rows.map(|(_, value)| value.clone()).collect())?;
+        for object in objects.from_sequence(0) {
             let name = object.id.to_string();
-            if !self.saved(group, |it| it.tiered.contains_key(&name)) {
+            if !self.with_copy(group, |it| it.tiered.contains_key(&name)) {
                 let Some(bytes) = self.read_tiered(group, &object).await? else {
                     lost.push(name);
                     continue;
                 };
-                self.pass(bytes.len()).await?;
+                self.throttle(bytes.len()).await?;
                 let digest = self.repository.put(bytes.into()).await?;
-                self.saved(group, |it| it.tiered.insert(name.clone(), digest));
+                self.with_copy(group, |it| it.tiered.insert(name.clone(), digest));
             }
-            tiered.insert(name.clone(), self.saved(group, |it| it.tiered[&name].clone()));
+            tiered.insert(name.clone(), self.with_copy(group, |it| it.tiered[&name].clone()));
         }
         Ok((tiered, lost))
     }
@@ -207,14 +208,14 @@ impl Copier {
     }
 
     /// Keeps the pace, and notes the progress when that is due.
-    async fn pass(&self, bytes: usize) -> anyhow::Result<()> {
+    async fn throttle(&self, bytes: usize) -> anyhow::Result<()> {
         // In steps, so that a large object does not stall the snapshots of other groups.
         const STEP: usize = 256 << 10;
         for done in (0..bytes).step_by(STEP) {
-            self.pace.pass(STEP.min(bytes - done)).await;
+            self.pace.acquire(STEP.min(bytes - done)).await;
         }
-        if self.noted.get().elapsed() >= PROGRESS_INTERVAL {
-            self.note_progress().await?;
+        if self.progress_saved_at.get().elapsed() >= PROGRESS_INTERVAL {
+            self.save_progress().await?;
         }
         Ok(())
     }
@@ -224,11 +225,11 @@ impl Copier {
 #[derive(Default)]
 struct Incoming {
     rows: Rows,
-    live: Numbers,
+    live: NumberRanges,
     /// The payloads in any pack, including the open one.
-    stored: Numbers,
-    pack: Batch,
-    in_pack: Numbers,
+    stored: NumberRanges,
+    pack: BackupBatch,
+    in_pack: NumberRanges,
 }
 
 impl Incoming {

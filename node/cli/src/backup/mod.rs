@@ -11,15 +11,15 @@ use std::time::Duration;
 use anyhow::Context;
 use clap::Args;
 use indicatif::HumanBytes;
-use node_client::exit::Exit;
-use node_client::progress::Progress;
+use node_client::exit::ExitKind;
+use node_client::progress::ProgressDisplay;
 use node_client::terminal::escape;
 use node_cluster::admin::backup::pb::Manifest;
 use raft::env::Env;
-use raft::peers::Throttle;
+use raft::peers::ByteThrottle;
 
-use crate::operator::Operator;
-use storage::Storage;
+use crate::operator::OperatorFlags;
+use storage::BackupStorage;
 
 mod copy;
 mod nodes;
@@ -72,20 +72,20 @@ struct Shared {
     #[arg(long, env = "MILLRACE_TIER_CREDENTIALS_FILE")]
     tier_credentials_file: Option<PathBuf>,
     #[command(flatten)]
-    operator: Operator,
+    operator: OperatorFlags,
 }
 
 /// The bucket of a cluster's tiered blocks.
-struct Tier(Option<Storage>);
+struct Tier(Option<BackupStorage>);
 
 impl Tier {
     fn open(env: &Env, flags: &Shared) -> anyhow::Result<Tier> {
         let (region, file) = (flags.tier_region.as_deref(), flags.tier_credentials_file.as_deref());
-        let open = |url| Storage::bucket(env, "tier", url, region, file);
+        let open = |url| BackupStorage::bucket(env, "tier", url, region, file);
         Ok(Tier(flags.tier_url.as_deref().map(open).transpose()?))
     }
 
-    fn storage(&self) -> anyhow::Result<&Storage> {
+    fn storage(&self) -> anyhow::Result<&BackupStorage> {
         self.0.as_ref().context("there are tiered blocks; pass the nodes' --tier-url")
     }
 
@@ -101,22 +101,22 @@ fn report_gaps(manifest: &Manifest) -> anyhow::Result<()> {
     }
     let (gaps, groups) = (manifest.gaps.len(), manifest.groups.len());
     let message = format!("the backup is partial: it lacks data of {gaps} of {groups} groups");
-    if gaps == 0 { Ok(()) } else { Err(Exit::Partial.because(message).into()) }
+    if gaps == 0 { Ok(()) } else { Err(ExitKind::Partial.with_message(message).into()) }
 }
 
 /// Shows the groups that are `left` and the bytes copied, until `work` ends.
 async fn with_progress<T>(
     left: impl Fn() -> usize,
-    pace: &Throttle,
+    pace: &ByteThrottle,
     work: impl Future<Output = T>,
 ) -> T {
-    let (mut progress, mut work) = (Progress::delayed(), Box::pin(work));
+    let (mut progress, mut work) = (ProgressDisplay::delayed(), Box::pin(work));
     loop {
         if let Ok(result) = tokio::time::timeout(Duration::from_millis(200), &mut work).await {
             progress.done();
             return result;
         }
-        let what = format!("groups, {} copied", HumanBytes(pace.passed()));
-        progress.left(left() as u64, &what);
+        let label = format!("groups, {} copied", HumanBytes(pace.total_bytes()));
+        progress.set_remaining(left() as u64, &label);
     }
 }

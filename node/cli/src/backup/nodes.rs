@@ -1,4 +1,4 @@
-//! Calls to the nodes of one cluster. A failure that may pass is a [`Transient`] error.
+//! Calls to the nodes of one cluster. A failure that may pass is a [`TransientError`] error.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,9 +10,9 @@ use futures::future::join_all;
 use node_cluster::admin::backup::MESSAGE_BYTES_MAX;
 use node_cluster::admin::backup::pb::backup_client::BackupClient;
 use node_cluster::admin::backup::pb::{Call, Description, Position};
-use node_cluster::cluster::handshake_client::{plain, rejected};
+use node_cluster::cluster::handshake_client::{rejected, root_cause};
 use prost::Message;
-use raft::command::catalog::Restore;
+use raft::command::catalog::RestoreBackup;
 use raft::env::Env;
 use raft::peers::pb::{SnapshotChunk, SnapshotRequest};
 use raft::types::GroupId;
@@ -20,7 +20,7 @@ use tonic::transport::Channel;
 use tonic::{Code, Response, Status};
 
 /// The timeout of a call without data.
-const ASK_TIMEOUT: Duration = Duration::from_secs(10);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for reading a chunk.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 /// The timeout for writing one. After the last, the node loads the whole state.
@@ -32,7 +32,7 @@ pub(super) const RETRIES_MAX: u32 = 20;
 /// An error after which a retry may succeed.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-pub(super) struct Transient(pub(super) String);
+pub(super) struct TransientError(pub(super) String);
 
 /// Repeats `work` while its errors are transient.
 pub(super) async fn retry<T>(work: impl AsyncFn() -> anyhow::Result<T>) -> anyhow::Result<T> {
@@ -46,14 +46,14 @@ pub(super) async fn retry_up_to<T>(
     let mut retries = 0;
     loop {
         match Box::pin(work()).await {
-            Err(error) if error.is::<Transient>() && retries < retries_max => retries += 1,
+            Err(error) if error.is::<TransientError>() && retries < retries_max => retries += 1,
             result => return result,
         }
         tokio::time::sleep(PAUSE_STEP * retries).await;
     }
 }
 
-pub(super) struct Nodes {
+pub(super) struct BackupNodes {
     env: Env,
     /// The cluster, as the first node has described it.
     pub(super) about: Description,
@@ -61,14 +61,15 @@ pub(super) struct Nodes {
     clients: RefCell<BTreeMap<String, BackupClient<Channel>>>,
 }
 
-impl Nodes {
-    pub(super) async fn connect(env: Env, server: &str) -> anyhow::Result<Nodes> {
-        let mut nodes = Nodes { env, about: Description::default(), clients: RefCell::default() };
+impl BackupNodes {
+    pub(super) async fn connect(env: Env, server: &str) -> anyhow::Result<BackupNodes> {
+        let mut nodes =
+            BackupNodes { env, about: Description::default(), clients: RefCell::default() };
         let servers = Vec::from_iter(server.split(',').map(str::to_owned));
         let describe = async |node: &str| nodes.describe(node, GroupId::CATALOG.0).await;
         let about = nodes.first(&servers, describe).await;
         nodes.about = match about {
-            Err(error) if error.is::<Transient>() => {
+            Err(error) if error.is::<TransientError>() => {
                 return Err(error.context("no node answers; --server selects another"));
             }
             about => about?,
@@ -84,7 +85,7 @@ impl Nodes {
 
     pub(super) async fn describe(&self, node: &str, group: u64) -> anyhow::Result<Description> {
         let call = self.call(group, Bytes::new());
-        self.send(node, ASK_TIMEOUT, async |it| it.describe(call).await).await
+        self.send(node, REQUEST_TIMEOUT, async |it| it.describe(call).await).await
     }
 
     /// The answers of those `nodes` that are reachable.
@@ -121,7 +122,8 @@ impl Nodes {
     ) -> anyhow::Result<(String, Position)> {
         let inspect = async |node: &str| {
             let call = self.call(group, Bytes::new());
-            let position = self.send(node, ASK_TIMEOUT, async |it| it.inspect(call).await).await?;
+            let position =
+                self.send(node, REQUEST_TIMEOUT, async |it| it.inspect(call).await).await?;
             Ok((node.to_owned(), position))
         };
         self.first(members, inspect).await
@@ -131,7 +133,7 @@ impl Nodes {
     pub(super) async fn pause(&self, group: u64) -> anyhow::Result<()> {
         let pause = async |node: &str| {
             let call = Call { pause: true, ..self.call(group, Bytes::new()) };
-            self.send(node, ASK_TIMEOUT, async |it| it.inspect(call).await).await
+            self.send(node, REQUEST_TIMEOUT, async |it| it.inspect(call).await).await
         };
         self.first(&self.members(group).await?, pause).await.map(drop)
     }
@@ -153,7 +155,7 @@ impl Nodes {
         Ok(())
     }
 
-    pub(super) async fn advance(&self, command: &Restore) -> anyhow::Result<()> {
+    pub(super) async fn advance(&self, command: &RestoreBackup) -> anyhow::Result<()> {
         let advance = async |node: &str| {
             let call = self.call(GroupId::CATALOG.0, command.encode_to_vec().into());
             self.send(node, READ_TIMEOUT, async |it| it.advance(call).await).await
@@ -178,11 +180,11 @@ impl Nodes {
         let mut problems = Vec::new();
         for node in nodes {
             match call(node).await {
-                Err(error) if error.is::<Transient>() => problems.push(error.to_string()),
+                Err(error) if error.is::<TransientError>() => problems.push(error.to_string()),
                 result => return result,
             }
         }
-        Err(Transient(problems.join("; ")).into())
+        Err(TransientError(problems.join("; ")).into())
     }
 
     fn call(&self, group: u64, message: Bytes) -> Call {
@@ -195,13 +197,13 @@ impl Nodes {
         timeout: Duration,
         call: impl AsyncFnOnce(&mut BackupClient<Channel>) -> Result<Response<T>, Status>,
     ) -> anyhow::Result<T> {
-        let transient = |reason: &str| Transient(format!("{node}: {reason}"));
+        let transient = |reason: &str| TransientError(format!("{node}: {reason}"));
         let known = self.clients.borrow().get(node).cloned();
         let mut client = match known {
             Some(client) => client,
             None => {
                 let channel = raft::peers::connect(self.env.net.clone(), node).await;
-                let channel = channel.map_err(|error| transient(&plain(&error)))?;
+                let channel = channel.map_err(|error| transient(&root_cause(&error)))?;
                 BackupClient::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX)
             }
         };

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 /// The exclusive end of each range, by its start. Ranges do not touch.
 #[derive(Default)]
-pub(super) struct Numbers(BTreeMap<u64, u64>);
+pub(super) struct NumberRanges(BTreeMap<u64, u64>);
 
-impl Numbers {
+impl NumberRanges {
     /// Adds the ranges of `bounds`: start, end, start, and so on.
     pub(super) fn add(&mut self, bounds: &[u64]) {
         for &[mut start, mut end] in bounds.as_chunks().0 {
@@ -25,7 +25,7 @@ impl Numbers {
     }
 
     pub(super) fn remove(&mut self, number: u64) {
-        if let Some((start, end)) = self.around(number) {
+        if let Some((start, end)) = self.range_containing(number) {
             self.0.remove(&start);
             let parts = [(start, number), (number + 1, end)];
             self.0.extend(parts.into_iter().filter(|(start, end)| start < end));
@@ -33,7 +33,7 @@ impl Numbers {
     }
 
     pub(super) fn contains(&self, number: u64) -> bool {
-        self.around(number).is_some()
+        self.range_containing(number).is_some()
     }
 
     pub(super) fn bounds(&self) -> Vec<u64> {
@@ -44,7 +44,7 @@ impl Numbers {
     pub(super) fn within(&self, bounds: &[u64]) -> Vec<u64> {
         let mut common = Vec::new();
         for &[start, end] in bounds.as_chunks().0 {
-            let first = self.around(start).map_or(start, |(first, _)| first);
+            let first = self.range_containing(start).map_or(start, |(first, _)| first);
             for (from, to) in self.0.range(first..).take_while(|(from, _)| **from < end) {
                 common.extend([start.max(*from), end.min(*to)]);
             }
@@ -52,7 +52,7 @@ impl Numbers {
         common
     }
 
-    fn around(&self, number: u64) -> Option<(u64, u64)> {
+    fn range_containing(&self, number: u64) -> Option<(u64, u64)> {
         let (start, end) = self.0.range(..=number).next_back()?;
         (number < *end).then_some((*start, *end))
     }
@@ -64,7 +64,7 @@ mod tests {
 
     #[test]
     fn ranges_merge_split_and_intersect() {
-        let mut numbers = Numbers::default();
+        let mut numbers = NumberRanges::default();
         numbers.add(&[1, 4, 5, 9, 20, 21]);
         numbers.insert(4);
         numbers.insert(2);

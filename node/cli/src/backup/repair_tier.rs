@@ -9,18 +9,18 @@ use std::time::Duration;
 use anyhow::{Context, anyhow, ensure};
 use clap::{Arg, Args};
 use futures::future::try_join_all;
-use node_client::exit::Exit;
+use node_client::exit::ExitKind;
 use node_cluster::admin::pb::admin_client::AdminClient;
 use node_cluster::admin::{pb, status};
-use node_cluster::cluster::handshake_client::{plain, rejected};
+use node_cluster::cluster::handshake_client::{rejected, root_cause};
 use raft::env::Env;
 use raft::machine::tier::ObjectId;
-use raft::peers::Throttle;
+use raft::peers::ByteThrottle;
 use tonic::transport::Channel;
 use tonic::{Response, Status};
 
-use super::repository::{Access, Repository, manifest_key};
-use super::storage::Storage;
+use super::repository::{BackupRepository, RepositoryAccess, manifest_key};
+use super::storage::BackupStorage;
 use super::{Shared, Tier};
 
 /// The time in which a node must read one object.
@@ -71,7 +71,7 @@ pub(crate) async fn repair_tier(env: &Env, flags: RepairTierFlags) -> anyhow::Re
         "{left} of {} objects stay unreadable; name backups that have them, or pass --accept-loss",
         names.len()
     );
-    ensure!(left == 0, Exit::Trouble.because(problem));
+    ensure!(left == 0, ExitKind::Trouble.with_message(problem));
     Ok(())
 }
 
@@ -95,7 +95,7 @@ struct Cluster {
 impl Cluster {
     async fn connect(env: Env, server: &str) -> anyhow::Result<Cluster> {
         let first = server.split(',').next().unwrap_or_default();
-        let status = ask(&env, first, async |mut it: AdminClient<Channel>| {
+        let status = call_admin(&env, first, async |mut it: AdminClient<Channel>| {
             it.status(pb::StatusRequest {}).await
         })
         .await?;
@@ -126,7 +126,7 @@ impl Cluster {
         };
         println!("{}", status::describe_damage(&self.status, damage));
         if let Some(copies) = copies
-            && copies.put_back(self, name).await?
+            && copies.restore_object(self, name).await?
         {
             let is_whole = self.check(name, false).await?.iter().all(Option::is_none);
             ensure!(is_whole, "the nodes cannot read the copy; check --tier-url");
@@ -154,7 +154,7 @@ impl Cluster {
         let has_replica = |node: &&pb::Node| record.is_some_and(|it| it.lag.contains_key(&node.id));
         let checks = self.status.nodes.iter().filter(has_replica).map(|node| {
             let request = pb::CheckObjectRequest { group: *group, name: name.clone(), accept_loss };
-            ask(&self.env, &node.peer, async move |mut client: AdminClient<Channel>| {
+            call_admin(&self.env, &node.peer, async move |mut client: AdminClient<Channel>| {
                 client.check_object(request).await
             })
         });
@@ -165,13 +165,14 @@ impl Cluster {
     }
 }
 
-async fn ask<T>(
+async fn call_admin<T>(
     env: &Env,
     node: &str,
     call: impl AsyncFnOnce(AdminClient<Channel>) -> Result<Response<T>, Status>,
 ) -> anyhow::Result<T> {
     let channel = raft::peers::connect(env.net.clone(), node).await;
-    let channel = channel.map_err(|error| anyhow!("cannot reach {node}: {}", plain(&error)))?;
+    let channel =
+        channel.map_err(|error| anyhow!("cannot reach {node}: {}", root_cause(&error)))?;
     let client = AdminClient::new(channel).max_decoding_message_size(REPLY_BYTES_MAX);
     let reply = tokio::time::timeout(TIMEOUT, Box::pin(call(client))).await;
     let reply = reply.with_context(|| format!("{node} does not answer"))?;
@@ -180,9 +181,9 @@ async fn ask<T>(
 
 /// The copies that the backups at one location have of some objects.
 struct Copies {
-    repository: Repository,
+    repository: BackupRepository,
     tier: Tier,
-    pace: Throttle,
+    pace: ByteThrottle,
     /// Each object's name in the repository.
     stored: BTreeMap<Name, String>,
 }
@@ -194,7 +195,7 @@ impl Copies {
         flags: &RepairTierFlags,
         names: &BTreeSet<Name>,
     ) -> anyhow::Result<Copies> {
-        let repository = Repository::open(env, &flags.shared, Access::Read).await?;
+        let repository = BackupRepository::open(env, &flags.shared, RepositoryAccess::Read).await?;
         let mut stored = BTreeMap::new();
         for backup in repository.names().await? {
             match repository.manifest(&manifest_key(&backup)).await {
@@ -206,23 +207,27 @@ impl Copies {
                 Err(error) => eprintln!("Skipping a backup: {error:#}"),
             }
         }
-        let pace = Throttle::new(flags.shared.bytes_per_second);
+        let pace = ByteThrottle::new(flags.shared.bytes_per_second);
         Ok(Copies { repository, tier: Tier::open(env, &flags.shared)?, pace, stored })
     }
 
     /// Returns whether there was a copy.
-    async fn put_back(&self, cluster: &Cluster, name: &Name) -> anyhow::Result<bool> {
+    async fn restore_object(&self, cluster: &Cluster, name: &Name) -> anyhow::Result<bool> {
         let Some(stored) = self.stored.get(name) else {
             return Ok(false);
         };
         let (storage, id) = (self.tier.storage()?, &cluster.status.cluster);
-        if let Storage::Bucket(prefix) = storage {
-            let (ours, theirs) = (prefix.child(id).location(), cluster.locations());
-            let is_same = theirs.contains(ours.as_str());
-            ensure!(is_same, "--tier-url leads to {ours}, but the nodes read {theirs:?}");
+        if let BackupStorage::Bucket(prefix) = storage {
+            let (backup_location, cluster_locations) =
+                (prefix.child(id).location(), cluster.locations());
+            let is_same = cluster_locations.contains(backup_location.as_str());
+            ensure!(
+                is_same,
+                "--tier-url leads to {backup_location}, but the nodes read {cluster_locations:?}"
+            );
         }
         let bytes = self.repository.get(stored).await?;
-        self.pace.pass(bytes.len()).await;
+        self.pace.acquire(bytes.len()).await;
         storage.put(&Tier::key(id, name.0, &name.1), bytes).await?;
         Ok(true)
     }

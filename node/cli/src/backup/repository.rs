@@ -19,13 +19,13 @@ use bytes::Bytes;
 use node_cluster::admin::backup::pb::{Manifest, SavedGroup};
 use prost::Message;
 use raft::env::Env;
-use raft::env::encryption::{Cipher, Context, MasterKeys, Purpose, WrappedKey};
+use raft::env::encryption::{Cipher, CipherContext, CipherPurpose, MasterKeys, WrappedKey};
 use raft::peers::pb::{SnapshotChunk, SnapshotRow};
 use ring::digest::{SHA256, SHA256_OUTPUT_LEN, digest};
 use serde::{Deserialize, Serialize};
 
 use super::Shared;
-use super::storage::{Storage, UNFINISHED};
+use super::storage::{BackupStorage, UNFINISHED};
 
 /// Raise it with each change to the format of a backup or of its rows.
 const FORMAT: u32 = 6;
@@ -35,8 +35,8 @@ const BACKUPS: &str = "backups";
 /// The size of an object with rows. A node puts payloads into files only if it gets enough at once.
 const BATCH_BYTES: usize = 8 << 20;
 
-const OF_DATA: Context = Context(Purpose::Backup, [0; 4]);
-const OF_RECORD: Context = Context(Purpose::Backup, [1; 4]);
+const OF_DATA: CipherContext = CipherContext(CipherPurpose::Backup, [0; 4]);
+const OF_RECORD: CipherContext = CipherContext(CipherPurpose::Backup, [1; 4]);
 
 #[derive(Serialize, Deserialize)]
 struct Settings {
@@ -44,7 +44,7 @@ struct Settings {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Access<'a> {
+pub(super) enum RepositoryAccess<'a> {
     /// Sees the backups of all clusters.
     Read,
     /// Writes as this run, and sees only the backups of its cluster.
@@ -54,10 +54,10 @@ pub(super) enum Access<'a> {
 /// The context of an error that fails the whole backup, and not one group.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot write the backup")]
-pub(super) struct Unwritable;
+pub(super) struct UnwritableRepository;
 
-pub(super) struct Repository {
-    storage: Storage,
+pub(super) struct BackupRepository {
+    storage: BackupStorage,
     /// Empty for a reader.
     pub(super) run: String,
     /// The data keys by their names, or why they cannot be used.
@@ -65,18 +65,20 @@ pub(super) struct Repository {
     has_key_file: bool,
 }
 
-impl Repository {
+impl BackupRepository {
     /// A writer creates it if needed, and wraps its data keys with the newest key of the key file.
     pub(super) async fn open(
         env: &Env,
         flags: &Shared,
-        access: Access<'_>,
+        access: RepositoryAccess<'_>,
     ) -> anyhow::Result<Self> {
         let location = &flags.location;
         let (region, file) = (&flags.backup_region, &flags.backup_credentials_file);
         let storage = match location.contains("://") {
-            true => Storage::bucket(env, "backup", location, region.as_deref(), file.as_deref())?,
-            false => Storage::Directory(env.clone(), location.into()),
+            true => {
+                BackupStorage::bucket(env, "backup", location, region.as_deref(), file.as_deref())?
+            }
+            false => BackupStorage::Directory(env.clone(), location.into()),
         };
         let master = flags.key_file.as_deref().map(MasterKeys::read).transpose();
         let master = master.context("--key-file cannot be used")?;
@@ -91,8 +93,8 @@ impl Repository {
             );
         }
         let (run, keys, has_key_file) = (String::new(), BTreeMap::new(), master.is_some());
-        let mut repository = Repository { storage, run, keys, has_key_file };
-        let Access::Write(run) = access else {
+        let mut repository = BackupRepository { storage, run, keys, has_key_file };
+        let RepositoryAccess::Write(run) = access else {
             ensure!(settings.is_some(), "{location} has no backups");
             repository.unlock(master.as_ref()).await?;
             return Ok(repository);
@@ -153,7 +155,10 @@ impl Repository {
     pub(super) async fn put(&self, mut bytes: Vec<u8>) -> anyhow::Result<String> {
         self.ciphers(&self.run)?.0.encrypt(OF_DATA, &mut bytes, 0);
         let name = format!("{}.{}", self.run, sha256(&bytes));
-        self.storage.put(&format!("data/{name}"), bytes.into()).await.context(Unwritable)?;
+        self.storage
+            .put(&format!("data/{name}"), bytes.into())
+            .await
+            .context(UnwritableRepository)?;
         Ok(name)
     }
 
@@ -169,7 +174,7 @@ impl Repository {
         &self,
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
     ) -> anyhow::Result<Vec<String>> {
-        let (mut names, mut batch) = (Vec::new(), Batch::default());
+        let (mut names, mut batch) = (Vec::new(), BackupBatch::default());
         let mut rows = rows.into_iter().peekable();
         while let Some((key, value)) = rows.next() {
             batch.push(key, value);
@@ -220,7 +225,7 @@ impl Repository {
     pub(super) async fn put_record(&self, key: &str, mut encoded: Vec<u8>) -> anyhow::Result<()> {
         self.ciphers(&self.run)?.0.encrypt(OF_RECORD, &mut encoded, 0);
         encoded.extend_from_slice(digest(&SHA256, &encoded).as_ref());
-        self.storage.put(key, encoded.into()).await.context(Unwritable)
+        self.storage.put(key, encoded.into()).await.context(UnwritableRepository)
     }
 
     /// Returns `None` if it was deleted.
@@ -244,7 +249,7 @@ impl Repository {
         self.storage.delete(key).await
     }
 
-    fn decrypt(&self, name: &str, context: Context, bytes: Vec<u8>) -> anyhow::Result<Bytes> {
+    fn decrypt(&self, name: &str, context: CipherContext, bytes: Vec<u8>) -> anyhow::Result<Bytes> {
         let with = |cipher: &Cipher, mut bytes: Vec<u8>| {
             let length = cipher.decrypt(context, &mut bytes)?.len();
             bytes.truncate(length);
@@ -293,12 +298,12 @@ fn sha256(bytes: &[u8]) -> String {
 
 /// Rows for one object, or for one call to a node.
 #[derive(Default)]
-pub(super) struct Batch {
+pub(super) struct BackupBatch {
     chunk: SnapshotChunk,
     bytes: usize,
 }
 
-impl Batch {
+impl BackupBatch {
     pub(super) fn push(&mut self, key: Bytes, value: Bytes) {
         self.bytes += key.len() + value.len();
         self.chunk.rows.push(SnapshotRow { key, value: Some(value), omitted: false });

@@ -14,20 +14,21 @@ use futures::{StreamExt, TryStreamExt, stream};
 use indicatif::HumanBytes;
 use node_cluster::admin::backup::pb::{Manifest, SavedGroup};
 use prost::Message;
-use raft::command::catalog::{ResourceRecord, Restore, RestoreStage};
+use raft::command::catalog::{ResourceRecord, RestoreBackup, RestoreStage};
 use raft::env::Env;
 use raft::group::epoch;
 use raft::machine::MessageRow;
 use raft::machine::row::number_in_key;
-use raft::peers::Throttle;
+use raft::peers::ByteThrottle;
 use raft::types::GroupId;
 
-use super::nodes::{Nodes, Transient, retry};
-use super::numbers::Numbers;
+use super::nodes::{BackupNodes, TransientError, retry};
+use super::numbers::NumberRanges;
 use super::repository::{
-    Access, Batch, Repository, cluster_of, manifest_key, objects_of_group, short_name,
+    BackupBatch, BackupRepository, RepositoryAccess, cluster_of, manifest_key, objects_of_group,
+    short_name,
 };
-use super::storage::Storage;
+use super::storage::BackupStorage;
 use super::{GROUPS_AT_ONCE, Shared, Tier, report_gaps, with_progress};
 
 /// The most records in one command to the catalog.
@@ -51,7 +52,7 @@ pub struct RestoreFlags {
 
 pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()> {
     let shared = &flags.shared;
-    let repository = Repository::open(env, shared, Access::Read).await?;
+    let repository = BackupRepository::open(env, shared, RepositoryAccess::Read).await?;
     let mut names = repository.names().await?;
     names.sort_by(|one, other| short_name(one).cmp(short_name(other)));
     if flags.list {
@@ -78,23 +79,23 @@ pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()
         repository,
         manifest,
         tier: Tier::open(env, shared)?,
-        pace: Throttle::new(shared.bytes_per_second),
+        pace: ByteThrottle::new(shared.bytes_per_second),
     };
     if flags.check {
         source.check().await?;
-        println!("Backup {name} is intact: {}.", HumanBytes(source.pace.passed()));
+        println!("Backup {name} is intact: {}.", HumanBytes(source.pace.total_bytes()));
         return report_gaps(&source.manifest);
     }
     let (secured, server) = shared.operator.locate(env).await?;
-    let nodes = Nodes::connect(secured, &server).await?;
+    let nodes = BackupNodes::connect(secured, &server).await?;
     source.restore(env, &nodes, name).await?;
-    println!("Restored backup {name}: {} copied.", HumanBytes(source.pace.passed()));
+    println!("Restored backup {name}: {} copied.", HumanBytes(source.pace.total_bytes()));
     println!("Writes, expiry and deliveries are held until you run `millrace cluster resume`.");
     report_gaps(&source.manifest)
 }
 
 /// The newest backup must not be chosen if it may be a selection, or that of an empty successor.
-async fn newest(repository: &Repository, mut names: Vec<String>) -> anyhow::Result<String> {
+async fn newest(repository: &BackupRepository, mut names: Vec<String>) -> anyhow::Result<String> {
     let clusters = BTreeSet::from_iter(names.iter().map(|name| cluster_of(name).to_owned()));
     let mut selections = BTreeSet::new();
     for name in &names {
@@ -111,14 +112,14 @@ async fn newest(repository: &Repository, mut names: Vec<String>) -> anyhow::Resu
 
 /// Ends the hold of a restored cluster.
 pub(crate) async fn resume(env: &Env, server: &str) -> anyhow::Result<()> {
-    let mut command = Restore::default();
+    let mut command = RestoreBackup::default();
     command.set_stage(RestoreStage::Resumed);
-    let nodes = Nodes::connect(env.clone(), server).await?;
+    let nodes = BackupNodes::connect(env.clone(), server).await?;
     enter(&nodes, &command).await
 }
 
 /// Returns when the reachable nodes are in the command's stage: they catch up before they answer.
-async fn enter(nodes: &Nodes, command: &Restore) -> anyhow::Result<()> {
+async fn enter(nodes: &BackupNodes, command: &RestoreBackup) -> anyhow::Result<()> {
     nodes.advance(command).await?;
     nodes.describe_all(&nodes.about.members, GroupId::CATALOG.0).await;
     Ok(())
@@ -137,10 +138,10 @@ fn summary(manifest: &Manifest) -> String {
 
 /// A backup that is being read.
 struct Source {
-    repository: Repository,
+    repository: BackupRepository,
     manifest: Manifest,
     tier: Tier,
-    pace: Throttle,
+    pace: ByteThrottle,
 }
 
 impl Source {
@@ -148,14 +149,14 @@ impl Source {
         self.records().await?;
         self.each_group(async |_, saved| {
             for name in objects_of_group(saved) {
-                self.pace.pass(self.repository.get(name).await?.len()).await;
+                self.pace.acquire(self.repository.get(name).await?.len()).await;
             }
             Ok(())
         })
         .await
     }
 
-    async fn restore(&self, env: &Env, nodes: &Nodes, name: &str) -> anyhow::Result<()> {
+    async fn restore(&self, env: &Env, nodes: &BackupNodes, name: &str) -> anyhow::Result<()> {
         let groups = || self.manifest.groups.values();
         if groups().any(|group| !group.tiered.is_empty()) {
             self.check_tier(nodes).await?;
@@ -163,13 +164,13 @@ impl Source {
         let records = self.records().await?;
         let (level, needed) = (nodes.about.level, self.manifest.level);
         ensure!(level >= needed, "the cluster is at feature level {level}, but needs {needed}");
-        let mut command = Restore {
+        let mut command = RestoreBackup {
             stage: RestoreStage::Loading.into(),
             backup: name.to_owned(),
             epoch: epoch::of_term(groups().map(|group| group.term).max().unwrap_or(0)) + 1,
             next_group: self.manifest.next_group,
             version: self.manifest.version,
-            ..Restore::default()
+            ..RestoreBackup::default()
         };
         nodes.advance(&command).await?;
         for some in records.iter().flat_map(|records| records.chunks(RECORDS_MAX)) {
@@ -186,19 +187,25 @@ impl Source {
     }
 
     /// Fails unless the nodes will look for tiered objects where this restore puts them.
-    async fn check_tier(&self, nodes: &Nodes) -> anyhow::Result<()> {
-        let Storage::Bucket(prefix) = self.tier.storage()? else {
+    async fn check_tier(&self, nodes: &BackupNodes) -> anyhow::Result<()> {
+        let BackupStorage::Bucket(prefix) = self.tier.storage()? else {
             return Ok(());
         };
-        let ours = prefix.child(&nodes.about.cluster).location();
+        let own_location = prefix.child(&nodes.about.cluster).location();
         for node in &nodes.about.members {
-            let ask = async || {
+            let request = async || {
                 let about = nodes.describe(node, GroupId::CATALOG.0).await?;
-                Ok(about.tier.ok_or_else(|| Transient(format!("{node} is still starting")))?)
+                Ok(about.tier.ok_or_else(|| TransientError(format!("{node} is still starting")))?)
             };
-            let theirs = retry(ask).await?;
-            ensure!(!theirs.is_empty(), "there are tiered blocks, but {node} has no --tier-url");
-            ensure!(theirs == ours, "--tier-url leads to {ours}, but {node} reads {theirs}");
+            let node_location = retry(request).await?;
+            ensure!(
+                !node_location.is_empty(),
+                "there are tiered blocks, but {node} has no --tier-url"
+            );
+            ensure!(
+                node_location == own_location,
+                "--tier-url leads to {own_location}, but {node} reads {node_location}"
+            );
         }
         Ok(())
     }
@@ -231,7 +238,7 @@ impl Source {
     /// Writes those replicas of a group that are not complete.
     async fn write(
         &self,
-        nodes: &Nodes,
+        nodes: &BackupNodes,
         id: u64,
         saved: &SavedGroup,
         transfer: u64,
@@ -246,14 +253,14 @@ impl Source {
             return Ok(());
         }
         self.write_tiered(&nodes.about.cluster, id, saved).await?;
-        let (mut batch, mut number) = (Batch::default(), 0);
-        let mut send = async |batch: &mut Batch, header: Option<Bytes>| {
+        let (mut batch, mut number) = (BackupBatch::default(), 0);
+        let mut send = async |batch: &mut BackupBatch, header: Option<Bytes>| {
             if batch.is_full() || header.is_some() {
                 let mut chunk = batch.take();
                 (chunk.snapshot_id, chunk.number, chunk.header) = (transfer, number, header);
                 number += 1;
                 let chunk = Bytes::from(chunk.encode_to_vec());
-                self.pace.pass(chunk.len()).await;
+                self.pace.acquire(chunk.len()).await;
                 try_join_all(targets.iter().map(|node| nodes.write(node, id, chunk.clone())))
                     .await?;
             }
@@ -264,7 +271,7 @@ impl Source {
             rows.extend(self.repository.rows(name).await?);
         }
         for pack in &saved.packs {
-            let mut live = Numbers::default();
+            let mut live = NumberRanges::default();
             live.add(&pack.bounds);
             for (key, value) in self.repository.rows(&pack.digest).await? {
                 if live.contains(number_in_key(&key)?) {
@@ -292,7 +299,7 @@ impl Source {
         let present = storage.list(&Tier::key(cluster, id, "")).await?;
         for (name, digest) in saved.tiered.iter().filter(|(name, _)| !present.contains(*name)) {
             let bytes = self.repository.get(digest).await?;
-            self.pace.pass(bytes.len()).await;
+            self.pace.acquire(bytes.len()).await;
             storage.put(&Tier::key(cluster, id, name), bytes).await?;
         }
         Ok(())

@@ -27,9 +27,9 @@ use raft::machine::catalog::Catalog;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-use super::copy::Copier;
-use super::nodes::{Transient, retry, retry_up_to};
-use super::repository::{Unwritable, short_name};
+use super::copy::BackupCopier;
+use super::nodes::{TransientError, retry, retry_up_to};
+use super::repository::{UnwritableRepository, short_name};
 use super::{GROUPS_AT_ONCE, plan};
 
 /// Groups that are created after this many rounds are saved as empty, unless messages moved there.
@@ -48,8 +48,8 @@ const PAUSE_MAX: Duration = Duration::from_secs(600);
 /// Resources with their ranks.
 type Chosen<'a> = [(usize, &'a ResourceRecord)];
 
-pub(super) struct Rounds<'a> {
-    copier: &'a Copier,
+pub(super) struct BackupRounds<'a> {
+    copier: &'a BackupCopier,
     /// The step in which each group was last copied. The copies of one step overlap in time.
     steps: RefCell<BTreeMap<u64, usize>>,
     /// The groups that were given up, and why.
@@ -69,9 +69,9 @@ struct Change {
     origins: Vec<u64>,
 }
 
-impl<'a> Rounds<'a> {
-    pub(super) fn new(copier: &'a Copier, retries: u32) -> Self {
-        Rounds {
+impl<'a> BackupRounds<'a> {
+    pub(super) fn new(copier: &'a BackupCopier, retries: u32) -> Self {
+        BackupRounds {
             copier,
             steps: RefCell::default(),
             failed: RefCell::default(),
@@ -135,12 +135,12 @@ impl<'a> Rounds<'a> {
         work: impl AsyncFn() -> anyhow::Result<T>,
     ) -> anyhow::Result<Option<T>> {
         let error = match retry_up_to(self.retries.get(), work).await {
-            Err(error) if !error.is::<Unwritable>() => error,
+            Err(error) if !error.is::<UnwritableRepository>() => error,
             result => return result.map(Some),
         };
         let members = retry(async || self.copier.nodes.members(id).await).await;
         members.context("cannot read the catalog")?;
-        if error.is::<Transient>() {
+        if error.is::<TransientError>() {
             self.retries.set(self.retries.get().min(RETRIES_AFTER_GAP));
         }
         self.failed.borrow_mut().insert(id, format!("{error:#}"));
@@ -187,7 +187,7 @@ impl<'a> Rounds<'a> {
         round: usize,
     ) -> anyhow::Result<Change> {
         let (copier, is_copied) = (self.copier, self.steps.borrow().contains_key(&id));
-        if !is_copied && (round < ROUNDS_FOR_NEW || copier.saved(id, |it| it.index > 0)) {
+        if !is_copied && (round < ROUNDS_FOR_NEW || copier.with_copy(id, |it| it.index > 0)) {
             return Ok(Change { is_due: true, origins: Vec::new() });
         }
         let key = record.key.clone().unwrap_or_default();
@@ -200,7 +200,7 @@ impl<'a> Rounds<'a> {
             return Ok(Change::default());
         };
         let (_, mut now) = copier.nodes.leader(&members, id).await?;
-        Ok(copier.saved(id, |saved| {
+        Ok(copier.with_copy(id, |saved| {
             now.arrivals.retain(|origin, last| saved.arrivals.get(origin) != Some(&*last));
             let origins = now.arrivals.keys().copied().collect();
             Change { is_due: is_code && now.index > saved.index, origins }

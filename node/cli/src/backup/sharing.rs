@@ -16,7 +16,8 @@ use prost::Message;
 use raft::env::Env;
 
 use super::repository::{
-    RUNNING, Repository, Unwritable, manifest_key, objects_of, objects_of_group, run_of,
+    BackupRepository, RUNNING, UnwritableRepository, manifest_key, objects_of, objects_of_group,
+    run_of,
 };
 
 /// Pruning deletes a progress record of this age. A run that was silent for half as long gives up.
@@ -25,49 +26,53 @@ const EXPIRY_MS: u64 = 24 * 60 * 60 * 1000;
 /// A run reuses the work of at most this many unfinished ones.
 const UNFINISHED_MAX: usize = 4;
 
-pub(super) type Copies = BTreeMap<u64, SavedGroup>;
+pub(super) type SharedCopies = BTreeMap<u64, SavedGroup>;
 
 /// What earlier runs have left.
 #[derive(Default)]
-pub(super) struct Earlier {
+pub(super) struct EarlierRuns {
     /// The latest copy of each group, which may be unfinished.
-    pub(super) latest: Copies,
+    pub(super) latest: SharedCopies,
     /// The latest copy that can be restored.
-    pub(super) usable: Copies,
+    pub(super) usable: SharedCopies,
 }
 
 /// This run's progress record.
-pub(super) struct Claim {
+pub(super) struct BackupProgress {
     env: Env,
     borrowed: Vec<String>,
     noted_ms: Cell<u64>,
 }
 
-impl Claim {
+impl BackupProgress {
     /// Announces the run, and borrows the latest copies of the groups that `only` selects.
     pub(super) async fn begin(
         env: &Env,
-        repository: &Repository,
+        repository: &BackupRepository,
         only: &[String],
-    ) -> anyhow::Result<(Claim, Earlier)> {
+    ) -> anyhow::Result<(BackupProgress, EarlierRuns)> {
         let noted_ms = env.clock.now().0;
         let starting = Progress { noted_ms, is_starting: true, ..Progress::default() };
         repository.put_record(&progress_key(repository), starting.encode_to_vec()).await?;
-        let earlier = Earlier::read(repository, only).await?;
+        let earlier = EarlierRuns::read(repository, only).await?;
         let groups = earlier.latest.values().chain(earlier.usable.values());
         let borrowed = BTreeSet::from_iter(groups.flat_map(objects_of_group).cloned());
         let borrowed = Vec::from_iter(borrowed);
-        let claim = Claim { env: env.clone(), borrowed, noted_ms: Cell::new(noted_ms) };
-        claim.note(repository, Copies::new()).await?;
+        let claim = BackupProgress { env: env.clone(), borrowed, noted_ms: Cell::new(noted_ms) };
+        claim.renew(repository, SharedCopies::new()).await?;
         Ok((claim, earlier))
     }
 
     /// Renews the record, and offers `groups` to later runs.
-    pub(super) async fn note(&self, repository: &Repository, groups: Copies) -> anyhow::Result<()> {
+    pub(super) async fn renew(
+        &self,
+        repository: &BackupRepository,
+        groups: SharedCopies,
+    ) -> anyhow::Result<()> {
         let noted_ms = self.env.clock.now().0;
         if noted_ms.saturating_sub(self.noted_ms.get()) > EXPIRY_MS / 2 {
             let reason = anyhow!("it stood still for 12 hours, so its data may have been deleted");
-            return Err(reason).context(Unwritable);
+            return Err(reason).context(UnwritableRepository);
         }
         let borrowed = self.borrowed.clone();
         let progress = Progress { noted_ms, is_starting: false, borrowed, groups };
@@ -77,9 +82,9 @@ impl Claim {
     }
 }
 
-impl Earlier {
+impl EarlierRuns {
     /// Reads records from the newest back to a backup that has the whole selection.
-    async fn read(repository: &Repository, only: &[String]) -> anyhow::Result<Earlier> {
+    async fn read(repository: &BackupRepository, only: &[String]) -> anyhow::Result<EarlierRuns> {
         let mut keys = repository.records().await?;
         keys.retain(|key| run_of(key) != repository.run);
         keys.sort_by(|one, other| run_of(other).cmp(run_of(one)));
@@ -100,7 +105,7 @@ impl Earlier {
                 }
             }
         }
-        let (present, mut earlier) = (repository.objects().await?, Earlier::default());
+        let (present, mut earlier) = (repository.objects().await?, EarlierRuns::default());
         for (id, mut group) in found.into_iter().flatten() {
             if !objects_of_group(&group).all(|name| present.contains(name)) {
                 group.header.clear();
@@ -119,7 +124,10 @@ impl Earlier {
 }
 
 /// Makes the backup exist, and ends its claim.
-pub(super) async fn publish(repository: &Repository, manifest: &Manifest) -> anyhow::Result<()> {
+pub(super) async fn publish(
+    repository: &BackupRepository,
+    manifest: &Manifest,
+) -> anyhow::Result<()> {
     let stored = repository.objects().await?;
     if let Some(lost) = objects_of(manifest).find(|name| !stored.contains(*name)) {
         bail!("data/{lost} has disappeared; run the backup again");
@@ -134,12 +142,12 @@ pub(super) async fn publish(repository: &Repository, manifest: &Manifest) -> any
 /// objects that nobody needs. If a record is unreadable, everything stays.
 pub(super) async fn prune(
     env: &Env,
-    repository: &Repository,
+    repository: &BackupRepository,
     own: &Manifest,
     keep: usize,
 ) -> anyhow::Result<()> {
     let (mut count, mut old) = (1, Vec::new());
-    let mut lacking = Vec::from_iter(own.gaps.keys());
+    let mut missing = Vec::from_iter(own.gaps.keys());
     for key in repository.records().await?.into_iter().rev() {
         if key.starts_with(RUNNING) {
             let progress = repository.record::<Progress>(&key).await?;
@@ -152,9 +160,9 @@ pub(super) async fn prune(
             // Otherwise two runs could delete each other's backups.
             && run_of(&key) < repository.run.as_str()
         {
-            let before = lacking.len();
-            lacking.retain(|id| !other.groups.contains_key(*id) || other.gaps.contains_key(*id));
-            let has_last_good_copy = lacking.len() < before;
+            let before = missing.len();
+            missing.retain(|id| !other.groups.contains_key(*id) || other.gaps.contains_key(*id));
+            let has_last_good_copy = missing.len() < before;
             count += 1;
             if count > keep && !has_last_good_copy {
                 old.push(key);
@@ -172,7 +180,7 @@ pub(super) async fn prune(
 
 /// The objects that no record covers. If a run begins or ends meanwhile, they are not known, and
 /// are left to the next pruning.
-async fn garbage(repository: &Repository) -> anyhow::Result<Option<BTreeSet<String>>> {
+async fn garbage(repository: &BackupRepository) -> anyhow::Result<Option<BTreeSet<String>>> {
     // These come first, so that their writers have announced themselves.
     let mut objects = repository.objects().await?;
     let keys = repository.records().await?;
@@ -196,6 +204,6 @@ async fn garbage(repository: &Repository) -> anyhow::Result<Option<BTreeSet<Stri
     Ok((has_own && repository.records().await? == keys).then_some(objects))
 }
 
-fn progress_key(repository: &Repository) -> String {
+fn progress_key(repository: &BackupRepository) -> String {
     format!("{RUNNING}/{}", repository.run)
 }

@@ -20,26 +20,26 @@ const PAUSES_MS: [u64; 5] = [200, 1_000, 3_000, 6_000, 10_000];
 /// The end of a temporary file's name.
 pub(super) const UNFINISHED: &str = ".new";
 
-pub(super) enum Storage {
+pub(super) enum BackupStorage {
     Directory(Env, PathBuf),
     Bucket(PrefixClient),
 }
 
-impl Storage {
+impl BackupStorage {
     pub(super) fn bucket(
         env: &Env,
         flags: &str,
         url: &str,
         region: Option<&str>,
         credentials: Option<&Path>,
-    ) -> anyhow::Result<Storage> {
+    ) -> anyhow::Result<BackupStorage> {
         let config = PrefixConfig::from_flags(flags, url, region, credentials);
-        Ok(Storage::Bucket(config.map_err(anyhow::Error::msg)?.open(env)))
+        Ok(BackupStorage::Bucket(config.map_err(anyhow::Error::msg)?.open(env)))
     }
 
     /// Creates subdirectories for their owner only. A bucket needs none.
     pub(super) fn prepare(&self, names: &[&str]) -> anyhow::Result<()> {
-        if let Storage::Directory(_, root) = self {
+        if let BackupStorage::Directory(_, root) = self {
             for path in names.iter().map(|name| root.join(name)) {
                 let created = DirBuilder::new().recursive(true).mode(0o700).create(&path);
                 created.with_context(|| format!("cannot create {}", path.display()))?;
@@ -50,8 +50,8 @@ impl Storage {
 
     pub(super) async fn put(&self, key: &str, bytes: Bytes) -> anyhow::Result<()> {
         match self {
-            Storage::Bucket(prefix) => retry(key, || prefix.put(key, bytes.clone())).await,
-            Storage::Directory(env, root) => {
+            BackupStorage::Bucket(prefix) => retry(key, || prefix.put(key, bytes.clone())).await,
+            BackupStorage::Directory(env, root) => {
                 on_disk(env, root.join(key), move |env, path| replace(env, path, &bytes)).await
             }
         }
@@ -59,8 +59,10 @@ impl Storage {
 
     pub(super) async fn get(&self, key: &str) -> anyhow::Result<Option<Bytes>> {
         match self {
-            Storage::Bucket(prefix) => retry(key, || prefix.get(key, None, OBJECT_BYTES_MAX)).await,
-            Storage::Directory(env, root) => {
+            BackupStorage::Bucket(prefix) => {
+                retry(key, || prefix.get(key, None, OBJECT_BYTES_MAX)).await
+            }
+            BackupStorage::Directory(env, root) => {
                 Ok(on_disk(env, root.join(key), read).await?.map(Bytes::from))
             }
         }
@@ -68,8 +70,8 @@ impl Storage {
 
     pub(super) async fn delete(&self, key: &str) -> anyhow::Result<()> {
         match self {
-            Storage::Bucket(prefix) => retry(key, || prefix.delete(key)).await,
-            Storage::Directory(env, root) => {
+            BackupStorage::Bucket(prefix) => retry(key, || prefix.delete(key)).await,
+            BackupStorage::Directory(env, root) => {
                 on_disk(env, root.join(key), |_, path| or_absent(std::fs::remove_file(path))).await
             }
         }
@@ -78,8 +80,8 @@ impl Storage {
     /// The names in a subdirectory, or under a prefix.
     pub(super) async fn list(&self, parent: &str) -> anyhow::Result<BTreeSet<String>> {
         let prefix = match self {
-            Storage::Bucket(prefix) => prefix.child(parent),
-            Storage::Directory(env, root) => {
+            BackupStorage::Bucket(prefix) => prefix.child(parent),
+            BackupStorage::Directory(env, root) => {
                 let paths =
                     on_disk(env, root.join(parent), |env, path| or_absent(env.disk.list(path)))
                         .await?;

@@ -7,15 +7,15 @@ use anyhow::{Context, ensure};
 use clap::Args;
 use indicatif::HumanBytes;
 use raft::env::Env;
-use raft::peers::Throttle;
+use raft::peers::ByteThrottle;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-use super::copy::Copier;
-use super::nodes::{Nodes, RETRIES_MAX};
-use super::repository::{Access, Repository, short_name};
-use super::rounds::Rounds;
-use super::sharing::{self, Claim, Copies};
+use super::copy::BackupCopier;
+use super::nodes::{BackupNodes, RETRIES_MAX};
+use super::repository::{BackupRepository, RepositoryAccess, short_name};
+use super::rounds::BackupRounds;
+use super::sharing::{self, BackupProgress, SharedCopies};
 use super::{Shared, Tier, report_gaps, with_progress};
 
 /// Flags of `backup`.
@@ -48,30 +48,31 @@ pub(crate) async fn backup(env: &Env, mut flags: BackupFlags) -> anyhow::Result<
     let began = began.unwrap_or_default().format("%Y%m%dT%H%M%S%.3fZ").to_string();
     let (nodes, tier) = (connect(env, &flags).await?, Tier::open(env, &flags.shared)?);
     let run = format!("{}.{began}-{:08x}", nodes.about.cluster, env.random.next_u64() as u32);
-    let repository = Repository::open(env, &flags.shared, Access::Write(&run)).await?;
+    let repository =
+        BackupRepository::open(env, &flags.shared, RepositoryAccess::Write(&run)).await?;
     let stop = node_client::stop_on_signal()?;
-    let (claim, earlier) = Claim::begin(env, &repository, &flags.only).await?;
-    let copier = Copier {
+    let (claim, earlier) = BackupProgress::begin(env, &repository, &flags.only).await?;
+    let copier = BackupCopier {
         nodes,
         repository,
         tier,
-        pace: Throttle::new(flags.shared.bytes_per_second),
+        pace: ByteThrottle::new(flags.shared.bytes_per_second),
         env: env.clone(),
         claim,
         is_full: flags.full,
-        known: RefCell::new(if flags.full { Copies::new() } else { earlier.latest }),
+        latest: RefCell::new(if flags.full { SharedCopies::new() } else { earlier.latest }),
         usable: RefCell::new(earlier.usable),
-        noted: Cell::new(Instant::now()),
+        progress_saved_at: Cell::new(Instant::now()),
     };
-    let rounds = Rounds::new(&copier, flags.retries);
+    let rounds = BackupRounds::new(&copier, flags.retries);
     let work = stop.run_until_cancelled(rounds.run(&flags.only));
     let result = with_progress(|| rounds.left.get(), &copier.pace, work).await;
-    let noted = copier.note_progress().await;
+    let noted = copier.save_progress().await;
     let manifest = result.context("interrupted; earlier backups are unharmed")??;
     noted?;
 
     sharing::publish(&copier.repository, &manifest).await?;
-    let (groups, bytes) = (manifest.groups.len(), HumanBytes(copier.pace.passed()));
+    let (groups, bytes) = (manifest.groups.len(), HumanBytes(copier.pace.total_bytes()));
     let state = if manifest.gaps.is_empty() { "complete" } else { "partial" };
     println!("Backup {} is {state}: {groups} groups, {bytes} copied.", short_name(&run));
     if let Some(keep) = flags.keep {
@@ -84,9 +85,9 @@ pub(crate) async fn backup(env: &Env, mut flags: BackupFlags) -> anyhow::Result<
     report_gaps(&manifest)
 }
 
-async fn connect(env: &Env, flags: &BackupFlags) -> anyhow::Result<Nodes> {
+async fn connect(env: &Env, flags: &BackupFlags) -> anyhow::Result<BackupNodes> {
     let (secured, server) = flags.shared.operator.locate(env).await?;
-    let nodes = Nodes::connect(secured, &server).await?;
+    let nodes = BackupNodes::connect(secured, &server).await?;
     ensure!(!nodes.about.is_loading, "the cluster is waiting for a restore");
     let cluster = &nodes.about.cluster;
     // It becomes a part of file names.

@@ -7,7 +7,7 @@ use hdrhistogram::Histogram;
 
 /// Call latencies, message counts and errors.
 #[derive(Default)]
-pub(super) struct Measures {
+pub(super) struct BenchMeasurements {
     /// How long the calls of each operation took, in microseconds.
     pub(super) calls: BTreeMap<&'static str, Histogram<u64>>,
     /// Completed messages: sent, delivered, or received and deleted.
@@ -16,7 +16,7 @@ pub(super) struct Measures {
     pub(super) errors: BTreeMap<String, u64>,
 }
 
-impl Measures {
+impl BenchMeasurements {
     /// Records a successful call.
     pub(super) fn called(&mut self, operation: &'static str, took: Duration) {
         let times = self.calls.entry(operation).or_insert_with(times);
@@ -30,7 +30,7 @@ impl Measures {
     }
 
     /// Merges another connection's measurements.
-    pub(super) fn add(&mut self, other: Measures) {
+    pub(super) fn add(&mut self, other: BenchMeasurements) {
         for (operation, times_of_other) in other.calls {
             let all = self.calls.entry(operation).or_insert_with(times);
             all.add(times_of_other).expect("all have the same bounds");

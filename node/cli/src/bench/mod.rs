@@ -10,15 +10,15 @@ use anyhow::ensure;
 use clap::{Args, ValueEnum};
 use futures::future::{BoxFuture, join_all, try_join_all};
 use indicatif::{ProgressBar, ProgressStyle};
-use node_client::Target;
+use node_client::ApiTarget;
 use raft::env::Env;
 use serde_json::json;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use self::measures::Measures;
-use self::work::Worker;
-use super::Output;
+use self::measures::BenchMeasurements;
+use self::work::BenchWorker;
+use super::OutputFormat;
 
 mod measures;
 mod report;
@@ -42,13 +42,13 @@ const RECORDS_MAX: usize = 100_000_000;
 
 /// Flags of `bench`.
 #[derive(Args, Clone, Debug)]
-pub struct Flags {
+pub struct BenchFlags {
     /// The workload that each connection repeats.
     #[arg(value_enum, default_value_t)]
-    pub work: Work,
+    pub work: BenchWorkload,
     /// The endpoint to measure.
     #[command(flatten)]
-    pub target: Target,
+    pub target: ApiTarget,
     /// Number of connections. Each makes one call at a time.
     #[arg(long, default_value_t = 16)]
     pub connections: usize,
@@ -79,12 +79,12 @@ pub struct Flags {
     pub seconds: u64,
     /// Output format.
     #[arg(long, value_enum, default_value_t)]
-    pub output: Output,
+    pub output: OutputFormat,
 }
 
 /// The workload of a connection.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
-pub enum Work {
+pub enum BenchWorkload {
     /// Send messages.
     #[default]
     Send,
@@ -107,17 +107,20 @@ pub enum Work {
     KinesisFanOut,
 }
 
-impl Work {
+impl BenchWorkload {
     fn is_on_stream(self) -> bool {
-        matches!(self, Work::KinesisPut | Work::KinesisGet | Work::KinesisFanOut)
+        matches!(
+            self,
+            BenchWorkload::KinesisPut | BenchWorkload::KinesisGet | BenchWorkload::KinesisFanOut
+        )
     }
 
     fn is_on_topic(self) -> bool {
-        matches!(self, Work::Publish | Work::FanOut)
+        matches!(self, BenchWorkload::Publish | BenchWorkload::FanOut)
     }
 }
 
-impl Flags {
+impl BenchFlags {
     /// The name of a queue or a topic.
     fn name(&self, stem: &str) -> String {
         format!("{stem}{}", if self.fifo { ".fifo" } else { "" })
@@ -135,7 +138,7 @@ impl Flags {
         within("records", self.records, RECORDS_MAX)?;
         // Each shard has a consumer. The other connections put records.
         ensure!(
-            self.work != Work::KinesisFanOut || self.connections > self.shards,
+            self.work != BenchWorkload::KinesisFanOut || self.connections > self.shards,
             "--connections must be more than --shards: each shard has a consumer"
         );
         let batch_max = if self.work.is_on_stream() { 500 } else { 10 };
@@ -156,13 +159,13 @@ impl Flags {
 /// If a flag is invalid, the queues cannot be created, or no call succeeded.
 pub fn run<'a>(
     env: &'a Env,
-    flags: &'a Flags,
+    flags: &'a BenchFlags,
     stop: CancellationToken,
 ) -> BoxFuture<'a, anyhow::Result<()>> {
     Box::pin(bench(env, flags, stop))
 }
 
-async fn bench(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Result<()> {
+async fn bench(env: &Env, flags: &BenchFlags, stop: CancellationToken) -> anyhow::Result<()> {
     flags.check()?;
     let run = format!("millrace-bench-{:016x}", env.random.next_u64());
     if flags.work.is_on_stream() {
@@ -174,7 +177,7 @@ async fn bench(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Res
         // Delete the stream even if the benchmark failed.
         stream::delete(env, flags, &run).await;
         let (measures, took) = measured?;
-        return told(flags, &measures, took);
+        return print_report(flags, &measures, took);
     }
     let names = (0..flags.queues).map(|n| flags.name(&format!("{run}-{n}")));
     let queues = try_join_all(names.map(|name| create(env, flags, name))).await?;
@@ -188,8 +191,8 @@ async fn bench(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Res
             topic::delete(env, flags, &arn).await;
             return measured;
         }
-        if flags.work == Work::Receive {
-            let filled = try_join_all(workers(env, flags, &queues).map(Worker::fill));
+        if flags.work == BenchWorkload::Receive {
+            let filled = try_join_all(workers(env, flags, &queues).map(BenchWorker::fill));
             stop.run_until_cancelled(filled).await.transpose()?;
         }
         Ok(measure(env, flags, &queues, stop).await)
@@ -198,16 +201,20 @@ async fn bench(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Res
     // Delete the queues even if the benchmark failed.
     join_all(queues.iter().map(|queue| delete(env, flags, queue))).await;
     let (measures, took) = measured?;
-    told(flags, &measures, took)
+    print_report(flags, &measures, took)
 }
 
-fn told(flags: &Flags, measures: &Measures, took: Duration) -> anyhow::Result<()> {
+fn print_report(
+    flags: &BenchFlags,
+    measures: &BenchMeasurements,
+    took: Duration,
+) -> anyhow::Result<()> {
     report::print(flags, measures, took);
     ensure!(measures.has_succeeded(), "no call succeeded");
     Ok(())
 }
 
-async fn create(env: &Env, flags: &Flags, name: String) -> anyhow::Result<String> {
+async fn create(env: &Env, flags: &BenchFlags, name: String) -> anyhow::Result<String> {
     let mut attributes = match flags.fifo {
         true => json!({ "FifoQueue": "true" }),
         false => json!({}),
@@ -216,16 +223,16 @@ async fn create(env: &Env, flags: &Flags, name: String) -> anyhow::Result<String
         attributes["KmsMasterKeyId"] = key.into();
     }
     let input = json!({ "QueueName": name, "Attributes": attributes });
-    let created = flags.target.connect(env).await?.ask("CreateQueue", &input).await?;
+    let created = flags.target.connect(env).await?.call_sqs("CreateQueue", &input).await?;
     let url = created["QueueUrl"].as_str().unwrap_or_default();
     ensure!(!url.is_empty(), "CreateQueue returned no QueueUrl");
     Ok(url.to_owned())
 }
 
-async fn delete(env: &Env, flags: &Flags, queue: &str) {
+async fn delete(env: &Env, flags: &BenchFlags, queue: &str) {
     let deleted = async {
         let mut connection = flags.target.connect(env).await?;
-        connection.ask("DeleteQueue", &json!({ "QueueUrl": queue })).await
+        connection.call_sqs("DeleteQueue", &json!({ "QueueUrl": queue })).await
     };
     if let Err(error) = deleted.await {
         eprintln!("could not delete the queue {queue}: {error:#}");
@@ -233,37 +240,38 @@ async fn delete(env: &Env, flags: &Flags, queue: &str) {
 }
 
 /// Creates one worker per connection.
-fn workers(env: &Env, flags: &Flags, queues: &[String]) -> impl Iterator<Item = Worker> {
+fn workers(env: &Env, flags: &BenchFlags, queues: &[String]) -> impl Iterator<Item = BenchWorker> {
     let queues = queues.iter().cycle().take(flags.connections).enumerate();
-    queues.map(|(number, queue)| Worker::new(env.clone(), flags.clone(), queue.clone(), number))
+    queues
+        .map(|(number, queue)| BenchWorker::new(env.clone(), flags.clone(), queue.clone(), number))
 }
 
 /// Like [`measure`], for a topic. `fan-out` includes the time to deliver.
 async fn measure_topic(
     env: &Env,
-    flags: &Flags,
+    flags: &BenchFlags,
     arn: &str,
     queues: &[String],
     stop: CancellationToken,
-) -> anyhow::Result<(Measures, Duration)> {
-    let begun = Instant::now();
+) -> anyhow::Result<(BenchMeasurements, Duration)> {
+    let started_at = Instant::now();
     let (mut measures, _) = measure(env, flags, &[arn.to_owned()], stop.clone()).await;
-    if flags.work == Work::FanOut {
+    if flags.work == BenchWorkload::FanOut {
         topic::wait_for_deliveries(env, flags, queues, &mut measures, &stop).await?;
     }
-    Ok((measures, begun.elapsed()))
+    Ok((measures, started_at.elapsed()))
 }
 
 /// Returns the merged measurements of all connections, and the elapsed time.
 async fn measure(
     env: &Env,
-    flags: &Flags,
+    flags: &BenchFlags,
     queues: &[String],
     stop: CancellationToken,
-) -> (Measures, Duration) {
-    let begun = Instant::now();
-    let end = begun + Duration::from_secs(flags.seconds);
-    let start = |worker: Worker| tokio::spawn(worker.work(end, stop.clone()));
+) -> (BenchMeasurements, Duration) {
+    let started_at = Instant::now();
+    let end = started_at + Duration::from_secs(flags.seconds);
+    let start = |worker: BenchWorker| tokio::spawn(worker.work(end, stop.clone()));
     let workers: Vec<_> = workers(env, flags, queues).map(start).collect();
     let progress = ProgressBar::new(flags.seconds);
     let style = ProgressStyle::with_template("{bar:40} {pos} of {len} s");
@@ -272,7 +280,7 @@ async fn measure(
         let mut seconds = tokio::time::interval(Duration::from_secs(1));
         loop {
             seconds.tick().await;
-            progress.set_position(begun.elapsed().as_secs());
+            progress.set_position(started_at.elapsed().as_secs());
         }
     };
     let measured = tokio::select! {
@@ -282,9 +290,9 @@ async fn measure(
         () = ticking => Vec::new(),
     };
     progress.finish_and_clear();
-    let mut all = Measures::default();
+    let mut all = BenchMeasurements::default();
     for measures in measured.into_iter().flatten() {
         all.add(measures);
     }
-    (all, begun.elapsed())
+    (all, started_at.elapsed())
 }

@@ -7,17 +7,17 @@ use hdrhistogram::Histogram;
 use indicatif::HumanBytes;
 use serde_json::{Value, json};
 
-use super::Flags;
-use super::measures::Measures;
-use crate::Output;
+use super::BenchFlags;
+use super::measures::BenchMeasurements;
+use crate::OutputFormat;
 
 /// The latency percentiles to report.
 const PERCENTILES: [f64; 4] = [50.0, 90.0, 99.0, 99.9];
 
-pub(super) fn print(flags: &Flags, measures: &Measures, took: Duration) {
+pub(super) fn print(flags: &BenchFlags, measures: &BenchMeasurements, took: Duration) {
     match flags.output {
-        Output::Json => println!("{}", document(flags, measures, took)),
-        Output::Table => print!("{}", table(flags, measures, took)),
+        OutputFormat::Json => println!("{}", document(flags, measures, took)),
+        OutputFormat::Table => print!("{}", table(flags, measures, took)),
     }
 }
 
@@ -29,7 +29,7 @@ fn ms(micros: u64) -> f64 {
     micros as f64 / 1e3
 }
 
-fn document(flags: &Flags, measures: &Measures, took: Duration) -> Value {
+fn document(flags: &BenchFlags, measures: &BenchMeasurements, took: Duration) -> Value {
     let operation = |(name, times): (&&str, &Histogram<u64>)| {
         let mut operation = json!({ "operation": name, "calls": times.len() });
         for percent in PERCENTILES {
@@ -54,7 +54,7 @@ fn document(flags: &Flags, measures: &Measures, took: Duration) -> Value {
     })
 }
 
-fn table(flags: &Flags, measures: &Measures, took: Duration) -> String {
+fn table(flags: &BenchFlags, measures: &BenchMeasurements, took: Duration) -> String {
     let rate = per_second(measures.messages, took);
     let bytes = HumanBytes((rate * flags.size as f64) as u64);
     let mut text = format!(
@@ -87,13 +87,13 @@ mod tests {
     #[derive(Parser)]
     struct Command {
         #[command(flatten)]
-        flags: Flags,
+        flags: BenchFlags,
     }
 
     #[test]
     fn rates_and_percentiles_are_those_of_the_calls() {
         let flags = Command::parse_from(["bench", "--size", "1000"]).flags;
-        let mut measures = Measures::default();
+        let mut measures = BenchMeasurements::default();
         for micros in 1..=1_000 {
             measures.called("SendMessage", Duration::from_micros(micros * 10));
             measures.messages += 1;

@@ -10,15 +10,15 @@ use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use futures::StreamExt;
 use http_body_util::BodyExt;
-use node_client::Connection;
+use node_client::ApiConnection;
 use raft::env::Env;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use super::Flags;
-use super::work::Worker;
+use super::BenchFlags;
+use super::work::BenchWorker;
 
 /// Bytes of a partition key.
 pub(super) const KEY_BYTES: usize = 20;
@@ -28,33 +28,33 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 const PAUSE: Duration = Duration::from_millis(50);
 
 /// The origin of the timestamps in records.
-static BEGUN: LazyLock<Instant> = LazyLock::new(Instant::now);
+static TIME_ORIGIN: LazyLock<Instant> = LazyLock::new(Instant::now);
 
 /// Creates the stream and prepares it for the workload.
-pub(super) async fn create(env: &Env, flags: &Flags, name: &str) -> anyhow::Result<()> {
+pub(super) async fn create(env: &Env, flags: &BenchFlags, name: &str) -> anyhow::Result<()> {
     let mut connection = flags.target.connect(env).await?;
     let input = json!({ "StreamName": name, "ShardCount": flags.shards });
     connection.stream("CreateStream", &input).await?;
-    let summary = until_active(&mut connection, name).await?;
+    let summary = wait_until_active(&mut connection, name).await?;
     let stream = &summary["StreamARN"];
     // A provisioned stream limits its shards' throughput, but only that mode accepts a shard count
     // at creation.
     let on_demand =
         json!({ "StreamARN": stream, "StreamModeDetails": { "StreamMode": "ON_DEMAND" }});
     connection.stream("UpdateStreamMode", &on_demand).await?;
-    until_active(&mut connection, name).await?;
+    wait_until_active(&mut connection, name).await?;
     if let Some(key) = &flags.kms_key {
         let input = json!({ "StreamARN": stream, "EncryptionType": "KMS", "KeyId": key });
         connection.stream("StartStreamEncryption", &input).await?;
-        until_active(&mut connection, name).await?;
+        wait_until_active(&mut connection, name).await?;
     }
-    if flags.work == super::Work::KinesisFanOut {
+    if flags.work == super::BenchWorkload::KinesisFanOut {
         let input = json!({ "StreamARN": stream, "ConsumerName": CONSUMER });
         connection.stream("RegisterStreamConsumer", &input).await?;
     }
-    if flags.work == super::Work::KinesisGet {
+    if flags.work == super::BenchWorkload::KinesisGet {
         let batch = 500.min((4 << 20) / (flags.size + KEY_BYTES)).max(1);
-        let input = putting(name, &"x".repeat(flags.size), batch, 0);
+        let input = put_input(name, &"x".repeat(flags.size), batch, 0);
         for _ in 0..flags.records.div_ceil(batch) {
             let answer = connection.stream_bytes("PutRecords", input.clone()).await?;
             all_put(&answer)?;
@@ -63,7 +63,7 @@ pub(super) async fn create(env: &Env, flags: &Flags, name: &str) -> anyhow::Resu
     Ok(())
 }
 
-async fn until_active(connection: &mut Connection, name: &str) -> anyhow::Result<Value> {
+async fn wait_until_active(connection: &mut ApiConnection, name: &str) -> anyhow::Result<Value> {
     let end = Instant::now() + TIMEOUT;
     while Instant::now() < end {
         let input = json!({ "StreamName": name });
@@ -77,7 +77,7 @@ async fn until_active(connection: &mut Connection, name: &str) -> anyhow::Result
     anyhow::bail!("the stream did not become active")
 }
 
-pub(super) async fn delete(env: &Env, flags: &Flags, name: &str) {
+pub(super) async fn delete(env: &Env, flags: &BenchFlags, name: &str) {
     let deleted = async {
         let mut connection = flags.target.connect(env).await?;
         let input = json!({ "StreamName": name, "EnforceConsumerDeletion": true });
@@ -89,10 +89,10 @@ pub(super) async fn delete(env: &Env, flags: &Flags, name: &str) {
 }
 
 /// The input of a call that puts records. Their keys are spread over all shards.
-fn putting(stream: &str, data: &str, batch: usize, number: usize) -> Bytes {
+fn put_input(stream: &str, data: &str, batch: usize, number: usize) -> Bytes {
     let data = STANDARD.encode(data);
-    let record = |place: usize| {
-        let key = format!("{number:010}{place:010}");
+    let record = |position: usize| {
+        let key = format!("{number:010}{position:010}");
         json!({ "PartitionKey": key, "Data": data })
     };
     let mut input = match batch {
@@ -121,38 +121,41 @@ struct Read {
     next_shard_iterator: Option<String>,
 }
 
-impl Worker {
+impl BenchWorker {
     /// The input of a put.
-    pub(super) fn putting(&self) -> Bytes {
-        putting(&self.queue, &self.body, self.flags.batch, self.number)
+    pub(super) fn put_input(&self) -> Bytes {
+        put_input(&self.queue, &self.body, self.flags.batch, self.number)
     }
 
     /// Puts records, and returns their number.
-    pub(super) async fn put(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
-        let input = self.prepared.clone().unwrap_or_else(|| self.putting());
-        self.put_these(connection, input).await
+    pub(super) async fn put(&mut self, connection: &mut ApiConnection) -> anyhow::Result<u64> {
+        let input = self.prepared.clone().unwrap_or_else(|| self.put_input());
+        self.put_batch(connection, input).await
     }
 
     /// Like `put`, but each record carries its send time.
-    pub(super) async fn put_dated(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
-        let date = BEGUN.elapsed().as_micros();
+    pub(super) async fn put_timestamped(
+        &mut self,
+        connection: &mut ApiConnection,
+    ) -> anyhow::Result<u64> {
+        let date = TIME_ORIGIN.elapsed().as_micros();
         let data = format!("{date:0>width$}", width = self.flags.size.max(16));
-        let input = putting(&self.queue, &data, self.flags.batch, self.number);
-        self.put_these(connection, input).await
+        let input = put_input(&self.queue, &data, self.flags.batch, self.number);
+        self.put_batch(connection, input).await
     }
 
-    async fn put_these(
+    async fn put_batch(
         &mut self,
-        connection: &mut Connection,
+        connection: &mut ApiConnection,
         input: Bytes,
     ) -> anyhow::Result<u64> {
         let operation = match self.flags.batch {
             1 => "PutRecord",
             _ => "PutRecords",
         };
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let answer = connection.stream_bytes(operation, input).await?;
-        self.measures.called(operation, begun.elapsed());
+        self.measures.called(operation, started_at.elapsed());
         if self.flags.batch > 1 {
             all_put(&answer)?;
         }
@@ -164,7 +167,7 @@ impl Worker {
     }
 
     /// Reads the next records of a shard, and starts over at the end.
-    pub(super) async fn get(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+    pub(super) async fn get(&mut self, connection: &mut ApiConnection) -> anyhow::Result<u64> {
         let iterator = match self.iterator.take() {
             Some(iterator) => iterator,
             None => {
@@ -178,17 +181,17 @@ impl Worker {
                 iterator.context("GetShardIterator returned no iterator")?.to_owned()
             }
         };
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let input = json!({ "ShardIterator": iterator }).to_string();
         let answer = connection.stream_bytes("GetRecords", input.into()).await?;
-        self.measures.called("GetRecords", begun.elapsed());
+        self.measures.called("GetRecords", started_at.elapsed());
         let read: Read = serde_json::from_slice(&answer)?;
         self.iterator = read.next_shard_iterator.filter(|_| !read.records.is_empty());
         Ok(read.records.len() as u64)
     }
 
     /// Measures the delivery latency of records until the subscription ends.
-    pub(super) async fn listen(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+    pub(super) async fn listen(&mut self, connection: &mut ApiConnection) -> anyhow::Result<u64> {
         let stream = json!({ "StreamName": self.queue });
         let summary = connection.stream("DescribeStreamSummary", &stream).await?;
         let arn = &summary["StreamDescriptionSummary"]["StreamARN"];
@@ -213,8 +216,8 @@ impl Worker {
                 for record in event["Records"].as_array().into_iter().flatten() {
                     let data = STANDARD.decode(record["Data"].as_str().unwrap_or_default())?;
                     let put: u64 = std::str::from_utf8(&data)?.parse()?;
-                    let came = BEGUN.elapsed().saturating_sub(Duration::from_micros(put));
-                    self.measures.called("put to consumer", came);
+                    let latency = TIME_ORIGIN.elapsed().saturating_sub(Duration::from_micros(put));
+                    self.measures.called("put to consumer", latency);
                     records += 1;
                 }
             }

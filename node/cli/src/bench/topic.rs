@@ -3,15 +3,15 @@
 use std::time::Duration;
 
 use anyhow::{Context, anyhow};
-use node_client::Connection;
+use node_client::ApiConnection;
 use raft::env::Env;
 use serde_json::json;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::Flags;
-use super::measures::Measures;
-use super::work::{Worker, all_entries_succeeded};
+use super::BenchFlags;
+use super::measures::BenchMeasurements;
+use super::work::{BenchWorker, all_entries_succeeded};
 
 /// The pause between two counts of the queues' messages.
 const COUNT_PAUSE: Duration = Duration::from_millis(50);
@@ -20,7 +20,7 @@ const STALL_MAX: Duration = Duration::from_secs(90);
 const COUNT: &str = "ApproximateNumberOfMessages";
 
 /// Creates a topic and returns its ARN.
-pub(super) async fn create(env: &Env, flags: &Flags, run: &str) -> anyhow::Result<String> {
+pub(super) async fn create(env: &Env, flags: &BenchFlags, run: &str) -> anyhow::Result<String> {
     let name = flags.name(run);
     let mut members = vec![("Name", name.as_str())];
     let fifo = flags.fifo.then_some(("FifoTopic", "true"));
@@ -41,7 +41,7 @@ pub(super) async fn create(env: &Env, flags: &Flags, run: &str) -> anyhow::Resul
 /// Subscribes the queues with these URLs.
 pub(super) async fn subscribe(
     env: &Env,
-    flags: &Flags,
+    flags: &BenchFlags,
     topic: &str,
     queues: &[String],
 ) -> anyhow::Result<()> {
@@ -58,9 +58,9 @@ pub(super) async fn subscribe(
 /// `stop`, it counts only those that all queues have.
 pub(super) async fn wait_for_deliveries(
     env: &Env,
-    flags: &Flags,
+    flags: &BenchFlags,
     queues: &[String],
-    measures: &mut Measures,
+    measures: &mut BenchMeasurements,
     stop: &CancellationToken,
 ) -> anyhow::Result<()> {
     let mut connection = flags.target.connect(env).await?;
@@ -69,7 +69,7 @@ pub(super) async fn wait_for_deliveries(
         let mut least = measures.messages;
         for queue in queues {
             let input = json!({ "QueueUrl": queue, "AttributeNames": [COUNT] });
-            let answer = connection.ask("GetQueueAttributes", &input).await?;
+            let answer = connection.call_sqs("GetQueueAttributes", &input).await?;
             let count = answer["Attributes"][COUNT].as_str();
             least = least.min(count.context("GetQueueAttributes returned no count")?.parse()?);
         }
@@ -88,7 +88,7 @@ pub(super) async fn wait_for_deliveries(
     }
 }
 
-pub(super) async fn delete(env: &Env, flags: &Flags, topic: &str) {
+pub(super) async fn delete(env: &Env, flags: &BenchFlags, topic: &str) {
     let deleted = async {
         let mut connection = flags.target.connect(env).await?;
         connection.notify("DeleteTopic", &[("TopicArn", topic)]).await
@@ -98,9 +98,9 @@ pub(super) async fn delete(env: &Env, flags: &Flags, topic: &str) {
     }
 }
 
-impl Worker {
+impl BenchWorker {
     /// Publishes messages, and returns their number.
-    pub(super) async fn publish(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+    pub(super) async fn publish(&mut self, connection: &mut ApiConnection) -> anyhow::Result<u64> {
         let mut members = vec![("TopicArn".to_owned(), self.queue.clone())];
         let is_batch = self.flags.batch > 1;
         for number in 1..=self.flags.batch {
@@ -115,9 +115,9 @@ impl Worker {
         }
         let members = members.iter().map(|(name, value)| (&name[..], &value[..]));
         let operation = if is_batch { "PublishBatch" } else { "Publish" };
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let answer = connection.notify(operation, &members.collect::<Vec<_>>()).await?;
-        self.measures.called(operation, begun.elapsed());
+        self.measures.called(operation, started_at.elapsed());
         all_entries_succeeded(&answer)?;
         Ok(self.flags.batch as u64)
     }

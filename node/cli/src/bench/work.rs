@@ -3,23 +3,23 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use node_client::Connection;
+use node_client::ApiConnection;
 use raft::env::Env;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::measures::Measures;
-use super::{Flags, Work};
+use super::measures::BenchMeasurements;
+use super::{BenchFlags, BenchWorkload};
 
 /// The pause before reconnecting after a failure.
 const PAUSE: Duration = Duration::from_millis(100);
 /// How long the receive of a round trip waits for a message, in seconds.
 const WAIT_SECONDS: u32 = 1;
 
-pub(super) struct Worker {
+pub(super) struct BenchWorker {
     env: Env,
-    pub(super) flags: Flags,
+    pub(super) flags: BenchFlags,
     /// The URL of a queue, the ARN of a topic, or the name of a stream.
     pub(super) queue: String,
     pub(super) number: usize,
@@ -29,13 +29,13 @@ pub(super) struct Worker {
     sent: u64,
     /// The current shard iterator.
     pub(super) iterator: Option<String>,
-    pub(super) measures: Measures,
+    pub(super) measures: BenchMeasurements,
 }
 
-impl Worker {
-    pub(super) fn new(env: Env, flags: Flags, queue: String, number: usize) -> Worker {
+impl BenchWorker {
+    pub(super) fn new(env: Env, flags: BenchFlags, queue: String, number: usize) -> BenchWorker {
         let body = "x".repeat(flags.size);
-        let mut worker = Worker {
+        let mut worker = BenchWorker {
             env,
             flags,
             queue,
@@ -44,12 +44,12 @@ impl Worker {
             prepared: None,
             sent: 0,
             iterator: None,
-            measures: Measures::default(),
+            measures: BenchMeasurements::default(),
         };
         if worker.flags.work.is_on_stream() {
-            worker.prepared = Some(worker.putting());
+            worker.prepared = Some(worker.put_input());
         } else if !worker.flags.fifo {
-            worker.prepared = Some(worker.sending());
+            worker.prepared = Some(worker.send_input());
         }
         worker
     }
@@ -65,7 +65,7 @@ impl Worker {
     }
 
     /// Works until `end`, until `stop`, or until there is nothing left to receive.
-    pub(super) async fn work(mut self, end: Instant, stop: CancellationToken) -> Measures {
+    pub(super) async fn work(mut self, end: Instant, stop: CancellationToken) -> BenchMeasurements {
         let over = async {
             tokio::select! {
                 // Both branches end the work.
@@ -78,15 +78,15 @@ impl Worker {
             // Calls still in progress at the end do not count.
             biased;
             () = over => {}
-            () = self.connect_again_and_again() => {}
+            () = self.connect_loop() => {}
         }
         self.measures
     }
 
-    async fn connect_again_and_again(&mut self) {
+    async fn connect_loop(&mut self) {
         loop {
             let ended = match self.flags.target.connect(&self.env).await {
-                Ok(mut connection) => self.call_again_and_again(&mut connection).await,
+                Ok(mut connection) => self.call_loop(&mut connection).await,
                 Err(error) => Err(error),
             };
             let Err(failed) = ended else { return };
@@ -96,34 +96,34 @@ impl Worker {
     }
 
     /// Returns with the first failure, or when the work is done.
-    async fn call_again_and_again(&mut self, connection: &mut Connection) -> anyhow::Result<()> {
+    async fn call_loop(&mut self, connection: &mut ApiConnection) -> anyhow::Result<()> {
         // The benchmark often shares its processors with the nodes.
         if let Some(input) = &self.prepared {
             connection.will_repeat(input);
         }
         loop {
             let done = match self.flags.work {
-                Work::Send => self.send(connection).await,
-                Work::Receive => self.receive(connection, 0).await,
-                Work::RoundTrip => self.round_trip(connection).await,
-                Work::Publish | Work::FanOut => self.publish(connection).await,
-                Work::KinesisPut => self.put(connection).await,
-                Work::KinesisGet => self.get(connection).await,
-                Work::KinesisFanOut if self.number < self.flags.shards => {
+                BenchWorkload::Send => self.send(connection).await,
+                BenchWorkload::Receive => self.receive(connection, 0).await,
+                BenchWorkload::RoundTrip => self.round_trip(connection).await,
+                BenchWorkload::Publish | BenchWorkload::FanOut => self.publish(connection).await,
+                BenchWorkload::KinesisPut => self.put(connection).await,
+                BenchWorkload::KinesisGet => self.get(connection).await,
+                BenchWorkload::KinesisFanOut if self.number < self.flags.shards => {
                     self.listen(connection).await
                 }
-                Work::KinesisFanOut => self.put_dated(connection).await,
+                BenchWorkload::KinesisFanOut => self.put_timestamped(connection).await,
             };
             match done? {
-                0 if self.flags.work == Work::Receive => return Ok(()),
+                0 if self.flags.work == BenchWorkload::Receive => return Ok(()),
                 messages => self.measures.messages += messages,
             }
         }
     }
 
     /// Sends messages, and returns their number.
-    async fn send(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
-        let input = self.prepared.clone().unwrap_or_else(|| self.sending());
+    async fn send(&mut self, connection: &mut ApiConnection) -> anyhow::Result<u64> {
+        let input = self.prepared.clone().unwrap_or_else(|| self.send_input());
         let operation = match self.flags.batch {
             1 => "SendMessage",
             _ => "SendMessageBatch",
@@ -135,7 +135,7 @@ impl Worker {
         Ok(self.flags.batch as u64)
     }
 
-    async fn round_trip(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+    async fn round_trip(&mut self, connection: &mut ApiConnection) -> anyhow::Result<u64> {
         self.send(connection).await?;
         self.receive(connection, WAIT_SECONDS).await
     }
@@ -143,7 +143,7 @@ impl Worker {
     /// Receives and deletes messages, and returns their number.
     async fn receive(
         &mut self,
-        connection: &mut Connection,
+        connection: &mut ApiConnection,
         wait_seconds: u32,
     ) -> anyhow::Result<u64> {
         let input = json!({
@@ -179,13 +179,13 @@ impl Worker {
 
     async fn timed(
         &mut self,
-        connection: &mut Connection,
+        connection: &mut ApiConnection,
         operation: &'static str,
         input: Bytes,
     ) -> anyhow::Result<Bytes> {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let answer = connection.call(operation, input).await?;
-        self.measures.called(operation, begun.elapsed());
+        self.measures.called(operation, started_at.elapsed());
         Ok(answer)
     }
 
@@ -201,7 +201,7 @@ impl Worker {
     }
 
     /// The input of the next send.
-    fn sending(&mut self) -> Bytes {
+    fn send_input(&mut self) -> Bytes {
         let batch = self.flags.batch;
         let mut message = || {
             let mut message = json!({ "MessageBody": self.body });

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 use anyhow::Context;
 use clap::{Args, Subcommand, ValueEnum};
 use node_core::config::errors::ConfigErrors;
-use raft::env::tls::{FILES, Role};
+use raft::env::tls::{CertificateRole, FILES};
 
 mod files;
 
 use files::{create, create_directory};
-use node_client::ca::{Ca, Leaf};
+use node_client::ca::{CertificateAuthority, LeafCertificate};
 
 /// Longer than any certificate should be valid.
 const DAYS_MAX: u32 = 36_500;
@@ -20,7 +20,7 @@ const LEAF_DAYS: u32 = 365;
 
 /// Flags of `certs`.
 #[derive(Args, Debug)]
-pub struct Certs {
+pub struct CertsFlags {
     /// The CA's directory. Each certificate gets its own subdirectory.
     #[arg(long, default_value = "millrace-certs", global = true)]
     pub dir: PathBuf,
@@ -75,12 +75,12 @@ pub enum OperatorRole {
     Backup,
 }
 
-impl From<OperatorRole> for Role {
-    fn from(role: OperatorRole) -> Role {
+impl From<OperatorRole> for CertificateRole {
+    fn from(role: OperatorRole) -> CertificateRole {
         match role {
-            OperatorRole::View => Role::View,
-            OperatorRole::Operate => Role::Operate,
-            OperatorRole::Backup => Role::Backup,
+            OperatorRole::View => CertificateRole::View,
+            OperatorRole::Operate => CertificateRole::Operate,
+            OperatorRole::Backup => CertificateRole::Backup,
         }
     }
 }
@@ -89,12 +89,12 @@ impl From<OperatorRole> for Role {
 ///
 /// # Errors
 /// If a file already exists or cannot be written, or if there is no CA.
-pub fn run(certs: &Certs) -> anyhow::Result<()> {
-    let mut wrong = ConfigErrors::default();
+pub fn run(certs: &CertsFlags) -> anyhow::Result<()> {
+    let mut errors = ConfigErrors::default();
     if let Some(days) = certs.days {
-        wrong.within("--days", days, 1..=DAYS_MAX);
+        errors.within("--days", days, 1..=DAYS_MAX);
     }
-    wrong.end()?;
+    errors.finish()?;
     let (dir, days) = (&certs.dir, certs.days.unwrap_or(LEAF_DAYS));
     match &certs.what {
         CertKind::Ca { cluster } => {
@@ -102,9 +102,12 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
         }
         CertKind::Node { hosts, operate } => {
             let directory = dir.join(file_name(&hosts[0]));
-            let roles: &[Role] =
-                if *operate { &[Role::Node, Role::Operate] } else { &[Role::Node] };
-            let leaf = Leaf { hosts, roles, days };
+            let roles: &[CertificateRole] = if *operate {
+                &[CertificateRole::Node, CertificateRole::Operate]
+            } else {
+                &[CertificateRole::Node]
+            };
+            let leaf = LeafCertificate { hosts, roles, days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Copy {0} to the node's machine, and start the node with --peer-tls-dir.",
@@ -114,7 +117,7 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
         }
         CertKind::Api { hosts } => {
             let directory = dir.join(format!("api-{}", file_name(&hosts[0])));
-            let leaf = Leaf { hosts, roles: &[], days };
+            let leaf = LeafCertificate { hosts, roles: &[], days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Copy {} to each node's machine, and start the nodes with --api-tls-dir. \
@@ -125,9 +128,9 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
             Ok(())
         }
         CertKind::Operator { roles } => {
-            let roles = Vec::from_iter(roles.iter().copied().map(Role::from));
+            let roles = Vec::from_iter(roles.iter().copied().map(CertificateRole::from));
             let directory = dir.join(Vec::from_iter(roles.iter().map(|it| it.name())).join("-"));
-            let leaf = Leaf { hosts: &[], roles: &roles, days };
+            let leaf = LeafCertificate { hosts: &[], roles: &roles, days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Use it with `millrace status --tls-dir {0}`, or set MILLRACE_TLS_DIR.",
@@ -148,9 +151,12 @@ pub fn issue_for_dev(directory: &Path, host: &str) -> anyhow::Result<()> {
         // If a file remains, its creation fails.
         let _ = std::fs::remove_file(directory.join(name));
     }
-    let (hosts, roles) = ([host.to_owned()], [Role::Node, Role::Operate, Role::Backup]);
-    let leaf = Leaf { hosts: &hosts, roles: &roles, days: AUTHORITY_DAYS };
-    write_leaf(&Ca::new("dev", AUTHORITY_DAYS)?, directory, &leaf)
+    let (hosts, roles) = (
+        [host.to_owned()],
+        [CertificateRole::Node, CertificateRole::Operate, CertificateRole::Backup],
+    );
+    let leaf = LeafCertificate { hosts: &hosts, roles: &roles, days: AUTHORITY_DAYS };
+    write_leaf(&CertificateAuthority::new("dev", AUTHORITY_DAYS)?, directory, &leaf)
 }
 
 /// Converts a host to a valid directory name.
@@ -159,7 +165,7 @@ fn file_name(host: &str) -> String {
 }
 
 fn make_authority(dir: &Path, cluster: &str, days: u32) -> anyhow::Result<()> {
-    let authority = Ca::new(cluster, days)?;
+    let authority = CertificateAuthority::new(cluster, days)?;
     create_directory(dir)?;
     create(&dir.join("ca.key"), &authority.key(), true)?;
     create(&dir.join("ca.crt"), authority.certificate(), false)?;
@@ -172,17 +178,21 @@ fn make_authority(dir: &Path, cluster: &str, days: u32) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn issue(dir: &Path, directory: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
+fn issue(dir: &Path, directory: &Path, leaf: &LeafCertificate<'_>) -> anyhow::Result<()> {
     let read = |name| {
         let path = dir.join(name);
         std::fs::read_to_string(&path).with_context(|| {
             format!("cannot read {}; create a CA with `millrace certs ca CLUSTER`", path.display())
         })
     };
-    write_leaf(&Ca::read(read("ca.crt")?, &read("ca.key")?)?, directory, leaf)
+    write_leaf(&CertificateAuthority::read(read("ca.crt")?, &read("ca.key")?)?, directory, leaf)
 }
 
-fn write_leaf(authority: &Ca, directory: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
+fn write_leaf(
+    authority: &CertificateAuthority,
+    directory: &Path,
+    leaf: &LeafCertificate<'_>,
+) -> anyhow::Result<()> {
     let (certificate, key) = authority.issue(leaf)?;
     create_directory(directory)?;
     create(&directory.join("tls.key"), &key, true)?;

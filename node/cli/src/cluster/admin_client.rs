@@ -13,7 +13,7 @@ use tonic::transport::Channel;
 /// The polling interval for long-running operations.
 pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// The timeout for one request.
-const ASK_TIMEOUT: Duration = Duration::from_secs(30);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// A cluster's status has about 150 bytes for each group. tonic's own limit is 4 MiB.
 const STATUS_BYTES_MAX: usize = 256 << 20;
 
@@ -27,7 +27,7 @@ impl AdminClient {
         let channel = channel.map_err(|error| {
             anyhow::anyhow!(
                 "cannot reach a node at {server}: {}; --server selects another node",
-                handshake_client::plain(&error)
+                handshake_client::root_cause(&error)
             )
         })?;
         let client = Stub::new(channel).max_decoding_message_size(STATUS_BYTES_MAX);
@@ -36,25 +36,26 @@ impl AdminClient {
 
     pub(super) async fn remove(&mut self, node: u64) -> anyhow::Result<()> {
         let request = pb::RemoveRequest { node };
-        self.0.remove(request).await.map(drop).map_err(said)
+        self.0.remove(request).await.map(drop).map_err(operator_error)
     }
 
     pub(super) async fn status(&mut self) -> anyhow::Result<pb::ClusterStatus> {
-        let asked = tokio::time::timeout(ASK_TIMEOUT, self.0.status(pb::StatusRequest {})).await;
-        let answer = asked.context("request timed out")?;
-        Ok(answer.map_err(said)?.into_inner())
+        let response =
+            tokio::time::timeout(REQUEST_TIMEOUT, self.0.status(pb::StatusRequest {})).await;
+        let answer = response.context("request timed out")?;
+        Ok(answer.map_err(operator_error)?.into_inner())
     }
 
     pub(super) async fn drain(&mut self, node: u64, drain: bool) -> anyhow::Result<()> {
         let request = pb::DrainRequest { node, drain };
-        self.0.drain(request).await.map(drop).map_err(said)
+        self.0.drain(request).await.map(drop).map_err(operator_error)
     }
 
     pub(super) async fn unsafe_recover(
         &mut self,
         request: pb::UnsafeRecoverRequest,
     ) -> anyhow::Result<()> {
-        self.0.unsafe_recover(request).await.map(drop).map_err(said)
+        self.0.unsafe_recover(request).await.map(drop).map_err(operator_error)
     }
 }
 
@@ -67,6 +68,6 @@ pub(super) fn check_address(server: &str) -> anyhow::Result<()> {
 }
 
 /// Converts a gRPC error status into an error for the operator.
-pub(super) fn said(status: tonic::Status) -> anyhow::Error {
+pub(super) fn operator_error(status: tonic::Status) -> anyhow::Error {
     anyhow::anyhow!(handshake_client::rejected(&status))
 }

@@ -8,14 +8,14 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context, ensure};
-use node_cluster::cluster::identity::Identity;
+use node_cluster::cluster::identity::NodeIdentity;
 use node_cluster::open_store;
 use node_core::config::CHECKPOINT_BYTES;
 use raft::command::catalog::NodeRecord;
 use raft::env::Env;
 use raft::env::encryption::MasterKeys;
-use raft::group::epoch::OnDisk;
-use raft::group::{Loss, Timing};
+use raft::group::epoch::LogOnDisk;
+use raft::group::{RaftTiming, ReplicaLoss};
 use raft::groups::{Groups, GroupsOptions};
 use raft::machine::MachineKind;
 use raft::peers::Peers;
@@ -24,29 +24,29 @@ use raft::store::BlobOptions;
 use raft::types::GroupId;
 use raft::wal::WalOptions;
 
-use super::recover::Flags;
+use super::recover::RecoverFlags;
 
 /// Recovers the catalog, if the operator confirms.
 ///
 /// # Errors
 /// If the directory is unusable, its node is running, or it has no catalog.
-pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
+pub(super) async fn recover(env: &Env, flags: &RecoverFlags) -> anyhow::Result<()> {
     let directory = flags.data_dir.as_ref().context(
         "to recover the catalog, stop the node and pass its data directory with --data-dir",
     )?;
     let env = &mut env.clone();
     if let Some(file) = &flags.master_key_file {
         let keys = MasterKeys::read(file).context("--master-key-file cannot be used")?;
-        env.cipher = Identity::unlock(env, directory, &keys)?;
+        env.cipher = NodeIdentity::unlock(env, directory, &keys)?;
     }
-    let mut identity = Identity::of_directory(env, directory)?;
+    let mut identity = NodeIdentity::of_directory(env, directory)?;
     ensure!(
         !identity.cluster().is_empty(),
         "the node in this data directory has not joined a cluster"
     );
     let peers = Peers::new(env.clone(), identity.node());
     let options = GroupsOptions {
-        timing: Timing::default(),
+        timing: RaftTiming::default(),
         checkpoint_bytes: CHECKPOINT_BYTES,
         wal: WalOptions::default(),
         blobs: BlobOptions::default(),
@@ -58,7 +58,7 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let had = groups.log_on_disk(GroupId::CATALOG).await?;
     let had = had.context("this node has no replica of the catalog")?;
     let epoch = had.epoch().max(identity.catalog_epoch()) + 1;
-    let losses = groups.assess(GroupId::CATALOG, MachineKind::Catalog).await?;
+    let losses = groups.assess_losses(GroupId::CATALOG, MachineKind::Catalog).await?;
     if flags.consent.is_given(&flags.what, &cost(&identity, had, &losses, epoch))? {
         // Write the log first. With only the identity updated, the node would treat its own catalog
         // as one of the old epoch.
@@ -74,15 +74,16 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn cost(identity: &Identity, had: OnDisk, losses: &[Loss], epoch: u64) -> String {
+fn cost(identity: &NodeIdentity, had: LogOnDisk, losses: &[ReplicaLoss], epoch: u64) -> String {
     let losses: Vec<_> =
         losses.iter().map(|loss| format!("  damaged, and lost: {loss}\n")).collect();
     let (index, term) = had.last;
-    let founders: Vec<NodeRecord> =
-        identity.founders().iter().map(|founder| founder.record()).collect();
-    let founders: Vec<u64> = founders.iter().map(|founder| founder.node_id).collect();
+    let bootstrap_members: Vec<NodeRecord> =
+        identity.bootstrap_members().iter().map(|member| member.record()).collect();
+    let bootstrap_members: Vec<u64> =
+        bootstrap_members.iter().map(|member| member.node_id).collect();
     format!(
-        "node {} of cluster {}, bootstrapped by nodes {founders:?}\n  the catalog's log ends with \
+        "node {} of cluster {}, bootstrapped by nodes {bootstrap_members:?}\n  the catalog's log ends with \
          entry {index} of term {term}, epoch {}\n{}  -> this node becomes the catalog's only \
          voter, in epoch {epoch}.\n\n\
          Run this with --dry-run on each node, and choose the one whose log ends with the highest \

@@ -7,32 +7,32 @@ use futures::future::LocalBoxFuture;
 use node_cluster::admin::pb;
 use raft::env::Env;
 
-use super::admin_client::{AdminClient, said};
+use super::admin_client::{AdminClient, operator_error};
 use super::show::{show, show_levels, show_next_node};
 use super::verify::verify;
 use super::{catalog, recover, status};
-use crate::Output;
-use crate::operator::Operator;
+use crate::OutputFormat;
+use crate::operator::OperatorFlags;
 
 /// Flags of `cluster`.
 #[derive(Args, Debug)]
-pub struct Cluster {
+pub struct ClusterFlags {
     /// The node to call.
     #[command(flatten)]
-    pub operator: Operator,
+    pub operator: OperatorFlags,
     /// Output format.
     #[arg(long, value_enum, default_value_t, global = true)]
-    pub output: Output,
+    pub output: OutputFormat,
     /// The subcommand.
     #[command(subcommand)]
-    pub action: Action,
+    pub action: ClusterAction,
 }
 
 /// The subcommands of `cluster`.
 #[derive(Subcommand, Debug)]
-pub enum Action {
+pub enum ClusterAction {
     /// Show the cluster's status, like `millrace status`.
-    Status(status::Flags),
+    Status(status::StatusWaitFlags),
     /// Print the command that starts another node.
     Add,
     /// Move all replicas, leaderships and the catalog vote off a node.
@@ -109,78 +109,82 @@ pub enum Action {
     Resume,
     /// Recover a group from one replica after its majority is permanently lost. Acknowledged
     /// messages may be lost.
-    UnsafeRecover(recover::Flags),
+    UnsafeRecover(recover::RecoverFlags),
     /// List the data that is damaged on all replicas, and let its group go on without it.
     ///
     /// The cluster repairs all damage for which it finds a good copy. Use this only if
     /// `millrace status` or a node's log names it.
-    AcceptLoss(recover::accept_loss::Flags),
+    AcceptLoss(recover::accept_loss::AcceptLossFlags),
 }
 
 /// Runs the subcommand.
 ///
 /// # Errors
 /// If the cluster rejects the request, or no node answers.
-pub fn run(env: &Env, cluster: Cluster) -> LocalBoxFuture<'_, anyhow::Result<()>> {
+pub fn run(env: &Env, cluster: ClusterFlags) -> LocalBoxFuture<'_, anyhow::Result<()>> {
     Box::pin(execute(env, cluster))
 }
 
-async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
+async fn execute(env: &Env, cluster: ClusterFlags) -> anyhow::Result<()> {
     let operator = &cluster.operator;
-    if let Action::UnsafeRecover(flags) = &cluster.action
+    if let ClusterAction::UnsafeRecover(flags) = &cluster.action
         && flags.is_of_catalog()
     {
-        return catalog::recover(&operator.proof.bring(env)?, flags).await;
+        return catalog::recover(&operator.proof.with_certificate(env)?, flags).await;
     }
-    if let Action::Status(flags) = &cluster.action {
-        return status::look(env, operator, flags, cluster.output).await;
+    if let ClusterAction::Status(flags) = &cluster.action {
+        return status::poll_status(env, operator, flags, cluster.output).await;
     }
     let (env, server) = &operator.locate(env).await?;
-    let mut asker = AdminClient::connect(env, server).await?;
+    let mut admin_client = AdminClient::connect(env, server).await?;
     match cluster.action {
         // The status is shown below, after every action that does not return early.
-        Action::Status(_) => {}
-        Action::Verify { queue } => {
-            return verify(env, &mut asker, queue.as_deref(), cluster.output).await;
+        ClusterAction::Status(_) => {}
+        ClusterAction::Verify { queue } => {
+            return verify(env, &mut admin_client, queue.as_deref(), cluster.output).await;
         }
-        Action::Add => {
+        ClusterAction::Add => {
             let has_certificate = operator.proof.tls_dir.is_some();
-            return show_next_node(&asker.status().await?, has_certificate, cluster.output);
+            return show_next_node(&admin_client.status().await?, has_certificate, cluster.output);
         }
-        Action::Drain { node, wait, undo } => {
-            asker.drain(node, !undo).await?;
+        ClusterAction::Drain { node, wait, undo } => {
+            admin_client.drain(node, !undo).await?;
             if wait {
-                asker.await_empty(node).await?;
+                admin_client.await_empty(node).await?;
             }
         }
-        Action::Remove { node, lost } => {
+        ClusterAction::Remove { node, lost } => {
             if lost {
-                asker.ensure_lost(node).await?;
-                asker.drain(node, true).await?;
-                asker.await_empty(node).await?;
+                admin_client.ensure_lost(node).await?;
+                admin_client.drain(node, true).await?;
+                admin_client.await_empty(node).await?;
             }
-            asker.remove(node).await?;
+            admin_client.remove(node).await?;
         }
-        Action::Transfer { what, node, wait, timeout_seconds } => {
+        ClusterAction::Transfer { what, node, wait, timeout_seconds } => {
             let timeout = wait.then(|| Duration::from_secs(timeout_seconds));
-            asker.transfer(&what, node, timeout).await?;
+            admin_client.transfer(&what, node, timeout).await?;
         }
-        Action::Retry { what, node, from_peer } => {
-            return asker.retry(&what, node, from_peer, cluster.output).await;
+        ClusterAction::Retry { what, node, from_peer } => {
+            return admin_client.retry(&what, node, from_peer, cluster.output).await;
         }
-        Action::Upgrade { hold, release } => {
+        ClusterAction::Upgrade { hold, release } => {
             if hold || release {
                 let request = pb::UpgradeRequest { hold };
-                asker.0.upgrade(request).await.map_err(said)?;
+                admin_client.0.upgrade(request).await.map_err(operator_error)?;
             }
-            return show_levels(&asker.status().await?, cluster.output);
+            return show_levels(&admin_client.status().await?, cluster.output);
         }
-        Action::Resume => crate::backup::resume(env, server).await?,
-        Action::Rebalance => asker.await_even().await?,
-        Action::UnsafeRecover(flags) => recover::recover(env, &mut asker, &flags).await?,
-        Action::AcceptLoss(flags) => return recover::accept_loss::run(&mut asker, &flags).await,
+        ClusterAction::Resume => crate::backup::resume(env, server).await?,
+        ClusterAction::Rebalance => admin_client.await_balanced().await?,
+        ClusterAction::UnsafeRecover(flags) => {
+            recover::recover(env, &mut admin_client, &flags).await?
+        }
+        ClusterAction::AcceptLoss(flags) => {
+            return recover::accept_loss::run(&mut admin_client, &flags).await;
+        }
     }
-    show(&asker.status().await?, cluster.output)
+    show(&admin_client.status().await?, cluster.output)
 }
 
 /// Drains a node, waits until it is empty, and removes it from the cluster.
@@ -188,8 +192,8 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
 /// # Errors
 /// If the cluster rejects the request, or no node answers.
 pub async fn leave(env: &Env, server: &str, node: u64) -> anyhow::Result<()> {
-    let mut asker = AdminClient::connect(env, server).await?;
-    asker.drain(node, true).await?;
-    asker.await_empty(node).await?;
-    asker.remove(node).await
+    let mut admin_client = AdminClient::connect(env, server).await?;
+    admin_client.drain(node, true).await?;
+    admin_client.await_empty(node).await?;
+    admin_client.remove(node).await
 }

@@ -1,14 +1,14 @@
 //! Waits until a node is drained, or until the drain is clearly stuck.
 
 use anyhow::bail;
-use node_client::progress::Progress;
+use node_client::progress::ProgressDisplay;
 use node_cluster::admin::pb;
 
 use super::admin_client::{AdminClient, POLL_INTERVAL};
 
 /// The wait ends after this many consecutive polls in which replicas could not move because nodes
 /// were unreachable.
-const STUCK_LOOKS: u32 = 20;
+const STUCK_POLLS: u32 = 20;
 
 impl AdminClient {
     /// Checks that a node is unreachable.
@@ -21,23 +21,23 @@ impl AdminClient {
 
     /// Waits until a node is drained.
     pub(super) async fn await_empty(&mut self, node: u64) -> anyhow::Result<()> {
-        let mut bar = Progress::default();
+        let mut bar = ProgressDisplay::default();
         let mut stuck = 0;
         loop {
             let status = self.status().await?;
             let Some(line) = status.nodes.iter().find(|n| n.id == node) else {
                 bail!("there is no node {node}");
             };
-            bar.left(line.placed, &format!("replicas on node {node}"));
-            let silent = away(&status, node);
+            bar.set_remaining(line.placed, &format!("replicas on node {node}"));
+            let silent = unreachable_nodes(&status, node);
             stuck = if line.stuck { stuck + 1 } else { 0 };
             // An unreachable node may only be restarting.
-            if line.stuck && (silent.is_empty() || stuck >= STUCK_LOOKS) {
+            if line.stuck && (silent.is_empty() || stuck >= STUCK_POLLS) {
                 let left = match line.placed {
                     0 => "votes in the catalog".to_owned(),
                     placed => format!("has {placed} replicas"),
                 };
-                let why = if silent.is_empty() {
+                let reason = if silent.is_empty() {
                     "there are too few other nodes to take over".to_owned()
                 } else {
                     format!(
@@ -45,7 +45,7 @@ impl AdminClient {
                     )
                 };
                 bail!(
-                    "node {node} still {left}: {why}. Add a node, or cancel the \
+                    "node {node} still {left}: {reason}. Add a node, or cancel the \
                      drain: millrace cluster drain {node} --undo"
                 );
             }
@@ -59,7 +59,7 @@ impl AdminClient {
 }
 
 /// The unreachable nodes, except `but`.
-fn away(status: &pb::ClusterStatus, but: u64) -> Vec<u64> {
-    let silent = status.nodes.iter().filter(|node| !node.alive && node.id != but);
+fn unreachable_nodes(status: &pb::ClusterStatus, except: u64) -> Vec<u64> {
+    let silent = status.nodes.iter().filter(|node| !node.alive && node.id != except);
     silent.map(|node| node.id).collect()
 }

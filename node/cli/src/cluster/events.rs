@@ -8,21 +8,21 @@ use api_wire::timestamp::Timestamp;
 use clap::Args;
 use clap::builder::PossibleValuesParser;
 use node_cluster::admin::{pb, sentence};
-use node_core::journal::Kind;
+use node_core::journal::JournalKind;
 use raft::env::Env;
 
-use super::admin_client::{AdminClient, said};
-use crate::operator::Operator;
-use crate::{Output, print};
+use super::admin_client::{AdminClient, operator_error};
+use crate::operator::OperatorFlags;
+use crate::{OutputFormat, print};
 
 /// Longer than a node waits for its peers.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Flags of `events`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct EventsFlags {
     #[command(flatten)]
-    operator: Operator,
+    operator: OperatorFlags,
     /// Show events from this time on: an age such as 90s, 15m, 2h or 7d, or a UTC time such as
     /// 2026-01-31T12:00:00Z.
     #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
@@ -31,7 +31,7 @@ pub struct Flags {
     #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     until: Option<u64>,
     /// Show only these kinds of events, separated by commas.
-    #[arg(long, value_delimiter = ',', value_parser = PossibleValuesParser::new(Kind::ALL.map(Kind::name)))]
+    #[arg(long, value_delimiter = ',', value_parser = PossibleValuesParser::new(JournalKind::ALL.map(JournalKind::name)))]
     kind: Vec<String>,
     /// Show only events that this node recorded.
     #[arg(long)]
@@ -44,10 +44,10 @@ pub struct Flags {
     limit: u32,
     /// Output format.
     #[arg(long, value_enum, default_value_t)]
-    output: Output,
+    output: OutputFormat,
 }
 
-pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
+pub(crate) async fn run(env: &Env, flags: EventsFlags) -> anyhow::Result<()> {
     if flags.since.zip(flags.until).is_some_and(|(since, until)| since > until) {
         anyhow::bail!("--since is later than --until");
     }
@@ -62,10 +62,10 @@ pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
         limit: flags.limit,
     };
     let reply = tokio::time::timeout(TIMEOUT, client.0.events(request)).await;
-    let reply = reply.context("request timed out")?.map_err(said)?.into_inner();
+    let reply = reply.context("request timed out")?.map_err(operator_error)?.into_inner();
     let output = match flags.output {
-        Output::Table => table(&reply.events),
-        Output::Json => serde_json::to_string_pretty(&reply)? + "\n",
+        OutputFormat::Table => table(&reply.events),
+        OutputFormat::Json => serde_json::to_string_pretty(&reply)? + "\n",
     };
     let written = std::io::stdout().write_all(output.as_bytes());
     for (node, reason) in &reply.unanswered {

@@ -4,35 +4,37 @@ use node_cluster::admin::pb::retried::State;
 use node_cluster::admin::{names, pb};
 use raft::types::GroupId;
 
-use super::admin_client::{AdminClient, said};
-use crate::Output;
+use super::admin_client::{AdminClient, operator_error};
+use crate::OutputFormat;
 
 impl AdminClient {
     pub(super) async fn retry(
         &mut self,
-        what: &str,
+        selector: &str,
         node: Option<u64>,
         from_peer: bool,
-        output: Output,
+        output: OutputFormat,
     ) -> anyhow::Result<()> {
-        let group = names::number(what);
+        let group = names::number(selector);
         let request = pb::RetryRequest {
             group,
-            queue: group.is_none().then(|| what.to_owned()),
+            queue: group.is_none().then(|| selector.to_owned()),
             node,
             from_peer,
             here: false,
         };
-        let replicas = self.0.retry(request).await.map_err(said)?.into_inner().replicas;
+        let replicas = self.0.retry(request).await.map_err(operator_error)?.into_inner().replicas;
         match output {
-            Output::Json => println!("{}", serde_json::to_string_pretty(&replicas)?),
-            Output::Table => replicas.iter().for_each(|replica| println!("{}", outcome(replica))),
+            OutputFormat::Json => println!("{}", serde_json::to_string_pretty(&replicas)?),
+            OutputFormat::Table => {
+                replicas.iter().for_each(|replica| println!("{}", outcome(replica)))
+            }
         }
         let was_any = replicas.iter().any(|r| r.state() != State::NotQuarantined);
-        anyhow::ensure!(was_any, "no replica of {what} was quarantined");
+        anyhow::ensure!(was_any, "no replica of {selector} was quarantined");
         let failed =
             replicas.iter().any(|r| matches!(r.state(), State::Quarantined | State::Unreachable));
-        anyhow::ensure!(!failed, "not every replica of {what} could be opened");
+        anyhow::ensure!(!failed, "not every replica of {selector} could be opened");
         Ok(())
     }
 }

@@ -2,22 +2,22 @@
 
 use node_cluster::admin::{pb, status};
 
-use crate::Output;
+use crate::OutputFormat;
 
 /// Prints the full state of the cluster.
-pub(super) fn show(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
+pub(super) fn show(status: &pb::ClusterStatus, output: OutputFormat) -> anyhow::Result<()> {
     match output {
-        Output::Table => print!("{}", status::table(status)),
-        Output::Json => println!("{}", serde_json::to_string_pretty(status)?),
+        OutputFormat::Table => print!("{}", status::table(status)),
+        OutputFormat::Json => println!("{}", serde_json::to_string_pretty(status)?),
     }
     Ok(())
 }
 
 /// Prints the cluster's feature level and the level that each node supports.
-pub(super) fn show_levels(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
+pub(super) fn show_levels(status: &pb::ClusterStatus, output: OutputFormat) -> anyhow::Result<()> {
     match output {
-        Output::Table => print!("{}", status::levels(status)),
-        Output::Json => {
+        OutputFormat::Table => print!("{}", status::levels(status)),
+        OutputFormat::Json => {
             let node = |n: &pb::Node| {
                 serde_json::json!({
                     "id": n.id, "version": n.version, "level": n.level, "held": n.held, "alive": n.alive,
@@ -39,7 +39,7 @@ pub(super) fn show_levels(status: &pb::ClusterStatus, output: Output) -> anyhow:
 pub(super) fn show_next_node(
     status: &pb::ClusterStatus,
     has_certificate: bool,
-    output: Output,
+    output: OutputFormat,
 ) -> anyhow::Result<()> {
     let security = match has_certificate {
         true => "--peer-tls-dir CERTIFICATES",
@@ -49,11 +49,11 @@ pub(super) fn show_next_node(
     let seeds: Vec<&str> = status.nodes.iter().map(|node| node.peer.as_str()).collect();
     let seeds = seeds.join(",");
     match output {
-        Output::Json => {
+        OutputFormat::Json => {
             let shown = serde_json::json!({"node_id": number, "seeds": seeds, "renumber": true, "join": true});
             println!("{}", serde_json::to_string_pretty(&shown)?);
         }
-        Output::Table => println!(
+        OutputFormat::Table => println!(
             "Start the node with an empty data directory. Add the other nodes' settings for \
              access control and encryption. It joins automatically and takes its \
              share of replicas and leaders:\n\n    millrace server --join --node-id {number} \

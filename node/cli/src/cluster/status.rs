@@ -5,23 +5,23 @@ use std::time::Duration;
 
 use anyhow::Context;
 use clap::Args;
-use node_client::exit::Exit;
-use node_client::progress::Progress;
+use node_client::exit::ExitKind;
+use node_client::progress::ProgressDisplay;
 use node_cluster::admin::{pb, status};
 use raft::env::Env;
 use tokio::time::Instant;
 
 use super::admin_client::{AdminClient, check_address};
 use super::show::show;
-use crate::Output;
-use crate::operator::Operator;
+use crate::OutputFormat;
+use crate::operator::OperatorFlags;
 
 /// The interval between status requests.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Flags that make `status` wait.
 #[derive(Args, Debug, Default)]
-pub struct Flags {
+pub struct StatusWaitFlags {
     /// Wait until every node is ready, and the exit code would be 0.
     #[arg(long)]
     pub wait: bool,
@@ -34,66 +34,68 @@ pub struct Flags {
 /// because it may still be starting.
 ///
 /// # Errors
-/// [`Exit::Unserved`], [`Exit::AtRisk`] or [`Exit::Trouble`]; or if the node does not answer.
-pub(super) async fn look(
+/// [`ExitKind::Unserved`], [`ExitKind::AtRisk`] or [`ExitKind::Trouble`]; or if the node does not answer.
+pub(super) async fn poll_status(
     env: &Env,
-    operator: &Operator,
-    flags: &Flags,
-    output: Output,
+    operator: &OperatorFlags,
+    flags: &StatusWaitFlags,
+    output: OutputFormat,
 ) -> anyhow::Result<()> {
     // Waiting cannot mend these.
     if let Some(server) = operator.named_server() {
         check_address(&server)?;
-        operator.proof.bring(env)?;
+        operator.proof.with_certificate(env)?;
     }
-    let begun = Instant::now();
+    let started_at = Instant::now();
     let limit = Duration::from_secs(flags.timeout_seconds);
-    let mut progress = Progress::default();
+    let mut progress = ProgressDisplay::default();
     loop {
-        let is_last = !flags.wait || begun.elapsed() >= limit;
-        let missing = match ask(env, operator).await {
+        let is_last = !flags.wait || started_at.elapsed() >= limit;
+        let missing = match fetch_status(env, operator).await {
             Err(error) if is_last => return Err(error),
             Err(error) => format!("{error:#}"),
             Ok(status) => {
                 let unready = status.nodes.iter().filter(|node| !node.ready).count();
                 let unserved = unserved_groups(&status);
                 let at_risk = status::at_risk(&status).len();
-                let troubles = status::troubles(&status);
-                if is_last || unready + unserved + at_risk + troubles.len() == 0 {
+                let problems = status::problems(&status);
+                if is_last || unready + unserved + at_risk + problems.len() == 0 {
                     conclude(&status, output)?;
                     let is_well = !flags.wait || unready == 0;
                     anyhow::ensure!(is_well, "{unready} nodes are not ready after {limit:?}");
                     return Ok(());
                 }
                 let risk = status::count_at_risk(at_risk);
-                match troubles.into_iter().next() {
-                    Some(trouble) if unready + unserved + at_risk == 0 => trouble.summary,
+                match problems.into_iter().next() {
+                    Some(first_problem) if unready + unserved + at_risk == 0 => {
+                        first_problem.summary
+                    }
                     _ => format!(
                         "{unready} nodes are not ready, {unserved} groups have no leader, {risk}"
                     ),
                 }
             }
         };
-        progress.say(missing);
+        progress.print_line(missing);
         tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
-async fn ask(env: &Env, operator: &Operator) -> anyhow::Result<pb::ClusterStatus> {
+async fn fetch_status(env: &Env, operator: &OperatorFlags) -> anyhow::Result<pb::ClusterStatus> {
     let (env, server) = operator.locate(env).await?;
     AdminClient::connect(&env, &server).await?.status().await
 }
 
-fn conclude(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
+fn conclude(status: &pb::ClusterStatus, output: OutputFormat) -> anyhow::Result<()> {
     show(status, output)?;
     let unserved = unserved_groups(status);
     let all = status.groups.len();
     let problem = format!("{unserved} of {all} groups have no leader and cannot serve requests");
-    anyhow::ensure!(unserved == 0, Exit::Unserved.because(problem));
+    anyhow::ensure!(unserved == 0, ExitKind::Unserved.with_message(problem));
     let at_risk = status::at_risk(status).len();
-    anyhow::ensure!(at_risk == 0, Exit::AtRisk.because(status::count_at_risk(at_risk)));
-    match status::troubles(status).into_iter().next() {
-        Some(trouble) => Err(Exit::Trouble.because(trouble.summary).into()),
+    anyhow::ensure!(at_risk == 0, ExitKind::AtRisk.with_message(status::count_at_risk(at_risk)));
+    match status::problems(status).into_iter().next() {
+        Some(first_problem) => Err(ExitKind::Trouble.with_message(first_problem.summary).into()),
         None => Ok(()),
     }
 }
@@ -109,15 +111,15 @@ fn unserved_groups(status: &pb::ClusterStatus) -> usize {
 /// As for `look`.
 pub(crate) async fn run(
     env: &Env,
-    operator: &Operator,
+    operator: &OperatorFlags,
     admin: Option<&str>,
-    flags: &Flags,
-    output: Output,
+    flags: &StatusWaitFlags,
+    output: OutputFormat,
 ) -> anyhow::Result<()> {
     let Some(admin) = admin else {
-        return look(env, operator, flags, output).await;
+        return poll_status(env, operator, flags, output).await;
     };
-    let env = &operator.proof.bring(env)?;
+    let env = &operator.proof.with_certificate(env)?;
     let failed = || format!("no status from {admin}");
     let node = status::fetch_node(env, admin).await.with_context(failed)?;
     anyhow::ensure!(

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use node_client::progress::Progress;
+use node_client::progress::ProgressDisplay;
 use node_cluster::admin::{names, pb};
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-use super::admin_client::{AdminClient, POLL_INTERVAL, said};
+use super::admin_client::{AdminClient, POLL_INTERVAL, operator_error};
 
 /// How often the catalog's transfer is repeated. Other groups record their preferred leader, and
 /// retry by themselves.
@@ -18,32 +18,32 @@ impl AdminClient {
     /// Makes a node the leader of all selected groups. With a timeout, waits until it leads them.
     pub(super) async fn transfer(
         &mut self,
-        what: &str,
+        selector: &str,
         node: u64,
         timeout: Option<Duration>,
     ) -> anyhow::Result<()> {
         let status = self.status().await?;
-        let meant = names::groups(&status, what)?;
-        let meant: BTreeMap<u64, u64> = meant.iter().map(|g| (g.id, g.version)).collect();
-        for group in meant.keys() {
+        let selected = names::groups(&status, selector)?;
+        let selected: BTreeMap<u64, u64> = selected.iter().map(|g| (g.id, g.version)).collect();
+        for group in selected.keys() {
             let request = pb::TransferRequest { group: *group, node };
-            self.0.transfer(request).await.map_err(said)?;
+            self.0.transfer(request).await.map_err(operator_error)?;
         }
         let Some(timeout) = timeout else {
             return Ok(());
         };
         // Our change is one version. A later one that prefers another node has replaced it.
         let is_overruled = |group: &&pb::Group| {
-            group.version > meant[&group.id] + 1
+            group.version > selected[&group.id] + 1
                 && group.replicas.first().is_some_and(|first| *first != node)
         };
-        let mut progress = Progress::default();
-        let begun = Instant::now();
-        let mut asked = begun;
+        let mut progress = ProgressDisplay::default();
+        let started_at = Instant::now();
+        let mut requested_at = started_at;
         loop {
             let status = self.status().await?;
             let elsewhere =
-                |group: &&pb::Group| meant.contains_key(&group.id) && group.leader != Some(node);
+                |group: &&pb::Group| selected.contains_key(&group.id) && group.leader != Some(node);
             let left = status.groups.iter().filter(elsewhere).count();
             if left == 0 {
                 break;
@@ -57,18 +57,19 @@ impl AdminClient {
                 );
             }
             anyhow::ensure!(
-                begun.elapsed() < timeout,
-                "node {node} does not lead {left} of {} groups of {what} after {timeout:?}; check \
+                started_at.elapsed() < timeout,
+                "node {node} does not lead {left} of {} groups of {selector} after {timeout:?}; check \
                  its reachability and lag with `millrace status`",
-                meant.len()
+                selected.len()
             );
             let group = GroupId::CATALOG.0;
-            if meant.contains_key(&group) && asked.elapsed() >= REPEAT_INTERVAL {
+            if selected.contains_key(&group) && requested_at.elapsed() >= REPEAT_INTERVAL {
                 // An election may be under way. The timeout reports a lasting failure.
                 drop(self.0.transfer(pb::TransferRequest { group, node }).await);
-                asked = Instant::now();
+                requested_at = Instant::now();
             }
-            progress.left(left as u64, &format!("groups that node {node} does not lead yet"));
+            progress
+                .set_remaining(left as u64, &format!("groups that node {node} does not lead yet"));
             tokio::time::sleep(POLL_INTERVAL).await;
         }
         progress.done();

@@ -12,8 +12,8 @@ use serde_json::json;
 use tokio::time::Instant;
 use tonic::Code;
 
-use super::admin_client::{AdminClient, said};
-use crate::Output;
+use super::admin_client::{AdminClient, operator_error};
+use crate::OutputFormat;
 
 /// How long a group may lack a leader, or a replica be behind its leader.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -45,17 +45,17 @@ pub(super) async fn verify(
     env: &Env,
     client: &mut AdminClient,
     queue: Option<&str>,
-    output: Output,
+    output: OutputFormat,
 ) -> anyhow::Result<()> {
     let mut status = client.status().await?;
-    let is_meant = |group: &&pb::Group| match (queue, &group.queue) {
+    let is_selected = |group: &&pb::Group| match (queue, &group.queue) {
         (None, _) => true,
         (Some(wanted), Some(name)) => name == wanted || name.ends_with(&format!("/{wanted}")),
         (Some(_), None) => false,
     };
-    let meant = status.groups.iter().filter(is_meant);
+    let selected = status.groups.iter().filter(is_selected);
     let mut pending: Pending =
-        meant.map(|group| (group.id, Err("it was not compared".to_owned()))).collect();
+        selected.map(|group| (group.id, Err("it was not compared".to_owned()))).collect();
     anyhow::ensure!(!pending.is_empty(), "there is no queue {}", queue.unwrap_or_default());
     let (mut findings, mut extensions, mut since) = (Findings::default(), 0, Instant::now());
     loop {
@@ -74,8 +74,8 @@ pub(super) async fn verify(
     let failures = Vec::from_iter(differences.into_iter().chain(waiting));
     anyhow::ensure!(failures.is_empty(), "{}", failures.join("\n"));
     match output {
-        Output::Json => println!("{}", json!({ "groups": groups, "parked": parked })),
-        Output::Table => {
+        OutputFormat::Json => println!("{}", json!({ "groups": groups, "parked": parked })),
+        OutputFormat::Table => {
             println!("{groups} groups compared: all replicas have the same state");
             if parked > 0 {
                 println!("{parked} groups were not compared: their queues are idle");
@@ -107,9 +107,9 @@ async fn make_passes(
             let pass = match walked {
                 Ok(pass) => Ok(pass),
                 Err(Ok(denial)) if denial.code() == Code::PermissionDenied => {
-                    return Err(said(denial));
+                    return Err(operator_error(denial));
                 }
-                Err(Ok(answer)) => Err(said(answer).to_string()),
+                Err(Ok(answer)) => Err(operator_error(answer).to_string()),
                 Err(Err(error)) => Err(format!("{error:#}")),
             };
             has_new_pass |= pass.is_ok();

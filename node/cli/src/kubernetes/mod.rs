@@ -19,18 +19,18 @@ pub use zone::find as find_zone;
 
 /// The subcommands of `kubernetes`.
 #[derive(Subcommand, Debug)]
-pub enum Command {
+pub enum KubernetesCommand {
     /// Prepare for this pod's termination (`preStop`). If the StatefulSet was scaled down, drain
     /// and remove the node. Otherwise wait until it is safe to stop.
-    Leave(leave::Flags),
+    Leave(leave::LeaveFlags),
 }
 
 /// Runs the subcommand.
 ///
 /// # Errors
 /// If this node should have left the cluster, and could not.
-pub fn run<'a>(env: &'a Env, command: &'a Command) -> BoxFuture<'a, anyhow::Result<()>> {
+pub fn run<'a>(env: &'a Env, command: &'a KubernetesCommand) -> BoxFuture<'a, anyhow::Result<()>> {
     match command {
-        Command::Leave(flags) => Box::pin(leave::run(env, flags)),
+        KubernetesCommand::Leave(flags) => Box::pin(leave::run(env, flags)),
     }
 }

@@ -35,24 +35,24 @@ struct Ordinals {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PodOutcome {
     /// The pod returns with its volume.
-    Returns,
+    Restarts,
     /// The StatefulSet no longer includes the pod.
-    Dismissed,
+    ScaledAway,
     /// All pods are terminating. They may return together with their volumes, and there is no node
     /// to move data to.
-    EndsWithAll,
+    StopsWithAll,
 }
 
 impl StatefulSet {
     /// The outcome for the pod with this ordinal.
-    pub(super) fn fate_of(&self, ordinal: u64) -> PodOutcome {
+    pub(super) fn outcome_of(&self, ordinal: u64) -> PodOutcome {
         let end = self.spec.ordinals.start.saturating_add(self.spec.replicas);
         if self.spec.replicas == 0 || self.metadata.deletion_timestamp.is_some() {
-            PodOutcome::EndsWithAll
+            PodOutcome::StopsWithAll
         } else if ordinal >= end {
-            PodOutcome::Dismissed
+            PodOutcome::ScaledAway
         } else {
-            PodOutcome::Returns
+            PodOutcome::Restarts
         }
     }
 }
@@ -67,27 +67,27 @@ pub(super) fn split_pod_name(pod: &str) -> Option<(&str, u64)> {
 mod tests {
     use super::*;
 
-    fn fates(set: &str, ordinals: std::ops::RangeInclusive<u64>) -> Vec<PodOutcome> {
+    fn outcomes(set: &str, ordinals: std::ops::RangeInclusive<u64>) -> Vec<PodOutcome> {
         let set: StatefulSet = serde_json::from_str(set).unwrap();
-        ordinals.map(|ordinal| set.fate_of(ordinal)).collect()
+        ordinals.map(|ordinal| set.outcome_of(ordinal)).collect()
     }
 
     #[test]
     fn the_pods_beyond_the_last_one_are_dismissed() {
-        use PodOutcome::{Dismissed, Returns};
+        use PodOutcome::{Restarts, ScaledAway};
         let three =
             r#"{"metadata": {"name": "m"}, "spec": {"replicas": 3, "ordinals": {"start": 1}}}"#;
-        assert_eq!(fates(three, 2..=5), [Returns, Returns, Dismissed, Dismissed]);
+        assert_eq!(outcomes(three, 2..=5), [Restarts, Restarts, ScaledAway, ScaledAway]);
         let from_zero = r#"{"spec": {"replicas": 3}}"#;
-        assert_eq!(fates(from_zero, 2..=3), [Returns, Dismissed]);
+        assert_eq!(outcomes(from_zero, 2..=3), [Restarts, ScaledAway]);
     }
 
     #[test]
     fn a_cluster_that_rests_or_is_deleted_dismisses_nobody() {
-        let rests = r#"{"spec": {"replicas": 0, "ordinals": {"start": 1}}}"#;
-        assert_eq!(fates(rests, 1..=1), [PodOutcome::EndsWithAll]);
+        let scaled_to_zero = r#"{"spec": {"replicas": 0, "ordinals": {"start": 1}}}"#;
+        assert_eq!(outcomes(scaled_to_zero, 1..=1), [PodOutcome::StopsWithAll]);
         let deleted = r#"{"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}, "spec": {"replicas": 1}}"#;
-        assert_eq!(fates(deleted, 0..=1), [PodOutcome::EndsWithAll, PodOutcome::EndsWithAll]);
+        assert_eq!(outcomes(deleted, 0..=1), [PodOutcome::StopsWithAll, PodOutcome::StopsWithAll]);
     }
 
     #[test]

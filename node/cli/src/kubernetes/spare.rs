@@ -18,7 +18,7 @@ const PAUSE: Duration = Duration::from_millis(500);
 pub(super) async fn wait(env: &Env, admin: &str, timeout: Duration) {
     let end = Instant::now() + timeout;
     loop {
-        let Ok(me) = status::fetch_node(env, admin).await else {
+        let Ok(this_node) = status::fetch_node(env, admin).await else {
             // A node that does not answer serves no clients.
             return;
         };
@@ -27,7 +27,7 @@ pub(super) async fn wait(env: &Env, admin: &str, timeout: Duration) {
         };
         let groups = cluster.groups.iter();
         let needing: Vec<u64> = groups
-            .filter(|group| needs(&group.replicas, &group.lag, me.node))
+            .filter(|group| majority_needs(&group.replicas, &group.lag, this_node.node))
             .map(|group| group.id)
             .collect();
         if needing.is_empty() {
@@ -43,9 +43,9 @@ pub(super) async fn wait(env: &Env, admin: &str, timeout: Duration) {
 
 /// Whether a group would lose its majority with `me`, although it could keep one. `lag` has the
 /// replicas that answered.
-fn needs(replicas: &[u64], lag: &BTreeMap<u64, u64>, me: u64) -> bool {
+fn majority_needs(replicas: &[u64], lag: &BTreeMap<u64, u64>, this_node: u64) -> bool {
     let majority = replicas.len() / 2 + 1;
-    let others = || replicas.iter().filter(|node| **node != me);
+    let others = || replicas.iter().filter(|node| **node != this_node);
     let following = others().filter(|node| lag.get(node).is_some_and(|lag| *lag < LAG_MAX));
     // One or two replicas never have a majority without one of them: waiting would not help.
     others().count() < replicas.len()
@@ -60,17 +60,17 @@ mod tests {
     #[test]
     fn a_group_needs_a_node_as_long_as_the_others_are_no_majority() {
         let lag = |pairs: &[(u64, u64)]| pairs.iter().copied().collect();
-        let needs = |lag: &BTreeMap<u64, u64>| needs(&[1, 2, 3], lag, 1);
-        assert!(!needs(&lag(&[(1, 0), (2, 0), (3, 10)])));
-        assert!(needs(&lag(&[(1, 0), (2, 0), (3, LAG_MAX)])), "node 3 is far behind");
-        assert!(needs(&lag(&[(1, 0), (3, 0)])), "node 2 is away");
+        let majority_needs = |lag: &BTreeMap<u64, u64>| majority_needs(&[1, 2, 3], lag, 1);
+        assert!(!majority_needs(&lag(&[(1, 0), (2, 0), (3, 10)])));
+        assert!(majority_needs(&lag(&[(1, 0), (2, 0), (3, LAG_MAX)])), "node 3 is far behind");
+        assert!(majority_needs(&lag(&[(1, 0), (3, 0)])), "node 2 is away");
     }
 
     #[test]
     fn nobody_waits_where_waiting_does_not_help() {
-        let nobody = BTreeMap::new();
-        assert!(!needs(&[1], &nobody, 1));
-        assert!(!needs(&[1, 2], &nobody, 1));
-        assert!(!needs(&[2, 3, 4], &nobody, 1), "the group is not on this node");
+        let no_nodes = BTreeMap::new();
+        assert!(!majority_needs(&[1], &no_nodes, 1));
+        assert!(!majority_needs(&[1, 2], &no_nodes, 1));
+        assert!(!majority_needs(&[2, 3, 4], &no_nodes, 1), "the group is not on this node");
     }
 }

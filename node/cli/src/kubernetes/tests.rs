@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use node_core::http_client::ApiServer;
+use node_core::http_client::KubernetesApi;
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair};
 use serde::Deserialize;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -17,7 +17,7 @@ use super::*;
 
 /// An API server that answers every request alike, and a pod's service account for it.
 pub(in crate::kubernetes) struct FakeApiServer {
-    pub(in crate::kubernetes) api: ApiServer,
+    pub(in crate::kubernetes) api: KubernetesApi,
     directory: tempfile::TempDir,
     serving: JoinHandle<Vec<String>>,
 }
@@ -59,7 +59,7 @@ impl FakeApiServer {
         write(directory.path(), "ca.crt", &authority);
         write(directory.path(), "token", "secret\n");
         write(directory.path(), "namespace", "messages");
-        let api = ApiServer::new(&Env::real().unwrap(), "127.0.0.1", port, directory.path());
+        let api = KubernetesApi::new(&Env::real().unwrap(), "127.0.0.1", port, directory.path());
         FakeApiServer { api, directory, serving }
     }
 
@@ -95,7 +95,7 @@ struct Thing {
     name: String,
 }
 
-async fn get(api: &ApiServer) -> Result<Option<Thing>, String> {
+async fn get(api: &KubernetesApi) -> Result<Option<Thing>, String> {
     let got = api.get("/api/v1/things/a").await;
     got.map_err(|error| format!("{error:#}"))
 }

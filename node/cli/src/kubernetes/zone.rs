@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use node_cluster::cluster::identity;
-use node_core::http_client::ApiServer;
+use node_core::http_client::KubernetesApi;
 use raft::env::Env;
 use serde::Deserialize;
 use tokio::time::Instant;
@@ -14,7 +14,7 @@ use tokio::time::Instant;
 const TIMEOUT: Duration = Duration::from_secs(15);
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
 /// The file in the data directory that caches the last zone found.
-const REMEMBERED: &str = "kubernetes-zone";
+const CACHE_FILE: &str = "kubernetes-zone";
 
 /// The fields of a Kubernetes Node that give its location.
 #[derive(Debug, Deserialize)]
@@ -38,21 +38,21 @@ struct Labels {
 /// `configured`. A node must be able to start without the API server. Volumes stay in their zone,
 /// so the cached zone is correct unless the volume was moved.
 pub async fn find(env: &Env, machine: &str, data_dir: &Path, configured: String) -> String {
-    let found = match ApiServer::of_this_pod(env) {
-        Ok(api) => ask_with_retries(&api, machine, TIMEOUT).await,
+    let found = match KubernetesApi::of_this_pod(env) {
+        Ok(api) => query_with_retries(&api, machine, TIMEOUT).await,
         Err(error) => Err(error),
     };
-    settle(env, found, data_dir, configured)
+    cache_or_fall_back(env, found, data_dir, configured)
 }
 
-async fn ask_with_retries(
-    api: &ApiServer,
+async fn query_with_retries(
+    api: &KubernetesApi,
     machine: &str,
     timeout: Duration,
 ) -> anyhow::Result<Option<String>> {
     let end = Instant::now() + timeout;
     loop {
-        match ask(api, machine).await {
+        match query_zone(api, machine).await {
             Ok(zone) => return Ok(zone),
             Err(error) if Instant::now() + RETRY_PAUSE >= end => return Err(error),
             Err(error) => tracing::debug!(%error, "no zone yet"),
@@ -61,12 +61,12 @@ async fn ask_with_retries(
     }
 }
 
-async fn ask(api: &ApiServer, machine: &str) -> anyhow::Result<Option<String>> {
+async fn query_zone(api: &KubernetesApi, machine: &str) -> anyhow::Result<Option<String>> {
     let machine: Option<Machine> = api.get(&format!("/api/v1/nodes/{machine}")).await?;
     Ok(machine.and_then(|machine| machine.metadata.labels.zone))
 }
 
-fn settle(
+fn cache_or_fall_back(
     env: &Env,
     found: anyhow::Result<Option<String>>,
     data_dir: &Path,
@@ -74,11 +74,11 @@ fn settle(
 ) -> String {
     match found {
         Ok(Some(zone)) => {
-            let remembered = env
+            let cached = env
                 .disk
                 .create_dir_all(data_dir)
-                .and_then(|()| identity::replace(env, data_dir, REMEMBERED, zone.as_bytes()));
-            if let Err(error) = remembered {
+                .and_then(|()| identity::replace(env, data_dir, CACHE_FILE, zone.as_bytes()));
+            if let Err(error) = cached {
                 tracing::warn!(%error, "could not save the zone");
             }
             tracing::info!(zone, "read the zone from Kubernetes");
@@ -89,9 +89,8 @@ fn settle(
             configured
         }
         Err(error) => {
-            let remembered = identity::read(env, &data_dir.join(REMEMBERED)).ok().flatten();
-            let zone =
-                remembered.and_then(|zone| String::from_utf8(zone).ok()).unwrap_or(configured);
+            let cached = identity::read(env, &data_dir.join(CACHE_FILE)).ok().flatten();
+            let zone = cached.and_then(|zone| String::from_utf8(zone).ok()).unwrap_or(configured);
             tracing::warn!(zone, error = format!("{error:#}"), "could not read the machine's zone");
             zone
         }
@@ -107,13 +106,14 @@ mod tests {
         let env = Env::real().unwrap();
         let directory = tempfile::tempdir().unwrap();
         let data = directory.path().join("not-there-yet");
-        let settle = |found| settle(&env, found, &data, "configured".to_owned());
+        let cache_or_fall_back =
+            |found| cache_or_fall_back(&env, found, &data, "configured".to_owned());
         let unknown = || Err(anyhow::anyhow!("no answer"));
-        assert_eq!(settle(unknown()), "configured");
-        assert_eq!(settle(Ok(Some("a-long-zone".to_owned()))), "a-long-zone");
-        assert_eq!(settle(unknown()), "a-long-zone");
-        assert_eq!(settle(Ok(Some("b".to_owned()))), "b");
-        assert_eq!(settle(unknown()), "b");
-        assert_eq!(settle(Ok(None)), "configured");
+        assert_eq!(cache_or_fall_back(unknown()), "configured");
+        assert_eq!(cache_or_fall_back(Ok(Some("a-long-zone".to_owned()))), "a-long-zone");
+        assert_eq!(cache_or_fall_back(unknown()), "a-long-zone");
+        assert_eq!(cache_or_fall_back(Ok(Some("b".to_owned()))), "b");
+        assert_eq!(cache_or_fall_back(unknown()), "b");
+        assert_eq!(cache_or_fall_back(Ok(None)), "configured");
     }
 }

@@ -9,17 +9,17 @@ use std::time::Duration;
 use anyhow::{Context, ensure};
 use api_admin::{Outcome, Peek, Receipt, Receipts, Selected, Selection, State};
 use clap::{Args, value_parser};
-use node_client::exit::Exit;
-use node_client::progress::Progress;
-use node_client::terminal::Table;
-use node_client::{Connection, beside, stop_on_signal};
+use node_client::exit::ExitKind;
+use node_client::progress::ProgressDisplay;
+use node_client::terminal::TerminalTable;
+use node_client::{ApiConnection, sibling_arn, stop_on_signal};
 use serde::Serialize;
 use tokio::time::{Instant, sleep_until};
 
 use super::QueueSelector;
-use crate::Output;
-use crate::access::Shared;
-use crate::peek::{Scan, preview};
+use crate::OutputFormat;
+use crate::access::SharedAccessFlags;
+use crate::peek::{PeekScan, preview};
 use crate::print::{self, cell};
 
 const BATCH_MESSAGES_MAX: u32 = 100;
@@ -28,7 +28,7 @@ const SELECTED_MAX: u64 = 500_000;
 
 /// Flags of each change.
 #[derive(Args, Debug)]
-pub struct Change {
+pub struct QueueChangeFlags {
     /// The queue's name or ARN.
     queue: String,
     /// Allow a change without a selection.
@@ -47,7 +47,7 @@ pub struct Change {
 /// The flags that only `redrive` has.
 #[derive(Args, Debug)]
 #[group(skip)]
-pub struct Redrive {
+pub struct RedriveFlags {
     /// The destination's name or ARN [default: each message's source].
     #[arg(long, value_name = "QUEUE")]
     to: Option<String>,
@@ -59,8 +59,8 @@ pub struct Redrive {
     body_file: Option<PathBuf>,
 }
 
-pub(super) enum Action<'a> {
-    Redrive(&'a Redrive),
+pub(super) enum QueueChangeAction<'a> {
+    Redrive(&'a RedriveFlags),
     Release,
     Delete,
 }
@@ -76,59 +76,59 @@ struct Entry {
     receipt: Receipt,
 }
 
-impl Change {
+impl QueueChangeFlags {
     pub(super) async fn run(
         &self,
-        client: &mut Connection,
-        shared: &Shared,
-        action: Action<'_>,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
+        action: QueueChangeAction<'_>,
     ) -> anyhow::Result<()> {
         let arn = client.resolve("sqs", &self.queue).await?;
         let mut peek = self.selector.of(arn.clone());
         let is_everything = peek == Peek { arn: arn.clone(), limit: peek.limit, ..Peek::default() };
         let advice = "select messages with flags such as --id or --contains, or pass --all";
-        ensure!(self.all || !is_everything, Exit::Usage.because(advice));
+        ensure!(self.all || !is_everything, ExitKind::Usage.with_message(advice));
         let mut input = Selection { arn, dry_run: Some(self.dry_run), ..Selection::default() };
         let mut body = None;
         let (operation, wanted) = match action {
-            Action::Redrive(flags) => {
-                input.destination_arn = flags.to.as_ref().map(|to| beside(&input.arn, to));
+            QueueChangeAction::Redrive(flags) => {
+                input.destination_arn = flags.to.as_ref().map(|to| sibling_arn(&input.arn, to));
                 let file = flags.body_file.as_ref().map(std::fs::read_to_string).transpose();
                 body = file.context("cannot read --body-file")?.or(flags.body.clone());
                 ("RedriveMessages", Outcome::Moved)
             }
-            Action::Release => {
+            QueueChangeAction::Release => {
                 peek.state = peek.state.or(peek.message_ids.is_none().then_some(State::InFlight));
                 ("ReleaseMessages", Outcome::Released)
             }
-            Action::Delete => ("DeleteMessages", Outcome::Deleted),
+            QueueChangeAction::Delete => ("DeleteMessages", Outcome::Deleted),
         };
         let (mut entries, gap) = select(client, peek).await?;
         let selected = entries.len();
         let advice = format!("no message matches; see `millrace queue peek {}`", self.queue);
-        ensure!(selected > 0 || is_everything, Exit::NotFound.because(advice));
+        ensure!(selected > 0 || is_everything, ExitKind::NotFound.with_message(advice));
         let advice = format!("a new body needs one message, but {selected} match; use --id");
-        ensure!(body.is_none() || selected == 1, Exit::Usage.because(advice));
+        ensure!(body.is_none() || selected == 1, ExitKind::Usage.with_message(advice));
 
         let batches = Batches { operation, input, body, rate: self.rate.filter(|_| !self.dry_run) };
         let mut answered = 0;
-        let mut table = Table::new(&["ID", "OUTCOME", "TO", "BODY"]);
+        let mut table = TerminalTable::new(&["ID", "OUTCOME", "TO", "BODY"]);
         let sent = batches.send(client, &mut entries, |batch| {
             answered += batch.len();
-            if let Output::Table = shared.output {
+            if let OutputFormat::Table = shared.output {
                 print::lines(table.lines(batch.iter().map(|entry| entry.row(self.dry_run))));
             }
         });
         let sent = sent.await;
         entries.truncate(answered);
-        if let Output::Json = shared.output {
+        if let OutputFormat::Json = shared.output {
             print::json(&serde_json::to_string_pretty(&entries)?);
         }
-        self.conclude(&entries, selected, wanted, sent.map(|()| gap))
+        self.print_summary(&entries, selected, wanted, sent.map(|()| gap))
     }
 
     /// Prints the sum of the receipts. `ended` is an error, or what the selection lacks.
-    fn conclude(
+    fn print_summary(
         &self,
         entries: &[Entry],
         selected: usize,
@@ -137,7 +137,7 @@ impl Change {
     ) -> anyhow::Result<()> {
         let done = entries.iter().filter(|it| it.receipt.outcome == wanted).count();
         let summary = format!("{done} of {selected} messages {}", outcome(wanted, self.dry_run));
-        let exit = if done > 0 { Exit::Partial } else { Exit::Other };
+        let exit = if done > 0 { ExitKind::Partial } else { ExitKind::Other };
         let others = (done < selected).then(|| "see the receipts of the others".to_owned());
         // A script may delete the queue after a success, which would lose these messages.
         let is_in_transit =
@@ -151,9 +151,9 @@ impl Change {
         match ended.map(gaps) {
             Err(error) if done == 0 => Err(error),
             Err(error) => Err(error.context(
-                exit.because(format!("at least {summary}; repeat the command for the rest")),
+                exit.with_message(format!("at least {summary}; repeat the command for the rest")),
             )),
-            Ok(Some(gap)) => Err(exit.because(format!("{summary}; {gap}")).into()),
+            Ok(Some(gap)) => Err(exit.with_message(format!("{summary}; {gap}")).into()),
             Ok(None) => {
                 eprintln!("{summary}");
                 if selected == 0 {
@@ -167,12 +167,12 @@ impl Change {
 
 /// The selected messages, and what is missing from them.
 async fn select(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     peek: Peek,
 ) -> anyhow::Result<(Vec<Entry>, Option<String>)> {
     let mut missing = peek.message_ids.clone().unwrap_or_default();
     let limit = peek.limit.unwrap_or(u64::MAX);
-    let (mut scan, mut entries) = (Scan::new(peek, limit.min(SELECTED_MAX)), Vec::new());
+    let (mut scan, mut entries) = (PeekScan::new(peek, limit.min(SELECTED_MAX)), Vec::new());
     while !scan.is_done() {
         for message in scan.next(client).await? {
             missing.retain(|id| *id != message.id);
@@ -204,18 +204,18 @@ impl Batches {
     /// the current batch.
     async fn send(
         mut self,
-        client: &mut Connection,
+        client: &mut ApiConnection,
         entries: &mut [Entry],
         mut answered: impl FnMut(&[Entry]),
     ) -> anyhow::Result<()> {
         let size = self.rate.map_or(u32::MAX, |rate| rate.div_ceil(10)).min(BATCH_MESSAGES_MAX);
         let pause = self.rate.map_or(Duration::ZERO, |rate| Duration::from_secs(1) * size / rate);
-        let (stop, mut progress) = (stop_on_signal()?, Progress::delayed());
+        let (stop, mut progress) = (stop_on_signal()?, ProgressDisplay::delayed());
         let (mut due, mut left) = (Instant::now(), entries.len());
         for batch in entries.chunks_mut(size as usize) {
             stop.run_until_cancelled(sleep_until(due)).await.context("interrupted")?;
             due = Instant::now() + pause;
-            progress.say(format!("{left} messages left"));
+            progress.print_line(format!("{left} messages left"));
             let selected = |entry: &Entry| Selected {
                 handle: entry.receipt.handle.clone(),
                 body: self.body.clone(),
@@ -247,6 +247,6 @@ impl Entry {
 }
 
 fn outcome(outcome: Outcome, is_dry_run: bool) -> String {
-    let mood = if is_dry_run { "would be " } else { "" };
-    format!("{mood}{}", print::word(outcome))
+    let verb_prefix = if is_dry_run { "would be " } else { "" };
+    format!("{verb_prefix}{}", print::word(outcome))
 }

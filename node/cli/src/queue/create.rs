@@ -3,10 +3,10 @@
 use anyhow::ensure;
 use clap::{Args, value_parser};
 use node_client::exit::usage;
-use node_client::{Connection, beside, is_not_found, text};
+use node_client::{ApiConnection, is_not_found, sibling_arn, text};
 use serde_json::{Value, json};
 
-use crate::access::Shared;
+use crate::access::SharedAccessFlags;
 use crate::manage::QUEUE;
 use crate::{parse, print};
 
@@ -17,7 +17,7 @@ const MAX_RECEIVES: u32 = 5;
 /// Flags of `create`.
 #[derive(Args, Debug)]
 #[command(mut_arg("max_receives", |arg| arg.requires("dead_letter_queue")))]
-pub struct Create {
+pub struct CreateQueueFlags {
     /// The name. One that ends with .fifo makes a FIFO queue.
     queue: String,
     #[command(flatten)]
@@ -26,7 +26,7 @@ pub struct Create {
 
 /// Flags of `update`.
 #[derive(Args, Debug)]
-pub struct Update {
+pub struct UpdateQueueFlags {
     /// The queue's name or ARN.
     queue: String,
     #[command(flatten)]
@@ -52,15 +52,19 @@ struct Settings {
     attributes: Vec<(String, String)>,
 }
 
-impl Create {
-    pub(super) async fn run(&self, client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
-        let Create { queue, settings } = self;
+impl CreateQueueFlags {
+    pub(super) async fn run(
+        &self,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
+    ) -> anyhow::Result<()> {
+        let CreateQueueFlags { queue, settings } = self;
         let mut attributes = settings.attributes();
         if let Some(dead) = &settings.dead_letter_queue {
             let (arn, is_missing) = find_dead_letter_queue(client, queue, dead).await?;
             if is_missing {
                 let exists =
-                    client.ask("GetQueueUrl", &json!({ "QueueName": queue })).await.is_ok();
+                    client.call_sqs("GetQueueUrl", &json!({ "QueueName": queue })).await.is_ok();
                 ensure!(!exists, "{queue} exists; change it with `millrace queue update`");
                 create_dead_letter_queue(client, dead).await?;
             }
@@ -72,9 +76,13 @@ impl Create {
     }
 }
 
-impl Update {
-    pub(super) async fn run(&self, client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
-        let Update { queue, settings, no_dead_letter_queue } = self;
+impl UpdateQueueFlags {
+    pub(super) async fn run(
+        &self,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
+    ) -> anyhow::Result<()> {
+        let UpdateQueueFlags { queue, settings, no_dead_letter_queue } = self;
         let mut attributes = settings.attributes();
         if *no_dead_letter_queue {
             attributes["RedrivePolicy"] = "".into();
@@ -94,7 +102,11 @@ impl Update {
         ensure!(attributes != json!({}), usage("name a change, such as --visibility-timeout 60"));
         let url = QUEUE.identify(client, queue).await?;
         let input = json!({ "QueueUrl": url, "Attributes": attributes });
-        shared.done("updated the queue", queue, client.ask("SetQueueAttributes", &input).await?)
+        shared.print_result(
+            "updated the queue",
+            queue,
+            client.call_sqs("SetQueueAttributes", &input).await?,
+        )
     }
 }
 
@@ -118,20 +130,20 @@ impl Settings {
 
 /// The ARN of `dead`, and whether it must be created. One that is given by its ARN must exist.
 async fn find_dead_letter_queue(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     queue: &str,
     dead: &str,
 ) -> anyhow::Result<(String, bool)> {
     let problem = "the names of both queues must end with .fifo, or neither";
     ensure!(is_fifo(dead) == is_fifo(queue), usage(problem));
-    let arn = beside(&client.resolve("sqs", queue).await?, dead);
-    match client.ask("GetQueueUrl", &json!({ "QueueName": print::name(dead) })).await {
+    let arn = sibling_arn(&client.resolve("sqs", queue).await?, dead);
+    match client.call_sqs("GetQueueUrl", &json!({ "QueueName": print::name(dead) })).await {
         Err(error) if is_not_found(&error) && arn != dead => Ok((arn, true)),
         found => found.map(|_| (arn, false)),
     }
 }
 
-async fn create_dead_letter_queue(client: &mut Connection, name: &str) -> anyhow::Result<()> {
+async fn create_dead_letter_queue(client: &mut ApiConnection, name: &str) -> anyhow::Result<()> {
     create(client, name, json!({ "MessageRetentionPeriod": DEAD_LETTER_RETENTION_SECONDS }))
         .await?;
     eprintln!("created the dead-letter queue {name}");
@@ -139,14 +151,14 @@ async fn create_dead_letter_queue(client: &mut Connection, name: &str) -> anyhow
 }
 
 async fn create(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     name: &str,
     mut attributes: Value,
 ) -> anyhow::Result<Value> {
     if is_fifo(name) {
         attributes["FifoQueue"] = "true".into();
     }
-    client.ask("CreateQueue", &json!({ "QueueName": name, "Attributes": attributes })).await
+    client.call_sqs("CreateQueue", &json!({ "QueueName": name, "Attributes": attributes })).await
 }
 
 fn is_fifo(name: &str) -> bool {

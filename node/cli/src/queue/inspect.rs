@@ -6,15 +6,18 @@ use api_admin::{
     DeadLetterGroup, DeadLetterSummary, Diagnosis, FunctionError, Kind, Page, PageOfResource,
     Severity,
 };
-use node_client::Connection;
-use node_client::exit::Exit;
+use node_client::ApiConnection;
+use node_client::exit::ExitKind;
 use serde_json::{Value, json};
 
-use crate::access::Shared;
+use crate::access::SharedAccessFlags;
 use crate::map;
 use crate::print::{self, age, cell, rate, section, table};
 
-pub(super) async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+pub(super) async fn list(
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
+) -> anyhow::Result<()> {
     let mut all = map::overview(client, Some(vec![Kind::Queue])).await?;
     all.resources.retain(|queue| queue.missing != Some(true));
     let header = ["NAME", "VISIBLE", "IN FLIGHT", "DELAYED", "OLDEST", "IN/S", "OUT/S", "TROUBLE"];
@@ -34,9 +37,9 @@ pub(super) async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Re
     Ok(())
 }
 
-pub(super) async fn why(
-    client: &mut Connection,
-    shared: &Shared,
+pub(super) async fn diagnose(
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
     queue: &str,
 ) -> anyhow::Result<()> {
     let input = json!({ "Arn": client.resolve("sqs", queue).await? });
@@ -80,21 +83,21 @@ pub(super) async fn why(
         }
     }
     shared.print(&document, lines);
-    let is_well = found.verdicts.iter().all(|verdict| verdict.severity == Severity::Ok);
-    anyhow::ensure!(is_well, Exit::Trouble.because(format!("{queue} needs attention")));
+    let is_healthy = found.verdicts.iter().all(|verdict| verdict.severity == Severity::Ok);
+    anyhow::ensure!(is_healthy, ExitKind::Trouble.with_message(format!("{queue} needs attention")));
     Ok(())
 }
 
 /// An error for each function on the first page of dead letters, if the caller may peek.
-async fn function_errors(client: &mut Connection, queue: &Value) -> Vec<FunctionError> {
+async fn function_errors(client: &mut ApiConnection, queue: &Value) -> Vec<FunctionError> {
     let page: Page = client.admin("PeekMessages", queue).await.unwrap_or_default();
     let errors = page.messages.into_iter().filter_map(|it| it.dead_letter?.function_error);
     BTreeMap::from_iter(errors.map(|it| (it.function_arn.clone(), it))).into_values().collect()
 }
 
 pub(super) async fn summarize(
-    client: &mut Connection,
-    shared: &Shared,
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
     arn: String,
 ) -> anyhow::Result<()> {
     let (mut input, mut groups) = (PageOfResource { arn, next_token: None }, BTreeMap::new());

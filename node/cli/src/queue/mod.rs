@@ -3,15 +3,15 @@
 use api_admin::{Peek, State};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Subcommand};
-use node_client::{beside, text};
+use node_client::{sibling_arn, text};
 use raft::env::Env;
 use serde_json::json;
 
-use self::change::{Action, Change, Redrive};
-use crate::access::Shared;
-use crate::manage::{Delete, QUEUE};
-use crate::parse::Outgoing;
-use crate::peek::{Selector, Viewer};
+use self::change::{QueueChangeAction, QueueChangeFlags, RedriveFlags};
+use crate::access::SharedAccessFlags;
+use crate::manage::{DeleteFlags, QUEUE};
+use crate::parse::MessageFlags;
+use crate::peek::{PeekFlags, SelectorFlags};
 
 mod change;
 mod create;
@@ -20,13 +20,13 @@ mod receive;
 
 /// The subcommands of `queue`.
 #[derive(Subcommand, Debug)]
-pub enum Queue {
+pub enum QueueSubcommand {
     /// List the queues in the region, with their depths, rates and trouble.
     List,
     /// Create a queue, and print its URL.
-    Create(create::Create),
+    Create(create::CreateQueueFlags),
     /// Change a queue's attributes. The others stay as they are.
-    Update(create::Update),
+    Update(create::UpdateQueueFlags),
     /// Show a queue's attributes.
     Show {
         /// The queue's name or ARN.
@@ -38,13 +38,13 @@ pub enum Queue {
         queue: String,
         /// The message.
         #[command(flatten)]
-        message: Outgoing,
+        message: MessageFlags,
         /// Hide the message for this long [default: the queue's delay].
         #[arg(long, value_name = "SECONDS")]
         delay: Option<u32>,
     },
     /// Receive messages as a consumer does. This hides them, and raises their receive counts.
-    Receive(receive::Receive),
+    Receive(receive::ReceiveFlags),
     /// Show messages without changing them. --output json has whole bodies and attributes.
     Peek {
         /// The queue's name or ARN.
@@ -56,7 +56,7 @@ pub enum Queue {
         summary: bool,
         /// How to show messages.
         #[command(flatten)]
-        viewer: Viewer,
+        viewer: PeekFlags,
         /// Which messages to show.
         #[command(flatten)]
         selector: QueueSelector,
@@ -70,61 +70,65 @@ pub enum Queue {
     Redrive {
         /// The destination and the edit.
         #[command(flatten)]
-        redrive: Redrive,
+        redrive: RedriveFlags,
         /// The selection and the pace.
         #[command(flatten)]
-        change: Change,
+        change: QueueChangeFlags,
     },
     /// Make selected in-flight messages visible now.
-    Release(Change),
+    Release(QueueChangeFlags),
     /// Delete selected messages.
-    DeleteMessages(Change),
+    DeleteMessages(QueueChangeFlags),
     /// Delete all messages of a queue.
-    Purge(Delete),
+    Purge(DeleteFlags),
     /// Delete a queue and its messages.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Queue {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl QueueSubcommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let client = &mut shared.target.client(env).await?;
         match self {
-            Queue::List => inspect::list(client, shared).await,
-            Queue::Create(create) => create.run(client, shared).await,
-            Queue::Update(update) => update.run(client, shared).await,
-            Queue::Show { queue } => QUEUE.show(client, shared, queue).await,
-            Queue::Send { queue, message, delay } => {
+            QueueSubcommand::List => inspect::list(client, shared).await,
+            QueueSubcommand::Create(create) => create.run(client, shared).await,
+            QueueSubcommand::Update(update) => update.run(client, shared).await,
+            QueueSubcommand::Show { queue } => QUEUE.show(client, shared, queue).await,
+            QueueSubcommand::Send { queue, message, delay } => {
                 let url = QUEUE.identify(client, queue).await?;
                 let send = async |body| {
                     let mut input = message.input("MessageBody", body)?;
                     (input["QueueUrl"], input["DelaySeconds"]) = (url.clone(), json!(delay));
-                    let sent = client.ask("SendMessage", &input).await?;
+                    let sent = client.call_sqs("SendMessage", &input).await?;
                     let id = text(&sent["MessageId"]).to_owned();
                     Ok((sent, id))
                 };
                 message.bodies.send(shared, send).await
             }
-            Queue::Receive(receive) => receive.run(client, shared).await,
-            Queue::Peek { queue, summary, viewer, selector } => {
+            QueueSubcommand::Receive(receive) => receive.run(client, shared).await,
+            QueueSubcommand::Peek { queue, summary, viewer, selector } => {
                 let arn = client.resolve("sqs", queue).await?;
                 match summary {
                     true => inspect::summarize(client, shared, arn).await,
                     false => viewer.run(client, shared, selector.of(arn)).await,
                 }
             }
-            Queue::Why { queue } => inspect::why(client, shared, queue).await,
-            Queue::Redrive { redrive, change } => {
-                change.run(client, shared, Action::Redrive(redrive)).await
+            QueueSubcommand::Why { queue } => inspect::diagnose(client, shared, queue).await,
+            QueueSubcommand::Redrive { redrive, change } => {
+                change.run(client, shared, QueueChangeAction::Redrive(redrive)).await
             }
-            Queue::Release(change) => change.run(client, shared, Action::Release).await,
-            Queue::DeleteMessages(change) => change.run(client, shared, Action::Delete).await,
-            Queue::Purge(purge) => {
+            QueueSubcommand::Release(change) => {
+                change.run(client, shared, QueueChangeAction::Release).await
+            }
+            QueueSubcommand::DeleteMessages(change) => {
+                change.run(client, shared, QueueChangeAction::Delete).await
+            }
+            QueueSubcommand::Purge(purge) => {
                 let input = json!({ "QueueUrl": QUEUE.identify(client, &purge.name).await? });
                 purge.confirm("messages of")?;
-                client.ask("PurgeQueue", &input).await?;
-                shared.done("purged the queue", &purge.name, json!({}))
+                client.call_sqs("PurgeQueue", &input).await?;
+                shared.print_result("purged the queue", &purge.name, json!({}))
             }
-            Queue::Delete(delete) => QUEUE.delete(client, shared, delete).await,
+            QueueSubcommand::Delete(delete) => QUEUE.delete(client, shared, delete).await,
         }
     }
 }
@@ -133,7 +137,7 @@ impl Queue {
 #[derive(Args, Debug)]
 pub struct QueueSelector {
     #[command(flatten)]
-    common: Selector,
+    common: SelectorFlags,
     /// The message's state.
     #[arg(long, value_parser = states())]
     state: Option<State>,
@@ -155,7 +159,7 @@ impl QueueSelector {
     fn of(&self, arn: String) -> Peek {
         Peek {
             state: self.state,
-            source_arn: self.source.as_ref().map(|source| beside(&arn, source)),
+            source_arn: self.source.as_ref().map(|source| sibling_arn(&arn, source)),
             cause: self.cause.clone(),
             dead_start_time: self.dead_since,
             dead_end_time: self.dead_until,

@@ -2,17 +2,17 @@
 
 use anyhow::Context;
 use clap::{Args, value_parser};
-use node_client::exit::Exit;
-use node_client::{Connection, text};
+use node_client::exit::ExitKind;
+use node_client::{ApiConnection, text};
 use serde_json::{Value, json};
 
-use crate::access::{Shared, items};
+use crate::access::{SharedAccessFlags, items};
 use crate::manage::QUEUE;
 use crate::print::table;
 
 /// Flags of `receive`.
 #[derive(Args, Debug)]
-pub struct Receive {
+pub struct ReceiveFlags {
     /// The queue's name or ARN.
     queue: String,
     /// At most this many messages, up to 10.
@@ -29,8 +29,12 @@ pub struct Receive {
     delete: bool,
 }
 
-impl Receive {
-    pub(super) async fn run(&self, client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+impl ReceiveFlags {
+    pub(super) async fn run(
+        &self,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
+    ) -> anyhow::Result<()> {
         let url = QUEUE.identify(client, &self.queue).await?;
         let input = json!({
             "QueueUrl": url,
@@ -40,7 +44,7 @@ impl Receive {
             "MessageSystemAttributeNames": ["All"],
             "MessageAttributeNames": ["All"],
         });
-        let received = client.ask("ReceiveMessage", &input).await?;
+        let received = client.call_sqs("ReceiveMessage", &input).await?;
         let messages = Vec::from_iter(items(&received["Messages"]));
         let row = |it: &&Value| {
             let count = &it["Attributes"]["ApproximateReceiveCount"];
@@ -52,8 +56,8 @@ impl Receive {
         }
         for message in messages.iter().filter(|_| self.delete) {
             let input = json!({ "QueueUrl": url, "ReceiptHandle": message["ReceiptHandle"] });
-            let deleted = client.ask("DeleteMessage", &input).await;
-            deleted.context(Exit::Partial.because("not all messages were deleted"))?;
+            let deleted = client.call_sqs("DeleteMessage", &input).await;
+            deleted.context(ExitKind::Partial.with_message("not all messages were deleted"))?;
         }
         Ok(())
     }

@@ -2,17 +2,17 @@
 
 use anyhow::Context;
 use node_client::api::{AUTOSCALING, CLOUDWATCH};
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use serde_json::{Value, json};
 
-use super::call::Call;
-use super::names::{Kind, Resources, policy_of};
+use super::call::ResourceCall;
+use super::names::{DeclaredKind, DeclaredResources, policy_of};
 use super::plan::{merge, take};
 use super::schema::{SCHEMA, trim};
 
 const ACTIONS: [&str; 3] = ["AlarmActions", "OKActions", "InsufficientDataActions"];
 /// An alarm cannot have keys of both sides.
-const RIVALS: [(&[&str], &[&str]); 2] = [
+const EXCLUSIVE_KEYS: [(&[&str], &[&str]); 2] = [
     (&["Statistic"], &["ExtendedStatistic", "EvaluateLowSampleCountPercentile"]),
     (
         &["Metrics"],
@@ -29,10 +29,12 @@ const RIVALS: [(&[&str], &[&str]); 2] = [
 ];
 
 /// CloudWatch replaces all settings at once, so those that have not changed are sent again.
-pub(super) fn put(name: &str, current: &Value, changed: &Value) -> Call {
+pub(super) fn put(name: &str, current: &Value, changed: &Value) -> ResourceCall {
     let mut kept = trim(&SCHEMA["alarms"], current).unwrap_or_default();
     take(&mut kept, &["Tags"]);
-    for (new, old) in RIVALS.into_iter().flat_map(|(left, right)| [(left, right), (right, left)]) {
+    for (new, old) in
+        EXCLUSIVE_KEYS.into_iter().flat_map(|(left, right)| [(left, right), (right, left)])
+    {
         if new.iter().any(|key| changed.get(key).is_some()) {
             take(&mut kept, old);
         }
@@ -43,16 +45,16 @@ pub(super) fn put(name: &str, current: &Value, changed: &Value) -> Call {
     for key in ["EvaluationWindow", "ActionConfiguration"] {
         input[key] = current[key].clone();
     }
-    Call::PutAlarm(input)
+    ResourceCall::PutAlarm(input)
 }
 
 /// Puts an alarm. First it looks up the policies that did not exist when the call was planned.
-pub(super) async fn send(client: &mut Connection, mut input: Value) -> anyhow::Result<Value> {
+pub(super) async fn send(client: &mut ApiConnection, mut input: Value) -> anyhow::Result<Value> {
     for key in ACTIONS {
         for action in input[key].as_array_mut().into_iter().flatten() {
             let Some((group, policy)) = policy_of(text(action)) else { continue };
-            let asked = json!({"AutoScalingGroupName": group, "PolicyNames": [policy]});
-            let found = client.invoke(AUTOSCALING, "DescribePolicies", &asked).await?;
+            let request = json!({"AutoScalingGroupName": group, "PolicyNames": [policy]});
+            let found = client.invoke(AUTOSCALING, "DescribePolicies", &request).await?;
             let arn = found.pointer("/ScalingPolicies/0/PolicyARN");
             *action = arn.with_context(|| format!("{action} does not exist"))?.clone();
         }
@@ -69,7 +71,7 @@ pub(super) fn is_managed(alarm: &Value) -> bool {
 }
 
 /// The resources in the order of their kinds. A composite alarm follows the alarms that it names.
-pub(super) fn in_order(all: &Resources) -> Vec<(&(Kind, String), &Value)> {
+pub(super) fn in_order(all: &DeclaredResources) -> Vec<(&(DeclaredKind, String), &Value)> {
     let (mut waiting, mut ordered): (Vec<_>, Vec<_>) =
         all.iter().partition(|(_, settings)| settings.get("AlarmRule").is_some());
     while !waiting.is_empty() {

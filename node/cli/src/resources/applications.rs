@@ -5,11 +5,11 @@ use std::path::Path;
 use anyhow::{Context, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use md5::{Digest, Md5};
-use node_client::Connection;
+use node_client::ApiConnection;
 use node_client::api::ANALYTICS;
 use serde_json::{Value, json};
 
-use super::call::Call::{self, Invoke};
+use super::call::ResourceCall::{self, Invoke};
 use super::plan::{merge, take};
 use super::read::object;
 use crate::analytics::settings::as_update;
@@ -17,7 +17,7 @@ use crate::analytics::settings::as_update;
 const FLINK_KEYS: [&str; 3] =
     ["CheckpointConfiguration", "MonitoringConfiguration", "ParallelismConfiguration"];
 
-pub(super) async fn describe(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
+pub(super) async fn describe(client: &mut ApiConnection, name: &str) -> anyhow::Result<Value> {
     let input = json!({"ApplicationName": name});
     let mut found =
         client.invoke(ANALYTICS, "DescribeApplication", &input).await?["ApplicationDetail"].take();
@@ -73,7 +73,7 @@ pub(super) fn load_code(
     Ok(())
 }
 
-pub(super) fn create(name: &str, mut wanted: Value) -> Call {
+pub(super) fn create(name: &str, mut wanted: Value) -> ResourceCall {
     let own = ["ApplicationDescription", "RuntimeEnvironment", "ServiceExecutionRole"];
     let mut input = take(&mut wanted, &own);
     input["ApplicationName"] = name.into();
@@ -85,7 +85,7 @@ pub(super) fn create(name: &str, mut wanted: Value) -> Call {
 }
 
 /// All changes go into one call, so that a running application restarts once.
-pub(super) fn update(name: &str, current: &Value, mut changed: Value) -> Call {
+pub(super) fn update(name: &str, current: &Value, mut changed: Value) -> ResourceCall {
     let mut input = as_update(take(&mut changed, &["RuntimeEnvironment", "ServiceExecutionRole"]));
     input["ApplicationName"] = name.into();
     input["CurrentApplicationVersionId"] = current["ApplicationVersionId"].clone();
@@ -121,8 +121,9 @@ fn configuration(mut settings: Value) -> Value {
     }
     let content = take(&mut settings, &["TextContent", "ZipFileContent", "S3ContentLocation"]);
     if content != json!({}) {
-        let usual = if content.get("TextContent").is_some() { "PLAINTEXT" } else { "ZIPFILE" };
-        let kind = settings["CodeContentType"].as_str().unwrap_or(usual);
+        let default_type =
+            if content.get("TextContent").is_some() { "PLAINTEXT" } else { "ZIPFILE" };
+        let kind = settings["CodeContentType"].as_str().unwrap_or(default_type);
         all["ApplicationCodeConfiguration"] =
             json!({"CodeContentType": kind, "CodeContent": content});
     }

@@ -1,17 +1,17 @@
 //! An API call as data, so that all changes can be planned before the first is made.
 
 use http::Request;
-use node_client::Connection;
-use node_client::api::{Api, VIDEO};
+use node_client::ApiConnection;
+use node_client::api::{ServiceApi, VIDEO};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
 pub(super) const FUNCTIONS: &str = "/2015-03-31/functions";
 pub(super) const MAPPINGS: &str = "/2015-03-31/event-source-mappings";
 
-pub(super) enum Call {
+pub(super) enum ResourceCall {
     /// An operation and its input.
-    Invoke(Api, &'static str, Value),
+    Invoke(ServiceApi, &'static str, Value),
     /// A method, a path and an input.
     Lambda(&'static str, String, Value),
     /// A method, a path and XML. The output is XML in a string.
@@ -22,30 +22,30 @@ pub(super) enum Call {
     PutAlarm(Value),
 }
 
-impl Call {
-    pub(super) async fn send(self, client: &mut Connection) -> anyhow::Result<Value> {
+impl ResourceCall {
+    pub(super) async fn send(self, client: &mut ApiConnection) -> anyhow::Result<Value> {
         match self {
-            Call::Invoke(service, operation, input) => {
+            ResourceCall::Invoke(service, operation, input) => {
                 client.invoke(service, operation, &input).await
             }
-            Call::Lambda(method, path, input) => {
+            ResourceCall::Lambda(method, path, input) => {
                 let body = if input.is_null() { String::new() } else { input.to_string() };
                 let request = Request::builder().method(method).uri(path);
                 let output = client.send("lambda", request, body.into()).await?;
                 Ok(if output.is_empty() { Value::Null } else { serde_json::from_slice(&output)? })
             }
-            Call::S3(method, path, body) => {
+            ResourceCall::S3(method, path, body) => {
                 let request = Request::builder().method(method).uri(path);
                 let output = client.send("s3", request, body.into()).await?;
                 Ok(String::from_utf8_lossy(&output).into())
             }
-            Call::UpdateVideo(operation, mut input) => {
+            ResourceCall::UpdateVideo(operation, mut input) => {
                 let name = json!({"StreamName": input["StreamName"]});
                 let mut found = client.invoke(VIDEO, "DescribeStream", &name).await?;
                 input["CurrentVersion"] = found["StreamInfo"]["Version"].take();
                 client.invoke(VIDEO, operation, &input).await
             }
-            Call::PutAlarm(input) => super::alarms::send(client, input).await,
+            ResourceCall::PutAlarm(input) => super::alarms::send(client, input).await,
         }
     }
 }

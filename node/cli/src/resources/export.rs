@@ -3,10 +3,10 @@
 use std::fmt::Write;
 
 use anyhow::Context;
-use node_client::Connection;
+use node_client::ApiConnection;
 use serde_json::{Value, json};
 
-use super::names::{KINDS, Kind, Resources, Scope};
+use super::names::{ApplyScope, DeclaredKind, DeclaredResources, KINDS};
 use super::read::{describe, is_pending, list};
 use super::schema::{LINKS, SCHEMA, items, members, trim};
 
@@ -19,17 +19,20 @@ const HEADER: &str = "\
 # and any other setting that the file has no key for.
 ";
 
-pub(super) async fn export(client: &mut Connection, mut scope: Scope) -> anyhow::Result<String> {
-    let (mut file, mut all) = (HEADER.to_owned(), Resources::new());
+pub(super) async fn export(
+    client: &mut ApiConnection,
+    mut scope: ApplyScope,
+) -> anyhow::Result<String> {
+    let (mut file, mut all) = (HEADER.to_owned(), DeclaredResources::new());
     for (kind, section, ..) in KINDS {
         for name in list(client, kind).await.with_context(|| format!("cannot list {section}"))? {
             let found = describe(client, kind, &name, &scope.arn(kind, &name)).await;
             let found = found.with_context(|| format!("cannot read {section}.{name}"))?;
             let Some(mut found) = found else { continue };
             scope.learn(&name, &found);
-            if let Some(what) = leave_out(kind, &name, &mut found) {
-                eprintln!("Left out of {section}.{name}: {what}");
-                writeln!(file, "# Left out of {section}.{name}: {what}")?;
+            if let Some(omitted) = leave_out(kind, &name, &mut found) {
+                eprintln!("Left out of {section}.{name}: {omitted}");
+                writeln!(file, "# Left out of {section}.{name}: {omitted}")?;
             }
             if !found.is_null() {
                 all.insert((kind, name), trim(&SCHEMA[section], &found).unwrap_or_default());
@@ -54,22 +57,22 @@ pub(super) async fn export(client: &mut Connection, mut scope: Scope) -> anyhow:
 }
 
 /// Removes what the file cannot express, and names it.
-fn leave_out(kind: Kind, name: &str, found: &mut Value) -> Option<String> {
+fn leave_out(kind: DeclaredKind, name: &str, found: &mut Value) -> Option<String> {
     match kind {
-        Kind::Function => {
+        DeclaredKind::Function => {
             found["Code"] = json!(format!("{name}.zip"));
             Some(format!("its code; put {name}.zip beside the file"))
         }
-        Kind::Application if found["CodeMD5"].is_string() => {
+        DeclaredKind::Application if found["CodeMD5"].is_string() => {
             found["Code"] = json!(format!("{name}.jar"));
             Some(format!("its code; put {name}.jar beside the file"))
         }
-        Kind::Topic => {
+        DeclaredKind::Topic => {
             let all = found["Subscriptions"].as_array_mut()?;
             let count = all.extract_if(.., |one| is_pending(one)).count();
             (count > 0).then(|| format!("unconfirmed subscriptions ({count})"))
         }
-        Kind::DeliveryStream => {
+        DeclaredKind::DeliveryStream => {
             let s3 = &found["ExtendedS3DestinationConfiguration"];
             let conversion = &s3["DataFormatConversionConfiguration"];
             let converts = !conversion.is_null() && conversion["Enabled"] != false;

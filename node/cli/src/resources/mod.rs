@@ -7,19 +7,19 @@ use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
-use api_policy::Document;
+use api_policy::PolicyJson;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use clap::Args;
 use node_client::terminal::{escape, escape_json};
-use node_client::{Connection, Target, text};
+use node_client::{ApiConnection, ApiTarget, text};
 use raft::env::Env;
 use ring::digest::{SHA256, digest};
 use serde_json::{Value, json};
 
-use self::names::{KINDS, Kind, Resources, Scope};
-use self::plan::{Plan, Step, is_same_link, take};
+use self::names::{ApplyScope, DeclaredKind, DeclaredResources, KINDS};
+use self::plan::{ApplyPlan, ApplyStep, is_same_link, take};
 use self::schema::{LINKS, SCHEMA, items, members};
-use crate::Output;
+use crate::OutputFormat;
 
 mod alarms;
 mod applications;
@@ -33,7 +33,7 @@ mod xml;
 
 /// Flags of `apply`.
 #[derive(Args, Debug)]
-pub struct Apply {
+pub struct ApplyFlags {
     /// A TOML file of resources, such as `millrace export` writes.
     file: PathBuf,
     /// Show the changes without making them.
@@ -41,13 +41,13 @@ pub struct Apply {
     dry_run: bool,
     /// Output format.
     #[arg(long, value_enum, default_value_t)]
-    output: Output,
+    output: OutputFormat,
     #[command(flatten)]
-    target: Target,
+    target: ApiTarget,
 }
 
-pub(crate) async fn apply(env: &Env, mut flags: Apply) -> anyhow::Result<()> {
-    let file = Declarations::read(&flags.file)?;
+pub(crate) async fn apply(env: &Env, mut flags: ApplyFlags) -> anyhow::Result<()> {
+    let file = ResourceFile::read(&flags.file)?;
     flags.target.region = flags.target.region.or(file.region.clone());
     let mut client = flags.target.client(env).await?;
     let mut report = Vec::new();
@@ -55,8 +55,8 @@ pub(crate) async fn apply(env: &Env, mut flags: Apply) -> anyhow::Result<()> {
         if !flags.dry_run {
             run(&mut step, &mut client).await.context("stopped; earlier changes remain")?;
         }
-        let Step { action, resource, detail, .. } = step;
-        if matches!(flags.output, Output::Table) {
+        let ApplyStep { action, resource, detail, .. } = step;
+        if matches!(flags.output, OutputFormat::Table) {
             writeln!(
                 std::io::stdout(),
                 "{}",
@@ -67,15 +67,15 @@ pub(crate) async fn apply(env: &Env, mut flags: Apply) -> anyhow::Result<()> {
     }
     let count = report.iter().filter(|step| step["Action"] != "skip").count();
     let summary = match flags.output {
-        Output::Json => json!({"DryRun": flags.dry_run, "Changes": report}).to_string(),
-        Output::Table if count == 0 => "Nothing to change.".to_owned(),
-        Output::Table if flags.dry_run => "Dry run: nothing was changed.".to_owned(),
-        Output::Table => format!("Changes made: {count}."),
+        OutputFormat::Json => json!({"DryRun": flags.dry_run, "Changes": report}).to_string(),
+        OutputFormat::Table if count == 0 => "Nothing to change.".to_owned(),
+        OutputFormat::Table if flags.dry_run => "Dry run: nothing was changed.".to_owned(),
+        OutputFormat::Table => format!("Changes made: {count}."),
     };
     Ok(writeln!(std::io::stdout(), "{}", escape_json(&summary))?)
 }
 
-pub(crate) async fn export(env: &Env, target: &Target) -> anyhow::Result<()> {
+pub(crate) async fn export(env: &Env, target: &ApiTarget) -> anyhow::Result<()> {
     let mut client = target.client(env).await?;
     let scope = scope(&mut client).await?;
     let mut file = export::export(&mut client, scope).await?;
@@ -88,33 +88,33 @@ pub(crate) async fn export(env: &Env, target: &Target) -> anyhow::Result<()> {
 
 /// A file whose keys and types are valid.
 #[derive(Clone, Debug, Default)]
-pub struct Declarations {
+pub struct ResourceFile {
     region: Option<String>,
     /// The paths of zip files start here.
     directory: PathBuf,
-    resources: Resources,
+    resources: DeclaredResources,
 }
 
-impl Declarations {
+impl ResourceFile {
     /// Reads and checks a file.
     ///
     /// # Errors
     /// If it cannot be read, is not TOML, or has an unknown key or a wrong type.
-    pub fn read(path: &Path) -> anyhow::Result<Declarations> {
-        let read = || Declarations::parse(&std::fs::read_to_string(path)?);
+    pub fn read(path: &Path) -> anyhow::Result<ResourceFile> {
+        let read = || ResourceFile::parse(&std::fs::read_to_string(path)?);
         let mut file = read().with_context(|| format!("cannot use {}", path.display()))?;
         file.directory = path.with_file_name("");
         Ok(file)
     }
 
-    fn parse(source: &str) -> anyhow::Result<Declarations> {
-        let mut file = Declarations::default();
+    fn parse(source: &str) -> anyhow::Result<ResourceFile> {
+        let mut file = ResourceFile::default();
         for (section, all) in members(&toml::from_str(source)?) {
             if let ("Region", Some(region)) = (section.as_str(), all.as_str()) {
                 file.region = Some(region.to_owned());
                 continue;
             }
-            let Some(kind) = Kind::of(section) else {
+            let Some(kind) = DeclaredKind::of(section) else {
                 bail!("{section} is unknown; use {}", KINDS.map(|row| row.1).join(", "));
             };
             ensure!(all.is_object(), "write each of the {section} as [{section}.NAME]");
@@ -136,7 +136,7 @@ impl Declarations {
         access_key_id: &str,
         secret_access_key: &str,
     ) -> anyhow::Result<()> {
-        let mut target = Target::at(endpoint.parse()?);
+        let mut target = ApiTarget::at(endpoint.parse()?);
         target.region = Some(self.region.as_deref().unwrap_or(region).to_owned());
         let mut client = target.client(&Env::real()?).await?;
         client.sign_with(access_key_id, secret_access_key);
@@ -146,7 +146,7 @@ impl Declarations {
         Ok(())
     }
 
-    async fn plan(&self, client: &mut Connection) -> anyhow::Result<Vec<Step>> {
+    async fn plan(&self, client: &mut ApiConnection) -> anyhow::Result<Vec<ApplyStep>> {
         let (mut scope, mut all) = (scope(client).await?, Vec::new());
         for (&(kind, ref name), settings) in alarms::in_order(&self.resources) {
             let path = || format!("{}.{name}", kind.section());
@@ -155,23 +155,28 @@ impl Declarations {
             let current = &found.unwrap_or_default();
             scope.learn(name, current);
             let mut wanted = settings.clone();
-            if kind == Kind::Application {
+            if kind == DeclaredKind::Application {
                 applications::load_code(&self.directory, &mut wanted, current)
                     .with_context(path)?;
             }
             let wanted = self.resolve(&scope, wanted, current).with_context(path)?;
             let (region, steps) = (&scope.region, &mut all);
-            Plan { kind, name, arn, region, current, steps }.add(wanted).with_context(path)?;
+            ApplyPlan { kind, name, arn, region, current, steps }.add(wanted).with_context(path)?;
         }
         all.sort_by_key(|step| step.is_link);
         Ok(all)
     }
 
     /// Gives settings the form that the services take and return.
-    fn resolve(&self, scope: &Scope, mut wanted: Value, current: &Value) -> anyhow::Result<Value> {
+    fn resolve(
+        &self,
+        scope: &ApplyScope,
+        mut wanted: Value,
+        current: &Value,
+    ) -> anyhow::Result<Value> {
         scope.resolve(&mut wanted, &self.resources)?;
         let normalize = |policy: Value| {
-            let mut policy = Document::new(policy)?;
+            let mut policy = PolicyJson::new(policy)?;
             policy.normalize(&scope.region);
             serde_json::from_str::<Value>(&policy.into_json()).ok()
         };
@@ -191,11 +196,11 @@ impl Declarations {
     }
 }
 
-fn check(kind: Kind, name: &str, mut settings: Value) -> anyhow::Result<Value> {
+fn check(kind: DeclaredKind, name: &str, mut settings: Value) -> anyhow::Result<Value> {
     let (section, is_fifo) = (kind.section(), name.ends_with(".fifo"));
     let path = format!("{section}.{name}");
     // The names of other kinds become parts of URLs.
-    let is_free = matches!(kind, Kind::Alarm | Kind::ScalingGroup);
+    let is_free = matches!(kind, DeclaredKind::Alarm | DeclaredKind::ScalingGroup);
     ensure!(
         !name.is_empty() && (is_free || call::encode(name) == name),
         "{path} has an invalid name"
@@ -219,12 +224,12 @@ fn check(kind: Kind, name: &str, mut settings: Value) -> anyhow::Result<Value> {
     Ok(settings)
 }
 
-async fn scope(client: &mut Connection) -> anyhow::Result<Scope> {
+async fn scope(client: &mut ApiConnection) -> anyhow::Result<ApplyScope> {
     let account = text(&client.identity().await?["Account"]).to_owned();
-    Ok(Scope { account, region: client.region().to_owned(), policies: Default::default() })
+    Ok(ApplyScope { account, region: client.region().to_owned(), policies: Default::default() })
 }
 
-async fn run(step: &mut Step, client: &mut Connection) -> anyhow::Result<()> {
+async fn run(step: &mut ApplyStep, client: &mut ApiConnection) -> anyhow::Result<()> {
     let failed = format!("cannot {} {} {}", step.action, step.resource, step.detail);
     for call in std::mem::take(&mut step.calls) {
         call.send(client).await.context(failed.trim_end().to_owned())?;

@@ -11,7 +11,7 @@ use super::schema::items;
 
 /// In the order of creation: a resource can depend on earlier kinds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+pub(super) enum DeclaredKind {
     Queue,
     Topic,
     Stream,
@@ -26,49 +26,49 @@ pub(super) enum Kind {
 }
 
 /// Each kind's section, its service, and the text before the name in its ARNs.
-pub(super) const KINDS: [(Kind, &str, &str, &str); 11] = [
-    (Kind::Queue, "queues", "sqs", ""),
-    (Kind::Topic, "topics", "sns", ""),
-    (Kind::Stream, "streams", "kinesis", "stream/"),
-    (Kind::VideoStream, "video-streams", "kinesisvideo", "stream/"),
-    (Kind::Table, "tables", "dynamodb", "table/"),
-    (Kind::Function, "functions", "lambda", "function:"),
-    (Kind::Bucket, "buckets", "s3", ""),
-    (Kind::DeliveryStream, "delivery-streams", "firehose", "deliverystream/"),
-    (Kind::Application, "applications", "kinesisanalytics", "application/"),
-    (Kind::ScalingGroup, "scaling-groups", "autoscaling", ""),
-    (Kind::Alarm, "alarms", "cloudwatch", "alarm:"),
+pub(super) const KINDS: [(DeclaredKind, &str, &str, &str); 11] = [
+    (DeclaredKind::Queue, "queues", "sqs", ""),
+    (DeclaredKind::Topic, "topics", "sns", ""),
+    (DeclaredKind::Stream, "streams", "kinesis", "stream/"),
+    (DeclaredKind::VideoStream, "video-streams", "kinesisvideo", "stream/"),
+    (DeclaredKind::Table, "tables", "dynamodb", "table/"),
+    (DeclaredKind::Function, "functions", "lambda", "function:"),
+    (DeclaredKind::Bucket, "buckets", "s3", ""),
+    (DeclaredKind::DeliveryStream, "delivery-streams", "firehose", "deliverystream/"),
+    (DeclaredKind::Application, "applications", "kinesisanalytics", "application/"),
+    (DeclaredKind::ScalingGroup, "scaling-groups", "autoscaling", ""),
+    (DeclaredKind::Alarm, "alarms", "cloudwatch", "alarm:"),
 ];
 
 const POLICY_PREFIX: &str = "scaling-groups.";
 
-impl Kind {
+impl DeclaredKind {
     pub(super) fn section(self) -> &'static str {
         KINDS[self as usize].1
     }
 
-    pub(super) fn of(section: &str) -> Option<Kind> {
+    pub(super) fn of(section: &str) -> Option<DeclaredKind> {
         KINDS.iter().find(|row| row.1 == section).map(|row| row.0)
     }
 }
 
 /// The settings of resources, by kind and name.
-pub(super) type Resources = BTreeMap<(Kind, String), Value>;
+pub(super) type DeclaredResources = BTreeMap<(DeclaredKind, String), Value>;
 
 /// The account and the region that a file is applied to, or exported from.
-pub(super) struct Scope {
+pub(super) struct ApplyScope {
     pub(super) account: String,
     pub(super) region: String,
     /// The ARNs of the scaling policies that have been read, by their references.
     pub(super) policies: BTreeMap<String, String>,
 }
 
-impl Scope {
-    pub(super) fn arn(&self, kind: Kind, name: &str) -> String {
+impl ApplyScope {
+    pub(super) fn arn(&self, kind: DeclaredKind, name: &str) -> String {
         let (_, _, service, prefix) = KINDS[kind as usize];
         let resource = format!("{prefix}{name}");
         let mut arn = Arn::new(service, &self.region, &self.account, &resource);
-        if kind == Kind::Bucket {
+        if kind == DeclaredKind::Bucket {
             (arn.region, arn.account) = ("", "");
         }
         arn.to_string()
@@ -83,7 +83,11 @@ impl Scope {
     }
 
     /// Replaces references and placeholders. A reference to a policy stays until the policy exists.
-    pub(super) fn resolve(&self, settings: &mut Value, all: &Resources) -> anyhow::Result<()> {
+    pub(super) fn resolve(
+        &self,
+        settings: &mut Value,
+        all: &DeclaredResources,
+    ) -> anyhow::Result<()> {
         for (key, text) in strings("", settings) {
             *text = text.replace("${account}", &self.account).replace("${region}", &self.region);
             let is_bare_name =
@@ -93,7 +97,7 @@ impl Scope {
                 "{key} takes an ARN, or a reference such as \"queues.{text}\""
             );
             if let Some((group, name)) = policy_of(text).filter(|_| takes_arn(key)) {
-                let group = all.get(&(Kind::ScalingGroup, group.to_owned()));
+                let group = all.get(&(DeclaredKind::ScalingGroup, group.to_owned()));
                 let mut policies = group.into_iter().flat_map(|group| items(&group["Policies"]));
                 let is_declared = policies.any(|policy| policy["PolicyName"] == name);
                 ensure!(is_declared, "{text} is not in the file; declare it, or give an ARN");
@@ -106,9 +110,9 @@ impl Scope {
             };
             if section == "roles" {
                 *text = Arn::iam(&self.region, &self.account, &format!("role/{name}")).to_string();
-            } else if let Some(kind) = Kind::of(section) {
+            } else if let Some(kind) = DeclaredKind::of(section) {
                 ensure!(
-                    !matches!(kind, Kind::VideoStream | Kind::ScalingGroup),
+                    !matches!(kind, DeclaredKind::VideoStream | DeclaredKind::ScalingGroup),
                     "{text} has no fixed ARN; for a policy, write {POLICY_PREFIX}GROUP:POLICY"
                 );
                 let is_declared = all.contains_key(&(kind, name.to_owned()));
@@ -119,14 +123,14 @@ impl Scope {
         Ok(())
     }
 
-    /// Reverses [`Scope::resolve`].
-    pub(super) fn make_portable(&self, all: &mut Resources) {
+    /// Reverses [`ApplyScope::resolve`].
+    pub(super) fn make_portable(&self, all: &mut DeclaredResources) {
         let references: BTreeMap<String, String> = all
             .keys()
             .map(|(kind, name)| (self.arn(*kind, name), format!("{}.{name}", kind.section())))
             .chain(self.policies.iter().map(|(reference, arn)| (arn.clone(), reference.clone())))
             .collect();
-        let Scope { account, region, .. } = self;
+        let ApplyScope { account, region, .. } = self;
         let roles = Arn::iam(region, account, "role/").to_string();
         for (key, text) in all.values_mut().flat_map(|settings| strings("", settings)) {
             let role = text.strip_prefix(&roles).filter(|name| !name.contains('@'));

@@ -7,31 +7,31 @@ use node_client::api::{
 use node_client::text;
 use serde_json::{Value, json};
 
-use super::call::Call::{self, Invoke, Lambda, S3, UpdateVideo};
+use super::call::ResourceCall::{self, Invoke, Lambda, S3, UpdateVideo};
 use super::call::{FUNCTIONS, MAPPINGS, encode};
-use super::names::Kind;
+use super::names::DeclaredKind;
 use super::read::is_pending;
 use super::schema::{LINKS, SCHEMA, changes, items, members, trim};
 use super::{alarms, applications, xml};
 
 /// One line of the report, and the calls that make it true.
-pub(super) struct Step {
+pub(super) struct ApplyStep {
     /// Links wait until all resources exist, so resources may refer to each other.
     pub(super) is_link: bool,
     pub(super) action: &'static str,
     pub(super) resource: String,
     pub(super) detail: String,
-    pub(super) calls: Vec<Call>,
+    pub(super) calls: Vec<ResourceCall>,
 }
 
-pub(super) struct Plan<'a> {
-    pub(super) kind: Kind,
+pub(super) struct ApplyPlan<'a> {
+    pub(super) kind: DeclaredKind,
     pub(super) name: &'a str,
     pub(super) arn: &'a str,
     pub(super) region: &'a str,
     /// The resource's description, or null if it does not exist.
     pub(super) current: &'a Value,
-    pub(super) steps: &'a mut Vec<Step>,
+    pub(super) steps: &'a mut Vec<ApplyStep>,
 }
 
 /// Keys that a new resource gets by a further call.
@@ -44,7 +44,7 @@ const AFTER_CREATION: &[&str] = &[
     "TimeToLiveSpecification",
 ];
 
-impl Plan<'_> {
+impl ApplyPlan<'_> {
     /// Adds the steps that lead to `wanted`. Fails if a difference cannot be updated.
     pub(super) fn add(&mut self, mut wanted: Value) -> anyhow::Result<()> {
         let schema = &SCHEMA[self.kind.section()];
@@ -75,48 +75,54 @@ impl Plan<'_> {
         Ok(())
     }
 
-    fn push(&mut self, is_link: bool, action: &'static str, detail: String, calls: Vec<Call>) {
+    fn push(
+        &mut self,
+        is_link: bool,
+        action: &'static str,
+        detail: String,
+        calls: Vec<ResourceCall>,
+    ) {
         if !calls.is_empty() || action == "skip" {
             let resource = format!("{}.{}", self.kind.section(), self.name);
-            self.steps.push(Step { is_link, action, resource, detail, calls });
+            self.steps.push(ApplyStep { is_link, action, resource, detail, calls });
         }
     }
 
-    fn create(&self, input: Value) -> Call {
+    fn create(&self, input: Value) -> ResourceCall {
         let name = self.name;
         let named = |key: &str| merge(&input, &json!({key: name}));
         match self.kind {
-            Kind::Queue => Invoke(
+            DeclaredKind::Queue => Invoke(
                 SQS,
                 "CreateQueue",
                 json!({"QueueName": name, "Attributes": attributes(&input)}),
             ),
-            Kind::Topic => {
+            DeclaredKind::Topic => {
                 Invoke(SNS, "CreateTopic", json!({"Name": name, "Attributes": attributes(&input)}))
             }
-            Kind::Stream => Invoke(KINESIS, "CreateStream", named("StreamName")),
-            Kind::Table => Invoke(DYNAMODB, "CreateTable", named("TableName")),
-            Kind::Function => Lambda("POST", FUNCTIONS.to_owned(), named("FunctionName")),
-            Kind::DeliveryStream => {
+            DeclaredKind::Stream => Invoke(KINESIS, "CreateStream", named("StreamName")),
+            DeclaredKind::Table => Invoke(DYNAMODB, "CreateTable", named("TableName")),
+            DeclaredKind::Function => Lambda("POST", FUNCTIONS.to_owned(), named("FunctionName")),
+            DeclaredKind::DeliveryStream => {
                 Invoke(FIREHOSE, "CreateDeliveryStream", named("DeliveryStreamName"))
             }
-            Kind::VideoStream => Invoke(VIDEO, "CreateStream", named("StreamName")),
-            Kind::Application => applications::create(name, input),
-            Kind::ScalingGroup => {
+            DeclaredKind::VideoStream => Invoke(VIDEO, "CreateStream", named("StreamName")),
+            DeclaredKind::Application => applications::create(name, input),
+            DeclaredKind::ScalingGroup => {
                 Invoke(AUTOSCALING, "CreateAutoScalingGroup", named("AutoScalingGroupName"))
             }
-            Kind::Alarm => alarms::put(name, self.current, &input),
-            Kind::Bucket if self.region == "us-east-1" => {
+            DeclaredKind::Alarm => alarms::put(name, self.current, &input),
+            DeclaredKind::Bucket if self.region == "us-east-1" => {
                 S3("PUT", format!("/{name}"), String::new())
             }
-            Kind::Bucket => {
+            DeclaredKind::Bucket => {
                 let region = xml::element("LocationConstraint", self.region);
                 S3("PUT", format!("/{name}"), xml::element("CreateBucketConfiguration", &region))
             }
         }
     }
 
-    fn update(&self, mut changed: Value) -> anyhow::Result<Vec<Call>> {
+    fn update(&self, mut changed: Value) -> anyhow::Result<Vec<ResourceCall>> {
         let (name, arn, current) = (self.name, self.arn, self.current);
         let mut calls = Vec::new();
         // Settings that depend on each other go into one call.
@@ -127,8 +133,8 @@ impl Plan<'_> {
             let fixed = || format!("{key} differs, and apply cannot change it");
             calls.push(match (self.kind, key.as_str()) {
                 (_, "Tags") => self.tag(value),
-                (Kind::Topic, _) => set("SetTopicAttributes", "TopicArn", arn, key, value),
-                (Kind::Stream, _) => self.set_in_stream(key, value).with_context(fixed)?,
+                (DeclaredKind::Topic, _) => set("SetTopicAttributes", "TopicArn", arn, key, value),
+                (DeclaredKind::Stream, _) => self.set_in_stream(key, value).with_context(fixed)?,
                 (_, "TimeToLiveSpecification") => {
                     Invoke(DYNAMODB, "UpdateTimeToLive", json!({"TableName": name, key: value}))
                 }
@@ -163,7 +169,7 @@ impl Plan<'_> {
         Ok(calls)
     }
 
-    fn set_in_stream(&self, key: &str, value: &Value) -> Option<Call> {
+    fn set_in_stream(&self, key: &str, value: &Value) -> Option<ResourceCall> {
         let member = json!({key: value});
         let (operation, input) = match key {
             "RetentionPeriodHours" if value.as_u64() < self.current[key].as_u64() => {
@@ -184,37 +190,42 @@ impl Plan<'_> {
 
     fn is_set_together(&self, key: &str) -> bool {
         match self.kind {
-            Kind::Queue | Kind::Function | Kind::ScalingGroup | Kind::Alarm => true,
-            Kind::Application => !matches!(key, "ApplicationDescription" | "LogStreamARN"),
-            Kind::VideoStream => key != "KmsKeyId",
+            DeclaredKind::Queue
+            | DeclaredKind::Function
+            | DeclaredKind::ScalingGroup
+            | DeclaredKind::Alarm => true,
+            DeclaredKind::Application => !matches!(key, "ApplicationDescription" | "LogStreamARN"),
+            DeclaredKind::VideoStream => key != "KmsKeyId",
             _ => {
                 matches!(key, "BillingMode" | "DeletionProtectionEnabled" | "ProvisionedThroughput")
             }
         }
     }
 
-    fn set_together(&self, settings: Value) -> Call {
-        let Plan { name, current, .. } = *self;
+    fn set_together(&self, settings: Value) -> ResourceCall {
+        let ApplyPlan { name, current, .. } = *self;
         let named = |key: &str| merge(&settings, &json!({key: name}));
         match self.kind {
-            Kind::Queue => {
+            DeclaredKind::Queue => {
                 let input = json!({"QueueUrl": name, "Attributes": attributes(&settings)});
                 Invoke(SQS, "SetQueueAttributes", input)
             }
-            Kind::Function => Lambda("PUT", format!("{FUNCTIONS}/{name}/configuration"), settings),
-            Kind::VideoStream => UpdateVideo("UpdateStream", named("StreamName")),
-            Kind::Application => applications::update(name, current, settings),
-            Kind::ScalingGroup => self.on_group("UpdateAutoScalingGroup", &settings),
-            Kind::Alarm => alarms::put(name, current, &settings),
+            DeclaredKind::Function => {
+                Lambda("PUT", format!("{FUNCTIONS}/{name}/configuration"), settings)
+            }
+            DeclaredKind::VideoStream => UpdateVideo("UpdateStream", named("StreamName")),
+            DeclaredKind::Application => applications::update(name, current, settings),
+            DeclaredKind::ScalingGroup => self.on_group("UpdateAutoScalingGroup", &settings),
+            DeclaredKind::Alarm => alarms::put(name, current, &settings),
             _ => Invoke(DYNAMODB, "UpdateTable", named("TableName")),
         }
     }
 
-    fn on_group(&self, operation: &'static str, input: &Value) -> Call {
+    fn on_group(&self, operation: &'static str, input: &Value) -> ResourceCall {
         Invoke(AUTOSCALING, operation, merge(input, &json!({"AutoScalingGroupName": self.name})))
     }
 
-    fn video_retention(&self, hours: &Value) -> Call {
+    fn video_retention(&self, hours: &Value) -> ResourceCall {
         let [new, old] = [hours, &self.current["DataRetentionInHours"]]
             .map(|hours| hours.as_f64().unwrap_or_default() as i64);
         let direction = if new > old { "INCREASE" } else { "DECREASE" };
@@ -226,41 +237,43 @@ impl Plan<'_> {
         UpdateVideo("UpdateDataRetention", input)
     }
 
-    fn tag(&self, tags: &Value) -> Call {
-        let Plan { name, arn, current, .. } = *self;
+    fn tag(&self, tags: &Value) -> ResourceCall {
+        let ApplyPlan { name, arn, current, .. } = *self;
         let list: Value = members(tags).map(|tag| json!({"Key": tag.0, "Value": tag.1})).collect();
         match self.kind {
-            Kind::Queue => Invoke(SQS, "TagQueue", json!({"QueueUrl": name, "Tags": tags})),
-            Kind::Topic => Invoke(SNS, "TagResource", json!({"ResourceArn": arn, "Tags": list})),
-            Kind::Stream => {
+            DeclaredKind::Queue => Invoke(SQS, "TagQueue", json!({"QueueUrl": name, "Tags": tags})),
+            DeclaredKind::Topic => {
+                Invoke(SNS, "TagResource", json!({"ResourceArn": arn, "Tags": list}))
+            }
+            DeclaredKind::Stream => {
                 Invoke(KINESIS, "TagResource", json!({"ResourceARN": arn, "Tags": tags}))
             }
-            Kind::Table => {
+            DeclaredKind::Table => {
                 Invoke(DYNAMODB, "TagResource", json!({"ResourceArn": arn, "Tags": list}))
             }
-            Kind::Function => {
+            DeclaredKind::Function => {
                 Lambda("POST", format!("/2017-03-31/tags/{}", encode(arn)), json!({"Tags": tags}))
             }
-            Kind::Bucket => {
+            DeclaredKind::Bucket => {
                 let all = merge(&current["Tags"], tags);
                 S3("PUT", format!("/{name}?tagging"), xml::write_tags(&all))
             }
-            Kind::DeliveryStream => Invoke(
+            DeclaredKind::DeliveryStream => Invoke(
                 FIREHOSE,
                 "TagDeliveryStream",
                 json!({"DeliveryStreamName": name, "Tags": list}),
             ),
-            Kind::VideoStream => {
+            DeclaredKind::VideoStream => {
                 Invoke(VIDEO, "TagStream", json!({"StreamName": name, "Tags": tags}))
             }
-            Kind::Application => {
+            DeclaredKind::Application => {
                 Invoke(ANALYTICS, "TagResource", json!({"ResourceARN": arn, "Tags": list}))
             }
-            Kind::ScalingGroup => {
+            DeclaredKind::ScalingGroup => {
                 let tags = items(&list).iter().map(|tag| merge(tag, &json!({"ResourceId": name})));
                 Invoke(AUTOSCALING, "CreateOrUpdateTags", json!({"Tags": Value::from_iter(tags)}))
             }
-            Kind::Alarm => {
+            DeclaredKind::Alarm => {
                 Invoke(CLOUDWATCH, "TagResource", json!({"ResourceARN": arn, "Tags": list}))
             }
         }
@@ -383,7 +396,7 @@ fn attributes(all: &Value) -> Value {
     members(all).map(|(key, value)| (key, attribute(value))).collect()
 }
 
-fn set(call: &'static str, member: &str, arn: &str, key: &str, value: &Value) -> Call {
+fn set(call: &'static str, member: &str, arn: &str, key: &str, value: &Value) -> ResourceCall {
     Invoke(
         SNS,
         call,

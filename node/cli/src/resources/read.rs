@@ -2,42 +2,49 @@
 
 use anyhow::ensure;
 use node_client::api::{
-    ANALYTICS, AUTOSCALING, Api, CLOUDWATCH, DYNAMODB, FIREHOSE, KINESIS, SNS, SQS, VIDEO,
+    ANALYTICS, AUTOSCALING, CLOUDWATCH, DYNAMODB, FIREHOSE, KINESIS, SNS, SQS, ServiceApi, VIDEO,
 };
-use node_client::{Connection, has_code, is_not_found, text};
+use node_client::{ApiConnection, has_code, is_not_found, text};
 use serde_json::{Value, json};
 
-use super::call::{Call, FUNCTIONS, MAPPINGS, encode};
-use super::names::Kind;
+use super::call::{FUNCTIONS, MAPPINGS, ResourceCall, encode};
+use super::names::DeclaredKind;
 use super::schema::items;
 use super::{alarms, applications, xml};
 use crate::manage::{ALARM, SCALING_GROUP};
 
 /// The names of all resources of a kind.
-pub(super) async fn list(client: &mut Connection, kind: Kind) -> anyhow::Result<Vec<String>> {
+pub(super) async fn list(
+    client: &mut ApiConnection,
+    kind: DeclaredKind,
+) -> anyhow::Result<Vec<String>> {
     let all = match kind {
-        Kind::Queue => {
+        DeclaredKind::Queue => {
             pages(client, SQS, "ListQueues", json!({"MaxResults": 1000}), "QueueUrls").await?
         }
-        Kind::Topic => pages(client, SNS, "ListTopics", json!({}), "Topics").await?,
-        Kind::Stream => pages(client, KINESIS, "ListStreams", json!({}), "StreamNames").await?,
-        Kind::Table => pages(client, DYNAMODB, "ListTables", json!({}), "TableNames").await?,
-        Kind::Function => lambda_pages(client, FUNCTIONS, "", "Functions").await?,
-        Kind::DeliveryStream => {
+        DeclaredKind::Topic => pages(client, SNS, "ListTopics", json!({}), "Topics").await?,
+        DeclaredKind::Stream => {
+            pages(client, KINESIS, "ListStreams", json!({}), "StreamNames").await?
+        }
+        DeclaredKind::Table => {
+            pages(client, DYNAMODB, "ListTables", json!({}), "TableNames").await?
+        }
+        DeclaredKind::Function => lambda_pages(client, FUNCTIONS, "", "Functions").await?,
+        DeclaredKind::DeliveryStream => {
             pages(client, FIREHOSE, "ListDeliveryStreams", json!({}), "DeliveryStreamNames").await?
         }
-        Kind::VideoStream => {
+        DeclaredKind::VideoStream => {
             return names(client, VIDEO, "ListStreams", "StreamInfoList", "StreamName").await;
         }
-        Kind::Application => {
+        DeclaredKind::Application => {
             let list = "ApplicationSummaries";
             return names(client, ANALYTICS, "ListApplications", list, "ApplicationName").await;
         }
-        Kind::ScalingGroup => {
+        DeclaredKind::ScalingGroup => {
             let (operation, list) = ("DescribeAutoScalingGroups", "AutoScalingGroups");
             return names(client, AUTOSCALING, operation, list, "AutoScalingGroupName").await;
         }
-        Kind::Alarm => {
+        DeclaredKind::Alarm => {
             let mut all = Vec::new();
             for kind in ["MetricAlarm", "CompositeAlarm"] {
                 let (input, list) = (json!({"AlarmTypes": [kind]}), format!("{kind}s"));
@@ -46,7 +53,7 @@ pub(super) async fn list(client: &mut Connection, kind: Kind) -> anyhow::Result<
             all.retain(|alarm| !alarms::is_managed(alarm));
             return Ok(all.iter().map(|alarm| text(&alarm["AlarmName"]).to_owned()).collect());
         }
-        Kind::Bucket => {
+        DeclaredKind::Bucket => {
             let path = format!("/?bucket-region={}", client.region());
             return match s3(client, path).await {
                 // The cluster has no object store.
@@ -60,8 +67,8 @@ pub(super) async fn list(client: &mut Connection, kind: Kind) -> anyhow::Result<
 }
 
 async fn names(
-    client: &mut Connection,
-    service: Api,
+    client: &mut ApiConnection,
+    service: ServiceApi,
     operation: &str,
     list: &str,
     member: &str,
@@ -72,23 +79,23 @@ async fn names(
 
 /// A resource's settings, among other members. `None` if it does not exist.
 pub(super) async fn describe(
-    client: &mut Connection,
-    kind: Kind,
+    client: &mut ApiConnection,
+    kind: DeclaredKind,
     name: &str,
     arn: &str,
 ) -> anyhow::Result<Option<Value>> {
     let found = match kind {
-        Kind::Queue => queue(client, name).await,
-        Kind::Topic => topic(client, arn).await,
-        Kind::Stream => stream(client, arn).await,
-        Kind::Table => table(client, name, arn).await,
-        Kind::Function => function(client, name, arn).await,
-        Kind::Bucket => bucket(client, name).await,
-        Kind::DeliveryStream => delivery_stream(client, name).await,
-        Kind::VideoStream => video_stream(client, name).await,
-        Kind::Application => applications::describe(client, name).await,
-        Kind::ScalingGroup => scaling_group(client, name).await,
-        Kind::Alarm => alarm(client, name, arn).await,
+        DeclaredKind::Queue => queue(client, name).await,
+        DeclaredKind::Topic => topic(client, arn).await,
+        DeclaredKind::Stream => stream(client, arn).await,
+        DeclaredKind::Table => table(client, name, arn).await,
+        DeclaredKind::Function => function(client, name, arn).await,
+        DeclaredKind::Bucket => bucket(client, name).await,
+        DeclaredKind::DeliveryStream => delivery_stream(client, name).await,
+        DeclaredKind::VideoStream => video_stream(client, name).await,
+        DeclaredKind::Application => applications::describe(client, name).await,
+        DeclaredKind::ScalingGroup => scaling_group(client, name).await,
+        DeclaredKind::Alarm => alarm(client, name, arn).await,
     };
     match found {
         Err(error) if is_not_found(&error) => Ok(None),
@@ -96,7 +103,7 @@ pub(super) async fn describe(
     }
 }
 
-async fn queue(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
+async fn queue(client: &mut ApiConnection, name: &str) -> anyhow::Result<Value> {
     let input = json!({"QueueUrl": name, "AttributeNames": ["All"]});
     let mut queue = object(&client.invoke(SQS, "GetQueueAttributes", &input).await?["Attributes"]);
     let tags = client.invoke(SQS, "ListQueueTags", &json!({"QueueUrl": name})).await?;
@@ -104,7 +111,7 @@ async fn queue(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
     Ok(queue)
 }
 
-async fn topic(client: &mut Connection, arn: &str) -> anyhow::Result<Value> {
+async fn topic(client: &mut ApiConnection, arn: &str) -> anyhow::Result<Value> {
     let input = json!({"TopicArn": arn});
     let mut topic = object(&client.invoke(SNS, "GetTopicAttributes", &input).await?["Attributes"]);
     let tags = client.invoke(SNS, "ListTagsForResource", &json!({"ResourceArn": arn})).await?;
@@ -125,7 +132,7 @@ pub(super) fn is_pending(subscription: &Value) -> bool {
     subscription["SubscriptionArn"] == "PendingConfirmation"
 }
 
-async fn stream(client: &mut Connection, arn: &str) -> anyhow::Result<Value> {
+async fn stream(client: &mut ApiConnection, arn: &str) -> anyhow::Result<Value> {
     let reply = client.invoke(KINESIS, "DescribeStreamSummary", &json!({"StreamARN": arn})).await?;
     let mut stream = object(&reply["StreamDescriptionSummary"]);
     if stream["StreamModeDetails"]["StreamMode"] == "PROVISIONED" {
@@ -136,7 +143,7 @@ async fn stream(client: &mut Connection, arn: &str) -> anyhow::Result<Value> {
     Ok(stream)
 }
 
-async fn table(client: &mut Connection, name: &str, arn: &str) -> anyhow::Result<Value> {
+async fn table(client: &mut ApiConnection, name: &str, arn: &str) -> anyhow::Result<Value> {
     let input = json!({"TableName": name});
     let mut table = object(&client.invoke(DYNAMODB, "DescribeTable", &input).await?["Table"]);
     table["BillingMode"] = table["BillingModeSummary"]["BillingMode"].clone();
@@ -149,9 +156,10 @@ async fn table(client: &mut Connection, name: &str, arn: &str) -> anyhow::Result
     Ok(table)
 }
 
-async fn function(client: &mut Connection, name: &str, arn: &str) -> anyhow::Result<Value> {
-    let reply =
-        Call::Lambda("GET", format!("{FUNCTIONS}/{name}"), Value::Null).send(client).await?;
+async fn function(client: &mut ApiConnection, name: &str, arn: &str) -> anyhow::Result<Value> {
+    let reply = ResourceCall::Lambda("GET", format!("{FUNCTIONS}/{name}"), Value::Null)
+        .send(client)
+        .await?;
     let mut function = object(&reply["Configuration"]);
     let layers = items(&function["Layers"]).iter().map(|layer| layer["Arn"].clone());
     function["Layers"] = layers.collect::<Value>();
@@ -168,7 +176,7 @@ async fn function(client: &mut Connection, name: &str, arn: &str) -> anyhow::Res
     Ok(function)
 }
 
-async fn bucket(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
+async fn bucket(client: &mut ApiConnection, name: &str) -> anyhow::Result<Value> {
     let rules = xml::read_rules(&s3(client, format!("/{name}?notification")).await?);
     let tags = match s3(client, format!("/{name}?tagging")).await {
         Err(error) if has_code(&error, "NoSuchTagSet") => String::new(),
@@ -177,7 +185,7 @@ async fn bucket(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
     Ok(json!({"Notifications": rules, "Tags": xml::read_pairs(&tags, "Tag", "Key")}))
 }
 
-async fn delivery_stream(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
+async fn delivery_stream(client: &mut ApiConnection, name: &str) -> anyhow::Result<Value> {
     let input = json!({"DeliveryStreamName": name});
     let reply = client.invoke(FIREHOSE, "DescribeDeliveryStream", &input).await?;
     let mut stream = object(&reply["DeliveryStreamDescription"]);
@@ -193,14 +201,14 @@ async fn delivery_stream(client: &mut Connection, name: &str) -> anyhow::Result<
     Ok(stream)
 }
 
-async fn video_stream(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
+async fn video_stream(client: &mut ApiConnection, name: &str) -> anyhow::Result<Value> {
     let input = json!({"StreamName": name});
     let mut stream = object(&client.invoke(VIDEO, "DescribeStream", &input).await?["StreamInfo"]);
     stream["Tags"] = object(&client.invoke(VIDEO, "ListTagsForStream", &input).await?["Tags"]);
     Ok(stream)
 }
 
-async fn scaling_group(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
+async fn scaling_group(client: &mut ApiConnection, name: &str) -> anyhow::Result<Value> {
     let mut group = SCALING_GROUP.describe(client, name).await?;
     // This is the group's state, which its policies change.
     group["DesiredCapacity"].take();
@@ -213,7 +221,7 @@ async fn scaling_group(client: &mut Connection, name: &str) -> anyhow::Result<Va
     Ok(group)
 }
 
-async fn alarm(client: &mut Connection, name: &str, arn: &str) -> anyhow::Result<Value> {
+async fn alarm(client: &mut ApiConnection, name: &str, arn: &str) -> anyhow::Result<Value> {
     let mut alarm = ALARM.describe(client, name).await?;
     let input = json!({"ResourceARN": arn});
     alarm["Tags"] =
@@ -233,13 +241,13 @@ pub(super) fn object(value: &Value) -> Value {
     pairs.collect()
 }
 
-async fn s3(client: &mut Connection, path: String) -> anyhow::Result<String> {
-    Ok(text(&Call::S3("GET", path, String::new()).send(client).await?).to_owned())
+async fn s3(client: &mut ApiConnection, path: String) -> anyhow::Result<String> {
+    Ok(text(&ResourceCall::S3("GET", path, String::new()).send(client).await?).to_owned())
 }
 
 async fn pages(
-    client: &mut Connection,
-    service: Api,
+    client: &mut ApiConnection,
+    service: ServiceApi,
     operation: &str,
     mut input: Value,
     member: &str,
@@ -263,7 +271,7 @@ async fn pages(
 }
 
 async fn lambda_pages(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     path: &str,
     query: &str,
     member: &str,
@@ -271,7 +279,7 @@ async fn lambda_pages(
     let (mut all, mut marker) = (Vec::new(), String::new());
     loop {
         let path = format!("{path}?MaxItems=50{query}{marker}");
-        let page = Call::Lambda("GET", path, Value::Null).send(client).await?;
+        let page = ResourceCall::Lambda("GET", path, Value::Null).send(client).await?;
         all.extend_from_slice(items(&page[member]));
         let Some(next) = page["NextMarker"].as_str() else {
             return Ok(all);

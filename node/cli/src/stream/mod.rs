@@ -4,14 +4,14 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use clap::Subcommand;
 use node_client::api::KINESIS;
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use crate::access::Shared;
-use crate::manage::{Create, Delete, STREAM};
-use crate::payload::Payloads;
-use crate::peek::{Selector, Viewer};
+use crate::access::SharedAccessFlags;
+use crate::manage::{CreateFlags, DeleteFlags, STREAM};
+use crate::payload::InputPayloads;
+use crate::peek::{PeekFlags, SelectorFlags};
 use crate::print::{cell, fields, rate, section, word};
 
 mod stats;
@@ -19,14 +19,14 @@ mod tail;
 
 /// The subcommands of `stream`.
 #[derive(Subcommand, Debug)]
-pub enum Stream {
+pub enum StreamSubcommand {
     /// List the streams in the region.
     List,
     /// Create a stream (CreateStream).
     Create {
         /// The name and further settings.
         #[command(flatten)]
-        create: Create,
+        create: CreateFlags,
         /// The number of shards [default: on demand].
         #[arg(long)]
         shards: Option<u32>,
@@ -44,7 +44,7 @@ pub enum Stream {
         key: String,
         /// The record's data.
         #[command(flatten)]
-        data: Payloads,
+        data: InputPayloads,
     },
     /// Show stored records.
     Peek {
@@ -55,37 +55,37 @@ pub enum Stream {
         shard: Option<String>,
         /// How to show messages.
         #[command(flatten)]
-        viewer: Viewer,
+        viewer: PeekFlags,
         /// Which messages to show.
         #[command(flatten)]
-        selector: Selector,
+        selector: SelectorFlags,
     },
     /// Show each shard's write and read throughput.
-    Stats(stats::Stats),
+    Stats(stats::StreamStatsFlags),
     /// Print new records until interrupted.
-    Tail(tail::Tail),
+    Tail(tail::StreamTailFlags),
     /// Delete a stream and its records.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Stream {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl StreamSubcommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let mut client = shared.target.client(env).await?;
         match self {
-            Stream::List => {
+            StreamSubcommand::List => {
                 let names =
                     client.list(KINESIS, "ListStreams", "StreamNames", ["NextToken"; 2]).await?;
                 shared.print(&json!(names), names.iter().map(|name| text(name).to_owned()));
             }
-            Stream::Create { create, shards } => {
+            StreamSubcommand::Create { create, shards } => {
                 let defaults = match shards {
                     Some(count) => json!({ "ShardCount": count }),
                     None => json!({ "StreamModeDetails": { "StreamMode": "ON_DEMAND" } }),
                 };
                 STREAM.create(&mut client, shared, create, defaults).await?;
             }
-            Stream::Show { stream } => show(&mut client, shared, stream).await?,
-            Stream::Put { stream, key, data } => {
+            StreamSubcommand::Show { stream } => show(&mut client, shared, stream).await?,
+            StreamSubcommand::Put { stream, key, data } => {
                 let put = async |data| {
                     let data = STANDARD.encode(data);
                     let put = json!({ "StreamName": stream, "PartitionKey": key, "Data": data });
@@ -95,23 +95,27 @@ impl Stream {
                 };
                 data.send(shared, put).await?;
             }
-            Stream::Peek { stream, shard, viewer, selector } => {
+            StreamSubcommand::Peek { stream, shard, viewer, selector } => {
                 let mut peek = selector.of(client.resolve("kinesis", stream).await?);
                 peek.shard_id = shard.clone();
                 viewer.run(&mut client, shared, peek).await?;
             }
-            Stream::Stats(stats) => stats::run(&mut client, shared, stats).await?,
-            Stream::Tail(tail) => {
+            StreamSubcommand::Stats(stats) => stats::run(&mut client, shared, stats).await?,
+            StreamSubcommand::Tail(tail) => {
                 let (stop, client) = (node_client::stop_on_signal()?, &mut Client(client));
                 stop.run_until_cancelled(tail::run(client, shared, tail)).await.transpose()?;
             }
-            Stream::Delete(flags) => STREAM.delete(&mut client, shared, flags).await?,
+            StreamSubcommand::Delete(flags) => STREAM.delete(&mut client, shared, flags).await?,
         }
         Ok(())
     }
 }
 
-async fn show(client: &mut Connection, shared: &Shared, stream: &str) -> anyhow::Result<()> {
+async fn show(
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
+    stream: &str,
+) -> anyhow::Result<()> {
     let mut shown = STREAM.describe(client, stream).await?;
     let input = json!({ "Arn": shown["StreamARN"] });
     let stream: api_admin::Stream = client.admin("InspectStream", &input).await?;
@@ -140,7 +144,7 @@ async fn show(client: &mut Connection, shared: &Shared, stream: &str) -> anyhow:
     Ok(())
 }
 
-struct Client(Connection);
+struct Client(ApiConnection);
 
 impl Client {
     async fn call(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {

@@ -6,16 +6,16 @@ use std::time::Duration;
 
 use api_admin::{Shard, ShardTraffic, Stream};
 use clap::Args;
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use crate::access::Shared;
+use crate::access::SharedAccessFlags;
 use crate::print::{self, rate};
 
 /// Flags of `stats`.
 #[derive(Args, Debug)]
-pub struct Stats {
+pub struct StreamStatsFlags {
     /// The stream's name or ARN.
     pub stream: String,
     /// Sampling interval, in seconds.
@@ -24,13 +24,13 @@ pub struct Stats {
 }
 
 pub(super) async fn run(
-    client: &mut Connection,
-    shared: &Shared,
-    stats: &Stats,
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
+    stats: &StreamStatsFlags,
 ) -> anyhow::Result<()> {
     let input = json!({ "Arn": client.resolve("kinesis", &stats.stream).await? });
     let before: Stream = client.admin("InspectStream", &input).await?;
-    let begun = Instant::now();
+    let started_at = Instant::now();
     tokio::time::sleep(Duration::from_secs(stats.seconds.max(1))).await;
     let after: Stream = client.admin("InspectStream", &input).await?;
     // One node's counters would pass for traffic of this interval, or hide it.
@@ -38,7 +38,7 @@ pub(super) async fn run(
         before.nodes == after.nodes,
         "a node answered only one of two samples; try again"
     );
-    let rates = rates(&before.shards, &after.shards, begun.elapsed());
+    let rates = rates(&before.shards, &after.shards, started_at.elapsed());
     shared.print(&json!(rates), table(&rates));
     Ok(())
 }

@@ -7,12 +7,12 @@ use anyhow::Context;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use clap::Args;
-use node_client::exit::Exit;
+use node_client::exit::ExitKind;
 use node_client::has_code;
 use serde_json::{Value, json};
 
 use super::{Client, text};
-use crate::access::Shared;
+use crate::access::SharedAccessFlags;
 
 /// A shard allows five calls per second across all its readers.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -23,7 +23,7 @@ const RECORDS_MAX: usize = 1_000;
 
 /// Flags of `tail`.
 #[derive(Args, Debug)]
-pub struct Tail {
+pub struct StreamTailFlags {
     /// The stream's name.
     pub stream: String,
     /// Start with the oldest record instead of the next new one.
@@ -34,7 +34,11 @@ pub struct Tail {
     pub count: Option<usize>,
 }
 
-pub(super) async fn run(client: &mut Client, shared: &Shared, tail: &Tail) -> anyhow::Result<()> {
+pub(super) async fn run(
+    client: &mut Client,
+    shared: &SharedAccessFlags,
+    tail: &StreamTailFlags,
+) -> anyhow::Result<()> {
     let position = match tail.from_beginning {
         true => "TRIM_HORIZON",
         false => "LATEST",
@@ -106,11 +110,11 @@ fn beginning(shards: &[Value], from_beginning: bool) -> (Vec<&str>, BTreeMap<Str
     (first, ended)
 }
 
-fn print(shared: &Shared, record: &Value) -> anyhow::Result<()> {
+fn print(shared: &SharedAccessFlags, record: &Value) -> anyhow::Result<()> {
     let data = STANDARD.decode(text(&record["Data"])).context("the record's data is not base64")?;
     let line = format!("{} {}", text(&record["PartitionKey"]), String::from_utf8_lossy(&data));
     let is_open = shared.print_item(record, &line);
-    anyhow::ensure!(is_open, Exit::ClosedPipe.because("cannot write the output"));
+    anyhow::ensure!(is_open, ExitKind::ClosedPipe.with_message("cannot write the output"));
     Ok(())
 }
 

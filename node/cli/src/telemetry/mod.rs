@@ -26,10 +26,10 @@ pub enum LogFormat {
 }
 
 /// Starts logging. To be called once, by the binary.
-pub fn start(format: LogFormat, wrong: &mut ConfigErrors) {
+pub fn start(format: LogFormat, errors: &mut ConfigErrors) {
     let filter = match std::env::var("MILLRACE_LOG") {
         Ok(text) if !text.is_empty() => filter(&text).unwrap_or_else(|reason| {
-            wrong.add(format!("MILLRACE_LOG {text:?}: {reason}"));
+            errors.add(format!("MILLRACE_LOG {text:?}: {reason}"));
             EnvFilter::new(DEFAULT_FILTER)
         }),
         _ => EnvFilter::new(DEFAULT_FILTER),

@@ -1,17 +1,17 @@
 //! `millrace topic show` and `test-filters`.
 
 use api_admin::{FilterResults, Topic};
-use node_client::{Connection, text};
+use node_client::{ApiConnection, text};
 use serde_json::json;
 
-use crate::access::{Shared, items};
+use crate::access::{SharedAccessFlags, items};
 use crate::manage::TOPIC;
-use crate::parse::Attributes;
+use crate::parse::OutgoingAttributes;
 use crate::print::{cell, fields, section, table};
 
 pub(super) async fn show(
-    client: &mut Connection,
-    shared: &Shared,
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
     topic: &str,
 ) -> anyhow::Result<()> {
     let mut input = json!({ "Arn": client.resolve("sns", topic).await? });
@@ -44,11 +44,11 @@ pub(super) async fn show(
 }
 
 pub(super) async fn test_filters(
-    client: &mut Connection,
-    shared: &Shared,
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
     topic: &str,
     body: &str,
-    attributes: &Attributes,
+    attributes: &OutgoingAttributes,
 ) -> anyhow::Result<()> {
     let arn = client.resolve("sns", topic).await?;
     let mut input = json!({ "Arn": arn, "Body": body, "Attributes": attributes.to_json() });

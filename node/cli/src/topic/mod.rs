@@ -6,11 +6,11 @@ use node_client::text;
 use raft::env::Env;
 use serde_json::json;
 
-use crate::access::Shared;
-use crate::manage::{Create, Delete, TOPIC};
-use crate::parse::{Attributes, Outgoing};
-use crate::payload::{Payload, utf8};
-use crate::peek::{Selector, Viewer};
+use crate::access::SharedAccessFlags;
+use crate::manage::{CreateFlags, DeleteFlags, TOPIC};
+use crate::parse::{MessageFlags, OutgoingAttributes};
+use crate::payload::{PayloadFlags, utf8};
+use crate::peek::{PeekFlags, SelectorFlags};
 use crate::print;
 
 mod inspect;
@@ -19,11 +19,11 @@ mod tail;
 
 /// The subcommands of `topic`.
 #[derive(Subcommand, Debug)]
-pub enum Topic {
+pub enum TopicSubcommand {
     /// List the topics in the region.
     List,
     /// Create a topic (CreateTopic). A name that ends with .fifo makes a FIFO topic.
-    Create(Create),
+    Create(CreateFlags),
     /// Show a topic's attributes, and the deliveries and trouble of each subscription.
     Show {
         /// The name.
@@ -35,7 +35,7 @@ pub enum Topic {
         topic: String,
         /// The message.
         #[command(flatten)]
-        message: Outgoing,
+        message: MessageFlags,
     },
     /// Show which subscriptions would get a message, and why. Nothing is published.
     TestFilters {
@@ -43,10 +43,10 @@ pub enum Topic {
         topic: String,
         /// The message's body.
         #[command(flatten)]
-        body: Payload,
+        body: PayloadFlags,
         /// Its attributes.
         #[command(flatten)]
-        attributes: Attributes,
+        attributes: OutgoingAttributes,
     },
     /// Show messages in a FIFO topic's archive. For other topics, use `tail`.
     Peek {
@@ -54,36 +54,36 @@ pub enum Topic {
         topic: String,
         /// How to show messages.
         #[command(flatten)]
-        viewer: Viewer,
+        viewer: PeekFlags,
         /// Which messages to show.
         #[command(flatten)]
-        selector: Selector,
+        selector: SelectorFlags,
     },
     /// Subscribe a queue, function, delivery stream, URL, address, phone or device to a topic.
     ///
     /// It also allows the topic in the policy of a queue or function.
-    Subscribe(subscribe::Subscribe),
+    Subscribe(subscribe::SubscribeFlags),
     /// Print published messages until interrupted.
-    Tail(tail::Tail),
+    Tail(tail::TopicTailFlags),
     /// Delete a topic with its subscriptions and its archive.
-    Delete(Delete),
+    Delete(DeleteFlags),
 }
 
-impl Topic {
-    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl TopicSubcommand {
+    pub(crate) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let client = &mut shared.target.client(env).await?;
         match self {
-            Topic::List => {
+            TopicSubcommand::List => {
                 let topics = client.list(SNS, "ListTopics", "Topics", ["NextToken"; 2]).await?;
                 let names = topics.iter().map(|topic| print::name(text(&topic["TopicArn"])));
                 shared.print(&json!(topics), names.map(str::to_owned));
             }
-            Topic::Create(flags) => {
+            TopicSubcommand::Create(flags) => {
                 let fifo = flags.name.ends_with(".fifo").then(|| json!({ "FifoTopic": "true" }));
                 TOPIC.create(client, shared, flags, json!({ "Attributes": fifo })).await?;
             }
-            Topic::Show { topic } => inspect::show(client, shared, topic).await?,
-            Topic::Publish { topic, message } => {
+            TopicSubcommand::Show { topic } => inspect::show(client, shared, topic).await?,
+            TopicSubcommand::Publish { topic, message } => {
                 let arn = TOPIC.identify(client, topic).await?;
                 let publish = async |body| {
                     let mut input = message.input("Message", body)?;
@@ -94,17 +94,17 @@ impl Topic {
                 };
                 message.bodies.send(shared, publish).await?;
             }
-            Topic::TestFilters { topic, body, attributes } => {
+            TopicSubcommand::TestFilters { topic, body, attributes } => {
                 let body = utf8(body.read()?)?;
                 inspect::test_filters(client, shared, topic, &body, attributes).await?
             }
-            Topic::Peek { topic, viewer, selector } => {
+            TopicSubcommand::Peek { topic, viewer, selector } => {
                 let peek = selector.of(client.resolve("sns", topic).await?);
                 viewer.run(client, shared, peek).await?;
             }
-            Topic::Subscribe(subscribe) => subscribe.run(env, client, shared).await?,
-            Topic::Tail(tail) => tail::run(env, client, shared, tail).await?,
-            Topic::Delete(flags) => TOPIC.delete(client, shared, flags).await?,
+            TopicSubcommand::Subscribe(subscribe) => subscribe.run(env, client, shared).await?,
+            TopicSubcommand::Tail(tail) => tail::run(env, client, shared, tail).await?,
+            TopicSubcommand::Delete(flags) => TOPIC.delete(client, shared, flags).await?,
         }
         Ok(())
     }

@@ -6,12 +6,12 @@ use clap::Args;
 use http::Request;
 use node_client::api::SNS;
 use node_client::exit::usage;
-use node_client::{Connection, has_code, text};
+use node_client::{ApiConnection, has_code, text};
 use raft::env::Env;
 use ring::digest::{SHA256, digest};
 use serde_json::{Value, json};
 
-use crate::access::{Shared, role_arn};
+use crate::access::{SharedAccessFlags, role_arn};
 use crate::{function, parse};
 
 const PROTOCOLS: [&str; 9] =
@@ -19,7 +19,7 @@ const PROTOCOLS: [&str; 9] =
 
 /// Flags of `subscribe`.
 #[derive(Args, Debug)]
-pub struct Subscribe {
+pub struct SubscribeFlags {
     /// The topic's name or ARN.
     topic: String,
     /// A queue's name, an ARN, a URL, an email address, or a phone number such as +15550100.
@@ -42,12 +42,12 @@ pub struct Subscribe {
     attributes: Vec<(String, String)>,
 }
 
-impl Subscribe {
+impl SubscribeFlags {
     pub(super) async fn run(
         &self,
         env: &Env,
-        client: &mut Connection,
-        shared: &Shared,
+        client: &mut ApiConnection,
+        shared: &SharedAccessFlags,
     ) -> anyhow::Result<()> {
         let protocol = self.protocol.as_deref().unwrap_or(protocol_of(&self.subscriber));
         let has_role = protocol != "firehose" || self.role.is_some();
@@ -88,7 +88,7 @@ impl Subscribe {
 
 /// Returns the subscription's ARN, or a text that says that it awaits its confirmation.
 pub(super) async fn subscribe(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     topic: &str,
     protocol: &str,
     endpoint: &str,
@@ -116,11 +116,15 @@ fn protocol_of(subscriber: &str) -> &str {
     }
 }
 
-async fn allow_in_queue(client: &mut Connection, topic: &str, queue: &str) -> anyhow::Result<()> {
+async fn allow_in_queue(
+    client: &mut ApiConnection,
+    topic: &str,
+    queue: &str,
+) -> anyhow::Result<()> {
     let url = client.queue_url(queue)?;
     client.allow_topic(topic, &url).await?;
-    let asked = json!({ "QueueUrl": url, "AttributeNames": ["KmsMasterKeyId"] });
-    let reply = client.ask("GetQueueAttributes", &asked).await?;
+    let request = json!({ "QueueUrl": url, "AttributeNames": ["KmsMasterKeyId"] });
+    let reply = client.call_sqs("GetQueueAttributes", &request).await?;
     let key = text(&reply["Attributes"]["KmsMasterKeyId"]);
     if !key.is_empty() {
         eprintln!(
@@ -131,7 +135,11 @@ async fn allow_in_queue(client: &mut Connection, topic: &str, queue: &str) -> an
     Ok(())
 }
 
-async fn allow_in_function(client: &mut Connection, topic: &str, arn: &str) -> anyhow::Result<()> {
+async fn allow_in_function(
+    client: &mut ApiConnection,
+    topic: &str,
+    arn: &str,
+) -> anyhow::Result<()> {
     // An id cannot hold an ARN. With the topic's hash, a second run finds its statement.
     let hash = digest(&SHA256, topic.as_bytes());
     let input = json!({

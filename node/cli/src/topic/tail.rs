@@ -3,12 +3,12 @@
 
 use clap::Args;
 use node_client::api::SNS;
-use node_client::exit::Exit;
-use node_client::{Connection, text};
+use node_client::exit::ExitKind;
+use node_client::{ApiConnection, text};
 use raft::env::Env;
 use serde_json::json;
 
-use crate::access::{Shared, items};
+use crate::access::{SharedAccessFlags, items};
 
 /// How long a receive waits for messages.
 const WAIT_SECONDS: u64 = 20;
@@ -22,7 +22,7 @@ const LEASE_MS: u64 = 15 * 60_000;
 
 /// Flags of `tail`.
 #[derive(Args, Debug)]
-pub struct Tail {
+pub struct TopicTailFlags {
     /// The topic's name.
     pub topic: String,
     /// Print only messages that match this filter policy.
@@ -35,9 +35,9 @@ pub struct Tail {
 
 pub(super) async fn run(
     env: &Env,
-    client: &mut Connection,
-    shared: &Shared,
-    tail: &Tail,
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
+    tail: &TopicTailFlags,
 ) -> anyhow::Result<()> {
     let topic = client.resolve("sns", &tail.topic).await?;
     // The caller may lack the rights for this, and for tags. Neither is needed to print messages.
@@ -47,7 +47,7 @@ pub(super) async fn run(
     let queue = format!("{PREFIX}{:016x}", env.random.next_u64());
     let attributes = json!({ "MessageRetentionPeriod": RETENTION_SECONDS });
     let create = json!({ "QueueName": queue, "Attributes": attributes });
-    let created = client.ask("CreateQueue", &create).await?;
+    let created = client.call_sqs("CreateQueue", &create).await?;
     let (url, mut subscription) = (text(&created["QueueUrl"]), None);
     let printed = async {
         let queue = client.allow_topic(&topic, url).await?;
@@ -68,8 +68,8 @@ pub(super) async fn run(
 
 async fn print(
     env: &Env,
-    client: &mut Connection,
-    shared: &Shared,
+    client: &mut ApiConnection,
+    shared: &SharedAccessFlags,
     url: &str,
     subscription: &str,
     count: Option<usize>,
@@ -79,7 +79,7 @@ async fn print(
         if env.clock.now().0 + LEASE_MS / 2 > expiry_ms {
             expiry_ms = env.clock.now().0 + LEASE_MS;
             let tags = json!({ EXPIRY_TAG: expiry_ms.to_string(), SUBSCRIPTION_TAG: subscription });
-            drop(client.ask("TagQueue", &json!({ "QueueUrl": url, "Tags": tags })).await);
+            drop(client.call_sqs("TagQueue", &json!({ "QueueUrl": url, "Tags": tags })).await);
         }
         let receive = json!({
             "QueueUrl": url,
@@ -87,21 +87,21 @@ async fn print(
             "WaitTimeSeconds": WAIT_SECONDS,
             "MessageAttributeNames": ["All"],
         });
-        for message in items(&client.ask("ReceiveMessage", &receive).await?["Messages"]) {
+        for message in items(&client.call_sqs("ReceiveMessage", &receive).await?["Messages"]) {
             let is_open = shared.print_item(message, text(&message["Body"]));
-            anyhow::ensure!(is_open, Exit::ClosedPipe.because("cannot write the output"));
+            anyhow::ensure!(is_open, ExitKind::ClosedPipe.with_message("cannot write the output"));
             let delete = json!({ "QueueUrl": url, "ReceiptHandle": message["ReceiptHandle"] });
-            client.ask("DeleteMessage", &delete).await?;
+            client.call_sqs("DeleteMessage", &delete).await?;
             left = left.saturating_sub(1);
         }
     }
     Ok(())
 }
 
-async fn remove_abandoned(env: &Env, client: &mut Connection) -> anyhow::Result<()> {
-    let listed = client.ask("ListQueues", &json!({ "QueueNamePrefix": PREFIX })).await?;
+async fn remove_abandoned(env: &Env, client: &mut ApiConnection) -> anyhow::Result<()> {
+    let listed = client.call_sqs("ListQueues", &json!({ "QueueNamePrefix": PREFIX })).await?;
     for url in items(&listed["QueueUrls"]) {
-        let tags = &client.ask("ListQueueTags", &json!({ "QueueUrl": url })).await?["Tags"];
+        let tags = &client.call_sqs("ListQueueTags", &json!({ "QueueUrl": url })).await?["Tags"];
         if text(&tags[EXPIRY_TAG]).parse().is_ok_and(|ms: u64| ms < env.clock.now().0) {
             // Someone else may have written the tag, so the subscription must be this queue's.
             let input = json!({ "SubscriptionArn": tags[SUBSCRIPTION_TAG] });
@@ -117,7 +117,7 @@ async fn remove_abandoned(env: &Env, client: &mut Connection) -> anyhow::Result<
 }
 
 async fn remove(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     url: &str,
     subscription: Option<&str>,
 ) -> anyhow::Result<()> {
@@ -125,6 +125,6 @@ async fn remove(
         Some(arn) => client.notify("Unsubscribe", &[("SubscriptionArn", arn)]).await.map(drop),
         None => Ok(()),
     };
-    client.ask("DeleteQueue", &json!({ "QueueUrl": url })).await?;
+    client.call_sqs("DeleteQueue", &json!({ "QueueUrl": url })).await?;
     unsubscribed
 }

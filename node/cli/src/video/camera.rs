@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use anyhow::{Context, ensure};
 use futures::StreamExt;
-use node_client::exit::Exit;
-use node_client::progress::Progress;
+use node_client::exit::ExitKind;
+use node_client::progress::ProgressDisplay;
 use node_media::nal;
-use node_media::write::{self, Block, Track, TrackKind};
+use node_media::write::{self, ClusterBlock, HeaderTrack, TrackKind};
 use percent_encoding::percent_decode_str;
 use raft::env::Env;
 use retina::client::{
@@ -19,7 +19,7 @@ use retina::codec::{CodecItem, FrameFormat, ParametersRef};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 use tokio_util::sync::CancellationToken;
 
-use super::buffer::{Buffer, Fragment, Segment};
+use super::buffer::{FragmentBuffer, MediaSegment, UploadFragment};
 
 /// The timeout for connecting, and for each video frame.
 const TIMEOUT: Duration = Duration::from_secs(15);
@@ -37,16 +37,16 @@ const VIDEO_TRACK: u8 = 1;
 const AUDIO_TRACK: u8 = 2;
 
 /// It has no `Debug`, because it holds a password.
-pub(super) struct Camera {
+pub(super) struct RtspCamera {
     url: String,
     credentials: Option<Credentials>,
     wants_audio: bool,
 }
 
-impl Camera {
-    pub(super) fn new(url: &str, wants_audio: bool) -> anyhow::Result<Camera> {
+impl RtspCamera {
+    pub(super) fn new(url: &str, wants_audio: bool) -> anyhow::Result<RtspCamera> {
         let rule = "a camera's URL must start with rtsp://; pipe other sources through ffmpeg";
-        let rest = url.strip_prefix("rtsp://").context(Exit::Usage.because(rule))?;
+        let rest = url.strip_prefix("rtsp://").context(ExitKind::Usage.with_message(rule))?;
         // People do not escape the `/`, `#` and `@` in their passwords.
         let (login, address) = rest.rsplit_once('@').unwrap_or(("", rest));
         let decode = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
@@ -54,7 +54,7 @@ impl Camera {
             Some((user, password)) => (decode(user), decode(password)),
             None => (decode(login), std::env::var("MILLRACE_CAMERA_PASSWORD").unwrap_or_default()),
         };
-        Ok(Camera {
+        Ok(RtspCamera {
             url: format!("rtsp://{address}"),
             credentials: (!login.is_empty()).then_some(Credentials { username, password }),
             wants_audio,
@@ -65,13 +65,14 @@ impl Camera {
     pub(super) async fn read(
         &self,
         env: &Env,
-        buffer: Buffer<'_>,
+        buffer: FragmentBuffer<'_>,
         stop: &CancellationToken,
     ) -> anyhow::Result<()> {
-        let (mut has_worked, mut failures, mut drops) = <(bool, Progress, Progress)>::default();
-        let mut keep = |fragment: Option<Fragment>| {
+        let (mut has_worked, mut failures, mut drops) =
+            <(bool, ProgressDisplay, ProgressDisplay)>::default();
+        let mut keep = |fragment: Option<UploadFragment>| {
             if fragment.is_some_and(|fragment| !buffer.offer(fragment)) {
-                drops.say("the buffer is full: dropping video".to_owned());
+                drops.print_line("the buffer is full: dropping video".to_owned());
             }
         };
         loop {
@@ -84,7 +85,7 @@ impl Camera {
                 return Ok(());
             };
             ensure!(has_worked, "cannot read the camera: {}", explain(&error));
-            failures.say(format!("reconnecting to the camera: {}", explain(&error)));
+            failures.print_line(format!("reconnecting to the camera: {}", explain(&error)));
             stop.run_until_cancelled(sleep(RECONNECT_PAUSE)).await;
         }
     }
@@ -115,7 +116,7 @@ impl Camera {
         &self,
         env: &Env,
         cutter: &mut Cutter,
-        keep: &mut impl FnMut(Option<Fragment>),
+        keep: &mut impl FnMut(Option<UploadFragment>),
     ) -> anyhow::Result<Infallible> {
         let mut session = timeout(TIMEOUT, self.connect()).await.context("no response")??;
         let is_played_audio =
@@ -161,8 +162,8 @@ struct Frame {
 /// Makes fragments of one session's frames.
 #[derive(Default)]
 struct Cutter {
-    video: Option<Track>,
-    audio: Option<Track>,
+    video: Option<HeaderTrack>,
+    audio: Option<HeaderTrack>,
     /// The first key frame's time on the camera's clock, and on ours.
     origin: Option<(i64, u64)>,
     /// The time of the first video frame, if that was no key frame.
@@ -176,7 +177,7 @@ struct Cutter {
 
 impl Cutter {
     /// Returns the fragment that ends before this frame.
-    fn push(&mut self, frame: Frame, now_ms: u64) -> anyhow::Result<Option<Fragment>> {
+    fn push(&mut self, frame: Frame, now_ms: u64) -> anyhow::Result<Option<UploadFragment>> {
         let is_video = frame.track == VIDEO_TRACK;
         let may_start = is_video && (frame.is_key || self.origin.is_some());
         if self.frames.is_empty() && !may_start {
@@ -206,11 +207,11 @@ impl Cutter {
         Ok(ended)
     }
 
-    fn cut(&mut self) -> Option<Fragment> {
+    fn cut(&mut self) -> Option<UploadFragment> {
         let (frames, (origin_ms, start_ms)) = (std::mem::take(&mut self.frames), self.origin?);
         let timecode = (frames.first()?.time_ms - origin_ms).max(self.timecode_min);
         (self.bytes, self.timecode_min) = (0, timecode + 1);
-        let blocks = Vec::from_iter(frames.iter().map(|frame| Block {
+        let blocks = Vec::from_iter(frames.iter().map(|frame| ClusterBlock {
             track: frame.track,
             offset: (frame.time_ms - origin_ms - timecode) as i16,
             is_key: frame.is_key,
@@ -222,8 +223,8 @@ impl Cutter {
         let mut tracks = vec![self.video.clone()?];
         tracks.extend(self.audio.clone().filter(|_| !is_silent));
         let (header, timecode) = (write::header(&tracks).into(), timecode as u64);
-        Some(Fragment {
-            segment: Segment { header, start_ms },
+        Some(UploadFragment {
+            segment: MediaSegment { header, start_ms },
             timecode,
             bytes: write::cluster(timecode, &blocks).into(),
         })
@@ -247,7 +248,7 @@ fn g711_format(stream: &Stream) -> Option<u8> {
     }
 }
 
-fn track(stream: &Stream) -> Option<Track> {
+fn track(stream: &Stream) -> Option<HeaderTrack> {
     let (private, kind) = match stream.parameters()? {
         ParametersRef::Video(video) => {
             let (width, height) = video.pixel_dimensions();
@@ -263,7 +264,7 @@ fn track(stream: &Stream) -> Option<Track> {
         }
         ParametersRef::Message(_) => return None,
     };
-    Some(Track { codec_id: codec_id(stream)?, codec_private: private, kind })
+    Some(HeaderTrack { codec_id: codec_id(stream)?, codec_private: private, kind })
 }
 
 /// Leaves out URLs and dumps of messages, because some cameras take the password in the path.
@@ -279,7 +280,7 @@ fn explain(error: &anyhow::Error) -> String {
 #[test]
 fn rare_key_frames_missing_audio_and_a_jump() {
     let kind = TrackKind::Video { width: 16, height: 16 };
-    let track = Track { codec_id: "any", codec_private: Vec::new(), kind };
+    let track = HeaderTrack { codec_id: "any", codec_private: Vec::new(), kind };
     let mut cutter = Cutter::default();
     (cutter.video, cutter.audio) = (Some(track.clone()), Some(track.clone()));
     let mut push = |second: i64| {

@@ -8,38 +8,41 @@ use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
 use bytes::Bytes;
-use node_client::exit::Exit;
-use node_media::matroska::{Event, Splitter};
-use node_media::tracks::Tracks;
+use node_client::exit::ExitKind;
+use node_media::matroska::{MatroskaEvent, MatroskaSplitter};
+use node_media::tracks::PlayableTracks;
 use node_media::{ebml, write};
 use raft::env::Env;
 use tokio::sync::mpsc;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-use super::buffer::{Buffer, Fragment, Segment};
+use super::buffer::{FragmentBuffer, MediaSegment, UploadFragment};
 use crate::print::quote;
 
 const CHUNK_BYTES: usize = 64 << 10;
 /// How long a whole cluster waits for tags that follow it.
-const QUIET: Duration = Duration::from_millis(20);
+const TAG_WAIT: Duration = Duration::from_millis(20);
 /// Ctrl-C reaches the pipe's writer too, which then writes its last cluster.
 const LAST_CLUSTER_WAIT: Duration = Duration::from_secs(2);
 
-pub(super) struct Input {
+pub(super) struct MediaFile {
     chunks: mpsc::Receiver<io::Result<Bytes>>,
     is_pipe: bool,
 }
 
-impl Input {
+impl MediaFile {
     /// Waits for the first bytes. `-` is standard input.
-    pub(super) fn open(path: &str) -> anyhow::Result<Input> {
+    pub(super) fn open(path: &str) -> anyhow::Result<MediaFile> {
         let (file, name) = match path {
             "-" => (io::stdin().as_fd().try_clone_to_owned().map(File::from), "INPUT"),
             _ => (File::open(path), path),
         };
         let mut file = file.with_context(|| format!("cannot open {path}"))?;
-        ensure!(!file.is_terminal(), Exit::Usage.because("expected a pipe, not a terminal"));
+        ensure!(
+            !file.is_terminal(),
+            ExitKind::Usage.with_message("expected a pipe, not a terminal")
+        );
         let mut magic = Vec::new();
         (&file).take(4).read_to_end(&mut magic).context("cannot read the input")?;
         ensure!(!magic.is_empty(), "the input is empty");
@@ -60,7 +63,7 @@ impl Input {
                 next = file.read(&mut chunk).map(|count| Bytes::copy_from_slice(&chunk[..count]));
             }
         });
-        Ok(Input { chunks, is_pipe })
+        Ok(MediaFile { chunks, is_pipe })
     }
 
     /// Reads to the end. The first fragment gets the time `start_ms`, or the current time.
@@ -68,11 +71,11 @@ impl Input {
         mut self,
         env: &Env,
         start_ms: Option<u64>,
-        buffer: Buffer<'_>,
+        buffer: FragmentBuffer<'_>,
         stop: &CancellationToken,
     ) -> anyhow::Result<()> {
         let mut first_ms = Some(start_ms.unwrap_or(env.clock.now().0));
-        let (mut splitter, mut segment) = (Splitter::default(), Segment::default());
+        let (mut splitter, mut segment) = (MatroskaSplitter::default(), MediaSegment::default());
         let (mut timecode, mut cluster, mut trailer) = (0, Vec::new(), Vec::new());
         let mut stopped = pin!(async {
             stop.cancelled().await;
@@ -89,33 +92,33 @@ impl Input {
                     Some(next) => chunk = next.context("cannot read the input")?,
                     None => has_ended = true,
                 },
-                () = sleep(QUIET), if self.is_pipe && splitter.may_cut() => splitter.cut(),
+                () = sleep(TAG_WAIT), if self.is_pipe && splitter.may_cut() => splitter.cut(),
             }
             if has_ended {
                 splitter.finish();
             }
             while let Some(event) = splitter.next(&mut chunk).context("invalid input")? {
                 match event {
-                    Event::Header(header) => {
+                    MatroskaEvent::Header(header) => {
                         warn_if_unplayable(&header);
                         segment.header = header;
                     }
-                    Event::Begin { timecode: new, time_ms } => {
+                    MatroskaEvent::Begin { timecode: new, time_ms } => {
                         timecode = new;
                         if let Some(first_ms) = first_ms.take() {
                             segment.start_ms = first_ms.saturating_sub(time_ms);
                         }
                     }
-                    Event::Cluster(part) => cluster.extend_from_slice(&part),
-                    Event::Trailer(part) => trailer.extend_from_slice(&part),
-                    Event::End(_) => {
+                    MatroskaEvent::Cluster(part) => cluster.extend_from_slice(&part),
+                    MatroskaEvent::Trailer(part) => trailer.extend_from_slice(&part),
+                    MatroskaEvent::End(_) => {
                         // With a size, the node need not wait for the next cluster.
                         let body =
                             ebml::find(&cluster, ebml::CLUSTER).context("invalid cluster")?;
                         let parts = [write::element(ebml::CLUSTER, body), trailer.split_off(0)];
                         let (segment, bytes) = (segment.clone(), parts.concat().into());
                         cluster.clear();
-                        buffer.push(Fragment { segment, timecode, bytes }).await;
+                        buffer.push(UploadFragment { segment, timecode, bytes }).await;
                     }
                 }
             }
@@ -138,7 +141,7 @@ fn same_command_for_a_pipe(path: &str) -> String {
 
 /// A stream stores any codec, and consumers of `GetMedia` may want it.
 fn warn_if_unplayable(header: &[u8]) {
-    match Tracks::parse(header).as_ref().map(Tracks::audio_fault) {
+    match PlayableTracks::parse(header).as_ref().map(PlayableTracks::audio_error) {
         Ok(None) => {}
         Ok(Some(fault)) => eprintln!("clips and players will have no sound: {fault}"),
         Err(fault) => eprintln!("clips and players will not work: {fault}"),

@@ -10,12 +10,12 @@ use http::Request;
 use http_body_util::BodyExt;
 use indicatif::DecimalBytes;
 use node_client::api::VIDEO;
-use node_client::{Connection, in_time, text};
+use node_client::{ApiConnection, text, with_timeout};
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use crate::access::{Shared, items};
-use crate::manage::{Create, Delete, VIDEO_STREAM};
+use crate::access::{SharedAccessFlags, items};
+use crate::manage::{CreateFlags, DeleteFlags, VIDEO_STREAM};
 use crate::print;
 
 mod buffer;
@@ -30,7 +30,7 @@ const CLIP_BYTES_MAX: u64 = 100_000_000;
 
 /// The subcommands of `video`.
 #[derive(Subcommand, Debug)]
-pub enum Video {
+pub enum VideoSubcommand {
     /// List the video streams in the region.
     List,
     /// Show a video stream's settings.
@@ -42,18 +42,18 @@ pub enum Video {
     Create {
         /// The name and further settings.
         #[command(flatten)]
-        create: Create,
+        create: CreateFlags,
         /// How long to keep video.
         #[arg(long, default_value_t = 24)]
         retention_hours: u32,
     },
     /// Delete a video stream and its video.
-    Delete(Delete),
+    Delete(DeleteFlags),
     /// Record a Matroska file, a pipe or an RTSP camera.
     ///
     /// Fragments are sent again until they are persisted. Ctrl-C ends the recording and waits for
     /// the rest. Exits with 9 if only a part was persisted.
-    Put(put::Put),
+    Put(put::VideoPutFlags),
     /// Save a time range as an MP4 file, up to 24 hours, 200 fragments or 100 MB.
     #[command(mut_arg("since", |since| since.required(true)))]
     Clip {
@@ -63,7 +63,7 @@ pub enum Video {
         file: PathBuf,
         /// What to save.
         #[command(flatten)]
-        range: Range,
+        range: TimeRangeFlags,
     },
     /// Print a URL that plays a stream without credentials.
     ///
@@ -73,7 +73,7 @@ pub enum Video {
         stream: String,
         /// What to play.
         #[command(flatten)]
-        range: Range,
+        range: TimeRangeFlags,
         /// Use MPEG-DASH instead of HLS.
         #[arg(long)]
         dash: bool,
@@ -85,7 +85,7 @@ pub enum Video {
 
 /// Selects the fragments that start in a time range.
 #[derive(Args, Debug)]
-pub struct Range {
+pub struct TimeRangeFlags {
     /// The start: an age such as 15m, or a time such as 2026-01-31T12:00:00Z.
     #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     since: Option<u64>,
@@ -97,19 +97,23 @@ pub struct Range {
     producer_time: bool,
 }
 
-impl Video {
-    pub(crate) async fn run(self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl VideoSubcommand {
+    pub(crate) async fn run(self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let client = shared.target.client(env);
         match self {
-            Video::List => list(&mut client.await?, shared).await,
-            Video::Show { stream } => VIDEO_STREAM.show(&mut client.await?, shared, &stream).await,
-            Video::Create { create, retention_hours } => {
+            VideoSubcommand::List => list(&mut client.await?, shared).await,
+            VideoSubcommand::Show { stream } => {
+                VIDEO_STREAM.show(&mut client.await?, shared, &stream).await
+            }
+            VideoSubcommand::Create { create, retention_hours } => {
                 let defaults = json!({ "DataRetentionInHours": retention_hours });
                 VIDEO_STREAM.create(&mut client.await?, shared, &create, defaults).await
             }
-            Video::Delete(delete) => VIDEO_STREAM.delete(&mut client.await?, shared, &delete).await,
-            Video::Put(put) => put.run(env, shared).await,
-            Video::Clip { stream, file, mut range } => {
+            VideoSubcommand::Delete(delete) => {
+                VIDEO_STREAM.delete(&mut client.await?, shared, &delete).await
+            }
+            VideoSubcommand::Put(put) => put.run(env, shared).await,
+            VideoSubcommand::Clip { stream, file, mut range } => {
                 // The limit of 24 hours must not reject `--since 1d`.
                 let latest = range.since.map(|since| since + 86_400_000);
                 range.until = range.until.or(latest.min(Some(env.clock.now().0)));
@@ -118,7 +122,7 @@ impl Video {
                 shared.print(&json!({ "Bytes": bytes }), [line]);
                 Ok(())
             }
-            Video::Url { stream, range, dash, expires_minutes } => {
+            VideoSubcommand::Url { stream, range, dash, expires_minutes } => {
                 let format = if dash { "DASH" } else { "HLS" };
                 let mut input = json!({ "StreamName": stream, "Expires": expires_minutes * 60 });
                 input["PlaybackMode"] = range.playback_mode().into();
@@ -136,7 +140,7 @@ impl Video {
     }
 }
 
-impl Range {
+impl TimeRangeFlags {
     fn selector(&self) -> Value {
         let clock = if self.producer_time { "PRODUCER" } else { "SERVER" };
         let mut selector = json!({ "FragmentSelectorType": format!("{clock}_TIMESTAMP") });
@@ -157,7 +161,7 @@ impl Range {
     }
 }
 
-async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+async fn list(client: &mut ApiConnection, shared: &SharedAccessFlags) -> anyhow::Result<()> {
     let all = client.list(VIDEO, "ListStreams", "StreamInfoList", ["NextToken"; 2]).await?;
     let rows = all.iter().map(|stream| {
         [
@@ -172,18 +176,18 @@ async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
 
 /// Returns the file's size.
 async fn clip(
-    client: &mut Connection,
+    client: &mut ApiConnection,
     stream: &str,
-    range: &Range,
+    range: &TimeRangeFlags,
     path: &Path,
 ) -> anyhow::Result<u64> {
     let input = json!({ "StreamName": stream, "ClipFragmentSelector": range.selector() });
     let request = Request::post("/getClip").body(input.to_string().into())?;
-    let mut body = in_time(client.download(VIDEO.service(), request)).await?;
+    let mut body = with_timeout(client.download(VIDEO.service(), request)).await?;
     let failed = || format!("cannot write {}", path.display());
     let (mut file, mut bytes) = (File::create(path).with_context(failed)?, 0);
     loop {
-        let frame = in_time(async { Ok(body.frame().await.transpose()?) }).await;
+        let frame = with_timeout(async { Ok(body.frame().await.transpose()?) }).await;
         let frame = frame.with_context(|| format!("{} is incomplete", path.display()))?;
         let Some(frame) = frame else { break };
         let data = frame.into_data().unwrap_or_default();

@@ -9,26 +9,26 @@ use clap::Args;
 use http::Uri;
 use indicatif::DecimalBytes;
 use node_client::api::VIDEO;
-use node_client::exit::{Exit, usage};
-use node_client::{Target, exit_of, has_code, is_not_found, stop_on_signal};
+use node_client::exit::{ExitKind, usage};
+use node_client::{ApiTarget, exit_of, has_code, is_not_found, stop_on_signal};
 use raft::env::Env;
 use serde_json::json;
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use super::buffer::Buffer;
-use super::camera::Camera;
-use super::file::Input;
-use super::upload::Upload;
-use crate::access::Shared;
+use super::buffer::FragmentBuffer;
+use super::camera::RtspCamera;
+use super::file::MediaFile;
+use super::upload::MediaUpload;
+use crate::access::SharedAccessFlags;
 use crate::manage::VIDEO_STREAM;
 
 /// How long to retry for a file or pipe, and how long to wait after Ctrl-C.
-const PATIENCE: Duration = Duration::from_secs(60);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Flags of `video put`.
 #[derive(Args, Debug)]
-pub struct Put {
+pub struct VideoPutFlags {
     /// The stream's name.
     stream: String,
     /// A Matroska file, `-` for standard input, or `rtsp://USER:PASSWORD@HOST/PATH`. The password
@@ -55,20 +55,20 @@ pub struct Put {
 }
 
 enum Source {
-    Camera(Camera),
-    File(Input),
+    Camera(RtspCamera),
+    File(MediaFile),
 }
 
-impl Put {
-    pub(super) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+impl VideoPutFlags {
+    pub(super) async fn run(&self, env: &Env, shared: &SharedAccessFlags) -> anyhow::Result<()> {
         let (source, wait_max) = self.source()?;
         let (targets, retention_hours) = self.connect(env, &shared.target).await?;
         if retention_hours == 0 {
             eprintln!("the stream has no retention: only live consumers get this video");
         }
         let (read, stop) = (Cell::new(0), stop_on_signal()?);
-        let (buffer, input) = Buffer::new(&read);
-        let mut upload = Upload {
+        let (buffer, input) = FragmentBuffer::new(&read);
+        let mut upload = MediaUpload {
             env,
             stream: &self.stream,
             targets,
@@ -101,7 +101,7 @@ impl Put {
         let result = json!({ "Fragments": fragments, "Bytes": upload.bytes });
         shared.print(&result, [format!("{fragments} {noun} {verb} ({size})")]);
         let error = outcome.err().or((lost > 0).then(|| anyhow!("{lost} fragments were dropped")));
-        let partial = Exit::Partial.because("some video was not persisted");
+        let partial = ExitKind::Partial.with_message("some video was not persisted");
         error.map_or(Ok(()), |error| Err(error.context(partial)))
     }
 
@@ -111,14 +111,17 @@ impl Put {
         ensure!(!self.stream.contains('/'), usage("the stream's name must come first"));
         if self.source.contains(":/") {
             ensure!(self.start.is_none(), usage("--start is only for files and pipes"));
-            return Ok((Source::Camera(Camera::new(&self.source, !self.no_audio)?), Duration::MAX));
+            return Ok((
+                Source::Camera(RtspCamera::new(&self.source, !self.no_audio)?),
+                Duration::MAX,
+            ));
         }
         ensure!(!self.no_audio, usage("--no-audio is only for cameras"));
-        Ok((Source::File(Input::open(&self.source)?), PATIENCE))
+        Ok((Source::File(MediaFile::open(&self.source)?), RETRY_TIMEOUT))
     }
 
     /// All endpoints, starting with one that works, and the stream's retention.
-    async fn connect(&self, env: &Env, first: &Target) -> anyhow::Result<(Vec<Target>, u64)> {
+    async fn connect(&self, env: &Env, first: &ApiTarget) -> anyhow::Result<(Vec<ApiTarget>, u64)> {
         let mut targets = vec![first.clone(); 1 + self.fallback.len()];
         for (target, url) in targets[1..].iter_mut().zip(&self.fallback) {
             target.endpoint = Some(url.clone());
@@ -126,7 +129,9 @@ impl Put {
         let mut untried = self.fallback.len();
         loop {
             match self.find_or_create(env, &targets[0]).await {
-                Err(error) if untried > 0 && exit_of(&error) == Exit::Unreachable => untried -= 1,
+                Err(error) if untried > 0 && exit_of(&error) == ExitKind::Unreachable => {
+                    untried -= 1
+                }
                 outcome => return Ok((targets, outcome?)),
             }
             targets.rotate_left(1);
@@ -134,12 +139,12 @@ impl Put {
     }
 
     /// Returns the retention in hours.
-    async fn find_or_create(&self, env: &Env, target: &Target) -> anyhow::Result<u64> {
+    async fn find_or_create(&self, env: &Env, target: &ApiTarget) -> anyhow::Result<u64> {
         let (client, name) = (&mut target.client(env).await?, &self.stream);
         let mut found = VIDEO_STREAM.describe(client, name).await;
         if found.as_ref().is_err_and(is_not_found) {
             let problem = format!("the video stream {name} does not exist; add --create");
-            ensure!(self.create, Exit::NotFound.because(problem));
+            ensure!(self.create, ExitKind::NotFound.with_message(problem));
             let input = json!({ "StreamName": name, "DataRetentionInHours": self.retention_hours });
             found = match client.invoke(VIDEO, "CreateStream", &input).await {
                 Err(error) if !has_code(&error, "ResourceInUseException") => Err(error),
@@ -153,8 +158,8 @@ impl Put {
 /// Fails at the second signal, or a while after the first.
 async fn abort(stop: &CancellationToken) -> anyhow::Result<()> {
     stop.cancelled().await;
-    let again = stop_on_signal()?;
+    let second_signal = stop_on_signal()?;
     eprintln!("sending the rest; press Ctrl-C again to abandon it");
-    let _ = timeout(PATIENCE, again.cancelled()).await;
+    let _ = timeout(RETRY_TIMEOUT, second_signal.cancelled()).await;
     Err(anyhow!("interrupted before all fragments were persisted"))
 }

@@ -10,15 +10,15 @@ use http::Request;
 use http_body_util::BodyExt;
 use hyper::body::Incoming;
 use node_client::api::VIDEO;
-use node_client::exit::Exit;
-use node_client::progress::Progress;
-use node_client::{ServiceError, Target, in_time};
+use node_client::exit::ExitKind;
+use node_client::progress::ProgressDisplay;
+use node_client::{ApiTarget, ServiceError, with_timeout};
 use raft::env::{Backoff, Env};
 use serde::Deserialize;
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::time::{Instant, sleep, timeout};
 
-use super::buffer::{Buffered, Segment};
+use super::buffer::{BufferedFragment, MediaSegment};
 
 /// The fragments that are sent ahead. The stream must recognize all of them if they come again.
 const WINDOW: usize = 4;
@@ -29,17 +29,17 @@ const SILENCE_MAX: Duration = Duration::from_secs(20);
 const BYTES_PER_SECOND_MIN: usize = 50_000;
 const LINE_BYTES_MAX: usize = 1 << 20;
 
-pub(super) struct Upload<'a> {
+pub(super) struct MediaUpload<'a> {
     pub(super) env: &'a Env,
     pub(super) stream: &'a str,
     /// The first one is in use.
-    pub(super) targets: Vec<Target>,
+    pub(super) targets: Vec<ApiTarget>,
     /// The acknowledgement after which a fragment is not sent again.
     pub(super) final_event: &'static str,
     /// How long failures are retried.
     pub(super) wait_max: Duration,
-    pub(super) input: UnboundedReceiver<Buffered>,
-    pub(super) window: VecDeque<Buffered>,
+    pub(super) input: UnboundedReceiver<BufferedFragment>,
+    pub(super) window: VecDeque<BufferedFragment>,
     /// What was persisted.
     pub(super) fragments: u64,
     pub(super) bytes: u64,
@@ -55,10 +55,11 @@ struct Acknowledgement {
     error_code: String,
 }
 
-impl Upload<'_> {
+impl MediaUpload<'_> {
     /// Returns when the input has ended and all of it is persisted.
     pub(super) async fn run(&mut self) -> anyhow::Result<()> {
-        let (mut failures, mut since, mut progress) = (0, Instant::now(), Progress::default());
+        let (mut failures, mut since, mut progress) =
+            (0, Instant::now(), ProgressDisplay::default());
         loop {
             if self.window.is_empty() {
                 self.window.extend(self.input.recv().await);
@@ -77,17 +78,17 @@ impl Upload<'_> {
                 continue;
             }
             if since.elapsed() >= self.wait_max {
-                return Err(error.context(Exit::Unreachable.because("gave up retrying")));
+                return Err(error.context(ExitKind::Unreachable.with_message("gave up retrying")));
             }
             self.targets.rotate_left(1);
-            progress.say(format!("retrying: {error:#}"));
+            progress.print_line(format!("retrying: {error:#}"));
             sleep(RETRIES.pause(failures)).await;
             failures += 1;
         }
     }
 
     /// Sends the fragments of one segment in one request.
-    async fn request(&mut self, segment: &Segment) -> anyhow::Result<()> {
+    async fn request(&mut self, segment: &MediaSegment) -> anyhow::Result<()> {
         let start = format!("{}.{:03}", segment.start_ms / 1000, segment.start_ms % 1000);
         let request = Request::post("/putMedia")
             .header("x-amzn-stream-name", self.stream)
@@ -95,7 +96,7 @@ impl Upload<'_> {
             .header("x-amzn-producer-start-timestamp", start);
         let (body, chunks) = unbounded::<Bytes>();
         let response = self.targets[0].duplex(self.env, VIDEO.service(), request, chunks);
-        let (mut response, _connection) = in_time(response).await?;
+        let (mut response, _connection) = with_timeout(response).await?;
         // The response tells why a send fails.
         let _ = body.unbounded_send(segment.header.clone());
         let (mut sent, mut has_ended, mut lines) = (0, false, Vec::new());

@@ -9,7 +9,7 @@ use node_client::process_group::ProcessGroup;
 use raft::env::Backoff;
 use tokio::time::Instant;
 
-use super::Flags;
+use super::WorkersFlags;
 
 /// A process that has run this long is in service.
 const READY_AFTER: Duration = Duration::from_secs(1);
@@ -19,7 +19,7 @@ const STABLE_AFTER: Duration = Duration::from_secs(60);
 const FAILED_STARTS_MAX: u32 = 3;
 const RESTARTS: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(30));
 
-pub(super) struct Instance {
+pub(super) struct SupervisedProcess {
     process: Option<Process>,
     /// When the process last started, ended or was told to stop.
     since: Instant,
@@ -34,9 +34,14 @@ struct Process {
     group: ProcessGroup,
 }
 
-impl Instance {
-    pub(super) fn new() -> Instance {
-        Instance { process: None, since: Instant::now(), pause: Duration::ZERO, failed_starts: 0 }
+impl SupervisedProcess {
+    pub(super) fn new() -> SupervisedProcess {
+        SupervisedProcess {
+            process: None,
+            since: Instant::now(),
+            pause: Duration::ZERO,
+            failed_starts: 0,
+        }
     }
 
     pub(super) fn is_ready(&self) -> bool {
@@ -48,7 +53,7 @@ impl Instance {
     }
 
     /// Notices the end of the process, or starts one if that is due.
-    pub(super) fn keep_running(&mut self, id: &str, flags: &Flags) {
+    pub(super) fn keep_running(&mut self, id: &str, flags: &WorkersFlags) {
         let failure = match self.process.as_mut().map(Process::exit_status) {
             Some(None) => return,
             Some(Some(status)) => format!("a worker ended with {status}"),
@@ -70,7 +75,7 @@ impl Instance {
     }
 
     /// Begins or continues to stop the process. Returns whether it has ended.
-    pub(super) fn stop(&mut self, id: &str, flags: &Flags) -> bool {
+    pub(super) fn stop(&mut self, id: &str, flags: &WorkersFlags) -> bool {
         let Some(process) = &mut self.process else {
             return true;
         };
@@ -88,7 +93,7 @@ impl Instance {
 }
 
 impl Process {
-    fn start(id: &str, flags: &Flags) -> io::Result<Process> {
+    fn start(id: &str, flags: &WorkersFlags) -> io::Result<Process> {
         let group = ProcessGroup::start(flags.grace_seconds)?;
         let worker = Command::new(&flags.command[0])
             .args(&flags.command[1..])

@@ -10,14 +10,14 @@ use std::time::Duration;
 
 use anyhow::Context;
 use clap::Args;
-use node_client::{Connection, ServiceError, Target, text};
+use node_client::{ApiConnection, ApiTarget, ServiceError, text};
 use raft::env::Env;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
 mod instance;
 
-use instance::Instance;
+use instance::SupervisedProcess;
 
 const HEARTBEAT_PAUSE: Duration = Duration::from_secs(1);
 /// Short enough to try other nodes before the cluster gives up on this supervisor.
@@ -31,7 +31,7 @@ const POLL_PAUSE: Duration = Duration::from_millis(100);
 
 /// Flags of `workers`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct WorkersFlags {
     /// The name of the Auto Scaling group. It need not exist yet.
     group: String,
     /// The most workers on this machine.
@@ -41,7 +41,7 @@ pub struct Flags {
     #[arg(long, default_value_t = 30)]
     grace_seconds: u16,
     #[command(flatten)]
-    target: Target,
+    target: ApiTarget,
     /// The program of one worker, and its arguments.
     #[arg(last = true, required = true)]
     command: Vec<OsString>,
@@ -49,13 +49,13 @@ pub struct Flags {
 
 struct Supervisor<'a> {
     env: &'a Env,
-    flags: &'a Flags,
+    flags: &'a WorkersFlags,
     stop: CancellationToken,
     /// Nine hexadecimal digits, new for each run.
     id: String,
     /// The instance ids of the last response.
     wanted: RefCell<BTreeSet<String>>,
-    instances: RefCell<BTreeMap<String, Instance>>,
+    instances: RefCell<BTreeMap<String, SupervisedProcess>>,
     /// When all instances were last found broken.
     withdrawn: Cell<Option<Instant>>,
 }
@@ -64,7 +64,11 @@ struct Supervisor<'a> {
 ///
 /// # Errors
 /// If access is denied repeatedly before any heartbeat has succeeded.
-pub(crate) async fn run(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Result<()> {
+pub(crate) async fn run(
+    env: &Env,
+    flags: &WorkersFlags,
+    stop: CancellationToken,
+) -> anyhow::Result<()> {
     let supervisor = Supervisor {
         env,
         flags,
@@ -91,7 +95,7 @@ impl Supervisor<'_> {
             sleep(POLL_PAUSE).await;
             let (mut wanted, mut instances) =
                 (self.wanted.borrow_mut(), self.instances.borrow_mut());
-            if !instances.is_empty() && instances.values().all(Instance::is_broken) {
+            if !instances.is_empty() && instances.values().all(SupervisedProcess::is_broken) {
                 tracing::error!("no worker starts on this machine; leaving the group for a minute");
                 self.withdrawn.set(Some(Instant::now()));
             }
@@ -100,7 +104,7 @@ impl Supervisor<'_> {
             }
             for id in wanted.iter() {
                 if instances.len() < self.flags.max_workers.into() {
-                    instances.entry(id.clone()).or_insert_with(Instance::new);
+                    instances.entry(id.clone()).or_insert_with(SupervisedProcess::new);
                 }
             }
             instances.retain(|id, instance| match wanted.contains(id) {
@@ -150,8 +154,8 @@ impl Supervisor<'_> {
     /// Returns the connection for reuse, and a status for the log.
     async fn heartbeat(
         &self,
-        open: Option<Connection>,
-    ) -> anyhow::Result<(Connection, &'static str)> {
+        open: Option<ApiConnection>,
+    ) -> anyhow::Result<(ApiConnection, &'static str)> {
         let report = self.report();
         let members = Vec::from_iter(report.iter().map(|(name, value)| (&**name, &**value)));
         let call = async {

@@ -5,11 +5,11 @@ use api_wire::arn::Arn;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::{Connection, ServiceError, text};
+use super::{ApiConnection, ServiceError, text};
 use crate::api::ADMIN;
-use crate::exit::Exit;
+use crate::exit::ExitKind;
 
-impl Connection {
+impl ApiConnection {
     pub async fn admin<T: DeserializeOwned>(
         &mut self,
         operation: &str,
@@ -40,7 +40,10 @@ impl Connection {
             return Ok(Arn::new(service, self.region(), account, queue).to_string());
         }
         let problem = format!("{name:?} is neither a name nor an ARN of {service}");
-        ensure!(!name.is_empty() && !name.contains([':', '/']), Exit::Usage.because(problem));
+        ensure!(
+            !name.is_empty() && !name.contains([':', '/']),
+            ExitKind::Usage.with_message(problem)
+        );
         let identity = self.identity().await?;
         let prefix = match service {
             "kinesis" => "stream/",
@@ -60,7 +63,7 @@ impl Connection {
 }
 
 /// The ARN of `name` in the account and region of `queue`, unless it is an ARN already.
-pub fn beside(queue: &str, name: &str) -> String {
+pub fn sibling_arn(queue: &str, name: &str) -> String {
     match queue.rsplit_once(':') {
         Some((scope, _)) if !name.starts_with("arn:") => format!("{scope}:{name}"),
         _ => name.to_owned(),

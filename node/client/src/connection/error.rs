@@ -3,7 +3,7 @@
 use http::{Response, StatusCode};
 use serde_json::Value;
 
-use crate::exit::{Exit, Failure};
+use crate::exit::{ExitFailure, ExitKind};
 use crate::terminal::{escape, note};
 
 /// The command that lists the resources of each service.
@@ -72,18 +72,18 @@ impl ServiceError {
             )
     }
 
-    fn exit(&self) -> Exit {
+    fn exit(&self) -> ExitKind {
         let has = |parts: &[&str]| parts.iter().any(|part| self.code.contains(part));
         if self.is_transient() {
-            Exit::Unreachable
+            ExitKind::Unreachable
         } else if has(&["NotFound", "NoSuch", "DoesNotExist", "NonExistent"]) {
-            Exit::NotFound
+            ExitKind::NotFound
         } else if has(&["Denied", "Auth", "Signature", "ClientTokenId", "AccessKeyId"])
             || has(&["UnrecognizedClient", "ExpiredToken"])
         {
-            Exit::Denied
+            ExitKind::Denied
         } else {
-            Exit::Other
+            ExitKind::Other
         }
     }
 
@@ -97,7 +97,7 @@ impl ServiceError {
         }
         let (_, command) = COMMANDS.iter().find(|(service, _)| *service == self.service)?;
         let region = &self.region;
-        (self.exit() == Exit::NotFound).then(|| {
+        (self.exit() == ExitKind::NotFound).then(|| {
             format!("`millrace {command} list` shows what exists in {region}; see also --region")
         })
     }
@@ -110,9 +110,9 @@ pub fn report(error: &anyhow::Error) -> u8 {
     let exit = exit_of(error);
     let advice = response.and_then(|it| it.advice());
     let advice = advice.as_deref().or(match exit {
-        Exit::Denied => Some("check your keys with `millrace whoami`, and your rights with `millrace policy explain`"),
-        Exit::Unreachable if response.is_some() => Some("check the cluster with `millrace status`"),
-        Exit::Unreachable => Some("set --endpoint or AWS_ENDPOINT_URL, or start `millrace dev`"),
+        ExitKind::Denied => Some("check your keys with `millrace whoami`, and your rights with `millrace policy explain`"),
+        ExitKind::Unreachable if response.is_some() => Some("check the cluster with `millrace status`"),
+        ExitKind::Unreachable => Some("set --endpoint or AWS_ENDPOINT_URL, or start `millrace dev`"),
         _ => None,
     });
     if let Some(advice) = advice {
@@ -123,13 +123,13 @@ pub fn report(error: &anyhow::Error) -> u8 {
 
 /// Whether a call failed because its resource does not exist.
 pub fn is_not_found(error: &anyhow::Error) -> bool {
-    exit_of(error) == Exit::NotFound
+    exit_of(error) == ExitKind::NotFound
 }
 
 /// The exit code for any error.
-pub fn exit_of(error: &anyhow::Error) -> Exit {
-    let given = error.downcast_ref().map(|failure: &Failure| failure.exit);
-    given.or(error.downcast_ref().map(ServiceError::exit)).unwrap_or(Exit::Other)
+pub fn exit_of(error: &anyhow::Error) -> ExitKind {
+    let given = error.downcast_ref().map(|failure: &ExitFailure| failure.exit);
+    given.or(error.downcast_ref().map(ServiceError::exit)).unwrap_or(ExitKind::Other)
 }
 
 /// Whether a call failed with this error code.

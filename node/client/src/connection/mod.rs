@@ -1,5 +1,5 @@
-//! Signed calls over one connection. [`Target::client`]
-//! retries as the SDKs do. [`Target::connect`] does not, so measurements see each single call.
+//! Signed calls over one connection. [`ApiTarget::client`]
+//! retries as the SDKs do. [`ApiTarget::connect`] does not, so measurements see each single call.
 
 use std::time::Duration;
 
@@ -14,10 +14,10 @@ use raft::env::{Backoff, Env};
 use serde_json::Value;
 use tokio::time::Instant;
 
-use self::signer::Signer;
-use crate::api::{Api, Protocol};
-use crate::exit::Exit;
-use crate::progress::Progress;
+use self::signer::RequestSigner;
+use crate::api::{ClientProtocol, ServiceApi};
+use crate::exit::ExitKind;
+use crate::progress::ProgressDisplay;
 
 mod admin;
 mod error;
@@ -27,9 +27,9 @@ mod signer;
 mod streaming;
 mod target;
 
-pub use admin::beside;
+pub use admin::sibling_arn;
 pub use error::{ServiceError, elements, exit_of, has_code, is_not_found, report};
-pub use target::Target;
+pub use target::ApiTarget;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
 pub const ANSWER_BYTES_MAX: usize = 32 << 20;
@@ -39,15 +39,15 @@ const RETRIES: Backoff = Backoff::new(Duration::from_millis(100), Duration::from
 const RETRY_WINDOW: Duration = Duration::from_secs(45);
 
 /// A connection to an endpoint, for one call at a time.
-pub struct Connection {
-    http: http_client::Connection,
+pub struct ApiConnection {
+    http: http_client::HttpConnection,
     host: String,
-    signer: Signer,
+    signer: RequestSigner,
     /// Where to reconnect, if calls are retried.
-    retry: Option<(Target, Env)>,
+    retry: Option<(ApiTarget, Env)>,
 }
 
-impl Connection {
+impl ApiConnection {
     /// The `Account`, `Arn` and `UserId` of the credentials. This needs no permission.
     ///
     /// # Errors
@@ -64,7 +64,7 @@ impl Connection {
     /// The items in `member` of all pages. The page token has a name in outputs and one in inputs.
     pub async fn list(
         &mut self,
-        api: Api,
+        api: ServiceApi,
         operation: &str,
         member: &str,
         [next, start]: [&str; 2],
@@ -144,23 +144,23 @@ impl Connection {
     /// Calls an operation and returns its output, if it has any.
     pub async fn invoke(
         &mut self,
-        Api(service, protocol): Api,
+        ServiceApi(service, protocol): ServiceApi,
         operation: &str,
         input: &Value,
     ) -> anyhow::Result<Value> {
         match protocol {
-            Protocol::Json(version, prefix) => {
+            ClientProtocol::Json(version, prefix) => {
                 let request = Request::post("/")
                     .header("content-type", format!("application/x-amz-json-{version}"))
                     .header("x-amz-target", format!("{prefix}.{operation}"));
                 output(&self.send(service, request, input.to_string().into()).await?)
             }
-            Protocol::Rest => {
+            ClientProtocol::Rest => {
                 let path = format!("/{}{}", operation[..1].to_lowercase(), &operation[1..]);
                 let request = Request::post(path).header("content-type", "application/json");
                 output(&self.send(service, request, input.to_string().into()).await?)
             }
-            Protocol::Query(version) => {
+            ClientProtocol::Query(version) => {
                 let members = flatten("", &with_entries(input.clone()), "member.");
                 let members = Vec::from_iter(members.iter().map(|(name, it)| (&**name, &**it)));
                 self.query(service, version, operation, &members).await
@@ -191,7 +191,7 @@ impl Connection {
     /// As for [`Connection::call`].
     pub async fn events(&mut self, operation: &str, input: &Value) -> anyhow::Result<Incoming> {
         let request = of_stream(operation).body(input.to_string().into())?;
-        let answer = self.ask_for("kinesis", request).await?;
+        let answer = self.sign_and_send("kinesis", request).await?;
         anyhow::ensure!(answer.status().is_success(), "{}", answer.status());
         Ok(answer.into_body())
     }
@@ -227,8 +227,8 @@ impl Connection {
         // The id makes all attempts one call.
         let id = format!("{:016x}{:016x}", env.random.next_u64(), env.random.next_u64());
         let mut request = request.header("amz-sdk-invocation-id", id).body(body)?;
-        let (begun, mut attempt) = (Instant::now(), 1);
-        let mut progress = Progress::delayed();
+        let (started_at, mut attempt) = (Instant::now(), 1);
+        let mut progress = ProgressDisplay::delayed();
         loop {
             let count = format!("attempt={attempt}; max={ATTEMPTS_MAX}");
             request.headers_mut().insert("amz-sdk-request", count.try_into()?);
@@ -239,19 +239,19 @@ impl Connection {
                 }
                 self.send_once(service, request.clone()).await
             };
-            let error = match in_time(call).await {
+            let error = match with_timeout(call).await {
                 Ok(response) => return Ok(response.into_body()),
                 Err(error) => error,
             };
             if !error.downcast_ref().is_none_or(ServiceError::is_transient) {
                 return Err(error);
             }
-            if attempt == ATTEMPTS_MAX || begun.elapsed() > RETRY_WINDOW {
-                return Err(
-                    error.context(Exit::Unreachable.because(format!("{attempt} attempts failed")))
-                );
+            if attempt == ATTEMPTS_MAX || started_at.elapsed() > RETRY_WINDOW {
+                return Err(error.context(
+                    ExitKind::Unreachable.with_message(format!("{attempt} attempts failed")),
+                ));
             }
-            progress.say(format!("retrying: {error:#}"));
+            progress.print_line(format!("retrying: {error:#}"));
             tokio::time::sleep(RETRIES.pause(attempt - 1)).await;
             attempt += 1;
         }
@@ -263,7 +263,7 @@ impl Connection {
         service: &str,
         request: Request<Bytes>,
     ) -> anyhow::Result<Response<Bytes>> {
-        let (head, body) = self.ask_for(service, request).await?.into_parts();
+        let (head, body) = self.sign_and_send(service, request).await?.into_parts();
         let body = http_client::read_body(body, ANSWER_BYTES_MAX).await?;
         let response = Response::from_parts(head, body);
         match response.status().is_success() {
@@ -272,7 +272,7 @@ impl Connection {
         }
     }
 
-    async fn ask_for(
+    async fn sign_and_send(
         &mut self,
         service: &str,
         mut request: Request<Bytes>,
@@ -286,7 +286,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::call`], or if the response is not JSON.
-    pub async fn ask(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
+    pub async fn call_sqs(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.call(operation, input.to_string().into()).await?;
         output(&body)
     }
@@ -298,9 +298,9 @@ pub fn text(value: &Value) -> &str {
 }
 
 /// Gives a call 30 seconds.
-pub async fn in_time<T>(call: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
+pub async fn with_timeout<T>(call: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
     let answer = tokio::time::timeout(Duration::from_secs(30), call).await;
-    answer.context(Exit::Unreachable.because("no response within 30 seconds"))?
+    answer.context(ExitKind::Unreachable.with_message("no response within 30 seconds"))?
 }
 
 /// The values in a document, by their dotted paths. `item` precedes the numbers of a list's items.

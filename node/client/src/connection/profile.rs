@@ -18,23 +18,23 @@ const PLACEHOLDER: &str = "millrace";
 
 /// The settings of one profile.
 #[derive(Default)]
-pub(super) struct Profile {
+pub(super) struct AwsProfile {
     settings: BTreeMap<String, String>,
 }
 
 /// Shows only the names of the settings, because some values are secrets.
-impl fmt::Debug for Profile {
+impl fmt::Debug for AwsProfile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_set().entries(self.settings.keys()).finish()
     }
 }
 
-impl Profile {
+impl AwsProfile {
     /// Reads the profile `name`, or the default profile.
     ///
     /// # Errors
     /// If a file cannot be read, or a named profile is in neither file.
-    pub(super) fn load(name: Option<&str>) -> anyhow::Result<Profile> {
+    pub(super) fn load(name: Option<&str>) -> anyhow::Result<AwsProfile> {
         let name = name.filter(|name| !name.is_empty()).unwrap_or("default");
         let config = shared_file("AWS_CONFIG_FILE", "config");
         let credentials = shared_file("AWS_SHARED_CREDENTIALS_FILE", "credentials");
@@ -56,7 +56,7 @@ impl Profile {
             config.display(),
             credentials.display()
         );
-        Ok(Profile { settings })
+        Ok(AwsProfile { settings })
     }
 
     /// The region, if `AWS_REGION`, `AWS_DEFAULT_REGION` or the profile has one.

@@ -3,17 +3,17 @@
 use anyhow::Context;
 use serde_json::{Map, Value, json};
 
-use super::Connection;
+use super::ApiConnection;
 
-impl Connection {
+impl ApiConnection {
     /// Adds a statement for a topic's ARN to the policy of the queue at `url`, unless it is there
     /// already. Returns the queue's ARN.
     ///
     /// # Errors
-    /// As for [`Connection::ask`].
+    /// As for [`ApiConnection::call_sqs`].
     pub async fn allow_topic(&mut self, topic: &str, url: &str) -> anyhow::Result<String> {
         let input = json!({ "QueueUrl": url, "AttributeNames": ["QueueArn", "Policy"] });
-        let attributes = &self.ask("GetQueueAttributes", &input).await?["Attributes"];
+        let attributes = &self.call_sqs("GetQueueAttributes", &input).await?["Attributes"];
         let arn = attributes["QueueArn"].as_str();
         let arn = arn.context("GetQueueAttributes returned no QueueArn")?;
         let policy = attributes["Policy"].as_str().unwrap_or(r#"{"Version":"2012-10-17"}"#);
@@ -35,7 +35,7 @@ impl Connection {
             policy.insert("Statement".to_owned(), statements.into());
             let policy = Value::Object(policy).to_string();
             let input = json!({ "QueueUrl": url, "Attributes": { "Policy": policy } });
-            self.ask("SetQueueAttributes", &input).await?;
+            self.call_sqs("SetQueueAttributes", &input).await?;
         }
         Ok(arn.to_owned())
     }

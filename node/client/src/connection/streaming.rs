@@ -9,26 +9,26 @@ use http_body_util::StreamBody;
 use hyper::body::{Frame, Incoming};
 use hyper::client::conn::http1::handshake;
 use hyper_util::rt::TokioIo;
-use node_core::http_client::{ANSWER_BYTES_MAX, read_body};
+use node_core::http_client::{RESPONSE_BODY_BYTES_MAX, read_body};
 use raft::env::Env;
 use tokio::task::JoinSet;
 
 use super::signer::PAYLOAD_HEADER;
-use super::{Connection, ServiceError, Target};
+use super::{ApiConnection, ApiTarget, ServiceError};
 
-impl Connection {
+impl ApiConnection {
     /// Returns the body of a successful response, still to be read.
     pub async fn download(
         &mut self,
         service: &str,
         request: Request<Bytes>,
     ) -> anyhow::Result<Incoming> {
-        let response = self.ask_for(service, request).await?;
+        let response = self.sign_and_send(service, request).await?;
         body_of(service, self.region(), response).await
     }
 }
 
-impl Target {
+impl ApiTarget {
     /// Sends `chunks` while the response arrives. Returns the response's body, and the task of the
     /// connection. Dropping the task breaks the request off: only an empty chunk ends it cleanly.
     pub async fn duplex(
@@ -62,6 +62,6 @@ async fn body_of(
     if head.status.is_success() {
         return Ok(body);
     }
-    let response = Response::from_parts(head, read_body(body, ANSWER_BYTES_MAX).await?);
+    let response = Response::from_parts(head, read_body(body, RESPONSE_BODY_BYTES_MAX).await?);
     Err(ServiceError::parse(service, region, &response).into())
 }

@@ -7,22 +7,22 @@ use anyhow::{Context, bail};
 use clap::Args;
 use http::Uri;
 use node_core::{http_client, trust};
-use raft::env::{Env, Stream};
+use raft::env::{Env, NetStream};
 use tokio::sync::OnceCell;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 
-use super::profile::Profile;
-use super::signer::Signer;
-use super::{Connection, in_time};
-use crate::exit::Exit;
+use super::profile::AwsProfile;
+use super::signer::RequestSigner;
+use super::{ApiConnection, with_timeout};
+use crate::exit::ExitKind;
 
 const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:4566";
 const DEFAULT_REGION: &str = "us-east-1";
 
 /// The endpoint and credentials for AWS API calls.
 #[derive(Args, Clone, Debug)]
-pub struct Target {
+pub struct ApiTarget {
     /// The `http` or `https` URL of a node's AWS API or of a load balancer [default: the profile's
     /// endpoint_url, or http://127.0.0.1:4566].
     #[allow(rustdoc::bare_urls, reason = "this is the text of --help")]
@@ -45,21 +45,21 @@ pub struct Target {
     pub ca_bundle: Option<String>,
     /// Read for the first connection.
     #[arg(skip)]
-    loaded: Arc<OnceCell<Profile>>,
+    loaded: Arc<OnceCell<AwsProfile>>,
     /// Made for the first connection over HTTPS.
     #[arg(skip)]
     tls: Arc<OnceCell<Arc<ClientConfig>>>,
 }
 
-impl Target {
+impl ApiTarget {
     /// A target that reads no profile.
-    pub fn at(endpoint: Uri) -> Target {
-        Target {
+    pub fn at(endpoint: Uri) -> ApiTarget {
+        ApiTarget {
             endpoint: Some(endpoint),
             region: Some(DEFAULT_REGION.to_owned()),
             profile: None,
             ca_bundle: None,
-            loaded: Arc::new(Profile::default().into()),
+            loaded: Arc::new(AwsProfile::default().into()),
             tls: Arc::default(),
         }
     }
@@ -76,9 +76,9 @@ impl Target {
         }
     }
 
-    /// Like [`Target::connect`], but calls have a timeout, and transient failures are retried.
-    pub async fn client(&self, env: &Env) -> anyhow::Result<Connection> {
-        let mut connection = in_time(self.connect(env)).await?;
+    /// Like [`ApiTarget::connect`], but calls have a timeout, and transient failures are retried.
+    pub async fn client(&self, env: &Env) -> anyhow::Result<ApiConnection> {
+        let mut connection = with_timeout(self.connect(env)).await?;
         connection.retry = Some((self.clone(), env.clone()));
         Ok(connection)
     }
@@ -88,22 +88,22 @@ impl Target {
     /// # Errors
     /// If the profile cannot be read, the endpoint is not an HTTP URL, the connection fails, or the
     /// certificate is untrusted.
-    pub async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
+    pub async fn connect(&self, env: &Env) -> anyhow::Result<ApiConnection> {
         let (stream, host, signer) = self.dial(env).await?;
-        let http = http_client::Connection::open(stream).await?;
-        Ok(Connection { http, host, retry: None, signer })
+        let http = http_client::HttpConnection::open(stream).await?;
+        Ok(ApiConnection { http, host, retry: None, signer })
     }
 
     /// A byte stream to the endpoint, with the `host` header and the signer for its requests.
     pub(super) async fn dial(
         &self,
         env: &Env,
-    ) -> anyhow::Result<(Box<dyn Stream>, String, Signer)> {
+    ) -> anyhow::Result<(Box<dyn NetStream>, String, RequestSigner)> {
         let (profile, endpoint) = (self.load_profile().await?, self.url().await?);
         let region = self.region.clone().or_else(|| profile.region());
         let stream = self.open(env, &endpoint).await?;
         let authority = endpoint.authority().context("the endpoint has no host")?;
-        let signer = Signer {
+        let signer = RequestSigner {
             credentials: profile.credentials(),
             region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),
             clock: env.clock.clone(),
@@ -115,8 +115,8 @@ impl Target {
     /// Opens a byte stream to `endpoint`, with TLS for `https`.
     ///
     /// # Errors
-    /// As for [`Target::connect`].
-    pub async fn open(&self, env: &Env, endpoint: &Uri) -> anyhow::Result<Box<dyn Stream>> {
+    /// As for [`ApiTarget::connect`].
+    pub async fn open(&self, env: &Env, endpoint: &Uri) -> anyhow::Result<Box<dyn NetStream>> {
         let (is_https, default_port) = match endpoint.scheme_str() {
             Some("http") => (false, 80),
             Some("https") => (true, 443),
@@ -126,7 +126,7 @@ impl Target {
         let (host, port) = (authority.host(), authority.port_u16().unwrap_or(default_port));
         let address = format!("{host}:{port}");
         let stream = env.net.connect(&address).await;
-        let failed = || Exit::Unreachable.because(format!("cannot connect to {address}"));
+        let failed = || ExitKind::Unreachable.with_message(format!("cannot connect to {address}"));
         let mut stream = stream.with_context(failed)?;
         if is_https {
             let config = self.tls.get_or_try_init(|| self.tls_config()).await?;
@@ -138,8 +138,8 @@ impl Target {
         Ok(stream)
     }
 
-    async fn load_profile(&self) -> anyhow::Result<&Profile> {
-        let load = || std::future::ready(Profile::load(self.profile.as_deref()));
+    async fn load_profile(&self) -> anyhow::Result<&AwsProfile> {
+        let load = || std::future::ready(AwsProfile::load(self.profile.as_deref()));
         self.loaded.get_or_try_init(load).await
     }
 

@@ -1,22 +1,22 @@
 //! Records the admin calls that change the cluster in the journal, whether they succeed or not.
 
-use node_core::journal::Kind;
-use raft::env::Caller;
-use raft::env::tls::Role;
+use node_core::journal::JournalKind;
+use raft::env::ConnectionCaller;
+use raft::env::tls::CertificateRole;
 use raft::peers::server::caller_of;
 use raft::types::GroupId;
 use tonic::{Request, Response, Status};
 
 use super::pb;
 use super::pb::admin_server::Admin;
-use super::service::Service;
+use super::service::AdminRpcService;
 
 type Reply<T> = Result<Response<T>, Status>;
 
 /// The admin service, with its calls recorded.
-pub(super) struct Audited(pub(super) Service);
+pub(super) struct AuditedAdmin(pub(super) AdminRpcService);
 
-impl Audited {
+impl AuditedAdmin {
     async fn record<I: serde::Serialize, O, F: Future<Output = Reply<O>>>(
         &self,
         action: &str,
@@ -25,13 +25,13 @@ impl Audited {
         call: impl FnOnce(Request<I>) -> F,
     ) -> Reply<O> {
         let caller = match caller_of(&request) {
-            Caller::Unrestricted | Caller::Unauthenticated => "anonymous",
-            caller if caller.has(Role::Operate) => "operator",
+            ConnectionCaller::Unrestricted | ConnectionCaller::Unauthenticated => "anonymous",
+            caller if caller.has(CertificateRole::Operate) => "operator",
             _ => "node",
         };
         let input = serde_json::to_string(request.get_ref()).unwrap_or_default();
         let reply = call(request).await;
-        self.0.journal.record(Kind::Admin, |event| {
+        self.0.journal.record(JournalKind::Admin, |event| {
             let event = event.of(action, subject).with("caller", caller).with("request", input);
             event.with("outcome", reply.as_ref().map_or_else(Status::message, |_| "ok"))
         });
@@ -47,7 +47,7 @@ impl Audited {
 }
 
 #[tonic::async_trait]
-impl Admin for Audited {
+impl Admin for AuditedAdmin {
     async fn status(&self, request: Request<pb::StatusRequest>) -> Reply<pb::ClusterStatus> {
         self.0.status(request).await
     }

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::journal::Kind;
+use node_core::journal::JournalKind;
 use node_core::routing::catalog::replicas;
 use node_core::routing::internal_client::InternalClient;
 use prost::Message;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, GroupRecord, Restore};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, GroupRecord, RestoreBackup};
 use raft::group::Group;
 use raft::peers::pb::{SnapshotChunk, SnapshotRequest};
 use raft::peers::server::ReplicaService;
@@ -17,7 +17,7 @@ use raft::types::{GroupId, NodeId};
 use tokio::sync::Mutex;
 use tonic::{Request, Response, Status};
 
-use super::service::Service;
+use super::service::AdminRpcService;
 use pb::backup_server::{Backup, BackupServer};
 use pb::{Call, Description, Encoded, Position};
 
@@ -31,19 +31,19 @@ const OUTBOX_PAUSE: Duration = Duration::from_secs(5);
 type Reply<T> = Result<Response<T>, Status>;
 
 /// The service of `proto/backup.proto`.
-pub(super) struct Backups {
-    node: Service,
+pub(super) struct BackupService {
+    node: AdminRpcService,
     replicas: u32,
     /// For each replica that is being written: the transfer's id and its next chunk. Two commands
     /// that run at once cannot mix their chunks.
     transfers: Mutex<BTreeMap<u64, (u64, u64)>>,
 }
 
-impl Backups {
+impl BackupService {
     /// Restored groups get `replicas` members.
-    pub(super) fn server(node: Service, replicas: u32) -> BackupServer<Backups> {
+    pub(super) fn server(node: AdminRpcService, replicas: u32) -> BackupServer<BackupService> {
         let transfers = Mutex::default();
-        let service = Backups { node, replicas, transfers };
+        let service = BackupService { node, replicas, transfers };
         BackupServer::new(service).max_decoding_message_size(MESSAGE_BYTES_MAX)
     }
 
@@ -80,12 +80,12 @@ impl Backups {
 
     fn record(&self, action: &str, subject: &str) {
         let journal = &self.node.journal;
-        journal.record(Kind::Admin, |event| event.of(action, subject));
+        journal.record(JournalKind::Admin, |event| event.of(action, subject));
     }
 }
 
 #[tonic::async_trait]
-impl Backup for Backups {
+impl Backup for BackupService {
     async fn describe(&self, request: Request<Call>) -> Reply<Description> {
         let call = match request.get_ref().cluster.is_empty() {
             true => request.into_inner(),
@@ -115,7 +115,7 @@ impl Backup for Backups {
         Ok(Response::new(Description {
             cluster: catalog.peers().cluster(),
             level: catalog.read(|c| c.level().0),
-            node: groups.me().0,
+            node: groups.node_id().0,
             is_encrypted: self.node.env.cipher.is_enabled(),
             members,
             parked: parked.map(|last| Position {
@@ -135,7 +135,7 @@ impl Backup for Backups {
         if call.pause {
             group.pause_outbox(OUTBOX_PAUSE);
         }
-        let confirmed = tokio::time::timeout(LEADER_TIMEOUT, group.confirmed()).await;
+        let confirmed = tokio::time::timeout(LEADER_TIMEOUT, group.confirm_leadership()).await;
         confirmed.map_err(unavailable)?.map_err(unavailable)?;
         let arrivals = group.replica().read(|m| Some(m.as_queue()?.arrivals()));
         let index = group.replica().applied().borrow().saturating_sub(1);
@@ -163,7 +163,7 @@ impl Backup for Backups {
     }
 
     async fn advance(&self, request: Request<Call>) -> Reply<Encoded> {
-        let command = Restore { replicas: self.replicas, ..decode(&self.admit(request)?)? };
+        let command = RestoreBackup { replicas: self.replicas, ..decode(&self.admit(request)?)? };
         let subject = format!("{:?} {}", command.stage(), command.backup);
         let answer = self.node.internal()?.catalog(CatalogOp::Restore(command)).await;
         if let CatalogAnswer::Rejected(rejection) = answer.map_err(unavailable)? {
@@ -182,7 +182,7 @@ impl Backup for Backups {
         let (_, record) = self.current(call.group).await?;
         let record = record
             .filter(|record| {
-                self.node.hold.is_loading() && record.replicas.contains(&groups.me().0)
+                self.node.hold.is_loading() && record.replicas.contains(&groups.node_id().0)
             })
             .ok_or_else(|| Status::invalid_argument("the node is not restoring this group"))?;
         let (transfer, number) = (chunk.snapshot_id, chunk.number);

@@ -4,20 +4,20 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
-use node_core::journal::{Event, Filter, Kind};
+use node_core::journal::{JournalEvent, JournalFilter, JournalKind};
 use node_core::routing::catalog::CatalogView;
-use node_core::routing::router::Question;
+use node_core::routing::router::NodeQuestion;
 use raft::types::GroupId;
 use tonic::Status;
 
-use super::service::Service;
-use super::{Admin, names, pb};
+use super::service::AdminRpcService;
+use super::{AdminState, names, pb};
 use crate::group_events::about_group;
 
 const LIMIT_MAX: u32 = 10_000;
 const READ_TIMEOUT: Duration = Duration::from_secs(8);
 
-impl Service {
+impl AdminRpcService {
     /// A node without a catalog knows no peers, but its own events may explain why.
     pub(super) async fn gather_events(
         &self,
@@ -45,28 +45,28 @@ impl Service {
     }
 }
 
-impl Question for pb::EventsRequest {
+impl NodeQuestion for pb::EventsRequest {
     const NAME: &'static str = "events";
     /// Longer than [`READ_TIMEOUT`], so that a node can report a stuck journal.
     const TIMEOUT: Duration = Duration::from_secs(10);
-    type Answerer = Admin;
+    type Answerer = AdminState;
     type Answer = Result<Vec<pb::Event>, String>;
 
-    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+    async fn answer(self, admin: &AdminState) -> Option<Self::Answer> {
         let filter = filter(&self).ok()?;
         let events = match admin.node.live.journal.read(filter, READ_TIMEOUT).await {
             Ok(events) => events,
             Err(error) => return Some(Err(error.to_string())),
         };
-        let (node, catalog) = (admin.node.me.node_id, admin.catalog.get().map(Arc::as_ref));
+        let (node, catalog) = (admin.node.this_node.node_id, admin.catalog.get().map(Arc::as_ref));
         Some(Ok(events.into_iter().map(|event| event_of(event, node, catalog)).collect()))
     }
 }
 
 /// An event of this node's journal, as readers get it.
-pub fn event_of(mut event: Event, node: u64, catalog: Option<&CatalogView>) -> pb::Event {
+pub fn event_of(mut event: JournalEvent, node: u64, catalog: Option<&CatalogView>) -> pb::Event {
     // Workers do not know the catalog, so they record only the group.
-    if event.kind == Kind::Worker
+    if event.kind == JournalKind::Worker
         && let Some((catalog, group)) = catalog.zip(names::number(&event.subject))
     {
         let action = event.action.clone();
@@ -82,12 +82,12 @@ pub fn event_of(mut event: Event, node: u64, catalog: Option<&CatalogView>) -> p
     }
 }
 
-fn filter(request: &pb::EventsRequest) -> Result<Filter, Status> {
+fn filter(request: &pb::EventsRequest) -> Result<JournalFilter, Status> {
     if !(1..=LIMIT_MAX).contains(&request.limit) {
         return Err(Status::invalid_argument(format!("the limit must be from 1 to {LIMIT_MAX}")));
     }
     let kinds = request.kinds.iter().map(|kind| kind.parse());
-    Ok(Filter {
+    Ok(JournalFilter {
         time_ms: request.since_ms..request.until_ms.unwrap_or(u64::MAX),
         kinds: kinds.collect::<Result<_, String>>().map_err(Status::invalid_argument)?,
         subject: request.subject.clone(),

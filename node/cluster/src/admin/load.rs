@@ -2,22 +2,22 @@
 
 use std::time::Duration;
 
-use node_core::routing::router::Question;
+use node_core::routing::router::NodeQuestion;
 use serde::{Deserialize, Serialize};
 
-use super::{Admin, LoadSample};
+use super::{AdminState, LoadSample};
 
 /// Asks for the samples up to this age. Each comes with its age, so the nodes' clocks may differ.
 #[derive(Serialize, Deserialize)]
 pub struct ReadLoad(pub Duration);
 
-impl Question for ReadLoad {
+impl NodeQuestion for ReadLoad {
     const NAME: &'static str = "load";
     const TIMEOUT: Duration = Duration::from_secs(2);
-    type Answerer = Admin;
+    type Answerer = AdminState;
     type Answer = Vec<(Duration, LoadSample)>;
 
-    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+    async fn answer(self, admin: &AdminState) -> Option<Self::Answer> {
         Some(admin.node.live.history.recent(admin.node.env.uptime.uptime(), self.0))
     }
 }

@@ -6,10 +6,10 @@ use raft::types::GroupId;
 use super::pb;
 
 /// Parses a group id. Returns `None` for a queue name.
-pub fn number(what: &str) -> Option<u64> {
-    match what {
+pub fn number(selector: &str) -> Option<u64> {
+    match selector {
         "catalog" => Some(GroupId::CATALOG.0),
-        what => what.strip_prefix('g').unwrap_or(what).parse().ok(),
+        selector => selector.strip_prefix('g').unwrap_or(selector).parse().ok(),
     }
 }
 
@@ -17,26 +17,31 @@ pub fn number(what: &str) -> Option<u64> {
 ///
 /// # Errors
 /// If nothing matches, or queues in several accounts or regions have that name.
-pub fn groups<'a>(status: &'a pb::ClusterStatus, what: &str) -> anyhow::Result<Vec<&'a pb::Group>> {
-    if let Some(number) = number(what) {
+pub fn groups<'a>(
+    status: &'a pb::ClusterStatus,
+    selector: &str,
+) -> anyhow::Result<Vec<&'a pb::Group>> {
+    if let Some(number) = number(selector) {
         let group = status.groups.iter().find(|group| group.id == number);
         let group = group.ok_or_else(|| {
-            anyhow::anyhow!("there is no group {what}; `millrace status` names groups and queues")
+            anyhow::anyhow!(
+                "there is no group {selector}; `millrace status` names groups and queues"
+            )
         })?;
         return Ok(vec![group]);
     }
-    let is_meant = |group: &&pb::Group| match &group.queue {
-        Some(queue) => queue == what || queue.ends_with(&format!("/{what}")),
+    let is_selected = |group: &&pb::Group| match &group.queue {
+        Some(queue) => queue == selector || queue.ends_with(&format!("/{selector}")),
         None => false,
     };
-    let groups: Vec<&pb::Group> = status.groups.iter().filter(is_meant).collect();
+    let groups: Vec<&pb::Group> = status.groups.iter().filter(is_selected).collect();
     ensure!(
         !groups.is_empty(),
-        "there is no queue {what}; `millrace status` names groups and queues"
+        "there is no queue {selector}; `millrace status` names groups and queues"
     );
     ensure!(
         groups.iter().all(|group| group.queue == groups[0].queue),
-        "several queues are named {what}; specify one as account/region/name"
+        "several queues are named {selector}; specify one as account/region/name"
     );
     Ok(groups)
 }
@@ -62,17 +67,17 @@ mod tests {
             ],
             ..pb::ClusterStatus::default()
         };
-        let meant = |what| {
-            let groups = groups(&status, what).map_err(|e| e.to_string())?;
+        let selected = |selector| {
+            let groups = groups(&status, selector).map_err(|e| e.to_string())?;
             Ok::<_, String>(groups.iter().map(|group| group.id).collect::<Vec<_>>())
         };
-        assert_eq!(meant("catalog"), Ok(vec![0]));
-        assert_eq!(meant("2"), Ok(vec![2]));
-        assert_eq!(meant("g2"), Ok(vec![2]));
-        assert_eq!(meant("orders"), Ok(vec![1, 2]));
-        assert_eq!(meant("111111111111/us-east-1/twice"), Ok(vec![4]));
-        assert!(meant("twice").unwrap_err().contains("several queues"));
-        assert!(meant("order").unwrap_err().contains("no queue order"));
-        assert!(meant("g9").unwrap_err().contains("no group g9"));
+        assert_eq!(selected("catalog"), Ok(vec![0]));
+        assert_eq!(selected("2"), Ok(vec![2]));
+        assert_eq!(selected("g2"), Ok(vec![2]));
+        assert_eq!(selected("orders"), Ok(vec![1, 2]));
+        assert_eq!(selected("111111111111/us-east-1/twice"), Ok(vec![4]));
+        assert!(selected("twice").unwrap_err().contains("several queues"));
+        assert!(selected("order").unwrap_err().contains("no queue order"));
+        assert!(selected("g9").unwrap_err().contains("no group g9"));
     }
 }

@@ -14,13 +14,13 @@ use crate::placement::{plan, planner};
 /// Adds the fields that only the catalog knows.
 pub(super) fn complete(status: &mut pb::ClusterStatus, catalog: &CatalogView) {
     let silent: Vec<u64> = status.nodes.iter().filter(|n| !n.alive).map(|n| n.id).collect();
-    let is_there = |node: NodeId| !silent.contains(&node.0);
-    let nodes = planner::nodes(catalog, |_| false, is_there);
+    let is_reachable = |node: NodeId| !silent.contains(&node.0);
+    let nodes = planner::nodes(catalog, |_| false, is_reachable);
     let groups = planner::groups(catalog);
     let (voters, _) = catalog.group().members();
     for node in &mut status.nodes {
         catalog.read(|c| {
-            node.draining = c.drains(node.id);
+            node.draining = c.is_draining(node.id);
             let placed = c.groups().filter(|group| group.members.contains(&node.id));
             node.placed = placed.count() as u64;
         });

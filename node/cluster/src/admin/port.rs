@@ -13,11 +13,11 @@ use axum::http::{Request, Response, StatusCode};
 use hyper::body::Incoming;
 use hyper::service::Service;
 use hyper_util::service::TowerToHyperService;
-use node_core::edge::http::{self, Gate, Stop};
-use raft::env::tls::Role;
-use raft::env::{Accepted, Caller, Connection, Net};
+use node_core::edge::http::{self, RequestGate, ShutdownSignals};
+use raft::env::tls::CertificateRole;
+use raft::env::{AcceptedConnection, ConnectionCaller, ConnectionMeter, Net};
 
-use super::{Admin, roles};
+use super::{AdminState, roles};
 
 /// Time allowed for a client to send its first byte and present its certificate.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -26,26 +26,30 @@ pub(super) const CERTIFICATE_NEEDED: &str =
     "this page needs a certificate with the role view: use https:// and a client certificate\n";
 
 /// State shared by all connections.
-pub(super) struct Port {
+pub(super) struct AdminPort {
     net: Arc<dyn Net>,
     routes: Router,
     /// The paths that are not open to anyone.
-    roles: BTreeMap<&'static str, Role>,
-    gate: Gate,
+    roles: BTreeMap<&'static str, CertificateRole>,
+    gate: RequestGate,
 }
 
-impl Port {
-    pub(super) fn new(admin: Admin, gate: Gate, open_metrics: bool) -> Port {
+impl AdminPort {
+    pub(super) fn new(admin: AdminState, gate: RequestGate, open_metrics: bool) -> AdminPort {
         let (mut routes, mut roles) = (Router::new(), BTreeMap::new());
         for (path, role, handler) in roles::pages(open_metrics) {
             routes = routes.route(path, handler);
             roles.extend(role.map(|role| (path, role)));
         }
-        Port { net: admin.node.env.net.clone(), routes: routes.with_state(admin), roles, gate }
+        AdminPort { net: admin.node.env.net.clone(), routes: routes.with_state(admin), roles, gate }
     }
 
     /// Serves a connection until it ends.
-    pub(super) async fn converse(self: Arc<Self>, accepted: Accepted, stop: Stop) {
+    pub(super) async fn converse(
+        self: Arc<Self>,
+        accepted: AcceptedConnection,
+        stop: ShutdownSignals,
+    ) {
         let identifying = accepted.identified(&*self.net, HANDSHAKE_TIMEOUT);
         let accepted = match stop.end.run_until_cancelled(identifying).await {
             Some(Ok(accepted)) => accepted,
@@ -70,7 +74,11 @@ impl Port {
             async move {
                 match answer {
                     Ok(answer) => {
-                        held(answer.await.unwrap_or_else(|never| match never {}), &connection).await
+                        charge_page(
+                            answer.await.unwrap_or_else(|never| match never {}),
+                            &connection,
+                        )
+                        .await
                     }
                     Err(reason) => rejection(reason),
                 }
@@ -79,16 +87,16 @@ impl Port {
         http::converse(accepted, stop, service).await;
     }
 
-    fn may_see(&self, caller: &Caller, path: &str) -> bool {
+    fn may_see(&self, caller: &ConnectionCaller, path: &str) -> bool {
         self.roles.get(path).is_none_or(|role| caller.has(*role))
     }
 }
 
 /// Counts a page until it is written. An open page of metrics can be large.
-async fn held(response: Response<Body>, connection: &Connection) -> Response<Body> {
+async fn charge_page(response: Response<Body>, connection: &ConnectionMeter) -> Response<Body> {
     let (mut head, body) = response.into_parts();
     let page = axum::body::to_bytes(body, usize::MAX).await.ok();
-    let page = page.and_then(|page| http::held(page, connection));
+    let page = page.and_then(|page| http::charge_bytes(page, connection));
     if page.is_none() {
         head.status = StatusCode::SERVICE_UNAVAILABLE;
         head.headers.clear();

@@ -5,7 +5,7 @@
 use api_wire::arn::Arn;
 use api_wire::sigv4::Caller;
 use api_wire::types::{AccountId, Region};
-use node_core::journal::Kind;
+use node_core::journal::JournalKind;
 
 use super::pb;
 
@@ -36,49 +36,57 @@ impl Wording<'_> {
         let pb::Event { node, subject, action, .. } = self.event;
         let (it, field) = (self.subject(), |name| self.field(name));
         Some(match (self.event.kind.parse().ok()?, action.as_str()) {
-            (Kind::Node, "started") => format!("{it} started with version {}", field("version")?),
-            (Kind::Node, "stopped") => match field("reason") {
+            (JournalKind::Node, "started") => {
+                format!("{it} started with version {}", field("version")?)
+            }
+            (JournalKind::Node, "stopped") => match field("reason") {
                 Some(reason) => format!("{it} stopped: {reason}"),
                 None => format!("{it} stopped"),
             },
-            (Kind::Node, "unreachable") => format!("node {node} cannot reach {it}"),
-            (Kind::Node, "reachable") => format!("node {node} reaches {it} again"),
-            (Kind::Leader, "elected") => format!("node {node} took over as a leader of {it}"),
-            (Kind::Move, "copying") => {
+            (JournalKind::Node, "unreachable") => format!("node {node} cannot reach {it}"),
+            (JournalKind::Node, "reachable") => format!("node {node} reaches {it} again"),
+            (JournalKind::Leader, "elected") => {
+                format!("node {node} took over as a leader of {it}")
+            }
+            (JournalKind::Move, "copying") => {
                 format!("node {} is getting a replica of {it}", field("to_node")?)
             }
-            (Kind::Move, "finished") => {
+            (JournalKind::Move, "finished") => {
                 let nodes = field("nodes")?.trim_matches(['[', ']']);
                 format!("replicas of {it} have moved, and are now on nodes {nodes}")
             }
-            (Kind::Quarantine, "quarantined") => {
+            (JournalKind::Quarantine, "quarantined") => {
                 format!("node {node} quarantined a replica of {it} (cause: {})", field("cause")?)
             }
-            (Kind::Quarantine, "released") => {
+            (JournalKind::Quarantine, "released") => {
                 format!("node {node} released a replica of {it} from quarantine")
             }
-            (Kind::Throttle, action) => match (action, subject.as_str()) {
+            (JournalKind::Throttle, action) => match (action, subject.as_str()) {
                 ("started", "disk" | "memory") => format!("the {it} of node {node} is nearly full"),
                 ("ended", "disk" | "memory") => format!("the {it} of node {node} has room again"),
                 ("started", _) => format!("node {node} began to throttle calls to {it}"),
                 _ => format!("node {node} stopped throttling {it}, after {}", self.calls()?),
             },
-            (Kind::Worker, "paused") => {
+            (JournalKind::Worker, "paused") => {
                 let (worker, seconds) = (field("worker")?, field("seconds")?);
                 format!("the worker {worker} panicked, and pauses its work on {it} for {seconds} s")
             }
-            (Kind::Worker, "panicked") => format!("the worker {} panicked", field("worker")?),
-            (Kind::Admin, _) => self.operation() + &self.outcome(),
-            (Kind::Api | Kind::Unsigned, _) => self.call("called")? + &self.outcome(),
-            (Kind::Denied, _) => self.denial()?,
-            (Kind::Journal, "dropped") => {
+            (JournalKind::Worker, "panicked") => {
+                format!("the worker {} panicked", field("worker")?)
+            }
+            (JournalKind::Admin, _) => self.operation() + &self.outcome(),
+            (JournalKind::Api | JournalKind::Unsigned, _) => self.call("called")? + &self.outcome(),
+            (JournalKind::Denied, _) => self.denial()?,
+            (JournalKind::Journal, "dropped") => {
                 format!("node {node} dropped {} of its {it} events", field("count")?)
             }
-            (Kind::Journal, "reset") => {
+            (JournalKind::Journal, "reset") => {
                 format!("node {node} replaced its journal: {}", field("reason")?)
             }
-            (Kind::Node | Kind::Leader | Kind::Move, _) => return None,
-            (Kind::Quarantine | Kind::Worker | Kind::Journal, _) => return None,
+            (JournalKind::Node | JournalKind::Leader | JournalKind::Move, _) => return None,
+            (JournalKind::Quarantine | JournalKind::Worker | JournalKind::Journal, _) => {
+                return None;
+            }
         })
     }
 
@@ -91,7 +99,7 @@ impl Wording<'_> {
     fn operation(&self) -> String {
         let (it, request) = (self.subject(), self.field("request").unwrap_or_default());
         let request: serde_json::Value = serde_json::from_str(request).unwrap_or_default();
-        let wish = match self.event.action.as_str() {
+        let attempted = match self.event.action.as_str() {
             "Drain" if request["drain"] == false => format!("stop draining {it}"),
             "Drain" => format!("drain {it}"),
             "Remove" => format!("remove {it}"),
@@ -110,7 +118,7 @@ impl Wording<'_> {
             Some("anonymous") => "an anonymous operator",
             _ => "an operator",
         };
-        format!("{caller} asked to {wish}")
+        format!("{caller} asked to {attempted}")
     }
 
     fn call(&self, verb: &str) -> Option<String> {
@@ -153,7 +161,7 @@ impl Wording<'_> {
         let is_node = subject.strip_prefix("node ").is_some_and(|id| id.parse::<u64>().is_ok());
         match Vec::from_iter(key.splitn(3, '/'))[..] {
             [account, region, name] if !subject.starts_with("arn:") => {
-                stored(self.field("type"), &word(name)) + &self.place(account, region)
+                stored(self.field("type"), &word(name)) + &self.location(account, region)
             }
             [""] => "the cluster".to_owned(),
             ["catalog"] => "the catalog".to_owned(),
@@ -185,10 +193,10 @@ impl Wording<'_> {
             (_, Some((noun, name))) => format!("{} {}", words(&word(noun)), word(name)),
             (_, None) => return word(text),
         };
-        name + &self.place(arn.account, arn.region)
+        name + &self.location(arn.account, arn.region)
     }
 
-    fn place(&self, account: &str, region: &str) -> String {
+    fn location(&self, account: &str, region: &str) -> String {
         let parts = [(" of account ", account, self.account), (" in ", region, self.region)];
         let foreign = parts.into_iter().filter(|(_, it, own)| !it.is_empty() && it != own);
         foreign.map(|(before, it, _)| before.to_owned() + &word(it)).collect()

@@ -12,7 +12,7 @@ use node_core::routing::router::Router;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRejection, RejectionReason};
 use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
 use raft::env::Env;
-use raft::quarantine::Cause;
+use raft::quarantine::QuarantineCause;
 use raft::types::GroupId;
 use tonic::{Request, Response, Status};
 
@@ -20,14 +20,14 @@ use super::{pb, status};
 use crate::cluster::feature_levels::{self, HoldError};
 use crate::cluster::peer_handler::PeerHandler;
 use crate::cluster::readiness::Readiness;
-use crate::placement::hold::Hold;
+use crate::placement::hold::RestoreHold;
 
 /// How long a change waits for the local catalog replica to apply it.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// One node's admin service.
 #[derive(Clone)]
-pub struct Service {
+pub struct AdminRpcService {
     /// The node's environment.
     pub env: Env,
     /// This node's event journal.
@@ -36,22 +36,22 @@ pub struct Service {
     pub peer_handler: Arc<PeerHandler>,
     /// This node's readiness.
     pub readiness: Readiness,
-    pub(crate) hold: Hold,
+    pub(crate) hold: RestoreHold,
     pub(crate) router: Arc<Router>,
 }
 
-impl Service {
+impl AdminRpcService {
     pub(super) fn internal(&self) -> Result<InternalClient, Status> {
         let internal = self.peer_handler.internal.read().clone();
         internal.ok_or_else(|| match self.peer_handler.groups.quarantine_of(GroupId::CATALOG) {
             // Its text names the way out.
-            Some(quarantine) if quarantine.broken.cause == Cause::Damage => {
+            Some(quarantine) if quarantine.broken.cause == QuarantineCause::Damage => {
                 Status::unavailable(quarantine.to_string())
             }
             Some(quarantine) => Status::unavailable(format!(
                 "{quarantine}; retry it on this node with `millrace cluster retry catalog`"
             )),
-            None => Status::unavailable(match self.readiness.waits().reason() {
+            None => Status::unavailable(match self.readiness.blockers().reason() {
                 Some(reason) => format!("this node has not joined a cluster yet: {reason}"),
                 None => "this node has not joined a cluster yet".to_owned(),
             }),
@@ -74,7 +74,7 @@ impl Service {
 }
 
 #[tonic::async_trait]
-impl pb::admin_server::Admin for Service {
+impl pb::admin_server::Admin for AdminRpcService {
     async fn status(
         &self,
         _: Request<pb::StatusRequest>,
@@ -133,7 +133,7 @@ impl pb::admin_server::Admin for Service {
         let pass = replica.verify(Duration::ZERO).await;
         let pass = pass.map_err(|e| Status::unavailable(e.to_string()))?;
         Ok(Response::new(pb::Verified {
-            node: self.peer_handler.me.node_id,
+            node: self.peer_handler.this_node.node_id,
             pass: pass.pass,
             slices: pass.slices,
             ..pb::Verified::default()

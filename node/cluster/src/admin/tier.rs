@@ -1,17 +1,17 @@
 //! The node's side of `millrace repair-tier`: it checks an object, and may declare it lost.
 
-use node_core::routing::router::Command;
+use node_core::routing::router::RoutedCommand;
 use raft::group::DamagedObject;
 use raft::groups::Groups;
 use raft::machine::Machine;
-use raft::machine::tier::{ObjectId, Objects};
+use raft::machine::tier::{ObjectId, TierObjects};
 use raft::types::GroupId;
 use tonic::Status;
 
 use super::pb;
-use super::service::Service;
+use super::service::AdminRpcService;
 
-impl Service {
+impl AdminRpcService {
     /// Only an object that this node has just failed to read is declared lost.
     pub(super) async fn check_tiered_object(
         &self,
@@ -31,8 +31,9 @@ impl Service {
         let damage = bucket.check(id, object).await.map_err(Status::unavailable)?;
         if damage.is_some() && request.accept_loss {
             self.router.compare_tier_locations().await.map_err(Status::failed_precondition)?;
-            let (replicas, bytes) = ([groups.me()].into(), Objects::loss(name));
-            let lost = self.router.command(Command { group: id, replicas, bytes, receive: None });
+            let (replicas, bytes) = ([groups.node_id()].into(), TierObjects::loss_command(name));
+            let lost =
+                self.router.command(RoutedCommand { group: id, replicas, bytes, receive: None });
             lost.await.map_err(|error| Status::unavailable(error.to_string()))?;
             bucket.forget(id, name);
         }

@@ -8,10 +8,10 @@ use tonic::{Response, Status};
 
 use super::pb;
 use super::pb::admin_client::AdminClient;
-use super::service::Service;
+use super::service::AdminRpcService;
 use crate::placement::leader_transfer;
 
-impl Service {
+impl AdminRpcService {
     /// Puts the node first in the group's replica list, which makes it the preferred leader.
     pub(super) async fn transfer_leadership(
         &self,
@@ -20,7 +20,7 @@ impl Service {
         let pb::TransferRequest { group, node } = request;
         let catalog = self.internal()?.catalog;
         // The planner would take the leadership away again at once.
-        if catalog.read(|c| c.drains(node)) {
+        if catalog.read(|c| c.is_draining(node)) {
             return Err(Status::failed_precondition(format!(
                 "node {node} is being drained and cannot become leader; to cancel the drain: \
                  millrace cluster drain {node} --undo"
@@ -55,9 +55,9 @@ impl Service {
     ) -> Result<Response<pb::Done>, Status> {
         let group = catalog.group();
         let leadership = group.leadership();
-        let unled = || Status::unavailable("the catalog has no leader");
+        let no_leader = || Status::unavailable("the catalog has no leader");
         if leadership.leads {
-            if to == group.me() {
+            if to == group.node_id() {
                 return Ok(Response::new(pb::Done {}));
             }
             if !group.members().0.contains(&to) {
@@ -69,9 +69,9 @@ impl Service {
             handed_over.await.map_err(|e| Status::unavailable(e.to_string()))?;
             return Ok(Response::new(pb::Done {}));
         }
-        let leader = leadership.leader.ok_or_else(unled)?;
+        let leader = leadership.leader.ok_or_else(no_leader)?;
         let nodes = catalog.nodes();
-        let leader = nodes.iter().find(|n| n.node_id == leader.0).ok_or_else(unled)?;
+        let leader = nodes.iter().find(|n| n.node_id == leader.0).ok_or_else(no_leader)?;
         let channel = raft::peers::connect(self.env.net.clone(), &leader.peer_address)
             .await
             .map_err(|e| Status::unavailable(e.to_string()))?;

@@ -7,13 +7,13 @@ use parking_lot::Mutex;
 use tokio::time::Instant;
 
 /// Delay before the first log line. Most starts finish sooner.
-const QUIET: Duration = Duration::from_secs(2);
+const FIRST_LOG_DELAY: Duration = Duration::from_secs(2);
 /// How often the same reason is logged.
-const REPEAT: Duration = Duration::from_secs(10);
+const LOG_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The reason why a node is not ready, if any.
 #[derive(Default)]
-pub(crate) struct Blockers(Mutex<Option<Blocker>>);
+pub(crate) struct ReadinessBlockers(Mutex<Option<Blocker>>);
 
 struct Blocker {
     since: Instant,
@@ -22,7 +22,7 @@ struct Blocker {
     logged: Option<(String, Instant)>,
 }
 
-impl Blockers {
+impl ReadinessBlockers {
     /// Records the reason for waiting, and logs it when due.
     pub(crate) fn wait(&self, reason: String) {
         let now = Instant::now();
@@ -51,9 +51,9 @@ impl Blockers {
 impl Blocker {
     fn is_due(&self, now: Instant) -> bool {
         match &self.logged {
-            None => now.duration_since(self.since) >= QUIET,
+            None => now.duration_since(self.since) >= FIRST_LOG_DELAY,
             Some((reason, at)) => {
-                let pause = if *reason == self.reason { REPEAT } else { QUIET };
+                let pause = if *reason == self.reason { LOG_INTERVAL } else { FIRST_LOG_DELAY };
                 now.duration_since(*at) >= pause
             }
         }
@@ -66,11 +66,12 @@ mod tests {
 
     #[test]
     fn a_short_wait_is_not_logged_and_a_long_one_again_and_again() {
-        let begun = Instant::now();
-        let mut wait = Blocker { since: begun, reason: "no seed answers".to_owned(), logged: None };
+        let started_at = Instant::now();
+        let mut wait =
+            Blocker { since: started_at, reason: "no seed answers".to_owned(), logged: None };
         let mut logged = Vec::new();
         for second in 0..25 {
-            let now = begun + Duration::from_secs(second);
+            let now = started_at + Duration::from_secs(second);
             if wait.is_due(now) {
                 logged.push(second);
                 wait.logged = Some((wait.reason.clone(), now));

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::config::Config;
+use node_core::config::NodeConfig;
 use parking_lot::Mutex;
 use prost::Message;
 use raft::command::catalog::NodeRecord;
@@ -27,9 +27,9 @@ use raft::peers::Peers;
 use raft::peers::pb::{HelloReply, HelloRequest};
 use raft::types::NodeId;
 
-use super::blockers::Blockers;
-use super::handshake_client::{Answer, greet, greet_all, hello};
-use super::identity::{Founder, Identity};
+use super::blockers::ReadinessBlockers;
+use super::handshake_client::{HandshakeAnswer, greet, greet_all, hello};
+use super::identity::{BootstrapMember, NodeIdentity};
 
 /// Pause between rounds of handshakes.
 const ROUND_PAUSE: Duration = Duration::from_millis(100);
@@ -38,13 +38,13 @@ const ROUND_PAUSE: Duration = Duration::from_millis(100);
 ///
 /// # Errors
 /// If an existing cluster rejects this node permanently, or the identity cannot be written.
-pub(crate) async fn belong(
+pub(crate) async fn join_or_bootstrap(
     env: &Env,
-    config: &Config,
-    identity: &Mutex<Identity>,
-    me: &NodeRecord,
+    config: &NodeConfig,
+    identity: &Mutex<NodeIdentity>,
+    this_node: &NodeRecord,
     peers: &Arc<Peers>,
-    waits: &Blockers,
+    waits: &ReadinessBlockers,
 ) -> anyhow::Result<()> {
     loop {
         let cluster = identity.lock().cluster().to_owned();
@@ -52,9 +52,9 @@ pub(crate) async fn belong(
             peers.set_cluster(&cluster);
             return Ok(());
         }
-        let seen = look_around(env, config, identity, me).await?;
+        let seen = discover(env, config, identity, this_node).await?;
         if let (Seen::Nodes { found, .. }, Some(expected)) = (&seen, config.bootstrap_expect) {
-            found_cluster(env, expected, identity, me, found).await?;
+            found_cluster(env, expected, identity, this_node, found).await?;
         }
         if identity.lock().cluster().is_empty() {
             waits.wait(seen.missing(config.bootstrap_expect));
@@ -64,24 +64,24 @@ pub(crate) async fn belong(
 }
 
 /// Runs one round of handshakes, and joins an existing cluster if there is one.
-async fn look_around(
+async fn discover(
     env: &Env,
-    config: &Config,
-    identity: &Mutex<Identity>,
-    me: &NodeRecord,
+    config: &NodeConfig,
+    identity: &Mutex<NodeIdentity>,
+    this_node: &NodeRecord,
 ) -> anyhow::Result<Seen> {
     let promised_to = identity.lock().promised_to().cloned();
-    let promised_to = promised_to.filter(|p| p.incarnation.as_bytes() != me.incarnation);
+    let promised_to = promised_to.filter(|p| p.incarnation.as_bytes() != this_node.incarnation);
     let mut addresses: Vec<&str> = config.seeds.iter().map(String::as_str).collect();
     if let Some(promised) = &promised_to
         && !addresses.contains(&promised.peer_address.as_str())
     {
         addresses.push(&promised.peer_address);
     }
-    let mut found = BTreeMap::from([(NodeId(me.node_id), me.clone())]);
+    let mut found = BTreeMap::from([(NodeId(this_node.node_id), this_node.clone())]);
     let mut silent = Vec::new();
     let mut living = Vec::new();
-    for (address, answer) in greet_all(env, &addresses, me).await {
+    for (address, answer) in greet_all(env, &addresses, this_node).await {
         let (reply, record) = match answer {
             Ok(answer) => answer,
             Err(reason) => {
@@ -89,13 +89,13 @@ async fn look_around(
                 continue;
             }
         };
-        if record.incarnation == me.incarnation {
+        if record.incarnation == this_node.incarnation {
             continue;
         }
-        if record.node_id == me.node_id && (!config.renumber || reply.cluster.is_empty()) {
+        if record.node_id == this_node.node_id && (!config.renumber || reply.cluster.is_empty()) {
             anyhow::bail!(
                 "{address} also claims to be node {}; every node needs a unique id",
-                me.node_id
+                this_node.node_id
             );
         }
         if !reply.cluster.is_empty() {
@@ -103,7 +103,7 @@ async fn look_around(
             continue;
         }
         if let Some(promised) = &promised_to
-            && founds_no_more(promised, &Founder::of(&record), &reply)
+            && founds_no_more(promised, &BootstrapMember::of(&record), &reply)
         {
             tracing::info!(founder = promised.node_id, "withdrew a promise to bootstrap a cluster");
             identity.lock().release(promised)?;
@@ -113,7 +113,7 @@ async fn look_around(
     if living.is_empty() {
         return Ok(Seen::Nodes { found, silent });
     }
-    enter(env, config, identity, me, &living).await
+    enter(env, config, identity, this_node, &living).await
 }
 
 /// The result of one round of handshakes.
@@ -166,15 +166,15 @@ impl Seen {
 async fn found_cluster(
     env: &Env,
     expected: usize,
-    identity: &Mutex<Identity>,
-    me: &NodeRecord,
+    identity: &Mutex<NodeIdentity>,
+    this_node: &NodeRecord,
     found: &BTreeMap<NodeId, NodeRecord>,
 ) -> anyhow::Result<()> {
     if found.len() < expected {
         return Ok(());
     }
-    let itself = Founder::of(me);
-    let smallest = found.first_key_value().map(|(id, _)| id.0) == Some(me.node_id);
+    let itself = BootstrapMember::of(this_node);
+    let smallest = found.first_key_value().map(|(id, _)| id.0) == Some(this_node.node_id);
     let promised_to = identity.lock().promised_to().cloned();
     if promised_to.is_none() && !smallest {
         return Ok(());
@@ -183,16 +183,16 @@ async fn found_cluster(
         return Ok(());
     }
     let mut members = vec![itself];
-    for other in found.values().filter(|o| o.node_id != me.node_id) {
+    for other in found.values().filter(|o| o.node_id != this_node.node_id) {
         if members.len() == expected {
             break;
         }
-        let request = HelloRequest { found: true, ..hello(me) };
+        let request = HelloRequest { found: true, ..hello(this_node) };
         if let Ok((reply, record)) = greet(env, &other.peer_address, request).await
             && reply.promised
             && record.incarnation == other.incarnation
         {
-            members.push(Founder::of(&record));
+            members.push(BootstrapMember::of(&record));
         }
     }
     if members.len() < expected {
@@ -201,7 +201,7 @@ async fn found_cluster(
     members.sort_by_key(|m| m.node_id);
     let cluster = format!("{:016x}{:016x}", env.random.next_u64(), env.random.next_u64());
     let nodes = members.len();
-    if identity.lock().found(&cluster, members)? {
+    if identity.lock().create_cluster(&cluster, members)? {
         tracing::info!(cluster, nodes, "bootstrapped a new cluster");
     }
     Ok(())
@@ -210,20 +210,21 @@ async fn found_cluster(
 /// Joins the cluster of these seeds, through the first seed that admits this node.
 async fn enter(
     env: &Env,
-    config: &Config,
-    identity: &Mutex<Identity>,
-    me: &NodeRecord,
-    living: &[(&str, Answer)],
+    config: &NodeConfig,
+    identity: &Mutex<NodeIdentity>,
+    this_node: &NodeRecord,
+    living: &[(&str, HandshakeAnswer)],
 ) -> anyhow::Result<Seen> {
     let clusters: BTreeSet<&str> =
         living.iter().map(|(_, (reply, _))| reply.cluster.as_str()).collect();
     if clusters.len() > 1 {
-        let seed =
-            |(address, (reply, _)): &(&str, Answer)| format!("{address} to {}", reply.cluster);
+        let seed = |(address, (reply, _)): &(&str, HandshakeAnswer)| {
+            format!("{address} to {}", reply.cluster)
+        };
         return Ok(Seen::Clusters(living.iter().map(seed).collect()));
     }
     for (address, (reply, _)) in living {
-        join(env, config, identity, me, address, reply).await?;
+        join(env, config, identity, this_node, address, reply).await?;
         if !identity.lock().cluster().is_empty() {
             break;
         }
@@ -239,34 +240,34 @@ pub(crate) struct StartOver;
 /// Joins the existing cluster at `seed`, as a bootstrap member or as a new member.
 async fn join(
     env: &Env,
-    config: &Config,
-    identity: &Mutex<Identity>,
-    me: &NodeRecord,
+    config: &NodeConfig,
+    identity: &Mutex<NodeIdentity>,
+    this_node: &NodeRecord,
     seed: &str,
     reply: &HelloReply,
 ) -> anyhow::Result<()> {
     if reply.promised {
         let members = reply.members.iter().filter_map(|m| NodeRecord::decode(m.clone()).ok());
-        let founders = members.map(|m| Founder::of(&m)).collect();
-        identity.lock().belong(&reply.cluster, founders)?;
+        let bootstrap_members = members.map(|m| BootstrapMember::of(&m)).collect();
+        identity.lock().join_cluster(&reply.cluster, bootstrap_members)?;
         tracing::info!(cluster = reply.cluster, "this node is a bootstrap member of its cluster");
         return Ok(());
     }
-    let request = HelloRequest { join: true, renumber: config.renumber, ..hello(me) };
+    let request = HelloRequest { join: true, renumber: config.renumber, ..hello(this_node) };
     let Ok((answer, _)) = greet(env, seed, request).await else {
         return Ok(());
     };
     if !answer.rejection.is_empty() {
         anyhow::bail!("the cluster rejected this node: {}", answer.rejection);
     }
-    if answer.joined && answer.number != 0 && answer.number != me.node_id {
+    if answer.joined && answer.number != 0 && answer.number != this_node.node_id {
         let number = NodeId(answer.number);
-        identity.lock().belong_as(number, &answer.cluster)?;
+        identity.lock().join_cluster_as(number, &answer.cluster)?;
         tracing::info!(cluster = answer.cluster, %number, "joined an existing cluster under another node id");
         return Err(StartOver.into());
     }
     if answer.joined {
-        identity.lock().belong(&answer.cluster, Vec::new())?;
+        identity.lock().join_cluster(&answer.cluster, Vec::new())?;
         tracing::info!(cluster = answer.cluster, "joined an existing cluster");
     }
     Ok(())
@@ -276,7 +277,11 @@ async fn join(
 ///
 /// The promise is void if the founder has no cluster and is no longer promised to itself, or has
 /// lost its data directory. If it starts another bootstrap, it asks for a new promise.
-fn founds_no_more(promised: &Founder, speaker: &Founder, reply: &HelloReply) -> bool {
+fn founds_no_more(
+    promised: &BootstrapMember,
+    speaker: &BootstrapMember,
+    reply: &HelloReply,
+) -> bool {
     if speaker.node_id != promised.node_id || !reply.cluster.is_empty() {
         return false;
     }
@@ -284,7 +289,7 @@ fn founds_no_more(promised: &Founder, speaker: &Founder, reply: &HelloReply) -> 
         .members
         .iter()
         .filter_map(|m| NodeRecord::decode(m.clone()).ok())
-        .any(|m| Founder::of(&m).incarnation == promised.incarnation);
+        .any(|m| BootstrapMember::of(&m).incarnation == promised.incarnation);
     speaker.incarnation != promised.incarnation || !to_itself
 }
 
@@ -293,11 +298,15 @@ mod tests {
 
     use super::*;
 
-    fn node(node_id: u64, incarnation: &str) -> Founder {
-        Founder { node_id, incarnation: incarnation.to_owned(), peer_address: String::new() }
+    fn node(node_id: u64, incarnation: &str) -> BootstrapMember {
+        BootstrapMember {
+            node_id,
+            incarnation: incarnation.to_owned(),
+            peer_address: String::new(),
+        }
     }
 
-    fn promised_to(members: &[Founder]) -> HelloReply {
+    fn promised_to(members: &[BootstrapMember]) -> HelloReply {
         HelloReply {
             members: members.iter().map(|m| m.record().encode_to_vec().into()).collect(),
             ..Default::default()
@@ -306,14 +315,18 @@ mod tests {
 
     #[test]
     fn a_promise_is_void_only_by_the_word_of_the_founder() {
-        let (founder, reborn, other) = (node(2, "a"), node(2, "b"), node(1, "c"));
-        let stands = |speaker: &Founder, reply| !founds_no_more(&founder, speaker, &reply);
-        assert!(stands(&founder, promised_to(std::slice::from_ref(&founder))));
+        let (bootstrap_member, new_incarnation, other) = (node(2, "a"), node(2, "b"), node(1, "c"));
+        let stands =
+            |speaker: &BootstrapMember, reply| !founds_no_more(&bootstrap_member, speaker, &reply);
+        assert!(stands(&bootstrap_member, promised_to(std::slice::from_ref(&bootstrap_member))));
         assert!(stands(&other, promised_to(std::slice::from_ref(&other))), "another node speaks");
-        assert!(!stands(&founder, promised_to(std::slice::from_ref(&other))), "it gave way");
-        assert!(!stands(&founder, promised_to(&[])), "it was released itself");
-        assert!(!stands(&reborn, promised_to(&[])), "its directory was lost");
+        assert!(
+            !stands(&bootstrap_member, promised_to(std::slice::from_ref(&other))),
+            "it gave way"
+        );
+        assert!(!stands(&bootstrap_member, promised_to(&[])), "it was released itself");
+        assert!(!stands(&new_incarnation, promised_to(&[])), "its directory was lost");
         let founded = HelloReply { cluster: "cluster".to_owned(), ..Default::default() };
-        assert!(stands(&founder, founded), "it has founded");
+        assert!(stands(&bootstrap_member, founded), "it has founded");
     }
 }

@@ -22,14 +22,14 @@ pub struct BootstrapPolicy<'a> {
 impl BootstrapPolicy<'_> {
     /// Returns the number of bootstrap nodes, including this one, or `None` if this node only
     /// joins.
-    pub fn expected(&self, wrong: &mut ConfigErrors) -> Option<usize> {
+    pub fn expected(&self, errors: &mut ConfigErrors) -> Option<usize> {
         let has_others = self.seeds.iter().any(|seed| !self.is_itself(seed));
         let has_itself = self.seeds.iter().any(|seed| self.is_itself(seed));
         if self.join {
-            wrong.ensure(has_others, || {
+            errors.ensure(has_others, || {
                 "--join needs --seeds with the addresses of existing nodes".to_owned()
             });
-            wrong.ensure(self.expect.is_none(), || {
+            errors.ensure(self.expect.is_none(), || {
                 "--join and --bootstrap-expect cannot be used together".to_owned()
             });
             return None;
@@ -38,7 +38,7 @@ impl BootstrapPolicy<'_> {
             // The seeds name only other nodes, so bootstrapping alone would create a second
             // cluster.
             Some(1) if has_others && !has_itself => None,
-            Some(expected) => Some(wrong.within("--bootstrap-expect", expected, 1..=99)),
+            Some(expected) => Some(errors.within("--bootstrap-expect", expected, 1..=99)),
             None => (!has_others).then_some(1),
         }
     }
@@ -64,16 +64,16 @@ mod tests {
         seeds: &[&str],
     ) -> Result<Option<usize>, String> {
         let seeds: Vec<String> = seeds.iter().map(ToString::to_string).collect();
-        let founding = BootstrapPolicy {
+        let bootstrapping = BootstrapPolicy {
             join,
             expect,
             seeds: &seeds,
             advertise: "host1",
             peer_listen: "0.0.0.0:4567",
         };
-        let mut wrong = ConfigErrors::default();
-        let expected = founding.expected(&mut wrong);
-        wrong.end().map(|()| expected).map_err(|e| e.to_string())
+        let mut errors = ConfigErrors::default();
+        let expected = bootstrapping.expected(&mut errors);
+        errors.finish().map(|()| expected).map_err(|e| e.to_string())
     }
 
     #[test]

@@ -21,22 +21,22 @@ use parking_lot::Mutex;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRejection, NodeRecord};
 use raft::command::cluster::RaiseLevel;
 use raft::command::set_level;
-use raft::feature_level::{Level, NodeVersion};
+use raft::feature_level::{FeatureLevel, NodeVersion};
 use raft::group::Group;
-use raft::groups::{Groups, Updates};
+use raft::groups::{Groups, UpdateTracker};
 use raft::machine::{Machine, MachineKind};
 use raft::peers::Peers;
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use raft::types::NodeId;
 use tokio_util::sync::CancellationToken;
 
-use super::identity::{Identity, when_there_is_room};
+use super::identity::{NodeIdentity, retry_while_disk_full};
 
 /// Interval between checks.
 const INTERVAL: Duration = Duration::from_secs(1);
 
 /// Groups whose level is raised concurrently.
-const TOLD_MAX: usize = 16;
+const RAISES_AT_ONCE_MAX: usize = 16;
 
 /// Timeout for the catalog to catch up.
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -44,13 +44,13 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 const ROUNDS_MAX: usize = 5;
 
 /// The version string that this node registers with.
-pub(crate) fn own_version(level: Level) -> String {
+pub(crate) fn own_version(level: FeatureLevel) -> String {
     let version = NodeVersion { release: env!("CARGO_PKG_VERSION").to_owned(), level, held: false };
     version.to_string()
 }
 
 /// Dependencies of the task that raises feature levels.
-pub(crate) struct Levels {
+pub(crate) struct FeatureLevelTask {
     /// The catalog client.
     pub internal: InternalClient,
     /// The groups of this node.
@@ -58,19 +58,19 @@ pub(crate) struct Levels {
     /// The other nodes.
     pub peers: Arc<Peers>,
     /// The identity file, which records the data directory's feature level.
-    pub identity: Arc<Mutex<Identity>>,
+    pub identity: Arc<Mutex<NodeIdentity>>,
 }
 
 /// Raises levels until `stop`.
 ///
 /// # Errors
 /// If the data directory's level cannot be written.
-pub(crate) async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> {
+pub(crate) async fn run(levels: FeatureLevelTask, stop: CancellationToken) -> anyhow::Result<()> {
     let mut interval = levels.internal.catalog.group().cadence().every(INTERVAL);
     let mut spread = Spread::new(&levels.groups);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         let level = levels.internal.catalog.read(|c| c.level());
-        let kept = when_there_is_room(|| levels.identity.lock().raise_level(level));
+        let kept = retry_while_disk_full(|| levels.identity.lock().raise_level(level));
         let Some(kept) = stop.run_until_cancelled(kept).await else {
             break;
         };
@@ -88,19 +88,19 @@ pub(crate) async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Resu
 
 /// The record to register for a node, marked as held if any node is held. Otherwise a joining or
 /// returning node could let the level rise.
-pub(crate) fn registration(catalog: &CatalogView, me: &NodeRecord) -> NodeRecord {
+pub(crate) fn registration(catalog: &CatalogView, this_node: &NodeRecord) -> NodeRecord {
     let (_, held) = catalog.read(|c| c.level_of_nodes());
     match held.is_empty() {
-        true => me.clone(),
-        false => marked(me, true),
+        true => this_node.clone(),
+        false => with_hold_mark(this_node, true),
     }
 }
 
 /// Whether the catalog has this node's current record, held or not.
-pub(crate) fn is_registered(catalog: &CatalogView, me: &NodeRecord) -> bool {
-    let known = catalog.read(|c| c.node(NodeId(me.node_id)).cloned());
-    let wanted = registration(catalog, me);
-    known.is_some_and(|known| known == wanted || (known == marked(me, true)))
+pub(crate) fn is_registered(catalog: &CatalogView, this_node: &NodeRecord) -> bool {
+    let known = catalog.read(|c| c.node(NodeId(this_node.node_id)).cloned());
+    let wanted = registration(catalog, this_node);
+    known.is_some_and(|known| known == wanted || (known == with_hold_mark(this_node, true)))
 }
 
 /// Proposes the level that all nodes support, if it is higher than the cluster's.
@@ -121,13 +121,13 @@ async fn step(internal: &InternalClient) {
     }
 }
 
-fn due(catalog: &CatalogView) -> Option<Level> {
+fn due(catalog: &CatalogView) -> Option<FeatureLevel> {
     // No lease is needed: the log decides. A cluster of one node has none.
     if !catalog.group().is_ready_leader() {
         return None;
     }
-    if planted(Bug::LevelTooEarly) {
-        return (catalog.read(|c| c.level()) < Level::NEXT).then_some(Level::NEXT);
+    if planted(PlantedBug::LevelTooEarly) {
+        return (catalog.read(|c| c.level()) < FeatureLevel::NEXT).then_some(FeatureLevel::NEXT);
     }
     let (voters, learners) = catalog.group().members();
     catalog.read(|c| {
@@ -140,17 +140,17 @@ fn due(catalog: &CatalogView) -> Option<Level> {
 
 /// Checks all groups after the cluster's level has risen, and otherwise only updated groups.
 struct Spread {
-    updates: Updates,
-    level: Level,
+    updates: UpdateTracker,
+    level: FeatureLevel,
 }
 
 impl Spread {
     fn new(groups: &Groups) -> Spread {
-        Spread { updates: groups.updates(), level: Level::FIRST }
+        Spread { updates: groups.updates(), level: FeatureLevel::FIRST }
     }
 
     /// Raises the level of each led group that is below `level`, the cluster's.
-    async fn step(&mut self, level: Level, groups: &Groups) {
+    async fn step(&mut self, level: FeatureLevel, groups: &Groups) {
         if std::mem::replace(&mut self.level, level) != level {
             self.updates.include_all();
         }
@@ -159,14 +159,14 @@ impl Spread {
                 && group.replica().read(Machine::level) < level
                 && group.leadership().leads
         };
-        let below = self.updates.look(groups).open.into_iter().filter(is_below);
+        let below = self.updates.take_batch(groups).open.into_iter().filter(is_below);
         let raised = futures::stream::iter(below).map(async |group| {
             if let Err(error) = group.propose(set_level(level)).await {
                 tracing::debug!(group = %group.id(), %error, "a group's level cannot rise yet");
             }
             self.updates.include(group.id());
         });
-        raised.buffer_unordered(TOLD_MAX).collect::<()>().await;
+        raised.buffer_unordered(RAISES_AT_ONCE_MAX).collect::<()>().await;
     }
 }
 
@@ -181,11 +181,11 @@ pub(crate) enum HoldError {
     Rejected(CatalogRejection),
     /// Nodes kept registering concurrently.
     #[error("nodes registered concurrently; try again")]
-    Restless,
+    Contended,
 }
 
 /// Returns a node's record with the hold mark set or cleared.
-pub(crate) fn marked(record: &NodeRecord, held: bool) -> NodeRecord {
+pub(crate) fn with_hold_mark(record: &NodeRecord, held: bool) -> NodeRecord {
     let mut version: NodeVersion = record.node_version();
     version.held = held;
     let mut record = record.clone();
@@ -205,7 +205,7 @@ pub(crate) async fn hold(internal: &InternalClient, held: bool) -> Result<(), Ho
         let nodes = catalog.nodes();
         let changes: Vec<NodeRecord> = nodes
             .iter()
-            .map(|node| marked(node, held))
+            .map(|node| with_hold_mark(node, held))
             .filter(|node| !nodes.contains(node))
             .collect();
         if changes.is_empty() {
@@ -218,7 +218,7 @@ pub(crate) async fn hold(internal: &InternalClient, held: bool) -> Result<(), Ho
             }
         }
     }
-    Err(HoldError::Restless)
+    Err(HoldError::Contended)
 }
 
 #[cfg(test)]
@@ -231,7 +231,7 @@ mod tests {
         let node =
             |version: &str| NodeRecord { version: version.to_owned(), ..NodeRecord::default() };
         let version = |record: NodeRecord| record.version;
-        assert_eq!(version(marked(&node("0.1.0+level.1"), true)), "0.1.0+level.1.held");
-        assert_eq!(version(marked(&node("0.1.0+level.1.held"), false)), "0.1.0+level.1");
+        assert_eq!(version(with_hold_mark(&node("0.1.0+level.1"), true)), "0.1.0+level.1.held");
+        assert_eq!(version(with_hold_mark(&node("0.1.0+level.1.held"), false)), "0.1.0+level.1");
     }
 }

@@ -23,7 +23,7 @@ const INTERVAL: Duration = Duration::from_secs(30);
 pub(crate) async fn watch(
     env: Env,
     seeds: Vec<String>,
-    me: NodeRecord,
+    this_node: NodeRecord,
     peers: std::sync::Arc<Peers>,
     readiness: Readiness,
     end: CancellationToken,
@@ -33,10 +33,10 @@ pub(crate) async fn watch(
     interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
     // A foreign seed stays listed while it is unreachable.
     let mut known: BTreeMap<&str, String> = BTreeMap::new();
-    let looking = async {
+    let checking = async {
         loop {
             interval.tick().await;
-            for (seed, answer) in greet_all(&env, &seeds, &me).await {
+            for (seed, answer) in greet_all(&env, &seeds, &this_node).await {
                 let Ok((reply, _)) = answer else { continue };
                 if reply.cluster.is_empty() || reply.cluster == peers.cluster() {
                     known.remove(seed);
@@ -54,8 +54,8 @@ pub(crate) async fn watch(
                      --join"
                 );
             }
-            readiness.set_strangers(known.keys().map(ToString::to_string).collect());
+            readiness.set_foreign_seeds(known.keys().map(ToString::to_string).collect());
         }
     };
-    end.run_until_cancelled(looking).await;
+    end.run_until_cancelled(checking).await;
 }

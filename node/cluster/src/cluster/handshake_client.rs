@@ -16,20 +16,24 @@ use tokio_rustls::rustls;
 const GREETING_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// A node's reply and its decoded record.
-pub(crate) type Answer = (HelloReply, NodeRecord);
+pub(crate) type HandshakeAnswer = (HelloReply, NodeRecord);
 
 /// Builds a handshake request that only introduces `me`.
-pub(crate) fn hello(me: &NodeRecord) -> HelloRequest {
-    HelloRequest { node: me.encode_to_vec().into(), ..Default::default() }
+pub(crate) fn hello(this_node: &NodeRecord) -> HelloRequest {
+    HelloRequest { node: this_node.encode_to_vec().into(), ..Default::default() }
 }
 
 /// Performs a handshake with the node at `address`.
 ///
 /// # Errors
 /// A short description of the failure.
-pub(crate) async fn greet(env: &Env, address: &str, hello: HelloRequest) -> Result<Answer, String> {
+pub(crate) async fn greet(
+    env: &Env,
+    address: &str,
+    hello: HelloRequest,
+) -> Result<HandshakeAnswer, String> {
     let greeting = async {
-        let channel = connect(env.net.clone(), address).await.map_err(|e| plain(&e))?;
+        let channel = connect(env.net.clone(), address).await.map_err(|e| root_cause(&e))?;
         let answer = PeersClient::new(channel).hello(hello).await;
         let reply = answer.map_err(|status| rejected(&status))?.into_inner();
         let record = NodeRecord::decode(reply.node.clone()).map_err(|_| no_peer())?;
@@ -43,17 +47,17 @@ pub(crate) async fn greet(env: &Env, address: &str, hello: HelloRequest) -> Resu
 pub(crate) async fn greet_all<'a>(
     env: &Env,
     addresses: &[&'a str],
-    me: &NodeRecord,
-) -> Vec<(&'a str, Result<Answer, String>)> {
+    this_node: &NodeRecord,
+) -> Vec<(&'a str, Result<HandshakeAnswer, String>)> {
     let greetings = addresses.iter().map(async |address| {
-        let answer = greet(env, address, hello(me)).await;
+        let answer = greet(env, address, hello(this_node)).await;
         (*address, answer)
     });
     join_all(greetings).await
 }
 
 /// Returns the root cause of a connection error. The outer errors only say that it failed.
-pub fn plain(error: &(dyn std::error::Error + 'static)) -> String {
+pub fn root_cause(error: &(dyn std::error::Error + 'static)) -> String {
     let mut innermost = error;
     loop {
         if let Some(io) = innermost.downcast_ref::<io::Error>() {
@@ -80,7 +84,7 @@ pub fn rejected(status: &tonic::Status) -> String {
         return no_peer();
     }
     match std::error::Error::source(status) {
-        Some(cause) => format!("{}; is that a {PEER_LISTENER}? {ASKS}", plain(cause)),
+        Some(cause) => format!("{}; is that a {PEER_LISTENER}? {TLS_HINT}", root_cause(cause)),
         None => status.message().to_owned(),
     }
 }
@@ -91,7 +95,7 @@ const ANSWERS_OF_OTHERS: [&str; 2] = ["grpc-status header missing", "invalid com
 const PEER_LISTENER: &str = "Millrace peer listener (--peer-listen, port 4567)";
 
 /// A hint for a node or command without TLS that may have reached a node with TLS.
-const ASKS: &str =
+const TLS_HINT: &str =
     "It may require a certificate (--peer-tls-dir for a node, --tls-dir for a command)";
 
 fn no_peer() -> String {

@@ -5,43 +5,46 @@ use bytes::Bytes;
 use futures::future::{BoxFuture, FutureExt};
 use prost::Message;
 use raft::command::catalog::NodeRecord;
-use raft::env::Caller;
+use raft::env::ConnectionCaller;
 use raft::machine::Machine;
 use raft::peers::pb;
 use raft::types::{GroupId, NodeId};
 use tonic::Status;
 
-use super::identity::{Founder, Identity};
+use super::identity::{BootstrapMember, NodeIdentity};
 use super::peer_handler::PeerHandler;
-use super::registration::{admit, number_taken, removed, take_in};
+use super::registration::{admit, number_taken, register_joiner, removed};
 
 impl PeerHandler {
     /// Introduces this node, and registers the caller in the catalog if it wants to join.
-    pub(super) fn greeted(
+    pub(super) fn handle_hello(
         &self,
         hello: pb::HelloRequest,
-        asker: NodeRecord,
+        requester: NodeRecord,
     ) -> BoxFuture<'static, pb::HelloReply> {
-        let mut reply = self.introduce(&asker, hello.found);
-        let is_removed = self.is_removed(NodeId(asker.node_id));
+        let mut reply = self.hello_reply(&requester, hello.found);
+        let is_removed = self.is_removed(NodeId(requester.node_id));
         if !reply.cluster.is_empty() && is_removed && !hello.renumber {
-            reply.rejection = removed(asker.node_id);
+            reply.rejection = removed(requester.node_id);
             return std::future::ready(reply).boxed();
         }
-        let admission = self.admission(&asker);
+        let admission = self.admission(&requester);
         let internal = self.internal.read().clone();
         let above = self.largest_number();
         async move {
             match internal {
                 Some(internal) if hello.join && hello.renumber && !reply.cluster.is_empty() => {
-                    let own = if admission == Admission::Ask { asker.node_id } else { 0 };
-                    admit(&internal, NodeRecord { node_id: own, ..asker }, above, reply).await
+                    let own =
+                        if admission == Admission::CheckCatalog { requester.node_id } else { 0 };
+                    admit(&internal, NodeRecord { node_id: own, ..requester }, above, reply).await
                 }
                 Some(internal) if hello.join && !reply.cluster.is_empty() => match admission {
-                    Admission::Ask => take_in(&internal.router, asker, reply).await,
+                    Admission::CheckCatalog => {
+                        register_joiner(&internal.router, requester, reply).await
+                    }
                     Admission::Unknown => reply,
                     Admission::Rejected => {
-                        pb::HelloReply { rejection: number_taken(asker.node_id), ..reply }
+                        pb::HelloReply { rejection: number_taken(requester.node_id), ..reply }
                     }
                 },
                 _ => reply,
@@ -52,9 +55,9 @@ impl PeerHandler {
 
     /// Bootstrap members vote before the catalog has registered them. A node with the same id and
     /// an empty directory must not replace one and vote again.
-    fn admission(&self, asker: &NodeRecord) -> Admission {
-        let founders = self.identity.lock().founders().to_vec();
-        let node = NodeId(asker.node_id);
+    fn admission(&self, requester: &NodeRecord) -> Admission {
+        let bootstrap_members = self.identity.lock().bootstrap_members().to_vec();
+        let node = NodeId(requester.node_id);
         let votes_unknown = self.groups.get(GroupId::CATALOG).is_some_and(|group| {
             let known = |machine: &Machine| {
                 let catalog = machine.as_catalog();
@@ -62,15 +65,15 @@ impl PeerHandler {
             };
             group.members().0.contains(&node) && !group.replica().read(known)
         });
-        admission(&founders, votes_unknown, &Founder::of(asker))
+        admission(&bootstrap_members, votes_unknown, &BootstrapMember::of(requester))
     }
 
     /// Finds the catalog's record of the node with the same data directory.
-    pub(super) fn same_directory(&self, asker: &NodeRecord) -> Option<NodeRecord> {
+    pub(super) fn record_with_same_directory(&self, requester: &NodeRecord) -> Option<NodeRecord> {
         let catalog = self.groups.get(GroupId::CATALOG)?;
         catalog.replica().read(|machine| {
             let mut nodes = machine.as_catalog()?.nodes();
-            nodes.find(|node| node.incarnation == asker.incarnation).cloned()
+            nodes.find(|node| node.incarnation == requester.incarnation).cloned()
         })
     }
 
@@ -87,48 +90,51 @@ impl PeerHandler {
 
     /// The highest node id in use, including nodes that have not registered yet.
     fn largest_number(&self) -> u64 {
-        let founders = self.identity.lock().founders().iter().map(|f| f.node_id).max();
+        let bootstrap_members =
+            self.identity.lock().bootstrap_members().iter().map(|f| f.node_id).max();
         let members = self.groups.get(GroupId::CATALOG).and_then(|group| {
             let (voters, learners) = group.members();
             voters.union(&learners).map(|node| node.0).max()
         });
-        founders.max(members).unwrap_or(0).max(self.me.node_id)
+        bootstrap_members.max(members).unwrap_or(0).max(self.this_node.node_id)
     }
 
     /// The catalog epoch. The replica's epoch may be later than the one in the identity file.
-    fn catalog_epoch(&self, identity: &Identity) -> u64 {
+    fn catalog_epoch(&self, identity: &NodeIdentity) -> u64 {
         let catalog = self.groups.get(GroupId::CATALOG);
         let own = catalog.and_then(|catalog| catalog.epoch()).unwrap_or(0);
         own.max(identity.catalog_epoch())
     }
 
-    fn introduce(&self, asker: &NodeRecord, found: bool) -> pb::HelloReply {
+    fn hello_reply(&self, requester: &NodeRecord, found: bool) -> pb::HelloReply {
         let mut identity = self.identity.lock();
         let mut reply = pb::HelloReply {
-            node: self.me.encode_to_vec().into(),
+            node: self.this_node.encode_to_vec().into(),
             cluster: identity.cluster().to_owned(),
             catalog_epoch: self.catalog_epoch(&identity),
             ..Default::default()
         };
-        let asker = Founder::of(asker);
+        let requester = BootstrapMember::of(requester);
         if found {
-            reply.promised = asker.node_id != self.me.node_id
-                && identity.promise(&asker).unwrap_or_else(|error| {
+            reply.promised = requester.node_id != self.this_node.node_id
+                && identity.promise(&requester).unwrap_or_else(|error| {
                     tracing::error!(%error, "could not save the promise to bootstrap a cluster");
                     false
                 });
             return reply;
         }
-        let told = |node: &Founder| Bytes::from(node.record().encode_to_vec());
+        let encode = |node: &BootstrapMember| Bytes::from(node.record().encode_to_vec());
         if identity.cluster().is_empty() {
-            reply.members = identity.promised_to().map(told).into_iter().collect();
+            reply.members = identity.promised_to().map(encode).into_iter().collect();
             return reply;
         }
-        let founders = identity.founders();
-        if founders.iter().any(|f| f.node_id == asker.node_id && f.incarnation == asker.incarnation)
+        let bootstrap_members = identity.bootstrap_members();
+        if bootstrap_members
+            .iter()
+            .any(|f| f.node_id == requester.node_id && f.incarnation == requester.incarnation)
         {
             reply.promised = true;
-            reply.members = founders.iter().map(told).collect();
+            reply.members = bootstrap_members.iter().map(encode).collect();
         }
         reply
     }
@@ -138,7 +144,7 @@ impl PeerHandler {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Admission {
     /// The catalog decides.
-    Ask,
+    CheckCatalog,
     /// Another node must decide, because this one does not know the bootstrap members.
     Unknown,
     /// The node may not join.
@@ -147,12 +153,18 @@ enum Admission {
 
 /// `founders` is empty on a node that joined later. `votes_unknown` is true if an unregistered node
 /// with the caller's id votes in the catalog.
-fn admission(founders: &[Founder], votes_unknown: bool, asker: &Founder) -> Admission {
-    match founders.iter().find(|f| f.node_id == asker.node_id) {
-        Some(founder) if founder.incarnation != asker.incarnation => Admission::Rejected,
-        Some(_) => Admission::Ask,
-        None if votes_unknown && founders.is_empty() => Admission::Unknown,
-        None => Admission::Ask,
+fn admission(
+    bootstrap_members: &[BootstrapMember],
+    votes_unknown: bool,
+    requester: &BootstrapMember,
+) -> Admission {
+    match bootstrap_members.iter().find(|f| f.node_id == requester.node_id) {
+        Some(bootstrap_member) if bootstrap_member.incarnation != requester.incarnation => {
+            Admission::Rejected
+        }
+        Some(_) => Admission::CheckCatalog,
+        None if votes_unknown && bootstrap_members.is_empty() => Admission::Unknown,
+        None => Admission::CheckCatalog,
     }
 }
 
@@ -160,11 +172,11 @@ fn admission(founders: &[Founder], votes_unknown: bool, asker: &Founder) -> Admi
 /// cluster's record for the same data directory. Only that node's own certificate may change its
 /// address.
 pub(super) fn check(
-    caller: &Caller,
-    asker: &NodeRecord,
+    caller: &ConnectionCaller,
+    requester: &NodeRecord,
     known: Option<&NodeRecord>,
 ) -> Result<(), Status> {
-    let addresses = std::iter::once(asker).chain(known).map(|node| &node.peer_address);
+    let addresses = std::iter::once(requester).chain(known).map(|node| &node.peer_address);
     for address in addresses {
         if !caller.is_at(address) {
             return Err(Status::permission_denied(format!(
@@ -180,19 +192,23 @@ mod tests {
 
     use super::*;
 
-    fn node(node_id: u64, incarnation: &str) -> Founder {
-        Founder { node_id, incarnation: incarnation.to_owned(), peer_address: String::new() }
+    fn node(node_id: u64, incarnation: &str) -> BootstrapMember {
+        BootstrapMember {
+            node_id,
+            incarnation: incarnation.to_owned(),
+            peer_address: String::new(),
+        }
     }
 
     #[test]
     fn a_founder_is_not_replaced_by_a_node_of_its_number() {
-        let founders = [node(1, "a"), node(2, "b"), node(3, "c")];
+        let bootstrap_members = [node(1, "a"), node(2, "b"), node(3, "c")];
         let admission = super::admission;
-        assert_eq!(admission(&founders, true, &node(2, "b")), Admission::Ask);
-        assert_eq!(admission(&founders, true, &node(2, "x")), Admission::Rejected);
-        assert_eq!(admission(&founders, false, &node(2, "x")), Admission::Rejected);
-        assert_eq!(admission(&founders, false, &node(4, "d")), Admission::Ask);
+        assert_eq!(admission(&bootstrap_members, true, &node(2, "b")), Admission::CheckCatalog);
+        assert_eq!(admission(&bootstrap_members, true, &node(2, "x")), Admission::Rejected);
+        assert_eq!(admission(&bootstrap_members, false, &node(2, "x")), Admission::Rejected);
+        assert_eq!(admission(&bootstrap_members, false, &node(4, "d")), Admission::CheckCatalog);
         assert_eq!(admission(&[], true, &node(2, "x")), Admission::Unknown);
-        assert_eq!(admission(&[], false, &node(4, "d")), Admission::Ask);
+        assert_eq!(admission(&[], false, &node(4, "d")), Admission::CheckCatalog);
     }
 }

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::journal::Kind;
+use node_core::journal::JournalKind;
 use node_core::routing::catalog::CatalogView;
 use raft::groups::Groups;
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::recorder::Recorder;
+use super::recorder::ClusterEventRecorder;
 use crate::group_events::about_group;
 
 /// Interval between checks.
@@ -26,7 +26,7 @@ const NAMES_MAX: usize = 5;
 pub(crate) async fn watch(
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
-    mut recorder: Recorder,
+    mut recorder: ClusterEventRecorder,
     end: CancellationToken,
 ) {
     let mut interval = groups.cadence().every(INTERVAL);
@@ -38,32 +38,36 @@ pub(crate) async fn watch(
         let journal = &recorder.journal;
         let (now, peers) = (Instant::now(), catalog.peers());
         let others = catalog.nodes().into_iter().map(|node| NodeId(node.node_id));
-        let others = others.filter(|node| *node != peers.me());
-        for notice in silences.look(now, others.map(|node| (node, peers.is_connected(node)))) {
+        let others = others.filter(|node| *node != peers.node_id());
+        for notice in silences.update(now, others.map(|node| (node, peers.is_connected(node)))) {
             match notice {
                 Notice::Silent(node) => {
-                    journal
-                        .record(Kind::Node, |e| e.of("unreachable", format_args!("node {node}")));
+                    journal.record(JournalKind::Node, |e| {
+                        e.of("unreachable", format_args!("node {node}"))
+                    });
                     let address = peers.address(node).unwrap_or_default();
                     tracing::warn!(%node, address, "node {node} is unreachable");
                 }
                 Notice::Back(node, after) => {
-                    journal.record(Kind::Node, |e| e.of("reachable", format_args!("node {node}")));
+                    journal.record(JournalKind::Node, |e| {
+                        e.of("reachable", format_args!("node {node}"))
+                    });
                     tracing::info!(%node, seconds = after.as_secs(), "node {node} is reachable again");
                 }
             }
         }
         // Each leader begins its term with an entry, which updates the replicas.
-        let look = updates.look(&groups);
-        for id in &look.closed {
+        let batch = updates.take_batch(&groups);
+        for id in &batch.closed {
             leaders.0.remove(id);
         }
-        let led = look.open.iter().map(|group| (group.id(), group.leadership().leader));
-        for (leader, groups) in leaders.look(led) {
+        let led = batch.open.iter().map(|group| (group.id(), group.leadership().leader));
+        for (leader, groups) in leaders.update(led) {
             // Every replica sees the change, but one event is enough.
-            for group in groups.iter().filter(|_| leader == peers.me()) {
-                journal
-                    .record(Kind::Leader, |event| about_group(event, "elected", &catalog, *group));
+            for group in groups.iter().filter(|_| leader == peers.node_id()) {
+                journal.record(JournalKind::Leader, |event| {
+                    about_group(event, "elected", &catalog, *group)
+                });
             }
             let names = names(&catalog, &groups);
             tracing::info!(%leader, count = groups.len(), "node {leader} is now the leader of {names}");
@@ -99,7 +103,7 @@ enum Notice {
 struct Silences(BTreeMap<NodeId, (Instant, bool)>);
 
 impl Silences {
-    fn look(&mut self, now: Instant, nodes: impl Iterator<Item = (NodeId, bool)>) -> Vec<Notice> {
+    fn update(&mut self, now: Instant, nodes: impl Iterator<Item = (NodeId, bool)>) -> Vec<Notice> {
         let mut before = std::mem::take(&mut self.0);
         let mut notices = Vec::new();
         for (node, answers) in nodes {
@@ -110,12 +114,12 @@ impl Silences {
                 }
                 continue;
             }
-            let (since, mut said) = known.unwrap_or((now, false));
-            if !said && now.duration_since(since) >= SILENCE {
+            let (since, mut is_logged) = known.unwrap_or((now, false));
+            if !is_logged && now.duration_since(since) >= SILENCE {
                 notices.push(Notice::Silent(node));
-                said = true;
+                is_logged = true;
             }
-            self.0.insert(node, (since, said));
+            self.0.insert(node, (since, is_logged));
         }
         notices
     }
@@ -128,18 +132,18 @@ struct Leaders(BTreeMap<GroupId, NodeId>);
 impl Leaders {
     /// Returns the groups whose leader changed, by new leader. A group's first leader is not
     /// reported, because every new queue has one.
-    fn look(
+    fn update(
         &mut self,
         groups: impl Iterator<Item = (GroupId, Option<NodeId>)>,
     ) -> BTreeMap<NodeId, Vec<GroupId>> {
-        let mut news: BTreeMap<NodeId, Vec<GroupId>> = BTreeMap::new();
+        let mut changes: BTreeMap<NodeId, Vec<GroupId>> = BTreeMap::new();
         for (group, leader) in groups {
             let Some(leader) = leader else { continue };
             if self.0.insert(group, leader).is_some_and(|known| known != leader) {
-                news.entry(leader).or_default().push(group);
+                changes.entry(leader).or_default().push(group);
             }
         }
-        news
+        changes
     }
 }
 
@@ -149,35 +153,35 @@ mod tests {
 
     #[test]
     fn silence_is_said_once_and_so_is_its_end() {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let mut silences = Silences::default();
-        let mut look = |second, answers| {
-            let now = begun + Duration::from_secs(second);
-            silences.look(now, std::iter::once((NodeId(2), answers)))
+        let mut batch = |second, answers| {
+            let now = started_at + Duration::from_secs(second);
+            silences.update(now, std::iter::once((NodeId(2), answers)))
         };
-        assert_eq!(look(0, true), []);
-        assert_eq!(look(1, false), []);
-        assert_eq!(look(2, true), [], "a connection that broke");
-        assert_eq!(look(3, false), []);
-        assert_eq!(look(5, false), [Notice::Silent(NodeId(2))]);
-        assert_eq!(look(6, false), []);
-        assert_eq!(look(9, true), [Notice::Back(NodeId(2), Duration::from_secs(6))]);
-        assert_eq!(look(10, true), []);
+        assert_eq!(batch(0, true), []);
+        assert_eq!(batch(1, false), []);
+        assert_eq!(batch(2, true), [], "a connection that broke");
+        assert_eq!(batch(3, false), []);
+        assert_eq!(batch(5, false), [Notice::Silent(NodeId(2))]);
+        assert_eq!(batch(6, false), []);
+        assert_eq!(batch(9, true), [Notice::Back(NodeId(2), Duration::from_secs(6))]);
+        assert_eq!(batch(10, true), []);
     }
 
     #[test]
     fn a_new_leader_is_said_once_for_all_its_groups() {
         let mut leaders = Leaders::default();
-        let mut look = |led: [Option<u64>; 3]| {
+        let mut batch = |led: [Option<u64>; 3]| {
             let led = led.iter().zip(0..);
-            let news =
-                leaders.look(led.map(|(leader, group)| (GroupId(group), leader.map(NodeId))));
-            let news = news.into_iter();
-            news.map(|(leader, groups)| (leader.0, groups.len())).collect::<Vec<_>>()
+            let changes =
+                leaders.update(led.map(|(leader, group)| (GroupId(group), leader.map(NodeId))));
+            let changes = changes.into_iter();
+            changes.map(|(leader, groups)| (leader.0, groups.len())).collect::<Vec<_>>()
         };
-        assert_eq!(look([Some(1), Some(1), None]), [], "first leaders are no news");
-        assert_eq!(look([None, Some(2), Some(1)]), [(2, 1)]);
-        assert_eq!(look([Some(3), Some(3), Some(1)]), [(3, 2)]);
-        assert_eq!(look([Some(3), Some(3), Some(1)]), []);
+        assert_eq!(batch([Some(1), Some(1), None]), [], "first leaders are no news");
+        assert_eq!(batch([None, Some(2), Some(1)]), [(2, 1)]);
+        assert_eq!(batch([Some(3), Some(3), Some(1)]), [(3, 2)]);
+        assert_eq!(batch([Some(3), Some(3), Some(1)]), []);
     }
 }

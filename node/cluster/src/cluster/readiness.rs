@@ -19,16 +19,16 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 use tonic_health::ServingStatus;
 
-use super::blockers::Blockers;
+use super::blockers::ReadinessBlockers;
 use super::feature_levels;
 use super::handshake_client::greet_all;
-use super::registration::{Registration, register};
+use super::registration::{RegistrationError, register};
 
 /// Consecutive failed checks that make the node unready. An election causes fewer.
 const FAILURES_MAX: u32 = 3;
 
 /// Interval between handshakes with the seeds while the node has not caught up.
-const LOOK_PAUSE: Duration = Duration::from_millis(500);
+const HANDSHAKE_INTERVAL: Duration = Duration::from_millis(500);
 const RETRY_PAUSE: Duration = Duration::from_millis(50);
 
 /// How often a ready node is checked, and how long one check may take.
@@ -43,24 +43,24 @@ struct State {
     ready: AtomicBool,
     was_ready: AtomicBool,
     leaving: AtomicBool,
-    waits: Blockers,
-    strangers: Mutex<Vec<String>>,
+    blockers: ReadinessBlockers,
+    foreign_seeds: Mutex<Vec<String>>,
     changed: Notify,
 }
 
 impl Readiness {
     /// The reason why the node is not ready.
-    pub(crate) fn waits(&self) -> &Blockers {
-        &self.0.waits
+    pub(crate) fn blockers(&self) -> &ReadinessBlockers {
+        &self.0.blockers
     }
 
     /// Seeds that were found to belong to another cluster.
-    pub(crate) fn strangers(&self) -> Vec<String> {
-        self.0.strangers.lock().clone()
+    pub(crate) fn foreign_seeds(&self) -> Vec<String> {
+        self.0.foreign_seeds.lock().clone()
     }
 
-    pub(crate) fn set_strangers(&self, seeds: Vec<String>) {
-        *self.0.strangers.lock() = seeds;
+    pub(crate) fn set_foreign_seeds(&self, seeds: Vec<String>) {
+        *self.0.foreign_seeds.lock() = seeds;
     }
 
     /// The body of `/health/ready`.
@@ -69,7 +69,7 @@ impl Readiness {
             return "ready\n".to_owned();
         }
         let leaving = self.0.leaving.load(Ordering::Acquire);
-        let reason = match self.0.waits.reason() {
+        let reason = match self.0.blockers.reason() {
             _ if leaving => ": the node is leaving".to_owned(),
             Some(reason) => format!(": {reason}"),
             None => String::new(),
@@ -88,14 +88,14 @@ impl Readiness {
     }
 
     /// Marks the node as leaving. It will not be ready again.
-    pub fn lost(&self) {
+    pub fn set_leaving(&self) {
         self.0.leaving.store(true, Ordering::Release);
         self.0.changed.notify_waiters();
     }
 
     fn set(&self, ready: bool) {
         if ready {
-            self.0.waits.end();
+            self.0.blockers.end();
         }
         self.0.was_ready.fetch_or(ready, Ordering::AcqRel);
         self.0.ready.store(ready, Ordering::Release);
@@ -140,7 +140,7 @@ impl Readiness {
 }
 
 /// Dependencies of the task that makes a starting node ready.
-pub(crate) struct Starting {
+pub(crate) struct StartupTask {
     /// The readiness to update.
     pub readiness: Readiness,
     /// The node's environment.
@@ -148,7 +148,7 @@ pub(crate) struct Starting {
     /// The seed addresses.
     pub seeds: Vec<String>,
     /// This node's record.
-    pub me: NodeRecord,
+    pub this_node: NodeRecord,
     /// Its replica of the catalog.
     pub catalog: Arc<CatalogView>,
     /// Routes commands to the catalog's leader.
@@ -156,40 +156,40 @@ pub(crate) struct Starting {
     /// Its connections.
     pub peers: Arc<Peers>,
     /// The number of bootstrap members, if this node is one of them.
-    pub founders: usize,
+    pub bootstrap_members: usize,
 }
 
-impl Starting {
+impl StartupTask {
     /// Works until this node is ready, then checks until `end` that it still is.
     ///
     /// # Errors
     /// If the cluster rejects this node.
-    pub(crate) async fn achieve(self, end: CancellationToken) -> anyhow::Result<()> {
-        match end.run_until_cancelled(self.become_known()).await {
+    pub(crate) async fn run(self, end: CancellationToken) -> anyhow::Result<()> {
+        match end.run_until_cancelled(self.wait_until_registered()).await {
             Some(known) => known?,
             None => return Ok(()),
         }
         self.readiness.set(true);
-        tracing::info!(node = self.me.node_id, "ready");
+        tracing::info!(node = self.this_node.node_id, "ready");
         end.run_until_cancelled(self.keep_checking()).await;
         Ok(())
     }
 
     /// Returns once the local catalog is up to date and lists this node and all bootstrap members.
-    async fn become_known(&self) -> anyhow::Result<()> {
+    async fn wait_until_registered(&self) -> anyhow::Result<()> {
         loop {
             let caught_up = tokio::select! {
                 // Once the catalog has caught up, the seeds are not needed.
                 biased;
                 caught_up = self.catalog.catch_up(Duration::MAX) => caught_up,
-                rejected = self.look_for_members() => return Err(rejected),
+                rejected = self.poll_seeds() => return Err(rejected),
             };
             if caught_up.is_ok() {
                 match self.missing().await? {
                     Missing::Nothing => return Ok(()),
                     // The next iteration checks that the record has arrived.
-                    Missing::Look => continue,
-                    Missing::Others(reason) => self.readiness.waits().wait(reason),
+                    Missing::OwnRecord => continue,
+                    Missing::OtherNodes(reason) => self.readiness.blockers().wait(reason),
                 }
             }
             tokio::time::sleep(RETRY_PAUSE).await;
@@ -198,42 +198,46 @@ impl Starting {
 
     /// Polls the seeds until one rejects this node. Any or all addresses may have changed since it
     /// last ran.
-    async fn look_for_members(&self) -> anyhow::Error {
+    async fn poll_seeds(&self) -> anyhow::Error {
         loop {
             if let Err(rejected) = self.find_members().await {
                 return rejected;
             }
             let reason = leaderless(&self.catalog, &self.peers);
-            self.readiness.waits().wait(reason);
-            tokio::time::sleep(LOOK_PAUSE).await;
+            self.readiness.blockers().wait(reason);
+            tokio::time::sleep(HANDSHAKE_INTERVAL).await;
         }
     }
 
     async fn find_members(&self) -> anyhow::Result<()> {
         let catalog = Some(&self.catalog);
-        find_members(&self.env, &self.seeds, &self.me, &self.peers, catalog).await
+        find_members(&self.env, &self.seeds, &self.this_node, &self.peers, catalog).await
     }
 
     /// Registers this node if its record is missing, and otherwise checks for the bootstrap
     /// members.
     async fn missing(&self) -> anyhow::Result<Missing> {
-        if feature_levels::is_registered(&self.catalog, &self.me) {
+        if feature_levels::is_registered(&self.catalog, &self.this_node) {
             // With fewer nodes known, a queue would get too few replicas.
-            let known = self.catalog.read(|c| c.nodes().count() + c.removed());
-            let founders = self.founders;
-            return Ok(if known >= founders {
+            let known = self.catalog.read(|c| c.nodes().count() + c.removed_node_count());
+            let bootstrap_members = self.bootstrap_members;
+            return Ok(if known >= bootstrap_members {
                 Missing::Nothing
             } else {
-                Missing::Others(format!("{known} of {founders} bootstrap nodes have started"))
+                Missing::OtherNodes(format!(
+                    "{known} of {bootstrap_members} bootstrap nodes have started"
+                ))
             });
         }
-        match register(&self.router, feature_levels::registration(&self.catalog, &self.me)).await {
-            Ok(()) => Ok(Missing::Look),
-            Err(Registration::Removed(reason)) => Err(Removed(reason).into()),
-            Err(Registration::Rejected(reason)) => {
+        match register(&self.router, feature_levels::registration(&self.catalog, &self.this_node))
+            .await
+        {
+            Ok(()) => Ok(Missing::OwnRecord),
+            Err(RegistrationError::Removed(reason)) => Err(NodeRemoved(reason).into()),
+            Err(RegistrationError::Rejected(reason)) => {
                 anyhow::bail!("the cluster rejected this node: {reason}")
             }
-            Err(Registration::NotNow(reason)) => Ok(Missing::Others(format!(
+            Err(RegistrationError::Retryable(reason)) => Ok(Missing::OtherNodes(format!(
                 "the catalog rejected this node's registration: {reason}"
             ))),
         }
@@ -243,7 +247,7 @@ impl Starting {
     async fn keep_checking(&self) {
         check(&self.readiness, &self.catalog, || self.find_members()).await;
         tracing::warn!("this node was removed from the cluster; it is idle and can be stopped");
-        self.readiness.lost();
+        self.readiness.set_leaving();
         std::future::pending::<()>().await;
     }
 }
@@ -252,9 +256,9 @@ impl Starting {
 enum Missing {
     Nothing,
     /// This node's record was just written.
-    Look,
+    OwnRecord,
     /// Other nodes must act. The string explains this to an operator.
-    Others(String),
+    OtherNodes(String),
 }
 
 /// Checks periodically that the catalog can catch up with its leader. If it cannot, peers may have
@@ -264,7 +268,7 @@ async fn check<F: Future<Output = anyhow::Result<()>>>(
     catalog: &CatalogView,
     find_members: impl Fn() -> F,
 ) {
-    let me = catalog.group().me().0;
+    let this_node = catalog.group().node_id().0;
     let mut interval = catalog.group().cadence().every(CHECK_INTERVAL);
     let mut failures = 0;
     loop {
@@ -273,12 +277,12 @@ async fn check<F: Future<Output = anyhow::Result<()>>>(
         let passed = !is_stalled && catalog.catch_up(CHECK_INTERVAL).await.is_ok();
         readiness.checked(passed, &mut failures);
         if failures >= FAILURES_MAX {
-            readiness.waits().wait(match is_stalled {
+            readiness.blockers().wait(match is_stalled {
                 true => "the disk is full, and the log cannot accept entries".to_owned(),
                 false => leaderless(catalog, catalog.peers()),
             });
         }
-        if catalog.read(|c| c.is_removed(me)) {
+        if catalog.read(|c| c.is_removed(this_node)) {
             return;
         }
         // A seed may know of the removal before the local catalog does.
@@ -292,26 +296,26 @@ async fn check<F: Future<Output = anyhow::Result<()>>>(
 fn leaderless(catalog: &CatalogView, peers: &Peers) -> String {
     let group = catalog.group();
     let (voters, _) = group.members();
-    let away = voters.iter().filter(|node| !peers.is_connected(**node));
-    let away = away.map(|node| {
+    let disconnected = voters.iter().filter(|node| !peers.is_connected(**node));
+    let disconnected = disconnected.map(|node| {
         let address = peers.address(*node).unwrap_or_else(|| "address unknown".to_owned());
         format!("node {node} ({address})")
     });
-    let away: Vec<String> = away.collect();
+    let disconnected: Vec<String> = disconnected.collect();
     let leader = match group.leadership().leader {
         Some(leader) => format!("waiting for the catalog's leader, node {leader}"),
         None => "waiting for the catalog to elect a leader".to_owned(),
     };
-    if away.is_empty() {
+    if disconnected.is_empty() {
         return leader;
     }
-    format!("{leader}; no connection to {}", away.join(", "))
+    format!("{leader}; no connection to {}", disconnected.join(", "))
 }
 
 /// The cluster has removed this node.
 #[derive(Debug, thiserror::Error)]
 #[error("the cluster rejected this node: {0}")]
-pub(crate) struct Removed(String);
+pub(crate) struct NodeRemoved(String);
 
 /// Refreshes peer addresses and the catalog epoch from the seeds. Both may have changed since this
 /// node last ran.
@@ -321,22 +325,22 @@ pub(crate) struct Removed(String);
 pub(crate) async fn find_members(
     env: &Env,
     seeds: &[String],
-    me: &NodeRecord,
+    this_node: &NodeRecord,
     peers: &Arc<Peers>,
     catalog: Option<&Arc<CatalogView>>,
 ) -> anyhow::Result<()> {
     let seeds: Vec<&str> = seeds.iter().map(String::as_str).collect();
-    for (_, answer) in greet_all(env, &seeds, me).await {
+    for (_, answer) in greet_all(env, &seeds, this_node).await {
         if let Ok((reply, record)) = answer
             && reply.cluster == peers.cluster()
-            && record.node_id != me.node_id
+            && record.node_id != this_node.node_id
         {
             if !reply.rejection.is_empty() {
-                return Err(Removed(reply.rejection).into());
+                return Err(NodeRemoved(reply.rejection).into());
             }
-            peers.told_address(NodeId(record.node_id), &record.peer_address);
+            peers.set_announced_address(NodeId(record.node_id), &record.peer_address);
             if let Some(catalog) = catalog {
-                catalog.group().heard_of_epoch(reply.catalog_epoch);
+                catalog.group().note_epoch(reply.catalog_epoch);
             }
         }
     }
@@ -362,7 +366,7 @@ mod tests {
         assert!(!readiness.is_ready() && readiness.may_serve());
         readiness.checked(true, &mut failures);
         assert!(readiness.is_ready());
-        readiness.lost();
+        readiness.set_leaving();
         readiness.checked(true, &mut failures);
         assert!(!readiness.is_ready() && readiness.may_serve());
     }

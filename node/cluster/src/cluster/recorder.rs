@@ -4,9 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use node_core::admission::{Admission, Full};
-use node_core::journal::{Journal, Kind};
-use node_core::metrics::Requests;
+use node_core::admission::{Admission, FullParts};
+use node_core::journal::{Journal, JournalKind};
+use node_core::metrics::RequestMetrics;
 use node_core::routing::catalog::CatalogView;
 use raft::groups::Groups;
 use raft::types::GroupId;
@@ -17,45 +17,45 @@ use crate::group_events::about_group;
 const QUIET_SAMPLES: u32 = 10;
 
 /// Remembers what was last recorded, to find what has started or ended since.
-pub(crate) struct Recorder {
+pub(crate) struct ClusterEventRecorder {
     pub(super) journal: Journal,
-    requests: Arc<Requests>,
+    requests: Arc<RequestMetrics>,
     admission: Arc<Admission>,
     quarantined: BTreeSet<GroupId>,
-    full: Full,
+    full: FullParts,
     throttled: Episodes,
 }
 
-impl Recorder {
+impl ClusterEventRecorder {
     pub(crate) fn new(
         journal: Journal,
-        requests: Arc<Requests>,
+        requests: Arc<RequestMetrics>,
         admission: Arc<Admission>,
-    ) -> Recorder {
-        Recorder {
+    ) -> ClusterEventRecorder {
+        ClusterEventRecorder {
             journal,
             requests,
             admission,
             quarantined: BTreeSet::new(),
-            full: Full::default(),
+            full: FullParts::default(),
             throttled: Episodes::default(),
         }
     }
 
     pub(super) fn sample(&mut self, catalog: &CatalogView, groups: &Groups) {
         self.sample_quarantines(catalog, groups);
-        let full = self.admission.own();
+        let full = self.admission.full_parts();
         let before = std::mem::replace(&mut self.full, full);
         for (resource, was, is) in
             [("disk", before.disk, full.disk), ("memory", before.memory, full.memory)]
         {
             if was != is {
                 let action = if is { "started" } else { "ended" };
-                self.journal.record(Kind::Throttle, |event| event.of(action, resource));
+                self.journal.record(JournalKind::Throttle, |event| event.of(action, resource));
             }
         }
         for (operation, ended) in self.throttled.sample(self.requests.take_throttled()) {
-            self.journal.record(Kind::Throttle, |event| match ended {
+            self.journal.record(JournalKind::Throttle, |event| match ended {
                 None => event.of("started", operation),
                 Some(requests) => event.of("ended", operation).with("requests", requests),
             });
@@ -68,15 +68,16 @@ impl Recorder {
             let (group, broken) = (quarantine.group, quarantine.broken);
             self.quarantined.insert(group);
             if !released.remove(&group) {
-                self.journal.record(Kind::Quarantine, |event| {
+                self.journal.record(JournalKind::Quarantine, |event| {
                     let event = about_group(event, "quarantined", catalog, group);
                     event.with("cause", broken.cause.name())
                 });
             }
         }
         for group in released {
-            self.journal
-                .record(Kind::Quarantine, |event| about_group(event, "released", catalog, group));
+            self.journal.record(JournalKind::Quarantine, |event| {
+                about_group(event, "released", catalog, group)
+            });
         }
     }
 }

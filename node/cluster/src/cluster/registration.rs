@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use node_core::routing::internal_client::InternalClient;
-use node_core::routing::router::{Command, Router};
+use node_core::routing::router::{RoutedCommand, Router};
 use prost::Message;
 use raft::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, NodeRecord, RejectionReason,
@@ -14,56 +14,58 @@ use raft::peers::pb;
 use raft::types::{GroupId, NodeId};
 
 /// A failed registration.
-pub(super) enum Registration {
+pub(super) enum RegistrationError {
     /// The node was rejected permanently.
     Rejected(String),
     /// The node was removed from the cluster.
     Removed(String),
     /// A retry may succeed.
-    NotNow(String),
+    Retryable(String),
 }
 
 /// Writes a node's record into the catalog.
 ///
 /// # Errors
-/// See [`Registration`].
-pub(super) async fn register(router: &Router, record: NodeRecord) -> Result<(), Registration> {
+/// See [`RegistrationError`].
+pub(super) async fn register(router: &Router, record: NodeRecord) -> Result<(), RegistrationError> {
     let node_id = record.node_id;
     let command = CatalogCommand::new(Bytes::new(), CatalogOp::RegisterNode(record));
-    let command = Command {
+    let command = RoutedCommand {
         group: GroupId::CATALOG,
         replicas: Arc::from([] as [NodeId; 0]),
         bytes: command.encode_to_vec().into(),
         receive: None,
     };
     let reply = router.command(command).await;
-    let reply = reply.map_err(|error| Registration::NotNow(error.to_string()))?;
+    let reply = reply.map_err(|error| RegistrationError::Retryable(error.to_string()))?;
     match reply.into_message().and_then(|reply: CatalogReply| reply.answer) {
         Some(CatalogAnswer::Done(_)) => Ok(()),
         Some(CatalogAnswer::Rejected(rejection)) => Err(match rejection.reason() {
-            RejectionReason::NodeIsAnother => Registration::Rejected(number_taken(node_id)),
-            RejectionReason::NodeRemoved => Registration::Removed(removed(node_id)),
+            RejectionReason::NodeIsAnother => RegistrationError::Rejected(number_taken(node_id)),
+            RejectionReason::NodeRemoved => RegistrationError::Removed(removed(node_id)),
             RejectionReason::NodeBelowLevel => {
-                Registration::Rejected(below_level(node_id, &rejection.subject))
+                RegistrationError::Rejected(below_level(node_id, &rejection.subject))
             }
-            other => Registration::Rejected(format!("{other:?}")),
+            other => RegistrationError::Rejected(format!("{other:?}")),
         }),
-        other => Err(Registration::NotNow(format!("unexpected reply {other:?}"))),
+        other => Err(RegistrationError::Retryable(format!("unexpected reply {other:?}"))),
     }
 }
 
 /// Registers a node that wants to join this cluster.
-pub(super) async fn take_in(
+pub(super) async fn register_joiner(
     router: &Router,
-    asker: NodeRecord,
+    requester: NodeRecord,
     mut reply: pb::HelloReply,
 ) -> pb::HelloReply {
-    match register(router, asker).await {
+    match register(router, requester).await {
         Ok(()) => reply.joined = true,
-        Err(Registration::Rejected(reason) | Registration::Removed(reason)) => {
+        Err(RegistrationError::Rejected(reason) | RegistrationError::Removed(reason)) => {
             reply.rejection = reason
         }
-        Err(Registration::NotNow(reason)) => tracing::debug!(reason, "a node could not join yet"),
+        Err(RegistrationError::Retryable(reason)) => {
+            tracing::debug!(reason, "a node could not join yet")
+        }
     }
     reply
 }
@@ -71,12 +73,12 @@ pub(super) async fn take_in(
 /// Registers a node that accepts any node id.
 pub(super) async fn admit(
     internal: &InternalClient,
-    asker: NodeRecord,
+    requester: NodeRecord,
     above: u64,
     mut reply: pb::HelloReply,
 ) -> pb::HelloReply {
-    let node_id = asker.node_id;
-    let admit = AdmitNode { node: Some(asker), above };
+    let node_id = requester.node_id;
+    let admit = AdmitNode { node: Some(requester), above };
     match internal.catalog(CatalogOp::AdmitNode(admit)).await {
         Ok(CatalogAnswer::Node(node)) => {
             reply.joined = true;

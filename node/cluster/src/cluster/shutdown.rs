@@ -4,7 +4,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::metrics::Requests;
+use node_core::metrics::RequestMetrics;
 use raft::group::{Group, ProposeError};
 use raft::groups::Groups;
 use raft::peers::Peers;
@@ -33,7 +33,7 @@ pub(crate) async fn hand_over(groups: &Arc<Groups>, peers: &Arc<Peers>) {
         futures::future::join_all(led.iter().map(|group| hand_over_one(group, peers))).await;
     let handed_over = outcomes.iter().filter(|handed_over| **handed_over).count();
     tracing::info!(
-        node = %peers.me(),
+        node = %peers.node_id(),
         groups = handed_over,
         without_successor = led.len() - handed_over,
         "transferred this node's leaderships"
@@ -70,7 +70,7 @@ async fn succeeded(group: &Group, peers: &Peers) -> Result<Option<NodeId>, Propo
             Err(TransferError::ProposeError(error)) => return Err(error),
             Err(TransferError::NobodyReady) => {}
         }
-        let mut others = group.members().0.into_iter().filter(|node| *node != peers.me());
+        let mut others = group.members().0.into_iter().filter(|node| *node != peers.node_id());
         if !others.any(|node| leader_transfer::is_available(group, peers, node)) {
             return Ok(None);
         }
@@ -79,14 +79,14 @@ async fn succeeded(group: &Group, peers: &Peers) -> Result<Option<NodeId>, Propo
     loop {
         let seen = group.leadership();
         match seen.leader {
-            Some(leader) if !seen.leads && leader != peers.me() => return Ok(Some(leader)),
+            Some(leader) if !seen.leads && leader != peers.node_id() => return Ok(Some(leader)),
             _ => group.leadership_changed(seen).await,
         }
     }
 }
 
 /// Waits for in-flight requests to finish, with a timeout.
-pub(crate) async fn drained(requests: &Requests) {
+pub(crate) async fn drained(requests: &RequestMetrics) {
     let drained = async {
         while requests.in_flight() > 0 {
             tokio::time::sleep(DRAIN_PAUSE).await;

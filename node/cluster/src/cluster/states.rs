@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::admission::Accounts;
-use node_core::clock::{AgreedClock, Report};
-use raft::group::{FreeSpace, Shortage};
+use node_core::admission::AccountLimiter;
+use node_core::clock::{AgreedClock, ClockReporter};
+use raft::group::{FreeSpace, NodeShortage};
 use raft::groups::Groups;
 use raft::peers::pb::frame::Body;
-use raft::peers::{CallError, Peers, pb};
+use raft::peers::{PeerCallError, Peers, pb};
 use raft::types::{GroupId, Millis, NodeId};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -25,43 +25,43 @@ const REPORT_INTERVAL: Duration = Duration::from_secs(1);
 const ANSWER_MAX: Duration = Duration::from_secs(1);
 
 /// A node, the time of the request, and its response. An error means that it did not respond.
-type Answer = (NodeId, Instant, Result<pb::NodeStateReply, CallError>);
+type Answer = (NodeId, Instant, Result<pb::NodeStateReply, PeerCallError>);
 
 /// Polls until `stop`, keeping the agreed clock up to date.
 ///
 /// # Errors
 /// Never fails.
-pub async fn keep(
+pub async fn poll_states(
     clock: Arc<AgreedClock>,
     groups: Arc<Groups>,
     peers: Arc<Peers>,
-    accounts: Arc<Accounts>,
+    accounts: Arc<AccountLimiter>,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let mut asking: JoinSet<Answer> = JoinSet::new();
-    let mut asked: BTreeSet<NodeId> = BTreeSet::new();
-    let mut report = Report::default();
+    let mut requests: JoinSet<Answer> = JoinSet::new();
+    let mut pending: BTreeSet<NodeId> = BTreeSet::new();
+    let mut report = ClockReporter::default();
     let (mut next, mut next_report) = (Instant::now(), Instant::now());
     loop {
         tokio::select! {
             // Responses lose accuracy as they wait.
             biased;
             () = stop.cancelled() => return Ok(()),
-            Some(Ok((node, at, answer))) = asking.join_next() => {
-                asked.remove(&node);
+            Some(Ok((node, at, answer))) = requests.join_next() => {
+                pending.remove(&node);
                 if let Ok(mut state) = answer {
-                    clock.heard(node, at, Millis(state.clock_ms));
+                    clock.record_reading(node, at, Millis(state.clock_ms));
                     if let Some(time) = state.time_ms {
-                        clock.learn(at, Millis(time));
+                        clock.adopt(at, Millis(time));
                     }
                     if let Some(free) = free_space(&state) {
                         groups.shortages().report_free(node, free);
                     }
-                    accounts.hear(node, state.accounts.take().unwrap_or_default());
+                    accounts.record_report(node, state.accounts.take().unwrap_or_default());
                     groups.shortages().report(node, shortage(state));
                 }
                 // A decision compares all pairs of clocks, so one for each round is enough.
-                if asked.is_empty() || !clock.standing().agreed {
+                if pending.is_empty() || !clock.status().agreed {
                     decide(&clock, &groups);
                 }
             }
@@ -69,16 +69,16 @@ pub async fn keep(
                 decide(&clock, &groups);
                 let now = Instant::now();
                 if now >= next_report {
-                    report.look(&clock);
+                    report.check(&clock);
                     next_report = now + REPORT_INTERVAL;
                 }
-                let free = peers.known().into_iter().filter(|node| asked.insert(*node));
+                let free = peers.known().into_iter().filter(|node| pending.insert(*node));
                 for node in free.collect::<Vec<_>>() {
-                    asking.spawn(ask(peers.clone(), node));
+                    requests.spawn(query_state(peers.clone(), node));
                 }
-                let is_known = clock.standing().offset_ms.is_some();
+                let is_known = clock.status().offset_ms.is_some();
                 next = match is_known {
-                    true => groups.slow_cadence().within(INTERVAL),
+                    true => groups.slow_cadence().beat_within(INTERVAL),
                     false => now + INTERVAL_UNKNOWN,
                 };
             }
@@ -93,31 +93,31 @@ fn decide(clock: &AgreedClock, groups: &Groups) {
     clock.decide(voters, learners);
 }
 
-async fn ask(peers: Arc<Peers>, node: NodeId) -> Answer {
-    let asked = Instant::now();
+async fn query_state(peers: Arc<Peers>, node: NodeId) -> Answer {
+    let pending = Instant::now();
     let Some(link) = peers.control(node) else {
-        return (node, asked, Err(CallError::Unreachable(node)));
+        return (node, pending, Err(PeerCallError::Unreachable(node)));
     };
     let state = link.call(GroupId::CATALOG, Body::NodeState(pb::NodeState {}), ANSWER_MAX);
-    (node, asked, state.await.and_then(|body| state_in(node, body)))
+    (node, pending, state.await.and_then(|body| state_in(node, body)))
 }
 
 fn free_space(state: &pb::NodeStateReply) -> Option<FreeSpace> {
     Some(FreeSpace { bytes: state.room_bytes?, bulk_bytes: state.bulk_room_bytes? })
 }
 
-fn shortage(state: pb::NodeStateReply) -> Option<Shortage> {
+fn shortage(state: pb::NodeStateReply) -> Option<NodeShortage> {
     if state.only_largest {
-        return Some(Shortage::Largest(state.largest.into_iter().map(GroupId).collect()));
+        return Some(NodeShortage::Largest(state.largest.into_iter().map(GroupId).collect()));
     }
     let free_bytes = state.free_bytes.unwrap_or(u64::MAX);
     (state.disk_full || state.memory_full)
-        .then_some(Shortage::Full { free_bytes, only_memory: !state.disk_full })
+        .then_some(NodeShortage::Full { free_bytes, only_memory: !state.disk_full })
 }
 
-fn state_in(node: NodeId, body: Body) -> Result<pb::NodeStateReply, CallError> {
+fn state_in(node: NodeId, body: Body) -> Result<pb::NodeStateReply, PeerCallError> {
     match body {
         Body::NodeStateReply(state) => Ok(state),
-        _ => Err(CallError::Failed(node, "unexpected response".to_owned())),
+        _ => Err(PeerCallError::Failed(node, "unexpected response".to_owned())),
     }
 }

@@ -5,42 +5,43 @@ use std::time::Duration;
 
 use anyhow::Context;
 use node_core::admission::{self, BulkUsage};
-use node_core::edge::http::Gate;
+use node_core::edge::http::RequestGate;
 use node_core::workers::Workers;
-use node_core::workers::expiry::Expiry;
-use node_core::workers::frame::Frame;
+use node_core::workers::expiry::ExpiryWorker;
+use node_core::workers::frame::WorkerFrame;
 use raft::env::Listener;
 use raft::peers::server;
 
-use super::core::Core;
-use super::join::Member;
-use super::tasks::Tasks;
-use crate::admin::scrape::{self, Sources};
-use crate::admin::service::Service;
-use crate::admin::{self, Admin};
-use crate::cluster::feature_levels::{self, Levels};
-use crate::cluster::readiness::Starting;
-use crate::cluster::recorder::Recorder;
+use super::core::NodeParts;
+use super::join::JoinedNode;
+use super::tasks::NodeTasks;
+use crate::admin::scrape::{self, MetricSources};
+use crate::admin::service::AdminRpcService;
+use crate::admin::{self, AdminState};
+use crate::cluster::feature_levels::{self, FeatureLevelTask};
+use crate::cluster::readiness::StartupTask;
+use crate::cluster::recorder::ClusterEventRecorder;
 use crate::cluster::{foreign_cluster, membership, notices, quorum, states};
 use crate::placement;
-use crate::placement::moves::{self, Moves};
-use crate::placement::planner::{self, Planner, Policy};
-use crate::workers::parking::Parking;
-use crate::workers::verify::Verify;
+use crate::placement::moves::{self, MoveTask};
+use crate::placement::planner::{self, Planner, PlannerPolicy};
+use crate::workers::parking::ParkingWorker;
+use crate::workers::verify::VerifyWorker;
 
-impl Core {
+impl NodeParts {
     /// Starts serving peers and operators, and monitoring the host. This happens before the node
     /// belongs to a cluster. The node answers questions for as long as the result is kept.
     pub(super) async fn start(
         &self,
-        tasks: &mut Tasks,
+        tasks: &mut NodeTasks,
         peer_port: Box<dyn Listener>,
         admin_port: Box<dyn Listener>,
-    ) -> Arc<Admin> {
+    ) -> Arc<AdminState> {
         let end = tasks.end.clone();
-        let admin = Arc::new(Admin::new(self.sources(), self.router.clone(), self.hold.clone()));
-        self.peer_handler.local.set_node(Arc::<Admin>::downgrade(&admin));
-        let operators = Service {
+        let admin =
+            Arc::new(AdminState::new(self.sources(), self.router.clone(), self.hold.clone()));
+        self.peer_handler.local.set_node(Arc::<AdminState>::downgrade(&admin));
+        let operators = AdminRpcService {
             router: self.router.clone(),
             hold: self.hold.clone(),
             journal: self.live.journal.clone(),
@@ -57,9 +58,9 @@ impl Core {
         let live = self.live.clone();
         tasks.spawn(scrape::watch(live, self.env.clone(), data_dir.clone(), end.clone()));
         let open_metrics = self.config.peer_security.open_metrics;
-        let gate = Gate::of_admin(&self.config);
+        let gate = RequestGate::of_admin(&self.config);
         tasks.spawn(admin::serve(
-            Admin::clone(&admin),
+            AdminState::clone(&admin),
             admin_port,
             self.config.marks.memory_limit(&self.env),
             gate,
@@ -77,12 +78,18 @@ impl Core {
         ));
         self.repair(tasks);
         let (clock, accounts) = (self.clock.clone(), self.router.accounts().clone());
-        tasks.spawn(states::keep(clock, self.groups.clone(), self.peers.clone(), accounts, end));
+        tasks.spawn(states::poll_states(
+            clock,
+            self.groups.clone(),
+            self.peers.clone(),
+            accounts,
+            end,
+        ));
         admin
     }
 
     /// Starts finding and repairing damage in the node's files.
-    fn repair(&self, tasks: &mut Tasks) {
+    fn repair(&self, tasks: &mut NodeTasks) {
         let (groups, end) = (self.groups.clone(), tasks.end.clone());
         let (data_dir, scrub) = (self.config.data_dir.clone(), self.config.scrub);
         tasks.spawn(async move {
@@ -93,8 +100,8 @@ impl Core {
         });
     }
 
-    fn sources(&self) -> Sources {
-        Sources {
+    fn sources(&self) -> MetricSources {
+        MetricSources {
             env: self.env.clone(),
             declarations: self.registry.metrics(),
             live: self.live.clone(),
@@ -105,9 +112,9 @@ impl Core {
             groups: self.groups.clone(),
             peers: self.peers.clone(),
             polls: self.polls.clone(),
-            outlook: self.outlook.clone(),
+            planner_status: self.planner_status.clone(),
             readiness: self.readiness.clone(),
-            me: self.me.clone(),
+            this_node: self.this_node.clone(),
             api_tls: self.config.http.tls.clone(),
             limits: self.config.limits,
             election_timeout: Duration::from_millis(self.config.timing.election_max_ms),
@@ -115,16 +122,16 @@ impl Core {
     }
 }
 
-impl Member {
+impl JoinedNode {
     /// Starts the tasks of a cluster member.
-    pub(super) fn start(&self, tasks: &mut Tasks) {
-        self.place(tasks);
-        self.work(tasks);
-        self.stay(tasks);
+    pub(super) fn start(&self, tasks: &mut NodeTasks) {
+        self.start_placement(tasks);
+        self.start_workers(tasks);
+        self.start_membership(tasks);
     }
 
     /// Starts the tasks that keep groups where the catalog places them.
-    fn place(&self, tasks: &mut Tasks) {
+    fn start_placement(&self, tasks: &mut NodeTasks) {
         let (core, end) = (&self.core, &tasks.end.clone());
         tasks.spawn(placement::follow(
             self.catalog.clone(),
@@ -138,13 +145,13 @@ impl Member {
         if core.groups.wal().is_in_doubt() {
             let (catalog, groups, end) = (self.catalog.clone(), core.groups.clone(), end.clone());
             tasks.spawn(async move {
-                let ended = end.run_until_cancelled(placement::end_doubt(&catalog, &groups));
+                let ended = end.run_until_cancelled(placement::resolve_doubt(&catalog, &groups));
                 ended.await.transpose()?;
                 end.cancelled().await;
                 Ok(())
             });
         }
-        let moves = Moves {
+        let moves = MoveTask {
             journal: core.live.journal.clone(),
             catalog: self.catalog.clone(),
             groups: core.groups.clone(),
@@ -157,7 +164,7 @@ impl Member {
         let (groups, peers) = (core.groups.clone(), core.peers.clone());
         tasks.spawn(placement::full_leader::step_down(groups, peers, end.clone()));
         let planner = Planner {
-            policy: Policy {
+            policy: PlannerPolicy {
                 replicas: core.config.partitions.replicas,
                 replace_after: core.config.replace_after,
                 snapshot_bytes_per_second: core.config.snapshots.bytes_per_second,
@@ -167,22 +174,22 @@ impl Member {
             peers: core.peers.clone(),
             internal: self.internal.clone(),
             stalls: core.stalls.clone(),
-            outlook: core.outlook.clone(),
+            planner_status: core.planner_status.clone(),
         };
         tasks.spawn(planner::run(planner, end.clone()));
     }
 
     /// Starts the workers for the groups that this node leads.
-    fn work(&self, tasks: &mut Tasks) {
+    fn start_workers(&self, tasks: &mut NodeTasks) {
         let (core, end) = (&self.core, &tasks.end.clone());
-        let levels = Levels {
+        let levels = FeatureLevelTask {
             internal: self.internal.clone(),
             groups: core.groups.clone(),
             peers: core.peers.clone(),
             identity: core.identity.clone(),
         };
         tasks.spawn(feature_levels::run(levels, end.clone()));
-        let frame = Frame { panics: core.live.panics.clone(), stop: end.clone() };
+        let frame = WorkerFrame { panics: core.live.panics.clone(), stop: end.clone() };
         let mut workers = Workers::new(frame.clone());
         self.services.add_workers(&mut workers);
         for worker in workers.into_tasks() {
@@ -190,8 +197,8 @@ impl Member {
         }
         let mut workers = Workers::new(frame);
         let groups = core.groups.clone();
-        workers.add(Expiry { groups });
-        let parking = Parking {
+        workers.add(ExpiryWorker { groups });
+        let parking = ParkingWorker {
             peers: core.peers.clone(),
             env: core.env.clone(),
             groups: core.groups.clone(),
@@ -200,22 +207,25 @@ impl Member {
             after: core.config.park_after,
         };
         workers.add_sweep(parking);
-        workers.add_sweep(Verify(core.groups.clone()));
+        workers.add_sweep(VerifyWorker(core.groups.clone()));
         for worker in workers.into_tasks() {
             tasks.spawn_safe(worker);
         }
     }
 
     /// Starts the tasks that keep the node a member and up to date.
-    fn stay(&self, tasks: &mut Tasks) {
+    fn start_membership(&self, tasks: &mut NodeTasks) {
         let (core, end) = (&self.core, &tasks.end.clone());
         let replace_after = core.config.replace_after;
-        tasks.spawn_safe(membership::keep(self.catalog.clone(), replace_after, end.clone()));
+        tasks.spawn_safe(membership::maintain(self.catalog.clone(), replace_after, end.clone()));
         let (groups, until) = (core.groups.clone(), end.clone());
         tasks.spawn(async move { Ok(groups.maintain(until).await?) });
         let live = &core.live;
-        let recorder =
-            Recorder::new(live.journal.clone(), live.requests.clone(), core.admission.clone());
+        let recorder = ClusterEventRecorder::new(
+            live.journal.clone(),
+            live.requests.clone(),
+            core.admission.clone(),
+        );
         tasks.spawn_safe(notices::watch(
             self.catalog.clone(),
             core.groups.clone(),
@@ -225,22 +235,22 @@ impl Member {
         tasks.spawn_safe(foreign_cluster::watch(
             core.env.clone(),
             core.config.seeds.clone(),
-            core.me.clone(),
+            core.this_node.clone(),
             core.peers.clone(),
             core.readiness.clone(),
             end.clone(),
         ));
-        let starting = Starting {
+        let starting = StartupTask {
             readiness: core.readiness.clone(),
             env: core.env.clone(),
             seeds: core.config.seeds.clone(),
-            me: core.me.clone(),
+            this_node: core.this_node.clone(),
             catalog: self.catalog.clone(),
             router: core.router.clone(),
             peers: core.peers.clone(),
-            founders: core.identity.lock().founders().len(),
+            bootstrap_members: core.identity.lock().bootstrap_members().len(),
         };
-        tasks.spawn(starting.achieve(end.clone()));
+        tasks.spawn(starting.run(end.clone()));
     }
 }
 

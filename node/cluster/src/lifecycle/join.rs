@@ -3,52 +3,59 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::access::Access;
-use node_core::keys::KmsHandle;
+use node_core::access::AccessControl;
+use node_core::keys::KeyServiceHandle;
 use node_core::meters::Meters;
 use node_core::routing::catalog::{self, CatalogView};
 use node_core::routing::internal_client::InternalClient;
 use node_core::sealing::Sealer;
-use node_core::service::{Addresses, Backend, Services};
+use node_core::service::{Backend, PublicAddresses, RunningServices};
 use raft::group::OpenError;
-use raft::groups::{InitialMembers, Origin};
+use raft::groups::{InitialMembers, ReplicaOrigin};
 use raft::machine::MachineKind;
 use raft::types::{GroupId, NodeId};
 
-use super::core::Core;
+use super::core::NodeParts;
 use crate::cluster::{bootstrap, readiness};
 
 /// Pause between attempts to fetch lost state from other nodes.
 const STATE_PAUSE: Duration = Duration::from_millis(250);
 
 /// A node that belongs to a cluster.
-pub(super) struct Member {
-    pub(super) core: Core,
+pub(super) struct JoinedNode {
+    pub(super) core: NodeParts,
     pub(super) catalog: Arc<CatalogView>,
     pub(super) internal: InternalClient,
-    pub(super) services: Arc<Services>,
+    pub(super) services: Arc<RunningServices>,
 }
 
-impl Core {
+impl NodeParts {
     /// Bootstraps a cluster, joins one, or resumes the node's existing membership.
     ///
     /// # Errors
     /// If the cluster rejects the node, or the catalog's files cannot be read.
-    pub(super) async fn join(&self) -> anyhow::Result<Member> {
-        let waits = self.readiness.waits();
-        bootstrap::belong(&self.env, &self.config, &self.identity, &self.me, &self.peers, waits)
-            .await?;
+    pub(super) async fn join(&self) -> anyhow::Result<JoinedNode> {
+        let waits = self.readiness.blockers();
+        bootstrap::join_or_bootstrap(
+            &self.env,
+            &self.config,
+            &self.identity,
+            &self.this_node,
+            &self.peers,
+            waits,
+        )
+        .await?;
         let catalog = self.open_catalog().await?;
         catalog.read(|c| self.hold.update(c));
         self.router.set_catalog(catalog.clone());
         let internal = InternalClient { catalog: catalog.clone(), router: self.router.clone() };
         *self.peer_handler.internal.write() = Some(internal.clone());
-        let kms = KmsHandle::default();
+        let key_service = KeyServiceHandle::default();
         let backend = Backend {
             destinations: Default::default(),
             journal: self.live.journal.clone(),
             env: self.env.clone(),
-            access: Arc::new(Access::new(
+            access: Arc::new(AccessControl::new(
                 &self.config.access,
                 &self.env,
                 self.live.journal.clone(),
@@ -57,21 +64,21 @@ impl Core {
             router: self.router.clone(),
             groups: self.groups.clone(),
             polls: self.polls.clone(),
-            sealer: Arc::new(Sealer::new(kms.clone(), catalog.clone())),
-            kms,
+            sealer: Arc::new(Sealer::new(key_service.clone(), catalog.clone())),
+            key_service,
             meters: match self.config.limits.service_metrics {
                 true => Meters::enabled(),
                 false => Meters::default(),
             },
             limits: self.config.limits,
-            addresses: Addresses::new(&self.config),
+            addresses: PublicAddresses::new(&self.config),
             partitions: self.config.partitions,
         };
-        Ok(Member {
+        Ok(JoinedNode {
             core: self.clone(),
             catalog,
             internal,
-            services: Services::start(self.registry.clone(), backend),
+            services: RunningServices::start(self.registry.clone(), backend),
         })
     }
 
@@ -79,21 +86,21 @@ impl Core {
     /// peers through its seeds, because their addresses were in the lost catalog.
     async fn open_catalog(&self) -> anyhow::Result<Arc<CatalogView>> {
         let (groups, peers) = (&self.groups, &self.peers);
-        let (founders, noted) = self.note_addresses();
-        let begun = self.leave_older_epoch(noted).await?;
+        let (bootstrap_members, saved_epoch) = self.record_addresses();
+        let start_epoch = self.leave_older_epoch(saved_epoch).await?;
         let mut retries = groups.retries();
         loop {
             retries.mark_unchanged();
-            let origin = match founders.first() {
-                _ if noted > 0 => Origin::Joins,
-                Some(first) => Origin::Bootstrap(InitialMembers {
-                    members: founders.iter().copied().collect(),
-                    first: *first == peers.me(),
+            let origin = match bootstrap_members.first() {
+                _ if saved_epoch > 0 => ReplicaOrigin::Joins,
+                Some(first) => ReplicaOrigin::Bootstrap(InitialMembers {
+                    members: bootstrap_members.iter().copied().collect(),
+                    first: *first == peers.node_id(),
                 }),
                 // A node id belongs to one data directory forever, so this id never had a replica.
-                None => Origin::Learns,
+                None => ReplicaOrigin::Learns,
             };
-            let enters = catalog::enters(begun);
+            let enters = catalog::epoch_prelude(start_epoch);
             // Every node of the cluster has a replica of the catalog.
             let known = peers.known();
             let opened =
@@ -101,17 +108,17 @@ impl Core {
             match opened.await {
                 Ok(group) => return Ok(CatalogView::new(group, peers.clone())),
                 Err(error @ OpenError::NoState(_)) => {
-                    let waits = self.readiness.waits();
+                    let waits = self.readiness.blockers();
                     let damage = groups.quarantine_of(GroupId::CATALOG);
-                    let why = damage.map_or_else(|| error.to_string(), |it| it.broken.reason);
-                    waits.wait(format!("waiting for a snapshot of the catalog: {why}"));
+                    let reason = damage.map_or_else(|| error.to_string(), |it| it.broken.reason);
+                    waits.wait(format!("waiting for a snapshot of the catalog: {reason}"));
                     let seeds = &self.config.seeds;
-                    readiness::find_members(&self.env, seeds, &self.me, peers, None).await?;
+                    readiness::find_members(&self.env, seeds, &self.this_node, peers, None).await?;
                     tokio::time::sleep(STATE_PAUSE).await;
                 }
                 Err(error @ OpenError::Quarantined(_)) => {
                     tracing::error!(%error, "this node cannot serve clients until its replica of the catalog is retried");
-                    let waits = self.readiness.waits();
+                    let waits = self.readiness.blockers();
                     waits.wait(format!("{error}; see `millrace cluster retry catalog`"));
                     retries.changed().await?;
                 }
@@ -122,32 +129,32 @@ impl Core {
 
     /// Loads the addresses of bootstrap members and saved peers. Returns the bootstrap members and
     /// the recorded catalog epoch.
-    fn note_addresses(&self) -> (Vec<NodeId>, u64) {
+    fn record_addresses(&self) -> (Vec<NodeId>, u64) {
         let identity = self.identity.lock();
-        let founders = identity.founders();
-        let addresses = founders.iter().map(|node| (node.node_id, &node.peer_address));
-        let known = identity.acquaintances();
+        let bootstrap_members = identity.bootstrap_members();
+        let addresses = bootstrap_members.iter().map(|node| (node.node_id, &node.peer_address));
+        let known = identity.known_peers();
         let known = known.iter().map(|node| (node.node_id, &node.peer_address));
         for (node, address) in addresses.chain(known) {
-            if NodeId(node) != self.peers.me() {
+            if NodeId(node) != self.peers.node_id() {
                 self.peers.set_address(NodeId(node), address);
             }
         }
-        let founders = founders.iter().map(|node| NodeId(node.node_id)).collect();
-        (founders, identity.catalog_epoch())
+        let bootstrap_members = bootstrap_members.iter().map(|node| NodeId(node.node_id)).collect();
+        (bootstrap_members, identity.catalog_epoch())
     }
 
     /// Discards a replica from an epoch before `noted`. Returns the epoch to start in.
-    async fn leave_older_epoch(&self, noted: u64) -> anyhow::Result<u64> {
+    async fn leave_older_epoch(&self, saved_epoch: u64) -> anyhow::Result<u64> {
         let had = self.groups.log_on_disk(GroupId::CATALOG).await?;
-        if had.is_some_and(|had| had.epoch() < noted) {
+        if had.is_some_and(|had| had.epoch() < saved_epoch) {
             tracing::warn!(
-                epoch = noted,
+                epoch = saved_epoch,
                 "removing this node's replica of an earlier catalog epoch"
             );
             self.groups.leave(GroupId::CATALOG).await?;
         }
         // A recovery may have been interrupted after it wrote the log.
-        Ok(had.map_or(noted, |had| had.epoch().max(noted)))
+        Ok(had.map_or(saved_epoch, |had| had.epoch().max(saved_epoch)))
     }
 }

@@ -8,11 +8,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use node_core::config::Config;
+use node_core::config::NodeConfig;
 use node_core::edge::{http, not_ready};
-use node_core::journal::{Journal, Kind};
+use node_core::journal::{Journal, JournalKind};
 use node_core::routing::catalog::CatalogView;
-use node_core::service::Registry;
+use node_core::service::ServiceRegistry;
 use parking_lot::Mutex;
 use raft::env::Env;
 use raft::groups::{GroupFault, Groups, StartError};
@@ -22,8 +22,8 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use crate::cluster::bootstrap::StartOver;
-use crate::cluster::identity::{Identity, KnownPeer, when_there_is_room};
-use crate::cluster::readiness::Removed;
+use crate::cluster::identity::{KnownPeer, NodeIdentity, retry_while_disk_full};
+use crate::cluster::readiness::NodeRemoved;
 use crate::cluster::shutdown;
 
 mod background;
@@ -33,10 +33,10 @@ mod join;
 mod tasks;
 
 pub use self::core::open_store;
-use self::core::{Core, Ports};
-pub use handle::Handle;
-use join::Member;
-use tasks::Tasks;
+use self::core::{NodeParts, NodePorts};
+pub use handle::NodeHandle;
+use join::JoinedNode;
+use tasks::NodeTasks;
 
 /// Pause before the next incarnation while the previous one's connections still hold the log.
 const IN_USE_PAUSE: Duration = Duration::from_millis(250);
@@ -53,18 +53,18 @@ const JOURNAL_CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The future is boxed so that the node is compiled once. Otherwise each crate that awaits an
 /// `async fn` would compile it again, with everything that it calls.
 pub fn run(
-    config: Config,
-    registry: Arc<dyn Registry>,
+    config: NodeConfig,
+    registry: Arc<dyn ServiceRegistry>,
     mut env: Env,
-    handle: Handle,
+    handle: NodeHandle,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async move {
         if let Some(keys) = &config.master_keys {
-            Identity::encrypt_if_new(&env, &config.data_dir, config.node_id, keys)?;
-            env.cipher = Identity::unlock(&env, &config.data_dir, keys)?;
+            NodeIdentity::encrypt_if_new(&env, &config.data_dir, config.node_id, keys)?;
+            env.cipher = NodeIdentity::unlock(&env, &config.data_dir, keys)?;
         }
         let journal = start_journal(&config, &env);
-        let outcome = lives(config, registry, env, &journal, &handle).await;
+        let outcome = run_incarnations(config, registry, env, &journal, &handle).await;
         journal.close(JOURNAL_CLOSE_TIMEOUT).await;
         outcome
     })
@@ -72,7 +72,7 @@ pub fn run(
 
 /// The journal touches the disk at its first event, which comes after the data directory has been
 /// checked and locked.
-fn start_journal(config: &Config, env: &Env) -> Journal {
+fn start_journal(config: &NodeConfig, env: &Env) -> Journal {
     if !config.keeps_journal {
         return Journal::default();
     }
@@ -82,16 +82,17 @@ fn start_journal(config: &Config, env: &Env) -> Journal {
     })
 }
 
-async fn lives(
-    config: Config,
-    registry: Arc<dyn Registry>,
+async fn run_incarnations(
+    config: NodeConfig,
+    registry: Arc<dyn ServiceRegistry>,
     env: Env,
     journal: &Journal,
-    handle: &Handle,
+    handle: &NodeHandle,
 ) -> anyhow::Result<()> {
     let mut last_end: Option<Instant> = None;
     loop {
-        match live(config.clone(), registry.clone(), env.clone(), journal, handle).await {
+        match run_incarnation(config.clone(), registry.clone(), env.clone(), journal, handle).await
+        {
             // The previous incarnation's connections have not closed yet.
             Err(error)
                 if is_in_use(&error) && last_end.is_some_and(|end| end.elapsed() < END_MAX) =>
@@ -103,9 +104,9 @@ async fn lives(
             // The next incarnation waits for an operator's retry. Its admin port reports why.
             Err(error) if is_without_catalog(&error) => tracing::error!("{error}"),
             Err(error) if error.is::<Superseded>() => tracing::warn!("{error}"),
-            Err(error) if error.is::<Removed>() && config.renumber => {
+            Err(error) if error.is::<NodeRemoved>() && config.renumber => {
                 tracing::warn!("{error}; discarding its data and joining as a new node");
-                Identity::open(&env, &config.data_dir, config.node_id)?.spend()?;
+                NodeIdentity::open(&env, &config.data_dir, config.node_id)?.mark_removed()?;
             }
             ended => return ended,
         }
@@ -114,24 +115,25 @@ async fn lives(
 }
 
 /// Runs one incarnation of a node, under one node id.
-async fn live(
-    config: Config,
-    registry: Arc<dyn Registry>,
+async fn run_incarnation(
+    config: NodeConfig,
+    registry: Arc<dyn ServiceRegistry>,
     env: Env,
     journal: &Journal,
-    handle: &Handle,
+    handle: &NodeHandle,
 ) -> anyhow::Result<()> {
-    let core = Core::open(config, registry, env, journal)?;
-    let Ports { api, peers, admin } = core.bind().await?;
-    let node = format!("node {}", core.me.node_id);
-    journal
-        .record(Kind::Node, |event| event.of("started", &node).with("version", &core.me.version));
+    let core = NodeParts::open(config, registry, env, journal)?;
+    let NodePorts { api, peers, admin } = core.bind().await?;
+    let node = format!("node {}", core.this_node.node_id);
+    journal.record(JournalKind::Node, |event| {
+        event.of("started", &node).with("version", &core.this_node.version)
+    });
     // `stop` begins the shutdown; `end` ends everything that must work during it.
     let end = CancellationToken::new();
     let _end_with_this_function = end.clone().drop_guard();
-    let mut tasks = Tasks::new(end.clone());
+    let mut tasks = NodeTasks::new(end.clone());
     let admin = core.start(&mut tasks, peers, admin).await;
-    let gate = http::Gate::of_api(&core.config);
+    let gate = http::RequestGate::of_api(&core.config);
     let member = tokio::select! {
         // A stop that was already requested takes priority.
         biased;
@@ -154,7 +156,7 @@ async fn live(
         }
         () = handle.abort.cancelled() => Ok(()),
         () = handle.stop.cancelled() => {
-            core.readiness.lost();
+            core.readiness.set_leaving();
             shutdown::hand_over(&core.groups, &core.peers).await;
             drain.cancel();
             shutdown::drained(&core.live.requests).await;
@@ -165,7 +167,7 @@ async fn live(
         Err(error) => Err(reason(&core.groups, error).await),
         ended => ended,
     };
-    journal.record(Kind::Node, |event| match &outcome {
+    journal.record(JournalKind::Node, |event| match &outcome {
         Ok(()) => event.of("stopped", &node),
         Err(error) => event.of("stopped", &node).with("reason", format_args!("{error:#}")),
     });
@@ -175,14 +177,19 @@ async fn live(
     outcome
 }
 
-impl Member {
+impl JoinedNode {
     /// Serves clients until the returned token is cancelled, then finishes in-flight requests.
-    fn serve(&self, tasks: &mut Tasks, port: http::Port, handle: &Handle) -> CancellationToken {
+    fn serve(
+        &self,
+        tasks: &mut NodeTasks,
+        port: http::HttpPort,
+        handle: &NodeHandle,
+    ) -> CancellationToken {
         let core = &self.core;
         let (readiness, hold) = (core.readiness.clone(), core.hold.clone());
         let drain = CancellationToken::new();
-        let stop = http::Stop { drain: drain.clone(), end: tasks.end.clone() };
-        let frontend = http::Frontend::new(
+        let stop = http::ShutdownSignals { drain: drain.clone(), end: tasks.end.clone() };
+        let frontend = http::ApiFrontend::new(
             core.registry.clone(),
             self.services.clone(),
             Box::new(move || readiness.may_serve() && !hold.is_loading()),
@@ -212,7 +219,10 @@ fn is_without_catalog(error: &anyhow::Error) -> bool {
 }
 
 /// Waits until the catalog has a later epoch than the local replica, then saves and returns it.
-async fn follow_catalog(catalog: &CatalogView, identity: &Mutex<Identity>) -> anyhow::Result<u64> {
+async fn follow_catalog(
+    catalog: &CatalogView,
+    identity: &Mutex<NodeIdentity>,
+) -> anyhow::Result<u64> {
     let epoch = catalog.group().superseded().await;
     let known = || {
         let nodes = catalog
@@ -221,7 +231,7 @@ async fn follow_catalog(catalog: &CatalogView, identity: &Mutex<Identity>) -> an
             .map(|node| KnownPeer { node_id: node.node_id, peer_address: node.peer_address });
         nodes.collect()
     };
-    when_there_is_room(|| identity.lock().enter_catalog_epoch(epoch, known())).await?;
+    retry_while_disk_full(|| identity.lock().enter_catalog_epoch(epoch, known())).await?;
     Ok(epoch)
 }
 

@@ -4,15 +4,15 @@ use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
 /// Tasks that run until the incarnation ends.
-pub(super) struct Tasks {
+pub(super) struct NodeTasks {
     all: JoinSet<anyhow::Result<()>>,
     /// Cancelled at the end of the incarnation, after the node has transferred its leaderships.
     pub(super) end: CancellationToken,
 }
 
-impl Tasks {
-    pub(super) fn new(end: CancellationToken) -> Tasks {
-        Tasks { all: JoinSet::new(), end }
+impl NodeTasks {
+    pub(super) fn new(end: CancellationToken) -> NodeTasks {
+        NodeTasks { all: JoinSet::new(), end }
     }
 
     /// Starts a task that can fail.

@@ -133,7 +133,7 @@ node_core::declare_metrics! {
         "Whether this node is connected to a peer. Covers only peers that it has tried to call.";
     PEER_UNANSWERED: Counter One ["peer", "reason"] "millrace_peer_calls_unanswered_total"
         "Calls to a peer that got no reply, by reason: unreachable, timeout or overloaded.";
-    STRANGERS: Gauge One [] "millrace_seeds_of_other_clusters"
+    FOREIGN_SEEDS: Gauge One [] "millrace_seeds_of_other_clusters"
         "Seeds of this node that belong to another cluster.";
     CERTIFICATE_EXPIRY: Gauge Seconds [] "millrace_certificate_expiry_seconds"
         "Expiry of this node's peer certificate, as Unix time. Absent without a certificate.";

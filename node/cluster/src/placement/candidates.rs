@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use node_core::routing::kinds::{Execution, KindHandler};
-use node_core::routing::local::Done;
+use node_core::routing::local::CommandOutcome;
 use prost::Message;
 use raft::command::catalog::{CatalogCommand, CatalogOp, ResourceType};
 use raft::group::{Group, ProposeError};
@@ -30,7 +30,7 @@ impl KindHandler for CatalogHandler {
         let (catalog, command) = (catalog.clone(), command.clone());
         Some(Box::pin(async move {
             let command = add_candidates(&catalog, command).await?;
-            catalog.propose(command).await.map(Done::at_once)
+            catalog.propose(command).await.map(CommandOutcome::immediate)
         }))
     }
 }
@@ -90,13 +90,13 @@ struct LiveNode {
 
 /// Returns this node and the nodes that answered it within [`LIVE_WITHIN`], with the best first.
 fn live_nodes(catalog: &Group, is_bulk: bool) -> Vec<LiveNode> {
-    let heard = catalog.heard().into_iter();
+    let heard = catalog.last_contacts().into_iter();
     let recent =
         heard.filter_map(|(node, ago)| Some((node, ago.filter(|ago| *ago < LIVE_WITHIN)?)));
-    let recent = recent.chain([(catalog.me(), Duration::ZERO)]);
+    let recent = recent.chain([(catalog.node_id(), Duration::ZERO)]);
     let recent: Vec<(NodeId, Duration)> = recent.collect();
     let mut nodes: Vec<LiveNode> = catalog.replica().read(|machine| {
-        let drains = |node: NodeId| machine.as_catalog().is_some_and(|c| c.drains(node.0));
+        let drains = |node: NodeId| machine.as_catalog().is_some_and(|c| c.is_draining(node.0));
         let nodes = recent.iter().map(|(node, ago)| LiveNode {
             drains: drains(*node),
             ago: *ago,

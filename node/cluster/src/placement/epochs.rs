@@ -14,9 +14,9 @@ use raft::groups::Groups;
 use raft::machine::MachineKind;
 use raft::types::{GroupId, NodeId};
 
-use super::Placement;
+use super::PlacementTask;
 
-impl Placement {
+impl PlacementTask {
     /// Closes the replicas that are open in an earlier epoch than the catalog's record. They are
     /// reopened if they are still placed here.
     pub(super) async fn close_superseded(&mut self, groups: &BTreeSet<GroupId>) {
@@ -40,10 +40,10 @@ impl Placement {
 /// An initial member is a voter even if it was down at creation and never opened the group. Any
 /// other node takes part only if it has a replica. After a recovery, all replicas but the
 /// survivor's stay untouched until the survivor leads.
-pub(super) fn still_takes_part(record: &GroupRecord, me: NodeId, is_on_disk: bool) -> bool {
-    let has_part = is_on_disk || record.is_initial_member(me.0);
-    let may_vote = record.is_settled() || [0, me.0].contains(&record.survivor);
-    has_part && may_vote && record.members.contains(&me.0)
+pub(super) fn must_stay_open(record: &GroupRecord, node_id: NodeId, is_on_disk: bool) -> bool {
+    let has_part = is_on_disk || record.is_initial_member(node_id.0);
+    let may_vote = record.is_settled() || [0, node_id.0].contains(&record.survivor);
+    has_part && may_vote && record.members.contains(&node_id.0)
 }
 
 /// Moves a closed replica's data to its group's epoch, or discards it.
@@ -51,17 +51,18 @@ pub(super) async fn enter(groups: &Groups, record: &GroupRecord) -> Result<(), O
     if record.epoch == 0 {
         return Ok(());
     }
-    let (id, me) = (GroupId(record.group_id), groups.me().0);
+    let (id, node_id) = (GroupId(record.group_id), groups.node_id().0);
     let had = groups.log_on_disk(id).await?;
-    let is_founder = record.founders.contains(&me) && !record.joined.contains(&me);
-    if record.survivor == me && (had.is_some() || is_founder) {
-        let founders = record.founders.iter().filter(|_| is_founder);
-        let founders = founders.copied().map(NodeId).collect();
+    let is_bootstrap_member =
+        record.founders.contains(&node_id) && !record.joined.contains(&node_id);
+    if record.survivor == node_id && (had.is_some() || is_bootstrap_member) {
+        let bootstrap_members = record.founders.iter().filter(|_| is_bootstrap_member);
+        let bootstrap_members = bootstrap_members.copied().map(NodeId).collect();
         let kind = MachineKind::of_group(record);
-        match groups.begin_epoch(id, kind, record.epoch, &founders).await {
+        match groups.begin_epoch(id, kind, record.epoch, &bootstrap_members).await {
             // A damaged replica writes a checkpoint first.
             Err(error) if is_no_space(&error) => return Err(OpenError::NoState(id)),
-            begun => begun?,
+            started_at => started_at?,
         }
     } else if had.is_some_and(|had| had.epoch() < record.epoch) {
         tracing::warn!(group = %id, epoch = record.epoch, "removing this node's replica of a group's earlier epoch");
@@ -74,7 +75,7 @@ pub(super) async fn enter(groups: &Groups, record: &GroupRecord) -> Result<(), O
 mod tests {
     use super::*;
 
-    const FOUNDER: NodeId = NodeId(2);
+    const BOOTSTRAP_MEMBER: NodeId = NodeId(2);
     const OTHER: NodeId = NodeId(6);
 
     /// A group that was made on nodes 2, 4 and 5, and is to live on 3 instead of 2.
@@ -91,24 +92,24 @@ mod tests {
 
     #[test]
     fn a_founder_votes_until_its_group_has_moved_even_if_it_was_away_from_the_beginning() {
-        assert!(still_takes_part(&leaving(), FOUNDER, false));
+        assert!(must_stay_open(&leaving(), BOOTSTRAP_MEMBER, false));
         let moved = GroupRecord { members: vec![3, 4, 5], settled: 1, ..leaving() };
-        assert!(!still_takes_part(&moved, FOUNDER, false));
+        assert!(!must_stay_open(&moved, BOOTSTRAP_MEMBER, false));
         // It has had a replica since, and has forgotten it: as an empty one it would vote again.
         let back = GroupRecord { joined: vec![2, 3, 6], ..leaving() };
-        assert!(!still_takes_part(&back, FOUNDER, false));
+        assert!(!must_stay_open(&back, BOOTSTRAP_MEMBER, false));
     }
 
     #[test]
     fn another_node_takes_part_with_what_is_on_its_disk() {
-        assert!(still_takes_part(&leaving(), OTHER, true));
-        assert!(!still_takes_part(&leaving(), OTHER, false));
+        assert!(must_stay_open(&leaving(), OTHER, true));
+        assert!(!must_stay_open(&leaving(), OTHER, false));
     }
 
     #[test]
     fn after_a_recovery_only_the_survivor_does_until_it_leads() {
         let recovered = GroupRecord { epoch: 1, survivor: 6, ..leaving() };
-        assert!(still_takes_part(&recovered, OTHER, true));
-        assert!(!still_takes_part(&recovered, FOUNDER, true));
+        assert!(must_stay_open(&recovered, OTHER, true));
+        assert!(!must_stay_open(&recovered, BOOTSTRAP_MEMBER, true));
     }
 }

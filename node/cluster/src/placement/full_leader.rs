@@ -26,7 +26,7 @@ pub(crate) async fn step_down(
 ) -> anyhow::Result<()> {
     let mut interval = groups.cadence().every(INTERVAL);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
-        if !groups.shortages().is_full(groups.me()) {
+        if !groups.shortages().is_full(groups.node_id()) {
             continue;
         }
         let mut led = groups.list();

@@ -14,16 +14,16 @@ use tokio::sync::watch;
 
 /// This node's view of the restore. Clones share it.
 #[derive(Clone)]
-pub(crate) struct Hold {
+pub(crate) struct RestoreHold {
     /// `--await-restore`.
     awaits: bool,
     clock: Arc<AgreedClock>,
     stage: watch::Sender<RestoreStage>,
 }
 
-impl Hold {
-    pub(crate) fn new(awaits: bool, clock: Arc<AgreedClock>) -> Hold {
-        Hold { awaits, clock, stage: watch::Sender::new(RestoreStage::None) }
+impl RestoreHold {
+    pub(crate) fn new(awaits: bool, clock: Arc<AgreedClock>) -> RestoreHold {
+        RestoreHold { awaits, clock, stage: watch::Sender::new(RestoreStage::None) }
     }
 
     /// Takes over the catalog's stage. Waiting for a restore counts as loading.

@@ -7,14 +7,14 @@ use std::sync::Arc;
 use node_core::routing::catalog::{CatalogView, replicas};
 use raft::command::catalog::GroupRecord;
 use raft::command::set_level;
-use raft::group::{OpenError, Prelude};
-use raft::groups::{Groups, InitialMembers, Origin};
+use raft::group::{BatchPrelude, OpenError};
+use raft::groups::{Groups, InitialMembers, ReplicaOrigin};
 use raft::machine::catalog::Catalog;
 use raft::machine::{Machine, MachineKind};
 use raft::types::{GroupId, NodeId};
 
 use super::parked::has_client_work;
-use super::{Placement, epochs};
+use super::{PlacementTask, epochs};
 
 /// Groups that are opened at a time.
 const OPENING_MAX: usize = 16;
@@ -26,26 +26,30 @@ const JOINING_MAX: usize = 16;
 
 /// The kind of work needed to open a replica.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Lane {
+pub(super) enum OpenLane {
     /// A caller is waiting for it.
-    Wanted,
+    Requested,
     /// It is new, or on disk.
-    Here,
+    Local,
     /// Its state must come from another node.
-    Joins,
+    Joining,
 }
 
-impl Lane {
-    fn of(record: &GroupRecord, me: NodeId, is_kept: bool) -> Lane {
-        if is_kept || record.is_initial_member(me.0) { Lane::Here } else { Lane::Joins }
+impl OpenLane {
+    fn of(record: &GroupRecord, node_id: NodeId, is_kept: bool) -> OpenLane {
+        if is_kept || record.is_initial_member(node_id.0) {
+            OpenLane::Local
+        } else {
+            OpenLane::Joining
+        }
     }
 
     /// How many may be opened at a time.
     fn width(self) -> usize {
         match self {
-            Lane::Wanted => WANTED_MAX,
-            Lane::Here => OPENING_MAX,
-            Lane::Joins => JOINING_MAX,
+            OpenLane::Requested => WANTED_MAX,
+            OpenLane::Local => OPENING_MAX,
+            OpenLane::Joining => JOINING_MAX,
         }
     }
 }
@@ -54,23 +58,23 @@ impl Lane {
 struct Closed {
     id: GroupId,
     /// How it is opened; none if it stays parked.
-    lane: Option<Lane>,
+    lane: Option<OpenLane>,
     /// Whether this node campaigns at once: it is the preferred leader of a new or parked group.
     leads: bool,
     /// Whether it is new or parked, and its account has given it work.
     needs_room: bool,
 }
 
-impl Placement {
+impl PlacementTask {
     /// Finds the groups among `these` that are placed here and not open. Unused ones are parked.
     /// The others are queued to be opened.
-    pub(super) fn look_for_placed(&mut self, these: &BTreeSet<GroupId>) {
+    pub(super) fn queue_placed(&mut self, candidates: &BTreeSet<GroupId>) {
         let closed: Vec<Closed> = self.catalog.read(|c| {
             self.hold.update(c);
             if self.hold.is_loading() {
                 return Vec::new();
             }
-            let records = these.iter().filter_map(|id| c.group(*id));
+            let records = candidates.iter().filter_map(|id| c.group(*id));
             records.filter_map(|record| self.closed(c, record)).collect()
         });
         for Closed { id, mut lane, leads, needs_room } in closed {
@@ -88,76 +92,77 @@ impl Placement {
                 if leads {
                     self.to_lead.insert(id);
                 }
-                self.placed.entry(lane).or_default().push_back(id);
+                self.open_queue.entry(lane).or_default().push_back(id);
             }
         }
     }
 
     /// Decides how to handle a group that is placed here and not open.
     fn closed(&self, catalog: &Catalog, record: &GroupRecord) -> Option<Closed> {
-        let (me, id) = (self.groups.me(), GroupId(record.group_id));
-        let is_kept = self.left.contains(&id);
-        let is_here =
-            record.replicas.contains(&me.0) || epochs::still_takes_part(record, me, is_kept);
+        let (node_id, id) = (self.groups.node_id(), GroupId(record.group_id));
+        let is_kept = self.closed_on_disk.contains(&id);
+        let is_here = record.replicas.contains(&node_id.0)
+            || epochs::must_stay_open(record, node_id, is_kept);
         let is_closed = is_here && self.groups.get(id).is_none();
         let is_unused = self.groups.is_parked(id) || (self.is_current && self.is_new(record));
         is_closed.then(|| Closed {
             needs_room: is_unused && has_client_work(catalog, record),
             id,
-            lane: (!self.stays_parked(catalog, record)).then(|| Lane::of(record, me, is_kept)),
-            leads: record.replicas.first() == Some(&me.0)
+            lane: (!self.stays_parked(catalog, record))
+                .then(|| OpenLane::of(record, node_id, is_kept)),
+            leads: record.replicas.first() == Some(&node_id.0)
                 && (self.groups.is_parked(id) || self.is_new(record)),
         })
     }
 
     pub(super) fn may_open(&self, id: GroupId) -> bool {
-        let is_known = self.is_current || self.left.contains(&id);
+        let is_known = self.is_current || self.closed_on_disk.contains(&id);
         let is_broken = || {
             let quarantine = self.groups.quarantine_of(id);
             quarantine.is_some_and(|quarantine| !quarantine.broken.cause.ends_by_itself())
         };
-        is_known && !self.waiting.contains(&id) && !self.is_under_way(id) && !is_broken()
+        is_known && !self.waiting.contains(&id) && !self.is_opening(id) && !is_broken()
     }
 
     /// Starts opening queued replicas concurrently. One that needs a snapshot must not delay the
     /// others.
     pub(super) fn open_some(&mut self) {
-        for lane in [Lane::Wanted, Lane::Here, Lane::Joins] {
+        for lane in [OpenLane::Requested, OpenLane::Local, OpenLane::Joining] {
             while self.has_room(lane)
-                && let Some(id) = self.placed.get_mut(&lane).and_then(VecDeque::pop_front)
+                && let Some(id) = self.open_queue.get_mut(&lane).and_then(VecDeque::pop_front)
             {
                 // The group may have moved away while queued, and its replica been removed.
                 // Reopening it would create an initial member that has forgotten its log and its
                 // vote.
                 let record = self.catalog.read(|c| c.group(id).cloned());
-                let Some(record) = record.filter(|_| self.gone(id).is_none()) else {
+                let Some(record) = record.filter(|_| self.removal_reason(id).is_none()) else {
                     self.groups.unpark(id);
                     continue;
                 };
-                if self.is_under_way(id) || self.groups.get(id).is_some() {
+                if self.is_opening(id) || self.groups.get(id).is_some() {
                     continue;
                 }
-                self.under_way.insert((lane, id));
+                self.in_progress.insert((lane, id));
                 let (catalog, groups) = (self.catalog.clone(), self.groups.clone());
                 self.opening.spawn(async move { (id, open_one(&catalog, &groups, record).await) });
             }
         }
     }
 
-    pub(super) fn is_under_way(&self, id: GroupId) -> bool {
-        self.under_way.iter().any(|(_, under_way)| *under_way == id)
+    pub(super) fn is_opening(&self, id: GroupId) -> bool {
+        self.in_progress.iter().any(|(_, in_progress)| *in_progress == id)
     }
 
-    pub(super) fn has_room(&self, lane: Lane) -> bool {
-        let under_way = self.under_way.iter().filter(|(other, _)| *other == lane).count();
-        under_way < lane.width()
+    pub(super) fn has_room(&self, lane: OpenLane) -> bool {
+        let in_progress = self.in_progress.iter().filter(|(other, _)| *other == lane).count();
+        in_progress < lane.width()
     }
 
     pub(super) async fn opened(
         &mut self,
         (id, opened): (GroupId, Result<(), OpenError>),
     ) -> anyhow::Result<()> {
-        self.under_way.retain(|(_, under_way)| *under_way != id);
+        self.in_progress.retain(|(_, in_progress)| *in_progress != id);
         let is_to_lead = self.to_lead.remove(&id);
         if matches!(opened, Ok(()) | Err(OpenError::Quarantined(_))) {
             self.used.insert(id);
@@ -174,7 +179,7 @@ impl Placement {
                     let _ = group.campaign().await;
                 }
                 self.close_superseded(&BTreeSet::from([id])).await;
-                self.look_for_gone(&BTreeSet::from([id]));
+                self.queue_removals(&BTreeSet::from([id]));
                 Ok(())
             }
             Err(error @ OpenError::NoState(_)) => {
@@ -201,14 +206,14 @@ async fn open_one(
     record: GroupRecord,
 ) -> Result<(), OpenError> {
     epochs::enter(groups, &record).await?;
-    let origin = if record.is_initial_member(groups.me().0) {
-        Origin::Bootstrap(InitialMembers {
+    let origin = if record.is_initial_member(groups.node_id().0) {
+        ReplicaOrigin::Bootstrap(InitialMembers {
             members: record.founders.iter().copied().map(NodeId).collect(),
             // The node that gets the first command becomes the leader.
             first: false,
         })
     } else {
-        Origin::Joins
+        ReplicaOrigin::Joins
     };
     let (id, prelude) = (GroupId(record.group_id), prelude(catalog, &record));
     groups
@@ -219,7 +224,7 @@ async fn open_one(
 
 /// Puts the cluster's level, and the resource's settings, into the group's log whenever the
 /// catalog's are newer.
-fn prelude(catalog: &Arc<CatalogView>, record: &GroupRecord) -> Option<Arc<Prelude>> {
+fn prelude(catalog: &Arc<CatalogView>, record: &GroupRecord) -> Option<Arc<BatchPrelude>> {
     let key = record.resource.clone()?;
     let catalog = catalog.clone();
     Some(Arc::new(move |machine: &Machine| {

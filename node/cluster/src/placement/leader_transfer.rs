@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use raft::group::{Follower, Group, ProposeError};
+use raft::group::{FollowerProgress, Group, ProposeError};
 use raft::peers::Peers;
 use raft::types::NodeId;
 
@@ -36,7 +36,7 @@ pub(crate) async fn hand_over(
     let may_lead = |node| is_available(group, peers, node) && may_lead(node);
     let successor = successor(&group.followers(), group.lease(), may_lead);
     let successor = successor.ok_or(TransferError::NobodyReady)?;
-    group.hand_over(successor).await?;
+    group.transfer_leadership(successor).await?;
     Ok(successor)
 }
 
@@ -50,9 +50,10 @@ pub(crate) async fn yield_leadership(
     group: &Group,
     peers: &Peers,
 ) -> Result<NodeId, TransferError> {
-    let successor = last_heard(&group.followers(), |node| is_available(group, peers, node));
+    let successor =
+        most_recent_responder(&group.followers(), |node| is_available(group, peers, node));
     let successor = successor.ok_or(TransferError::NobodyReady)?;
-    group.hand_over(successor).await?;
+    group.transfer_leadership(successor).await?;
     Ok(successor)
 }
 
@@ -62,21 +63,24 @@ pub(crate) fn is_available(group: &Group, peers: &Peers, node: NodeId) -> bool {
 }
 
 /// The follower that responded most recently. A dead node is silent for longer than a slow one.
-fn last_heard(followers: &[Follower], may_lead: impl Fn(NodeId) -> bool) -> Option<NodeId> {
+fn most_recent_responder(
+    followers: &[FollowerProgress],
+    may_lead: impl Fn(NodeId) -> bool,
+) -> Option<NodeId> {
     let voters = followers.iter().filter(|follower| follower.votes && may_lead(follower.node));
-    let heard = voters.min_by_key(|follower| {
-        (follower.heard.unwrap_or(Duration::MAX), follower.lag, follower.node)
+    let most_recent = voters.min_by_key(|follower| {
+        (follower.last_contact.unwrap_or(Duration::MAX), follower.lag, follower.node)
     });
-    heard.map(|follower| follower.node)
+    most_recent.map(|follower| follower.node)
 }
 
 fn successor(
-    followers: &[Follower],
+    followers: &[FollowerProgress],
     lease: Duration,
     may_lead: impl Fn(NodeId) -> bool,
 ) -> Option<NodeId> {
     let ready = followers.iter().filter(|follower| {
-        let answers = follower.heard.is_some_and(|heard| heard < lease);
+        let answers = follower.last_contact.is_some_and(|most_recent| most_recent < lease);
         follower.votes && answers && may_lead(follower.node)
     });
     let level = ready.filter_map(|follower| Some((follower.lag?, follower.node)));
@@ -90,18 +94,20 @@ mod tests {
 
     const LEASE: Duration = Duration::from_millis(600);
 
-    fn follower(node: u64, lag: u64, heard_ms: u64) -> Follower {
-        Follower {
+    fn follower(node: u64, lag: u64, since_response_ms: u64) -> FollowerProgress {
+        FollowerProgress {
             node: NodeId(node),
             votes: true,
             lag: Some(lag),
-            heard: Some(Duration::from_millis(heard_ms)),
+            last_contact: Some(Duration::from_millis(since_response_ms)),
         }
     }
 
     #[test]
     fn who_is_least_behind_leads_next_if_it_can_at_once() {
-        let of = |followers: &[Follower]| successor(followers, LEASE, |_| true).map(|node| node.0);
+        let of = |followers: &[FollowerProgress]| {
+            successor(followers, LEASE, |_| true).map(|node| node.0)
+        };
         assert_eq!(of(&[follower(2, 3, 100), follower(3, 1, 500)]), Some(3));
         assert_eq!(of(&[follower(2, 3, 100), follower(3, 3, 100)]), Some(2));
         assert_eq!(
@@ -110,14 +116,14 @@ mod tests {
             "a dead one lacks nothing"
         );
         assert_eq!(of(&[follower(2, 0, 600), follower(3, 17, 100)]), None);
-        let learner = Follower { votes: false, ..follower(2, 0, 1) };
-        let new = Follower { lag: None, heard: None, ..follower(3, 0, 1) };
+        let learner = FollowerProgress { votes: false, ..follower(2, 0, 1) };
+        let new = FollowerProgress { lag: None, last_contact: None, ..follower(3, 0, 1) };
         assert_eq!(of(&[learner, new]), None);
         assert_eq!(of(&[]), None);
         let slow = [follower(2, 0, 3_000), follower(3, 40, 1_500), learner, new];
-        assert_eq!(last_heard(&slow, |_| true), Some(NodeId(3)));
-        assert_eq!(last_heard(&slow, |node| node == NodeId(2)), Some(NodeId(2)));
-        assert_eq!(last_heard(&[learner], |_| true), None);
+        assert_eq!(most_recent_responder(&slow, |_| true), Some(NodeId(3)));
+        assert_eq!(most_recent_responder(&slow, |node| node == NodeId(2)), Some(NodeId(2)));
+        assert_eq!(most_recent_responder(&[learner], |_| true), None);
         let other =
             successor(&[follower(2, 0, 1), follower(3, 1, 1)], LEASE, |node| node != NodeId(2));
         assert_eq!(other, Some(NodeId(3)));

@@ -12,7 +12,7 @@ use super::candidates::LIVE_WITHIN;
 
 /// The time of each node's last response to the catalog's leader.
 #[derive(Default)]
-pub(crate) struct Liveness(BTreeMap<NodeId, Times>);
+pub(crate) struct LastResponses(BTreeMap<NodeId, Times>);
 
 /// One node's timestamps.
 #[derive(Clone, Copy)]
@@ -23,14 +23,14 @@ struct Times {
     last: Option<Instant>,
 }
 
-impl Liveness {
+impl LastResponses {
     /// Records the latest responses to the catalog's leader.
-    pub(crate) fn look(&mut self, catalog: &CatalogView) {
-        self.note(Instant::now(), catalog.group().heard());
+    pub(crate) fn update(&mut self, catalog: &CatalogView) {
+        self.record(Instant::now(), catalog.group().last_contacts());
     }
 
     /// `answers` says how long ago each node answered, if it did.
-    fn note(
+    fn record(
         &mut self,
         now: Instant,
         answers: impl IntoIterator<Item = (NodeId, Option<Duration>)>,
@@ -51,7 +51,7 @@ impl Liveness {
 
     /// Whether a node responded recently. A new leader assigns nothing to nodes that it has never
     /// heard from, because its predecessor may have found them dead.
-    pub(crate) fn is_there(&self, node: NodeId) -> bool {
+    pub(crate) fn is_reachable(&self, node: NodeId) -> bool {
         let last = self.0.get(&node).and_then(|known| known.last);
         last.is_some_and(|last| last.elapsed() < LIVE_WITHIN)
     }
@@ -66,20 +66,21 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_new_leader_takes_nobody_for_dead_at_once_and_nobody_for_there_before_it_answered() {
-        let mut liveness = Liveness::default();
-        let look = |liveness: &mut Liveness, ago| liveness.note(Instant::now(), [(NODE, ago)]);
-        look(&mut liveness, None);
-        assert!(!liveness.is_there(NODE) && !liveness.is_dead(NODE, LONG));
+        let mut liveness = LastResponses::default();
+        let update =
+            |liveness: &mut LastResponses, ago| liveness.record(Instant::now(), [(NODE, ago)]);
+        update(&mut liveness, None);
+        assert!(!liveness.is_reachable(NODE) && !liveness.is_dead(NODE, LONG));
         tokio::time::advance(LONG).await;
-        look(&mut liveness, None);
-        assert!(!liveness.is_there(NODE) && liveness.is_dead(NODE, LONG));
+        update(&mut liveness, None);
+        assert!(!liveness.is_reachable(NODE) && liveness.is_dead(NODE, LONG));
 
-        look(&mut liveness, Some(Duration::from_secs(1)));
-        assert!(liveness.is_there(NODE) && !liveness.is_dead(NODE, LONG));
+        update(&mut liveness, Some(Duration::from_secs(1)));
+        assert!(liveness.is_reachable(NODE) && !liveness.is_dead(NODE, LONG));
         tokio::time::advance(LIVE_WITHIN).await;
         // openraft forgets at a new election; what was heard before stays known.
-        look(&mut liveness, None);
-        assert!(!liveness.is_there(NODE) && !liveness.is_dead(NODE, LONG));
+        update(&mut liveness, None);
+        assert!(!liveness.is_reachable(NODE) && !liveness.is_dead(NODE, LONG));
         tokio::time::advance(LONG).await;
         assert!(liveness.is_dead(NODE, LONG));
     }

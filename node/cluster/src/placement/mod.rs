@@ -9,13 +9,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
-use node_core::admission::Accounts;
+use node_core::admission::AccountLimiter;
 use node_core::routing::catalog::{CatalogView, replicas};
 use node_core::routing::internal_client::InternalClient;
-use node_core::routing::long_polls::Polls;
+use node_core::routing::long_polls::LongPolls;
 use raft::group::OpenError;
 use raft::groups::{Groups, WakeReason};
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use raft::peers::Peers;
 use raft::types::{GroupId, NodeId};
 use tokio::task::JoinSet;
@@ -42,24 +42,24 @@ pub(crate) mod stalls;
 pub(crate) mod survey;
 mod sweep;
 
-use closing::Reports;
-use hold::Hold;
-use lanes::Lane;
+use closing::ClosingReporter;
+use hold::RestoreHold;
+use lanes::OpenLane;
 use removal::RemovalReason;
-use sweep::Sweep;
+use sweep::PlacementSweep;
 
 /// Pause before asking the other replicas for a snapshot again.
 const STATE_PAUSE: Duration = Duration::from_millis(500);
 
 /// The state of the task that follows the catalog.
-pub(crate) struct Placement {
+pub(crate) struct PlacementTask {
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
-    polls: Arc<Polls>,
-    accounts: Arc<Accounts>,
-    hold: Hold,
+    polls: Arc<LongPolls>,
+    accounts: Arc<AccountLimiter>,
+    hold: RestoreHold,
     /// Replicas left by an earlier run or parked by this one. `groups` lists the open ones.
-    left: BTreeSet<GroupId>,
+    closed_on_disk: BTreeSet<GroupId>,
     /// Replicas that this run has opened. If one closes again, it must not be mistaken for a new
     /// group.
     used: BTreeSet<GroupId>,
@@ -68,9 +68,9 @@ pub(crate) struct Placement {
     /// on disk are opened, and only deleted ones are closed.
     is_current: bool,
     /// Replicas queued for opening.
-    placed: BTreeMap<Lane, VecDeque<GroupId>>,
+    open_queue: BTreeMap<OpenLane, VecDeque<GroupId>>,
     opening: JoinSet<(GroupId, Result<(), OpenError>)>,
-    under_way: BTreeSet<(Lane, GroupId)>,
+    in_progress: BTreeSet<(OpenLane, GroupId)>,
     /// New or parked groups that have work to do and prefer this node as leader.
     to_lead: BTreeSet<GroupId>,
     /// Replicas whose group was deleted or has moved away.
@@ -78,9 +78,9 @@ pub(crate) struct Placement {
     /// Groups that have not found a source for their snapshot yet, or no room to be opened.
     waiting: BTreeSet<GroupId>,
     /// The progress of the sweep over all groups.
-    sweep: Sweep,
+    sweep: PlacementSweep,
     /// Pending reports to the catalog.
-    reports: Reports,
+    reports: ClosingReporter,
 }
 
 /// Follows the catalog until `stop`.
@@ -91,17 +91,18 @@ pub(crate) async fn follow(
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
     peers: Arc<Peers>,
-    polls: Arc<Polls>,
-    hold: Hold,
+    polls: Arc<LongPolls>,
+    hold: RestoreHold,
     internal: InternalClient,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let mut placement = Placement::new(&catalog, &groups, polls, hold, internal).await?;
+    let mut placement = PlacementTask::new(&catalog, &groups, polls, hold, internal).await?;
     let mut applied = catalog.group().replica().applied();
     let mut seen = None;
-    let hears = |wake| matches!(wake, Wake::Placement(_) | Wake::MoveTask(_));
-    let mut listener = groups.listen(hears);
-    let mut wishes = groups.replica_requests().context("another task opens and closes replicas")?;
+    let wakes_on = |wake| matches!(wake, WorkerWake::Placement(_) | WorkerWake::MoveTask(_));
+    let mut listener = groups.listen(wakes_on);
+    let mut replica_requests =
+        groups.replica_requests().context("another task opens and closes replicas")?;
     let mut current = std::pin::pin!(catalog.catch_up(Duration::MAX));
     let mut retries = groups.retries();
     let mut retry = tokio::time::interval(STATE_PAUSE);
@@ -123,25 +124,25 @@ pub(crate) async fn follow(
                     return Ok(());
                 }
                 placement.is_current = true;
-                placement.sweep = Sweep::of_all();
+                placement.sweep = PlacementSweep::full();
             }
-            Some(wish) = wishes.recv() => placement.grant(wish).await?,
+            Some(request) = replica_requests.recv() => placement.handle_request(request).await?,
             Some(opened) = placement.opening.join_next() => {
                 placement.opened(opened?).await?;
                 placement.open_some();
             }
             changed = retries.changed() => {
                 changed?;
-                placement.sweep = Sweep::of_all();
+                placement.sweep = PlacementSweep::full();
             }
             _ = retry.tick(), if !placement.waiting.is_empty() || placement.reports.is_late() => {
                 let waiting = std::mem::take(&mut placement.waiting);
                 placement.change(&waiting).await;
             }
-            heard = listener.hear() => match heard {
+            heard = listener.next_reason() => match heard {
                 WakeReason::These(these) => placement.change(&these).await,
-                WakeReason::Any => placement.sweep = Sweep::of_all(),
-                WakeReason::Routine => placement.sweep.go_on(),
+                WakeReason::Any => placement.sweep = PlacementSweep::full(),
+                WakeReason::Routine => placement.sweep.start_routine(),
             },
             changed = applied.changed() => if changed.is_err() { return Ok(()) },
             () = std::future::ready(()), if placement.sweep.page().is_some() => {}
@@ -157,13 +158,15 @@ pub(crate) async fn follow(
 ///
 /// # Errors
 /// If the log of this node fails.
-pub(crate) async fn end_doubt(catalog: &CatalogView, groups: &Groups) -> anyhow::Result<()> {
+pub(crate) async fn resolve_doubt(catalog: &CatalogView, groups: &Groups) -> anyhow::Result<()> {
     if catalog.catch_up(Duration::MAX).await.is_err() {
         return Ok(());
     }
     let nodes = |id| match id {
         GroupId::CATALOG => Some(Vec::new()),
-        id => catalog.read(|c| c.group(id).map(replicas)).filter(|it| it.contains(&groups.me())),
+        id => {
+            catalog.read(|c| c.group(id).map(replicas)).filter(|it| it.contains(&groups.node_id()))
+        }
     };
     let all = catalog.read(|c| c.groups().map(|record| GroupId(record.group_id)).collect());
     Ok(groups.end_doubt([vec![GroupId::CATALOG], all].concat(), nodes).await?)
@@ -172,23 +175,23 @@ pub(crate) async fn end_doubt(catalog: &CatalogView, groups: &Groups) -> anyhow:
 /// Updates the peers' addresses from the catalog.
 fn set_addresses(peers: &Peers, catalog: &CatalogView) {
     for node in catalog.nodes() {
-        if node.node_id != catalog.group().me().0 {
+        if node.node_id != catalog.group().node_id().0 {
             peers.set_address(NodeId(node.node_id), &node.peer_address);
         }
     }
 }
 
-impl Placement {
+impl PlacementTask {
     async fn new(
         catalog: &Arc<CatalogView>,
         groups: &Arc<Groups>,
-        polls: Arc<Polls>,
-        hold: Hold,
+        polls: Arc<LongPolls>,
+        hold: RestoreHold,
         internal: InternalClient,
-    ) -> anyhow::Result<Placement> {
-        groups.park_again();
-        Ok(Placement {
-            left: groups.on_disk().await?,
+    ) -> anyhow::Result<PlacementTask> {
+        groups.restore_parked();
+        Ok(PlacementTask {
+            closed_on_disk: groups.on_disk().await?,
             used: BTreeSet::new(),
             catalog: catalog.clone(),
             groups: groups.clone(),
@@ -196,22 +199,22 @@ impl Placement {
             accounts: internal.router.accounts().clone(),
             hold,
             is_current: false,
-            placed: BTreeMap::new(),
+            open_queue: BTreeMap::new(),
             opening: JoinSet::new(),
-            under_way: BTreeSet::new(),
+            in_progress: BTreeSet::new(),
             to_lead: BTreeSet::new(),
             to_remove: BTreeSet::new(),
             waiting: BTreeSet::new(),
-            sweep: Sweep::of_all(),
-            reports: Reports::new(internal),
+            sweep: PlacementSweep::full(),
+            reports: ClosingReporter::new(internal),
         })
     }
 
     /// Reconciles these groups with their catalog records.
     async fn change(&mut self, these: &BTreeSet<GroupId>) {
-        self.look_for_gone(these);
+        self.queue_removals(these);
         self.close_superseded(these).await;
-        self.look_for_placed(these);
+        self.queue_placed(these);
         self.open_some();
         self.report_closed();
     }

@@ -10,14 +10,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::journal::{Journal, Kind};
+use node_core::journal::{Journal, JournalKind};
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
 use raft::command::catalog::{CatalogOp, GroupRecord};
 use raft::command::cluster::SettleGroup;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use raft::peers::Peers;
 use raft::types::{GroupId, NodeId};
 use tokio::task::JoinSet;
@@ -25,8 +25,8 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::leader_transfer;
-use super::preferred_leader::Electable;
-use super::stalls::{Seen, Stalls};
+use super::preferred_leader::ElectableNodes;
+use super::stalls::{MoveObservation, StallTracker};
 use crate::group_events::about_group;
 
 /// Polling interval for groups that need a change. A wake announces any other group that needs one.
@@ -42,7 +42,7 @@ const STEP_MAX: Duration = Duration::from_secs(10);
 pub(crate) const LAG_MAX: u64 = 1_000;
 
 /// Dependencies of the task that carries out moves.
-pub(crate) struct Moves {
+pub(crate) struct MoveTask {
     /// This node's event journal.
     pub(crate) journal: Journal,
     /// Provides the target placement.
@@ -54,13 +54,13 @@ pub(crate) struct Moves {
     /// Sends commands to the catalog.
     pub internal: InternalClient,
     /// Tracks the progress of each move.
-    pub stalls: Arc<Stalls>,
+    pub stalls: Arc<StallTracker>,
 }
 
 /// A group whose membership differs from its target.
 type Unsettled = (Arc<Group>, GroupRecord);
 /// A group and its preferred leader, which is another node.
-pub(super) type Misplaced = (Arc<Group>, NodeId);
+pub(super) type MisplacedLeader = (Arc<Group>, NodeId);
 
 /// The outcome of a step.
 enum Step {
@@ -69,20 +69,20 @@ enum Step {
     /// The catalog has recorded that the move is complete.
     Settled,
     /// The step must wait, and is retried soon.
-    Waits(String),
+    Waiting(String),
 }
 
 /// Carries out moves until `stop`.
 ///
 /// # Errors
 /// If a step panics.
-pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result<()> {
+pub(crate) async fn run(moves: MoveTask, stop: CancellationToken) -> anyhow::Result<()> {
     let moves = Arc::new(moves);
     let mut interval = moves.groups.cadence().every(INTERVAL);
-    let hears = |wake| matches!(wake, Wake::NewLeader | Wake::Placement(_));
-    let mut listener = moves.groups.listen(hears);
-    let (mut steps, mut under_way) = (JoinSet::new(), BTreeSet::new());
-    let (mut there, mut watched) = (Electable::default(), BTreeSet::new());
+    let wakes_on = |wake| matches!(wake, WorkerWake::NewLeader | WorkerWake::Placement(_));
+    let mut listener = moves.groups.listen(wakes_on);
+    let (mut steps, mut in_progress) = (JoinSet::new(), BTreeSet::new());
+    let (mut electable, mut watched) = (ElectableNodes::default(), BTreeSet::new());
     loop {
         let is_tick = tokio::select! {
             // Stopping comes first. Wakes must not starve the tick.
@@ -95,14 +95,15 @@ pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result
             }
         };
         while let Some(done) = steps.try_join_next() {
-            under_way.remove(&done?);
+            in_progress.remove(&done?);
         }
         let now = Instant::now();
-        let (unsettled, misplaced) = moves.sort(&mut watched);
+        let (unsettled, misplaced) = moves.classify(&mut watched);
         moves.stalls.retain(&unsettled.iter().map(|(group, _)| group.id()).collect());
         for (group, record) in unsettled {
-            let is_due = moves.stalls.look(group.id(), Seen::of(&group, record.version), now);
-            if is_due && under_way.len() < AT_ONCE_MAX && under_way.insert(group.id()) {
+            let is_due =
+                moves.stalls.observe(group.id(), MoveObservation::of(&group, record.version), now);
+            if is_due && in_progress.len() < AT_ONCE_MAX && in_progress.insert(group.id()) {
                 let moves = moves.clone();
                 steps.spawn(async move {
                     moves.advance(&group, &record).await;
@@ -111,15 +112,15 @@ pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result
             }
         }
         if is_tick {
-            moves.give_back(misplaced, &mut there).await;
+            moves.transfer_to_preferred(misplaced, &mut electable).await;
         }
     }
 }
 
-impl Moves {
+impl MoveTask {
     /// Finds the watched groups led here that need a membership change or another leader. Only
     /// those, and groups whose leader is unknown, stay in `watched`.
-    fn sort(&self, watched: &mut BTreeSet<GroupId>) -> (Vec<Unsettled>, Vec<Misplaced>) {
+    fn classify(&self, watched: &mut BTreeSet<GroupId>) -> (Vec<Unsettled>, Vec<MisplacedLeader>) {
         let (mut unsettled, mut misplaced) = (Vec::new(), Vec::new());
         watched.retain(|id| {
             let Some(group) = self.groups.get(*id) else {
@@ -136,7 +137,7 @@ impl Moves {
                 }
                 Some(record) => {
                     let leader = record.replicas.first().copied().map(NodeId);
-                    let leader = leader.filter(|leader| *leader != self.groups.me());
+                    let leader = leader.filter(|leader| *leader != self.groups.node_id());
                     misplaced.extend(leader.map(|leader| (group.clone(), leader)));
                     leader.is_some()
                 }
@@ -165,7 +166,7 @@ impl Moves {
             match step {
                 Ok(Ok(Step::Done)) => self.stalls.done(id),
                 Ok(Ok(Step::Settled)) => return self.stalls.done(id),
-                Ok(Ok(Step::Waits(reason))) => return self.stalls.waits(id, reason),
+                Ok(Ok(Step::Waiting(reason))) => return self.stalls.waits(id, reason),
                 Ok(Err(reason)) => {
                     tracing::debug!(group = %id, reason, "a step of a move failed");
                     return self.stalls.failed(id, reason, Instant::now());
@@ -206,9 +207,9 @@ impl Moves {
         let lag = |node: &NodeId| lags.get(node).copied().flatten();
         if let Some(behind) = learners.iter().find(|node| lag(node).is_none_or(|lag| lag > LAG_MAX))
         {
-            return Ok(Step::Waits(format!("node {behind} is not up to date yet")));
+            return Ok(Step::Waiting(format!("node {behind} is not up to date yet")));
         }
-        if target.contains(&self.groups.me()) {
+        if target.contains(&self.groups.node_id()) {
             tracing::info!(group = %group.id(), members = ?record.replicas, "a group has moved");
             return group.set_members(target).await.map(|()| Step::Done);
         }
@@ -220,7 +221,7 @@ impl Moves {
         let handed_over =
             leader_transfer::hand_over(group, &self.peers, |node| target.contains(&node));
         let handed_over = handed_over.await.map_err(|e| e.to_string());
-        handed_over.map(|to| Step::Waits(format!("transferring leadership to node {to}")))
+        handed_over.map(|to| Step::Waiting(format!("transferring leadership to node {to}")))
     }
 
     async fn settle(&self, record: &GroupRecord) -> Result<Step, String> {
@@ -232,7 +233,7 @@ impl Moves {
     }
 
     fn record(&self, action: &str, record: &GroupRecord, (name, value): (&'static str, String)) {
-        self.journal.record(Kind::Move, |event| {
+        self.journal.record(JournalKind::Move, |event| {
             about_group(event, action, &self.catalog, GroupId(record.group_id)).with(name, value)
         });
     }

@@ -6,8 +6,8 @@ use raft::groups::ReplicaRequest;
 use raft::machine::catalog::Catalog;
 use raft::types::GroupId;
 
-use super::Placement;
-use super::lanes::Lane;
+use super::PlacementTask;
+use super::lanes::OpenLane;
 
 /// Whether an idle group must stay open: it is moving, is the source of a move task, is a
 /// closing shard, polls a stream, or coordinates functions.
@@ -42,7 +42,7 @@ fn is_closing(catalog: &Catalog, group: &GroupRecord) -> bool {
     shard.is_some_and(|shard| shard.phase() == ShardPhase::Closing)
 }
 
-impl Placement {
+impl PlacementTask {
     /// Whether a group that is placed here stays closed.
     pub(super) fn stays_parked(&self, catalog: &Catalog, record: &GroupRecord) -> bool {
         let id = GroupId(record.group_id);
@@ -53,27 +53,27 @@ impl Placement {
     /// Whether this node is an initial member of a group, and has never opened its replica.
     pub(super) fn is_new(&self, record: &GroupRecord) -> bool {
         let id = GroupId(record.group_id);
-        let is_founder = record.is_initial_member(self.groups.me().0);
-        let is_used = self.left.contains(&id) || self.used.contains(&id);
-        is_founder && !is_used && self.groups.quarantine_of(id).is_none()
+        let is_bootstrap_member = record.is_initial_member(self.groups.node_id().0);
+        let is_used = self.closed_on_disk.contains(&id) || self.used.contains(&id);
+        is_bootstrap_member && !is_used && self.groups.quarantine_of(id).is_none()
     }
 
     /// Handles a request to wake or park a replica.
-    pub(super) async fn grant(&mut self, wish: ReplicaRequest) -> anyhow::Result<()> {
-        match wish {
+    pub(super) async fn handle_request(&mut self, request: ReplicaRequest) -> anyhow::Result<()> {
+        match request {
             ReplicaRequest::Wake(id) => {
-                if !self.is_under_way(id) && self.groups.get(id).is_none() {
-                    self.placed.entry(Lane::Wanted).or_default().push_back(id);
+                if !self.is_opening(id) && self.groups.get(id).is_none() {
+                    self.open_queue.entry(OpenLane::Requested).or_default().push_back(id);
                     self.open_some();
                 }
             }
             ReplicaRequest::Park { id, last, done } => {
-                let is_parked = !self.is_under_way(id) && self.groups.park_here(id, last).await?;
-                self.left.insert(id);
+                let is_parked = !self.is_opening(id) && self.groups.park_here(id, last).await?;
+                self.closed_on_disk.insert(id);
                 if is_parked {
                     self.polls.forget(id);
                 } else if self.groups.get(id).is_none() {
-                    self.look_for_placed(&[id].into());
+                    self.queue_placed(&[id].into());
                     self.open_some();
                 }
                 // The requester may have given up.

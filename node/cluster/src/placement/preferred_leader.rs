@@ -10,25 +10,29 @@ use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 
 use super::leader_transfer;
-use super::moves::{Misplaced, Moves};
+use super::moves::{MisplacedLeader, MoveTask};
 
 /// A node must be connected for this long before it gets its leaderships back.
 const STABLE: Duration = Duration::from_secs(5);
 /// Maximum transfers per check. Each one briefly affects clients.
 const HAND_OVERS_MAX: usize = 4;
 /// Minimum time between two transfers of the same group.
-const REST: Duration = Duration::from_secs(15);
+const TRANSFER_COOLDOWN: Duration = Duration::from_secs(15);
 /// A coordinator of functions notes a use every second while it has invocations.
 const COORDINATOR_IDLE: Duration = Duration::from_secs(3);
 
-impl Moves {
+impl MoveTask {
     /// Transfers some groups to their preferred leaders, if those are stable and up to date.
-    pub(super) async fn give_back(&self, misplaced: Vec<Misplaced>, there: &mut Electable) {
-        there.look(&self.peers, self.catalog.nodes().iter().map(|node| NodeId(node.node_id)));
-        let mut given = 0;
+    pub(super) async fn transfer_to_preferred(
+        &self,
+        misplaced: Vec<MisplacedLeader>,
+        electable: &mut ElectableNodes,
+    ) {
+        electable.update(&self.peers, self.catalog.nodes().iter().map(|node| NodeId(node.node_id)));
+        let mut transfers = 0;
         for (group, wanted) in misplaced {
-            if !there.is_stable(wanted)
-                || there.rests(group.id())
+            if !electable.is_stable(wanted)
+                || electable.is_cooling_down(group.id())
                 || group.is_full_on(wanted)
                 || self.runs_functions(&group)
             {
@@ -40,9 +44,9 @@ impl Moves {
                 continue;
             }
             tracing::info!(group = %group.id(), to = %wanted, "transferring a group to its preferred leader");
-            there.given.insert(group.id(), Instant::now());
-            given += 1;
-            if given == HAND_OVERS_MAX {
+            electable.transferred_at.insert(group.id(), Instant::now());
+            transfers += 1;
+            if transfers == HAND_OVERS_MAX {
                 return;
             }
         }
@@ -59,28 +63,28 @@ impl Moves {
 
 /// Tracks which nodes are stable enough to lead.
 #[derive(Default)]
-pub(super) struct Electable {
+pub(super) struct ElectableNodes {
     /// The time at which each peer connected.
-    since: BTreeMap<NodeId, Instant>,
+    connected_since: BTreeMap<NodeId, Instant>,
     /// The time of each group's last transfer.
-    given: BTreeMap<GroupId, Instant>,
+    transferred_at: BTreeMap<GroupId, Instant>,
 }
 
-impl Electable {
-    fn look(&mut self, peers: &Peers, nodes: impl Iterator<Item = NodeId>) {
+impl ElectableNodes {
+    fn update(&mut self, peers: &Peers, nodes: impl Iterator<Item = NodeId>) {
         let connected: BTreeSet<NodeId> = nodes.filter(|node| peers.is_connected(*node)).collect();
-        self.since.retain(|node, _| connected.contains(node));
+        self.connected_since.retain(|node, _| connected.contains(node));
         for node in connected {
-            self.since.entry(node).or_insert_with(Instant::now);
+            self.connected_since.entry(node).or_insert_with(Instant::now);
         }
-        self.given.retain(|_, at| at.elapsed() < REST);
+        self.transferred_at.retain(|_, at| at.elapsed() < TRANSFER_COOLDOWN);
     }
 
     fn is_stable(&self, node: NodeId) -> bool {
-        self.since.get(&node).is_some_and(|since| since.elapsed() >= STABLE)
+        self.connected_since.get(&node).is_some_and(|since| since.elapsed() >= STABLE)
     }
 
-    fn rests(&self, group: GroupId) -> bool {
-        self.given.contains_key(&group)
+    fn is_cooling_down(&self, group: GroupId) -> bool {
+        self.transferred_at.contains_key(&group)
     }
 }

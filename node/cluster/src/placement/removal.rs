@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use raft::types::GroupId;
 
-use super::Placement;
+use super::PlacementTask;
 
 /// The reason for removing a replica. Deleted groups go first, because their names stay reserved
 /// until then.
@@ -18,19 +18,19 @@ pub(super) enum RemovalReason {
     Moved,
 }
 
-impl Placement {
+impl PlacementTask {
     /// Queues the replicas among these groups that are to be removed.
-    pub(super) fn look_for_gone(&mut self, groups: &BTreeSet<GroupId>) {
+    pub(super) fn queue_removals(&mut self, groups: &BTreeSet<GroupId>) {
         for &id in groups {
-            if let Some(gone) = self.gone(id).filter(|_| self.is_here(id)) {
-                self.to_remove.insert((gone, id));
+            if let Some(reason) = self.removal_reason(id).filter(|_| self.has_local_replica(id)) {
+                self.to_remove.insert((reason, id));
             }
         }
     }
 
     /// Group ids are never reused, so even a lagging catalog replica cannot mistake a new group for
     /// a deleted one.
-    pub(super) fn gone(&self, id: GroupId) -> Option<RemovalReason> {
+    pub(super) fn removal_reason(&self, id: GroupId) -> Option<RemovalReason> {
         if id == GroupId::CATALOG {
             return None;
         }
@@ -38,7 +38,7 @@ impl Placement {
             if catalog.was_deleted(id) {
                 return Some(RemovalReason::Deleted);
             }
-            let is_member = catalog.group(id)?.members.contains(&self.groups.me().0);
+            let is_member = catalog.group(id)?.members.contains(&self.groups.node_id().0);
             (!is_member && self.is_current).then_some(RemovalReason::Moved)
         })
     }
@@ -49,19 +49,19 @@ impl Placement {
             return Ok(());
         };
         // A replica that is being opened is checked again afterwards.
-        if let Some(gone) = self.gone(id).filter(|_| !self.is_under_way(id)) {
-            self.remove(id, gone).await?;
+        if let Some(reason) = self.removal_reason(id).filter(|_| !self.is_opening(id)) {
+            self.remove(id, reason).await?;
         }
-        let next = self.to_remove.first().map(|(gone, _)| *gone);
+        let next = self.to_remove.first().map(|(reason, _)| *reason);
         if queued_as == RemovalReason::Deleted && next != Some(RemovalReason::Deleted) {
             self.report_closed();
         }
         Ok(())
     }
 
-    async fn remove(&mut self, id: GroupId, gone: RemovalReason) -> anyhow::Result<()> {
-        let is_unused = !self.left.contains(&id) && self.groups.is_parked(id);
-        match gone {
+    async fn remove(&mut self, id: GroupId, reason: RemovalReason) -> anyhow::Result<()> {
+        let is_unused = !self.closed_on_disk.contains(&id) && self.groups.is_parked(id);
+        match reason {
             // It has nothing on disk.
             _ if is_unused => self.groups.unpark(id),
             RemovalReason::Deleted => {
@@ -73,7 +73,7 @@ impl Placement {
                 tracing::info!(group = %id, "a group has moved to other nodes; removing the local replica");
             }
         }
-        self.left.remove(&id);
+        self.closed_on_disk.remove(&id);
         self.used.remove(&id);
         self.to_lead.remove(&id);
         self.polls.forget(id);
@@ -81,9 +81,12 @@ impl Placement {
     }
 
     /// Whether this node has a replica of a group, in whatever state.
-    pub(super) fn is_here(&self, id: GroupId) -> bool {
-        let is_closed =
-            || self.groups.is_parked(id) || self.left.contains(&id) || self.used.contains(&id);
+    pub(super) fn has_local_replica(&self, id: GroupId) -> bool {
+        let is_closed = || {
+            self.groups.is_parked(id)
+                || self.closed_on_disk.contains(&id)
+                || self.used.contains(&id)
+        };
         self.groups.get(id).is_some() || self.groups.quarantine_of(id).is_some() || is_closed()
     }
 }

@@ -9,35 +9,35 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// Growth to more than twice the effective size takes effect after this time.
-const GROWN: Duration = Duration::from_secs(10);
+const DOUBLING_DELAY: Duration = Duration::from_secs(10);
 /// A change by a quarter takes effect after this time. A queue that fills and drains more often
 /// keeps its full size. One that stays empty drops to zero.
-const LASTING: Duration = Duration::from_secs(600);
+const CHANGE_DELAY: Duration = Duration::from_secs(600);
 
 /// The effective size of each group, in bytes.
 #[derive(Default)]
-pub(crate) struct Sizes(BTreeMap<u64, Size>);
+pub(crate) struct GroupSizes(BTreeMap<u64, Size>);
 
 struct Size {
-    counts: u64,
-    twice: Stretch,
+    effective: u64,
+    doubled: Stretch,
     larger: Stretch,
     smaller: Stretch,
 }
 
-impl Sizes {
+impl GroupSizes {
     /// Records a reported size. The first report takes effect immediately. Returns whether the
     /// effective size changed.
     pub(crate) fn report(&mut self, group: u64, bytes: u64, now: Instant) -> bool {
         let before = self.bytes(group);
         let size = self.0.entry(group).or_insert_with(|| Size::first(bytes));
         size.report(bytes, now);
-        before != Some(size.counts)
+        before != Some(size.effective)
     }
 
     /// A group's effective size, if it was ever reported.
     pub(crate) fn bytes(&self, group: u64) -> Option<u64> {
-        self.0.get(&group).map(|size| size.counts)
+        self.0.get(&group).map(|size| size.effective)
     }
 
     /// Forgets all groups except `groups`.
@@ -49,23 +49,24 @@ impl Sizes {
 impl Size {
     fn first(bytes: u64) -> Size {
         Size {
-            counts: bytes,
-            twice: Stretch::default(),
+            effective: bytes,
+            doubled: Stretch::default(),
             larger: Stretch::default(),
             smaller: Stretch::default(),
         }
     }
 
     fn report(&mut self, bytes: u64, now: Instant) {
-        let counts = self.counts;
-        self.twice.note(bytes / 2 > counts, bytes, now);
-        self.larger.note(bytes > counts + counts / 4, bytes, now);
-        self.smaller.note(bytes < counts - counts / 5, bytes, now);
+        let effective = self.effective;
+        self.doubled.record(bytes / 2 > effective, bytes, now);
+        self.larger.record(bytes > effective + effective / 4, bytes, now);
+        self.smaller.record(bytes < effective - effective / 5, bytes, now);
         // Use the smallest size seen, to avoid overestimating.
-        let grown = self.twice.lasted(GROWN, now).or(self.larger.lasted(LASTING, now));
-        let least = grown.map(|seen| seen.least);
-        let most = self.smaller.lasted(LASTING, now).map(|seen| seen.most);
-        if let Some(bytes) = least.or(most) {
+        let grown =
+            self.doubled.held_for(DOUBLING_DELAY, now).or(self.larger.held_for(CHANGE_DELAY, now));
+        let min_bytes = grown.map(|seen| seen.min_bytes);
+        let max_bytes = self.smaller.held_for(CHANGE_DELAY, now).map(|seen| seen.max_bytes);
+        if let Some(bytes) = min_bytes.or(max_bytes) {
             *self = Size::first(bytes);
         }
     }
@@ -78,19 +79,23 @@ struct Stretch(Option<Seen>);
 #[derive(Clone, Copy)]
 struct Seen {
     since: Instant,
-    least: u64,
-    most: u64,
+    min_bytes: u64,
+    max_bytes: u64,
 }
 
 impl Stretch {
-    fn note(&mut self, is_so: bool, bytes: u64, now: Instant) {
-        self.0 = is_so.then(|| match self.0 {
-            None => Seen { since: now, least: bytes, most: bytes },
-            Some(seen) => Seen { least: seen.least.min(bytes), most: seen.most.max(bytes), ..seen },
+    fn record(&mut self, is_met: bool, bytes: u64, now: Instant) {
+        self.0 = is_met.then(|| match self.0 {
+            None => Seen { since: now, min_bytes: bytes, max_bytes: bytes },
+            Some(seen) => Seen {
+                min_bytes: seen.min_bytes.min(bytes),
+                max_bytes: seen.max_bytes.max(bytes),
+                ..seen
+            },
         });
     }
 
-    fn lasted(&self, time: Duration, now: Instant) -> Option<Seen> {
+    fn held_for(&self, time: Duration, now: Instant) -> Option<Seen> {
         self.0.filter(|seen| now.duration_since(seen.since) >= time)
     }
 }
@@ -100,8 +105,8 @@ mod tests {
     use super::*;
 
     /// Tells the size of a group each 5 s, and gives what it counts after each of them.
-    fn counts(seen: impl IntoIterator<Item = u64>) -> Vec<u64> {
-        let (mut sizes, mut now) = (Sizes::default(), Instant::now());
+    fn effective(seen: impl IntoIterator<Item = u64>) -> Vec<u64> {
+        let (mut sizes, mut now) = (GroupSizes::default(), Instant::now());
         let seen = seen.into_iter().map(|bytes| {
             sizes.report(7, bytes, now);
             now += Duration::from_secs(5);
@@ -112,33 +117,33 @@ mod tests {
 
     #[test]
     fn growth_counts_soon_but_not_a_peak() {
-        assert_eq!(counts([100, 300, 100, 250, 250]), [100; 5]);
-        assert_eq!(counts([100, 500, 400, 600]), [100, 100, 100, 400]);
-        assert_eq!(counts([0, 9, 9, 9]), [0, 0, 0, 9]);
-        assert_eq!(counts([100, 200, 200, 200]), [100; 4], "it is not twice as large yet");
+        assert_eq!(effective([100, 300, 100, 250, 250]), [100; 5]);
+        assert_eq!(effective([100, 500, 400, 600]), [100, 100, 100, 400]);
+        assert_eq!(effective([0, 9, 9, 9]), [0, 0, 0, 9]);
+        assert_eq!(effective([100, 200, 200, 200]), [100; 4], "it is not twice as large yet");
     }
 
     #[test]
     fn small_differences_count_once_they_have_lasted() {
-        let larger = counts([vec![100], vec![130; 121]].concat());
+        let larger = effective([vec![100], vec![130; 121]].concat());
         assert_eq!(larger[120], 100);
         assert_eq!(larger[121], 130);
-        let near = counts([vec![100], [125, 80].repeat(200)].concat());
+        let near = effective([vec![100], [125, 80].repeat(200)].concat());
         assert_eq!(near, [100; 401]);
     }
 
     #[test]
     fn a_drained_group_counts_nothing_after_a_while_and_one_that_fills_again_always_counts() {
-        let drained = counts([vec![1_000], vec![0; 121]].concat());
+        let drained = effective([vec![1_000], vec![0; 121]].concat());
         assert_eq!(drained[120], 1_000);
         assert_eq!(drained[121], 0);
         let cycle = [vec![1_000; 12], vec![0; 100]].concat();
-        assert_eq!(counts(cycle.repeat(10)), [1_000; 1_120]);
+        assert_eq!(effective(cycle.repeat(10)), [1_000; 1_120]);
     }
 
     #[test]
     fn who_is_gone_is_forgotten() {
-        let mut sizes = Sizes::default();
+        let mut sizes = GroupSizes::default();
         sizes.report(1, 10, Instant::now());
         sizes.report(2, 20, Instant::now());
         sizes.retain(&BTreeSet::from([2]));

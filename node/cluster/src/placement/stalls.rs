@@ -21,11 +21,11 @@ const RESTARTS_MAX: u32 = 5;
 
 /// The moves that this node carries out.
 #[derive(Default)]
-pub struct Stalls(Mutex<BTreeMap<GroupId, Move>>);
+pub struct StallTracker(Mutex<BTreeMap<GroupId, Move>>);
 
 /// An observation of a group, compared with the previous one to detect progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Seen {
+pub struct MoveObservation {
     /// The version of the target placement.
     pub version: u64,
     /// Voters and learners.
@@ -33,37 +33,38 @@ pub struct Seen {
     /// The total lag of all learners, in entries. `None` until all have responded.
     pub lag: Option<u64>,
     /// The time of the last request for a snapshot chunk, and its transfer.
-    pub asked: Option<(Instant, u64)>,
+    pub last_chunk_request: Option<(Instant, u64)>,
 }
 
-impl Seen {
+impl MoveObservation {
     /// Observes a group that this node leads.
-    pub fn of(group: &Group, version: u64) -> Seen {
+    pub fn of(group: &Group, version: u64) -> MoveObservation {
         let members = group.members();
         let lags: BTreeMap<NodeId, Option<u64>> = group.lags().into_iter().collect();
         let learners = members.1.iter();
         let lag = learners.map(|node| lags.get(node).copied().flatten()).sum();
-        Seen { version, members, lag, asked: group.last_asked_for_state() }
+        MoveObservation { version, members, lag, last_chunk_request: group.last_snapshot_request() }
     }
 
     /// Whether the move has progressed since `earlier`. A growing lag is not progress, and neither
     /// is a snapshot that keeps restarting.
-    fn is_further_than(&self, earlier: &Seen, restarts: u32) -> bool {
+    fn has_progressed_since(&self, earlier: &MoveObservation, restarts: u32) -> bool {
         let is_nearer = match (self.lag, earlier.lag) {
             (Some(lag), Some(earlier)) => lag < earlier,
             (lag, earlier) => lag.is_some() && earlier.is_none(),
         };
-        let is_asked = self.asked.is_some() && self.asked != earlier.asked;
-        is_nearer || (is_asked && restarts < RESTARTS_MAX) || self.is_another_than(earlier)
+        let has_new_request = self.last_chunk_request.is_some()
+            && self.last_chunk_request != earlier.last_chunk_request;
+        is_nearer || (has_new_request && restarts < RESTARTS_MAX) || self.is_different_move(earlier)
     }
 
-    fn is_another_than(&self, earlier: &Seen) -> bool {
+    fn is_different_move(&self, earlier: &MoveObservation) -> bool {
         self.version != earlier.version || self.members != earlier.members
     }
 }
 
 struct Move {
-    seen: Seen,
+    seen: MoveObservation,
     /// The latest snapshot transfer. `restarts` counts how often it was replaced.
     transfer: Option<u64>,
     restarts: u32,
@@ -76,16 +77,16 @@ struct Move {
 
 /// The progress report for a move.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stall {
+pub struct StallReport {
     /// Time since its last progress.
-    pub still: Duration,
+    pub stalled_for: Duration,
     /// The reason why it is waiting.
     pub reason: String,
 }
 
-impl Stalls {
+impl StallTracker {
     /// Records an observation of a move. Returns whether its next step is due.
-    pub fn look(&self, group: GroupId, seen: Seen, now: Instant) -> bool {
+    pub fn observe(&self, group: GroupId, seen: MoveObservation, now: Instant) -> bool {
         let mut moves = self.0.lock();
         let known = moves.entry(group).or_insert_with(|| Move {
             seen: seen.clone(),
@@ -96,14 +97,14 @@ impl Stalls {
             failures: 0,
             due: now,
         });
-        if seen.is_another_than(&known.seen) {
+        if seen.is_different_move(&known.seen) {
             known.restarts = 0;
         }
-        if let Some((_, transfer)) = seen.asked {
+        if let Some((_, transfer)) = seen.last_chunk_request {
             let before = known.transfer.replace(transfer);
             known.restarts += u32::from(before.is_some_and(|before| before != transfer));
         }
-        if seen.is_further_than(&known.seen, known.restarts) {
+        if seen.has_progressed_since(&known.seen, known.restarts) {
             known.since = now;
             known.failures = 0;
             known.due = now;
@@ -142,10 +143,13 @@ impl Stalls {
     }
 
     /// Returns a move's progress, if this node is carrying it out.
-    pub fn of(&self, group: GroupId, now: Instant) -> Option<Stall> {
+    pub fn of(&self, group: GroupId, now: Instant) -> Option<StallReport> {
         let moves = self.0.lock();
         let known = moves.get(&group)?;
-        Some(Stall { still: now.duration_since(known.since), reason: known.reason.clone() })
+        Some(StallReport {
+            stalled_for: now.duration_since(known.since),
+            reason: known.reason.clone(),
+        })
     }
 }
 
@@ -155,73 +159,79 @@ mod tests {
 
     const GROUP: GroupId = GroupId(7);
 
-    fn seen(version: u64, learners: &[u64], lag: Option<u64>) -> Seen {
+    fn seen(version: u64, learners: &[u64], lag: Option<u64>) -> MoveObservation {
         let learners = learners.iter().copied().map(NodeId).collect();
-        Seen { version, members: (BTreeSet::from([NodeId(1)]), learners), lag, asked: None }
+        MoveObservation {
+            version,
+            members: (BTreeSet::from([NodeId(1)]), learners),
+            lag,
+            last_chunk_request: None,
+        }
     }
 
-    fn still(stalls: &Stalls, now: Instant) -> u64 {
-        stalls.of(GROUP, now).unwrap().still.as_secs()
+    fn stalled_seconds(stalls: &StallTracker, now: Instant) -> u64 {
+        stalls.of(GROUP, now).unwrap().stalled_for.as_secs()
     }
 
     #[test]
     fn progress_is_what_gets_done_and_not_what_is_left_to_do() {
-        let (stalls, begin) = (Stalls::default(), Instant::now());
+        let (stalls, begin) = (StallTracker::default(), Instant::now());
         let at = |seconds| begin + Duration::from_secs(seconds);
-        stalls.look(GROUP, seen(1, &[], None), at(0));
-        stalls.look(GROUP, seen(1, &[2], None), at(10));
-        assert_eq!(still(&stalls, at(15)), 5, "a learner");
-        stalls.look(GROUP, seen(1, &[2], Some(500)), at(20));
-        assert_eq!(still(&stalls, at(20)), 0, "it has answered");
-        stalls.look(GROUP, seen(1, &[2], Some(900)), at(30));
-        assert_eq!(still(&stalls, at(30)), 10, "it falls behind");
-        stalls.look(GROUP, seen(1, &[2], Some(899)), at(40));
-        assert_eq!(still(&stalls, at(40)), 0, "it comes nearer");
-        let asked = Seen { asked: Some((at(50), 1)), ..seen(1, &[2], Some(899)) };
-        stalls.look(GROUP, asked.clone(), at(50));
-        assert_eq!(still(&stalls, at(51)), 1, "it asked for a part of the state");
-        stalls.look(GROUP, asked, at(60));
-        assert_eq!(still(&stalls, at(61)), 11);
-        stalls.look(GROUP, seen(2, &[2], Some(899)), at(70));
-        assert_eq!(still(&stalls, at(70)), 0, "it goes elsewhere");
+        stalls.observe(GROUP, seen(1, &[], None), at(0));
+        stalls.observe(GROUP, seen(1, &[2], None), at(10));
+        assert_eq!(stalled_seconds(&stalls, at(15)), 5, "a learner");
+        stalls.observe(GROUP, seen(1, &[2], Some(500)), at(20));
+        assert_eq!(stalled_seconds(&stalls, at(20)), 0, "it has answered");
+        stalls.observe(GROUP, seen(1, &[2], Some(900)), at(30));
+        assert_eq!(stalled_seconds(&stalls, at(30)), 10, "it falls behind");
+        stalls.observe(GROUP, seen(1, &[2], Some(899)), at(40));
+        assert_eq!(stalled_seconds(&stalls, at(40)), 0, "it comes nearer");
+        let last_chunk_request =
+            MoveObservation { last_chunk_request: Some((at(50), 1)), ..seen(1, &[2], Some(899)) };
+        stalls.observe(GROUP, last_chunk_request.clone(), at(50));
+        assert_eq!(stalled_seconds(&stalls, at(51)), 1, "it asked for a part of the state");
+        stalls.observe(GROUP, last_chunk_request, at(60));
+        assert_eq!(stalled_seconds(&stalls, at(61)), 11);
+        stalls.observe(GROUP, seen(2, &[2], Some(899)), at(70));
+        assert_eq!(stalled_seconds(&stalls, at(70)), 0, "it goes elsewhere");
         stalls.retain(&BTreeSet::new());
         assert_eq!(stalls.of(GROUP, at(70)), None);
     }
 
     #[test]
     fn a_state_that_is_sent_again_and_again_is_no_progress() {
-        let (stalls, begin) = (Stalls::default(), Instant::now());
+        let (stalls, begin) = (StallTracker::default(), Instant::now());
         let at = |seconds| begin + Duration::from_secs(seconds);
-        let asked = |seconds: u64, transfer| Seen {
-            asked: Some((at(seconds), transfer)),
+        let last_chunk_request = |seconds: u64, transfer| MoveObservation {
+            last_chunk_request: Some((at(seconds), transfer)),
             ..seen(1, &[2], None)
         };
         // One transfer may take as long as it takes.
         for second in 0..100 {
-            stalls.look(GROUP, asked(second, 1), at(second));
+            stalls.observe(GROUP, last_chunk_request(second, 1), at(second));
         }
-        assert_eq!(still(&stalls, at(100)), 1);
+        assert_eq!(stalled_seconds(&stalls, at(100)), 1);
         for second in 100..120 {
-            stalls.look(GROUP, asked(second, second), at(second));
+            stalls.observe(GROUP, last_chunk_request(second, second), at(second));
         }
         // The first start anew was at second 100.
         let last_counted = 100 + u64::from(RESTARTS_MAX) - 2;
-        assert_eq!(still(&stalls, at(120)), 120 - last_counted);
-        let elsewhere = Seen { version: 2, ..asked(120, 120) };
-        stalls.look(GROUP, elsewhere, at(120));
-        assert_eq!(still(&stalls, at(120)), 0);
+        assert_eq!(stalled_seconds(&stalls, at(120)), 120 - last_counted);
+        let elsewhere = MoveObservation { version: 2, ..last_chunk_request(120, 120) };
+        stalls.observe(GROUP, elsewhere, at(120));
+        assert_eq!(stalled_seconds(&stalls, at(120)), 0);
     }
 
     #[test]
     fn steps_that_fail_are_tried_ever_more_rarely_until_there_is_progress() {
-        let (stalls, begin) = (Stalls::default(), Instant::now());
+        let (stalls, begin) = (StallTracker::default(), Instant::now());
         let mut now = begin;
         let mut pauses = Vec::new();
         for _ in 0..10 {
-            assert!(stalls.look(GROUP, seen(1, &[], None), now));
+            assert!(stalls.observe(GROUP, seen(1, &[], None), now));
             stalls.failed(GROUP, "no majority".to_owned(), now);
             let began = now;
-            while !stalls.look(GROUP, seen(1, &[], None), now) {
+            while !stalls.observe(GROUP, seen(1, &[], None), now) {
                 now += PAUSES.pause(0);
             }
             pauses.push(now.duration_since(began).as_millis());
@@ -230,8 +240,8 @@ mod tests {
         assert_eq!(pauses, [doubling.as_slice(), &[30_000; 3]].concat());
         assert_eq!(stalls.of(GROUP, now).unwrap().reason, "no majority");
         stalls.failed(GROUP, "no majority".to_owned(), now);
-        assert!(!stalls.look(GROUP, seen(1, &[], None), now));
-        assert!(stalls.look(GROUP, seen(1, &[2], None), now), "there is a new learner");
+        assert!(!stalls.observe(GROUP, seen(1, &[], None), now));
+        assert!(stalls.observe(GROUP, seen(1, &[2], None), now), "there is a new learner");
         stalls.done(GROUP);
         assert_eq!(stalls.of(GROUP, now).unwrap().reason, "");
     }

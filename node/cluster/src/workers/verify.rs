@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::workers::frame::{Guard, Sweep, after};
+use node_core::workers::frame::{PanicGuard, Sweep, after};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::types::GroupId;
@@ -14,7 +14,7 @@ use tokio::time::Instant;
 /// Interval between checks for a due group. At most one group is compared per interval.
 const INTERVAL: Duration = Duration::from_secs(5);
 /// A group is not compared again before this time has passed.
-const EVERY: Duration = Duration::from_secs(3_600);
+const COMPARE_INTERVAL: Duration = Duration::from_secs(3_600);
 /// Pause between two 256 KiB slices of a state.
 const PAUSE: Duration = Duration::from_secs(1);
 
@@ -25,13 +25,14 @@ struct Compared {
 }
 
 /// Compares the replicas of the groups that this node leads.
-pub(crate) struct Verify(pub Arc<Groups>);
+pub(crate) struct VerifyWorker(pub Arc<Groups>);
 
-impl Sweep for Verify {
+impl Sweep for VerifyWorker {
     const NAME: &'static str = "verify";
 
-    async fn sweep(&self, guard: &Guard) {
-        let mut interval = tokio::time::interval_at(after(Instant::now(), EVERY), INTERVAL);
+    async fn sweep(&self, guard: &PanicGuard) {
+        let mut interval =
+            tokio::time::interval_at(after(Instant::now(), COMPARE_INTERVAL), INTERVAL);
         interval.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         let mut compared = BTreeMap::new();
         loop {
@@ -62,7 +63,7 @@ fn next(groups: &Groups, compared: &mut BTreeMap<GroupId, Compared>) -> Option<A
     compared.retain(|id, _| led.binary_search_by_key(id, |group| group.id()).is_ok());
     let is_due = |group: &&Arc<Group>| {
         compared.get(&group.id()).is_none_or(|last| {
-            last.at.elapsed() >= EVERY && last.applied != group.progress().applied
+            last.at.elapsed() >= COMPARE_INTERVAL && last.applied != group.progress().applied
         })
     };
     let due = led.iter().filter(is_due);

@@ -10,15 +10,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use api_wire::signature::AuthError;
-use node_journal::{Event, Journal, Kind};
+use node_journal::{Journal, JournalEvent, JournalKind};
 use parking_lot::Mutex;
 use raft::env::{Env, RateLimiter};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::context::iso_time;
-use super::{AccessConfig, AuditLog, Mode, Principal, Requester};
-use crate::metrics::{ACCESS_DENIED, AUDIT_DROPPED, Page};
+use super::{AccessConfig, AccessMode, AuditLog, Principal, Requester};
+use crate::metrics::{ACCESS_DENIED, AUDIT_DROPPED, MetricsPage};
 
 /// The most distinct denials recorded per second for each reason. The metric counts all denials.
 const DENIALS_PER_SECOND: usize = 50;
@@ -31,7 +31,7 @@ const CHARS_MAX: usize = 1_024;
 
 /// Why a request was denied.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Reason {
+pub(crate) enum DenialReason {
     Unsigned,
     UnknownKey,
     Signature,
@@ -39,26 +39,31 @@ pub(crate) enum Reason {
     Policy,
 }
 
-impl Reason {
-    const ALL: [Reason; 5] =
-        [Reason::Unsigned, Reason::UnknownKey, Reason::Signature, Reason::Expired, Reason::Policy];
+impl DenialReason {
+    const ALL: [DenialReason; 5] = [
+        DenialReason::Unsigned,
+        DenialReason::UnknownKey,
+        DenialReason::Signature,
+        DenialReason::Expired,
+        DenialReason::Policy,
+    ];
 
-    pub(crate) fn of(error: &AuthError) -> Reason {
+    pub(crate) fn of(error: &AuthError) -> DenialReason {
         match error {
-            AuthError::Unsigned => Reason::Unsigned,
-            AuthError::UnknownKey => Reason::UnknownKey,
-            AuthError::Incomplete(_) | AuthError::Mismatch(_) => Reason::Signature,
-            AuthError::ExpiredToken | AuthError::Skewed(_) => Reason::Expired,
+            AuthError::Unsigned => DenialReason::Unsigned,
+            AuthError::UnknownKey => DenialReason::UnknownKey,
+            AuthError::Incomplete(_) | AuthError::Mismatch(_) => DenialReason::Signature,
+            AuthError::ExpiredToken | AuthError::Skewed(_) => DenialReason::Expired,
         }
     }
 
     fn name(self) -> &'static str {
         match self {
-            Reason::Unsigned => "unsigned",
-            Reason::UnknownKey => "unknown_key",
-            Reason::Signature => "signature",
-            Reason::Expired => "expired",
-            Reason::Policy => "policy",
+            DenialReason::Unsigned => "unsigned",
+            DenialReason::UnknownKey => "unknown_key",
+            DenialReason::Signature => "signature",
+            DenialReason::Expired => "expired",
+            DenialReason::Policy => "policy",
         }
     }
 }
@@ -76,7 +81,7 @@ pub(crate) struct AuditEvent<'a> {
 }
 
 pub(crate) struct AuditTrail {
-    mode: Mode,
+    mode: AccessMode,
     env: Env,
     journal: Journal,
     log: Option<AuditLog>,
@@ -108,12 +113,12 @@ impl AnonymousBudget {
 
 #[derive(Default)]
 struct Denials {
-    counts: BTreeMap<(String, Reason), u64>,
+    counts: BTreeMap<(String, DenialReason), u64>,
     /// The second of uptime that `recorded` is about.
     second: u64,
     /// The access key, operation and resource of each denial recorded in this second. The key is
     /// the reason, and whether the caller is anonymous.
-    recorded: BTreeMap<(Reason, bool), BTreeSet<[String; 3]>>,
+    recorded: BTreeMap<(DenialReason, bool), BTreeSet<[String; 3]>>,
     anonymous: AnonymousBudget,
 }
 
@@ -130,12 +135,12 @@ impl AuditTrail {
     }
 
     /// Records a management call, with its error's name if it failed.
-    pub(crate) fn called(&self, event: &AuditEvent<'_>, error: Option<&str>) {
+    pub(crate) fn record_call(&self, event: &AuditEvent<'_>, error: Option<&str>) {
         if event.is_anonymous() && !self.anonymous_calls.lock().take() {
             return;
         }
         // The journal bounds each kind, so anonymous calls cannot displace the others.
-        let kind = if event.is_anonymous() { Kind::Unsigned } else { Kind::Api };
+        let kind = if event.is_anonymous() { JournalKind::Unsigned } else { JournalKind::Api };
         self.journal.record(kind, |entry| {
             event
                 .describe(entry)
@@ -152,22 +157,28 @@ impl AuditTrail {
     }
 
     /// Records a denial, or in audit mode a request that would be denied.
-    pub(crate) fn denied(&self, event: &AuditEvent<'_>, reason: Reason, code: &str, message: &str) {
+    pub(crate) fn record_denial(
+        &self,
+        event: &AuditEvent<'_>,
+        reason: DenialReason,
+        code: &str,
+        message: &str,
+    ) {
         if !self.count(event, reason) {
             return;
         }
         // Later lines can repeat the request's headers and query.
-        let message = cut(message.lines().next().unwrap_or_default());
-        let is_enforced = self.mode == Mode::Enforce;
+        let message = truncate(message.lines().next().unwrap_or_default());
+        let is_enforced = self.mode == AccessMode::Enforce;
         if !is_enforced {
             tracing::warn!(
                 operation = event.operation,
-                access_key_id = event.access_key_id.map(cut),
+                access_key_id = event.access_key_id.map(truncate),
                 error = message,
                 "--auth enforce would deny this request"
             );
         }
-        self.journal.record(Kind::Denied, |entry| {
+        self.journal.record(JournalKind::Denied, |entry| {
             event.describe(entry).with("reason", reason.name()).with("enforced", is_enforced)
         });
         if let Some(log) = &self.log {
@@ -180,7 +191,7 @@ impl AuditTrail {
     }
 
     /// Counts a denial. Returns whether the rate limits also allow a record of it.
-    fn count(&self, event: &AuditEvent<'_>, reason: Reason) -> bool {
+    fn count(&self, event: &AuditEvent<'_>, reason: DenialReason) -> bool {
         let second = self.env.uptime.uptime().as_secs();
         let mut denials = self.denials.lock();
         *denials.counts.entry((event.service.to_owned(), reason)).or_default() += 1;
@@ -188,17 +199,21 @@ impl AuditTrail {
             denials.recorded.clear();
         }
         let recorded = denials.recorded.entry((reason, event.is_anonymous())).or_default();
-        let what = [event.access_key_id.unwrap_or_default(), event.operation, event.resource];
+        let denial_key = [event.access_key_id.unwrap_or_default(), event.operation, event.resource];
         recorded.len() < DENIALS_PER_SECOND
-            && recorded.insert(what.map(|part| cut(part).to_owned()))
+            && recorded.insert(denial_key.map(|part| truncate(part).to_owned()))
             && (!event.is_anonymous() || denials.anonymous.take())
     }
 
     /// Adds the counters to a page. Zeros are included, so that an alert sees the first increase.
-    pub(crate) fn collect(&self, services: impl Iterator<Item = &'static str>, page: &mut Page) {
+    pub(crate) fn collect(
+        &self,
+        services: impl Iterator<Item = &'static str>,
+        page: &mut MetricsPage,
+    ) {
         let counts = self.denials.lock().counts.clone();
         for service in services {
-            for reason in Reason::ALL {
+            for reason in DenialReason::ALL {
                 let count = counts.get(&(service.to_owned(), reason)).copied().unwrap_or(0);
                 page.counter(&ACCESS_DENIED, [service.into(), reason.name().into()], count);
             }
@@ -222,12 +237,12 @@ impl AuditTrail {
             "eventName": event.operation,
             "awsRegion": origin.region,
             "sourceIPAddress": origin.address,
-            "userAgent": origin.user_agent().map(cut),
+            "userAgent": origin.user_agent().map(truncate),
             "userIdentity": event.user_identity(),
             "requestID": event.request_id,
             "requestParameters": null,
             "responseElements": null,
-            "resources": Vec::from_iter(resource.map(|arn| json!({ "ARN": cut(arn) }))),
+            "resources": Vec::from_iter(resource.map(|arn| json!({ "ARN": truncate(arn) }))),
         })
     }
 }
@@ -239,7 +254,7 @@ impl AuditEvent<'_> {
         matches!(principal, Principal::Anonymous | Principal::Federated { .. })
     }
 
-    fn describe(&self, entry: Event) -> Event {
+    fn describe(&self, entry: JournalEvent) -> JournalEvent {
         let address = self.requester.origin.address;
         entry
             .of(self.operation, self.resource)
@@ -251,7 +266,7 @@ impl AuditEvent<'_> {
 
     fn user_identity(&self) -> Value {
         let principal = &self.requester.identity.principal;
-        let key = self.access_key_id.map(cut);
+        let key = self.access_key_id.map(truncate);
         let kind = match principal {
             Principal::Anonymous => return json!({ "type": "Unknown", "accessKeyId": key }),
             Principal::Service { name } => {
@@ -273,6 +288,6 @@ impl AuditEvent<'_> {
     }
 }
 
-fn cut(string: &str) -> &str {
+fn truncate(string: &str) -> &str {
     string.char_indices().nth(CHARS_MAX).map_or(string, |(end, _)| &string[..end])
 }

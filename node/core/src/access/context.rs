@@ -10,29 +10,31 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use api_wire::arn::Arn;
-use api_wire::endpoint::Scheme;
+use api_wire::endpoint::UrlScheme;
 use api_wire::timestamp::utc;
 use http::HeaderValue;
 use http::request::Parts;
 use ipnet::IpNet;
 use raft::env::Clock;
 
-use super::{CredentialsKind, Identity, Keys, Policy, PolicyKind, Principal};
+use super::{
+    CallerIdentity, CompiledPolicy, ConditionKeys, CredentialsKind, PolicyKind, Principal,
+};
 
 /// The caller of an operation, or a service that acts for a resource.
 #[derive(Clone)]
 pub struct Requester {
     /// The principal and its policies.
-    pub identity: Arc<Identity>,
+    pub identity: Arc<CallerIdentity>,
     /// The kind of credentials that the caller used.
     pub kind: CredentialsKind,
     pub(crate) has_known_key: bool,
-    pub(crate) origin: Origin,
+    pub(crate) origin: RequestOrigin,
 }
 
 /// How a request arrived: the facts that condition keys and audit records need.
 #[derive(Clone, Default)]
-pub(crate) struct Origin {
+pub(crate) struct RequestOrigin {
     pub(crate) address: Option<IpAddr>,
     pub(crate) is_secure: bool,
     pub(crate) region: String,
@@ -42,10 +44,10 @@ pub(crate) struct Origin {
     pub(crate) body_hash: String,
 }
 
-impl Origin {
+impl RequestOrigin {
     /// Reads the origin from a request's head. Only the last value of a trusted proxy's header
     /// counts, because the client can forge earlier ones.
-    pub(crate) fn of(head: &Parts, region: &str, trusted_proxies: &[IpNet]) -> Origin {
+    pub(crate) fn of(head: &Parts, region: &str, trusted_proxies: &[IpNet]) -> RequestOrigin {
         let peer: Option<IpAddr> = head.extensions.get().copied();
         let is_proxy =
             peer.is_some_and(|peer| trusted_proxies.iter().any(|net| net.contains(&peer)));
@@ -55,10 +57,10 @@ impl Origin {
             Some(std::str::from_utf8(last).unwrap_or_default().trim())
         };
         let scheme =
-            forwarded("x-forwarded-proto").map_or(head.extensions.get().copied(), Scheme::parse);
-        Origin {
+            forwarded("x-forwarded-proto").map_or(head.extensions.get().copied(), UrlScheme::parse);
+        RequestOrigin {
             address: forwarded("x-forwarded-for").map_or(peer, |address| address.parse().ok()),
-            is_secure: scheme == Some(Scheme::Https),
+            is_secure: scheme == Some(UrlScheme::Https),
             region: region.to_owned(),
             user_agent: head.headers.get(http::header::USER_AGENT).cloned(),
             body_hash: String::new(),
@@ -83,7 +85,7 @@ impl Requester {
 
     /// Like [`Requester::service`], for a resource whose ARN names no account, such as a bucket.
     pub fn service_in(name: &str, source_arn: &str, account: &str, region: &str) -> Requester {
-        let mut identity = Identity::new(Principal::Service { name: name.to_owned() });
+        let mut identity = CallerIdentity::new(Principal::Service { name: name.to_owned() });
         identity.keys.add("aws:SourceArn", source_arn);
         identity.keys.add("aws:SourceAccount", account);
         identity.keys.add("aws:SourceOwner", account);
@@ -91,7 +93,11 @@ impl Requester {
             identity: Arc::new(identity),
             kind: CredentialsKind::LongTerm,
             has_known_key: false,
-            origin: Origin { is_secure: true, region: region.to_owned(), ..Origin::default() },
+            origin: RequestOrigin {
+                is_secure: true,
+                region: region.to_owned(),
+                ..RequestOrigin::default()
+            },
         }
     }
 
@@ -101,7 +107,7 @@ impl Requester {
     }
 
     /// A copy of this requester with another identity and the same origin.
-    pub fn with_identity(&self, identity: Identity) -> Requester {
+    pub fn with_identity(&self, identity: CallerIdentity) -> Requester {
         Requester { identity: Arc::new(identity), ..self.clone() }
     }
 
@@ -113,59 +119,63 @@ impl Requester {
 
 /// The properties of a resource that a policy check needs.
 #[derive(Clone)]
-pub struct Target {
+pub struct PolicyTarget {
     /// The resource's ARN, or `*` for an action that has no resource.
     pub arn: String,
     /// The resource's region. Empty for a global resource, and for `*`.
     pub region: String,
     /// The resource-based policy, if there is one.
-    pub policy: Option<Arc<Policy>>,
+    pub policy: Option<Arc<CompiledPolicy>>,
     /// The values of `aws:ResourceTag/…`.
     pub tags: BTreeMap<String, String>,
 }
 
-impl Target {
+impl PolicyTarget {
     /// A resource with its stored policy, which is empty if it has none.
-    pub fn new(arn: impl Display, policy: &str, tags: &BTreeMap<String, String>) -> Target {
+    pub fn new(arn: impl Display, policy: &str, tags: &BTreeMap<String, String>) -> PolicyTarget {
         let arn = arn.to_string();
-        let compile = || Arc::new(Policy::stored(&arn, policy, PolicyKind::Resource));
+        let compile = || Arc::new(CompiledPolicy::stored(&arn, policy, PolicyKind::Resource));
         let region = Arn::parse(&arn).map_or("", |arn| arn.region).to_owned();
-        Target { policy: (!policy.is_empty()).then(compile), tags: tags.clone(), region, arn }
+        PolicyTarget { policy: (!policy.is_empty()).then(compile), tags: tags.clone(), region, arn }
     }
 
     /// A resource without a policy or tags. It need not exist.
-    pub fn named(arn: impl Display) -> Target {
-        Target::new(arn, "", &BTreeMap::new())
+    pub fn named(arn: impl Display) -> PolicyTarget {
+        PolicyTarget::new(arn, "", &BTreeMap::new())
     }
 
     /// The target of an action that has no resource.
-    pub fn any() -> Target {
-        Target::named("*")
+    pub fn any() -> PolicyTarget {
+        PolicyTarget::named("*")
     }
 }
 
 /// The condition keys of a request that sets tags.
-pub fn request_tags(tags: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<str>)>) -> Keys {
-    tags.into_iter().fold(Keys::default(), |keys, (key, value)| {
+pub fn request_tags(
+    tags: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<str>)>,
+) -> ConditionKeys {
+    tags.into_iter().fold(ConditionKeys::default(), |keys, (key, value)| {
         keys.with(format!("aws:RequestTag/{}", key.as_ref()), value.as_ref())
             .with("aws:TagKeys", key.as_ref())
     })
 }
 
 /// The condition keys of a request that removes tags.
-pub fn tag_keys(names: impl IntoIterator<Item = impl AsRef<str>>) -> Keys {
-    names.into_iter().fold(Keys::default(), |keys, name| keys.with("aws:TagKeys", name.as_ref()))
+pub fn tag_keys(names: impl IntoIterator<Item = impl AsRef<str>>) -> ConditionKeys {
+    names
+        .into_iter()
+        .fold(ConditionKeys::default(), |keys, name| keys.with("aws:TagKeys", name.as_ref()))
 }
 
 /// The value of a condition key that all services share. `key` is in lower case.
 pub(super) fn global_key(
     key: &str,
-    who: &Requester,
-    target: &Target,
+    requester: &Requester,
+    target: &PolicyTarget,
     region: &str,
     clock: &dyn Clock,
 ) -> Option<String> {
-    let origin = &who.origin;
+    let origin = &requester.origin;
     Some(match key {
         "aws:sourceip" => origin.address?.to_string(),
         "aws:securetransport" => origin.is_secure.to_string(),
@@ -173,7 +183,9 @@ pub(super) fn global_key(
         "aws:useragent" => origin.user_agent()?.to_owned(),
         "aws:currenttime" => iso_time(clock),
         "aws:epochtime" => (clock.now().0 / 1000).to_string(),
-        "aws:multifactorauthpresent" if who.kind != CredentialsKind::LongTerm => "false".to_owned(),
+        "aws:multifactorauthpresent" if requester.kind != CredentialsKind::LongTerm => {
+            "false".to_owned()
+        }
         _ => {
             // The prefix is ignored, because IAM also calls this key `iam:ResourceTag/…`.
             let (_, name) = key.split_once(':')?;

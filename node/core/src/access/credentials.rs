@@ -18,7 +18,7 @@ use raft::machine::catalog::Catalog;
 use raft::types::Millis;
 use ring::hmac;
 
-use super::{CatalogReads, Identity, Principal};
+use super::{CallerIdentity, CatalogReads, Principal};
 use crate::bounded::insert_bounded;
 
 /// Beyond this number of access keys, each new one evicts another.
@@ -29,11 +29,11 @@ const KEY_ID_BYTES_MAX: usize = 128;
 const SCOPES_MAX: usize = 8;
 
 /// The secret and the identity behind an access key.
-pub struct Credentials {
+pub struct AccessKeyCredentials {
     /// The secret access key.
     pub secret: String,
     /// The principal and its policies.
-    pub identity: Arc<Identity>,
+    pub identity: Arc<CallerIdentity>,
     /// How the key was issued.
     pub kind: CredentialsKind,
     /// The end of the session, if the key is temporary.
@@ -73,10 +73,10 @@ impl RootKeys {
     }
 
     /// The root user's credentials, if `access_key_id` is one of these keys.
-    pub fn credentials(&self, access_key_id: &str, region: &str) -> Option<Credentials> {
-        Some(Credentials {
+    pub fn credentials(&self, access_key_id: &str, region: &str) -> Option<AccessKeyCredentials> {
+        Some(AccessKeyCredentials {
             secret: self.0.read().0.get(access_key_id)?.clone(),
-            identity: Arc::new(Identity::new(root(&AccountId::default_account(), region))),
+            identity: Arc::new(CallerIdentity::new(root(&AccountId::default_account(), region))),
             kind: CredentialsKind::LongTerm,
             expires: None,
             reads: CatalogReads::default(),
@@ -84,7 +84,7 @@ impl RootKeys {
     }
 }
 
-impl super::Access {
+impl super::AccessControl {
     /// A digest of each configured root key, by access key id. It changes with the secret.
     pub fn root_fingerprints(&self) -> BTreeMap<String, hmac::Tag> {
         let fingerprint = |(id, secret): (&String, &String)| {
@@ -110,40 +110,44 @@ fn root(account: &AccountId, region: &str) -> Principal {
 
 /// The cache key: the access key and session token that a request presents, and its AWS partition.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Presented {
+pub(crate) struct PresentedKey {
     pub(crate) access_key_id: String,
     pub(crate) token_hash: Option<String>,
     pub(crate) partition: &'static str,
 }
 
 /// The versions of the catalog and of the root keys at the start of a lookup.
-pub(crate) struct Stamp {
+pub(crate) struct LookupVersions {
     pub(crate) catalog_version: u64,
     pub(crate) root_version: u64,
 }
 
 /// The result of looking up an access key.
-pub(crate) struct Lookup {
+pub(crate) struct CredentialsLookup {
     root_version: u64,
     /// The latest catalog version for which this result is known to be valid.
     catalog_version: AtomicU64,
     /// `None` if the key is unknown.
-    pub(crate) credentials: Option<Credentials>,
+    pub(crate) credentials: Option<AccessKeyCredentials>,
     /// For an unknown key this is the root of the claimed account. Such a caller is served only
     /// while access is not enforced.
-    pub(crate) identity: Arc<Identity>,
+    pub(crate) identity: Arc<CallerIdentity>,
     signing_keys: Mutex<Vec<(String, SigningKey)>>,
 }
 
-impl Lookup {
-    pub(crate) fn new(stamp: Stamp, credentials: Option<Credentials>, caller: &Caller) -> Lookup {
+impl CredentialsLookup {
+    pub(crate) fn new(
+        versions: LookupVersions,
+        credentials: Option<AccessKeyCredentials>,
+        caller: &Caller,
+    ) -> CredentialsLookup {
         let identity = match &credentials {
             Some(credentials) => credentials.identity.clone(),
-            None => Arc::new(Identity::new(root(&caller.account, caller.region.as_str()))),
+            None => Arc::new(CallerIdentity::new(root(&caller.account, caller.region.as_str()))),
         };
-        Lookup {
-            root_version: stamp.root_version,
-            catalog_version: AtomicU64::new(stamp.catalog_version),
+        CredentialsLookup {
+            root_version: versions.root_version,
+            catalog_version: AtomicU64::new(versions.catalog_version),
             credentials,
             identity,
             signing_keys: Mutex::default(),
@@ -152,12 +156,12 @@ impl Lookup {
 
     /// Whether the result is still valid in a later catalog. The result for an unknown key never
     /// is, because the key may have been created since.
-    pub(crate) fn holds_in(&self, catalog: &Catalog) -> bool {
-        let holds = self.credentials.as_ref().is_some_and(|it| it.reads.are_unchanged(catalog));
-        if holds {
+    pub(crate) fn is_valid_in(&self, catalog: &Catalog) -> bool {
+        let is_valid = self.credentials.as_ref().is_some_and(|it| it.reads.are_unchanged(catalog));
+        if is_valid {
             self.catalog_version.store(catalog.version(), Ordering::Relaxed);
         }
-        holds
+        is_valid
     }
 
     /// Runs `verify` with the signing key for `scope`. The key is kept only if that succeeds, so
@@ -191,25 +195,25 @@ pub(crate) struct CredentialsCache {
     unknown: Lookups,
 }
 
-type Lookups = RwLock<BTreeMap<Presented, Arc<Lookup>>>;
+type Lookups = RwLock<BTreeMap<PresentedKey, Arc<CredentialsLookup>>>;
 
 impl CredentialsCache {
     /// Returns the cached lookup if it is valid. `is_still_valid` runs only after a catalog change.
     pub(crate) fn get(
         &self,
-        presented: &Presented,
-        stamp: &Stamp,
-        still_holds: impl FnOnce(&Lookup) -> bool,
-    ) -> Option<Arc<Lookup>> {
+        presented: &PresentedKey,
+        versions: &LookupVersions,
+        is_still_valid: impl FnOnce(&CredentialsLookup) -> bool,
+    ) -> Option<Arc<CredentialsLookup>> {
         let find = |lookups: &Lookups| lookups.read().get(presented).cloned();
         let lookup = find(&self.known).or_else(|| find(&self.unknown))?;
-        let is_current = lookup.root_version == stamp.root_version
-            && (lookup.catalog_version.load(Ordering::Relaxed) == stamp.catalog_version
-                || still_holds(&lookup));
+        let is_current = lookup.root_version == versions.root_version
+            && (lookup.catalog_version.load(Ordering::Relaxed) == versions.catalog_version
+                || is_still_valid(&lookup));
         is_current.then_some(lookup)
     }
 
-    pub(crate) fn insert(&self, presented: Presented, lookup: Arc<Lookup>) {
+    pub(crate) fn insert(&self, presented: PresentedKey, lookup: Arc<CredentialsLookup>) {
         if presented.access_key_id.len() > KEY_ID_BYTES_MAX {
             return;
         }

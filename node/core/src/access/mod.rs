@@ -8,7 +8,9 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
-pub use api_policy_engine::{Decision, Identity, Keys, Policy, PolicyKind, Principal};
+pub use api_policy_engine::{
+    AccessDecision, CallerIdentity, CompiledPolicy, ConditionKeys, PolicyKind, Principal,
+};
 use http::request::Parts;
 use ipnet::IpNet;
 use node_journal::Journal;
@@ -21,18 +23,18 @@ mod context;
 pub(crate) mod credentials;
 mod reads;
 
-use audit::{AuditEvent, AuditTrail, Reason};
+use audit::{AuditEvent, AuditTrail, DenialReason};
 pub use audit_log::AuditLog;
-pub(crate) use context::Origin;
-pub use context::{Requester, Target, request_tags, tag_keys};
+pub(crate) use context::RequestOrigin;
+pub use context::{PolicyTarget, Requester, request_tags, tag_keys};
 use credentials::CredentialsCache;
-pub use credentials::{Credentials, CredentialsKind, RootKeys};
+pub use credentials::{AccessKeyCredentials, CredentialsKind, RootKeys};
 pub use reads::CatalogReads;
 
 /// How strictly a node checks signatures and policies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Mode {
+pub enum AccessMode {
     /// Checks nothing. Keys that IAM or STS issued still identify their caller.
     Off,
     /// Records the requests that `Enforce` would reject, but serves them.
@@ -42,14 +44,14 @@ pub enum Mode {
     Enforce,
 }
 
-impl FromStr for Mode {
+impl FromStr for AccessMode {
     type Err = &'static str;
 
-    fn from_str(name: &str) -> Result<Mode, &'static str> {
+    fn from_str(name: &str) -> Result<AccessMode, &'static str> {
         match name {
-            "off" => Ok(Mode::Off),
-            "audit" => Ok(Mode::Audit),
-            "enforce" => Ok(Mode::Enforce),
+            "off" => Ok(AccessMode::Off),
+            "audit" => Ok(AccessMode::Audit),
+            "enforce" => Ok(AccessMode::Enforce),
             _ => Err("expected off, audit or enforce"),
         }
     }
@@ -58,7 +60,7 @@ impl FromStr for Mode {
 /// A node's settings for access control.
 #[derive(Clone, Debug, Default)]
 pub struct AccessConfig {
-    pub mode: Mode,
+    pub mode: AccessMode,
     /// The keys of the root of account 000000000000.
     pub root: Arc<RootKeys>,
     /// The proxies whose headers decide `aws:SourceIp` and `aws:SecureTransport`.
@@ -70,8 +72,8 @@ pub struct AccessConfig {
 }
 
 /// A node's access settings, with its credentials cache and its audit trail.
-pub struct Access {
-    mode: Mode,
+pub struct AccessControl {
+    mode: AccessMode,
     env: Env,
     pub(crate) trusted_proxies: Vec<IpNet>,
     pub(crate) regions: Vec<String>,
@@ -80,9 +82,9 @@ pub struct Access {
     pub(crate) trail: AuditTrail,
 }
 
-impl Access {
-    pub fn new(config: &AccessConfig, env: &Env, journal: Journal) -> Access {
-        Access {
+impl AccessControl {
+    pub fn new(config: &AccessConfig, env: &Env, journal: Journal) -> AccessControl {
+        AccessControl {
             mode: config.mode,
             env: env.clone(),
             trusted_proxies: config.trusted_proxies.clone(),
@@ -94,7 +96,7 @@ impl Access {
     }
 
     #[inline]
-    pub fn mode(&self) -> Mode {
+    pub fn mode(&self) -> AccessMode {
         self.mode
     }
 
@@ -102,13 +104,19 @@ impl Access {
     ///
     /// A request can name a resource outside the region that it is signed for. The policies must
     /// then allow it in both regions, so that no service lets it evade `aws:RequestedRegion`.
-    pub fn decide(&self, who: &Requester, action: &str, target: &Target, keys: &Keys) -> Decision {
+    pub fn decide(
+        &self,
+        who: &Requester,
+        action: &str,
+        target: &PolicyTarget,
+        keys: &ConditionKeys,
+    ) -> AccessDecision {
         let decide_in = |region: &str| {
             let context = |key: &str| {
                 let global = context::global_key(key, who, target, region, &*self.env.clock);
                 global.map_or_else(|| keys.get(key), |value| vec![value])
             };
-            let request = api_policy_engine::Request {
+            let request = api_policy_engine::AccessRequest {
                 action,
                 resource: &target.arn,
                 resource_policy: target.policy.as_deref(),
@@ -124,14 +132,14 @@ impl Access {
     /// Checks a permission, and records a denial.
     ///
     /// # Errors
-    /// If the policies deny the action and the mode is [`Mode::Enforce`].
+    /// If the policies deny the action and the mode is [`AccessMode::Enforce`].
     pub fn check(
         &self,
         who: &Requester,
         action: &str,
-        target: &Target,
-        keys: &Keys,
-    ) -> Result<(), Denied> {
+        target: &PolicyTarget,
+        keys: &ConditionKeys,
+    ) -> Result<(), AccessDenial> {
         let Some(denied) = self.denial(who, action, target, keys) else {
             return Ok(());
         };
@@ -144,7 +152,7 @@ impl Access {
             request_id: None,
             resource: &target.arn,
         };
-        self.trail.denied(&event, Reason::Policy, "AccessDenied", &denied.0);
+        self.trail.record_denial(&event, DenialReason::Policy, "AccessDenied", &denied.0);
         self.enforce(denied)
     }
 
@@ -153,24 +161,25 @@ impl Access {
         &self,
         who: &Requester,
         action: &str,
-        target: &Target,
-        keys: &Keys,
-    ) -> Option<Denied> {
-        let decision = (self.mode != Mode::Off).then(|| self.decide(who, action, target, keys))?;
+        target: &PolicyTarget,
+        keys: &ConditionKeys,
+    ) -> Option<AccessDenial> {
+        let decision =
+            (self.mode != AccessMode::Off).then(|| self.decide(who, action, target, keys))?;
         (!decision.is_allowed())
-            .then(|| Denied::new(who, action, &target.arn, &decision.reason(action)))
+            .then(|| AccessDenial::new(who, action, &target.arn, &decision.reason(action)))
     }
 
     /// Records the denial of a request that is not an API call and has no valid token in its URL.
     pub fn record_invalid_token(&self, service: &str, operation: &str, head: &Parts) {
-        if self.mode != Mode::Enforce {
+        if self.mode != AccessMode::Enforce {
             return;
         }
         let requester = &Requester {
-            identity: Arc::new(Identity::new(Principal::Anonymous)),
+            identity: Arc::new(CallerIdentity::new(Principal::Anonymous)),
             kind: CredentialsKind::LongTerm,
             has_known_key: false,
-            origin: Origin::of(head, "", &self.trusted_proxies),
+            origin: RequestOrigin::of(head, "", &self.trusted_proxies),
         };
         let event = AuditEvent {
             service,
@@ -181,32 +190,32 @@ impl Access {
             resource: "",
         };
         let message = "The token in the URL is invalid or has expired.";
-        self.trail.denied(&event, Reason::Signature, "AccessDenied", message);
+        self.trail.record_denial(&event, DenialReason::Signature, "AccessDenied", message);
     }
 
-    /// Fails with `error` if the mode is [`Mode::Enforce`].
+    /// Fails with `error` if the mode is [`AccessMode::Enforce`].
     pub(crate) fn enforce<E>(&self, error: E) -> Result<(), E> {
         match self.mode {
-            Mode::Enforce => Err(error),
-            Mode::Audit | Mode::Off => Ok(()),
+            AccessMode::Enforce => Err(error),
+            AccessMode::Audit | AccessMode::Off => Ok(()),
         }
     }
 }
 
 /// A denied action. It displays as the error message that AWS would send.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Denied(String);
+pub struct AccessDenial(String);
 
-impl Denied {
-    pub(crate) fn new(who: &Requester, action: &str, resource: &str, reason: &str) -> Denied {
+impl AccessDenial {
+    pub(crate) fn new(who: &Requester, action: &str, resource: &str, reason: &str) -> AccessDenial {
         let user = who.identity.principal.arn();
-        Denied(format!(
+        AccessDenial(format!(
             "User: {user} is not authorized to perform: {action} on resource: {resource} {reason}"
         ))
     }
 }
 
-impl fmt::Display for Denied {
+impl fmt::Display for AccessDenial {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }

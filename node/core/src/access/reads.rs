@@ -3,7 +3,7 @@
 //! The catalog's version rises with every change. Comparing only the read set lets cached
 //! credentials survive changes to unrelated records.
 
-use raft::command::catalog::{ResourceKey, Transaction};
+use raft::command::catalog::{CatalogTransaction, ResourceKey};
 use raft::machine::catalog::Catalog;
 
 /// The versions of the records and ranges that were read. The default is the empty set.
@@ -17,7 +17,7 @@ pub struct CatalogReads {
 
 impl CatalogReads {
     /// The read set of `transaction`, which must have been built from this state of `catalog`.
-    pub fn of(catalog: &Catalog, transaction: Transaction) -> CatalogReads {
+    pub fn of(catalog: &Catalog, transaction: CatalogTransaction) -> CatalogReads {
         let records = transaction.reads.into_iter();
         let ranges = transaction.ranges.into_iter().filter_map(|range| range.first);
         CatalogReads {
@@ -44,7 +44,7 @@ fn fingerprint(catalog: &Catalog, first: &ResourceKey) -> (usize, u64) {
 mod tests {
     use bytes::Bytes;
     use prost::Message as _;
-    use raft::command::Batch;
+    use raft::command::CommandBatch;
     use raft::command::catalog::ResourceType::{self, User, UserGroup};
     use raft::command::catalog::{
         CatalogCommand, CatalogOp, RangeRead, RecordRead, ResourceRecord,
@@ -57,26 +57,26 @@ mod tests {
         ResourceKey::new(resource_type, account, "", name)
     }
 
-    fn put(key: ResourceKey) -> Transaction {
+    fn put(key: ResourceKey) -> CatalogTransaction {
         let record = ResourceRecord { key: Some(key), ..ResourceRecord::default() };
-        Transaction { puts: vec![record], ..Transaction::default() }
+        CatalogTransaction { puts: vec![record], ..CatalogTransaction::default() }
     }
 
-    fn delete(key: ResourceKey) -> Transaction {
-        Transaction { deletes: vec![key], ..Transaction::default() }
+    fn delete(key: ResourceKey) -> CatalogTransaction {
+        CatalogTransaction { deletes: vec![key], ..CatalogTransaction::default() }
     }
 
-    fn apply(machine: &mut Machine, change: Transaction) {
+    fn apply(machine: &mut Machine, change: CatalogTransaction) {
         let before = machine.as_catalog().unwrap().version();
         let command = CatalogCommand::new(Bytes::new(), CatalogOp::Transaction(Box::new(change)));
         let commands = vec![command.encode_to_vec().into()];
-        machine.apply(&Batch { now_ms: 1_000, commands, ..Batch::default() });
+        machine.apply(&CommandBatch { now_ms: 1_000, commands, ..CommandBatch::default() });
         assert!(machine.as_catalog().unwrap().version() > before, "the change was rejected");
     }
 
     /// Returns whether a change leaves two things intact. The first is a read set of the user
     /// `ann`, the missing user `bob` and the groups. The second is the version of all users.
-    fn survive(change: Transaction) -> (bool, bool) {
+    fn survive(change: CatalogTransaction) -> (bool, bool) {
         let mut machine = Machine::new(MachineKind::Catalog);
         for (resource_type, name) in [(User, "ann"), (UserGroup, "old"), (UserGroup, "new")] {
             apply(&mut machine, put(key(resource_type, "1", name)));
@@ -87,10 +87,10 @@ mod tests {
             let version = catalog.resource(&key).map_or(0, |record| record.version);
             RecordRead { key: Some(key), version }
         };
-        let noted = Transaction {
+        let noted = CatalogTransaction {
             reads: vec![read("ann"), read("bob")],
             ranges: vec![RangeRead { first: Some(key(UserGroup, "1", "")), ..Default::default() }],
-            ..Transaction::default()
+            ..CatalogTransaction::default()
         };
         let (reads, of_users) = (CatalogReads::of(catalog, noted), catalog.version_of(&[User]));
         apply(&mut machine, change);

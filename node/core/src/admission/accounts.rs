@@ -18,34 +18,34 @@ use raft::peers::pb::{AccountUse, AccountsReport};
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 
-use super::calls::{Calls, Throttled, Turn};
-use super::limits::{Capacity, DefaultLimits};
+use super::calls::{AccountPermit, CallLimiter, CallThrottled};
+use super::limits::{DefaultLimits, NodeCapacity};
 use super::marks;
-use super::usage::{Usage, owner, read};
+use super::usage::{NodeUsage, owner, read};
 
 /// The catalog may take the smallest node's memory, divided by this number.
-const CATALOG_PARTS: u64 = 5;
+const CATALOG_DIVISOR: u64 = 5;
 /// The catalog's cached replies take this much of its share, or half of the share on a small node.
 const CATALOG_REPLIES_BYTES: u64 = 16 << 20;
 /// A report is valid for this long. So is the reservation for a replica that has not opened yet.
-const FRESH: Duration = Duration::from_secs(5);
+const REPORT_TTL: Duration = Duration::from_secs(5);
 
 /// The other nodes notice and report a full account within this time after this node does.
-const NEWS: Duration = Duration::from_secs(2);
+const PROPAGATION_DELAY: Duration = Duration::from_secs(2);
 
 /// The limits of all accounts, and their usage as the nodes have reported it.
-pub struct Accounts {
+pub struct AccountLimiter {
     groups: Arc<Groups>,
-    calls: Calls,
+    calls: CallLimiter,
     /// Whether some node lacks room for some account. A send usually reads only this flag.
     is_any_full: AtomicBool,
     /// The catalog is never read under this lock.
-    state: Mutex<State>,
+    state: Mutex<AccountsState>,
 }
 
 #[derive(Default)]
-struct State {
-    capacity: Capacity,
+struct AccountsState {
+    capacity: NodeCapacity,
     /// The latest report of each node, including this one. A report's accounts are sorted by id.
     reports: BTreeMap<NodeId, (Instant, AccountsReport)>,
     /// The accounts that this node has no room for, and since when.
@@ -66,8 +66,8 @@ pub struct LimitUse {
 }
 
 /// The result of one measurement of this node.
-pub(super) struct Measured<'a> {
-    pub(super) usage: &'a Usage,
+pub(super) struct NodeMeasurement<'a> {
+    pub(super) usage: &'a NodeUsage,
     /// The accounts that may not grow, because they take the most of a nearly full node.
     pub(super) largest: BTreeSet<Arc<str>>,
     pub(super) is_memory_full: bool,
@@ -75,7 +75,7 @@ pub(super) struct Measured<'a> {
     pub(super) disk_bytes: Option<u64>,
 }
 
-impl Accounts {
+impl AccountLimiter {
     /// `requests` and `polls` bound the calls in progress of all accounts together.
     pub fn new(
         groups: Arc<Groups>,
@@ -83,27 +83,36 @@ impl Accounts {
         requests: usize,
         polls: usize,
         memory_limit: Option<u64>,
-    ) -> Arc<Accounts> {
-        let memory_limit = memory_limit.map(marks::for_data);
-        let capacity = Capacity { configured, memory_bytes: memory_limit, disk_bytes: None };
-        let state = State { capacity, memory_limit_bytes: memory_limit, ..State::default() };
-        let (calls, is_any_full) = (Calls::new(requests, polls), AtomicBool::new(false));
-        Arc::new(Accounts { groups, calls, is_any_full, state: Mutex::new(state) })
+    ) -> Arc<AccountLimiter> {
+        let memory_limit = memory_limit.map(marks::data_memory_bytes);
+        let capacity = NodeCapacity { configured, memory_bytes: memory_limit, disk_bytes: None };
+        let state = AccountsState {
+            capacity,
+            memory_limit_bytes: memory_limit,
+            ..AccountsState::default()
+        };
+        let (calls, is_any_full) = (CallLimiter::new(requests, polls), AtomicBool::new(false));
+        Arc::new(AccountLimiter { groups, calls, is_any_full, state: Mutex::new(state) })
     }
 
     /// Admits a call of the account `id`, which is empty for an unsigned call.
-    pub(crate) fn enter(&self, id: &str, may_wait: bool, bytes: usize) -> Result<Turn, Throttled> {
-        self.calls.enter(id, may_wait, bytes, || self.calls_here(id))
+    pub(crate) fn enter(
+        &self,
+        id: &str,
+        may_wait: bool,
+        bytes: usize,
+    ) -> Result<AccountPermit, CallThrottled> {
+        self.calls.enter(id, may_wait, bytes, || self.local_call_limit(id))
     }
 
     /// The size limits to put into a catalog command. It may add nothing while a node's memory is
     /// full.
     pub(crate) fn catalog_room(&self) -> CatalogRoom {
         let state = self.state.lock();
-        let part = state.capacity.memory_bytes.map(|all| all / CATALOG_PARTS);
+        let part = state.capacity.memory_bytes.map(|all| all / CATALOG_DIVISOR);
         let total = part.map(|part| part - CATALOG_REPLIES_BYTES.min(part / 2));
         CatalogRoom {
-            total_bytes: if state.fresh().any(|(_, it)| it.is_memory_full) {
+            total_bytes: if state.fresh_reports().any(|(_, it)| it.is_memory_full) {
                 Some(0)
             } else {
                 total
@@ -115,12 +124,16 @@ impl Accounts {
     /// Whether at least half of a group's nodes have no room for its account. Until the other nodes
     /// have had time to report, this node's own measurement is enough.
     pub(super) fn is_full(&self, id: GroupId) -> bool {
-        let place = self.is_any_full.load(Ordering::Relaxed).then(|| self.place(id)).flatten();
-        place.is_some_and(|(account, replicas)| {
+        let placement =
+            self.is_any_full.load(Ordering::Relaxed).then(|| self.owner_and_replicas(id)).flatten();
+        placement.is_some_and(|(account, replicas)| {
             let state = self.state.lock();
             let full = state.uses(&account).filter(|(n, it)| it.is_full && replicas.contains(&n.0));
             full.count() * 2 >= replicas.len()
-                || state.full_since.get(&account).is_some_and(|since| since.elapsed() < NEWS)
+                || state
+                    .full_since
+                    .get(&account)
+                    .is_some_and(|since| since.elapsed() < PROPAGATION_DELAY)
         })
     }
 
@@ -128,7 +141,7 @@ impl Accounts {
     /// room is reserved for it. A new group needs more free memory than one that may have data to
     /// deliver.
     pub fn may_open(&self, id: GroupId) -> bool {
-        let Some((account, replicas)) = self.place(id) else {
+        let Some((account, replicas)) = self.owner_and_replicas(id) else {
             return true;
         };
         let limit = self.limit(&account, AccountLimit::OpenReplicas).unwrap_or(u64::MAX);
@@ -140,10 +153,11 @@ impl Accounts {
         }
         // Each of the group's other nodes may be waking as many groups, which open here too.
         let expected = |opening: usize| (opening * replicas.len()) as u64;
-        let open = state.open_replicas(&account, self.groups.me());
+        let open = state.open_replicas(&account, self.groups.node_id());
         let all = expected(state.opening.values().map(BTreeMap::len).sum());
-        let memory =
-            state.memory_limit_bytes.map(|limit| marks::opening(limit, is_new, open * OPEN_BYTES));
+        let memory = state
+            .memory_limit_bytes
+            .map(|limit| marks::opening_limit(limit, is_new, open * OPEN_BYTES));
         let has_room = open + expected(of_account.map_or(0, BTreeMap::len)) < limit
             && memory.is_none_or(|mark| state.memory_bytes + all * OPEN_BYTES < mark);
         if has_room {
@@ -154,7 +168,7 @@ impl Accounts {
 
     /// Returns a predicate for the idle groups that should be parked early, to make room for
     /// others. `None` if memory is not full and no account is near its limit of open replicas.
-    pub fn crowded(&self) -> Option<impl Fn(GroupId) -> bool + use<'_>> {
+    pub fn crowded_filter(&self) -> Option<impl Fn(GroupId) -> bool + use<'_>> {
         let own = self.report();
         let is_crowded = |it: &AccountUse| {
             let limit = self.limit(&it.account, AccountLimit::OpenReplicas);
@@ -163,7 +177,8 @@ impl Accounts {
         let crowded = own.accounts.into_iter().filter(is_crowded).map(|it| it.account);
         let crowded = BTreeSet::from_iter(crowded);
         (own.is_memory_full || !crowded.is_empty()).then_some(move |id| {
-            own.is_memory_full || self.place(id).is_some_and(|(owner, _)| crowded.contains(&owner))
+            own.is_memory_full
+                || self.owner_and_replicas(id).is_some_and(|(owner, _)| crowded.contains(&owner))
         })
     }
 
@@ -189,7 +204,9 @@ impl Accounts {
         let owners = read(&self.groups, |catalog| catalog.accounts().cloned().collect());
         let mut ids: BTreeSet<String> = owners.unwrap_or_default();
         let state = self.state.lock();
-        ids.extend(state.fresh().flat_map(|(_, it)| &it.accounts).map(|it| it.account.clone()));
+        ids.extend(
+            state.fresh_reports().flat_map(|(_, it)| &it.accounts).map(|it| it.account.clone()),
+        );
         ids.remove("");
         ids
     }
@@ -197,22 +214,23 @@ impl Accounts {
     /// This node's latest report, which is sent to the other nodes.
     pub fn report(&self) -> AccountsReport {
         let state = self.state.lock();
-        state.reports.get(&self.groups.me()).map(|(_, own)| own.clone()).unwrap_or_default()
+        state.reports.get(&self.groups.node_id()).map(|(_, own)| own.clone()).unwrap_or_default()
     }
 
     /// Records a node's report.
-    pub fn hear(&self, node: NodeId, report: AccountsReport) {
+    pub fn record_report(&self, node: NodeId, report: AccountsReport) {
         let mut state = self.state.lock();
         state.reports.insert(node, (Instant::now(), report));
         // The memory of a node that is down still counts, because it must be able to start again.
         let limits = state.reports.values().filter_map(|(_, report)| report.memory_limit_bytes);
         state.capacity.memory_bytes = limits.chain(state.memory_limit_bytes).min();
-        let is_full = state.fresh().any(|(_, report)| report.accounts.iter().any(|it| it.is_full));
+        let is_full =
+            state.fresh_reports().any(|(_, report)| report.accounts.iter().any(|it| it.is_full));
         self.is_any_full.store(is_full, Ordering::Relaxed);
     }
 
     /// Makes this node's report from a measurement.
-    pub(super) fn update(&self, measured: &Measured<'_>) {
+    pub(super) fn update(&self, measured: &NodeMeasurement<'_>) {
         let nodes = read(&self.groups, |catalog| {
             BTreeSet::from_iter(catalog.nodes().map(|node| NodeId(node.node_id)))
         });
@@ -222,7 +240,8 @@ impl Accounts {
         state.capacity.disk_bytes = measured.disk_bytes;
         state.memory_bytes = measured.usage.memory_bytes();
         state.opening.retain(|_, opening| {
-            opening.retain(|id, since| self.groups.get(*id).is_none() && since.elapsed() < FRESH);
+            opening
+                .retain(|id, since| self.groups.get(*id).is_none() && since.elapsed() < REPORT_TTL);
             !opening.is_empty()
         });
         let (is_shared, memory_limit_bytes) = (state.is_shared(), state.memory_limit_bytes);
@@ -235,20 +254,20 @@ impl Accounts {
             (it.open_replicas, it.stored_bytes) = (taken.open_replicas, taken.stored_bytes);
             it.is_full = taken.stored_bytes >= limit || measured.largest.contains(id);
         }
-        self.note_full(uses.iter().filter(|(_, it)| it.is_full).map(|(id, _)| *id));
+        self.record_full(uses.iter().filter(|(_, it)| it.is_full).map(|(id, _)| *id));
         for (id, calls) in &rates {
             uses.entry(id).or_default().calls_per_second = *calls;
-            self.calls.allow(id, self.calls_here(id));
+            self.calls.set_rate_limit(id, self.local_call_limit(id));
         }
         let accounts = uses.into_iter().map(|(id, it)| AccountUse { account: id.into(), ..it });
         let (accounts, is_memory_full) = (accounts.collect(), measured.is_memory_full);
-        self.hear(
-            self.groups.me(),
+        self.record_report(
+            self.groups.node_id(),
             AccountsReport { accounts, memory_limit_bytes, is_memory_full },
         );
     }
 
-    fn note_full<'a>(&self, accounts: impl Iterator<Item = &'a str>) {
+    fn record_full<'a>(&self, accounts: impl Iterator<Item = &'a str>) {
         let mut state = self.state.lock();
         let before = std::mem::take(&mut state.full_since);
         for account in accounts {
@@ -266,50 +285,50 @@ impl Accounts {
 
     fn limit(&self, account: &str, name: AccountLimit) -> Option<u64> {
         let capacity = self.state.lock().capacity;
-        read(&self.groups, |catalog| capacity.of(catalog, account, name)).flatten()
+        read(&self.groups, |catalog| capacity.limit_of(catalog, account, name)).flatten()
     }
 
     /// This node's share of an account's calls per second. It is the rate that the other nodes
     /// leave unused, and at least an equal share.
-    fn calls_here(&self, account: &str) -> Option<u64> {
+    fn local_call_limit(&self, account: &str) -> Option<u64> {
         let limit = self.limit(account, AccountLimit::CallsPerSecond)?;
         let state = self.state.lock();
-        let others = state.uses(account).filter(|(node, _)| *node != self.groups.me());
+        let others = state.uses(account).filter(|(node, _)| *node != self.groups.node_id());
         let elsewhere: u64 = others.map(|(_, it)| it.calls_per_second).sum();
-        let equal = limit.div_ceil(state.fresh().count().max(1) as u64);
+        let equal = limit.div_ceil(state.fresh_reports().count().max(1) as u64);
         Some(limit.saturating_sub(elsewhere).max(equal))
     }
 
     /// A group's account, and the nodes that have its replicas.
-    fn place(&self, id: GroupId) -> Option<(String, Vec<u64>)> {
+    fn owner_and_replicas(&self, id: GroupId) -> Option<(String, Vec<u64>)> {
         read(&self.groups, |catalog| {
             Some((owner(catalog, id)?.to_owned(), catalog.group(id)?.replicas.clone()))
         })?
     }
 }
 
-impl State {
-    fn fresh(&self) -> impl Iterator<Item = (NodeId, &AccountsReport)> {
-        let fresh = self.reports.iter().filter(|(_, (at, _))| at.elapsed() < FRESH);
+impl AccountsState {
+    fn fresh_reports(&self) -> impl Iterator<Item = (NodeId, &AccountsReport)> {
+        let fresh = self.reports.iter().filter(|(_, (at, _))| at.elapsed() < REPORT_TTL);
         fresh.map(|(node, (_, report))| (*node, report))
     }
 
     /// An account's usage on each node that has reported recently.
     fn uses<'a>(&'a self, account: &'a str) -> impl Iterator<Item = (NodeId, &'a AccountUse)> {
-        self.fresh().filter_map(move |(node, report)| {
+        self.fresh_reports().filter_map(move |(node, report)| {
             let index = report.accounts.binary_search_by(|it| it.account.as_str().cmp(account));
             Some((node, &report.accounts[index.ok()?]))
         })
     }
 
-    fn open_replicas(&self, account: &str, me: NodeId) -> u64 {
-        let own = self.uses(account).find(|(node, _)| *node == me);
+    fn open_replicas(&self, account: &str, node_id: NodeId) -> u64 {
+        let own = self.uses(account).find(|(node, _)| *node == node_id);
         own.map_or(0, |(_, it)| it.open_replicas)
     }
 
     /// Whether more than one account is calling the cluster.
     fn is_shared(&self) -> bool {
-        let uses = self.fresh().flat_map(|(_, report)| &report.accounts);
+        let uses = self.fresh_reports().flat_map(|(_, report)| &report.accounts);
         let mut calling = uses
             .filter(|it| it.calls_per_second > 0 && !it.account.is_empty())
             .map(|it| &it.account);

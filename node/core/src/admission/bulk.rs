@@ -7,17 +7,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft::command::catalog::ResourceType;
-use raft::env::Space;
+use raft::env::DiskSpace;
 use raft::groups::Groups;
 use raft::machine::Machine;
 use raft::types::GroupId;
 
-use super::marks::{Bounds, Gauge, Marks};
+use super::marks::{WatermarkBytes, WatermarkConfig, WatermarkState};
 
 /// Throttling ends 1 % below a limit, or this far if that is less. Recordings have a gap meanwhile.
 const HYSTERESIS_BYTES_MAX: u64 = 256 << 20;
 /// Replicas to read before yielding to other tasks.
-const GROUPS_AT_ONCE: usize = 256;
+const GROUPS_PER_YIELD: usize = 256;
 
 /// How much of its share bulk data uses on this node.
 #[derive(Clone, Copy, Default)]
@@ -36,8 +36,8 @@ pub struct BulkUsage {
 pub(super) struct BulkShare {
     sizes: BTreeMap<GroupId, u64>,
     bytes: u64,
-    share: Gauge,
-    disk: Gauge,
+    share: WatermarkState,
+    disk: WatermarkState,
     /// Called each time that throttling starts.
     on_throttled: fn(BulkUsage),
 }
@@ -51,8 +51,8 @@ impl BulkShare {
     /// Measures the bulk groups. While the disk is nearly full, it also checkpoints them.
     pub(super) async fn measure(&mut self, groups: &Groups) {
         let mut sizes = BTreeMap::new();
-        for some in bulk_groups(groups).chunks(GROUPS_AT_ONCE) {
-            for &id in some {
+        for chunk in bulk_groups(groups).chunks(GROUPS_PER_YIELD) {
+            for &id in chunk {
                 let Some(group) = groups.get(id) else {
                     let parked = groups.parked_messages(id).map(|parked| parked.bytes);
                     // A replica that is opening or quarantined still has its files.
@@ -73,20 +73,20 @@ impl BulkShare {
     }
 
     /// Compares the last measurement and the disk with their limits.
-    pub(super) fn look(
+    pub(super) fn check(
         &mut self,
-        marks: &Marks,
-        space: Option<Space>,
+        marks: &WatermarkConfig,
+        space: Option<DiskSpace>,
         segment_bytes: u64,
     ) -> BulkUsage {
         let was_throttled = self.is_throttled();
         let limit_bytes = marks.bulk_disk_bytes.or(space.map(|space| space.total_bytes / 2));
         if let Some(limit) = limit_bytes {
-            self.share.look(self.bytes, bounds(limit));
+            self.share.update(self.bytes, bounds(limit));
         }
         if let Some(space) = space {
             let used = space.total_bytes.saturating_sub(space.free_bytes);
-            self.disk.look(used, bounds(marks.disk(space, segment_bytes).low));
+            self.disk.update(used, bounds(marks.disk(space, segment_bytes).low));
         }
         let usage = BulkUsage {
             bytes: self.bytes,
@@ -113,8 +113,8 @@ impl BulkShare {
     }
 }
 
-fn bounds(limit_bytes: u64) -> Bounds {
-    Bounds {
+fn bounds(limit_bytes: u64) -> WatermarkBytes {
+    WatermarkBytes {
         hard: u64::MAX,
         high: limit_bytes,
         low: limit_bytes - (limit_bytes / 100).min(HYSTERESIS_BYTES_MAX),
@@ -127,9 +127,9 @@ fn bulk_groups(groups: &Groups) -> Vec<GroupId> {
         let catalog = machine.as_catalog()?;
         let resources = ResourceType::BULK.into_iter().flat_map(|it| catalog.all(it));
         let ids = resources.flat_map(|resource| &resource.partitions).map(|id| GroupId(*id));
-        let me = groups.me().0;
+        let node_id = groups.node_id().0;
         let is_here =
-            |id: &GroupId| catalog.group(*id).is_some_and(|group| group.members.contains(&me));
+            |id: &GroupId| catalog.group(*id).is_some_and(|group| group.members.contains(&node_id));
         Some(ids.filter(is_here).collect())
     };
     let catalog = groups.get(GroupId::CATALOG);

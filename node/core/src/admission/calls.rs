@@ -27,7 +27,7 @@ const WORK_MIN: u64 = 200;
 
 /// Why a call is throttled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Throttled {
+pub(crate) enum CallThrottled {
     /// The account has too many calls in progress.
     Concurrency,
     /// The account calls too often.
@@ -36,22 +36,22 @@ pub(crate) enum Throttled {
 
 /// Counts and limits the calls of all accounts to this node. Clones share the state.
 #[derive(Clone)]
-pub(super) struct Calls(Arc<Mutex<State>>);
+pub(super) struct CallLimiter(Arc<Mutex<LimiterState>>);
 
-struct State {
+struct LimiterState {
     /// The limits on ordinary requests and on long polls. All such arrays are indexed by
     /// `may_wait`.
     limits: [usize; 2],
-    taken: [usize; 2],
+    in_progress: [usize; 2],
     nodes: usize,
-    accounts: BTreeMap<Arc<str>, Caller>,
+    accounts: BTreeMap<Arc<str>, AccountCalls>,
     work_max: Option<u64>,
     since: Instant,
 }
 
 #[derive(Default)]
-struct Caller {
-    taken: [usize; 2],
+struct AccountCalls {
+    in_progress: [usize; 2],
     /// This node's share of the account's calls per second.
     calls_max: Option<u64>,
     calls: Rate,
@@ -66,17 +66,17 @@ struct Rate {
 }
 
 /// A call's slot among those in progress. Dropping it releases the slot.
-pub(crate) struct Turn {
-    calls: Calls,
+pub(crate) struct AccountPermit {
+    calls: CallLimiter,
     account: Arc<str>,
     kind: usize,
 }
 
-impl Calls {
-    pub(super) fn new(requests: usize, polls: usize) -> Calls {
-        Calls(Arc::new(Mutex::new(State {
+impl CallLimiter {
+    pub(super) fn new(requests: usize, polls: usize) -> CallLimiter {
+        CallLimiter(Arc::new(Mutex::new(LimiterState {
             limits: [requests, polls],
-            taken: [0; 2],
+            in_progress: [0; 2],
             nodes: 1,
             accounts: BTreeMap::new(),
             work_max: None,
@@ -92,20 +92,20 @@ impl Calls {
         may_wait: bool,
         body_bytes: usize,
         calls_max: impl FnOnce() -> Option<u64>,
-    ) -> Result<Turn, Throttled> {
+    ) -> Result<AccountPermit, CallThrottled> {
         let mut state = self.0.lock();
         let account = if let Some((known, _)) = state.accounts.get_key_value(account) {
             known.clone()
         } else {
             drop(state);
-            let caller = Caller { calls_max: calls_max(), ..Caller::default() };
+            let caller = AccountCalls { calls_max: calls_max(), ..AccountCalls::default() };
             state = self.0.lock();
             let account = Arc::<str>::from(account);
             state.accounts.entry(account.clone()).or_insert(caller);
             account
         };
         state.admit(&account, may_wait, 1 + body_bytes as u64 / WORK_BYTES)?;
-        Ok(Turn { calls: self.clone(), account, kind: usize::from(may_wait) })
+        Ok(AccountPermit { calls: self.clone(), account, kind: usize::from(may_wait) })
     }
 
     /// Ends a measuring period, and adjusts the bound on work. Returns the calls per second of each
@@ -118,7 +118,7 @@ impl Calls {
         state.accounts.retain(|account, caller| {
             let calls = per_second(std::mem::take(&mut caller.calls.count));
             busiest = busiest.max(per_second(std::mem::take(&mut caller.work.count)));
-            let is_kept = calls > 0 || caller.taken != [0; 2] || caller.is_ahead(now);
+            let is_kept = calls > 0 || caller.in_progress != [0; 2] || caller.is_ahead(now);
             rates.extend(is_kept.then(|| (account.clone(), calls)));
             is_kept
         });
@@ -131,37 +131,37 @@ impl Calls {
     }
 
     /// Sets this node's share of an account's calls per second.
-    pub(super) fn allow(&self, account: &str, calls_max: Option<u64>) {
+    pub(super) fn set_rate_limit(&self, account: &str, calls_max: Option<u64>) {
         if let Some(caller) = self.0.lock().accounts.get_mut(account) {
             caller.calls_max = calls_max;
         }
     }
 }
 
-impl State {
-    fn admit(&mut self, account: &str, may_wait: bool, work: u64) -> Result<(), Throttled> {
+impl LimiterState {
+    fn admit(&mut self, account: &str, may_wait: bool, work: u64) -> Result<(), CallThrottled> {
         let kind = usize::from(may_wait);
         // Long polls wait at their leaders, where the polls from all nodes share one such limit.
         let limit = self.limits[kind] / if may_wait { self.nodes } else { 1 };
-        let free = limit.saturating_sub(self.taken[kind]);
-        let caller = self.accounts.get_mut(account).ok_or(Throttled::Concurrency)?;
+        let free = limit.saturating_sub(self.in_progress[kind]);
+        let caller = self.accounts.get_mut(account).ok_or(CallThrottled::Concurrency)?;
         let is_exempt = may_wait && account == CLUSTER_ACCOUNT;
-        if !is_exempt && caller.taken[kind] >= free * REQUESTS_FACTOR {
-            return Err(Throttled::Concurrency);
+        if !is_exempt && caller.in_progress[kind] >= free * REQUESTS_FACTOR {
+            return Err(CallThrottled::Concurrency);
         }
         let now = Instant::now();
         if caller.calls_max == Some(0) || caller.is_ahead(now) {
-            return Err(Throttled::Rate);
+            return Err(CallThrottled::Rate);
         }
         caller.calls.add(now, 1, caller.calls_max);
         caller.work.add(now, work, self.work_max);
-        caller.taken[kind] += 1;
-        self.taken[kind] += usize::from(!is_exempt);
+        caller.in_progress[kind] += 1;
+        self.in_progress[kind] += usize::from(!is_exempt);
         Ok(())
     }
 }
 
-impl Caller {
+impl AccountCalls {
     fn is_ahead(&self, now: Instant) -> bool {
         self.calls.limiter.backlog(now).max(self.work.limiter.backlog(now)) >= BURST
     }
@@ -176,13 +176,13 @@ impl Rate {
     }
 }
 
-impl Drop for Turn {
+impl Drop for AccountPermit {
     fn drop(&mut self) {
         let mut state = self.calls.0.lock();
         let is_exempt = self.kind == 1 && *self.account == *CLUSTER_ACCOUNT;
-        state.taken[self.kind] -= usize::from(!is_exempt);
+        state.in_progress[self.kind] -= usize::from(!is_exempt);
         if let Some(caller) = state.accounts.get_mut(&self.account) {
-            caller.taken[self.kind] -= 1;
+            caller.in_progress[self.kind] -= 1;
         }
     }
 }
@@ -191,12 +191,12 @@ impl Drop for Turn {
 mod tests {
     use super::*;
 
-    fn calls() -> Calls {
-        Calls::new(160, 480)
+    fn calls() -> CallLimiter {
+        CallLimiter::new(160, 480)
     }
 
     /// Makes 1,000 calls in one second, and returns how many were admitted.
-    async fn admitted(calls: &Calls, account: &str, calls_max: Option<u64>) -> usize {
+    async fn admitted(calls: &CallLimiter, account: &str, calls_max: Option<u64>) -> usize {
         let mut admitted = 0;
         for _ in 0..1_000 {
             admitted += usize::from(calls.enter(account, false, 0, || calls_max).is_ok());

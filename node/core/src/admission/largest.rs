@@ -12,43 +12,44 @@ use raft::groups::Groups;
 use raft::machine::Machine;
 use raft::types::GroupId;
 
-use super::Full;
+use super::FullParts;
 
 /// A smaller resource is never among the largest: throttling it would save nothing.
 pub(super) const BYTES_MIN: u64 = 1 << 20;
 /// The maximum number of groups listed. The list is sent to every node twice a second.
 const GROUPS_MAX: usize = 16_384;
 /// Replicas to read before yielding to other tasks.
-const GROUPS_AT_ONCE: usize = 256;
+const GROUPS_PER_YIELD: usize = 256;
 
 /// The groups of this node's largest resources, by disk or memory use, whichever is full.
-pub(super) async fn groups(groups: &Groups, full: Full) -> BTreeSet<GroupId> {
+pub(super) async fn groups(groups: &Groups, full: FullParts) -> BTreeSet<GroupId> {
     let mut largest = BTreeSet::new();
     if full.disk {
-        let mut sizes = of_open(groups, |group| group.replica().read(Machine::stored_bytes)).await;
-        sizes.extend(of_parked(groups).await);
+        let mut sizes =
+            open_sizes(groups, |group| group.replica().read(Machine::stored_bytes)).await;
+        sizes.extend(parked_sizes(groups).await);
         largest.extend(largest_of(by_resource(groups, &sizes).await));
     }
     if full.memory {
-        let sizes = of_open(groups, Group::memory_bytes).await;
+        let sizes = open_sizes(groups, Group::memory_bytes).await;
         largest.extend(largest_of(by_resource(groups, &sizes).await));
     }
     largest
 }
 
-async fn of_open(groups: &Groups, bytes: fn(&Group) -> u64) -> Vec<(GroupId, u64)> {
+async fn open_sizes(groups: &Groups, bytes: fn(&Group) -> u64) -> Vec<(GroupId, u64)> {
     let mut sizes = Vec::new();
-    for some in groups.list().chunks(GROUPS_AT_ONCE) {
-        sizes.extend(some.iter().map(|group| (group.id(), bytes(group))));
+    for chunk in groups.list().chunks(GROUPS_PER_YIELD) {
+        sizes.extend(chunk.iter().map(|group| (group.id(), bytes(group))));
         tokio::task::yield_now().await;
     }
     sizes
 }
 
-async fn of_parked(groups: &Groups) -> Vec<(GroupId, u64)> {
+async fn parked_sizes(groups: &Groups) -> Vec<(GroupId, u64)> {
     let (mut sizes, mut after) = (Vec::new(), GroupId::CATALOG);
     loop {
-        let page = groups.parked_after(after, GROUPS_AT_ONCE);
+        let page = groups.parked_after(after, GROUPS_PER_YIELD);
         let Some((last, _)) = page.last() else {
             return sizes;
         };
@@ -61,19 +62,19 @@ async fn of_parked(groups: &Groups) -> Vec<(GroupId, u64)> {
 
 /// The groups of one resource on this node.
 #[derive(Default)]
-struct Resource {
+struct ResourceSize {
     bytes: u64,
     groups: Vec<GroupId>,
 }
 
 /// Adds up partitions and shards, so that a resource does not look small by having many.
-async fn by_resource(groups: &Groups, sizes: &[(GroupId, u64)]) -> Vec<Resource> {
+async fn by_resource(groups: &Groups, sizes: &[(GroupId, u64)]) -> Vec<ResourceSize> {
     let Some(catalog) = groups.get(GroupId::CATALOG) else {
         return Vec::new();
     };
-    let mut resources = BTreeMap::<_, Resource>::new();
-    for some in sizes.chunks(GROUPS_AT_ONCE) {
-        for (id, bytes) in some {
+    let mut resources = BTreeMap::<_, ResourceSize>::new();
+    for chunk in sizes.chunks(GROUPS_PER_YIELD) {
+        for (id, bytes) in chunk {
             let key = |machine: &Machine| machine.as_catalog()?.group(*id)?.resource.clone();
             if let Some(key) =
                 catalog.replica().read(key).filter(|key| key.account == CLUSTER_ACCOUNT)
@@ -89,10 +90,10 @@ async fn by_resource(groups: &Groups, sizes: &[(GroupId, u64)]) -> Vec<Resource>
 }
 
 /// The groups of the resources that are at least half as large as the largest one.
-fn largest_of(mut resources: Vec<Resource>) -> impl Iterator<Item = GroupId> {
+fn largest_of(mut resources: Vec<ResourceSize>) -> impl Iterator<Item = GroupId> {
     resources.sort_by_key(|resource| std::cmp::Reverse(resource.bytes));
-    let least = resources.first().map_or(0, |largest| largest.bytes / 2);
-    resources.retain(|resource| resource.bytes >= least.max(BYTES_MIN));
+    let threshold = resources.first().map_or(0, |largest| largest.bytes / 2);
+    resources.retain(|resource| resource.bytes >= threshold.max(BYTES_MIN));
     let groups = resources.into_iter().flat_map(|resource| resource.groups);
     groups.take(GROUPS_MAX)
 }
@@ -103,8 +104,9 @@ mod tests {
 
     /// Each resource has one group, whose id is its size in KiB.
     fn largest(sizes_kib: &[u64]) -> Vec<u64> {
-        let resources =
-            sizes_kib.iter().map(|kib| Resource { bytes: kib << 10, groups: vec![GroupId(*kib)] });
+        let resources = sizes_kib
+            .iter()
+            .map(|kib| ResourceSize { bytes: kib << 10, groups: vec![GroupId(*kib)] });
         largest_of(resources.collect()).map(|id| id.0).collect()
     }
 

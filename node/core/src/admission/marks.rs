@@ -4,11 +4,11 @@
 //! one. The gap keeps throttling from switching on and off all the time. Above the *hard*
 //! watermark, nothing may grow. The space beyond it is for receives and deletes, which free space.
 
-use raft::env::{Env, Space};
+use raft::env::{DiskSpace, Env};
 
 /// The operator's settings for how full a node may become.
 #[derive(Clone, Copy, Debug)]
-pub struct Marks {
+pub struct WatermarkConfig {
     /// Throttling of the largest resources starts at this file system usage, in percent.
     pub disk_high_percent: u64,
     /// Throttling ends at this file system usage, in percent.
@@ -19,9 +19,9 @@ pub struct Marks {
     pub memory_limit_bytes: Option<u64>,
 }
 
-impl Default for Marks {
-    fn default() -> Marks {
-        Marks {
+impl Default for WatermarkConfig {
+    fn default() -> WatermarkConfig {
+        WatermarkConfig {
             disk_high_percent: 90,
             disk_low_percent: 85,
             bulk_disk_bytes: None,
@@ -48,7 +48,7 @@ const FREE_BYTES_ENOUGH: u64 = 8 << 30;
 
 /// Watermarks, in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Bounds {
+pub(super) struct WatermarkBytes {
     /// Above this, no resource may grow.
     pub(super) hard: u64,
     /// Above this, the largest resources may not grow.
@@ -57,14 +57,14 @@ pub(super) struct Bounds {
     pub(super) low: u64,
 }
 
-impl Marks {
+impl WatermarkConfig {
     /// The process's memory limit in bytes, if it is known.
     pub fn memory_limit(&self, env: &Env) -> Option<u64> {
         self.memory_limit_bytes.or_else(|| env.host.memory_limit())
     }
 
     /// The watermarks of a disk, in used bytes.
-    pub(super) fn disk(&self, space: Space, segment_bytes: u64) -> Bounds {
+    pub(super) fn disk(&self, space: DiskSpace, segment_bytes: u64) -> WatermarkBytes {
         let total = space.total_bytes;
         // On a tiny disk, cap the reserve at half of the disk.
         let reserved = (RESERVED_SEGMENTS * segment_bytes).min(total / 2);
@@ -74,7 +74,7 @@ impl Marks {
             .min(total - reserved);
         let gap = percent(self.disk_high_percent.saturating_sub(self.disk_low_percent));
         let gap = gap.min(FREE_BYTES_ENOUGH / 2);
-        Bounds {
+        WatermarkBytes {
             // The upper half of the reserve is for receives, deletes and the checkpoints that free
             // space.
             hard: high.midpoint(total),
@@ -85,13 +85,13 @@ impl Marks {
 }
 
 /// The part of a memory limit that watermarks and the limits of accounts refer to.
-pub(super) fn for_data(limit_bytes: u64) -> u64 {
+pub(super) fn data_memory_bytes(limit_bytes: u64) -> u64 {
     limit_bytes - PROCESS_BYTES.min(limit_bytes / 2)
 }
 
 /// The watermarks of memory, in bytes of stored data.
-pub(super) fn memory(limit_bytes: u64) -> Bounds {
-    Bounds {
+pub(super) fn memory(limit_bytes: u64) -> WatermarkBytes {
+    WatermarkBytes {
         hard: limit_bytes / 100 * MEMORY_HARD_PERCENT,
         high: limit_bytes / 100 * MEMORY_HIGH_PERCENT,
         low: limit_bytes / 100 * MEMORY_LOW_PERCENT,
@@ -101,21 +101,21 @@ pub(super) fn memory(limit_bytes: u64) -> Bounds {
 /// The memory usage up to which a parked replica may be opened. A replica that has been used may
 /// hold messages to drain, so it may open a little beyond the hard watermark. That does not apply
 /// if its account's open replicas, which take `open_bytes`, are the cause of the shortage.
-pub(super) fn opening(limit_bytes: u64, is_new: bool, open_bytes: u64) -> u64 {
-    let Bounds { high, hard, .. } = memory(limit_bytes);
+pub(super) fn opening_limit(limit_bytes: u64, is_new: bool, open_bytes: u64) -> u64 {
+    let WatermarkBytes { high, hard, .. } = memory(limit_bytes);
     if is_new || open_bytes > high / 2 { high } else { hard + (hard - high) / 2 }
 }
 
 /// Tracks which watermarks are exceeded. Each stays exceeded until usage is well below it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Gauge {
+pub(super) struct WatermarkState {
     pub(super) full: bool,
     pub(super) hard: bool,
 }
 
-impl Gauge {
+impl WatermarkState {
     /// Records the current usage. Returns whether `full` changed.
-    pub(super) fn look(&mut self, used: u64, bounds: Bounds) -> bool {
+    pub(super) fn update(&mut self, used: u64, bounds: WatermarkBytes) -> bool {
         let before = self.full;
         self.full = used >= bounds.high || (before && used > bounds.low);
         self.hard = used >= bounds.hard || (self.hard && used > bounds.high.midpoint(bounds.hard));
@@ -127,17 +127,17 @@ impl Gauge {
 mod tests {
     use super::*;
 
-    fn space(total_bytes: u64) -> Space {
-        Space { total_bytes, free_bytes: 0 }
+    fn space(total_bytes: u64) -> DiskSpace {
+        DiskSpace { total_bytes, free_bytes: 0 }
     }
 
     #[test]
     fn the_log_has_room_above_the_high_mark_of_a_small_disk() {
-        let marks = Marks::default();
+        let marks = WatermarkConfig::default();
         const GIB: u64 = 1 << 30;
-        let usual = marks.disk(space(10 * GIB), 100);
+        let normal = marks.disk(space(10 * GIB), 100);
         let percent = |percent| 10 * GIB / 100 * percent;
-        assert_eq!((usual.high, usual.low), (percent(90), percent(85)));
+        assert_eq!((normal.high, normal.low), (percent(90), percent(85)));
         let large = marks.disk(space(1_000 * GIB), GIB / 16);
         assert_eq!((large.high, large.low), (992 * GIB, 988 * GIB));
         assert_eq!(large.hard, 996 * GIB);
@@ -150,14 +150,14 @@ mod tests {
 
     #[test]
     fn what_is_full_stays_so_until_the_low_mark() {
-        let bounds = Bounds { hard: 98, high: 90, low: 80 };
-        let mut gauge = Gauge::default();
+        let bounds = WatermarkBytes { hard: 98, high: 90, low: 80 };
+        let mut gauge = WatermarkState::default();
         let changes: Vec<bool> =
-            [89, 90, 85, 81, 80, 85, 89, 95].map(|used| gauge.look(used, bounds)).into();
+            [89, 90, 85, 81, 80, 85, 89, 95].map(|used| gauge.update(used, bounds)).into();
         assert_eq!(changes, [false, true, false, false, true, false, false, true]);
         assert!(gauge.full);
         let hard = [97, 98, 95, 94, 97].map(|used| {
-            gauge.look(used, bounds);
+            gauge.update(used, bounds);
             gauge.hard
         });
         assert_eq!(hard, [false, true, true, false, false]);

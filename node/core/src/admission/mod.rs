@@ -19,7 +19,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use bytes::Bytes;
 use parking_lot::Mutex;
-use raft::group::{Group, Growth, ProposeError};
+use raft::group::{Group, GrowthDecision, ProposeError};
 use raft::machine::Machine;
 
 mod accounts;
@@ -32,22 +32,22 @@ mod replies;
 mod usage;
 mod watch;
 
-pub use accounts::{Accounts, LimitUse};
+pub use accounts::{AccountLimiter, LimitUse};
 pub use bulk::BulkUsage;
-pub(crate) use calls::{Throttled, Turn};
+pub(crate) use calls::{AccountPermit, CallThrottled};
 pub use limits::DefaultLimits;
-pub use marks::Marks;
-use replies::{OverShare, Stopped};
-pub use watch::{Watched, watch};
+pub use marks::WatermarkConfig;
+use replies::{GroupsOverShare, ReplyThrottle};
+pub use watch::{LatestMeasurements, watch};
 
 /// The parts of a node that are above their high watermark.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Full {
+pub struct FullParts {
     pub disk: bool,
     pub memory: bool,
 }
 
-impl Full {
+impl FullParts {
     fn any(self) -> bool {
         self.disk || self.memory
     }
@@ -66,8 +66,8 @@ impl Full {
 /// Decides whether this node, as a leader, admits a command.
 #[derive(Default)]
 pub struct Admission {
-    own: Mutex<Full>,
-    over_share: OverShare,
+    full_parts: Mutex<FullParts>,
+    over_share: GroupsOverShare,
     rejected: AtomicU64,
 }
 
@@ -77,13 +77,13 @@ impl Admission {
     }
 
     /// The parts of this node that are full.
-    pub fn own(&self) -> Full {
-        *self.own.lock()
+    pub fn full_parts(&self) -> FullParts {
+        *self.full_parts.lock()
     }
 
     /// Records which parts of this node are full.
-    pub fn set_own(&self, full: Full) {
-        *self.own.lock() = full;
+    pub fn set_full_parts(&self, full: FullParts) {
+        *self.full_parts.lock() = full;
     }
 
     /// Commands that were throttled for lack of room, since this node started.
@@ -98,15 +98,15 @@ impl Admission {
     /// retry it in a moment.
     pub fn admit(
         &self,
-        accounts: &Accounts,
+        accounts: &AccountLimiter,
         group: &Group,
         command: &Bytes,
     ) -> Result<(), ProposeError> {
         self.admit_reply(group, command)?;
         let id = group.id();
-        let is_full = accounts.is_full(id) || self.over_share.stopped(id).is_some();
-        let growth = if is_full { Growth::Throttled } else { group.growth() };
-        if growth == Growth::Allowed {
+        let is_full = accounts.is_full(id) || self.over_share.throttle_of(id).is_some();
+        let growth = if is_full { GrowthDecision::Throttled } else { group.growth() };
+        if growth == GrowthDecision::Allowed {
             return Ok(());
         }
         // A retry is recognised only once its first attempt is applied. If throttling is final, a
@@ -116,7 +116,7 @@ impl Admission {
         if !group.replica().read(|machine| machine.adds_bytes(command)) {
             return Ok(());
         }
-        if growth == Growth::UnderAnotherLeader || !is_settled {
+        if growth == GrowthDecision::UnderAnotherLeader || !is_settled {
             return Err(ProposeError::NotLeader(None));
         }
         self.rejected.fetch_add(1, Ordering::Relaxed);
@@ -126,7 +126,7 @@ impl Admission {
     /// Checks that there is room for a command's cached reply. A receive needs no other check.
     pub(crate) fn admit_reply(&self, group: &Group, command: &Bytes) -> Result<(), ProposeError> {
         let adds_reply = |machine: &Machine| machine.adds_reply(command);
-        let is_stopped = self.over_share.stopped(group.id()) == Some(Stopped::NewReplies);
+        let is_stopped = self.over_share.throttle_of(group.id()) == Some(ReplyThrottle::NewReplies);
         if is_stopped && group.replica().read(adds_reply) {
             self.rejected.fetch_add(1, Ordering::Relaxed);
             return Err(ProposeError::Busy);

@@ -22,7 +22,7 @@ use raft::types::{GroupId, Millis};
 use tokio::time::Instant;
 
 /// Writes are throttled when replies take the memory for data, divided by this number.
-const BUDGET_PARTS: u64 = 3;
+const BUDGET_DIVISOR: u64 = 3;
 /// The budget if the system reports no memory limit.
 const DEFAULT_BUDGET_BYTES: u64 = 512 << 20;
 /// Replies up to this size belong to a replica's fixed cost. Its group is never throttled for them.
@@ -35,12 +35,12 @@ const LOGGED_MAX: usize = 8;
 
 /// The bytes of replies beyond which writes are throttled, given the memory for data.
 pub(super) fn budget_bytes(data_bytes: Option<u64>) -> u64 {
-    data_bytes.map_or(DEFAULT_BUDGET_BYTES, |bytes| bytes / BUDGET_PARTS)
+    data_bytes.map_or(DEFAULT_BUDGET_BYTES, |bytes| bytes / BUDGET_DIVISOR)
 }
 
 /// The commands that are throttled in a group with too many cached replies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Stopped {
+pub(super) enum ReplyThrottle {
     /// The group is above its share of the budget, so its writes are throttled.
     Writes,
     /// It is above its share of 1.5 budgets, so other commands that cache a reply are throttled
@@ -50,23 +50,23 @@ pub(super) enum Stopped {
 
 /// The groups that are above their share.
 #[derive(Default)]
-pub(super) struct OverShare {
+pub(super) struct GroupsOverShare {
     /// Whether `groups` has an entry. A call usually reads only this flag.
     any: AtomicBool,
-    groups: RwLock<BTreeMap<GroupId, Stopped>>,
+    groups: RwLock<BTreeMap<GroupId, ReplyThrottle>>,
     /// When the last warning about these groups was logged.
     logged: Mutex<Option<Instant>>,
 }
 
-impl OverShare {
-    pub(super) fn stopped(&self, id: GroupId) -> Option<Stopped> {
+impl GroupsOverShare {
+    pub(super) fn throttle_of(&self, id: GroupId) -> Option<ReplyThrottle> {
         if !self.any.load(Ordering::Relaxed) {
             return None;
         }
         self.groups.read().get(&id).copied()
     }
 
-    pub(super) fn set(&self, groups: BTreeMap<GroupId, Stopped>) {
+    pub(super) fn set(&self, groups: BTreeMap<GroupId, ReplyThrottle>) {
         let any = !groups.is_empty();
         let mut logged = self.logged.lock();
         if any && logged.is_none_or(|at| at.elapsed() >= LOG_INTERVAL) {
@@ -91,7 +91,7 @@ pub(super) struct ReplyUsage(BTreeMap<GroupId, (Arc<str>, u64)>);
 impl ReplyUsage {
     /// Records the bytes of a replica's replies. The catalog is left out, because it bounds its
     /// own.
-    pub(super) fn note(&mut self, id: GroupId, account: &Arc<str>, bytes: u64) {
+    pub(super) fn record(&mut self, id: GroupId, account: &Arc<str>, bytes: u64) {
         if bytes > FREE_BYTES && id != GroupId::CATALOG {
             self.0.insert(id, (account.clone(), bytes));
         }
@@ -102,11 +102,11 @@ impl ReplyUsage {
     }
 
     /// The groups to throttle.
-    pub(super) fn over_share(&self, budget: u64) -> BTreeMap<GroupId, Stopped> {
-        let writes = self.above(budget).into_iter().map(|id| (id, Stopped::Writes));
+    pub(super) fn over_share(&self, budget: u64) -> BTreeMap<GroupId, ReplyThrottle> {
+        let writes = self.above(budget).into_iter().map(|id| (id, ReplyThrottle::Writes));
         let mut stopped = BTreeMap::from_iter(writes);
         let far_above = self.above(budget + budget / 2);
-        stopped.extend(far_above.into_iter().map(|id| (id, Stopped::NewReplies)));
+        stopped.extend(far_above.into_iter().map(|id| (id, ReplyThrottle::NewReplies)));
         stopped
     }
 
@@ -117,10 +117,10 @@ impl ReplyUsage {
             accounts.entry(&**account).or_default().push((*id, *bytes));
         }
         let sums = accounts.values().map(|all| all.iter().map(|(_, bytes)| *bytes).sum::<u64>());
-        let of_account = share(sums.collect(), budget);
+        let of_account = fair_share(sums.collect(), budget);
         let mut above = Vec::new();
         for all in accounts.values() {
-            let of_group = share(all.iter().map(|(_, bytes)| *bytes).collect(), of_account);
+            let of_group = fair_share(all.iter().map(|(_, bytes)| *bytes).collect(), of_account);
             above.extend(all.iter().filter(|(_, bytes)| *bytes > of_group).map(|(id, _)| *id));
         }
         above
@@ -133,10 +133,10 @@ impl ReplyUsage {
 }
 
 /// The largest cap that keeps the sum of the capped sizes within the budget (max-min fairness).
-fn share(mut sizes: Vec<u64>, mut budget: u64) -> u64 {
+fn fair_share(mut sizes: Vec<u64>, mut budget: u64) -> u64 {
     sizes.sort_unstable();
-    for (place, size) in sizes.iter().enumerate() {
-        let even = budget / (sizes.len() - place) as u64;
+    for (index, size) in sizes.iter().enumerate() {
+        let even = budget / (sizes.len() - index) as u64;
         if *size > even {
             return even;
         }
@@ -150,7 +150,7 @@ fn expire(group: &Group) {
         return;
     }
     let overdue = group.replica().read(|machine| {
-        let shrinks_at = machine.remembered().shrinks_at?;
+        let shrinks_at = machine.reply_cache_stats().shrinks_at?;
         (shrinks_at.after(OVERDUE) <= group.time(machine)).then(|| machine.level())
     });
     if let Some(level) = overdue {
@@ -164,22 +164,24 @@ fn expire(group: &Group) {
 mod tests {
     use bytes::Bytes;
     use prost::Message as _;
-    use raft::command::queue::{Delete, QueueCommand, QueueOp, Receive, Send, SendEntry};
+    use raft::command::queue::{
+        DeleteMessages, QueueCommand, QueueOp, ReceiveMessages, SendEntry, SendMessages,
+    };
     use raft::group::ProposeError;
     use raft::machine::Machine;
 
     use super::*;
-    use crate::admission::usage::Usage;
-    use crate::admission::{Accounts, Admission};
+    use crate::admission::usage::NodeUsage;
+    use crate::admission::{AccountLimiter, Admission};
     use crate::testing::{TIMEOUT, open, start};
 
     const MIB: u64 = 1 << 20;
 
     /// Each group is its account and its MiB, and they are numbered from 1. The budget is 100 MiB.
-    fn stopped(groups: &[(&str, u64)]) -> Vec<(u64, Stopped)> {
+    fn stopped(groups: &[(&str, u64)]) -> Vec<(u64, ReplyThrottle)> {
         let mut replies = ReplyUsage::default();
         for (id, (account, mib)) in (1..).zip(groups) {
-            replies.note(GroupId(id), &Arc::from(*account), mib * MIB);
+            replies.record(GroupId(id), &Arc::from(*account), mib * MIB);
         }
         replies.over_share(100 * MIB).into_iter().map(|(id, stopped)| (id.0, stopped)).collect()
     }
@@ -187,8 +189,8 @@ mod tests {
     #[test]
     fn one_group_may_use_the_whole_budget_and_receives_stop_last() {
         assert!(stopped(&[("a", 100)]).is_empty());
-        assert_eq!(stopped(&[("a", 150)]), [(1, Stopped::Writes)]);
-        assert_eq!(stopped(&[("a", 151)]), [(1, Stopped::NewReplies)]);
+        assert_eq!(stopped(&[("a", 150)]), [(1, ReplyThrottle::Writes)]);
+        assert_eq!(stopped(&[("a", 151)]), [(1, ReplyThrottle::NewReplies)]);
     }
 
     fn call(number: u128, op: QueueOp) -> Bytes {
@@ -201,26 +203,26 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let (clock, groups) = start(dir.path());
         let group = open(&groups, 1).await;
-        let send = || QueueOp::Send(Send { entries: vec![SendEntry::default()] });
+        let send = || QueueOp::Send(SendMessages { entries: vec![SendEntry::default()] });
         let sends = (0..3_000).map(|number| group.propose(call(number, send())));
         assert!(futures::future::join_all(sends).await.iter().all(Result::is_ok));
-        let accounts = Accounts::new(groups.clone(), [None; 4], 10, 10, None);
-        let (admission, mut usage) = (Admission::new(), Usage::new(&groups));
-        let (receive, delete) = (Receive::default(), Delete::default());
+        let accounts = AccountLimiter::new(groups.clone(), [None; 4], 10, 10, None);
+        let (admission, mut usage) = (Admission::new(), NodeUsage::new(&groups));
+        let (receive, delete) = (ReceiveMessages::default(), DeleteMessages::default());
         let calls = [
             call(9_000, send()),
             call(9_001, QueueOp::Receive(receive)),
             call(9_002, QueueOp::Delete(delete)),
             call(0, send()),
         ];
-        let throttled = |usage: &Usage, budget: u64| {
+        let throttled = |usage: &NodeUsage, budget: u64| {
             admission.over_share.set(usage.replies.over_share(budget));
             calls
                 .each_ref()
                 .map(|it| admission.admit(&accounts, &group, it) == Err(ProposeError::Busy))
         };
         usage.measure(&groups).await;
-        let bytes = || group.replica().read(Machine::remembered).bytes;
+        let bytes = || group.replica().read(Machine::reply_cache_stats).bytes;
         assert_eq!(throttled(&usage, bytes()), [false; 4]);
         assert_eq!(throttled(&usage, bytes() - 1), [true, false, false, false]);
         assert_eq!(throttled(&usage, 1), [true, true, false, false]);
@@ -242,6 +244,6 @@ mod tests {
     fn only_the_busy_groups_of_a_busy_account_are_throttled() {
         // The largest group belongs to an account that is within its share.
         let groups = [("a", 30), ("a", 30), ("a", 5), ("b", 40), ("c", 1)];
-        assert_eq!(stopped(&groups), [(1, Stopped::Writes), (2, Stopped::Writes)]);
+        assert_eq!(stopped(&groups), [(1, ReplyThrottle::Writes), (2, ReplyThrottle::Writes)]);
     }
 }

@@ -14,33 +14,36 @@ pub(super) const SPREAD_MS_MAX: u64 = 30_000;
 
 /// The times that are allowed at one moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Allowed {
+pub(super) struct AllowedRange {
     pub(super) earliest: Millis,
     pub(super) latest: Millis,
 }
 
 /// The range that `clocks` allow in a cluster of `nodes` nodes. `None` if they are not a majority,
 /// or contradict each other.
-pub(super) fn allowed(mut clocks: Vec<Millis>, nodes: usize) -> Option<Allowed> {
+pub(super) fn allowed(mut clocks: Vec<Millis>, nodes: usize) -> Option<AllowedRange> {
     let majority = nodes / 2 + 1;
     let reached = clocks.len().checked_sub(majority)?;
     clocks.sort_unstable();
     let (latest, earliest) = (clocks[reached], clocks[majority - 1]);
     let (earliest, latest) = (earliest.min(latest), earliest.max(latest));
-    (latest.0 - earliest.0 <= SPREAD_MS_MAX).then_some(Allowed { earliest, latest })
+    (latest.0 - earliest.0 <= SPREAD_MS_MAX).then_some(AllowedRange { earliest, latest })
 }
 
-impl Allowed {
+impl AllowedRange {
     /// This range, shifted `ms` milliseconds into the future.
-    pub(super) fn later(self, ms: u64) -> Allowed {
-        Allowed { earliest: self.earliest.after(Millis(ms)), latest: self.latest.after(Millis(ms)) }
+    pub(super) fn later(self, ms: u64) -> AllowedRange {
+        AllowedRange {
+            earliest: self.earliest.after(Millis(ms)),
+            latest: self.latest.after(Millis(ms)),
+        }
     }
 
     /// The overlap of two ranges, if any.
-    pub(super) fn intersection(self, other: Allowed) -> Option<Allowed> {
+    pub(super) fn intersection(self, other: AllowedRange) -> Option<AllowedRange> {
         let earliest = self.earliest.max(other.earliest);
         let latest = self.latest.min(other.latest);
-        (earliest <= latest).then_some(Allowed { earliest, latest })
+        (earliest <= latest).then_some(AllowedRange { earliest, latest })
     }
 
     /// How far a clock is ahead of this range, in milliseconds; negative if it is behind.
@@ -64,9 +67,9 @@ mod tests {
     }
 
     /// A deterministic generator of pseudo-random numbers.
-    struct Draw(u64);
+    struct TestRng(u64);
 
-    impl Draw {
+    impl TestRng {
         fn below(&mut self, end: u64) -> u64 {
             self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             (self.0 >> 33) % end
@@ -75,14 +78,14 @@ mod tests {
 
     #[test]
     fn with_a_minority_of_arbitrary_clocks_the_time_is_that_of_right_ones() {
-        let mut draw = Draw(7);
+        let mut draw = TestRng(7);
         let (mut decided, mut open) = (0, 0);
         for _ in 0..200_000 {
             let voters = 1 + draw.below(7) as usize;
-            let wrong = draw.below(voters.div_ceil(2) as u64) as usize;
-            let right: Vec<u64> = (wrong..voters).map(|_| NOW + draw.below(2_000)).collect();
+            let wrong_clocks = draw.below(voters.div_ceil(2) as u64) as usize;
+            let right: Vec<u64> = (wrong_clocks..voters).map(|_| NOW + draw.below(2_000)).collect();
             let mut all: Vec<u64> = right.clone();
-            all.extend((0..wrong).map(|_| match draw.below(5) {
+            all.extend((0..wrong_clocks).map(|_| match draw.below(5) {
                 0 => 0,
                 1 => u64::MAX,
                 2 => NOW - YEAR,
@@ -93,15 +96,15 @@ mod tests {
             while draw.below(3) == 0 && all.len() > 1 {
                 all.remove(draw.below(all.len() as u64) as usize);
             }
-            let all_heard = all.len() == voters;
+            let all_answered = all.len() == voters;
             let (slowest, fastest) = (*right.iter().min().unwrap(), *right.iter().max().unwrap());
             let Some((earliest, latest)) = of(&all, voters) else {
                 open += 1;
-                assert!(!all_heard || voters.is_multiple_of(2), "{all:?}");
+                assert!(!all_answered || voters.is_multiple_of(2), "{all:?}");
                 continue;
             };
             decided += 1;
-            let spread = if all_heard && !voters.is_multiple_of(2) { 0 } else { SPREAD_MS_MAX };
+            let spread = if all_answered && !voters.is_multiple_of(2) { 0 } else { SPREAD_MS_MAX };
             assert!(earliest + spread >= slowest, "{all:?} of {voters} allow {earliest}");
             assert!(latest <= fastest + spread, "{all:?} of {voters} allow {latest}");
         }

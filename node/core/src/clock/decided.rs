@@ -10,58 +10,58 @@ use std::cmp::Reverse;
 use raft::types::Millis;
 use tokio::time::Instant;
 
-use super::agree::{Allowed, allowed};
-use super::reading::{FRESH, Reading, millis};
+use super::agree::{AllowedRange, allowed};
+use super::reading::{ClockReading, READING_TTL, millis};
 
 /// The range that a majority allowed at an instant of the monotonic clock.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Decided {
+pub(super) struct TimeDecision {
     at: Instant,
-    allowed: Allowed,
+    allowed: AllowedRange,
 }
 
-impl Decided {
+impl TimeDecision {
     /// Adopts the time that another node reported.
-    pub(super) fn learned(time: &Reading) -> Decided {
+    pub(super) fn from_reported_time(time: &ClockReading) -> TimeDecision {
         let (at, allowed) = time.bounds();
-        Decided { at, allowed }
+        TimeDecision { at, allowed }
     }
 
     /// Decides the time in a cluster of `electors` nodes, for the instant at which the most clocks
     /// are known. Returns `None` if the clocks allow no time at any instant after the `previous`
     /// decision.
-    pub(super) fn by(
-        readings: &[Reading],
+    pub(super) fn from_readings(
+        readings: &[ClockReading],
         electors: usize,
-        before: Option<Decided>,
-    ) -> Option<Decided> {
-        let moments = readings.iter().map(Reading::until);
-        let news = moments.filter(|at| before.is_none_or(|before| before.at < *at));
+        previous: Option<TimeDecision>,
+    ) -> Option<TimeDecision> {
+        let moments = readings.iter().map(ClockReading::until);
+        let new_moments = moments.filter(|at| previous.is_none_or(|previous| previous.at < *at));
         let mut known: Vec<(Vec<Millis>, Instant)> =
-            news.map(|at| (showed(readings, at), at)).collect();
+            new_moments.map(|at| (values_at(readings, at), at)).collect();
         known.sort_unstable_by_key(|(clocks, at)| Reverse((clocks.len(), *at)));
         known.into_iter().find_map(|(clocks, at)| {
             let allowed = allowed(clocks, electors)?;
             // The previous decision can narrow a range that is still wide.
-            let narrowed = before.and_then(|before| before.at(at).intersection(allowed));
+            let narrowed = previous.and_then(|previous| previous.at(at).intersection(allowed));
             let allowed = narrowed.unwrap_or(allowed);
-            Some(Decided { at, allowed })
+            Some(TimeDecision { at, allowed })
         })
     }
 
     /// The allowed range at `now`.
-    pub(super) fn at(self, now: Instant) -> Allowed {
+    pub(super) fn at(self, now: Instant) -> AllowedRange {
         let elapsed = now.saturating_duration_since(self.at);
         self.allowed.later(millis(elapsed).0)
     }
 
     /// Whether the decision is younger than `READING_TTL`.
     pub(super) fn is_fresh(self, now: Instant) -> bool {
-        now.saturating_duration_since(self.at) < FRESH
+        now.saturating_duration_since(self.at) < READING_TTL
     }
 }
 
 /// The values of the clocks that are known at `moment`.
-fn showed(readings: &[Reading], moment: Instant) -> Vec<Millis> {
-    readings.iter().filter_map(|reading| reading.showed(moment)).collect()
+fn values_at(readings: &[ClockReading], moment: Instant) -> Vec<Millis> {
+    readings.iter().filter_map(|reading| reading.known_value_at(moment)).collect()
 }

@@ -26,7 +26,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use raft::env::Clock;
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use raft::types::{Millis, NodeId};
 use tokio::time::Instant;
 
@@ -35,9 +35,9 @@ mod decided;
 mod reading;
 mod report;
 
-use decided::Decided;
-use reading::Reading;
-pub use report::Report;
+use decided::TimeDecision;
+use reading::ClockReading;
+pub use report::ClockReporter;
 
 /// The largest offset at which a clock is still used, in milliseconds. Synchronised clocks differ
 /// by less than a tenth of this.
@@ -45,16 +45,16 @@ pub(crate) const OFFSET_MS_MAX: u64 = 1_000;
 
 /// A node that still does not know the time this long after startup assumes that most nodes are
 /// down.
-const MOST_AWAY: Duration = Duration::from_secs(60);
+const MAJORITY_DOWN_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The wall clock and the monotonic clock are read together. If that takes longer than this, the
 /// reading is discarded.
-const OWN_LOOK_MAX: Duration = Duration::from_millis(100);
+const OWN_READ_TIME_MAX: Duration = Duration::from_millis(100);
 
 /// The node's own clock, corrected to the range that a majority allows.
 pub struct AgreedClock {
     own: Arc<dyn Clock>,
-    me: NodeId,
+    node_id: NodeId,
     began: Instant,
     state: Mutex<State>,
     is_held: AtomicBool,
@@ -65,11 +65,11 @@ struct State {
     /// The nodes whose majority decides.
     electors: BTreeSet<NodeId>,
     /// The latest reading of each other node's clock.
-    heard: BTreeMap<NodeId, Reading>,
+    peer_readings: BTreeMap<NodeId, ClockReading>,
     /// The reading of this node's own clock.
-    own: Option<Reading>,
+    own: Option<ClockReading>,
     /// The latest decision.
-    decided: Option<Decided>,
+    decided: Option<TimeDecision>,
 }
 
 /// How a node's clock compares with the agreed time.
@@ -91,10 +91,10 @@ impl ClockStatus {
 
 impl AgreedClock {
     /// Wraps a node's own clock. The time is unknown at first.
-    pub fn new(own: Arc<dyn Clock>, me: NodeId) -> Arc<AgreedClock> {
+    pub fn new(own: Arc<dyn Clock>, node_id: NodeId) -> Arc<AgreedClock> {
         Arc::new(AgreedClock {
             own,
-            me,
+            node_id,
             began: Instant::now(),
             state: Mutex::default(),
             is_held: AtomicBool::new(false),
@@ -112,7 +112,7 @@ impl AgreedClock {
     }
 
     /// How the node's own clock compares with the agreed time.
-    pub fn standing(&self) -> ClockStatus {
+    pub fn status(&self) -> ClockStatus {
         let (now, own) = (Instant::now(), self.own.now());
         let decided = self.state.lock().decided;
         ClockStatus {
@@ -122,11 +122,11 @@ impl AgreedClock {
     }
 
     /// Lists the electors and their clocks, for log messages.
-    fn clocks(&self) -> String {
+    fn describe_clocks(&self) -> String {
         let now = Instant::now();
         let state = self.state.lock();
         let clock = |node: &NodeId| {
-            let shown = state.reading(*node, self.me, now);
+            let shown = state.reading(*node, self.node_id, now);
             let shown = shown.map_or_else(
                 || "no response".to_owned(),
                 |shown| format!("{} ms", shown.clock(now).0),
@@ -137,22 +137,22 @@ impl AgreedClock {
     }
 
     /// Records a reading of another node's clock, which was requested at `requested_at`.
-    pub fn heard(&self, node: NodeId, asked: Instant, clock: Millis) {
+    pub fn record_reading(&self, node: NodeId, requested_at: Instant, clock: Millis) {
         let answered = Instant::now();
         let mut state = self.state.lock();
-        let earlier = state.heard.get(&node).copied();
-        if let Some(reading) = Reading::new(asked, answered, clock) {
-            state.heard.insert(node, reading.after(earlier));
+        let earlier = state.peer_readings.get(&node).copied();
+        if let Some(reading) = ClockReading::new(requested_at, answered, clock) {
+            state.peer_readings.insert(node, reading.merge_with(earlier));
         }
     }
 
     /// Adopts another node's agreed time, which was requested at `requested_at`. Does nothing if
     /// this node already knows the time.
-    pub fn learn(&self, asked: Instant, time: Millis) {
-        let reading = Reading::new(asked, Instant::now(), time);
+    pub fn adopt(&self, requested_at: Instant, time: Millis) {
+        let reading = ClockReading::new(requested_at, Instant::now(), time);
         let mut state = self.state.lock();
         if state.decided.is_none() {
-            state.decided = reading.as_ref().map(Decided::learned);
+            state.decided = reading.as_ref().map(TimeDecision::from_reported_time);
         }
     }
 
@@ -161,24 +161,29 @@ impl AgreedClock {
     pub fn decide(&self, voters: BTreeSet<NodeId>, learners: BTreeSet<NodeId>) {
         let (now, own) = (Instant::now(), self.own.now());
         // The process may have stalled between reading the two clocks.
-        if now.elapsed() > OWN_LOOK_MAX {
+        if now.elapsed() > OWN_READ_TIME_MAX {
             return;
         }
         let mut state = self.state.lock();
-        let most_are_away = state.decided.is_none() && now.duration_since(self.began) >= MOST_AWAY;
+        let is_majority_down =
+            state.decided.is_none() && now.duration_since(self.began) >= MAJORITY_DOWN_TIMEOUT;
         state.electors = voters;
-        if !most_are_away {
+        if !is_majority_down {
             state.electors.extend(learners);
         }
-        state.own = Reading::new(now, now, own).map(|reading| reading.after(state.own));
-        let off = |decided: Decided| decided.at(now).offset_ms(own).unsigned_abs() > OFFSET_MS_MAX;
-        let alone = state.electors.len() == 1 && state.electors.contains(&self.me);
+        state.own = ClockReading::new(now, now, own).map(|reading| reading.merge_with(state.own));
+        let off =
+            |decided: TimeDecision| decided.at(now).offset_ms(own).unsigned_abs() > OFFSET_MS_MAX;
+        let alone = state.electors.len() == 1 && state.electors.contains(&self.node_id);
         if alone && state.decided.is_some_and(off) {
             return;
         }
-        let readings = state.electors.iter().filter_map(|node| state.reading(*node, self.me, now));
-        let readings: Vec<Reading> = readings.collect();
-        if let Some(decided) = Decided::by(&readings, state.electors.len(), state.decided) {
+        let readings =
+            state.electors.iter().filter_map(|node| state.reading(*node, self.node_id, now));
+        let readings: Vec<ClockReading> = readings.collect();
+        if let Some(decided) =
+            TimeDecision::from_readings(&readings, state.electors.len(), state.decided)
+        {
             state.decided = Some(decided);
         }
     }
@@ -186,11 +191,11 @@ impl AgreedClock {
 
 impl State {
     /// A node's clock reading. Readings of other nodes count only while they are fresh.
-    fn reading(&self, node: NodeId, me: NodeId, now: Instant) -> Option<Reading> {
-        if node == me {
+    fn reading(&self, node: NodeId, node_id: NodeId, now: Instant) -> Option<ClockReading> {
+        if node == node_id {
             return self.own;
         }
-        self.heard.get(&node).copied().filter(|reading| reading.is_fresh(now))
+        self.peer_readings.get(&node).copied().filter(|reading| reading.is_fresh(now))
     }
 }
 
@@ -205,7 +210,7 @@ impl Clock for AgreedClock {
 
     fn stamp(&self) -> Option<Millis> {
         let (now, own) = (Instant::now(), self.own.now());
-        if planted(Bug::ClockTrusted) {
+        if planted(PlantedBug::ClockTrusted) {
             return Some(own);
         }
         let decided = self.state.lock().decided?;

@@ -10,16 +10,16 @@ use tokio::time::Instant;
 use super::{AgreedClock, ClockStatus};
 
 /// Consecutive checks that must agree before logging. A single one may follow a process pause.
-const LOOKS: u32 = 3;
+const CHECKS_MIN: u32 = 3;
 /// How often a lasting condition is logged again.
-const AGAIN: Duration = Duration::from_secs(60);
+const REPEAT_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The results of recent checks, and what was logged.
 #[derive(Default)]
-pub struct Report {
+pub struct ClockReporter {
     seen: ClockProblem,
-    looks: u32,
-    said: Option<(ClockProblem, Instant)>,
+    checks: u32,
+    logged: Option<(ClockProblem, Instant)>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -32,19 +32,19 @@ enum ClockProblem {
     Unknown,
 }
 
-impl Report {
+impl ClockReporter {
     /// Checks the clock. Called about once a second.
-    pub fn look(&mut self, clock: &AgreedClock) {
-        let standing = clock.standing();
-        let ended = self.said;
-        match self.due(standing, Instant::now()) {
+    pub fn check(&mut self, clock: &AgreedClock) {
+        let status = clock.status();
+        let ended = self.logged;
+        match self.due(status, Instant::now()) {
             Some(ClockProblem::Off) => tracing::error!(
-                offset_ms = standing.offset_ms.unwrap_or_default(),
-                agreed = standing.agreed,
+                offset_ms = status.offset_ms.unwrap_or_default(),
+                agreed = status.agreed,
                 "this node's clock is off; using the cluster's agreed time until the clock is corrected"
             ),
             Some(ClockProblem::Unknown) => tracing::error!(
-                clocks = clock.clocks(),
+                clocks = clock.describe_clocks(),
                 "the time is unknown: no majority of clocks agrees, so this node cannot write. \
                  Correct the clocks, or start the missing nodes"
             ),
@@ -55,23 +55,25 @@ impl Report {
         }
     }
 
-    fn due(&mut self, standing: ClockStatus, now: Instant) -> Option<ClockProblem> {
-        let found = match standing.offset_ms {
+    fn due(&mut self, status: ClockStatus, now: Instant) -> Option<ClockProblem> {
+        let found = match status.offset_ms {
             None => ClockProblem::Unknown,
-            Some(_) if standing.is_off() => ClockProblem::Off,
+            Some(_) if status.is_off() => ClockProblem::Off,
             Some(_) => ClockProblem::None,
         };
-        self.looks = if found == self.seen { self.looks + 1 } else { 1 };
+        self.checks = if found == self.seen { self.checks + 1 } else { 1 };
         self.seen = found;
-        let is_due = match self.said {
+        let is_due = match self.logged {
             None => found != ClockProblem::None,
-            Some((said, _)) if said != found => true,
-            Some((_, at)) => found != ClockProblem::None && now.duration_since(at) >= AGAIN,
+            Some((logged, _)) if logged != found => true,
+            Some((_, at)) => {
+                found != ClockProblem::None && now.duration_since(at) >= REPEAT_INTERVAL
+            }
         };
-        if !is_due || self.looks < LOOKS {
+        if !is_due || self.checks < CHECKS_MIN {
             return None;
         }
-        self.said = (found != ClockProblem::None).then_some((found, now));
+        self.logged = (found != ClockProblem::None).then_some((found, now));
         Some(found)
     }
 }
@@ -83,8 +85,8 @@ mod tests {
     #[test]
     fn what_lasts_is_said_and_said_again_and_its_end_too() {
         let begin = Instant::now();
-        let mut report = Report::default();
-        let mut said = Vec::new();
+        let mut report = ClockReporter::default();
+        let mut logged = Vec::new();
         for second in 0..200 {
             let offset_ms = match second {
                 0..10 | 150.. => Some(5),
@@ -94,9 +96,9 @@ mod tests {
                 110..120 => None,
                 _ => Some(0),
             };
-            let standing = ClockStatus { offset_ms, agreed: true };
-            if let Some(trouble) = report.due(standing, begin + Duration::from_secs(second)) {
-                said.push((second, trouble));
+            let status = ClockStatus { offset_ms, agreed: true };
+            if let Some(problem) = report.due(status, begin + Duration::from_secs(second)) {
+                logged.push((second, problem));
             }
         }
         let expected = [
@@ -105,6 +107,6 @@ mod tests {
             (112, ClockProblem::Unknown),
             (122, ClockProblem::None),
         ];
-        assert_eq!(said, expected);
+        assert_eq!(logged, expected);
     }
 }

@@ -15,9 +15,9 @@ pub struct BadSettings(Vec<String>);
 impl Display for BadSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0.as_slice() {
-            [mistake] => f.write_str(mistake),
-            mistakes => {
-                write!(f, "{} settings are invalid:\n  {}", mistakes.len(), mistakes.join("\n  "))
+            [error] => f.write_str(error),
+            errors => {
+                write!(f, "{} settings are invalid:\n  {}", errors.len(), errors.join("\n  "))
             }
         }
     }
@@ -25,14 +25,14 @@ impl Display for BadSettings {
 
 impl ConfigErrors {
     /// Records an error.
-    pub fn add(&mut self, mistake: impl Into<String>) {
-        self.0.push(mistake.into());
+    pub fn add(&mut self, error: impl Into<String>) {
+        self.0.push(error.into());
     }
 
     /// Records an error unless `is_valid`.
-    pub fn ensure(&mut self, is_right: bool, mistake: impl FnOnce() -> String) {
-        if !is_right {
-            self.0.push(mistake());
+    pub fn ensure(&mut self, is_valid: bool, error: impl FnOnce() -> String) {
+        if !is_valid {
+            self.0.push(error());
         }
     }
 
@@ -58,8 +58,8 @@ impl ConfigErrors {
     }
 
     /// Checks the lower bound of a number.
-    pub fn at_least<T: PartialOrd + Display>(&mut self, flag: &str, value: T, least: T) -> T {
-        self.ensure(value >= least, || format!("{flag} must be at least {least}, not {value}"));
+    pub fn at_least<T: PartialOrd + Display>(&mut self, flag: &str, value: T, min: T) -> T {
+        self.ensure(value >= min, || format!("{flag} must be at least {min}, not {value}"));
         value
     }
 
@@ -74,7 +74,7 @@ impl ConfigErrors {
     ///
     /// # Errors
     /// If any error was recorded.
-    pub fn end(self) -> Result<(), BadSettings> {
+    pub fn finish(self) -> Result<(), BadSettings> {
         if self.0.is_empty() { Ok(()) } else { Err(BadSettings(self.0)) }
     }
 }
@@ -108,18 +108,18 @@ mod tests {
 
     #[test]
     fn all_mistakes_are_told_at_once() {
-        let mut mistakes = ConfigErrors::default();
-        mistakes.within("--partitions", 0, 1..=64);
-        mistakes.address("--seeds", "host1");
-        mistakes.at_least("--max-polls", 5, 1);
-        mistakes.required::<u64>("--node-id", None);
-        let text = mistakes.end().unwrap_err().to_string();
+        let mut errors = ConfigErrors::default();
+        errors.within("--partitions", 0, 1..=64);
+        errors.address("--seeds", "host1");
+        errors.at_least("--max-polls", 5, 1);
+        errors.required::<u64>("--node-id", None);
+        let text = errors.finish().unwrap_err().to_string();
         assert_eq!(
             text,
             "3 settings are invalid:\n  --partitions must be from 1 to 64, not 0\n  --seeds \"host1\" has no \
              port; expected host:port\n  --node-id is missing"
         );
-        assert!(ConfigErrors::default().end().is_ok());
+        assert!(ConfigErrors::default().finish().is_ok());
     }
 
     #[test]

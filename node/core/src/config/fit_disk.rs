@@ -6,7 +6,7 @@
 
 use raft::env::Env;
 
-use super::Config;
+use super::NodeConfig;
 
 /// The minimum number of log segments that fit on a disk. The log uses 16, and briefly up to twice
 /// as many.
@@ -21,7 +21,7 @@ const CACHES_PER_MEMORY: u64 = 16;
 
 /// Reduces the segment size and the checkpoint interval if the disk is small, and the log's cache
 /// if the memory is.
-pub fn fit_disk(config: &mut Config, env: &Env) {
+pub fn fit_disk(config: &mut NodeConfig, env: &Env) {
     if let Some(memory) = config.marks.memory_limit(env) {
         let cache = usize::try_from(memory / CACHES_PER_MEMORY).unwrap_or(usize::MAX);
         config.wal.node_cache_bytes = config.wal.node_cache_bytes.min(cache);

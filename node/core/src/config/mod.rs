@@ -7,10 +7,10 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use raft::env::encryption::MasterKeys;
 use raft::env::tls::ServerTls;
-use raft::group::Timing;
+use raft::group::RaftTiming;
 use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
@@ -18,7 +18,7 @@ use raft::types::{Millis, NodeId};
 use raft::wal::WalOptions;
 
 use crate::access::AccessConfig;
-use crate::admission::{DefaultLimits, Marks};
+use crate::admission::{DefaultLimits, WatermarkConfig};
 
 pub mod errors;
 mod fit_disk;
@@ -28,7 +28,7 @@ pub use raft::command::catalog::Quotas;
 
 /// The configuration of one node, without that of its services.
 #[derive(Clone, Debug)]
-pub struct Config {
+pub struct NodeConfig {
     /// The node id, unique in the cluster and never reused for another machine.
     pub node_id: NodeId,
     /// Whether to join under a new, cluster-assigned id if a running cluster has removed this node
@@ -61,14 +61,14 @@ pub struct Config {
     /// The Kubernetes node whose zone the binary copies into `zone` at startup.
     pub zone_from_kubernetes_node: Option<String>,
     /// How queues are partitioned.
-    pub partitions: Partitions,
+    pub partitions: PartitionConfig,
     /// A node's replicas are placed elsewhere after it has been silent for this long.
     pub replace_after: Duration,
     /// The replicas of a group without messages are parked after this idle time. Empty receives do
     /// not count as use.
     pub park_after: Duration,
     /// Raft's timeouts and intervals.
-    pub timing: Timing,
+    pub timing: RaftTiming,
     /// The sizes of the write-ahead log's segments and cache.
     pub wal: WalOptions,
     /// How the payloads of a long backlog are moved to files.
@@ -80,9 +80,9 @@ pub struct Config {
     /// How fast payload files are checked for damage.
     pub scrub: ScrubOptions,
     /// Disk and memory watermarks.
-    pub marks: Marks,
+    pub marks: WatermarkConfig,
     /// Limits on the resources that clients may use.
-    pub limits: Limits,
+    pub limits: ClientLimits,
     /// HTTP settings of the AWS API.
     pub http: HttpOptions,
     /// How clients are authenticated and authorized.
@@ -106,11 +106,11 @@ pub struct PeerSecurity {
 #[derive(Clone, Debug, Default)]
 pub struct HttpOptions {
     /// The base of URLs in responses. If unset, each client gets the endpoint that it used.
-    pub public_url: Option<Endpoint>,
+    pub public_url: Option<EndpointUrl>,
     /// Whether to trust a proxy's headers about the endpoint that the client used.
     pub trusts_forwarded: bool,
     /// The origins whose pages may read responses. Without `enforce`, other pages cannot call.
-    pub origins: Origins,
+    pub origins: AllowedOrigins,
     /// How clients connect over TLS.
     pub tls: ApiTls,
 }
@@ -136,7 +136,7 @@ impl ApiTls {
 
 /// The web origins that CORS allows, such as `https://app.example.com`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Origins {
+pub enum AllowedOrigins {
     /// Every origin with `enforce`, as on AWS. Otherwise only localhost.
     #[default]
     Auto,
@@ -146,23 +146,23 @@ pub enum Origins {
     These(Vec<String>),
 }
 
-impl From<Vec<String>> for Origins {
+impl From<Vec<String>> for AllowedOrigins {
     /// Parses the flag's values. `*` allows every origin.
-    fn from(origins: Vec<String>) -> Origins {
+    fn from(origins: Vec<String>) -> AllowedOrigins {
         if origins == ["auto"] {
-            return Origins::Auto;
+            return AllowedOrigins::Auto;
         }
         if origins.iter().any(|origin| origin == "*") {
-            return Origins::All;
+            return AllowedOrigins::All;
         }
         // An empty string in an environment variable means no origins.
-        Origins::These(origins.into_iter().filter(|origin| !origin.is_empty()).collect())
+        AllowedOrigins::These(origins.into_iter().filter(|origin| !origin.is_empty()).collect())
     }
 }
 
 /// How queues are divided into partitions.
 #[derive(Clone, Copy, Debug)]
-pub struct Partitions {
+pub struct PartitionConfig {
     /// Replicas per partition.
     pub replicas: u32,
     /// The initial partition count of a standard queue.
@@ -173,50 +173,54 @@ pub struct Partitions {
     /// nodes.
     pub fifo: Option<u32>,
     /// The load at which a standard queue grows.
-    pub saturation: Saturation,
+    pub saturation: SaturationThresholds,
 }
 
-impl Default for Partitions {
-    fn default() -> Partitions {
-        Partitions {
+impl Default for PartitionConfig {
+    fn default() -> PartitionConfig {
+        PartitionConfig {
             replicas: 3,
             standard: 1,
             max: None,
             fifo: None,
-            saturation: Saturation::default(),
+            saturation: SaturationThresholds::default(),
         }
     }
 }
 
 /// The thresholds at which a partition counts as saturated.
 #[derive(Clone, Copy, Debug)]
-pub struct Saturation {
+pub struct SaturationThresholds {
     /// The percentage of batches that were too full for all waiting commands.
     pub percent: u32,
     /// How long that percentage must be reached in every second.
     pub span: Duration,
     /// The minimum time before a queue that has grown grows again.
-    pub rest: Duration,
+    pub cooldown: Duration,
 }
 
-impl Default for Saturation {
-    fn default() -> Saturation {
-        Saturation { percent: 80, span: Duration::from_secs(10), rest: Duration::from_secs(60) }
+impl Default for SaturationThresholds {
+    fn default() -> SaturationThresholds {
+        SaturationThresholds {
+            percent: 80,
+            span: Duration::from_secs(10),
+            cooldown: Duration::from_secs(60),
+        }
     }
 }
 
-/// The default of [`Config::replace_after`]. It is longer than a machine takes to reboot.
+/// The default of [`NodeConfig::replace_after`]. It is longer than a machine takes to reboot.
 pub const REPLACE_AFTER: Duration = Duration::from_secs(600);
-/// The default of [`Config::park_after`]. It outlasts a client's pauses, yet is short enough that
+/// The default of [`NodeConfig::park_after`]. It outlasts a client's pauses, yet is short enough that
 /// thousands of queues used only once cost little.
 pub const PARK_AFTER: Duration = Duration::from_secs(30);
-/// The default of [`Config::checkpoint_bytes`].
+/// The default of [`NodeConfig::checkpoint_bytes`].
 pub const CHECKPOINT_BYTES: u64 = 256 << 20;
 
 /// Limits on the resources that clients may use. Beyond them, a request gets the service's
 /// throttling error.
 #[derive(Clone, Copy, Debug)]
-pub struct Limits {
+pub struct ClientLimits {
     /// The most open client connections. Further ones wait in the listener's backlog.
     pub connections: usize,
     /// The most requests in progress, excluding waiting long polls.
@@ -243,7 +247,7 @@ pub struct Limits {
 /// File descriptors reserved for the node itself: log, checkpoints and peers.
 const DESCRIPTORS_RESERVED: usize = 512;
 
-impl Limits {
+impl ClientLimits {
     /// Lowers the connection limit to fit the available file descriptors. Returns whether it did.
     pub fn fit_descriptors(&mut self, descriptors: usize) -> bool {
         let left = descriptors.saturating_sub(DESCRIPTORS_RESERVED).max(descriptors / 2);
@@ -253,9 +257,9 @@ impl Limits {
     }
 }
 
-impl Default for Limits {
-    fn default() -> Limits {
-        Limits {
+impl Default for ClientLimits {
+    fn default() -> ClientLimits {
+        ClientLimits {
             connections: 20_000,
             requests: 8_192,
             polls: 50_000,

@@ -12,14 +12,19 @@ use hyper::body::Incoming;
 use raft::env::Env;
 use tokio_util::sync::CancellationToken;
 
-use super::http::{Gate, Port, Stop, cors, early, serve};
-use crate::service::{Registry, random_id};
+use super::http::{HttpPort, RequestGate, ShutdownSignals, cors, early, serve};
+use crate::service::{ServiceRegistry, random_id};
 
 /// Rejects every request on `port` for as long as the future is polled.
-pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, gate: &Gate) {
+pub async fn reject(
+    env: &Env,
+    registry: &Arc<dyn ServiceRegistry>,
+    port: &HttpPort,
+    gate: &RequestGate,
+) {
     let end = CancellationToken::new();
     let _end_with_this_future = end.clone().drop_guard();
-    let stop = Stop { drain: end.clone(), end };
+    let stop = ShutdownSignals { drain: end.clone(), end };
     let service = || {
         let (env, registry, gate) = (env.clone(), registry.clone(), gate.clone());
         move |request| std::future::ready(answer(&env, &*registry, &gate, request))
@@ -30,8 +35,8 @@ pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, gate: 
 /// Rejects one request.
 pub fn answer(
     env: &Env,
-    registry: &dyn Registry,
-    gate: &Gate,
+    registry: &dyn ServiceRegistry,
+    gate: &RequestGate,
     request: Request<Incoming>,
 ) -> Response<Body> {
     let request_id = random_id(env).to_string();
@@ -44,6 +49,6 @@ pub fn answer(
     };
     early::close(&mut response, head.version);
     early::drain(body);
-    cors::share(&mut response, &head, gate);
+    cors::add_cors_headers(&mut response, &head, gate);
     response
 }

@@ -10,7 +10,7 @@ use std::task::{Context, Poll};
 
 use futures::future::BoxFuture;
 use http::Uri;
-use raft::env::{Net, Stream};
+use raft::env::{Net, NetStream};
 use tokio::sync::OnceCell;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::RootCertStore;
@@ -19,59 +19,63 @@ use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tower_service::Service;
 
 use super::addresses::is_public;
-use super::link::Link;
+use super::link::PooledStream;
 use crate::trust;
 
 /// Opens connections. Clones share the trusted CAs.
 #[derive(Clone)]
-pub(super) struct Connect {
+pub(super) struct HttpConnector {
     net: Arc<dyn Net>,
     allows_private: bool,
-    options: Arc<Tls>,
+    options: Arc<ClientTlsOptions>,
     /// Created on the first connection to an HTTPS endpoint.
     tls: Arc<OnceCell<TlsConnector>>,
 }
 
 /// TLS client settings.
 #[derive(Default)]
-pub(super) struct Tls {
+pub(super) struct ClientTlsOptions {
     /// Whether to use HTTP/2.
     pub(super) http2: bool,
     /// The node's client certificate.
-    pub(super) identity: Option<Identity>,
+    pub(super) identity: Option<ClientCertificate>,
     /// The CAs to trust instead of the machine's.
     pub(super) roots: Option<RootCertStore>,
 }
 
 /// A certificate and its key, in PEM.
-pub struct Identity {
+pub struct ClientCertificate {
     /// The certificate and its chain.
     pub certificate: String,
     /// The private key.
     pub key: String,
 }
 
-impl Connect {
-    pub(super) fn new(net: Arc<dyn Net>, allows_private: bool, options: Tls) -> Connect {
-        Connect { net, allows_private, options: Arc::new(options), tls: Arc::default() }
+impl HttpConnector {
+    pub(super) fn new(
+        net: Arc<dyn Net>,
+        allows_private: bool,
+        options: ClientTlsOptions,
+    ) -> HttpConnector {
+        HttpConnector { net, allows_private, options: Arc::new(options), tls: Arc::default() }
     }
 
-    async fn connect(self, url: Uri) -> io::Result<Link> {
+    async fn connect(self, url: Uri) -> io::Result<PooledStream> {
         let host = url.host().ok_or_else(|| io::Error::other("the URL has no host"))?;
         let is_https = url.scheme_str() == Some("https");
         let port = url.port_u16().unwrap_or(if is_https { 443 } else { 80 });
         let stream = self.connect_to(&format!("{host}:{port}")).await?;
         if !is_https {
-            return Ok(Link::new(stream));
+            return Ok(PooledStream::new(stream));
         }
         let name = trust::name(host)?;
         let tls = self.tls.get_or_try_init(|| connector(&self.options)).await?;
-        Ok(Link::new(Box::new(tls.connect(name, stream).await?)))
+        Ok(PooledStream::new(Box::new(tls.connect(name, stream).await?)))
     }
 
     /// Resolves the host, and connects to an allowed address. Connecting by name would be unsafe,
     /// because the name could resolve to another address after the check.
-    async fn connect_to(&self, host: &str) -> io::Result<Box<dyn Stream>> {
+    async fn connect_to(&self, host: &str) -> io::Result<Box<dyn NetStream>> {
         let found = self.net.resolve(host).await?;
         let is_allowed = |address: &&SocketAddr| self.allows_private || is_public(address.ip());
         let mut failed = io::Error::other(match found.is_empty() {
@@ -88,10 +92,10 @@ impl Connect {
     }
 }
 
-impl Service<Uri> for Connect {
-    type Response = Link;
+impl Service<Uri> for HttpConnector {
+    type Response = PooledStream;
     type Error = io::Error;
-    type Future = BoxFuture<'static, io::Result<Link>>;
+    type Future = BoxFuture<'static, io::Result<PooledStream>>;
 
     fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<io::Result<()>> {
         Poll::Ready(Ok(()))
@@ -102,13 +106,13 @@ impl Service<Uri> for Connect {
     }
 }
 
-async fn connector(options: &Tls) -> io::Result<TlsConnector> {
+async fn connector(options: &ClientTlsOptions) -> io::Result<TlsConnector> {
     let config = trust::client(match &options.roots {
         Some(roots) => roots.clone(),
         None => trust::roots_of_machine().await?,
     })?;
     let mut config = match &options.identity {
-        Some(Identity { certificate, key }) => {
+        Some(ClientCertificate { certificate, key }) => {
             let chain = CertificateDer::pem_slice_iter(certificate.as_bytes());
             let chain = chain.collect::<Result<Vec<_>, _>>().map_err(io::Error::other)?;
             let key = PrivateKeyDer::from_pem_slice(key.as_bytes()).map_err(io::Error::other)?;

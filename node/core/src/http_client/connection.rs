@@ -10,24 +10,24 @@ use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::client::conn::http1::{SendRequest, handshake};
 use hyper_util::rt::TokioIo;
-use raft::env::Stream;
+use raft::env::NetStream;
 
 /// The largest response that [`get`] expects: the status of a node with many replicas.
 const RESPONSE_BYTES_MAX: usize = 64 << 20;
 
 /// Sends one request at a time over a stream that the caller has connected.
-pub struct Connection(SendRequest<Full<Bytes>>);
+pub struct HttpConnection(SendRequest<Full<Bytes>>);
 
-impl Connection {
+impl HttpConnection {
     /// Speaks HTTP on `stream` until the connection is dropped.
     ///
     /// # Errors
     /// If the stream breaks.
-    pub async fn open(stream: impl Stream + 'static) -> anyhow::Result<Connection> {
+    pub async fn open(stream: impl NetStream + 'static) -> anyhow::Result<HttpConnection> {
         let (sender, connection) = handshake(TokioIo::new(stream)).await?;
         // A connection error also fails the request in progress.
         tokio::spawn(connection);
-        Ok(Connection(sender))
+        Ok(HttpConnection(sender))
     }
 
     /// Sends a request, whose headers must name the host. The response's body is still to be read.
@@ -55,7 +55,7 @@ pub async fn read_body(body: Incoming, bytes_max: usize) -> anyhow::Result<Bytes
 /// # Errors
 /// If the request is malformed, the connection breaks, or the response is not HTTP or too long.
 pub async fn get(
-    stream: impl Stream + 'static,
+    stream: impl NetStream + 'static,
     host: &str,
     path: &str,
     headers: &[(&str, &str)],
@@ -65,7 +65,7 @@ pub async fn get(
         request = request.header(*name, *value);
     }
     let request = request.body(Bytes::new())?;
-    let mut connection = Connection::open(stream).await?;
+    let mut connection = HttpConnection::open(stream).await?;
     let (head, body) = connection.send(request).await?.into_parts();
     Ok(Response::from_parts(head, read_body(body, RESPONSE_BYTES_MAX).await?))
 }

@@ -13,7 +13,7 @@ use parking_lot::Mutex;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-use super::{Answer, AnswerLimits, Client, is_http};
+use super::{EndpointResponse, HttpClient, ResponseLimits, is_http};
 
 /// The part of a function's ARN that precedes its name.
 const KIND: &str = "function:";
@@ -21,7 +21,7 @@ const KIND: &str = "function:";
 /// The endpoints of functions, their concurrency limits, and the calls in progress. Clones share
 /// the calls, so a limit covers all services, and all nodes of `millrace dev`.
 #[derive(Clone, Debug, Default)]
-pub struct Functions {
+pub struct FunctionEndpoints {
     /// URLs by function name. `None` is the default for all other functions.
     endpoints: BTreeMap<Option<String>, String>,
     /// Concurrency limits by function name. `None` is the default.
@@ -40,14 +40,14 @@ pub struct CallLimit {
 
 /// Lambda's `InvocationType`.
 #[derive(Clone, Copy, Debug)]
-pub enum Invocation {
+pub enum InvocationMode {
     /// The event is only queued. An emulator may run the function before it answers.
     Event,
     /// The answer is the function's result.
-    RequestResponse(AnswerLimits),
+    RequestResponse(ResponseLimits),
 }
 
-impl Functions {
+impl FunctionEndpoints {
     /// Adds an endpoint of the form `[NAME=]URL`. Returns `None` if it is malformed.
     /// A URL with a path addresses a single function.
     pub fn add_endpoint(&mut self, endpoint: &str) -> Option<()> {
@@ -112,7 +112,7 @@ impl Functions {
     }
 }
 
-impl Client {
+impl HttpClient {
     /// Invokes a function once. `permit` is set for a function with a concurrency limit.
     ///
     /// # Errors
@@ -120,13 +120,13 @@ impl Client {
     pub async fn invoke(
         &self,
         url: String,
-        invocation: Invocation,
+        invocation: InvocationMode,
         event: Bytes,
         permit: Option<OwnedSemaphorePermit>,
-    ) -> Result<Answer, String> {
+    ) -> Result<EndpointResponse, String> {
         let (kind, limits) = match invocation {
-            Invocation::Event => ("Event", AnswerLimits::USUAL),
-            Invocation::RequestResponse(limits) => ("RequestResponse", limits),
+            InvocationMode::Event => ("Event", ResponseLimits::DEFAULT),
+            InvocationMode::RequestResponse(limits) => ("RequestResponse", limits),
         };
         let mut headers = HeaderMap::new();
         headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
@@ -159,7 +159,7 @@ mod tests {
 
     #[test]
     fn a_function_has_its_own_endpoint_or_the_default() {
-        let mut functions = Functions::default();
+        let mut functions = FunctionEndpoints::default();
         assert_eq!(functions.add_endpoint("orders"), None);
         functions.add_endpoint("one=http://one:9000/a/path").unwrap();
         assert_eq!(functions.url(&arn("other")), None);
@@ -169,14 +169,14 @@ mod tests {
         assert_eq!(functions.url(&arn("other")).unwrap(), other);
         assert_eq!(functions.url(&arn("other:7")), Some(format!("{other}?Qualifier=7")));
 
-        let mut functions = Functions::default();
+        let mut functions = FunctionEndpoints::default();
         functions.add_endpoint("http://all/?a=b").unwrap();
         assert_eq!(functions.url(&arn("other")).unwrap(), "http://all/?a=b");
     }
 
     #[test]
     fn a_function_has_its_own_limit_or_the_default() {
-        let mut functions = Functions::default();
+        let mut functions = FunctionEndpoints::default();
         functions.add_endpoint("http://all").unwrap();
         for limit in ["0", "many", "orders=", "-1"] {
             assert_eq!(functions.add_limit(limit), None);

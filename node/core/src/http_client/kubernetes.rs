@@ -19,7 +19,7 @@ use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 
-use super::{Connection, read_body};
+use super::{HttpConnection, read_body};
 use crate::trust;
 
 /// The mount path of a pod's service account, unless the pod opted out.
@@ -30,7 +30,7 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 const OBJECT_BYTES_MAX: usize = 3 << 20;
 
 /// A client of the API server.
-pub struct ApiServer {
+pub struct KubernetesApi {
     env: Env,
     host: String,
     port: u16,
@@ -44,18 +44,18 @@ struct Rejection {
     message: String,
 }
 
-impl ApiServer {
+impl KubernetesApi {
     /// The API server of the cluster that this pod runs in.
     ///
     /// # Errors
     /// If this process does not run in a pod.
-    pub fn of_this_pod(env: &Env) -> anyhow::Result<ApiServer> {
+    pub fn of_this_pod(env: &Env) -> anyhow::Result<KubernetesApi> {
         let variable = |name| {
             std::env::var(name)
                 .with_context(|| format!("{name} is not set: not running in a Kubernetes pod"))
         };
         let port = variable("KUBERNETES_SERVICE_PORT")?;
-        Ok(ApiServer::new(
+        Ok(KubernetesApi::new(
             env,
             &variable("KUBERNETES_SERVICE_HOST")?,
             port.parse().context("KUBERNETES_SERVICE_PORT is not a valid port")?,
@@ -64,8 +64,13 @@ impl ApiServer {
     }
 
     /// The API server at this host and port, with the service account in `directory`.
-    pub fn new(env: &Env, host: &str, port: u16, directory: &Path) -> ApiServer {
-        ApiServer { env: env.clone(), host: host.to_owned(), port, directory: directory.to_owned() }
+    pub fn new(env: &Env, host: &str, port: u16, directory: &Path) -> KubernetesApi {
+        KubernetesApi {
+            env: env.clone(),
+            host: host.to_owned(),
+            port,
+            directory: directory.to_owned(),
+        }
     }
 
     /// The namespace of this pod.
@@ -86,7 +91,7 @@ impl ApiServer {
             if answer.status() == StatusCode::NOT_FOUND {
                 return Ok(None);
             }
-            anyhow::Ok(Some(serde_json::from_slice(&accepted(answer)?)?))
+            anyhow::Ok(Some(serde_json::from_slice(&success_body(answer)?)?))
         };
         got.await.with_context(|| format!("cannot get {path} from the API server"))
     }
@@ -95,13 +100,13 @@ impl ApiServer {
     /// names an outdated `resourceVersion`.
     ///
     /// # Errors
-    /// As for [`ApiServer::get`], or if the object does not exist.
+    /// As for [`KubernetesApi::get`], or if the object does not exist.
     pub async fn patch(&self, path: &str, patch: Bytes) -> anyhow::Result<bool> {
         let request = Request::patch(path).header("content-type", "application/merge-patch+json");
         let answer = self.exchange(request, patch).await;
         let patched = answer.and_then(|answer| match answer.status() {
             StatusCode::CONFLICT => Ok(false),
-            _ => accepted(answer).map(|_| true),
+            _ => success_body(answer).map(|_| true),
         });
         patched.with_context(|| format!("cannot patch {path} at the API server"))
     }
@@ -109,7 +114,7 @@ impl ApiServer {
     /// Adds an object to the collection at `path`, unless one of its name exists.
     ///
     /// # Errors
-    /// As for [`ApiServer::get`].
+    /// As for [`KubernetesApi::get`].
     pub async fn create(&self, path: &str, object: Bytes) -> anyhow::Result<()> {
         self.change(Request::post(path), object, StatusCode::CONFLICT)
             .await
@@ -119,7 +124,7 @@ impl ApiServer {
     /// Starts to delete the object at `path`, if it exists. `options` are `DeleteOptions`.
     ///
     /// # Errors
-    /// As for [`ApiServer::get`].
+    /// As for [`KubernetesApi::get`].
     pub async fn delete(&self, path: &str, options: Bytes) -> anyhow::Result<()> {
         self.change(Request::delete(path), options, StatusCode::NOT_FOUND)
             .await
@@ -127,11 +132,16 @@ impl ApiServer {
     }
 
     /// Sends a change. The status `already_done` counts as success, which makes retries safe.
-    async fn change(&self, request: Builder, body: Bytes, done: StatusCode) -> anyhow::Result<()> {
+    async fn change(
+        &self,
+        request: Builder,
+        body: Bytes,
+        already_done: StatusCode,
+    ) -> anyhow::Result<()> {
         let request = request.header("content-type", "application/json");
         let answer = self.exchange(request, body).await?;
-        if answer.status() != done {
-            accepted(answer)?;
+        if answer.status() != already_done {
+            success_body(answer)?;
         }
         Ok(())
     }
@@ -159,7 +169,7 @@ impl ApiServer {
             .body(body)?;
         let tls = TlsConnector::from(Arc::new(self.trust()?));
         let stream = tls.connect(name, self.env.net.connect(&host).await?).await?;
-        let mut connection = Connection::open(stream).await?;
+        let mut connection = HttpConnection::open(stream).await?;
         let (head, body) = connection.send(request).await?.into_parts();
         Ok(Response::from_parts(head, read_body(body, OBJECT_BYTES_MAX).await?))
     }
@@ -181,7 +191,7 @@ impl ApiServer {
 }
 
 /// Returns the body of a successful response, or else the API server's message as an error.
-fn accepted(answer: Response<Bytes>) -> anyhow::Result<Bytes> {
+fn success_body(answer: Response<Bytes>) -> anyhow::Result<Bytes> {
     if answer.status().is_success() {
         return Ok(answer.into_body());
     }

@@ -10,24 +10,24 @@ use std::task::{Context, Poll};
 use hyper::rt::{Read, ReadBufCursor, Write};
 use hyper_util::client::legacy::connect::{Connected, Connection};
 use hyper_util::rt::TokioIo;
-use raft::env::Stream;
+use raft::env::NetStream;
 
 /// A connection to an endpoint.
-pub(super) struct Link(TokioIo<Box<dyn Stream>>);
+pub(super) struct PooledStream(TokioIo<Box<dyn NetStream>>);
 
-impl Link {
-    pub(super) fn new(stream: Box<dyn Stream>) -> Link {
-        Link(TokioIo::new(stream))
+impl PooledStream {
+    pub(super) fn new(stream: Box<dyn NetStream>) -> PooledStream {
+        PooledStream(TokioIo::new(stream))
     }
 }
 
-impl Connection for Link {
+impl Connection for PooledStream {
     fn connected(&self) -> Connected {
         Connected::new()
     }
 }
 
-impl Read for Link {
+impl Read for PooledStream {
     fn poll_read(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
@@ -37,7 +37,7 @@ impl Read for Link {
     }
 }
 
-impl Write for Link {
+impl Write for PooledStream {
     fn poll_write(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,

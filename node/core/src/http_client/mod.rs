@@ -12,7 +12,7 @@ use std::error::Error;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_wire::foreign::Credentials;
+use api_wire::foreign::UserPassword;
 use bytes::Bytes;
 use http::header::{AUTHORIZATION, HeaderMap, HeaderValue, USER_AGENT};
 use http::{Method, Request, StatusCode, Uri};
@@ -31,11 +31,11 @@ mod kubernetes;
 mod link;
 mod streaming;
 
-pub use connect::Identity;
-use connect::{Connect, Tls};
-pub use connection::{Connection, get, read_body};
-pub use functions::{CallLimit, Functions, Invocation};
-pub use kubernetes::ApiServer;
+pub use connect::ClientCertificate;
+use connect::{ClientTlsOptions, HttpConnector};
+pub use connection::{HttpConnection, get, read_body};
+pub use functions::{CallLimit, FunctionEndpoints, InvocationMode};
+pub use kubernetes::KubernetesApi;
 pub use streaming::StreamingClient;
 
 /// Every request of an [`HttpClient`] has this header. The peer port need not check for it, because
@@ -47,15 +47,15 @@ pub const TIMEOUT: Duration = Duration::from_secs(15);
 const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 const IDLE_MAX: usize = 32;
 /// The default limit on a response's body. A longer body is dropped, and its connection closed.
-pub const ANSWER_BYTES_MAX: usize = 64 << 10;
+pub const RESPONSE_BODY_BYTES_MAX: usize = 64 << 10;
 
 /// An HTTP client with a connection pool. Clones share the pool.
 #[derive(Clone)]
-pub struct Client(Pool<Connect, Full<Bytes>>);
+pub struct HttpClient(Pool<HttpConnector, Full<Bytes>>);
 
 /// An endpoint's response. It is untrusted: read it with [`api_wire::foreign`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct EndpointResponse {
     pub status: StatusCode,
     pub headers: HeaderMap,
     /// The body. Empty if it was too long or cut off.
@@ -64,56 +64,62 @@ pub struct Answer {
 
 /// How long a response may take, and how large it may be.
 #[derive(Clone, Copy, Debug)]
-pub struct AnswerLimits {
+pub struct ResponseLimits {
     /// The timeout of the whole exchange.
     pub timeout: Duration,
     /// A longer body is dropped.
     pub bytes_max: usize,
 }
 
-impl AnswerLimits {
-    const USUAL: AnswerLimits = AnswerLimits { timeout: TIMEOUT, bytes_max: ANSWER_BYTES_MAX };
+impl ResponseLimits {
+    const DEFAULT: ResponseLimits =
+        ResponseLimits { timeout: TIMEOUT, bytes_max: RESPONSE_BODY_BYTES_MAX };
 }
 
-impl Client {
+impl HttpClient {
     /// A client for HTTP/1.1.
-    pub fn new(net: Arc<dyn Net>, allows_private: bool) -> Client {
-        let connect = Connect::new(net, allows_private, Tls::default());
-        Client(pool().build(connect))
+    pub fn new(net: Arc<dyn Net>, allows_private: bool) -> HttpClient {
+        let connect = HttpConnector::new(net, allows_private, ClientTlsOptions::default());
+        HttpClient(pool().build(connect))
     }
 
     /// A client for HTTP/2-only services at any address, with an optional client certificate.
-    pub fn http2(net: Arc<dyn Net>, identity: Option<Identity>) -> Client {
-        let tls = Tls { http2: true, identity, roots: None };
-        let connect = Connect::new(net, true, tls);
-        Client(pool().http2_only(true).build(connect))
+    pub fn http2(net: Arc<dyn Net>, identity: Option<ClientCertificate>) -> HttpClient {
+        let tls = ClientTlsOptions { http2: true, identity, roots: None };
+        let connect = HttpConnector::new(net, true, tls);
+        HttpClient(pool().http2_only(true).build(connect))
     }
 
     /// A client for HTTP/1.1 at any address. It trusts `roots`, or else the machine's CAs.
-    pub fn trusting(net: Arc<dyn Net>, roots: Option<RootCertStore>) -> Client {
-        let tls = Tls { roots, ..Tls::default() };
-        Client(pool().build(Connect::new(net, true, tls)))
+    pub fn trusting(net: Arc<dyn Net>, roots: Option<RootCertStore>) -> HttpClient {
+        let tls = ClientTlsOptions { roots, ..ClientTlsOptions::default() };
+        HttpClient(pool().build(HttpConnector::new(net, true, tls)))
     }
 
     /// Sends a GET, with a bearer token if one is given.
     ///
     /// # Errors
     /// If there is no response, with a human-readable reason.
-    pub async fn get(&self, url: &str, token: Option<&str>) -> Result<Answer, String> {
+    pub async fn get(&self, url: &str, token: Option<&str>) -> Result<EndpointResponse, String> {
         let mut request = Request::get(parse(url)?).header(USER_AGENT, "millrace");
         if let Some(token) = token {
             request = request.header(AUTHORIZATION, format!("Bearer {token}"));
         }
         let request = request.body(Full::default()).map_err(|error| reason(&error))?;
-        self.exchange(request, AnswerLimits::USUAL).await
+        self.exchange(request, ResponseLimits::DEFAULT).await
     }
 
     /// Sends a POST. Credentials in the URL are sent preemptively, as Basic authentication.
     ///
     /// # Errors
     /// If there is no response, with a human-readable reason.
-    pub async fn post(&self, url: &str, headers: HeaderMap, body: Bytes) -> Result<Answer, String> {
-        self.post_within(url, headers, body, AnswerLimits::USUAL).await
+    pub async fn post(
+        &self,
+        url: &str,
+        headers: HeaderMap,
+        body: Bytes,
+    ) -> Result<EndpointResponse, String> {
+        self.post_within(url, headers, body, ResponseLimits::DEFAULT).await
     }
 
     /// Like [`Client::post`], with other limits.
@@ -125,10 +131,10 @@ impl Client {
         url: &str,
         headers: HeaderMap,
         body: Bytes,
-        limits: AnswerLimits,
-    ) -> Result<Answer, String> {
+        limits: ResponseLimits,
+    ) -> Result<EndpointResponse, String> {
         let uri = parse(url)?;
-        let authorization = Credentials::of(&uri).and_then(|credentials| credentials.basic());
+        let authorization = UserPassword::of(&uri).and_then(|credentials| credentials.basic());
         self.send(uri, headers, authorization, body, limits).await
     }
 
@@ -142,12 +148,12 @@ impl Client {
         url: &str,
         headers: &HeaderMap,
         body: Bytes,
-    ) -> Result<Answer, String> {
+    ) -> Result<EndpointResponse, String> {
         let uri = parse(url)?;
-        let limits = AnswerLimits::USUAL;
+        let limits = ResponseLimits::DEFAULT;
         let answer = self.send(uri.clone(), headers.clone(), None, body.clone(), limits).await?;
         let is_challenge = answer.status == StatusCode::UNAUTHORIZED;
-        let Some(credentials) = Credentials::of(&uri).filter(|_| is_challenge) else {
+        let Some(credentials) = UserPassword::of(&uri).filter(|_| is_challenge) else {
             return Ok(answer);
         };
         let nonce = ring::rand::generate::<[u8; 16]>(&SystemRandom::new());
@@ -164,8 +170,8 @@ impl Client {
         mut headers: HeaderMap,
         authorization: Option<HeaderValue>,
         body: Bytes,
-        limits: AnswerLimits,
-    ) -> Result<Answer, String> {
+        limits: ResponseLimits,
+    ) -> Result<EndpointResponse, String> {
         headers.extend(authorization.map(|value| (AUTHORIZATION, value)));
         let mut request = Request::new(Full::new(body));
         *request.method_mut() = Method::POST;
@@ -181,14 +187,14 @@ impl Client {
     pub async fn exchange(
         &self,
         request: Request<Full<Bytes>>,
-        limits: AnswerLimits,
-    ) -> Result<Answer, String> {
+        limits: ResponseLimits,
+    ) -> Result<EndpointResponse, String> {
         let answered = tokio::time::timeout(limits.timeout, async {
             let response = self.start(request).await.map_err(|error| reason(&error))?;
             let (head, body) = response.into_parts();
             // The connection can be reused only after its body is read.
             let body = read_body(body, limits.bytes_max).await;
-            Ok(Answer {
+            Ok(EndpointResponse {
                 status: head.status,
                 headers: head.headers,
                 body: body.unwrap_or_default(),

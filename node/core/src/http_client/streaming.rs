@@ -14,19 +14,19 @@ use http_body_util::BodyExt;
 use hyper::body::Incoming;
 use raft::env::Net;
 
-use super::{Connect, Pool, Tls, pool, reason};
+use super::{ClientTlsOptions, HttpConnector, Pool, pool, reason};
 
 /// How long a response's body may pause.
 const PAUSE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// An HTTP/1.1 client with a connection pool. It trusts the machine's CAs.
 #[derive(Clone, Debug)]
-pub struct StreamingClient(Pool<Connect, Body>);
+pub struct StreamingClient(Pool<HttpConnector, Body>);
 
 impl StreamingClient {
     /// A client that may connect to any address.
     pub fn new(net: Arc<dyn Net>) -> StreamingClient {
-        StreamingClient(pool().build(Connect::new(net, true, Tls::default())))
+        StreamingClient(pool().build(HttpConnector::new(net, true, ClientTlsOptions::default())))
     }
 
     /// Sends a request and waits for the response's head, without a timeout. The response's body

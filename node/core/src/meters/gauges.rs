@@ -8,11 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft::command::catalog::ResourceKey;
 use raft::types::Millis;
 
-use super::Metric;
+use super::ResourceMetric;
 
 /// The value of a gauge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub enum GaugeReading {
     /// A plain value.
     Number(u64),
     /// The seconds since this time. The value grows without being reported again.
@@ -20,30 +20,30 @@ pub enum Reading {
 }
 
 /// All gauges of one resource. A gauge that is left out has no data point.
-pub type Readings = Vec<(Metric, Reading)>;
+pub type GaugeReadings = Vec<(ResourceMetric, GaugeReading)>;
 
 /// A gauge's new value, or `None` if it has ended.
-pub type Change = (ResourceKey, Metric, Option<Reading>);
+pub type GaugeUpdate = (ResourceKey, ResourceMetric, Option<GaugeReading>);
 
 /// The gauges of all resources that this node reports.
 #[derive(Default)]
 pub struct Gauges {
-    current: BTreeMap<ResourceKey, Readings>,
+    current: BTreeMap<ResourceKey, GaugeReadings>,
     /// The previous tick's readings, for each resource that has been reported since.
-    before: BTreeMap<ResourceKey, Readings>,
+    before: BTreeMap<ResourceKey, GaugeReadings>,
     /// The resources whose readings end with this tick.
     ending: BTreeSet<ResourceKey>,
 }
 
 impl Gauges {
     /// Reports a resource for this tick only.
-    pub fn set(&mut self, resource: &ResourceKey, readings: Readings) {
+    pub fn set(&mut self, resource: &ResourceKey, readings: GaugeReadings) {
         self.hold(resource, readings);
         self.ending.insert(resource.clone());
     }
 
     /// Reports a resource for every tick, until it is reported again.
-    pub fn hold(&mut self, resource: &ResourceKey, readings: Readings) {
+    pub fn hold(&mut self, resource: &ResourceKey, readings: GaugeReadings) {
         let before = match readings.is_empty() {
             true => self.current.remove(resource),
             false => self.current.insert(resource.clone(), readings),
@@ -66,7 +66,7 @@ impl Gauges {
     }
 
     /// Ends a tick, and returns the changes since the previous tick.
-    pub async fn end_tick(&mut self) -> Vec<Change> {
+    pub async fn end_tick(&mut self) -> Vec<GaugeUpdate> {
         let mut changes = Vec::new();
         for (resource, before) in std::mem::take(&mut self.before) {
             let now = self.current.get(&resource).map_or(&[][..], Vec::as_slice);

@@ -15,7 +15,7 @@ use tokio::time::Instant;
 
 mod gauges;
 
-pub use gauges::{Change, Gauges, Reading, Readings};
+pub use gauges::{GaugeReading, GaugeReadings, GaugeUpdate, Gauges};
 
 /// The number of separately locked maps. Threads share one only if there are more threads.
 const STRIPES: usize = 64;
@@ -26,43 +26,43 @@ const RATE_SPAN_S: f64 = 10.0;
 
 /// A service's namespace.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Namespace {
+pub struct MeterNamespace {
     /// The namespace's name, such as `AWS/SQS`.
     pub name: &'static str,
     /// The dimension that holds the resource's name, such as `QueueName`.
     pub dimension: &'static str,
 }
 
-impl Namespace {
+impl MeterNamespace {
     /// A metric with one of CloudWatch's units, such as `Seconds`.
-    pub const fn metric(&'static self, name: &'static str, unit: &'static str) -> Metric {
-        Metric { name, unit, namespace: self }
+    pub const fn metric(&'static self, name: &'static str, unit: &'static str) -> ResourceMetric {
+        ResourceMetric { name, unit, namespace: self }
     }
 
     /// A metric with the unit `Count`.
-    pub const fn count(&'static self, name: &'static str) -> Metric {
+    pub const fn count(&'static self, name: &'static str) -> ResourceMetric {
         self.metric(name, "Count")
     }
 
     /// A metric with the unit `Bytes`.
-    pub const fn bytes(&'static self, name: &'static str) -> Metric {
+    pub const fn bytes(&'static self, name: &'static str) -> ResourceMetric {
         self.metric(name, "Bytes")
     }
 }
 
 /// A metric that every resource of a service may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Metric {
+pub struct ResourceMetric {
     /// The metric's name on AWS.
     pub name: &'static str,
     /// The metric's unit on AWS, such as `Count`.
     pub unit: &'static str,
-    pub namespace: &'static Namespace,
+    pub namespace: &'static MeterNamespace,
 }
 
 /// The part of a resource that an event belongs to. It becomes a second dimension.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Part {
+pub enum ResourcePart {
     /// No second dimension.
     Whole,
     /// `ShardId`, by the shard's number.
@@ -73,22 +73,22 @@ pub enum Part {
 
 /// The count, sum, minimum and maximum of one or more values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Tally {
+pub struct MeterTally {
     pub count: u64,
     pub sum: u64,
     pub min: u64,
     pub max: u64,
 }
 
-impl Tally {
+impl MeterTally {
     /// The statistics of `values`. `None` if there are none.
-    pub fn of(values: impl IntoIterator<Item = u64>) -> Option<Tally> {
-        values.into_iter().map(Tally::from).reduce(Tally::plus)
+    pub fn of(values: impl IntoIterator<Item = u64>) -> Option<MeterTally> {
+        values.into_iter().map(MeterTally::from).reduce(MeterTally::plus)
     }
 
     /// Combines two tallies.
-    pub fn plus(self, other: Tally) -> Tally {
-        Tally {
+    pub fn plus(self, other: MeterTally) -> MeterTally {
+        MeterTally {
             count: self.count + other.count,
             sum: self.sum.saturating_add(other.sum),
             min: self.min.min(other.min),
@@ -97,24 +97,24 @@ impl Tally {
     }
 }
 
-impl From<u64> for Tally {
-    fn from(value: u64) -> Tally {
-        Tally { count: 1, sum: value, min: value, max: value }
+impl From<u64> for MeterTally {
+    fn from(value: u64) -> MeterTally {
+        MeterTally { count: 1, sum: value, min: value, max: value }
     }
 }
 
 /// The events of one resource since the last flush.
 #[derive(Default)]
-pub struct Events(pub BTreeMap<(Part, Metric), Tally>);
+pub struct MeteredEvents(pub BTreeMap<(ResourcePart, ResourceMetric), MeterTally>);
 
-impl Events {
+impl MeteredEvents {
     /// Adds a value of the whole resource.
-    pub fn add(&mut self, metric: Metric, value: u64) {
-        self.add_to(Part::Whole, metric, value.into());
+    pub fn add(&mut self, metric: ResourceMetric, value: u64) {
+        self.add_to(ResourcePart::Whole, metric, value.into());
     }
 
     /// Adds values of a part of the resource.
-    pub fn add_to(&mut self, part: Part, metric: Metric, values: Tally) {
+    pub fn add_to(&mut self, part: ResourcePart, metric: ResourceMetric, values: MeterTally) {
         let entry = self.0.entry((part, metric));
         entry.and_modify(|tally| *tally = tally.plus(values)).or_insert(values);
     }
@@ -133,12 +133,12 @@ struct Flush {
     at: Instant,
     /// The seconds between this flush and the previous one.
     span_s: f64,
-    events: Arc<BTreeMap<ResourceKey, Events>>,
+    events: Arc<BTreeMap<ResourceKey, MeteredEvents>>,
 }
 
-/// How fast a [`Tally`] grows, per second.
+/// How fast a [`MeterTally`] grows, per second.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Rate {
+pub struct MeterRate {
     /// Values per second.
     pub count: f64,
     /// The growth of the values' sum per second.
@@ -146,12 +146,12 @@ pub struct Rate {
 }
 
 /// The rates of one resource, by part and metric name.
-pub type Rates = BTreeMap<(Part, &'static str), Rate>;
+pub type MeterRates = BTreeMap<(ResourcePart, &'static str), MeterRate>;
 
 /// One thread's events. The alignment keeps threads from sharing a cache line.
 #[derive(Default)]
 #[repr(align(64))]
-struct Stripe(Mutex<BTreeMap<ResourceKey, Events>>);
+struct Stripe(Mutex<BTreeMap<ResourceKey, MeteredEvents>>);
 
 impl Meters {
     /// Meters that record events.
@@ -161,7 +161,7 @@ impl Meters {
 
     /// Records events of a resource. Only a thread's first event of a series after a flush
     /// allocates. `record` runs under a lock, and must not call this function.
-    pub fn record(&self, resource: Option<&ResourceKey>, record: impl FnOnce(&mut Events)) {
+    pub fn record(&self, resource: Option<&ResourceKey>, record: impl FnOnce(&mut MeteredEvents)) {
         let (Some(resource), Some(stripe)) = (resource, self.stripes.get(own_stripe())) else {
             return;
         };
@@ -174,8 +174,8 @@ impl Meters {
     }
 
     /// Takes the events since the last call.
-    pub async fn take(&self) -> Arc<BTreeMap<ResourceKey, Events>> {
-        let mut all: BTreeMap<ResourceKey, Events> = BTreeMap::new();
+    pub async fn take(&self) -> Arc<BTreeMap<ResourceKey, MeteredEvents>> {
+        let mut all: BTreeMap<ResourceKey, MeteredEvents> = BTreeMap::new();
         for stripe in self.stripes.iter() {
             let taken = std::mem::take(&mut *stripe.0.lock());
             for (resource, events) in taken {
@@ -197,11 +197,14 @@ impl Meters {
 
     /// This node's rates over about the last 10 seconds. The events of the last flush count as if
     /// they had been spread evenly.
-    pub fn rates(&self, is_wanted: impl Fn(&ResourceKey) -> bool) -> BTreeMap<ResourceKey, Rates> {
+    pub fn rates(
+        &self,
+        is_wanted: impl Fn(&ResourceKey) -> bool,
+    ) -> BTreeMap<ResourceKey, MeterRates> {
         let last = self.last.lock().clone();
         let open_s = seconds_since(last.as_ref());
-        let mut all: BTreeMap<ResourceKey, Rates> = BTreeMap::new();
-        let mut add = |resources: &BTreeMap<ResourceKey, Events>, share: f64| {
+        let mut all: BTreeMap<ResourceKey, MeterRates> = BTreeMap::new();
+        let mut add = |resources: &BTreeMap<ResourceKey, MeteredEvents>, share: f64| {
             let weight = share / open_s.max(RATE_SPAN_S);
             for (resource, events) in resources.iter().filter(|(key, _)| is_wanted(key)) {
                 let rates = all.entry(resource.clone()).or_default();

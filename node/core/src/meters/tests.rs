@@ -3,8 +3,8 @@
 //!
 use super::*;
 
-const QUEUES: Namespace = Namespace { name: "AWS/SQS", dimension: "QueueName" };
-const SIZE: Metric = QUEUES.bytes("Size");
+const QUEUES: MeterNamespace = MeterNamespace { name: "AWS/SQS", dimension: "QueueName" };
+const SIZE: ResourceMetric = QUEUES.bytes("Size");
 
 #[tokio::test]
 async fn the_events_of_all_threads_are_taken_once() {
@@ -14,7 +14,7 @@ async fn the_events_of_all_threads_are_taken_once() {
             scope.spawn(move || meters.record(Some(key), |events| events.add(SIZE, size)));
         }
     });
-    let tally = meters.take().await[key].0[&(Part::Whole, SIZE)];
+    let tally = meters.take().await[key].0[&(ResourcePart::Whole, SIZE)];
     assert_eq!((tally.count, tally.sum, tally.min, tally.max), (3, 17, 3, 9));
     assert!(meters.take().await.is_empty());
     Meters::default().record(Some(key), |_| panic!("disabled meters record nothing"));
@@ -23,8 +23,8 @@ async fn the_events_of_all_threads_are_taken_once() {
 #[tokio::test]
 async fn only_changes_of_gauges_are_passed_on() {
     let (mut gauges, key) = (Gauges::default(), ResourceKey::default());
-    let size = |bytes| vec![(SIZE, Reading::Number(bytes))];
-    let change = |bytes: Option<u64>| [(key.clone(), SIZE, bytes.map(Reading::Number))];
+    let size = |bytes| vec![(SIZE, GaugeReading::Number(bytes))];
+    let change = |bytes: Option<u64>| [(key.clone(), SIZE, bytes.map(GaugeReading::Number))];
     gauges.set(&key, size(1));
     assert_eq!(gauges.end_tick().await, change(Some(1)));
     gauges.set(&key, size(1));
@@ -40,7 +40,8 @@ async fn only_changes_of_gauges_are_passed_on() {
 #[tokio::test(start_paused = true)]
 async fn a_rate_outlasts_a_flush_and_then_fades() {
     let (meters, key) = (Meters::enabled(), ResourceKey::default());
-    let rate = || Some(meters.rates(|_| true).get(&key)?[&(Part::Whole, "Size")].sum.round());
+    let rate =
+        || Some(meters.rates(|_| true).get(&key)?[&(ResourcePart::Whole, "Size")].sum.round());
     let pass = |seconds| tokio::time::advance(std::time::Duration::from_secs(seconds));
     meters.record(Some(&key), |events| events.add(SIZE, 1_000));
     assert_eq!(rate(), Some(100.0));

@@ -7,11 +7,11 @@ use std::marker::PhantomData;
 
 /// The description of a metric.
 #[derive(Debug)]
-pub struct Declaration {
+pub struct MetricDeclaration {
     /// The full name, with unit and suffix.
     pub name: &'static str,
-    pub kind: Kind,
-    pub unit: Unit,
+    pub kind: MetricKind,
+    pub unit: DeclaredUnit,
     pub labels: &'static [&'static str],
     /// The help text, in full sentences.
     pub help: &'static str,
@@ -19,7 +19,7 @@ pub struct Declaration {
 
 /// The type of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum MetricKind {
     /// Only increases, from zero at node startup.
     Counter,
     /// Rises and falls.
@@ -30,7 +30,7 @@ pub enum Kind {
 
 /// The unit of a metric. It is part of the name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unit {
+pub enum DeclaredUnit {
     /// A plain count.
     One,
     Seconds,
@@ -38,24 +38,24 @@ pub enum Unit {
 }
 
 /// A metric of kind `K` (one of the types below) with `LABELS` labels.
-pub struct Metric<K, const LABELS: usize> {
-    pub declaration: Declaration,
+pub struct DeclaredMetric<K, const LABELS: usize> {
+    pub declaration: MetricDeclaration,
     kind: PhantomData<K>,
 }
 
-impl<K, const LABELS: usize> Metric<K, LABELS> {
+impl<K, const LABELS: usize> DeclaredMetric<K, LABELS> {
     /// Only [`declare_metrics!`](crate::declare_metrics) calls this. It derives both parameters.
-    pub const fn new(declaration: Declaration) -> Metric<K, LABELS> {
+    pub const fn new(declaration: MetricDeclaration) -> DeclaredMetric<K, LABELS> {
         let kind = PhantomData;
-        Metric { declaration, kind }
+        DeclaredMetric { declaration, kind }
     }
 }
 
-/// [`Kind::Counter`] as a type.
+/// [`MetricKind::Counter`] as a type.
 pub struct Counter;
-/// [`Kind::Gauge`] as a type.
+/// [`MetricKind::Gauge`] as a type.
 pub struct Gauge;
-/// [`Kind::Histogram`] as a type.
+/// [`MetricKind::Histogram`] as a type.
 pub struct Histogram;
 
 /// Declares metrics, and a list of them in the same order.
@@ -65,17 +65,17 @@ macro_rules! declare_metrics {
         $(#[$doc:meta])* $all:ident;
         $($metric:ident: $kind:ident $unit:ident [$($label:literal),*] $name:literal $help:literal;)*
     ) => {
-        $(pub(crate) static $metric: $crate::metrics::declare::Metric<
+        $(pub(crate) static $metric: $crate::metrics::declare::DeclaredMetric<
             $crate::metrics::declare::$kind,
             { <[&str]>::len(&[$($label),*]) },
-        > = $crate::metrics::declare::Metric::new($crate::metrics::declare::Declaration {
+        > = $crate::metrics::declare::DeclaredMetric::new($crate::metrics::declare::MetricDeclaration {
             name: $name,
-            kind: $crate::metrics::declare::Kind::$kind,
-            unit: $crate::metrics::declare::Unit::$unit,
+            kind: $crate::metrics::declare::MetricKind::$kind,
+            unit: $crate::metrics::declare::DeclaredUnit::$unit,
             labels: &[$($label),*],
             help: $help,
         });)*
 
-        $(#[$doc])* pub static $all: &[&$crate::metrics::declare::Declaration] = &[$(&$metric.declaration),*];
+        $(#[$doc])* pub static $all: &[&$crate::metrics::declare::MetricDeclaration] = &[$(&$metric.declaration),*];
     };
 }

@@ -13,10 +13,10 @@ mod page;
 mod panics;
 mod requests;
 
-pub use declare::{Declaration, Kind, Unit};
-pub use page::{CONTENT_TYPE, Page};
-pub use panics::Panics;
-pub use requests::{Requests, Started};
+pub use declare::{DeclaredUnit, MetricDeclaration, MetricKind};
+pub use page::{CONTENT_TYPE, MetricsPage};
+pub use panics::WorkerPanics;
+pub use requests::{InFlightRequest, RequestMetrics};
 
 crate::declare_metrics! {
     /// The metrics of requests and workers.

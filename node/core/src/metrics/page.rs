@@ -13,7 +13,9 @@ use prometheus_client::metrics::MetricType;
 use prometheus_client::registry::{Registry, Unit as OpenMetricsUnit};
 use raft::histogram::HistogramSnapshot;
 
-use super::declare::{Counter, Declaration, Gauge, Histogram, Kind, Metric, Unit};
+use super::declare::{
+    Counter, DeclaredMetric, DeclaredUnit, Gauge, Histogram, MetricDeclaration, MetricKind,
+};
 
 /// The content type of a rendered page.
 pub const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
@@ -23,8 +25,8 @@ pub(super) type Label = Cow<'static, str>;
 
 /// A page of metrics. Metrics without a value yet are listed by name.
 #[derive(Debug)]
-pub struct Page {
-    declarations: &'static [&'static Declaration],
+pub struct MetricsPage {
+    declarations: &'static [&'static MetricDeclaration],
     samples: BTreeMap<&'static str, Vec<Sample>>,
 }
 
@@ -36,62 +38,62 @@ struct Sample {
 
 #[derive(Debug)]
 enum Value {
-    Number(Number),
+    Number(SampleNumber),
     /// The sum of all values, and the buckets by upper bound.
     Histogram(f64, Vec<(f64, u64)>),
 }
 
 /// A metric value. Integers stay exact.
 #[derive(Clone, Copy, Debug)]
-pub enum Number {
+pub enum SampleNumber {
     /// A count.
     Whole(u64),
     /// A time, or a fraction.
     Real(f64),
 }
 
-impl From<u64> for Number {
-    fn from(number: u64) -> Number {
-        Number::Whole(number)
+impl From<u64> for SampleNumber {
+    fn from(number: u64) -> SampleNumber {
+        SampleNumber::Whole(number)
     }
 }
 
-impl From<usize> for Number {
-    fn from(number: usize) -> Number {
-        Number::Whole(number as u64)
+impl From<usize> for SampleNumber {
+    fn from(number: usize) -> SampleNumber {
+        SampleNumber::Whole(number as u64)
     }
 }
 
-impl From<bool> for Number {
-    fn from(is_so: bool) -> Number {
-        Number::Whole(is_so.into())
+impl From<bool> for SampleNumber {
+    fn from(is_true: bool) -> SampleNumber {
+        SampleNumber::Whole(is_true.into())
     }
 }
 
-impl From<f64> for Number {
-    fn from(number: f64) -> Number {
-        Number::Real(number)
+impl From<f64> for SampleNumber {
+    fn from(number: f64) -> SampleNumber {
+        SampleNumber::Real(number)
     }
 }
 
-impl From<std::time::Duration> for Number {
-    fn from(time: std::time::Duration) -> Number {
-        Number::Real(time.as_secs_f64())
+impl From<std::time::Duration> for SampleNumber {
+    fn from(time: std::time::Duration) -> SampleNumber {
+        SampleNumber::Real(time.as_secs_f64())
     }
 }
 
-impl Page {
+impl MetricsPage {
     /// Creates a page for these metrics, with no values.
-    pub fn new(declarations: &'static [&'static Declaration]) -> Page {
-        Page { declarations, samples: BTreeMap::new() }
+    pub fn new(declarations: &'static [&'static MetricDeclaration]) -> MetricsPage {
+        MetricsPage { declarations, samples: BTreeMap::new() }
     }
 
     /// Adds a value of a counter.
     pub fn counter<const N: usize>(
         &mut self,
-        metric: &'static Metric<Counter, N>,
+        metric: &'static DeclaredMetric<Counter, N>,
         labels: [Label; N],
-        value: impl Into<Number>,
+        value: impl Into<SampleNumber>,
     ) {
         self.add(&metric.declaration, labels, Value::Number(value.into()));
     }
@@ -99,9 +101,9 @@ impl Page {
     /// Adds a value of a gauge.
     pub fn gauge<const N: usize>(
         &mut self,
-        metric: &'static Metric<Gauge, N>,
+        metric: &'static DeclaredMetric<Gauge, N>,
         labels: [Label; N],
-        value: impl Into<Number>,
+        value: impl Into<SampleNumber>,
     ) {
         self.add(&metric.declaration, labels, Value::Number(value.into()));
     }
@@ -109,13 +111,13 @@ impl Page {
     /// Adds a histogram. Its values are in nanoseconds if the metric is in seconds.
     pub fn histogram<const N: usize>(
         &mut self,
-        metric: &'static Metric<Histogram, N>,
+        metric: &'static DeclaredMetric<Histogram, N>,
         labels: [Label; N],
         counted: &HistogramSnapshot,
     ) {
         let shown = |value: u64| match metric.declaration.unit {
-            Unit::Seconds => value as f64 / 1e9,
-            Unit::One | Unit::Bytes => value as f64,
+            DeclaredUnit::Seconds => value as f64 / 1e9,
+            DeclaredUnit::One | DeclaredUnit::Bytes => value as f64,
         };
         let bound = |bound| match bound {
             // The encoder's value for an unbounded bucket.
@@ -130,7 +132,7 @@ impl Page {
 
     fn add<const N: usize>(
         &mut self,
-        declaration: &'static Declaration,
+        declaration: &'static MetricDeclaration,
         labels: [Label; N],
         value: Value,
     ) {
@@ -152,18 +154,18 @@ impl Page {
     }
 }
 
-impl Collector for Page {
+impl Collector for MetricsPage {
     fn encode(&self, mut encoder: DescriptorEncoder) -> Result<(), std::fmt::Error> {
         for declaration in self.declarations {
             let (kind, suffix) = match declaration.kind {
-                Kind::Counter => (MetricType::Counter, "_total"),
-                Kind::Gauge => (MetricType::Gauge, ""),
-                Kind::Histogram => (MetricType::Histogram, ""),
+                MetricKind::Counter => (MetricType::Counter, "_total"),
+                MetricKind::Gauge => (MetricType::Gauge, ""),
+                MetricKind::Histogram => (MetricType::Histogram, ""),
             };
             let (unit, unit_suffix) = match declaration.unit {
-                Unit::One => (None, ""),
-                Unit::Seconds => (Some(OpenMetricsUnit::Seconds), "_seconds"),
-                Unit::Bytes => (Some(OpenMetricsUnit::Bytes), "_bytes"),
+                DeclaredUnit::One => (None, ""),
+                DeclaredUnit::Seconds => (Some(OpenMetricsUnit::Seconds), "_seconds"),
+                DeclaredUnit::Bytes => (Some(OpenMetricsUnit::Bytes), "_bytes"),
             };
             // The encoder appends the unit and `_total` itself.
             let stem = declaration.name.strip_suffix(suffix).unwrap_or(declaration.name);
@@ -197,7 +199,7 @@ fn escaped(label: Label) -> Label {
 
 fn encode_value(
     metric: &mut MetricEncoder,
-    kind: Kind,
+    kind: MetricKind,
     value: &Value,
 ) -> Result<(), std::fmt::Error> {
     match (kind, value) {
@@ -205,20 +207,20 @@ fn encode_value(
             let count = buckets.iter().map(|(_, count)| count).sum();
             metric.encode_histogram::<NoLabelSet>(*sum, count, buckets, None)
         }
-        (Kind::Counter, Value::Number(Number::Whole(value))) => {
+        (MetricKind::Counter, Value::Number(SampleNumber::Whole(value))) => {
             metric.encode_counter::<NoLabelSet, u64, f64>(value, None)
         }
-        (Kind::Counter, Value::Number(Number::Real(value))) => {
+        (MetricKind::Counter, Value::Number(SampleNumber::Real(value))) => {
             metric.encode_counter::<NoLabelSet, f64, f64>(value, None)
         }
-        (_, Value::Number(Number::Whole(value))) => metric.encode_gauge(value),
-        (_, Value::Number(Number::Real(value))) => metric.encode_gauge(value),
+        (_, Value::Number(SampleNumber::Whole(value))) => metric.encode_gauge(value),
+        (_, Value::Number(SampleNumber::Real(value))) => metric.encode_gauge(value),
     }
 }
 
-impl Page {
+impl MetricsPage {
     /// The lines of a metric's values, without its name. For tests.
-    pub fn lines<K, const N: usize>(self, metric: &'static Metric<K, N>) -> Vec<String> {
+    pub fn lines<K, const N: usize>(self, metric: &'static DeclaredMetric<K, N>) -> Vec<String> {
         let name = metric.declaration.name;
         let text = self.render();
         let lines = text.lines().filter_map(|line| line.strip_prefix(name));
@@ -243,7 +245,7 @@ mod tests {
 
     #[test]
     fn values_are_written_as_openmetrics() {
-        let mut page = Page::new(SOME);
+        let mut page = MetricsPage::new(SOME);
         page.counter(&REQUESTS, ["SendMessage".into(), "200".into(), "".into()], 3_u64);
         page.gauge(&READY, [], true);
         page.gauge(&QUEUE_VISIBLE, ["0".into(), "r".into(), "a\"b\\c\n".into()], 5_u64);

@@ -11,20 +11,20 @@ use node_journal::Journal;
 use parking_lot::Mutex;
 
 use super::WORKER_PANICS;
-use super::page::Page;
+use super::page::MetricsPage;
 
 /// A counter for each worker.
 #[derive(Default)]
-pub struct Panics {
+pub struct WorkerPanics {
     counts: Mutex<BTreeMap<&'static str, Arc<AtomicU64>>>,
     pub(crate) journal: Journal,
 }
 
-impl Panics {
+impl WorkerPanics {
     /// Counts panics, and has workers record their pauses in `journal`.
-    pub fn new(journal: Journal) -> Panics {
+    pub fn new(journal: Journal) -> WorkerPanics {
         let counts = Mutex::default();
-        Panics { counts, journal }
+        WorkerPanics { counts, journal }
     }
 
     /// A worker's counter. It is exported from now on, so that an alert sees its first increase.
@@ -33,7 +33,7 @@ impl Panics {
     }
 
     /// Adds the counters to a page.
-    pub fn collect(&self, page: &mut Page) {
+    pub fn collect(&self, page: &mut MetricsPage) {
         let all = self.counts.lock().clone();
         for (worker, count) in all {
             page.counter(&WORKER_PANICS, [worker.into()], count.load(Ordering::Relaxed));

@@ -12,7 +12,7 @@ use std::time::Duration;
 use parking_lot::{Mutex, RwLock};
 use raft::histogram::Histogram;
 
-use super::page::Page;
+use super::page::MetricsPage;
 use super::{
     CONNECTIONS, CONNECTIONS_MAX, POLLS_MAX, RECEIVE_WAIT, REQUEST_DURATION, REQUESTS,
     REQUESTS_IN_FLIGHT, REQUESTS_REJECTED,
@@ -31,18 +31,18 @@ type Waits = Histogram<1_000_000, 17>;
 
 /// The metrics that are updated as requests happen. All others are read at scrape time.
 #[derive(Default)]
-pub struct Requests {
-    operations: RwLock<BTreeMap<&'static str, Arc<Operation>>>,
+pub struct RequestMetrics {
+    operations: RwLock<BTreeMap<&'static str, Arc<OperationMetrics>>>,
     waits: Waits,
     rejected: AtomicU64,
-    /// Throttled requests by operation since [`Requests::take_throttled`] was last called.
+    /// Throttled requests by operation since [`RequestMetrics::take_throttled`] was last called.
     throttled: parking_lot::Mutex<BTreeMap<&'static str, u64>>,
     connections: AtomicI64,
     in_flight: AtomicU64,
 }
 
 #[derive(Default)]
-struct Operation {
+struct OperationMetrics {
     durations: Durations,
     /// Successes with status 200. They are the common case, and need no lock.
     succeeded: AtomicU64,
@@ -50,11 +50,11 @@ struct Operation {
     others: Mutex<BTreeMap<(u16, &'static str), u64>>,
 }
 
-impl Requests {
-    /// Counts a request as in flight until the returned [`Started`] is dropped.
-    pub fn started(&self) -> Started<'_> {
+impl RequestMetrics {
+    /// Counts a request as in flight until the returned [`InFlightRequest`] is dropped.
+    pub fn started(&self) -> InFlightRequest<'_> {
         self.in_flight.fetch_add(1, Ordering::AcqRel);
-        Started(self)
+        InFlightRequest(self)
     }
 
     /// The number of requests in progress.
@@ -92,7 +92,7 @@ impl Requests {
         std::mem::take(&mut self.throttled.lock())
     }
 
-    fn new_operation(&self, name: &'static str) -> Arc<Operation> {
+    fn new_operation(&self, name: &'static str) -> Arc<OperationMetrics> {
         let mut operations = self.operations.write();
         let is_known = operations.contains_key(name);
         let name = if is_known || operations.len() < KINDS_MAX { name } else { OTHER };
@@ -110,7 +110,7 @@ impl Requests {
     }
 
     /// Adds the requests' metrics to a page.
-    pub fn collect(&self, connections_max: usize, polls_max: usize, page: &mut Page) {
+    pub fn collect(&self, connections_max: usize, polls_max: usize, page: &mut MetricsPage) {
         for (name, operation) in self.operations.read().iter() {
             let mut answered = |status: u16, code: &'static str, count: u64| {
                 page.counter(
@@ -123,9 +123,9 @@ impl Requests {
             for ((status, code), count) in operation.others.lock().iter() {
                 answered(*status, code, *count);
             }
-            page.histogram(&REQUEST_DURATION, [(*name).into()], &operation.durations.counted());
+            page.histogram(&REQUEST_DURATION, [(*name).into()], &operation.durations.snapshot());
         }
-        page.histogram(&RECEIVE_WAIT, [], &self.waits.counted());
+        page.histogram(&RECEIVE_WAIT, [], &self.waits.snapshot());
         page.counter(&REQUESTS_REJECTED, [], self.rejected.load(Ordering::Relaxed));
         page.gauge(&REQUESTS_IN_FLIGHT, [], self.in_flight());
         let connections = self.connections.load(Ordering::Relaxed);
@@ -135,7 +135,7 @@ impl Requests {
     }
 }
 
-impl Operation {
+impl OperationMetrics {
     fn count_other(&self, status: u16, code: &'static str) {
         let mut others = self.others.lock();
         let is_known = others.contains_key(&(status, code));
@@ -145,9 +145,9 @@ impl Operation {
 }
 
 /// A request in progress.
-pub struct Started<'a>(&'a Requests);
+pub struct InFlightRequest<'a>(&'a RequestMetrics);
 
-impl Drop for Started<'_> {
+impl Drop for InFlightRequest<'_> {
     fn drop(&mut self) {
         self.0.in_flight.fetch_sub(1, Ordering::AcqRel);
     }
@@ -165,15 +165,15 @@ mod tests {
 
     const WORK: Duration = Duration::from_millis(2);
 
-    fn page(requests: &Requests) -> Page {
-        let mut page = Page::new(METRICS);
+    fn page(requests: &RequestMetrics) -> MetricsPage {
+        let mut page = MetricsPage::new(METRICS);
         requests.collect(20_000, 50_000, &mut page);
         page
     }
 
     #[test]
     fn requests_are_counted_by_how_they_end() {
-        let requests = Requests::default();
+        let requests = RequestMetrics::default();
         for _ in 0..3 {
             requests.answered("SendMessage", 200, None, WORK, Duration::ZERO);
         }
@@ -192,7 +192,7 @@ mod tests {
 
     #[test]
     fn waiting_is_no_work() {
-        let requests = Requests::default();
+        let requests = RequestMetrics::default();
         let waited = Duration::from_secs(20);
         requests.answered("ReceiveMessage", 200, None, waited + WORK, waited);
         requests.answered("ReceiveMessage", 200, None, WORK, Duration::ZERO);
@@ -208,7 +208,7 @@ mod tests {
 
     #[test]
     fn the_number_of_lines_is_bounded() {
-        let requests = Requests::default();
+        let requests = RequestMetrics::default();
         for status in 0..1_000 {
             requests.answered("SendMessage", 1_000 + status, Some("Odd"), WORK, Duration::ZERO);
         }
@@ -225,7 +225,7 @@ mod tests {
 
     #[test]
     fn what_is_under_way_is_known() {
-        let requests = Requests::default();
+        let requests = RequestMetrics::default();
         let started = (requests.started(), requests.started());
         requests.connections_changed(2);
         requests.connections_changed(-1);

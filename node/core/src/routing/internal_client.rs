@@ -15,14 +15,16 @@ use raft::command::events::{EventsCommand, EventsOp, EventsReply};
 use raft::command::items::{ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply};
 use raft::command::queue::{QueueCommand, QueueOp};
 use raft::command::shard::{
-    ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply,
+    ReadRecords, RecordsPage, ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply,
 };
-use raft::command::topic::{List, Listed, TopicAnswer, TopicCommand, TopicOp, TopicReply};
-use raft::machine::Reply;
+use raft::command::topic::{
+    ListTopicSubscriptions, ListedSubscriptions, TopicAnswer, TopicCommand, TopicOp, TopicReply,
+};
+use raft::machine::MachineReply;
 use raft::types::{GroupId, NodeId};
 
 use super::catalog::{CatalogView, Partition, replicas};
-use super::router::{Command, RouteError, Router};
+use super::router::{RouteError, RoutedCommand, Router};
 
 /// Issues a node's own commands.
 #[derive(Clone)]
@@ -48,7 +50,7 @@ impl InternalClient {
     /// # Errors
     /// As for [`InternalClient::queue`].
     pub async fn topic(&self, group: GroupId, op: TopicOp) -> Result<(), RouteError> {
-        self.partition(group, TopicCommand::own(op)).await.map(drop)
+        self.route_to_partition(group, TopicCommand::encoded(op)).await.map(drop)
     }
 
     /// Executes a command on a queue partition once, however often it is retried with the same
@@ -63,16 +65,20 @@ impl InternalClient {
         op: QueueOp,
     ) -> Result<(), RouteError> {
         let command = QueueCommand { invocation, op: Some(op) };
-        self.partition(group, command.encode_to_vec().into()).await.map(drop)
+        self.route_to_partition(group, command.encode_to_vec().into()).await.map(drop)
     }
 
     /// Reads subscriptions of a topic.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
-    pub async fn subscriptions(&self, topic: GroupId, list: List) -> Result<Listed, RouteError> {
-        let command = TopicCommand::own(TopicOp::List(list));
-        let reply = self.partition(topic, command).await?;
+    pub async fn subscriptions(
+        &self,
+        topic: GroupId,
+        list: ListTopicSubscriptions,
+    ) -> Result<ListedSubscriptions, RouteError> {
+        let command = TopicCommand::encoded(TopicOp::List(list));
+        let reply = self.route_to_partition(topic, command).await?;
         let answer = reply.into_message().and_then(|reply: TopicReply| reply.answer);
         match answer {
             Some(TopicAnswer::Listed(listed)) => Ok(listed),
@@ -93,7 +99,7 @@ impl InternalClient {
     ) -> Result<EventsReply, RouteError> {
         let op = Some(op);
         let command = EventsCommand { invocation, op }.encode_to_vec();
-        let reply = self.partition(group, command.into()).await?;
+        let reply = self.route_to_partition(group, command.into()).await?;
         reply.into_message().ok_or(RouteError::Unavailable(group))
     }
 
@@ -102,7 +108,7 @@ impl InternalClient {
     /// # Errors
     /// As for [`InternalClient::queue`].
     pub async fn items(&self, group: GroupId, op: ItemsOp) -> Result<ItemsAnswer, RouteError> {
-        let reply = self.partition(group, ItemsCommand::encoded(op)).await?;
+        let reply = self.route_to_partition(group, ItemsCommand::encoded(op)).await?;
         let answer = reply.into_message().and_then(|reply: ItemsReply| reply.answer);
         answer.ok_or(RouteError::Unavailable(group))
     }
@@ -127,7 +133,7 @@ impl InternalClient {
     ) -> Result<ShardAnswer, RouteError> {
         let op = Some(op);
         let command = ShardCommand { invocation, op }.encode_to_vec();
-        let reply = self.partition(group, command.into()).await?;
+        let reply = self.route_to_partition(group, command.into()).await?;
         let answer = reply.into_message().and_then(|reply: ShardReply| reply.answer);
         answer.ok_or(RouteError::Unavailable(group))
     }
@@ -140,13 +146,13 @@ impl InternalClient {
     pub async fn records(
         &self,
         shard: &Partition,
-        question: ReadRecords,
+        request: ReadRecords,
         wait: Duration,
-    ) -> Result<Result<Records, ShardRejection>, RouteError> {
-        let command = Command {
+    ) -> Result<Result<RecordsPage, ShardRejection>, RouteError> {
+        let command = RoutedCommand {
             group: shard.group,
             replicas: shard.replicas.clone(),
-            bytes: ShardCommand::own(ShardOp::Read(question)),
+            bytes: ShardCommand::encoded(ShardOp::Read(request)),
             receive: Some(wait),
         };
         let reply = self.router.command(command).await?;
@@ -170,13 +176,17 @@ impl InternalClient {
         bytes: Bytes,
         wait: Option<Duration>,
     ) -> Result<R, RouteError> {
-        let command = Command { group, replicas: self.replicas(group), bytes, receive: wait };
+        let command = RoutedCommand { group, replicas: self.replicas(group), bytes, receive: wait };
         let reply = self.router.command(command).await?;
         reply.into_message().ok_or(RouteError::Unavailable(group))
     }
 
-    async fn partition(&self, group: GroupId, command: Bytes) -> Result<Reply, RouteError> {
-        self.give(group, self.replicas(group), command).await
+    async fn route_to_partition(
+        &self,
+        group: GroupId,
+        command: Bytes,
+    ) -> Result<MachineReply, RouteError> {
+        self.route(group, self.replicas(group), command).await
     }
 
     fn replicas(&self, group: GroupId) -> Arc<[NodeId]> {
@@ -200,22 +210,25 @@ impl InternalClient {
         };
         let room = adds_groups.then(|| self.router.accounts().catalog_room());
         let command = CatalogCommand { room, ..CatalogCommand::new(Bytes::new(), op) };
-        let nowhere = Arc::from([] as [NodeId; 0]);
-        let reply = self.give(GroupId::CATALOG, nowhere, command.encode_to_vec().into()).await?;
+        let no_replicas = Arc::from([] as [NodeId; 0]);
+        let reply =
+            self.route(GroupId::CATALOG, no_replicas, command.encode_to_vec().into()).await?;
         let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
         answer.ok_or(RouteError::Unavailable(GroupId::CATALOG))
     }
 
-    async fn give(
+    async fn route(
         &self,
         group: GroupId,
         replicas: Arc<[NodeId]>,
         bytes: Bytes,
-    ) -> Result<Reply, RouteError> {
-        let command = Command { group, replicas, bytes, receive: None };
+    ) -> Result<MachineReply, RouteError> {
+        let command = RoutedCommand { group, replicas, bytes, receive: None };
         match self.router.command(command).await? {
-            reply @ Reply::Answer(_) => Ok(reply),
-            Reply::Unintelligible | Reply::Pending(_) => Err(RouteError::Unavailable(group)),
+            reply @ MachineReply::Answer(_) => Ok(reply),
+            MachineReply::Unintelligible | MachineReply::Pending(_) => {
+                Err(RouteError::Unavailable(group))
+            }
         }
     }
 }

@@ -14,13 +14,13 @@ use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use raft::group::{Group, ProposeError};
-use raft::machine::{MachineKind, Reply};
+use raft::machine::{MachineKind, MachineReply};
 use raft::types::GroupId;
 
-use super::local::{Done, Local};
+use super::local::{CommandOutcome, LocalExecutor};
 
 /// A command in progress at its leader.
-pub type Execution = BoxFuture<'static, Result<Done, ProposeError>>;
+pub type Execution = BoxFuture<'static, Result<CommandOutcome, ProposeError>>;
 
 /// Handles the commands of one kind of machine that are not simply proposed.
 pub trait KindHandler: Send + Sync {
@@ -32,8 +32,14 @@ pub trait KindHandler: Send + Sync {
 
     /// Executes a command that may wait up to `wait` for data. Nothing has been checked yet: the
     /// group may be parked, or have another leader.
-    fn receive(&self, _local: &Local, _id: GroupId, _command: Bytes, _wait: Duration) -> Execution {
-        answered(Reply::Unintelligible)
+    fn receive(
+        &self,
+        _local: &LocalExecutor,
+        _id: GroupId,
+        _command: Bytes,
+        _wait: Duration,
+    ) -> Execution {
+        answered(MachineReply::Unintelligible)
     }
 
     /// Whether a receive can wait at an empty, parked replica, which has no leader. The router then
@@ -64,8 +70,8 @@ struct DefaultHandler;
 impl KindHandler for DefaultHandler {}
 
 /// An execution whose reply is already known.
-pub fn answered(reply: Reply) -> Execution {
-    std::future::ready(Ok(Done::at_once(reply))).boxed()
+pub fn answered(reply: MachineReply) -> Execution {
+    std::future::ready(Ok(CommandOutcome::immediate(reply))).boxed()
 }
 
 /// An execution that has already failed.

@@ -14,37 +14,37 @@ use bytes::Bytes;
 use futures::future::{BoxFuture, Either, FutureExt, TryFutureExt};
 use raft::group::{Group, ProposeError, propose_error_to};
 use raft::groups::Groups;
-use raft::machine::{MachineKind, Reply};
+use raft::machine::{MachineKind, MachineReply};
 use raft::peers::Peers;
 use raft::peers::pb::{self, command_reply};
 use raft::types::GroupId;
 
 use super::catalog::CatalogView;
 use super::kinds::{Execution, KindHandlers, failed};
-use super::long_polls::Polls;
-use crate::admission::{Accounts, Admission};
+use super::long_polls::LongPolls;
+use crate::admission::{AccountLimiter, Admission};
 
 /// How long a parked group may take to elect a leader after it receives a command.
-pub(super) const WAKE_MAX: Duration = Duration::from_secs(2);
+pub(super) const WAKE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The reply to a command, and the time that it spent waiting for data.
-pub struct Done {
-    pub reply: Reply,
+pub struct CommandOutcome {
+    pub reply: MachineReply,
     /// How long a receive waited for data. It is zero for other commands.
     pub waited: Duration,
 }
 
-impl Done {
+impl CommandOutcome {
     /// The outcome of a command that did not wait.
-    pub fn at_once(reply: Reply) -> Done {
+    pub fn immediate(reply: MachineReply) -> CommandOutcome {
         let waited = Duration::ZERO;
-        Done { reply, waited }
+        CommandOutcome { reply, waited }
     }
 
     /// Adds the time that the receive had already waited.
-    pub(super) fn after(self, before: Duration) -> Done {
+    pub(super) fn plus_waited(self, before: Duration) -> CommandOutcome {
         let waited = self.waited + before;
-        Done { waited, ..self }
+        CommandOutcome { waited, ..self }
     }
 }
 
@@ -52,7 +52,7 @@ impl Done {
 pub const NODE: &str = "node";
 
 /// Receives the calls that other nodes make to this node's services, or to the node itself.
-pub trait Callee: Send + Sync {
+pub trait CallReceiver: Send + Sync {
     /// Returns the answer, or `None` if no service took the call.
     fn answer(
         &self,
@@ -63,32 +63,32 @@ pub trait Callee: Send + Sync {
 
 /// Executes commands on the groups that this node leads. Clones share all state.
 #[derive(Clone)]
-pub struct Local {
+pub struct LocalExecutor {
     pub(super) groups: Arc<Groups>,
     pub(super) peers: Arc<Peers>,
-    pub(super) polls: Arc<Polls>,
+    pub(super) polls: Arc<LongPolls>,
     pub(super) admission: Arc<Admission>,
-    pub(super) accounts: Arc<Accounts>,
+    pub(super) accounts: Arc<AccountLimiter>,
     pub(super) kinds: Arc<KindHandlers>,
     /// Set once this node belongs to a cluster.
     pub(super) catalog: Arc<OnceLock<Arc<CatalogView>>>,
     /// Set once the services have started.
-    pub(super) services: Arc<OnceLock<Weak<dyn Callee>>>,
+    pub(super) services: Arc<OnceLock<Weak<dyn CallReceiver>>>,
     /// Takes the calls to [`NODE`], even while this node has no catalog and no services.
-    node: Arc<OnceLock<Weak<dyn Callee>>>,
+    node: Arc<OnceLock<Weak<dyn CallReceiver>>>,
 }
 
-impl Local {
+impl LocalExecutor {
     /// Creates an executor. It takes commands at once, even before the node has joined a cluster.
     pub fn new(
         groups: Arc<Groups>,
         peers: Arc<Peers>,
-        polls: Arc<Polls>,
+        polls: Arc<LongPolls>,
         admission: Arc<Admission>,
-        accounts: Arc<Accounts>,
+        accounts: Arc<AccountLimiter>,
         kinds: KindHandlers,
-    ) -> Arc<Local> {
-        Arc::new(Local {
+    ) -> Arc<LocalExecutor> {
+        Arc::new(LocalExecutor {
             groups,
             peers,
             polls,
@@ -102,7 +102,7 @@ impl Local {
     }
 
     /// Sets the receiver of calls to [`NODE`]. Only the first call counts.
-    pub fn set_node(&self, node: Weak<dyn Callee>) {
+    pub fn set_node(&self, node: Weak<dyn CallReceiver>) {
         let _ = self.node.set(node);
     }
 
@@ -114,7 +114,7 @@ impl Local {
         id: GroupId,
         command: Bytes,
         receive: Option<Duration>,
-    ) -> impl Future<Output = Result<Done, ProposeError>> + Send + use<> {
+    ) -> impl Future<Output = Result<CommandOutcome, ProposeError>> + Send + use<> {
         // Every other future is boxed, so the plain proposal needs no box and its future stays
         // small.
         if let Some(wait) = receive {
@@ -123,7 +123,7 @@ impl Local {
         }
         let Some(group) = self.groups.get(id) else {
             if self.groups.is_parked(id) {
-                return Either::Left(self.wake(id, command, None));
+                return Either::Left(self.wake_and_execute(id, command, None));
             }
             return Either::Left(failed(self.closed_error(id)));
         };
@@ -134,7 +134,7 @@ impl Local {
         }
         match self.kinds.of(group.kind()).intercept(&group, &command) {
             Some(execution) => Either::Left(execution),
-            None => Either::Right(group.propose(command).map_ok(Done::at_once)),
+            None => Either::Right(group.propose(command).map_ok(CommandOutcome::immediate)),
         }
     }
 
@@ -144,7 +144,9 @@ impl Local {
         if leadership.leads {
             return Ok(());
         }
-        Err(ProposeError::NotLeader(leadership.leader.filter(|node| *node != self.groups.me())))
+        Err(ProposeError::NotLeader(
+            leadership.leader.filter(|node| *node != self.groups.node_id()),
+        ))
     }
 
     /// The error for a command to a group that is neither open nor parked here.
@@ -176,7 +178,7 @@ impl Local {
             return Err(ProposeError::Busy);
         }
         let group = self.groups.wake(id).await.ok_or(ProposeError::Stopped)?;
-        group.lead_or_follow(WAKE_MAX).await?;
+        group.lead_or_follow(WAKE_TIMEOUT).await?;
         Ok(group)
     }
 
@@ -189,7 +191,12 @@ impl Local {
     }
 
     /// Wakes a parked group, waits until it has a leader, and then executes the command.
-    pub(super) fn wake(&self, id: GroupId, command: Bytes, receive: Option<Duration>) -> Execution {
+    pub(super) fn wake_and_execute(
+        &self,
+        id: GroupId,
+        command: Bytes,
+        receive: Option<Duration>,
+    ) -> Execution {
         let local = self.clone();
         async move {
             local.wake_replica(id).await?;
@@ -208,9 +215,10 @@ impl Local {
         let leadership = self.groups.get(group).map(|group| group.leadership());
         let callee = if call.service == NODE { &self.node } else { &self.services };
         let services = callee.get().and_then(Weak::upgrade);
-        let is_for_me = group == GroupId::CATALOG || leadership.is_some_and(|known| known.leads);
+        let is_for_this_node =
+            group == GroupId::CATALOG || leadership.is_some_and(|known| known.leads);
         Box::pin(async move {
-            let message = match services.filter(|_| is_for_me) {
+            let message = match services.filter(|_| is_for_this_node) {
                 Some(services) => services.answer(group, call).await,
                 None => None,
             };
@@ -221,7 +229,7 @@ impl Local {
 
     /// Executes a command that another node forwarded. It is never forwarded again: if this node
     /// does not lead, the reply says which node does.
-    pub fn forwarded(
+    pub fn execute_forwarded(
         &self,
         group: GroupId,
         command: pb::Command,
@@ -240,9 +248,11 @@ impl Local {
             let done = done.await;
             let waited_us = done.as_ref().map_or(0, |done| done.waited.as_micros());
             let reply = reply_of(match done.map(|done| done.reply) {
-                Ok(Reply::Answer(answer)) => command_reply::Reply::Answer(answer.into_bytes()),
+                Ok(MachineReply::Answer(answer)) => {
+                    command_reply::Reply::Answer(answer.into_bytes())
+                }
                 // The proposer has already completed any pending reply.
-                Ok(Reply::Unintelligible | Reply::Pending(_)) => {
+                Ok(MachineReply::Unintelligible | MachineReply::Pending(_)) => {
                     command_reply::Reply::Error(pb::ProposeError {
                         reason: pb::propose_error::Reason::Unintelligible.into(),
                         leader: 0,

@@ -16,35 +16,35 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 use prost::Message;
 use raft::command::queue::{
-    Outcome, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Received,
+    QueueAnswer, QueueCommand, QueueOp, QueueOutcome, QueueReply, ReceiveMessages, ReceivedMessages,
 };
 use raft::group::{Group, Leadership, ProposeError};
 use raft::machine::queue::{LEAVING_MAX, Queue};
-use raft::machine::{Machine, Reply};
-use raft::planted::{Bug, planted};
+use raft::machine::{Machine, MachineReply};
+use raft::planted::{PlantedBug, planted};
 use raft::types::GroupId;
 use tokio::sync::{Notify, oneshot};
 use tokio::time::Instant;
 
 use super::expire::tick;
-use super::local::Done;
-use crate::metrics::{POLLS_WAITING, Page};
+use super::local::CommandOutcome;
+use crate::metrics::{MetricsPage, POLLS_WAITING};
 
 /// The most ticks (`expire.rs`) that run before one receive. They cover 16 million messages.
 const TICKS_MAX: usize = 4_096;
 
 /// How long a notified receiver has to take its message before the next waiter is notified.
-const TURN: Duration = Duration::from_millis(30);
+const TURN_TIMEOUT: Duration = Duration::from_millis(30);
 
 /// The waiting receives of the partitions that this node leads.
-pub struct Polls {
+pub struct LongPolls {
     max: usize,
     waiting: AtomicUsize,
-    partitions: Mutex<BTreeMap<GroupId, Arc<Partition>>>,
+    partitions: Mutex<BTreeMap<GroupId, Arc<PolledPartition>>>,
 }
 
 #[derive(Default)]
-struct Partition {
+struct PolledPartition {
     state: Mutex<Waiters>,
     /// Notified when a waiter arrives.
     changed: Notify,
@@ -56,21 +56,21 @@ struct Partition {
 struct Waiters {
     queue: VecDeque<Waiter>,
     /// Whether the task that wakes the waiters is running.
-    driven: bool,
+    is_driven: bool,
 }
 
 struct Waiter {
     /// The most messages that the receive takes.
-    wants: usize,
+    messages_max: usize,
     /// The queue's partition count, as the waiter knows it.
     partitions: u32,
     wake: oneshot::Sender<()>,
 }
 
-impl Polls {
+impl LongPolls {
     /// Creates an empty set that allows at most `max` waiters.
-    pub fn new(max: usize) -> Arc<Polls> {
-        Arc::new(Polls { max, waiting: AtomicUsize::new(0), partitions: Mutex::default() })
+    pub fn new(max: usize) -> Arc<LongPolls> {
+        Arc::new(LongPolls { max, waiting: AtomicUsize::new(0), partitions: Mutex::default() })
     }
 
     /// How many receives are waiting on this node.
@@ -79,7 +79,7 @@ impl Polls {
     }
 
     /// Adds the number of waiting receives to a page of metrics.
-    pub fn collect(&self, page: &mut Page) {
+    pub fn collect(&self, page: &mut MetricsPage) {
         page.gauge(&POLLS_WAITING, [], self.waiting());
     }
 
@@ -95,10 +95,10 @@ impl Polls {
         group: Arc<Group>,
         command: Bytes,
         wait: Duration,
-    ) -> Result<Done, ProposeError> {
+    ) -> Result<CommandOutcome, ProposeError> {
         let mut waited = Duration::ZERO;
         let reply = self.receive_within(group, command, wait, &mut waited).await?;
-        Ok(Done { reply, waited })
+        Ok(CommandOutcome { reply, waited })
     }
 
     /// Like `receive`, but adds the time spent waiting for a message to `waited`.
@@ -108,7 +108,7 @@ impl Polls {
         command: Bytes,
         wait: Duration,
         waited: &mut Duration,
-    ) -> Result<Reply, ProposeError> {
+    ) -> Result<MachineReply, ProposeError> {
         let deadline = Instant::now() + wait;
         let Ok(QueueCommand { invocation, op: Some(QueueOp::Receive(receive)) }) =
             QueueCommand::decode(command.clone())
@@ -122,10 +122,10 @@ impl Polls {
             // A node that has just started may not know the time, and so not which messages are
             // visible.
             let is_current = group.leads_with_lease() && group.knows_time();
-            if self.has_something(&group, &invocation, &receive) {
+            if self.would_receive(&group, &invocation, &receive) {
                 if receive.max == 0 {
-                    hold(turn, &group);
-                    return Ok(nothing());
+                    hold_turn(turn, &group);
+                    return Ok(empty_reply());
                 }
                 group.note_use();
                 let before = outbox_count(&group);
@@ -142,29 +142,29 @@ impl Polls {
                     continue;
                 }
                 if Instant::now() >= deadline {
-                    return Ok(self.nothing(&group, wait));
+                    return Ok(self.empty_or_rejected_reply(&group, wait));
                 }
                 if is_rejected(&reply) && knows_attempt(&group, &receive) {
                     // The retry needs room for all of the attempt's messages. With room for only
                     // some of them, this loop would spin.
-                    return Ok(self.nothing(&group, wait));
+                    return Ok(self.empty_or_rejected_reply(&group, wait));
                 }
             }
             drop(turn.take());
             keep_open_for_messages(&group);
             if !wait.is_zero() && partitions_of(&group) > receive.partitions {
                 // The new partitions may have messages, and the caller would not poll them.
-                return Ok(rejected(Outcome::QueueGrew));
+                return Ok(rejected(QueueOutcome::QueueGrew));
             }
             let seen = group.leadership();
             if !seen.leads || !is_current || !group.leads_with_lease() {
                 return Err(ProposeError::NotLeader(seen.leader.filter(|_| !seen.leads)));
             }
             if receive.again {
-                return Ok(nothing());
+                return Ok(empty_reply());
             }
             if Instant::now() >= deadline {
-                return Ok(self.nothing(&group, wait));
+                return Ok(self.empty_or_rejected_reply(&group, wait));
             }
             // The turn is held during the next round, while this receive tries to take its message.
             turn = self.next_turn(&group, &receive, seen, deadline, waited).await?;
@@ -175,7 +175,7 @@ impl Polls {
     /// Otherwise the receive could miss messages that are visible again, or queued behind expired
     /// ones. One receive ticks at a time, and the others wait for it.
     pub async fn catch_up_with_time(&self, group: &Group) {
-        let is_due = || group.leads_with_lease() && self.is_behind(group);
+        let is_due = || group.leads_with_lease() && self.has_timed_backlog(group);
         if !is_due() {
             return;
         }
@@ -189,18 +189,20 @@ impl Polls {
     }
 
     /// Whether more than one batch of time-driven work is due.
-    pub fn is_behind(&self, group: &Group) -> bool {
+    pub fn has_timed_backlog(&self, group: &Group) -> bool {
         group.replica().read(|machine| {
             let (queue, now) = (machine.as_queue(), group.time(machine));
-            queue.is_some_and(|queue| queue.has_much_expired(now) || queue.has_much_due(now))
+            queue.is_some_and(|queue| {
+                queue.expired_may_exceed_batch(now) || queue.timers_may_exceed_batch(now)
+            })
         })
     }
 
     /// Whether a receive would get a non-empty reply.
-    fn has_something(&self, group: &Group, invocation: &[u8], receive: &Receive) -> bool {
+    fn would_receive(&self, group: &Group, invocation: &[u8], receive: &ReceiveMessages) -> bool {
         // The first attempt may not be applied yet. Proposing the retry orders it behind that
         // attempt.
-        if receive.again && group.has_unanswered() && !planted(Bug::AttemptOvertaken) {
+        if receive.again && group.has_unanswered() && !planted(PlantedBug::AttemptOvertaken) {
             return true;
         }
         group.replica().read(|machine| {
@@ -222,7 +224,7 @@ impl Polls {
     /// The reply to a receive that finds nothing. If the cause is the in-flight limit, SQS rejects
     /// a short poll on a standard queue. It does not reject long polls, or any receive on a FIFO
     /// queue.
-    fn nothing(&self, group: &Group, wait: Duration) -> Reply {
+    fn empty_or_rejected_reply(&self, group: &Group, wait: Duration) -> MachineReply {
         let rejects = wait.is_zero()
             && group.replica().read(|machine| {
                 let (queue, now) = (machine.as_queue(), group.time(machine));
@@ -230,7 +232,7 @@ impl Polls {
                     !queue.is_fifo() && queue.is_full(now) && queue.has_visible(now)
                 })
             });
-        if rejects { rejected(Outcome::TooManyInFlight) } else { nothing() }
+        if rejects { rejected(QueueOutcome::TooManyInFlight) } else { empty_reply() }
     }
 
     /// Waits until there seems to be a message, and returns this receive's turn to take it. Returns
@@ -238,11 +240,11 @@ impl Polls {
     async fn next_turn(
         self: &Arc<Self>,
         group: &Arc<Group>,
-        receive: &Receive,
+        receive: &ReceiveMessages,
         seen: Leadership,
         deadline: Instant,
         waited: &mut Duration,
-    ) -> Result<Option<Turn>, ProposeError> {
+    ) -> Result<Option<WaiterTurn>, ProposeError> {
         let waiting = self.wait(group, receive)?;
         let begun = Instant::now();
         let turn = tokio::select! {
@@ -260,34 +262,34 @@ impl Polls {
     fn wait(
         self: &Arc<Self>,
         group: &Arc<Group>,
-        receive: &Receive,
-    ) -> Result<impl Future<Output = Turn>, ProposeError> {
-        let place = self.place()?;
+        receive: &ReceiveMessages,
+    ) -> Result<impl Future<Output = WaiterTurn>, ProposeError> {
+        let slot = self.reserve_slot()?;
         let partition = self.partitions.lock().entry(group.id()).or_default().clone();
         let (wake, woken) = oneshot::channel();
         {
             let mut state = partition.state.lock();
             state.queue.push_back(Waiter {
-                wants: receive.max.max(1) as usize,
+                messages_max: receive.max.max(1) as usize,
                 partitions: receive.partitions,
                 wake,
             });
-            if !state.driven {
-                state.driven = true;
+            if !state.is_driven {
+                state.is_driven = true;
                 tokio::spawn(self.clone().drive(group.clone(), partition.clone()));
             }
         }
         partition.changed.notify_one();
         Ok(async move {
-            let _place = place;
+            let _slot = slot;
             // The waking task drops a waiter that must check again, so an error also ends the wait.
             let _ = woken.await;
-            Turn(partition)
+            WaiterTurn(partition)
         })
     }
 
     /// Wakes waiters as messages become receivable, as long as there are waiters.
-    async fn drive(self: Arc<Self>, group: Arc<Group>, partition: Arc<Partition>) {
+    async fn drive(self: Arc<Self>, group: Arc<Group>, partition: Arc<PolledPartition>) {
         let mut applied = group.replica().applied();
         loop {
             applied.mark_unchanged();
@@ -301,7 +303,7 @@ impl Polls {
                     return (0, None);
                 };
                 let now = group.time(machine);
-                let visible = queue.visible_count(now).min(queue.room(now));
+                let visible = queue.visible_count(now).min(queue.in_flight_capacity(now));
                 let next = queue.next_change(now);
                 (visible, next.map(|at| at.0.saturating_sub(now.0).max(1)))
             });
@@ -314,12 +316,12 @@ impl Polls {
                 while left > 0
                     && let Some(waiter) = state.queue.pop_front()
                 {
-                    left = left.saturating_sub(waiter.wants as u64);
+                    left = left.saturating_sub(waiter.messages_max as u64);
                     // A waiter that just gave up leaves its messages to the next round.
                     let _ = waiter.wake.send(());
                 }
                 if state.queue.is_empty() {
-                    state.driven = false;
+                    state.is_driven = false;
                     return;
                 }
             }
@@ -334,27 +336,29 @@ impl Polls {
         }
         let mut state = partition.state.lock();
         state.queue.clear();
-        state.driven = false;
+        state.is_driven = false;
     }
 
     /// Reserves a slot for one more waiter.
     ///
     /// # Errors
     /// [`ProposeError::Busy`] if no slot is free.
-    pub(super) fn place(self: &Arc<Self>) -> Result<Place, ProposeError> {
+    pub(super) fn reserve_slot(self: &Arc<Self>) -> Result<WaiterSlot, ProposeError> {
         let taken = self.waiting.fetch_add(1, Ordering::Relaxed);
-        let place = Place(self.clone());
-        if taken >= self.max { Err(ProposeError::Busy) } else { Ok(place) }
+        let slot = WaiterSlot(self.clone());
+        if taken >= self.max { Err(ProposeError::Busy) } else { Ok(slot) }
     }
 }
 
 /// The reply to a receive that finds nothing.
-pub(super) fn nothing() -> Reply {
-    Reply::of(QueueReply { answer: Some(QueueAnswer::Received(Received::default())) })
+pub(super) fn empty_reply() -> MachineReply {
+    MachineReply::of(QueueReply {
+        answer: Some(QueueAnswer::Received(ReceivedMessages::default())),
+    })
 }
 
-fn rejected(outcome: Outcome) -> Reply {
-    Reply::of(QueueReply { answer: Some(QueueAnswer::Rejected(outcome.into())) })
+fn rejected(outcome: QueueOutcome) -> MachineReply {
+    MachineReply::of(QueueReply { answer: Some(QueueAnswer::Rejected(outcome.into())) })
 }
 
 /// Counts an empty receive as use if the partition has invisible messages. If the partition were
@@ -373,32 +377,34 @@ fn partitions_of(group: &Group) -> u32 {
     group.replica().read(|machine| machine.as_queue().map_or(0, Queue::partitions))
 }
 
-fn knows_attempt(group: &Group, receive: &Receive) -> bool {
+fn knows_attempt(group: &Group, receive: &ReceiveMessages) -> bool {
     group.replica().read(|machine| {
         let queue = machine.as_queue();
         queue.is_some_and(|queue| queue.knows_attempt(&receive.attempt))
     })
 }
 
-fn is_rejected(reply: &Reply) -> bool {
+fn is_rejected(reply: &MachineReply) -> bool {
     matches!(answer_of(reply), Some(QueueAnswer::Rejected(_)))
 }
 
-fn is_empty(reply: &Reply) -> bool {
+fn is_empty(reply: &MachineReply) -> bool {
     match answer_of(reply) {
         Some(QueueAnswer::Received(received)) => received.messages.is_empty(),
-        Some(QueueAnswer::Rejected(outcome)) => *outcome == i32::from(Outcome::TooManyInFlight),
+        Some(QueueAnswer::Rejected(outcome)) => {
+            *outcome == i32::from(QueueOutcome::TooManyInFlight)
+        }
         _ => false,
     }
 }
 
-fn answer_of(reply: &Reply) -> Option<&QueueAnswer> {
+fn answer_of(reply: &MachineReply) -> Option<&QueueAnswer> {
     reply.message::<QueueReply>()?.answer.as_ref()
 }
 
 /// Holds the turn briefly for a notified receiver, which takes the message in a separate call.
 /// Otherwise the next waiter would be notified of the same message.
-fn hold(turn: Option<Turn>, group: &Group) {
+fn hold_turn(turn: Option<WaiterTurn>, group: &Group) {
     let Some(turn) = turn else {
         return;
     };
@@ -406,25 +412,25 @@ fn hold(turn: Option<Turn>, group: &Group) {
     applied.mark_unchanged();
     tokio::spawn(async move {
         // The other waiters are checked again either way.
-        let _ = tokio::time::timeout(TURN, applied.changed()).await;
+        let _ = tokio::time::timeout(TURN_TIMEOUT, applied.changed()).await;
         drop(turn);
     });
 }
 
 /// A woken waiter's turn to take a message. When it is dropped, the other waiters are checked
 /// again.
-struct Turn(Arc<Partition>);
+struct WaiterTurn(Arc<PolledPartition>);
 
-impl Drop for Turn {
+impl Drop for WaiterTurn {
     fn drop(&mut self) {
         self.0.changed.notify_one();
     }
 }
 
 /// A slot among the waiting receives, released on drop.
-pub(super) struct Place(Arc<Polls>);
+pub(super) struct WaiterSlot(Arc<LongPolls>);
 
-impl Drop for Place {
+impl Drop for WaiterSlot {
     fn drop(&mut self) {
         self.0.waiting.fetch_sub(1, Ordering::Relaxed);
     }

@@ -20,23 +20,23 @@ use raft::types::{GroupId, NodeId};
 use tokio::time::{Instant, timeout_at};
 
 use super::kinds::Execution;
-use super::local::{Done, Local, WAKE_MAX};
-use super::long_polls::nothing;
+use super::local::{CommandOutcome, LocalExecutor, WAKE_TIMEOUT};
+use super::long_polls::empty_reply;
 
 /// How long another node may take to say whether its replica is parked.
-const ANSWER_MAX: Duration = Duration::from_secs(2);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long other nodes may take to learn of a new queue.
-const NEWS_MAX: Duration = Duration::from_millis(500);
+const PROPAGATION_TIMEOUT: Duration = Duration::from_millis(500);
 /// The pause between queries during that time.
-const NEWS_PAUSE: Duration = Duration::from_millis(50);
+const PROPAGATION_PAUSE: Duration = Duration::from_millis(50);
 /// A wait is long if it spans at least this many heartbeats.
-const LONG_WAIT_BEATS: u32 = 20;
+const LONG_WAIT_HEARTBEATS: u32 = 20;
 /// The most polls whose queries wait for heartbeats. Together they must not fill a link's queue.
-const ON_BEATS_MAX: usize = 2_048;
+const HEARTBEAT_QUERIES_MAX: usize = 2_048;
 
 /// The combined state of a group's replicas.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum All {
+enum ReplicaSetState {
     /// A majority is parked and empty, so no acknowledged message remains.
     Empty,
     /// A replica has a leader or messages, or the local replica is no longer parked.
@@ -45,72 +45,75 @@ enum All {
     Unknown,
 }
 
-impl Local {
+impl LocalExecutor {
     /// Receives from a partition that this node leads, and keeps waiting if it is parked meanwhile.
     pub(super) async fn receive(
         self,
         group: Arc<Group>,
         command: Bytes,
         wait: Duration,
-    ) -> Result<Done, ProposeError> {
+    ) -> Result<CommandOutcome, ProposeError> {
         let (id, begun) = (group.id(), Instant::now());
         let done = self.polls.clone().receive(group, command.clone(), wait).await;
         if done.is_ok() || !self.groups.is_parked(id) {
             return done;
         }
         let before = begun.elapsed();
-        let done = self.receive_asleep(id, command, wait.saturating_sub(before)).await?;
-        Ok(done.after(before))
+        let done = self.receive_parked(id, command, wait.saturating_sub(before)).await?;
+        Ok(done.plus_waited(before))
     }
 
     /// Receives from a partition whose local replica is parked. It is opened only if it is in use.
-    pub(super) fn receive_asleep(self, id: GroupId, command: Bytes, wait: Duration) -> Execution {
+    pub(super) fn receive_parked(self, id: GroupId, command: Bytes, wait: Duration) -> Execution {
         let received = async move {
             let begun = Instant::now();
-            if self.stays_asleep(id, wait).await? {
-                return Ok(Done { reply: nothing(), waited: begun.elapsed() });
+            if self.stays_parked(id, wait).await? {
+                return Ok(CommandOutcome { reply: empty_reply(), waited: begun.elapsed() });
             }
             let before = begun.elapsed();
             let left = Some(wait.saturating_sub(before));
             let done = match self.groups.get(id) {
-                None => self.wake(id, command, left).await?,
+                None => self.wake_and_execute(id, command, left).await?,
                 // Another call has opened the group meanwhile, and it may still be electing a
                 // leader.
                 Some(group) => {
-                    group.wait_for_leader(WAKE_MAX).await?;
+                    group.wait_for_leader(WAKE_TIMEOUT).await?;
                     self.execute(id, command, left).await?
                 }
             };
-            Ok(done.after(before))
+            Ok(done.plus_waited(before))
         };
         received.boxed()
     }
 
     /// Waits for up to `wait`, and returns whether the partition stayed parked and empty
     /// throughout.
-    async fn stays_asleep(&self, id: GroupId, wait: Duration) -> Result<bool, ProposeError> {
+    async fn stays_parked(&self, id: GroupId, wait: Duration) -> Result<bool, ProposeError> {
         self.groups.note_parked_read(id);
         let (end, cadence) = (Instant::now() + wait, self.groups.cadence());
         let sleeps_until = async |at| timeout_at(at, self.groups.until_woken(id)).await.is_err();
-        let place = (!wait.is_zero()).then(|| self.polls.place()).transpose();
-        let is_long = wait >= cadence.spacing() * LONG_WAIT_BEATS;
-        let asks_on_beats = is_long && place.is_ok() && self.polls.waiting() <= ON_BEATS_MAX;
+        let slot = (!wait.is_zero()).then(|| self.polls.reserve_slot()).transpose();
+        let is_long = wait >= cadence.spacing() * LONG_WAIT_HEARTBEATS;
+        let queries_with_heartbeats =
+            is_long && slot.is_ok() && self.polls.waiting() <= HEARTBEAT_QUERIES_MAX;
         // The query can wait for a heartbeat. Other replicas have a message only if this node
         // missed a wake, which is rare.
-        if self.has_messages(id) || (asks_on_beats && !sleeps_until(cadence.next()).await) {
+        if self.has_messages(id)
+            || (queries_with_heartbeats && !sleeps_until(cadence.next_beat()).await)
+        {
             return Ok(false);
         }
-        if !self.is_empty(id, wait.min(NEWS_MAX)).await {
+        if !self.is_empty(id, wait.min(PROPAGATION_TIMEOUT)).await {
             return Ok(false);
         }
         if Instant::now() >= end {
             return Ok(true);
         }
-        let _place = place?;
+        let _slot = slot?;
         // Other replicas may have been woken by a node that cannot reach this one.
-        let last_look = if asks_on_beats { cadence.last_by(end) } else { end };
-        Ok(sleeps_until(last_look).await
-            && self.all(id).await == All::Empty
+        let last_check = if queries_with_heartbeats { cadence.last_beat_by(end) } else { end };
+        Ok(sleeps_until(last_check).await
+            && self.replica_set_state(id).await == ReplicaSetState::Empty
             && sleeps_until(end).await)
     }
 
@@ -119,9 +122,11 @@ impl Local {
     async fn is_empty(&self, id: GroupId, timeout: Duration) -> bool {
         let begun = Instant::now();
         loop {
-            match self.all(id).await {
-                All::Unknown if begun.elapsed() < timeout => tokio::time::sleep(NEWS_PAUSE).await,
-                all => return all == All::Empty,
+            match self.replica_set_state(id).await {
+                ReplicaSetState::Unknown if begun.elapsed() < timeout => {
+                    tokio::time::sleep(PROPAGATION_PAUSE).await
+                }
+                all => return all == ReplicaSetState::Empty,
             }
         }
     }
@@ -131,38 +136,38 @@ impl Local {
     }
 
     /// Queries the group's other replicas until the state of a majority, with this one, is known.
-    async fn all(&self, id: GroupId) -> All {
+    async fn replica_set_state(&self, id: GroupId) -> ReplicaSetState {
         if self.has_messages(id) {
-            return All::InUse;
+            return ReplicaSetState::InUse;
         }
         let replicas = self.catalog.get().and_then(|catalog| {
             catalog.read(|catalog| catalog.group(id).map(|record| record.replicas.clone()))
         });
         let Some(replicas) = replicas else {
-            return All::Unknown;
+            return ReplicaSetState::Unknown;
         };
         let others = replicas.iter().map(|node| NodeId(*node));
-        let others = others.filter(|node| *node != self.groups.me());
+        let others = others.filter(|node| *node != self.groups.node_id());
         let mut answers: FuturesUnordered<_> =
             others.map(|node| self.counts_of(node, id)).collect();
         let mut parked = 1;
         while parked <= replicas.len() / 2 {
             match answers.next().await {
-                Some(Some(counts)) if is_in_use(&counts) => return All::InUse,
+                Some(Some(counts)) if is_in_use(&counts) => return ReplicaSetState::InUse,
                 Some(Some(counts)) if counts.parked => parked += 1,
                 Some(_) => {}
-                None => return All::Unknown,
+                None => return ReplicaSetState::Unknown,
             }
         }
         match self.groups.is_parked(id) {
-            true => All::Empty,
-            false => All::InUse,
+            true => ReplicaSetState::Empty,
+            false => ReplicaSetState::InUse,
         }
     }
 
     async fn counts_of(&self, node: NodeId, id: GroupId) -> Option<CountsReply> {
         let link = self.peers.control(node)?;
-        match link.call(id, Body::Counts(Counts {}), ANSWER_MAX).await {
+        match link.call(id, Body::Counts(Counts {}), QUERY_TIMEOUT).await {
             Ok(Body::CountsReply(counts)) => Some(counts),
             _ => None,
         }

@@ -12,16 +12,22 @@ use raft::peers::pb;
 use raft::types::GroupId;
 
 use super::kinds::{Execution, KindHandler, failed};
-use super::local::Local;
+use super::local::LocalExecutor;
 
 /// Executes the receives of queue partitions.
 pub struct QueueHandler;
 
 impl KindHandler for QueueHandler {
-    fn receive(&self, local: &Local, id: GroupId, command: Bytes, wait: Duration) -> Execution {
+    fn receive(
+        &self,
+        local: &LocalExecutor,
+        id: GroupId,
+        command: Bytes,
+        wait: Duration,
+    ) -> Execution {
         let Some(group) = local.groups.get(id) else {
             if local.groups.is_parked(id) {
-                return local.clone().receive_asleep(id, command, wait);
+                return local.clone().receive_parked(id, command, wait);
             }
             return failed(local.closed_error(id));
         };
@@ -37,7 +43,7 @@ impl KindHandler for QueueHandler {
     }
 }
 
-impl Local {
+impl LocalExecutor {
     /// Returns the message counts of this node's replica of a queue partition. The reply says
     /// whether the replica leads or is parked, so the caller can tell whether the counts are
     /// current.
@@ -77,7 +83,7 @@ impl Local {
         self.groups.note_parked_read(group);
         let has_due = self.groups.has_due(group);
         if has_due == Some(true) && self.accounts.may_open(group) {
-            self.groups.open_soon(group);
+            self.groups.request_wake(group);
         }
         if has_due != Some(false) {
             // A delay or a timeout may have ended, so the counts may be stale. The caller retries.

@@ -8,18 +8,18 @@ use raft::groups::Groups;
 use serde::{Deserialize, Serialize};
 
 use super::local::NODE;
-use super::router::{Answerer, Question, Router};
+use super::router::{Answerer, NodeQuestion, Router};
 
 /// Asks a node for its bucket and prefix. The answer is empty if it has no tiered storage.
 #[derive(Serialize, Deserialize)]
-pub struct TierLocation;
+pub struct TierLocationQuestion;
 
 impl Answerer for Groups {
     const SERVICE: &'static str = NODE;
     const IS_WORTH_CONNECTING: bool = false;
 }
 
-impl Question for TierLocation {
+impl NodeQuestion for TierLocationQuestion {
     const NAME: &'static str = "tier-location";
     type Answerer = Groups;
     type Answer = String;
@@ -35,8 +35,8 @@ impl Router {
     /// # Errors
     /// If too few nodes answer, or one differs. The message is for the operator.
     pub async fn compare_tier_locations(&self) -> Result<(), String> {
-        let answers = self.ask_all(&TierLocation).await;
-        let own = answers.get(&self.me()).filter(|_| answers.len() > self.members().len() / 2);
+        let answers = self.ask_all(&TierLocationQuestion).await;
+        let own = answers.get(&self.node_id()).filter(|_| answers.len() > self.members().len() / 2);
         let own = own.ok_or("too few nodes have confirmed this node's --tier-url")?;
         match answers.iter().find(|(_, location)| *location != own) {
             Some((node, _)) => Err(format!("node {node} has another --tier-url")),

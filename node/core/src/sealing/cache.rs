@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_policy_engine::{Identity, Principal};
+use api_policy_engine::{CallerIdentity, Principal};
 use parking_lot::Mutex;
 use raft::machine::catalog::TypesVersion;
 use tokio::time::Instant;
@@ -18,7 +18,7 @@ use crate::bounded::insert_bounded;
 /// An entry takes about 1 KiB.
 const ENTRIES_MAX: usize = 4_096;
 
-pub(super) struct Cache<K>(Mutex<Entries<K>>);
+pub(super) struct DataKeyCache<K>(Mutex<Entries<K>>);
 
 struct Entries<K> {
     keys_version: TypesVersion,
@@ -29,23 +29,23 @@ struct Entry<K> {
     key: Arc<K>,
     added: Instant,
     /// The entry's name contains this identity's address. Holding it keeps the address from reuse.
-    _holder: Option<Arc<Identity>>,
+    _holder: Option<Arc<CallerIdentity>>,
 }
 
 /// The key of a cache entry, with the version of the KMS keys at the time of the lookup.
-pub(super) struct Slot<'a> {
+pub(super) struct DataKeySlot<'a> {
     keys_version: TypesVersion,
-    holder: Option<&'a Arc<Identity>>,
+    holder: Option<&'a Arc<CallerIdentity>>,
     name: Vec<u8>,
 }
 
-impl<'a> Slot<'a> {
+impl<'a> DataKeySlot<'a> {
     /// `keys_version` must be read before KMS is called. No holder means the cluster itself.
     pub(super) fn new(
         keys_version: TypesVersion,
-        holder: Option<&'a Arc<Identity>>,
+        holder: Option<&'a Arc<CallerIdentity>>,
         subject: &[&[u8]],
-    ) -> Slot<'a> {
+    ) -> DataKeySlot<'a> {
         let mut name = Vec::with_capacity(320);
         let mut add = |part: &[u8]| {
             name.extend_from_slice(&part.len().to_le_bytes());
@@ -63,20 +63,20 @@ impl<'a> Slot<'a> {
                 _ => add(&Arc::as_ptr(identity).addr().to_le_bytes()),
             }
         }
-        Slot { keys_version, holder, name }
+        DataKeySlot { keys_version, holder, name }
     }
 }
 
-impl<K> Cache<K> {
-    pub(super) fn new() -> Cache<K> {
-        Cache(Mutex::new(Entries {
+impl<K> DataKeyCache<K> {
+    pub(super) fn new() -> DataKeyCache<K> {
+        DataKeyCache(Mutex::new(Entries {
             keys_version: TypesVersion::default(),
             by_name: BTreeMap::new(),
         }))
     }
 
     /// The key in a slot, if it is younger than `reuse`.
-    pub(super) fn get(&self, slot: &Slot<'_>, reuse: Duration) -> Option<Arc<K>> {
+    pub(super) fn get(&self, slot: &DataKeySlot<'_>, reuse: Duration) -> Option<Arc<K>> {
         let mut entries = self.0.lock();
         if entries.keys_version != slot.keys_version {
             entries.keys_version = slot.keys_version;
@@ -87,7 +87,7 @@ impl<K> Cache<K> {
     }
 
     /// Fills a slot after a miss, unless a key has changed since.
-    pub(super) fn insert(&self, slot: Slot<'_>, key: K) -> Arc<K> {
+    pub(super) fn insert(&self, slot: DataKeySlot<'_>, key: K) -> Arc<K> {
         let (key, mut entries) = (Arc::new(key), self.0.lock());
         if entries.keys_version == slot.keys_version {
             let entry =
@@ -107,11 +107,11 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_key_serves_one_principal_for_one_period_and_version_of_the_keys() {
-        let cache = Cache::new();
+        let cache = DataKeyCache::new();
         let of = |topic| Requester::service("sns.amazonaws.com", topic).identity;
         let (a, same, b) = (of("a"), of("a"), of("b"));
         let after = |changes: u64| TypesVersion { loaded: 0, changes };
-        let slot = |version, holder| Slot::new(after(version), holder, &[b"queue"]);
+        let slot = |version, holder| DataKeySlot::new(after(version), holder, &[b"queue"]);
         let has = |version, holder| cache.get(&slot(version, holder), REUSE).is_some();
         cache.insert(slot(0, Some(&a)), ());
         assert!(has(0, Some(&same)) && !has(0, Some(&b)) && !has(0, None));
@@ -122,7 +122,7 @@ mod tests {
         cache.insert(slot(0, None), ());
         assert!(!has(1, None), "a late answer was cached");
         for number in 0..=ENTRIES_MAX {
-            cache.insert(Slot::new(after(1), None, &[&number.to_le_bytes()]), ());
+            cache.insert(DataKeySlot::new(after(1), None, &[&number.to_le_bytes()]), ());
         }
         assert_eq!(cache.0.lock().by_name.len(), ENTRIES_MAX);
     }

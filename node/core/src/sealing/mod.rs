@@ -14,13 +14,13 @@ use raft::command::catalog::ResourceType;
 use ring::aead::LessSafeKey;
 
 use crate::access::Requester;
-use crate::keys::{KeyError, KeyService, KeyUse, KmsHandle, SealingRules};
+use crate::keys::{KeyError, KeyService, KeyServiceHandle, KeyUse, SealingRules};
 use crate::routing::catalog::CatalogView;
 
 mod cache;
 mod envelope;
 
-use cache::{Cache, Slot};
+use cache::{DataKeyCache, DataKeySlot};
 use envelope::Envelope;
 pub use envelope::{SealingKey, is_envelope};
 
@@ -30,7 +30,7 @@ const REUSE: Duration = Duration::from_secs(300);
 
 /// The KMS key of a resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Encryption {
+pub struct ResourceEncryption {
     /// A key id, key ARN, alias or alias ARN.
     key_id: String,
     /// The resource's ARN.
@@ -38,32 +38,32 @@ pub struct Encryption {
     reuse: Duration,
 }
 
-impl Encryption {
+impl ResourceEncryption {
     /// The setting of the resource with this ARN.
-    pub fn new(key_id: &str, resource: String, reuse: Option<Duration>) -> Encryption {
-        Encryption { key_id: key_id.to_owned(), resource, reuse: reuse.unwrap_or(REUSE) }
+    pub fn new(key_id: &str, resource: String, reuse: Option<Duration>) -> ResourceEncryption {
+        ResourceEncryption { key_id: key_id.to_owned(), resource, reuse: reuse.unwrap_or(REUSE) }
     }
 
     /// The key and the resource that an envelope was sealed for.
-    pub fn of_envelope(sealed: &[u8]) -> Option<Encryption> {
+    pub fn of_envelope(sealed: &[u8]) -> Option<ResourceEncryption> {
         let envelope = Envelope::parse(sealed)?;
-        Some(Encryption::new(envelope.key_arn, envelope.resource.to_owned(), None))
+        Some(ResourceEncryption::new(envelope.key_arn, envelope.resource.to_owned(), None))
     }
 }
 
 /// Seals and opens bodies, and caches the node's data keys. In all methods, no requester means the
 /// cluster itself. A key's state then applies, but not its policy.
 pub struct Sealer {
-    kms: KmsHandle,
+    key_service: KeyServiceHandle,
     catalog: Arc<CatalogView>,
-    sealing: Cache<SealingKey>,
-    opening: Cache<LessSafeKey>,
+    sealing: DataKeyCache<SealingKey>,
+    opening: DataKeyCache<LessSafeKey>,
 }
 
 impl Sealer {
     /// Starts without data keys.
-    pub fn new(kms: KmsHandle, catalog: Arc<CatalogView>) -> Sealer {
-        Sealer { kms, catalog, sealing: Cache::new(), opening: Cache::new() }
+    pub fn new(key_service: KeyServiceHandle, catalog: Arc<CatalogView>) -> Sealer {
+        Sealer { key_service, catalog, sealing: DataKeyCache::new(), opening: DataKeyCache::new() }
     }
 
     /// The data key for a requester's bodies. `None` if the resource has no key.
@@ -72,7 +72,7 @@ impl Sealer {
     /// If the requester cannot use the resource's key.
     pub async fn key(
         &self,
-        encryption: Option<&Encryption>,
+        encryption: Option<&ResourceEncryption>,
         requester: Option<&Requester>,
     ) -> Result<Option<Arc<SealingKey>>, KeyError> {
         let Some(encryption) = encryption else {
@@ -92,46 +92,46 @@ impl Sealer {
     /// period, because each envelope names its own key.
     pub fn opener<'a>(
         &'a self,
-        encryption: Option<&Encryption>,
+        encryption: Option<&ResourceEncryption>,
         requester: Option<&'a Requester>,
-    ) -> Opener<'a> {
+    ) -> EnvelopeOpener<'a> {
         let reuse = encryption.map_or(REUSE, |encryption| encryption.reuse);
-        Opener { sealer: self, requester, reuse, last: None }
+        EnvelopeOpener { sealer: self, requester, reuse, last: None }
     }
 
     /// Whether an envelope is under the key that a resource has now.
-    pub async fn is_current(&self, encryption: &Encryption, sealed: &[u8]) -> bool {
+    pub async fn is_current(&self, encryption: &ResourceEncryption, sealed: &[u8]) -> bool {
         let current = self.resolve(encryption).await;
         Envelope::parse(sealed).is_some_and(|envelope| current.as_deref() == Ok(envelope.key_arn))
     }
 
-    fn slot<'a>(&self, requester: Option<&'a Requester>, subject: &[&[u8]]) -> Slot<'a> {
+    fn slot<'a>(&self, requester: Option<&'a Requester>, subject: &[&[u8]]) -> DataKeySlot<'a> {
         let holder = requester.map(|requester| &requester.identity);
         let types = [ResourceType::Key, ResourceType::KeyAlias];
-        Slot::new(self.catalog.read(|c| c.version_of(&types)), holder, subject)
+        DataKeySlot::new(self.catalog.read(|c| c.version_of(&types)), holder, subject)
     }
 
-    async fn resolve(&self, encryption: &Encryption) -> Result<String, KeyError> {
+    async fn resolve(&self, encryption: &ResourceEncryption) -> Result<String, KeyError> {
         let id = &encryption.key_id;
         let owner =
             Arn::parse(&encryption.resource).ok_or_else(|| KeyError::NotFound(id.clone()))?;
-        self.kms.service(id)?.resolve(owner.account, owner.region, id).await
+        self.key_service.service(id)?.resolve(owner.account, owner.region, id).await
     }
 
     async fn generate(
         &self,
-        encryption: &Encryption,
+        encryption: &ResourceEncryption,
         requester: Option<&Requester>,
     ) -> Result<SealingKey, KeyError> {
         let key_arn = &self.resolve(encryption).await?;
         let invalid = || KeyError::InvalidCiphertext(key_arn.clone());
-        let kms = self.kms.service(key_arn)?;
-        let (service, rules) = rules_of(kms, &encryption.resource).ok_or_else(invalid)?;
+        let key_service = self.key_service.service(key_arn)?;
+        let (service, rules) = rules_of(key_service, &encryption.resource).ok_or_else(invalid)?;
         let context = &[(rules.context_key, encryption.resource.as_str())];
         let usage = KeyUse { key_arn, requester, service, context };
-        let key = kms.generate_data_key(usage).await?;
+        let key = key_service.generate_data_key(usage).await?;
         if rules.verifies_data_keys {
-            kms.decrypt(usage, &key.wrapped).await?;
+            key_service.decrypt(usage, &key.wrapped).await?;
         }
         SealingKey::new(key_arn, &encryption.resource, &key).ok_or_else(invalid)
     }
@@ -141,7 +141,7 @@ impl Sealer {
 type Unwrapped = Result<Arc<LessSafeKey>, KeyError>;
 
 /// Opens envelopes for one requester. It keeps KMS's last answer, so it must be short-lived.
-pub struct Opener<'a> {
+pub struct EnvelopeOpener<'a> {
     sealer: &'a Sealer,
     requester: Option<&'a Requester>,
     reuse: Duration,
@@ -149,7 +149,7 @@ pub struct Opener<'a> {
     last: Option<(Vec<u8>, Unwrapped)>,
 }
 
-impl Opener<'_> {
+impl EnvelopeOpener<'_> {
     /// Replaces an envelope with its body.
     ///
     /// # Errors
@@ -169,7 +169,7 @@ impl Opener<'_> {
     /// Like `open`, for text that may also be plain.
     ///
     /// # Errors
-    /// As for [`Opener::open`].
+    /// As for [`EnvelopeOpener::open`].
     pub async fn open_text(&mut self, text: &mut Bytes) -> Result<(), KeyError> {
         match is_envelope(text) {
             true => self.open(text).await,
@@ -184,19 +184,22 @@ impl Opener<'_> {
             return Ok(key);
         }
         let invalid = || KeyError::InvalidCiphertext(key_arn.to_owned());
-        let kms = sealer.kms.service(key_arn)?;
-        let (service, rules) = rules_of(kms, envelope.resource).ok_or_else(invalid)?;
+        let key_service = sealer.key_service.service(key_arn)?;
+        let (service, rules) = rules_of(key_service, envelope.resource).ok_or_else(invalid)?;
         let context = &[(rules.context_key, envelope.resource)];
         let usage = KeyUse { key_arn, requester, service, context };
-        let key = kms.decrypt(usage, envelope.wrapped).await?;
+        let key = key_service.decrypt(usage, envelope.wrapped).await?;
         Ok(sealer.opening.insert(slot, envelope::cipher(&key)))
     }
 }
 
 /// The service in a resource's ARN, and how that service uses data keys.
-fn rules_of<'a>(kms: &dyn KeyService, resource: &'a str) -> Option<(&'a str, SealingRules)> {
+fn rules_of<'a>(
+    key_service: &dyn KeyService,
+    resource: &'a str,
+) -> Option<(&'a str, SealingRules)> {
     let service = Arn::parse(resource)?.service;
-    Some((service, kms.sealing_rules(service)?))
+    Some((service, key_service.sealing_rules(service)?))
 }
 
 /// A service's own errors for a key that cannot be used.

@@ -8,17 +8,17 @@ use std::time::Duration;
 
 use api_wire::error::ApiError;
 use raft::command::catalog::CLUSTER_ACCOUNT;
-use raft::env::{Connection, Share};
+use raft::env::{ConnectionMeter, MemoryShare};
 
-use super::{Call, Service, Services};
+use super::{RunningServices, Service, ServiceApiCall};
 use crate::access::{Principal, Requester};
-use crate::admission::{Throttled, Turn};
+use crate::admission::{AccountPermit, CallThrottled};
 
 /// The delay before the error for an account that exceeds its call rate. An immediate error would
 /// cost the node nearly as much as the call, and the client would only send faster.
 const THROTTLE_PAUSE: Duration = Duration::from_millis(250);
 
-impl Services {
+impl RunningServices {
     /// Charges the connection and the body to the caller's account, and counts the call as in
     /// progress there. Unsigned calls share the account with the empty id, and their memory stays
     /// in the pool of unverified connections.
@@ -28,11 +28,11 @@ impl Services {
     pub(crate) async fn admit(
         &self,
         service: &dyn Service,
-        call: &Call,
+        call: &ServiceApiCall,
         requester: &Requester,
-        connection: &Connection,
-        body: &mut Share,
-    ) -> Result<Option<Turn>, ApiError> {
+        connection: &ConnectionMeter,
+        body: &mut MemoryShare,
+    ) -> Result<Option<AccountPermit>, ApiError> {
         let is_anonymous = matches!(requester.identity.principal, Principal::Anonymous);
         let account = if is_anonymous { "" } else { call.caller.account.as_str() };
         if !is_anonymous && !connection.verify(account, body) {
@@ -43,7 +43,7 @@ impl Services {
         }
         let may_wait = service.may_wait(call.operation.0.name);
         let entered = self.backend.router.accounts().enter(account, may_wait, body.bytes());
-        if matches!(entered, Err(Throttled::Rate)) {
+        if matches!(entered, Err(CallThrottled::Rate)) {
             Box::pin(tokio::time::sleep(THROTTLE_PAUSE)).await;
         }
         entered.map(Some).map_err(|_| call.framing.throttled())

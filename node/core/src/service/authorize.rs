@@ -9,14 +9,14 @@ use std::sync::Arc;
 
 use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError};
-use api_wire::protocol::Input;
+use api_wire::protocol::OperationInput;
 use api_wire::signature::AuthError;
 use api_wire::types::AccountId;
 
 use super::management::audit_event;
-use super::{Context, Request};
-use crate::access::audit::Reason;
-use crate::access::{Denied, Keys, Mode, Principal, Target};
+use super::{HandlerContext, ServiceRequest};
+use crate::access::audit::DenialReason;
+use crate::access::{AccessDenial, AccessMode, ConditionKeys, PolicyTarget, Principal};
 
 /// The permissions that a service demands for the input `I`. See
 /// [`permissions!`](crate::permissions).
@@ -26,7 +26,7 @@ use crate::access::{Denied, Keys, Mode, Principal, Target};
 )]
 pub trait Permissions<I>: Sized {
     /// Checks the permissions. This may run twice for a request, and must change nothing.
-    fn check(context: &Context<'_, Self>, input: &I) -> Result<(), ApiError>;
+    fn check(context: &HandlerContext<'_, Self>, input: &I) -> Result<(), ApiError>;
 }
 
 /// Declares the action and the resource of each operation, by its handler's input type.
@@ -43,7 +43,7 @@ macro_rules! permissions {
         $($(impl $crate::service::Permissions<$type> for $service {
             #[allow(unused_variables, reason = "a row need not use both")]
             fn check(
-                $context: &$crate::service::Context<'_, Self>,
+                $context: &$crate::service::HandlerContext<'_, Self>,
                 $input: &$type,
             ) -> ::std::result::Result<(), ::api_wire::error::ApiError> {
                 $check
@@ -54,7 +54,7 @@ macro_rules! permissions {
 
 /// How a request's checks behave.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Checks {
+pub(crate) enum PermissionChecks {
     /// No denial is recorded or enforced. Enforce mode never uses this.
     Skipped,
     /// The catalog may be behind, so a denial is not recorded.
@@ -63,26 +63,26 @@ pub(crate) enum Checks {
     Final,
 }
 
-type Check<'a> = &'a (dyn Fn(&Request<'_>) -> Result<(), ApiError> + Sync);
+type Check<'a> = &'a (dyn Fn(&ServiceRequest<'_>) -> Result<(), ApiError> + Sync);
 
-impl Request<'_> {
+impl ServiceRequest<'_> {
     /// Runs the operation's row of [`permissions!`](crate::permissions).
     ///
     /// # Errors
     /// If the mode is enforce and the row fails.
     pub async fn check_permissions(&mut self, check: Check<'_>) -> Result<(), ApiError> {
-        if self.backend.access.mode() != Mode::Enforce {
+        if self.backend.access.mode() != AccessMode::Enforce {
             // The row runs only to record denials and to name the resource in the audit trail. The
             // handler reports any other error.
-            if self.checks == Checks::Final || self.management.is_some() {
+            if self.checks == PermissionChecks::Final || self.management.is_some() {
                 drop(check(self));
             }
             return Ok(());
         }
-        if self.addressee.data_operations().contains(&self.call.operation.0.name) {
-            self.checks = Checks::Tentative;
+        if self.target_service.data_operations().contains(&self.call.operation.0.name) {
+            self.checks = PermissionChecks::Tentative;
             let is_allowed = check(self).is_ok();
-            self.checks = Checks::Final;
+            self.checks = PermissionChecks::Final;
             if is_allowed {
                 return Ok(());
             }
@@ -115,40 +115,45 @@ impl Request<'_> {
     }
 
     /// The policy and tags of any service's resource, if this node knows it.
-    pub fn target(&self, arn: Arn<'_>) -> Option<Arc<Target>> {
+    pub fn target(&self, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
         let mut services = self.services.all.iter();
         services.find(|service| service.signing_name() == arn.service)?.target(self.backend, arn)
     }
 
-    /// [`Request::authorize_arn`] for the input's resource, or for `*` if it has none.
+    /// [`ServiceRequest::authorize_arn`] for the input's resource, or for `*` if it has none.
     pub fn authorize_input(
         &self,
         action: &str,
-        input: &impl Input,
-        keys: &Keys,
+        input: &impl OperationInput,
+        keys: &ConditionKeys,
     ) -> Result<(), ApiError> {
         match input.resource(&self.call.caller) {
             Some(arn) => self.authorize_arn(action, arn, keys),
-            None => self.authorize(action, &Target::any(), keys),
+            None => self.authorize(action, &PolicyTarget::any(), keys),
         }
     }
 
     /// Whether the caller is the root of the account that owns the input's resource. That root may
     /// always replace the resource's policy, or a careless `Deny` would lock everyone out
     /// permanently.
-    pub fn is_root_of(&self, input: &impl Input) -> bool {
+    pub fn is_root_of(&self, input: &impl OperationInput) -> bool {
         let owner = input.resource(&self.call.caller).map(|arn| arn.account);
         matches!(self.requester.identity.principal, Principal::Root { .. })
             && self.requester.account() == owner
     }
 
-    /// [`Request::authorize`] for the resource with this ARN, which need not exist.
-    pub fn authorize_arn(&self, action: &str, arn: Arn<'_>, keys: &Keys) -> Result<(), ApiError> {
+    /// [`ServiceRequest::authorize`] for the resource with this ARN, which need not exist.
+    pub fn authorize_arn(
+        &self,
+        action: &str,
+        arn: Arn<'_>,
+        keys: &ConditionKeys,
+    ) -> Result<(), ApiError> {
         match self.target(arn) {
             Some(target) => self.authorize(action, &target, keys),
             // The resource may just have been created, with a policy that denies the action.
-            None if self.checks == Checks::Tentative => Err(error::service_unavailable()),
-            None => self.authorize(action, &Target::named(arn), keys),
+            None if self.checks == PermissionChecks::Tentative => Err(error::service_unavailable()),
+            None => self.authorize(action, &PolicyTarget::named(arn), keys),
         }
     }
 
@@ -156,7 +161,12 @@ impl Request<'_> {
     ///
     /// # Errors
     /// The service's error for a denial, if the mode is enforce.
-    pub fn authorize(&self, action: &str, target: &Target, keys: &Keys) -> Result<(), ApiError> {
+    pub fn authorize(
+        &self,
+        action: &str,
+        target: &PolicyTarget,
+        keys: &ConditionKeys,
+    ) -> Result<(), ApiError> {
         self.name_resource(&target.arn);
         let denied = self.backend.access.denial(&self.requester, action, target, keys);
         denied.map_or(Ok(()), |denied| self.reject(&denied, &target.arn))
@@ -166,11 +176,11 @@ impl Request<'_> {
     /// `millrace:OPERATION`, which no wildcard for AWS's actions grants.
     ///
     /// # Errors
-    /// As for [`Request::authorize`]. Callers outside the operator's account are always denied.
-    pub fn authorize_cluster(&self, target: &Target) -> Result<(), ApiError> {
+    /// As for [`ServiceRequest::authorize`]. Callers outside the operator's account are always denied.
+    pub fn authorize_cluster(&self, target: &PolicyTarget) -> Result<(), ApiError> {
         let action = format!("millrace:{}", self.call.operation.0.name);
         if self.requester.account() == Some(AccountId::default_account().as_str()) {
-            return self.authorize(&action, target, &Keys::default());
+            return self.authorize(&action, target, &ConditionKeys::default());
         }
         self.name_resource(&target.arn);
         self.deny(&action, &target.arn, "because only account 000000000000 may do so")
@@ -186,18 +196,23 @@ impl Request<'_> {
     /// Denies an action by a rule that no policy can lift. `reason` starts with "because".
     ///
     /// # Errors
-    /// As for [`Request::authorize`].
+    /// As for [`ServiceRequest::authorize`].
     pub fn deny(&self, action: &str, resource: &str, reason: &str) -> Result<(), ApiError> {
-        self.reject(&Denied::new(&self.requester, action, resource, reason), resource)
+        self.reject(&AccessDenial::new(&self.requester, action, resource, reason), resource)
     }
 
-    fn reject(&self, denied: &Denied, resource: &str) -> Result<(), ApiError> {
+    fn reject(&self, denied: &AccessDenial, resource: &str) -> Result<(), ApiError> {
         let access = &self.backend.access;
         let error = self.call.framing.service.unauthorized(denied.to_string());
-        if self.checks == Checks::Final {
+        if self.checks == PermissionChecks::Final {
             let event = audit_event(&self.call, &self.requester, self.request_id, resource);
-            access.trail.denied(&event, Reason::Policy, "AccessDenied", error.message());
-            if let (Some(call), Mode::Enforce) = (&self.management, access.mode()) {
+            access.trail.record_denial(
+                &event,
+                DenialReason::Policy,
+                "AccessDenied",
+                error.message(),
+            );
+            if let (Some(call), AccessMode::Enforce) = (&self.management, access.mode()) {
                 call.note_denial();
             }
         }

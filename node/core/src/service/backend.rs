@@ -10,15 +10,15 @@ use node_journal::Journal;
 use raft::env::Env;
 use raft::groups::Groups;
 
-use super::Addresses;
+use super::PublicAddresses;
 use super::destinations::Destinations;
-use crate::access::Access;
-use crate::config::{Limits, Partitions};
-use crate::keys::KmsHandle;
+use crate::access::AccessControl;
+use crate::config::{ClientLimits, PartitionConfig};
+use crate::keys::KeyServiceHandle;
 use crate::meters::{Gauges, Meters};
 use crate::routing::catalog::CatalogView;
 use crate::routing::internal_client::InternalClient;
-use crate::routing::long_polls::Polls;
+use crate::routing::long_polls::LongPolls;
 use crate::routing::router::Router;
 use crate::sealing::Sealer;
 
@@ -30,13 +30,13 @@ pub struct Backend {
     /// This node's history of events.
     pub journal: Journal,
     /// Checks permissions.
-    pub access: Arc<Access>,
+    pub access: Arc<AccessControl>,
     /// Encrypts and decrypts bodies under KMS keys.
     pub sealer: Arc<Sealer>,
     /// This node's view of the catalog, which records the resources that exist.
     pub catalog: Arc<CatalogView>,
     /// Data keys from KMS.
-    pub kms: KmsHandle,
+    pub key_service: KeyServiceHandle,
     /// Hands messages to the resources of other services.
     pub destinations: Destinations,
     /// Sums the events behind per-resource metrics.
@@ -46,13 +46,13 @@ pub struct Backend {
     /// This node's replicas.
     pub groups: Arc<Groups>,
     /// The long polls that wait on this node.
-    pub polls: Arc<Polls>,
+    pub polls: Arc<LongPolls>,
     /// Bounds on what clients may use.
-    pub limits: Limits,
+    pub limits: ClientLimits,
     /// How clients reach this node.
-    pub addresses: Addresses,
+    pub addresses: PublicAddresses,
     /// How new resources are divided and replicated.
-    pub partitions: Partitions,
+    pub partitions: PartitionConfig,
 }
 
 impl Backend {

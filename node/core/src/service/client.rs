@@ -17,13 +17,13 @@ use raft::command::catalog::{
 };
 use raft::command::items::{ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply};
 use raft::group::COMMAND_BYTES_MAX;
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use raft::types::{GroupId, NodeId};
 
-use super::Request;
+use super::ServiceRequest;
 use super::admit::is_exempt_from_limits;
-use crate::routing::catalog::{Partition, Resource, View};
-use crate::routing::router::{Command, RouteError};
+use crate::routing::catalog::{ParsedResource, Partition, ResourceView};
+use crate::routing::router::{RouteError, RoutedCommand};
 
 /// Operations with these prefixes delete a resource or revoke access. They must work when the
 /// catalog is full, even if they add data to a record.
@@ -38,12 +38,12 @@ const REMOVALS: [&str; 8] = [
     "UpdateAccessKey",
 ];
 
-impl Request<'_> {
+impl ServiceRequest<'_> {
     /// Looks up a resource in the catalog. Returns `None` if it does not exist.
-    pub async fn resource<R: Resource>(
+    pub async fn resource<R: ParsedResource>(
         &self,
         key: &ResourceKey,
-    ) -> Result<Option<Arc<View<R>>>, ApiError> {
+    ) -> Result<Option<Arc<ResourceView<R>>>, ApiError> {
         let (catalog, timeout) = (&self.backend.catalog, self.backend.limits.timeout);
         let found = catalog.resource(key, timeout).await;
         found.map_err(|_| error::service_unavailable())
@@ -75,9 +75,10 @@ impl Request<'_> {
             let of_bucket = create.complete.get("Region").filter(|_| key.region.is_empty());
             self.check_region(of_bucket.unwrap_or(&key.region))?;
         }
-        let room = (!self.needs_no_room()).then(|| self.backend.router.accounts().catalog_room());
+        let room = (!self.is_exempt_from_catalog_limit())
+            .then(|| self.backend.router.accounts().catalog_room());
         let command = CatalogCommand { room, ..CatalogCommand::new(invocation, op) };
-        let command = Command {
+        let command = RoutedCommand {
             group: GroupId::CATALOG,
             replicas: Arc::from([] as [NodeId; 0]),
             bytes: command.encode_to_vec().into(),
@@ -87,7 +88,7 @@ impl Request<'_> {
         let reply = reply.map_err(|error| self.route_error(&error))?;
         let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
         let answer = answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))?;
-        self.within_bounds(&key, answer)
+        self.reject_over_limit(&key, answer)
     }
 
     /// Executes a command on a partition. Returns `None` if its resource was deleted meanwhile.
@@ -100,7 +101,7 @@ impl Request<'_> {
         wait: Option<Duration>,
         waited: &mut Duration,
     ) -> Result<Option<R>, ApiError> {
-        let command = Command {
+        let command = RoutedCommand {
             group: partition.group,
             replicas: partition.replicas.clone(),
             bytes,
@@ -148,7 +149,7 @@ impl Request<'_> {
     /// Whether the client may have made the same call before.
     pub fn may_be_retry(&self) -> bool {
         let is_first = self.call.invocation.is_none() || self.call.attempt == Some(1);
-        !is_first && !planted(Bug::GrowthUnnoticed)
+        !is_first && !planted(PlantedBug::GrowthUnnoticed)
     }
 
     /// Returns `None` for a partition whose group is gone. A node that was paused or cut off may
@@ -171,7 +172,7 @@ impl Request<'_> {
     /// Turns a rejection for a record size or a quota into the service's error, and passes other
     /// answers through. Every catalog command of a handler passes here, so handlers need no such
     /// code.
-    fn within_bounds(
+    fn reject_over_limit(
         &self,
         key: &ResourceKey,
         answer: CatalogAnswer,
@@ -203,15 +204,15 @@ impl Request<'_> {
             _ => {}
         }
         match rejection.exceeded {
-            Some(exceeded) => Err(self.addressee.over_quota(key, exceeded)),
+            Some(exceeded) => Err(self.target_service.over_quota(key, exceeded)),
             None => Ok(answer),
         }
     }
 
     /// Whether the call must work even if the catalog is full.
-    fn needs_no_room(&self) -> bool {
+    fn is_exempt_from_catalog_limit(&self) -> bool {
         REMOVALS.iter().any(|verb| self.call.operation.0.name.starts_with(verb))
-            || is_exempt_from_limits(self.addressee, &self.requester)
+            || is_exempt_from_limits(self.target_service, &self.requester)
     }
 
     /// Rejects a new resource in a region that the operator has not listed. Existing ones stay

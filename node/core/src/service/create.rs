@@ -12,13 +12,13 @@ use raft::machine::catalog::Catalog;
 use tokio::time::Instant;
 
 use super::client::unexpected_reply;
-use super::{Request, fresh_invocation};
+use super::{ServiceRequest, fresh_invocation};
 
 /// Creates a resource once its name is free, or fails at the request's timeout. `differs` is the
 /// error if a different resource has that name. `missing` is the error if the parent does not
 /// exist.
 pub async fn create_once_free(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     mut invocation: Bytes,
     command: CreateResource,
     differs: impl Fn() -> ApiError,
@@ -28,8 +28,8 @@ pub async fn create_once_free(
     let until = Instant::now() + limits.timeout;
     let key = command.key.clone().unwrap_or_default();
     loop {
-        let is_free = |c: &Catalog| !c.keeps_name(&key);
-        if !catalog.comes_true(until, is_free).await {
+        let is_free = |c: &Catalog| !c.is_name_reserved(&key);
+        if !catalog.wait_until(until, is_free).await {
             return Err(error::service_unavailable());
         }
         let op = CatalogOp::CreateResource(command.clone());

@@ -10,7 +10,7 @@ use api_wire::arn::Arn;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 
-use super::Services;
+use super::RunningServices;
 use crate::access::Requester;
 use crate::keys::KeyError;
 use crate::routing::router::RouteError;
@@ -18,7 +18,7 @@ use crate::routing::router::RouteError;
 /// Messages for one partition of a resource. The partition ignores those that it already has.
 /// Without messages, only the resource, its policy and its key are checked.
 #[derive(Clone, Copy)]
-pub struct Transfer<'a> {
+pub struct MessageTransfer<'a> {
     /// The principal that needs the permissions.
     pub sender: &'a Requester,
     /// The destination resource.
@@ -32,12 +32,12 @@ pub struct Transfer<'a> {
     /// The subject of messages for a topic.
     pub subject: &'a str,
     /// The messages, in ascending order of number. They must fit in one command.
-    pub messages: &'a [Numbered],
+    pub messages: &'a [NumberedMessage],
 }
 
-/// A message of a [`Transfer`].
+/// A message of a [`MessageTransfer`].
 #[derive(Clone)]
-pub struct Numbered {
+pub struct NumberedMessage {
     /// The sequence number, which increases with each message of the origin.
     pub number: u64,
     /// The unencrypted body.
@@ -47,7 +47,7 @@ pub struct Numbered {
 }
 
 /// The future result of a transfer: how many messages were rejected for their size or content.
-pub type Accepting<'a> = BoxFuture<'a, Result<usize, TransferError>>;
+pub type TransferFuture<'a> = BoxFuture<'a, Result<usize, TransferError>>;
 
 /// Why a whole transfer failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -84,14 +84,14 @@ impl From<KeyError> for TransferError {
 
 /// The services of a node, as receivers of transfers. Workers may keep a clone.
 #[derive(Clone, Default)]
-pub struct Destinations(Arc<OnceLock<Weak<Services>>>);
+pub struct Destinations(Arc<OnceLock<Weak<RunningServices>>>);
 
 impl Destinations {
-    pub(super) fn provide(&self, services: Weak<Services>) {
+    pub(super) fn provide(&self, services: Weak<RunningServices>) {
         let _ = self.0.set(services);
     }
 
-    pub(super) fn services(&self) -> Option<Arc<Services>> {
+    pub(super) fn services(&self) -> Option<Arc<RunningServices>> {
         self.0.get()?.upgrade()
     }
 
@@ -99,7 +99,7 @@ impl Destinations {
     ///
     /// # Errors
     /// See [`TransferError`]. A denial counts only after the local catalog has caught up.
-    pub async fn transfer(&self, transfer: Transfer<'_>) -> Result<usize, TransferError> {
+    pub async fn transfer(&self, transfer: MessageTransfer<'_>) -> Result<usize, TransferError> {
         let services = self.services().ok_or(TransferError::Unavailable)?;
         let (backend, mut all) = (&services.backend, services.all.iter());
         let service = all.find(|service| service.signing_name() == transfer.to.service);

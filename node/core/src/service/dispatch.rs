@@ -7,14 +7,14 @@
 use std::ops::Deref;
 
 use api_wire::error::ApiError;
-use api_wire::protocol::{Body, ByteStream, Operation};
+use api_wire::protocol::{Body, ByteStream, ServiceOperation};
 use bytes::Bytes;
 use http::header::{CONTENT_LENGTH, CONTENT_TYPE};
 use http::{HeaderValue, Response};
 use serde::Serialize;
 
 use super::client::unexpected_reply;
-use super::{Request, Responding};
+use super::{PendingResponse, ServiceRequest};
 
 /// The operations of a service. [`handlers!`](crate::handlers) implements it.
 pub trait Dispatch {
@@ -22,7 +22,7 @@ pub trait Dispatch {
     fn signing_name(&self) -> &'static str;
 
     /// Decodes the request's input and calls its handler.
-    fn dispatch<'a>(&'a self, request: &'a mut Request<'_>) -> Responding<'a>;
+    fn dispatch<'a>(&'a self, request: &'a mut ServiceRequest<'_>) -> PendingResponse<'a>;
 }
 
 /// Implements [`Dispatch`] for a service, given its `api` crate and a handler for each operation.
@@ -50,24 +50,24 @@ macro_rules! handlers {
 
             fn dispatch<'a>(
                 &'a self,
-                request: &'a mut $crate::service::Request<'_>,
-            ) -> $crate::service::Responding<'a> {
+                request: &'a mut $crate::service::ServiceRequest<'_>,
+            ) -> $crate::service::PendingResponse<'a> {
                 match $api::Operation::named(request.call.operation.0.name) {
                     $(Some($api::Operation::$operation) => {
                         let input = request.input::<$api::Operation, _>();
                         Box::pin(async move {
-                            use $crate::service::{Context, Permissions, Request};
+                            use $crate::service::{HandlerContext, Permissions, ServiceRequest};
                             let input = match input {
                                 Ok(input) => input,
                                 Err(error) => return request.call.fail(&error, request.request_id),
                             };
-                            let check = |request: &Request<'_>| {
-                                Permissions::check(&Context::new(self, request), &input)
+                            let check = |request: &ServiceRequest<'_>| {
+                                Permissions::check(&HandlerContext::new(self, request), &input)
                             };
                             if let Err(error) = request.check_permissions(&check).await {
                                 return request.call.fail(&error, request.request_id);
                             }
-                            let context = Context::new(self, request);
+                            let context = HandlerContext::new(self, request);
                             let result = $handler(&context, input).await;
                             context.respond::<$api::Operation, _>(result)
                         })
@@ -79,57 +79,61 @@ macro_rules! handlers {
     };
 }
 
-/// A handler's view of a request: the [`Request`], which it dereferences to, and its service.
-pub struct Context<'a, S> {
+/// A handler's view of a request: the [`ServiceRequest`], which it dereferences to, and its service.
+pub struct HandlerContext<'a, S> {
     /// The service's own state.
     pub service: &'a S,
-    request: &'a Request<'a>,
+    request: &'a ServiceRequest<'a>,
 }
 
-impl<'a, S> Context<'a, S> {
+impl<'a, S> HandlerContext<'a, S> {
     /// The context of a request to `service`.
-    pub fn new(service: &'a S, request: &'a Request<'a>) -> Context<'a, S> {
-        Context { service, request }
+    pub fn new(service: &'a S, request: &'a ServiceRequest<'a>) -> HandlerContext<'a, S> {
+        HandlerContext { service, request }
     }
 }
 
-impl<'a, S> Deref for Context<'a, S> {
-    type Target = Request<'a>;
+impl<'a, S> Deref for HandlerContext<'a, S> {
+    type Target = ServiceRequest<'a>;
 
-    fn deref(&self) -> &Request<'a> {
+    fn deref(&self) -> &ServiceRequest<'a> {
         self.request
     }
 }
 
 /// The result of a handler that succeeded.
-pub trait Output {
+pub trait HandlerOutput {
     /// Encodes the output in the request's protocol, which is one of the protocols of `O`.
-    fn into_response<O: Operation>(self, request: &Request<'_>) -> Response<Body>;
+    fn into_response<O: ServiceOperation>(self, request: &ServiceRequest<'_>) -> Response<Body>;
 }
 
-impl<T: Serialize> Output for T {
-    fn into_response<O: Operation>(self, request: &Request<'_>) -> Response<Body> {
+impl<T: Serialize> HandlerOutput for T {
+    fn into_response<O: ServiceOperation>(self, request: &ServiceRequest<'_>) -> Response<Body> {
         request.call.reply_as::<O, T>(&self, request.request_id)
     }
 }
 
 /// The output of a handler that has built its own response, such as an event stream.
-pub struct Streamed(pub Response<Body>);
+pub struct StreamedResponse(pub Response<Body>);
 
 /// Marks a streamed response that holds this many bytes in memory until it is written.
 #[derive(Clone, Copy)]
-pub(crate) struct Resident(pub(crate) usize);
+pub(crate) struct ResidentBytes(pub(crate) usize);
 
-impl Streamed {
+impl StreamedResponse {
     /// A successful response of raw bytes. The service bounds the number of such transfers.
-    pub fn raw(request: &Request<'_>, content_type: &'static str, body: ByteStream) -> Streamed {
+    pub fn raw(
+        request: &ServiceRequest<'_>,
+        content_type: &'static str,
+        body: ByteStream,
+    ) -> StreamedResponse {
         let mut response = Response::new(Body::Stream(body));
         let headers = response.headers_mut();
         headers.insert(CONTENT_TYPE, HeaderValue::from_static(content_type));
         if let Ok(id) = HeaderValue::from_str(request.request_id) {
             headers.insert("x-amzn-requestid", id);
         }
-        Streamed(response)
+        StreamedResponse(response)
     }
 
     /// Gives a response a body of `bytes` bytes, whose pieces are encoded while they are sent.
@@ -137,23 +141,26 @@ impl Streamed {
         mut response: Response<Body>,
         bytes: usize,
         pieces: impl Iterator<Item = Bytes> + Send + 'static,
-    ) -> Streamed {
+    ) -> StreamedResponse {
         *response.body_mut() = Body::Stream(Box::pin(futures::stream::iter(pieces.map(Ok))));
         response.headers_mut().insert(CONTENT_LENGTH, bytes.into());
-        response.extensions_mut().insert(Resident(bytes));
-        Streamed(response)
+        response.extensions_mut().insert(ResidentBytes(bytes));
+        StreamedResponse(response)
     }
 }
 
-impl Output for Streamed {
-    fn into_response<O: Operation>(self, _: &Request<'_>) -> Response<Body> {
+impl HandlerOutput for StreamedResponse {
+    fn into_response<O: ServiceOperation>(self, _: &ServiceRequest<'_>) -> Response<Body> {
         self.0
     }
 }
 
-impl Request<'_> {
+impl ServiceRequest<'_> {
     /// Encodes a handler's result.
-    pub fn respond<O: Operation, T: Output>(&self, result: Result<T, ApiError>) -> Response<Body> {
+    pub fn respond<O: ServiceOperation, T: HandlerOutput>(
+        &self,
+        result: Result<T, ApiError>,
+    ) -> Response<Body> {
         match result {
             Ok(output) => output.into_response::<O>(self),
             Err(error) => self.call.fail(&error, self.request_id),

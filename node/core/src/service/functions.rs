@@ -12,23 +12,23 @@ use tokio::sync::OwnedSemaphorePermit;
 use super::Backend;
 use super::destinations::Destinations;
 use crate::access::Requester;
-use crate::http_client::{Answer, CallLimit, Invocation};
+use crate::http_client::{CallLimit, EndpointResponse, InvocationMode};
 
 /// Implemented by the service that runs functions. [`Destinations`] has the same methods.
 pub trait FunctionHost: Sync {
     /// Finds a function in the local catalog, or else among the operator's URLs.
-    fn locate(&self, backend: &Backend, arn: &str) -> Option<Location>;
+    fn locate(&self, backend: &Backend, arn: &str) -> Option<FunctionLocation>;
 
     /// Invokes a function once, and answers as the Invoke API does.
     fn invoke<'a>(
         &'a self,
         backend: &'a Backend,
         call: FunctionCall<'a>,
-    ) -> BoxFuture<'a, Result<Answer, CallError>>;
+    ) -> BoxFuture<'a, Result<EndpointResponse, FunctionCallError>>;
 }
 
 /// Where a function is defined.
-pub enum Location {
+pub enum FunctionLocation {
     /// The function was created through the API, and is in the catalog.
     Catalog,
     /// The function exists only as a URL in `--lambda-endpoint`, and has no policy.
@@ -42,12 +42,12 @@ pub struct FunctionCall<'a> {
     /// The function's ARN, which may have a qualifier.
     pub arn: &'a str,
     /// Whether to wait for the result.
-    pub invocation: Invocation,
+    pub invocation: InvocationMode,
     /// The idempotency key of an event: 16 bytes, or empty.
     pub id: Bytes,
     /// The event.
     pub payload: Bytes,
-    /// Whether the function may be a [`Location::Url`].
+    /// Whether the function may be a [`FunctionLocation::Url`].
     pub allows_url: bool,
     /// A permit of that URL's limit. Without one, the call waits for it.
     pub permit: Option<OwnedSemaphorePermit>,
@@ -55,7 +55,7 @@ pub struct FunctionCall<'a> {
 
 /// Why a [`FunctionCall`] has no answer.
 #[derive(Debug, thiserror::Error)]
-pub enum CallError {
+pub enum FunctionCallError {
     /// Neither the current catalog nor a URL of this node has the function.
     #[error("the function does not exist, and no --lambda-endpoint serves it")]
     Missing,
@@ -67,12 +67,12 @@ pub enum CallError {
     Unreachable(String),
     /// The function service rejected the call, or its outcome is unknown.
     #[error("{0}")]
-    Lambda(ApiError),
+    Rejected(ApiError),
 }
 
 impl Destinations {
     /// See [`FunctionHost::locate`].
-    pub fn locate(&self, arn: &str) -> Option<Location> {
+    pub fn locate(&self, arn: &str) -> Option<FunctionLocation> {
         let services = self.services()?;
         let host = services.all.iter().find_map(|service| service.function_host())?;
         host.locate(&services.backend, arn)
@@ -81,10 +81,14 @@ impl Destinations {
     /// See [`FunctionHost::invoke`].
     ///
     /// # Errors
-    /// See [`CallError`]. An error of the function itself is an answer.
-    pub async fn invoke(&self, call: FunctionCall<'_>) -> Result<Answer, CallError> {
-        let services = self.services().ok_or_else(|| CallError::Lambda(service_unavailable()))?;
+    /// See [`FunctionCallError`]. An error of the function itself is an answer.
+    pub async fn invoke(
+        &self,
+        call: FunctionCall<'_>,
+    ) -> Result<EndpointResponse, FunctionCallError> {
+        let services =
+            self.services().ok_or_else(|| FunctionCallError::Rejected(service_unavailable()))?;
         let host = services.all.iter().find_map(|service| service.function_host());
-        host.ok_or(CallError::Missing)?.invoke(&services.backend, call).await
+        host.ok_or(FunctionCallError::Missing)?.invoke(&services.backend, call).await
     }
 }

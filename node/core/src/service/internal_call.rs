@@ -6,7 +6,7 @@
 //! its calls and the size of their replies.
 
 use api_wire::arn::Arn;
-use api_wire::error::{self, ApiError, ErrorSpec, Fault};
+use api_wire::error::{self, ApiError, ErrorSpec, FaultParty};
 use api_wire::protocol::{Body, Framing};
 use api_wire::types::{AccountId, Region};
 use bytes::Bytes;
@@ -14,16 +14,19 @@ use http::header::{ACCEPT, CONTENT_TYPE};
 use http::request::Parts;
 use http::{Extensions, Response};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use raft::env::Share;
+use raft::env::MemoryShare;
 use serde_json::Value;
 
-use super::{Backend, Checks, ManagementCall, Request, Waited, fresh_invocation, random_id};
-use crate::access::{Mode, Requester};
+use super::{
+    Backend, ManagementCall, PermissionChecks, ServiceRequest, WaitTime, fresh_invocation,
+    random_id,
+};
+use crate::access::{AccessMode, Requester};
 
 /// The arguments of [`Backend::call`].
 pub struct InternalCall<'a> {
     /// The principal that needs the permissions.
-    pub who: &'a Requester,
+    pub requester: &'a Requester,
     /// The call is made in this resource's account and region.
     pub resource: Arn<'a>,
     pub input: CallInput<'a>,
@@ -46,7 +49,7 @@ pub enum CallInput<'a> {
 /// The error that a client would have received.
 #[derive(Clone, Debug, thiserror::Error)]
 #[error("{code}: {message}")]
-pub struct CallError {
+pub struct InternalCallError {
     /// The error's code in the query protocol.
     pub code: &'static str,
     pub message: String,
@@ -58,7 +61,7 @@ impl Backend {
     ///
     /// # Errors
     /// The operation's errors.
-    pub async fn call(&self, internal: InternalCall<'_>) -> Result<Bytes, CallError> {
+    pub async fn call(&self, internal: InternalCall<'_>) -> Result<Bytes, InternalCallError> {
         self.call_with(internal, Extensions::new()).await
     }
 
@@ -71,7 +74,7 @@ impl Backend {
         &self,
         internal: InternalCall<'_>,
         extensions: Extensions,
-    ) -> Result<Bytes, CallError> {
+    ) -> Result<Bytes, InternalCallError> {
         let services = self.destinations.services();
         let services = services.ok_or_else(error::service_unavailable)?;
         let (mut head, body) = internal.input.encode()?;
@@ -86,13 +89,13 @@ impl Backend {
         let addressee = services.of(call.framing.service);
         let addressee = addressee.ok_or_else(error::internal_failure)?;
         let request_id = random_id(&self.env).to_string();
-        let mut request = Request {
+        let mut request = ServiceRequest {
             backend: self,
             call,
             requester: Requester {
                 // The call has no access key that a check could look up again.
                 has_known_key: false,
-                ..internal.who.clone()
+                ..internal.requester.clone()
             },
             head: &head,
             request_id: &request_id,
@@ -100,13 +103,13 @@ impl Backend {
                 Some(key) => Bytes::copy_from_slice(&key),
                 None => fresh_invocation(&self.env),
             },
-            waited: Waited::default(),
-            body: Share::default(),
-            addressee,
+            waited: WaitTime::default(),
+            body: MemoryShare::default(),
+            target_service: addressee,
             services: &services,
             checks: match self.access.mode() {
-                Mode::Off => Checks::Skipped,
-                Mode::Audit | Mode::Enforce => Checks::Final,
+                AccessMode::Off => PermissionChecks::Skipped,
+                AccessMode::Audit | AccessMode::Enforce => PermissionChecks::Final,
             },
             management: None,
         };
@@ -139,34 +142,34 @@ impl CallInput<'_> {
     }
 }
 
-fn output(response: &Response<Body>, framing: Framing) -> Result<Bytes, CallError> {
+fn output(response: &Response<Body>, framing: Framing) -> Result<Bytes, InternalCallError> {
     let body = response.body().whole().ok_or_else(error::internal_failure)?;
     let Some(spec) = response.extensions().get::<&'static ErrorSpec>() else {
         return Ok(body.clone());
     };
     let error: Value = serde_json::from_slice(body).unwrap_or_default();
-    let places = ["/message", "/Message", "/Error/Message"];
-    let message = places.iter().find_map(|place| error.pointer(place)?.as_str());
-    Err(CallError {
+    let pointers = ["/message", "/Message", "/Error/Message"];
+    let message = pointers.iter().find_map(|pointer| error.pointer(pointer)?.as_str());
+    Err(InternalCallError {
         code: spec.query_code,
         message: message.unwrap_or_default().to_owned(),
-        is_transient: spec.fault == Fault::Receiver || framing.throttled().is(spec),
+        is_transient: spec.fault == FaultParty::Receiver || framing.throttled().is(spec),
     })
 }
 
-impl CallError {
+impl InternalCallError {
     /// Whether an SDK would retry: the service was unavailable, or it throttled the call.
     pub fn is_transient(&self) -> bool {
         self.is_transient
     }
 }
 
-impl From<ApiError> for CallError {
-    fn from(error: ApiError) -> CallError {
-        CallError {
+impl From<ApiError> for InternalCallError {
+    fn from(error: ApiError) -> InternalCallError {
+        InternalCallError {
             code: error.spec().query_code,
             message: error.message().to_owned(),
-            is_transient: error.spec().fault == Fault::Receiver,
+            is_transient: error.spec().fault == FaultParty::Receiver,
         }
     }
 }

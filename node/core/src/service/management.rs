@@ -11,9 +11,9 @@ use api_wire::error::ErrorSpec;
 use api_wire::protocol::Body;
 use http::Response;
 
-use super::{Call, Request};
+use super::{ServiceApiCall, ServiceRequest};
 use crate::access::audit::AuditEvent;
-use crate::access::{Access, Requester};
+use crate::access::{AccessControl, Requester};
 
 /// An operation that starts with one of these verbs only reads.
 const READ_VERBS: [&str; 5] = ["Get", "List", "Describe", "Check", "Simulate"];
@@ -21,7 +21,7 @@ const READ_VERBS: [&str; 5] = ["Get", "List", "Describe", "Check", "Simulate"];
 /// A management call in progress. It is recorded when it is dropped, because a call can take
 /// effect even if its client disconnects. It holds nothing of the input except the resource.
 pub(crate) struct ManagementCall {
-    access: Arc<Access>,
+    access: Arc<AccessControl>,
     service: &'static str,
     operation: &'static str,
     requester: Requester,
@@ -36,14 +36,14 @@ pub(crate) struct ManagementCall {
 
 impl ManagementCall {
     /// Returns `None` for data-plane calls and reads.
-    pub(crate) fn begin(request: &Request<'_>) -> Option<Box<ManagementCall>> {
+    pub(crate) fn begin(request: &ServiceRequest<'_>) -> Option<Box<ManagementCall>> {
         let operation = request.call.operation.0.name;
         // `Get…Token` issues credentials, so it is not a read.
         let is_read = || {
             READ_VERBS.iter().any(|verb| operation.starts_with(verb))
                 && !operation.ends_with("Token")
         };
-        if request.addressee.data_operations().contains(&operation) || is_read() {
+        if request.target_service.data_operations().contains(&operation) || is_read() {
             return None;
         }
         Some(Box::new(ManagementCall {
@@ -70,7 +70,7 @@ impl ManagementCall {
     }
 }
 
-impl Request<'_> {
+impl ServiceRequest<'_> {
     /// Stores the call's outcome for its audit record.
     pub fn finish(&mut self, response: &Response<Body>) {
         if let Some(call) = &mut self.management {
@@ -96,13 +96,13 @@ impl Drop for ManagementCall {
             request_id: Some(&self.request_id),
             resource: self.resource.get().map_or("", String::as_str),
         };
-        self.access.trail.called(&event, self.error);
+        self.access.trail.record_call(&event, self.error);
     }
 }
 
 /// Describes a call for the audit trail.
 pub(super) fn audit_event<'a>(
-    call: &'a Call,
+    call: &'a ServiceApiCall,
     requester: &'a Requester,
     request_id: &'a str,
     resource: &'a str,

@@ -2,7 +2,7 @@
 //!
 //! All services need the same authentication, limits, audit trail and access to Raft groups. This
 //! module provides them once, so that a service contains only its operations. A service is a crate
-//! with a type that implements [`Service`]. The binary's [`Registry`] lists all services.
+//! with a type that implements [`Service`]. The binary's [`ServiceRegistry`] lists all services.
 //!
 //! A request passes through these steps:
 //!
@@ -31,7 +31,7 @@ use std::sync::Arc;
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::protocol::{self, Body, Framing, Rejected};
+use api_wire::protocol::{self, Body, Framing, RejectedRequest};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::Response;
@@ -41,12 +41,12 @@ use raft::machine::Machine;
 use raft::peers::pb::{ServiceCall, ServiceMessage};
 use raft::types::GroupId;
 
-use crate::access::{Credentials, Target};
+use crate::access::{AccessKeyCredentials, PolicyTarget};
 use crate::meters::Gauges;
-use crate::metrics::{Declaration, Page};
-use crate::routing::catalog::{CatalogView, Settings};
+use crate::metrics::{MetricDeclaration, MetricsPage};
+use crate::routing::catalog::{CatalogView, SettingsSource};
 use crate::routing::kinds::KindHandlers;
-use crate::routing::local::Callee;
+use crate::routing::local::CallReceiver;
 use crate::workers::Workers;
 
 mod address;
@@ -66,24 +66,26 @@ mod streaming;
 mod tags;
 pub mod update;
 
-pub use address::Addresses;
-pub(crate) use authenticate::Proof;
-pub use authenticate::Verify;
-pub(crate) use authorize::Checks;
+pub use address::PublicAddresses;
+pub(crate) use authenticate::SignatureProof;
+pub use authenticate::VerifySignature;
+pub(crate) use authorize::PermissionChecks;
 pub use authorize::Permissions;
 pub use backend::Backend;
-use destinations::{Accepting, Transfer, TransferError};
-pub(crate) use dispatch::Resident;
-pub use dispatch::{Context, Dispatch, Output, Streamed};
-pub use internal_call::{CallError, CallInput, InternalCall};
+use destinations::{MessageTransfer, TransferError, TransferFuture};
+pub(crate) use dispatch::ResidentBytes;
+pub use dispatch::{Dispatch, HandlerContext, HandlerOutput, StreamedResponse};
+pub use internal_call::{CallInput, InternalCall, InternalCallError};
 pub(crate) use management::ManagementCall;
 pub(crate) use request::invocation;
-pub use request::{Call, Operation, Request, Waited, fresh_invocation, random_id};
-pub use streaming::{Arrival, BodyReader, StreamingService};
+pub use request::{
+    DynOperation, ServiceApiCall, ServiceRequest, WaitTime, fresh_invocation, random_id,
+};
+pub use streaming::{BodyReader, StreamingRequest, StreamingService};
 pub use tags::Taggable;
 
 /// The response to a request, once it is ready.
-pub type Responding<'a> = BoxFuture<'a, Response<Body>>;
+pub type PendingResponse<'a> = BoxFuture<'a, Response<Body>>;
 
 /// One AWS service on one node. A service that only has operations overrides no method.
 pub trait Service: std::any::Any + Dispatch + Send + Sync {
@@ -117,12 +119,12 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
         _backend: &Backend,
         _access_key_id: &str,
         _token: Option<&str>,
-    ) -> Option<Credentials> {
+    ) -> Option<AccessKeyCredentials> {
         None
     }
 
     /// The policy and tags of one of this service's resources, if the local catalog has it.
-    fn target(&self, _backend: &Backend, _arn: Arn<'_>) -> Option<Arc<Target>> {
+    fn target(&self, _backend: &Backend, _arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
         None
     }
 
@@ -133,7 +135,7 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
 
     /// Answers a request that is not an API operation, if it is for this service. The edge calls
     /// this before it reads the body.
-    fn route<'a>(&'a self, _backend: &'a Backend, _head: &'a Parts) -> Option<Responding<'a>> {
+    fn route<'a>(&'a self, _backend: &'a Backend, _head: &'a Parts) -> Option<PendingResponse<'a>> {
         None
     }
 
@@ -156,7 +158,11 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
 
     /// Adds another service's messages to one of this service's resources, without duplicates. The
     /// implementation checks the sender's permissions, and encrypts under the resource's key.
-    fn accept<'a>(&'a self, _backend: &'a Backend, _transfer: Transfer<'a>) -> Accepting<'a> {
+    fn accept<'a>(
+        &'a self,
+        _backend: &'a Backend,
+        _transfer: MessageTransfer<'a>,
+    ) -> TransferFuture<'a> {
         Box::pin(async { Err(TransferError::Missing) })
     }
 
@@ -187,13 +193,17 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
     }
 
     /// Adds the values of the service's metrics to a page.
-    fn collect<'a>(&'a self, _backend: &'a Backend, _page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(
+        &'a self,
+        _backend: &'a Backend,
+        _page: &'a mut MetricsPage,
+    ) -> BoxFuture<'a, ()> {
         Box::pin(async {})
     }
 }
 
 /// The list of a binary's services. It can recognise requests before any service has started.
-pub trait Registry: Send + Sync {
+pub trait ServiceRegistry: Send + Sync {
     /// Creates the services, once the node belongs to a cluster.
     fn start(&self, backend: &Backend) -> Vec<Box<dyn Service>>;
 
@@ -201,13 +211,13 @@ pub trait Registry: Send + Sync {
     fn kind_handlers(&self) -> KindHandlers;
 
     /// The declarations of all metrics on `/metrics`.
-    fn metrics(&self) -> &'static [&'static Declaration];
+    fn metrics(&self) -> &'static [&'static MetricDeclaration];
 
     /// Finds a request's operation and caller.
     ///
     /// # Errors
     /// If the request names no operation that is served, or its credentials are malformed.
-    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Rejected>;
+    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<ServiceApiCall, RejectedRequest>;
 
     /// See [`protocol::framing_of`].
     fn framing_of(&self, head: &Parts) -> Framing;
@@ -216,7 +226,12 @@ pub trait Registry: Send + Sync {
     ///
     /// # Errors
     /// If the body cannot be decompressed, or the result is longer than `bytes_max`.
-    fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Rejected>;
+    fn decompress(
+        &self,
+        head: &Parts,
+        body: Bytes,
+        bytes_max: usize,
+    ) -> Result<Bytes, RejectedRequest>;
 
     /// See [`protocol::body_bytes_max`].
     fn body_bytes_max(&self, head: &Parts) -> Option<usize>;
@@ -226,17 +241,17 @@ pub trait Registry: Send + Sync {
 }
 
 /// The running services of a node. They are always called in the registry's order.
-pub struct Services {
+pub struct RunningServices {
     backend: Backend,
-    registry: Arc<dyn Registry>,
+    registry: Arc<dyn ServiceRegistry>,
     all: Vec<Box<dyn Service>>,
 }
 
-impl Services {
+impl RunningServices {
     /// Starts the registry's services, and connects the router and the catalog view to them.
-    pub fn start(registry: Arc<dyn Registry>, backend: Backend) -> Arc<Services> {
+    pub fn start(registry: Arc<dyn ServiceRegistry>, backend: Backend) -> Arc<RunningServices> {
         let all = registry.start(&backend);
-        let services = Arc::new(Services { backend, registry, all });
+        let services = Arc::new(RunningServices { backend, registry, all });
         let settings = Arc::downgrade(&services);
         services.backend.destinations.provide(Arc::downgrade(&services));
         services.backend.router.set_services(settings.clone());
@@ -252,7 +267,7 @@ impl Services {
     }
 
     /// Adds the metrics of all services to a page.
-    pub async fn collect(&self, page: &mut Page) {
+    pub async fn collect(&self, page: &mut MetricsPage) {
         let names = self.all.iter().map(|service| service.signing_name());
         self.backend.access.trail.collect(names, page);
         for service in &self.all {
@@ -265,7 +280,7 @@ impl Services {
     }
 
     /// The service that implements an API.
-    pub(crate) fn of(&self, api: &protocol::Service) -> Option<&dyn Service> {
+    pub(crate) fn of(&self, api: &protocol::ServiceSpec) -> Option<&dyn Service> {
         let mut all = self.all.iter().map(Box::as_ref);
         all.find(|service| service.signing_name() == api.signing_name)
     }
@@ -274,12 +289,12 @@ impl Services {
         self.all.iter().find_map(|service| service.streaming(head))
     }
 
-    pub(crate) fn route<'a>(&'a self, head: &'a Parts) -> Option<Responding<'a>> {
+    pub(crate) fn route<'a>(&'a self, head: &'a Parts) -> Option<PendingResponse<'a>> {
         self.all.iter().find_map(|service| service.route(&self.backend, head))
     }
 }
 
-impl Callee for Services {
+impl CallReceiver for RunningServices {
     fn answer(&self, group: GroupId, call: ServiceCall) -> BoxFuture<'_, Option<ServiceMessage>> {
         Box::pin(async move {
             let service = self.all.iter().find(|one| one.signing_name() == call.service)?;
@@ -288,7 +303,7 @@ impl Callee for Services {
     }
 }
 
-impl Settings for Services {
+impl SettingsSource for RunningServices {
     fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes> {
         let mut all = self.all.iter();
         all.find_map(|service| service.newer_settings(&self.backend.catalog, key, machine))

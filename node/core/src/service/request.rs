@@ -7,27 +7,27 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use api_wire::error::ApiError;
-use api_wire::protocol::{self, Input, OperationSpec};
+use api_wire::protocol::{self, OperationInput, OperationSpec};
 use api_wire::types::MessageId;
 use bytes::Bytes;
 use http::header::AUTHORIZATION;
 use http::request::Parts;
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::env::{Env, Share};
+use raft::env::{Env, MemoryShare};
 
-use super::{Backend, Checks, ManagementCall, Service, Services};
-use crate::access::{Mode, Principal, Requester};
+use super::{Backend, ManagementCall, PermissionChecks, RunningServices, Service};
+use crate::access::{AccessMode, Principal, Requester};
 
 /// A long poll with a larger body keeps its share of the memory budget while it waits.
 const POLL_BYTES: usize = 4 << 10;
 
 /// An operation of any service.
 #[derive(Clone, Copy, Debug)]
-pub struct Operation(pub &'static OperationSpec);
+pub struct DynOperation(pub &'static OperationSpec);
 
-impl protocol::Operation for Operation {
+impl protocol::ServiceOperation for DynOperation {
     #[inline]
     fn spec(self) -> &'static OperationSpec {
         self.0
@@ -35,14 +35,14 @@ impl protocol::Operation for Operation {
 }
 
 /// A request whose operation and caller are known.
-pub type Call = protocol::Call<Operation>;
+pub type ServiceApiCall = protocol::ApiCall<DynOperation>;
 
 /// A request that a service is processing, with access to the cluster.
-pub struct Request<'a> {
+pub struct ServiceRequest<'a> {
     /// Access to the cluster.
     pub backend: &'a Backend,
     /// The operation and the caller.
-    pub call: Call,
+    pub call: ServiceApiCall,
     /// The caller's identity.
     pub requester: Requester,
     /// The HTTP method, URI and headers.
@@ -52,22 +52,22 @@ pub struct Request<'a> {
     /// The idempotency key.
     pub invocation: Bytes,
     /// The time spent waiting for an event.
-    pub waited: Waited,
+    pub waited: WaitTime,
     /// The body's share of the port's memory budget.
-    pub(crate) body: Share,
+    pub(crate) body: MemoryShare,
     /// The service that the request is for.
-    pub(crate) addressee: &'a dyn Service,
-    pub(crate) services: &'a Services,
-    pub(crate) checks: Checks,
+    pub(crate) target_service: &'a dyn Service,
+    pub(crate) services: &'a RunningServices,
+    pub(crate) checks: PermissionChecks,
     /// Set if the audit trail records this request.
     pub(crate) management: Option<Box<ManagementCall>>,
 }
 
-impl Request<'_> {
+impl ServiceRequest<'_> {
     /// The endpoint that the caller used, which is the base of URLs in the response. It is parsed
     /// on demand, because few operations need it. An operation must call this before it changes
     /// anything.
-    pub fn endpoint(&self) -> Result<Endpoint, ApiError> {
+    pub fn endpoint(&self) -> Result<EndpointUrl, ApiError> {
         self.backend.addresses.endpoint(self.head)
     }
 
@@ -78,7 +78,7 @@ impl Request<'_> {
     /// For other callers it covers only the account. Unless access is enforced, their key stays
     /// unchanged, because they can claim any account.
     pub(crate) fn bind_invocation(&mut self) {
-        if !self.requester.has_known_key && self.backend.access.mode() != Mode::Enforce {
+        if !self.requester.has_known_key && self.backend.access.mode() != AccessMode::Enforce {
             return;
         }
         let body_hash = std::mem::take(&mut self.requester.origin.body_hash);
@@ -135,7 +135,9 @@ impl Request<'_> {
     ///
     /// # Errors
     /// If the input is invalid.
-    pub fn input<O: protocol::Operation, I: Input>(&mut self) -> Result<I, ApiError> {
+    pub fn input<O: protocol::ServiceOperation, I: OperationInput>(
+        &mut self,
+    ) -> Result<I, ApiError> {
         let input = self.call.decode_as::<O, I>();
         if let (Some(call), Ok(input)) = (&self.management, &input)
             && let Some(arn) = input.resource(&self.call.caller)
@@ -145,7 +147,9 @@ impl Request<'_> {
         self.call.forget_body();
         // A small long poll releases its share, because the limit on polls bounds its memory. Other
         // inputs keep theirs: they are as large as their body, but are answered soon.
-        if self.addressee.may_wait(self.call.operation.0.name) && self.body.bytes() <= POLL_BYTES {
+        if self.target_service.may_wait(self.call.operation.0.name)
+            && self.body.bytes() <= POLL_BYTES
+        {
             self.body.release();
         }
         input
@@ -154,9 +158,9 @@ impl Request<'_> {
 
 /// The time that a request spent waiting, in nanoseconds.
 #[derive(Default)]
-pub struct Waited(AtomicU64);
+pub struct WaitTime(AtomicU64);
 
-impl Waited {
+impl WaitTime {
     /// Adds waiting time.
     pub fn add(&self, time: Duration) {
         let nanos = u64::try_from(time.as_nanos()).unwrap_or(u64::MAX);

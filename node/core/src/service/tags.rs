@@ -10,7 +10,7 @@ use raft::command::catalog::{
     CatalogAnswer, CatalogOp, RejectionReason, ResourceKey, TagResource, UntagResource,
 };
 
-use super::Request;
+use super::ServiceRequest;
 use super::client::unexpected_reply;
 
 /// A resource that can have tags, with its service's limit and errors.
@@ -27,7 +27,7 @@ impl Taggable {
     /// Adds tags, and replaces the values of those that exist.
     pub fn tag<'a>(
         self,
-        request: &'a Request<'a>,
+        request: &'a ServiceRequest<'a>,
         tags: Tags,
     ) -> BoxFuture<'a, Result<(), ApiError>> {
         let command = TagResource { key: Some(self.key.clone()), tags, tags_max: self.tags_max };
@@ -37,7 +37,7 @@ impl Taggable {
     /// Removes tags. Keys that the resource does not have are ignored.
     pub fn untag<'a>(
         self,
-        request: &'a Request<'a>,
+        request: &'a ServiceRequest<'a>,
         tag_keys: Vec<String>,
     ) -> BoxFuture<'a, Result<(), ApiError>> {
         let command = UntagResource { key: Some(self.key.clone()), tag_keys };
@@ -45,7 +45,10 @@ impl Taggable {
     }
 
     /// Returns the tags, including all changes that were acknowledged before the call.
-    pub fn list<'a>(self, request: &'a Request<'a>) -> BoxFuture<'a, Result<Tags, ApiError>> {
+    pub fn list<'a>(
+        self,
+        request: &'a ServiceRequest<'a>,
+    ) -> BoxFuture<'a, Result<Tags, ApiError>> {
         Box::pin(async move {
             request.catch_up().await?;
             let tags = request.backend.catalog.read(|c| Some(c.resource(&self.key)?.tags.clone()));
@@ -57,17 +60,17 @@ impl Taggable {
     /// tag.
     async fn change(
         self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         name: &str,
         op: CatalogOp,
     ) -> Result<(), ApiError> {
         match request.catalog_answer_to(request.invocation_for(name), op).await? {
             // Policies can depend on tags, so the caller's next request must see the change.
             CatalogAnswer::Done(_) => request.catch_up().await,
-            CatalogAnswer::Rejected(why) => Err(match why.reason() {
+            CatalogAnswer::Rejected(rejection) => Err(match rejection.reason() {
                 RejectionReason::NoSuchResource => self.missing,
                 RejectionReason::TooManyTags => self.too_many,
-                _ => unexpected_reply(&why),
+                _ => unexpected_reply(&rejection),
             }),
             other => Err(unexpected_reply(&other)),
         }

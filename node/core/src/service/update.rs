@@ -21,53 +21,53 @@ use raft::env::Backoff;
 use tokio::time::Instant;
 
 use super::client::unexpected_reply;
-use super::{Backend, Request};
-use crate::routing::catalog::{Resource, View};
+use super::{Backend, ServiceRequest};
+use crate::routing::catalog::{ParsedResource, ResourceView};
 
 /// The upper bounds of the pauses after conflicts. Each pause is a random fraction of its bound.
 const CONFLICT_PAUSE: Backoff = Backoff::new(Duration::from_millis(4), Duration::from_millis(200));
 
 /// The attributes of a resource, by name.
-pub type Attributes = BTreeMap<String, String>;
+pub type AttributeStrings = BTreeMap<String, String>;
 
 type Result<T> = std::result::Result<T, ApiError>;
 type Plan<'a> = Box<dyn Fn() -> BoxFuture<'a, Result<Option<CatalogOp>>> + Send + Sync + 'a>;
 type Rejected<'a> = Box<dyn Fn(&CatalogRejection) -> ApiError + Send + Sync + 'a>;
 
-impl Request<'_> {
+impl ServiceRequest<'_> {
     /// Replaces a resource's attributes by those that `change` returns. `missing` is the error if
-    /// the resource does not exist. See [`Request::update_catalog`] for the guarantees.
-    pub async fn update<R: Resource>(
+    /// the resource does not exist. See [`ServiceRequest::update_catalog`] for the guarantees.
+    pub async fn update<R: ParsedResource>(
         &self,
         key: &ResourceKey,
         missing: impl Fn() -> ApiError + Sync,
-        change: impl Fn(&View<R>) -> Result<Attributes> + Sync,
+        change: impl Fn(&ResourceView<R>) -> Result<AttributeStrings> + Sync,
     ) -> Result<()> {
         let plan = || -> Result<_> {
-            let view = self.backend.catalog.resource_here::<R>(key).ok_or_else(&missing)?;
+            let view = self.backend.catalog.local_resource::<R>(key).ok_or_else(&missing)?;
             let changes = difference(view.record.attributes.clone(), change(&view)?);
             Ok(Some(set_attributes(&view.record, changes)))
         };
         let updated = self.update_catalog(
             || ready(plan()),
-            |why| match why.reason() {
+            |rejection| match rejection.reason() {
                 RejectionReason::NoSuchResource => missing(),
-                _ => unexpected_reply(why),
+                _ => unexpected_reply(rejection),
             },
         );
         updated.await.map(drop)
     }
 
-    /// Like [`Request::update`], but edits the parsed resource, and returns it as the call left it.
-    pub async fn edit<R: Resource + Clone>(
+    /// Like [`ServiceRequest::update`], but edits the parsed resource, and returns it as the call left it.
+    pub async fn edit<R: ParsedResource + Clone>(
         &self,
         key: &ResourceKey,
         missing: &(dyn Fn() -> ApiError + Sync),
         edit: &(dyn Fn(&mut R) -> Result<()> + Sync),
-        attributes: fn(&R) -> Attributes,
+        attributes: fn(&R) -> AttributeStrings,
     ) -> Result<R> {
         let plan = || -> Result<_> {
-            let before = self.backend.catalog.resource_here::<R>(key).ok_or_else(missing)?;
+            let before = self.backend.catalog.local_resource::<R>(key).ok_or_else(missing)?;
             let mut after = R::clone(&before);
             edit(&mut after)?;
             let changes = difference(attributes(&before), attributes(&after));
@@ -104,10 +104,10 @@ impl Request<'_> {
     /// should check this first.
     pub fn earlier_update(&self) -> Option<ResourceRecord> {
         let invocation = self.invocation_for("update");
-        self.backend.catalog.read(|c| c.remembered_record(&invocation))
+        self.backend.catalog.read(|c| c.cached_record(&invocation))
     }
 
-    /// Like [`Request::update_catalog`], but does not recognise retries, so a call may use it many
+    /// Like [`ServiceRequest::update_catalog`], but does not recognise retries, so a call may use it many
     /// times. The plan must return no command once its change is applied, or its resource is
     /// deleted.
     pub fn update_catalog_idempotently<'a>(
@@ -115,7 +115,7 @@ impl Request<'_> {
         plan: &'a (dyn Fn() -> Result<Option<CatalogOp>> + Sync),
     ) -> BoxFuture<'a, Result<ResourceRecord>> {
         let plan = Box::new(move || ready(plan()).boxed());
-        self.commit(Bytes::new(), plan, Box::new(|why| unexpected_reply(why)))
+        self.commit(Bytes::new(), plan, Box::new(|rejection| unexpected_reply(rejection)))
     }
 
     /// The retry loop behind all updates. It has no generics, so that it is compiled once.
@@ -133,7 +133,7 @@ impl Request<'_> {
                 // This check precedes the plan's error, which an earlier attempt's change may have
                 // caused.
                 let catalog = &self.backend.catalog;
-                if let Some(first) = catalog.read(|c| c.remembered_record(&invocation)) {
+                if let Some(first) = catalog.read(|c| c.cached_record(&invocation)) {
                     return Ok(first);
                 }
                 let Some(op) = planned? else {
@@ -143,8 +143,8 @@ impl Request<'_> {
                     CatalogAnswer::Resource(record) => {
                         return self.catch_up().await.map(|()| record);
                     }
-                    CatalogAnswer::Rejected(why) if is_conflict(&why, &invocation) => {}
-                    CatalogAnswer::Rejected(why) => return Err(rejected(&why)),
+                    CatalogAnswer::Rejected(rejection) if is_conflict(&rejection, &invocation) => {}
+                    CatalogAnswer::Rejected(rejection) => return Err(rejected(&rejection)),
                     other => return Err(unexpected_reply(&other)),
                 }
                 if !pauses.wait().await {
@@ -157,9 +157,9 @@ impl Request<'_> {
 
 /// Whether the plan should run again. After a deletion it runs again only without an idempotency
 /// key, because the catalog would repeat that rejection for the same key.
-fn is_conflict(why: &CatalogRejection, invocation: &[u8]) -> bool {
-    why.reason() == RejectionReason::ResourceChanged
-        || (why.reason() == RejectionReason::NoSuchResource && invocation.is_empty())
+fn is_conflict(rejection: &CatalogRejection, invocation: &[u8]) -> bool {
+    rejection.reason() == RejectionReason::ResourceChanged
+        || (rejection.reason() == RejectionReason::NoSuchResource && invocation.is_empty())
 }
 
 /// Paces the attempts at one change with growing random pauses, until the request's timeout.
@@ -189,13 +189,13 @@ impl<'a> ConflictPauses<'a> {
 }
 
 /// The command that changes attributes, unless the record has changed since it was read.
-pub fn set_attributes(record: &ResourceRecord, changes: Attributes) -> CatalogOp {
+pub fn set_attributes(record: &ResourceRecord, changes: AttributeStrings) -> CatalogOp {
     let (key, version) = (record.key.clone(), record.version);
     CatalogOp::SetAttributes(SetAttributes { key, changes, version })
 }
 
 /// The changes that turn `before` into `after`. An empty value removes an attribute.
-pub fn difference(before: Attributes, mut after: Attributes) -> Attributes {
+pub fn difference(before: AttributeStrings, mut after: AttributeStrings) -> AttributeStrings {
     for (name, value) in before {
         if *after.entry(name.clone()).or_default() == value {
             after.remove(&name);

@@ -13,18 +13,18 @@ pub mod expiry;
 pub mod frame;
 pub mod partition_scaling;
 
-use frame::{Frame, Sweep, Worker};
+use frame::{Sweep, Worker, WorkerFrame};
 
 /// The workers that a node is about to start.
 pub struct Workers {
-    frame: Frame,
+    frame: WorkerFrame,
     /// The tasks are boxed, so that each worker is compiled in its own crate.
     tasks: Vec<BoxFuture<'static, ()>>,
 }
 
 impl Workers {
     /// An empty list of workers that will run in `frame`.
-    pub fn new(frame: Frame) -> Workers {
+    pub fn new(frame: WorkerFrame) -> Workers {
         let tasks = Vec::new();
         Workers { frame, tasks }
     }

@@ -10,13 +10,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raft::command::catalog::{AddPartitions, CatalogOp};
-use raft::group::Load;
-use raft::groups::{Groups, UpdateBatch, Updates};
+use raft::group::ProposerLoad;
+use raft::groups::{Groups, UpdateBatch, UpdateTracker};
 use raft::types::{GroupId, Millis};
 
-use super::frame::{Guard, Sweep};
-use crate::config::Partitions;
-use crate::routing::catalog::{Resource, View};
+use super::frame::{PanicGuard, Sweep};
+use crate::config::PartitionConfig;
+use crate::routing::catalog::{ParsedResource, ResourceView};
 use crate::routing::internal_client::InternalClient;
 use crate::routing::router::RouteError;
 
@@ -29,17 +29,17 @@ const PER_NODE: u32 = 2;
 const TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The hooks that a service provides so that its resources can grow.
-pub trait Growing: Send + Sync + 'static {
+pub trait GrowthHooks: Send + Sync + 'static {
     /// The worker's name in logs and metrics.
     const NAME: &'static str;
     /// The type of the resources.
-    type Resource: Resource;
+    type Resource: ParsedResource;
 
     /// Whether a resource can use more partitions.
     fn may_grow(resource: &Self::Resource) -> bool;
 
     /// Runs after a resource has grown.
-    fn grew(&self, resource: &View<Self::Resource>) -> impl Future<Output = ()> + Send;
+    fn grew(&self, resource: &ResourceView<Self::Resource>) -> impl Future<Output = ()> + Send;
 }
 
 /// The worker that grows the saturated resources of one type.
@@ -49,26 +49,26 @@ pub struct PartitionScaling<G> {
     /// The Raft groups on this node.
     pub groups: Arc<Groups>,
     /// The partition limit and the saturation thresholds.
-    pub partitions: Partitions,
+    pub partitions: PartitionConfig,
     pub service: G,
 }
 
 /// The observed load of a partition that this node leads.
 #[derive(Default)]
-struct Seen {
-    load: Load,
+struct ObservedLoad {
+    load: ProposerLoad,
     saturated_for: Duration,
 }
 
-impl<G: Growing> Sweep for PartitionScaling<G> {
+impl<G: GrowthHooks> Sweep for PartitionScaling<G> {
     const NAME: &'static str = G::NAME;
 
-    async fn sweep(&self, guard: &Guard) {
+    async fn sweep(&self, guard: &PanicGuard) {
         let mut interval = self.groups.cadence().every(INTERVAL);
         let (mut seen, mut updates) = (BTreeMap::new(), self.groups.updates());
         loop {
             interval.tick().await;
-            for group in self.look(&mut updates, &mut seen) {
+            for group in self.find_saturated(&mut updates, &mut seen) {
                 if let Some(Err(error)) = guard.run(group, self.grow(group)).await {
                     tracing::debug!(%group, %error, "a resource cannot grow yet");
                 }
@@ -77,10 +77,14 @@ impl<G: Growing> Sweep for PartitionScaling<G> {
     }
 }
 
-impl<G: Growing> PartitionScaling<G> {
+impl<G: GrowthHooks> PartitionScaling<G> {
     /// Returns the partitions that have been saturated long enough for their resources to grow.
-    fn look(&self, updates: &mut Updates, seen: &mut BTreeMap<GroupId, Seen>) -> Vec<GroupId> {
-        let UpdateBatch { open, closed } = updates.look(&self.groups);
+    fn find_saturated(
+        &self,
+        updates: &mut UpdateTracker,
+        seen: &mut BTreeMap<GroupId, ObservedLoad>,
+    ) -> Vec<GroupId> {
+        let UpdateBatch { open, closed } = updates.take_batch(&self.groups);
         let (led, followed): (Vec<_>, Vec<_>) =
             open.into_iter().partition(|group| group.leadership().leads);
         for id in followed.iter().map(|group| group.id()).chain(closed) {
@@ -103,7 +107,7 @@ impl<G: Growing> PartitionScaling<G> {
         due.map(|group| group.id()).collect()
     }
 
-    fn is_saturated(&self, load: &Load) -> bool {
+    fn is_saturated(&self, load: &ProposerLoad) -> bool {
         let percent = u64::from(self.partitions.saturation.percent);
         load.batches > 0 && load.full * 100 >= load.batches * percent
     }
@@ -116,19 +120,19 @@ impl<G: Growing> PartitionScaling<G> {
             return Ok(());
         };
         let Some(resource) =
-            catalog.resource_here::<G::Resource>(&key).filter(|resource| G::may_grow(resource))
+            catalog.local_resource::<G::Resource>(&key).filter(|resource| G::may_grow(resource))
         else {
             return Ok(());
         };
-        let has = resource.partitions.len() as u32;
+        let current_count = resource.partitions.len() as u32;
         let nodes = catalog.nodes().len() as u32;
-        let wanted = (has * 2).min(self.partitions.max.unwrap_or(nodes * PER_NODE));
-        if wanted <= has || self.grew_recently(&resource) {
+        let wanted = (current_count * 2).min(self.partitions.max.unwrap_or(nodes * PER_NODE));
+        if wanted <= current_count || self.grew_recently(&resource) {
             return Ok(());
         }
         let add = AddPartitions {
             key: Some(key.clone()),
-            seen: has,
+            seen: current_count,
             wanted,
             replicas: self.partitions.replicas,
             candidates: Vec::new(),
@@ -136,17 +140,17 @@ impl<G: Growing> PartitionScaling<G> {
         self.internal.catalog(CatalogOp::AddPartitions(add)).await?;
         let caught_up = catalog.catch_up(TIMEOUT).await;
         caught_up.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
-        if let Some(resource) = catalog.resource_here::<G::Resource>(&key) {
+        if let Some(resource) = catalog.local_resource::<G::Resource>(&key) {
             self.service.grew(&resource).await;
         }
         Ok(())
     }
 
     /// Whether the last growth is too recent to have had its effect.
-    fn grew_recently(&self, resource: &View<G::Resource>) -> bool {
-        let rest = Millis(self.partitions.saturation.rest.as_millis() as u64);
+    fn grew_recently(&self, resource: &ResourceView<G::Resource>) -> bool {
+        let cooldown = Millis(self.partitions.saturation.cooldown.as_millis() as u64);
         let last = resource.record.growths.last();
         let now = self.internal.catalog.time();
-        last.is_some_and(|growth| Millis(growth.at_ms).after(rest) > now)
+        last.is_some_and(|growth| Millis(growth.at_ms).after(cooldown) > now)
     }
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use clap::Args;
 use http::Uri;
-use node_client::Target;
+use node_client::ApiTarget;
 use node_runner::failover::KeySource;
 
 const DEFAULT_APPLICATIONS: u32 = 8;
@@ -12,7 +12,7 @@ const DEFAULT_MEMORY_MIB: u32 = 1536;
 
 /// Flags of `flink run`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct FlinkRunFlags {
     /// The directory or s3://BUCKET/PREFIX for checkpoints and snapshots. Runners that share it
     /// replace each other.
     #[arg(long, env = "MILLRACE_FLINK_STATE")]
@@ -37,23 +37,23 @@ pub struct Flags {
     #[arg(long = "option", short = 'D', value_name = "KEY=VALUE", value_parser = option)]
     pub(crate) options: Vec<(String, String)>,
     #[command(flatten)]
-    pub(crate) target: Target,
+    pub(crate) target: ApiTarget,
 }
 
 /// A runner's settings.
-pub struct Config {
-    pub(crate) flags: Flags,
+pub struct FlinkRunnerConfig {
+    pub(crate) flags: FlinkRunFlags,
     /// Replaces the target's credentials.
     pub(crate) key: Option<KeySource>,
     /// No other runner can use its storage. So it keeps its id and its leases across restarts.
-    pub(crate) is_alone: bool,
+    pub(crate) has_private_storage: bool,
 }
 
-impl Config {
+impl FlinkRunnerConfig {
     /// The settings in `dev`, where a fast start matters more than throughput.
-    pub fn for_dev(target: Target, key: KeySource, state: &Path) -> Config {
+    pub fn for_dev(target: ApiTarget, key: KeySource, state: &Path) -> FlinkRunnerConfig {
         let java = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
-        let flags = Flags {
+        let flags = FlinkRunFlags {
             state: state.display().to_string(),
             bucket: Default::default(),
             fallback_endpoints: Vec::new(),
@@ -63,7 +63,7 @@ impl Config {
             options: vec![("env.java.opts.all".to_owned(), java.to_owned())],
             target,
         };
-        Config { flags, key: Some(key), is_alone: true }
+        FlinkRunnerConfig { flags, key: Some(key), has_private_storage: true }
     }
 }
 

@@ -4,16 +4,18 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_analytics::runner::{Assignment, Assignments, HEARTBEAT, Heartbeat, LEASE, Report};
+use api_analytics::runner::{
+    FlinkHeartbeat, HEARTBEAT, LEASE, RunReport, RunnerAssignment, RunnerAssignments,
+};
 use futures::FutureExt;
-use node_runner::failover::Failover;
+use node_runner::failover::FailoverClient;
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
 use tokio::time::{Instant, sleep_until};
 use tokio_util::sync::CancellationToken;
 
 use crate::protocol::{SERVICE, request};
-use crate::steering::{self, Site, files};
+use crate::steering::{self, RunnerShared, files};
 
 /// Several endpoints can hang within one lease.
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -22,10 +24,10 @@ const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
 /// This keeps a heartbeat below a node's limit for requests.
 const REPORTS_BYTES_MAX: usize = 4 << 20;
 
-pub(crate) struct Runner {
-    site: Arc<Site>,
-    cluster: Failover,
-    heartbeat: Heartbeat,
+pub(crate) struct FlinkRunner {
+    site: Arc<RunnerShared>,
+    cluster: FailoverClient,
+    heartbeat: FlinkHeartbeat,
     tasks: BTreeMap<String, Task>,
     /// The search in storage, and the removals. A task returns the ids to ask the cluster about.
     sweep: JoinSet<anyhow::Result<Vec<String>>>,
@@ -33,14 +35,18 @@ pub(crate) struct Runner {
 }
 
 struct Task {
-    assignment: watch::Sender<Assignment>,
-    report: watch::Receiver<Report>,
+    assignment: watch::Sender<RunnerAssignment>,
+    report: watch::Receiver<RunReport>,
     steering: JoinHandle<()>,
 }
 
-impl Runner {
-    pub(crate) fn new(site: Arc<Site>, cluster: Failover, heartbeat: Heartbeat) -> Runner {
-        Runner {
+impl FlinkRunner {
+    pub(crate) fn new(
+        site: Arc<RunnerShared>,
+        cluster: FailoverClient,
+        heartbeat: FlinkHeartbeat,
+    ) -> FlinkRunner {
+        FlinkRunner {
             site,
             cluster,
             heartbeat,
@@ -72,7 +78,7 @@ impl Runner {
             }
             if has_tasks && Instant::now() >= expiry {
                 tracing::warn!("the lease expired; letting go of all applications");
-                self.follow(Assignments::default()).await;
+                self.follow(RunnerAssignments::default()).await;
             }
             // A process that was frozen may read an old answer.
             if let Ok(answer) = answer
@@ -83,7 +89,7 @@ impl Runner {
             }
             stop.run_until_cancelled(sleep_until(sent + HEARTBEAT)).await;
         }
-        self.follow(Assignments::default()).await;
+        self.follow(RunnerAssignments::default()).await;
     }
 
     /// Gives the leases back, so that a successor need not wait for their end.
@@ -96,7 +102,7 @@ impl Runner {
         }
     }
 
-    async fn send(&mut self) -> anyhow::Result<Assignments> {
+    async fn send(&mut self) -> anyhow::Result<RunnerAssignments> {
         self.heartbeat.sequence += 1;
         self.heartbeat.runtimes.clear();
         self.heartbeat.missing.clear();
@@ -114,7 +120,7 @@ impl Runner {
         self.cluster.poll(SERVICE, &request, TIMEOUT).await
     }
 
-    async fn follow(&mut self, answer: Assignments) {
+    async fn follow(&mut self, answer: RunnerAssignments) {
         let by_id = answer.assignments.into_iter().map(|it| (it.application.id.clone(), it));
         let mut wanted: BTreeMap<_, _> = by_id.filter(|(id, _)| files::is_id(id)).collect();
         for (id, task) in std::mem::take(&mut self.tasks) {
@@ -133,7 +139,7 @@ impl Runner {
         }
         for (id, assignment) in wanted {
             let (reporter, report) =
-                watch::channel(Report { run: assignment.run.number, ..Report::default() });
+                watch::channel(RunReport { run: assignment.run.number, ..RunReport::default() });
             let (assignment, assigned) = watch::channel(assignment);
             let steering = tokio::spawn(steering::steer(self.site.clone(), assigned, reporter));
             self.tasks.insert(id, Task { assignment, report, steering });
@@ -162,8 +168,8 @@ impl Runner {
 
 /// Leaves out the largest reports. An application's code shapes its report, and a rejected
 /// heartbeat would cost all others their lease.
-fn within_limit(mut reports: BTreeMap<String, Report>) -> BTreeMap<String, Report> {
-    let bytes = |report: &Report| serde_json::to_vec(report).map_or(0, |json| json.len());
+fn within_limit(mut reports: BTreeMap<String, RunReport>) -> BTreeMap<String, RunReport> {
+    let bytes = |report: &RunReport| serde_json::to_vec(report).map_or(0, |json| json.len());
     let mut sizes = Vec::from_iter(reports.iter().map(|(id, report)| (bytes(report), id.clone())));
     sizes.sort_unstable();
     let mut total = 0;
@@ -183,8 +189,9 @@ mod tests {
 
     #[test]
     fn a_huge_report_displaces_no_other() {
-        let huge = Report { error: Some("\0".repeat(REPORTS_BYTES_MAX / 6)), ..Report::default() };
-        let all = [("a".to_owned(), huge), ("b".to_owned(), Report::default())];
+        let huge =
+            RunReport { error: Some("\0".repeat(REPORTS_BYTES_MAX / 6)), ..RunReport::default() };
+        let all = [("a".to_owned(), huge), ("b".to_owned(), RunReport::default())];
         assert_eq!(Vec::from_iter(within_limit(all.into()).into_keys()), ["b"]);
     }
 }

@@ -7,7 +7,7 @@ use anyhow::Context;
 use clap::Subcommand;
 use futures::future::{BoxFuture, LocalBoxFuture};
 use node_client::stop_on_signal;
-use node_runner::failover::Failover;
+use node_runner::failover::FailoverClient;
 use raft::env::Env;
 use tokio_util::sync::CancellationToken;
 
@@ -22,13 +22,13 @@ mod protocol;
 mod steering;
 mod storage;
 
-pub use config::Config;
+pub use config::FlinkRunnerConfig;
 
 /// The subcommands of `flink`.
 #[derive(Subcommand, Debug)]
-pub enum Command {
+pub enum FlinkCommand {
     /// Download Apache Flink, and build Millrace's connector for it.
-    Install(install::Flags),
+    Install(install::FlinkInstallFlags),
     /// Run one JVM of an application. This is the entry point of pods.
     #[command(hide = true)]
     Exec(jvm::ExecFlags),
@@ -36,18 +36,19 @@ pub enum Command {
     ///
     /// Needs credentials of the operator's account. Applications are not sandboxed, so use a
     /// machine or container that has no node's data.
-    Run(Box<config::Flags>),
+    Run(Box<config::FlinkRunFlags>),
 }
 
-impl Command {
+impl FlinkCommand {
     /// Runs the subcommand. The future is boxed so that it is compiled in this crate.
     pub fn run(self, env: Env) -> LocalBoxFuture<'static, anyhow::Result<()>> {
         Box::pin(async move {
             match self {
-                Command::Install(flags) => install::run(&flags),
-                Command::Exec(flags) => jvm::exec(&env, &flags, stop_on_signal()?).await,
-                Command::Run(flags) => {
-                    let config = Config { flags: *flags, key: None, is_alone: false };
+                FlinkCommand::Install(flags) => install::run(&flags),
+                FlinkCommand::Exec(flags) => jvm::exec(&env, &flags, stop_on_signal()?).await,
+                FlinkCommand::Run(flags) => {
+                    let config =
+                        FlinkRunnerConfig { flags: *flags, key: None, has_private_storage: false };
                     run(config, env, stop_on_signal()?).await
                 }
             }
@@ -60,7 +61,7 @@ impl Command {
 /// # Errors
 /// If the configuration is invalid, or the storage cannot be used at the start.
 pub fn run(
-    Config { flags, key, is_alone }: Config,
+    FlinkRunnerConfig { flags, key, has_private_storage: is_alone }: FlinkRunnerConfig,
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
@@ -76,10 +77,10 @@ pub fn run(
         let storage = storage::open(&flags.state, &flags.bucket, &env)?;
         let mut options = flags.options.into_iter().collect();
         storage.configure(&mut options);
-        let platform: Box<dyn platform::Platform> = match flags.pod_template.clone() {
+        let platform: Box<dyn platform::FlinkPlatform> = match flags.pod_template.clone() {
             Some(template) => {
-                let api = Arc::new(node_core::http_client::ApiServer::of_this_pod(&env)?);
-                Box::new(kubernetes::Kubernetes {
+                let api = Arc::new(node_core::http_client::KubernetesApi::of_this_pod(&env)?);
+                Box::new(kubernetes::KubernetesPlatform {
                     namespace: api.namespace()?,
                     api,
                     template,
@@ -88,25 +89,25 @@ pub fn run(
                     memory_mib: flags.memory_mib,
                 })
             }
-            None => Box::new(processes::Processes::new(&env, urls, ca, flags.memory_mib)?),
+            None => Box::new(processes::ProcessPlatform::new(&env, urls, ca, flags.memory_mib)?),
         };
-        let site = Arc::new(steering::Site {
+        let site = Arc::new(steering::RunnerShared {
             platform,
             storage,
-            http: node_core::http_client::Client::new(env.net.clone(), true),
+            http: node_core::http_client::HttpClient::new(env.net.clone(), true),
             options,
         });
         let fresh = format!("{:012x}{:016x}", env.clock.now().0, env.random.next_u64());
         let storage = steering::files::storage_id(&*site.storage, &fresh).await?;
-        let identity = api_analytics::runner::Heartbeat {
+        let identity = api_analytics::runner::FlinkHeartbeat {
             runner: if is_alone { storage.clone() } else { fresh },
             storage,
             sequence: env.clock.now().0,
             capacity: flags.max_applications,
             ..Default::default()
         };
-        let cluster = Failover::new(flags.target, endpoints, key, env);
-        let mut runner = heartbeat::Runner::new(site, cluster, identity);
+        let cluster = FailoverClient::new(flags.target, endpoints, key, env);
+        let mut runner = heartbeat::FlinkRunner::new(site, cluster, identity);
         runner.serve(&stop).await;
         if !is_alone {
             runner.leave().await;

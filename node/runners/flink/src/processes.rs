@@ -6,10 +6,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
-use api_analytics::runner::{Assignment, Credentials, LEASE};
+use api_analytics::runner::{ApplicationCredentials, LEASE, RunnerAssignment};
 use futures::future::BoxFuture;
 use node_client::process_group::ProcessGroup;
-use node_runner::directory::Workspace;
+use node_runner::directory::RunnerWorkspace;
 use raft::env::Env;
 use rustix::process::{Pid, Signal, kill_process};
 use tokio::process::{Child, Command};
@@ -18,7 +18,7 @@ use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
 use crate::jvm;
-use crate::platform::{Deployment, Launch, Platform, Status};
+use crate::platform::{DeploymentLaunch, DeploymentStatus, FlinkDeployment, FlinkPlatform};
 
 /// This script kills its process group after `$1` seconds without SIGURG. So a JVM ends with the
 /// lease even if the runner is frozen. SIGURG does no harm before the trap is set.
@@ -26,17 +26,17 @@ const LEASE_TIMER: &str =
     "n=0; trap n=0 URG; while [ $n -lt $1 ]; do n=$((n+1)); sleep 1; done; kill -s KILL 0";
 
 #[derive(Clone)]
-pub(crate) struct Processes {
+pub(crate) struct ProcessPlatform {
     env: Env,
     endpoints: Vec<String>,
     ca: Option<String>,
     memory_mib: u32,
-    workspace: Arc<Workspace>,
+    workspace: Arc<RunnerWorkspace>,
 }
 
 struct Slot {
-    host: Processes,
-    assignment: watch::Receiver<Assignment>,
+    host: ProcessPlatform,
+    assignment: watch::Receiver<RunnerAssignment>,
     process: Option<Process>,
 }
 
@@ -44,21 +44,21 @@ struct Slot {
 struct Process {
     _group: ProcessGroup,
     /// It is empty after the exit.
-    task: JoinSet<anyhow::Result<jvm::Exit>>,
+    task: JoinSet<anyhow::Result<jvm::JvmExit>>,
     stop: CancellationToken,
     port: u16,
 }
 
-impl Processes {
+impl ProcessPlatform {
     pub(crate) fn new(
         env: &Env,
         endpoints: Vec<String>,
         ca: Option<String>,
         memory_mib: u32,
-    ) -> anyhow::Result<Processes> {
+    ) -> anyhow::Result<ProcessPlatform> {
         let workspace =
-            Workspace::create(env, None).context("cannot create a directory in TMPDIR")?;
-        Ok(Processes {
+            RunnerWorkspace::create(env, None).context("cannot create a directory in TMPDIR")?;
+        Ok(ProcessPlatform {
             env: env.clone(),
             endpoints,
             ca,
@@ -68,21 +68,25 @@ impl Processes {
     }
 }
 
-impl Platform for Processes {
-    fn open(&self, assignment: watch::Receiver<Assignment>) -> Box<dyn Deployment> {
+impl FlinkPlatform for ProcessPlatform {
+    fn open(&self, assignment: watch::Receiver<RunnerAssignment>) -> Box<dyn FlinkDeployment> {
         Box::new(Slot { host: self.clone(), assignment, process: None })
     }
 }
 
-impl Deployment for Slot {
-    fn status(&mut self) -> BoxFuture<'_, anyhow::Result<Status>> {
+impl FlinkDeployment for Slot {
+    fn status(&mut self) -> BoxFuture<'_, anyhow::Result<DeploymentStatus>> {
         Box::pin(async {
             let Some(process) = &mut self.process else {
-                return Ok(Status::Absent);
+                return Ok(DeploymentStatus::Absent);
             };
             let Some(exit) = process.task.try_join_next() else {
                 let rest = format!("http://127.0.0.1:{}", process.port);
-                return Ok(Status::Started { dashboard: rest.clone(), rest, trouble: None });
+                return Ok(DeploymentStatus::Started {
+                    dashboard: rest.clone(),
+                    rest,
+                    problem: None,
+                });
             };
             self.process = None;
             let exit = exit??;
@@ -91,11 +95,11 @@ impl Deployment for Slot {
                 !exit.killed && !exit.cause.contains("Could not start rest endpoint"),
                 exit.cause
             );
-            Ok(Status::Exited(if exit.success { Ok(()) } else { Err(exit.cause) }))
+            Ok(DeploymentStatus::Exited(if exit.success { Ok(()) } else { Err(exit.cause) }))
         })
     }
 
-    fn start(&mut self, launch: Launch) -> BoxFuture<'_, anyhow::Result<()>> {
+    fn start(&mut self, launch: DeploymentLaunch) -> BoxFuture<'_, anyhow::Result<()>> {
         Box::pin(async {
             self.process = Some(self.spawn(launch)?);
             Ok(())
@@ -114,15 +118,19 @@ impl Deployment for Slot {
 }
 
 impl Slot {
-    fn spawn(&self, Launch { restore, mut options, .. }: Launch) -> anyhow::Result<Process> {
-        let Assignment { application, run, credentials, .. } = self.assignment.borrow().clone();
-        let Processes { env, endpoints, ca, memory_mib, workspace } = self.host.clone();
+    fn spawn(
+        &self,
+        DeploymentLaunch { restore, mut options, .. }: DeploymentLaunch,
+    ) -> anyhow::Result<Process> {
+        let RunnerAssignment { application, run, credentials, .. } =
+            self.assignment.borrow().clone();
+        let ProcessPlatform { env, endpoints, ca, memory_mib, workspace } = self.host.clone();
         let port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?.port();
         options.insert("rest.port".to_owned(), port.to_string());
-        let launch = jvm::Launch {
+        let launch = jvm::JvmSpec {
             application,
             run,
-            role: jvm::Role::Single,
+            role: jvm::JvmRole::Single,
             endpoints,
             ca,
             restore,
@@ -158,9 +166,9 @@ fn start_timer(group: &ProcessGroup, limit: Duration) -> std::io::Result<Child> 
 }
 
 async fn pass_on_renewals(
-    mut assignment: watch::Receiver<Assignment>,
+    mut assignment: watch::Receiver<RunnerAssignment>,
     timer: Child,
-    credentials: watch::Sender<Option<Credentials>>,
+    credentials: watch::Sender<Option<ApplicationCredentials>>,
 ) {
     // The id is not reused, because the timer is reaped only after this function.
     let Some(pid) = timer.id().and_then(|id| Pid::from_raw(id.cast_signed())) else {

@@ -2,27 +2,29 @@
 
 use std::sync::Arc;
 
-use api_lambda::runner::{POLL_PATH, POLL_WAIT, Poll, REPORT_PATH, Report, Work};
+use api_lambda::runner::{
+    InvocationReport, POLL_PATH, POLL_WAIT, REPORT_PATH, RunnerPoll, RunnerWork,
+};
 use bytes::Bytes;
 use http::{Request, Uri};
 use serde::Serialize;
 
-use crate::failover::{Failover, INLINE_BYTES_MAX};
-use crate::host::Host;
+use crate::failover::{FailoverClient, INLINE_BYTES_MAX};
+use crate::host::RunnerHost;
 
 const SERVICE: &str = "lambda";
 
 /// Each coordinator has its own client, so one without a leader does not disturb the others.
-pub(crate) struct Client {
-    pub(crate) host: Arc<Host>,
-    nodes: Failover,
+pub(crate) struct CoordinatorClient {
+    pub(crate) host: Arc<RunnerHost>,
+    nodes: FailoverClient,
 }
 
-impl Client {
-    pub(crate) fn new(host: Arc<Host>) -> Client {
+impl CoordinatorClient {
+    pub(crate) fn new(host: Arc<RunnerHost>) -> CoordinatorClient {
         let (target, key) = (host.config.target.clone(), host.config.key.clone());
-        let nodes = Failover::new(target, host.endpoints.clone(), key, host.env.clone());
-        Client { host, nodes }
+        let nodes = FailoverClient::new(target, host.endpoints.clone(), key, host.env.clone());
+        CoordinatorClient { host, nodes }
     }
 
     /// The endpoint that polls use.
@@ -31,7 +33,7 @@ impl Client {
     }
 
     /// Polls once. A failure selects the next endpoint.
-    pub(crate) async fn poll(&self, poll: &Poll) -> anyhow::Result<Work> {
+    pub(crate) async fn poll(&self, poll: &RunnerPoll) -> anyhow::Result<RunnerWork> {
         self.nodes.poll(SERVICE, &request(POLL_PATH, poll)?, POLL_WAIT * 2).await
     }
 
@@ -41,7 +43,7 @@ impl Client {
     }
 
     /// Returns the term of the coordinator that got the report.
-    pub(crate) async fn report(&self, report: Report) -> anyhow::Result<u64> {
+    pub(crate) async fn report(&self, report: InvocationReport) -> anyhow::Result<u64> {
         let request = match report.payload.len() + report.event.len() <= INLINE_BYTES_MAX {
             true => request(REPORT_PATH, &report)?,
             false => tokio::task::spawn_blocking(move || request(REPORT_PATH, &report)).await??,

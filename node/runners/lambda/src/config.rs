@@ -3,7 +3,7 @@
 use api_lambda::room::Capacity;
 use clap::Args;
 use http::Uri;
-use node_client::Target;
+use node_client::ApiTarget;
 use raft::env::Env;
 use rustix::process::geteuid;
 
@@ -16,18 +16,18 @@ const OWN_MEMORY_MB: u32 = 256;
 const NOBODY: u32 = 65534;
 
 /// A runner's settings.
-pub struct Config {
+pub struct FunctionRunnerConfig {
     /// Its own flags.
-    pub flags: Flags,
+    pub flags: FunctionRunFlags,
     /// The first endpoint, and the credentials.
-    pub target: Target,
+    pub target: ApiTarget,
     /// Replaces the target's credentials.
     pub key: Option<KeySource>,
 }
 
 /// Flags of `function run`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct FunctionRunFlags {
     /// Comma-separated URLs of other nodes, for when the endpoint fails.
     #[arg(long, env = "MILLRACE_FALLBACK_ENDPOINTS", value_delimiter = ',')]
     pub(crate) fallback_endpoints: Vec<Uri>,
@@ -57,10 +57,10 @@ pub struct Flags {
     pub(crate) accounts: Vec<String>,
 }
 
-impl Flags {
+impl FunctionRunFlags {
     /// Functions run as the developer, and end with the nodes.
-    pub fn for_dev(sandbox: SandboxMode) -> Flags {
-        Flags {
+    pub fn for_dev(sandbox: SandboxMode) -> FunctionRunFlags {
+        FunctionRunFlags {
             fallback_endpoints: Vec::new(),
             max_processes: DEFAULT_PROCESSES,
             max_memory_mb: None,

@@ -9,37 +9,38 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use api_lambda::runner::{
-    EVENT_BYTES_MAX, Ending, Invocation, Poll, Report, TICKETS_BYTES_MAX, Work,
+    EVENT_BYTES_MAX, FunctionInvocation, InvocationEnd, InvocationReport, RunnerPoll, RunnerWork,
+    TICKETS_BYTES_MAX,
 };
 use bytes::Bytes;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 
-use crate::client::Client;
+use crate::client::CoordinatorClient;
 use crate::failover::is_rejection;
-use crate::failure::Failure;
-use crate::pool::Pool;
-use crate::process::Outcome;
+use crate::failure::ProcessFailure;
+use crate::pool::ProcessPool;
+use crate::process::ProcessOutcome;
 
 /// How long a suspect waits for another one to end. Then it is given back.
 const ISOLATION_WAIT: Duration = Duration::from_secs(1);
 const REPORT_PAUSE: Duration = Duration::from_secs(1);
 
-pub(crate) struct Custody {
+pub(crate) struct HeldInvocations {
     coordinator: u32,
-    client: Arc<Client>,
-    pool: Arc<Pool>,
+    client: Arc<CoordinatorClient>,
+    pool: Arc<ProcessPool>,
     /// The runner's one place for a suspect.
     isolation: Arc<Semaphore>,
     /// The term of the last answer.
     term: u64,
     /// The last term that has seen the tickets.
     adopter: watch::Sender<u64>,
-    all: BTreeMap<String, Kept>,
+    all: BTreeMap<String, HeldInvocation>,
 }
 
-struct Kept {
+struct HeldInvocation {
     /// Dropping it kills the process.
     task: JoinSet<()>,
     ticket: String,
@@ -51,7 +52,7 @@ struct Kept {
 struct Reporter {
     coordinator: u32,
     id: String,
-    client: Arc<Client>,
+    client: Arc<CoordinatorClient>,
     /// The term that started the invocation.
     origin: u64,
     adopter: watch::Receiver<u64>,
@@ -59,15 +60,15 @@ struct Reporter {
     reported_to: Arc<AtomicU64>,
 }
 
-impl Custody {
+impl HeldInvocations {
     pub(crate) fn new(
         coordinator: u32,
-        client: Arc<Client>,
-        pool: Arc<Pool>,
+        client: Arc<CoordinatorClient>,
+        pool: Arc<ProcessPool>,
         isolation: Arc<Semaphore>,
-    ) -> Custody {
+    ) -> HeldInvocations {
         let (adopter, all) = (watch::Sender::new(0), BTreeMap::new());
-        Custody { coordinator, client, pool, isolation, term: 0, adopter, all }
+        HeldInvocations { coordinator, client, pool, isolation, term: 0, adopter, all }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -75,9 +76,9 @@ impl Custody {
     }
 
     /// The members of a poll that list the invocations.
-    pub(crate) fn list(&mut self) -> Poll {
+    pub(crate) fn list(&mut self) -> RunnerPoll {
         self.all.retain(|_, kept| kept.task.try_join_next().is_none());
-        let mut poll = Poll { term: self.term, ..Poll::default() };
+        let mut poll = RunnerPoll { term: self.term, ..RunnerPoll::default() };
         let (is_adopted, mut bytes) = (*self.adopter.borrow() == self.term, 0);
         for (id, kept) in &self.all {
             if self.term != 0 && kept.reporter.reported_to.load(Ordering::Relaxed) == self.term {
@@ -94,7 +95,7 @@ impl Custody {
     }
 
     /// Follows the answer to a poll. Returns whether it renews the lease.
-    pub(crate) async fn apply(&mut self, work: Work) -> bool {
+    pub(crate) async fn apply(&mut self, work: RunnerWork) -> bool {
         let before = std::mem::replace(&mut self.term, work.term);
         if before != 0 && before != work.term {
             return false;
@@ -113,7 +114,7 @@ impl Custody {
         true
     }
 
-    fn start(&mut self, mut invocation: Invocation) {
+    fn start(&mut self, mut invocation: FunctionInvocation) {
         let reporter = Reporter {
             coordinator: self.coordinator,
             id: invocation.id.clone(),
@@ -126,7 +127,8 @@ impl Custody {
             (std::mem::take(&mut invocation.ticket), invocation.needs_lease);
         let mut task = JoinSet::new();
         task.spawn(run(self.pool.clone(), self.isolation.clone(), reporter.clone(), invocation));
-        self.all.insert(reporter.id.clone(), Kept { task, ticket, needs_lease, reporter });
+        self.all
+            .insert(reporter.id.clone(), HeldInvocation { task, ticket, needs_lease, reporter });
     }
 
     /// Ends the invocations that need the lease. Their results are void too, because a coordinator
@@ -134,7 +136,7 @@ impl Custody {
     pub(crate) fn end_lease(&mut self) {
         for kept in self.all.values_mut().filter(|kept| kept.needs_lease) {
             let reason = Bytes::from_static(b"its runner could not reach the coordinator");
-            let report = kept.reporter.report(Ending::Lost, reason);
+            let report = kept.reporter.report(InvocationEnd::Lost, reason);
             (kept.task, kept.needs_lease) = (JoinSet::new(), false);
             kept.task.spawn(kept.reporter.clone().deliver(report, Bytes::new(), None));
         }
@@ -146,23 +148,24 @@ impl Custody {
 }
 
 async fn run(
-    pool: Arc<Pool>,
+    pool: Arc<ProcessPool>,
     isolation: Arc<Semaphore>,
     reporter: Reporter,
-    invocation: Invocation,
+    invocation: FunctionInvocation,
 ) {
-    let alone = if invocation.is_suspect { reporter.isolate(isolation).await } else { None };
-    let outcome = if !invocation.is_suspect || alone.is_some() {
+    let isolation_permit =
+        if invocation.is_suspect { reporter.isolate(isolation).await } else { None };
+    let outcome = if !invocation.is_suspect || isolation_permit.is_some() {
         pool.invoke(&reporter.client, reporter.coordinator, &invocation).await
     } else {
-        Outcome::not_run(Ok((Ending::Busy, Bytes::new())))
+        ProcessOutcome::not_run(Ok((InvocationEnd::Busy, Bytes::new())))
     };
-    if let Err(Failure::Runner(reason)) = &outcome.result {
+    if let Err(ProcessFailure::Runner(reason)) = &outcome.result {
         tracing::warn!(function = invocation.invoked_arn, "cannot run a function: {reason}");
     }
     let (ending, payload) =
         outcome.result.unwrap_or_else(|failure| failure.into_report(&invocation.request_id));
-    let report = Report {
+    let report = InvocationReport {
         duration_us: outcome.duration.as_micros() as u64,
         log_tail: outcome.log_tail,
         ..reporter.report(ending, payload)
@@ -170,28 +173,29 @@ async fn run(
     let is_small = invocation.payload.len() <= EVENT_BYTES_MAX;
     let event = if is_small { invocation.payload.clone() } else { Bytes::new() };
     drop(invocation);
-    reporter.deliver(report, event, alone).await;
+    reporter.deliver(report, event, isolation_permit).await;
 }
 
 impl Reporter {
-    fn report(&self, ending: Ending, payload: Bytes) -> Report {
+    fn report(&self, ending: InvocationEnd, payload: Bytes) -> InvocationReport {
         let (coordinator, id) = (self.coordinator, self.id.clone());
-        Report { coordinator, id, ending, payload, ..Report::default() }
+        InvocationReport { coordinator, id, ending, payload, ..InvocationReport::default() }
     }
 
     /// Takes the place for a suspect, and tells the coordinator.
     async fn isolate(&self, isolation: Arc<Semaphore>) -> Option<OwnedSemaphorePermit> {
-        let alone = timeout(ISOLATION_WAIT, isolation.acquire_owned()).await.ok()?.ok()?;
-        self.client.report(self.report(Ending::Isolated, Bytes::new())).await.ok()?;
-        Some(alone)
+        let isolation_permit =
+            timeout(ISOLATION_WAIT, isolation.acquire_owned()).await.ok()?.ok()?;
+        self.client.report(self.report(InvocationEnd::Isolated, Bytes::new())).await.ok()?;
+        Some(isolation_permit)
     }
 
     /// Reports to each coordinator that adopts the invocation.
     async fn deliver(
         mut self,
-        mut report: Report,
+        mut report: InvocationReport,
         event: Bytes,
-        mut alone: Option<OwnedSemaphorePermit>,
+        mut isolation_permit: Option<OwnedSemaphorePermit>,
     ) {
         loop {
             let term = *self.adopter.borrow_and_update();
@@ -205,9 +209,9 @@ impl Reporter {
                 answer = self.client.report(report.clone()) => answer,
             };
             match answer {
-                Ok(to) if to == term && report.ending == Ending::Busy => return,
+                Ok(to) if to == term && report.ending == InvocationEnd::Busy => return,
                 Ok(to) => {
-                    drop(alone.take());
+                    drop(isolation_permit.take());
                     if to == term {
                         self.reported_to.store(term, Ordering::Relaxed);
                     }

@@ -25,21 +25,21 @@ pub fn temporary_root() -> PathBuf {
 }
 
 /// A runner's directory. It is locked, so a later runner can tell whether it was abandoned.
-pub struct Workspace {
+pub struct RunnerWorkspace {
     path: PathBuf,
     next: AtomicU64,
     _lock: File,
 }
 
 /// A directory in the workspace. Dropping it removes it in the background.
-pub struct Directory(pub PathBuf);
+pub struct WorkDirectory(pub PathBuf);
 
-impl Workspace {
+impl RunnerWorkspace {
     /// Only the runner and `group` can enter it.
     ///
     /// # Errors
     /// If it cannot be created.
-    pub fn create(env: &Env, group: Option<u32>) -> io::Result<Workspace> {
+    pub fn create(env: &Env, group: Option<u32>) -> io::Result<RunnerWorkspace> {
         let parent = std::path::absolute(temporary_root())?;
         for entry in fs::read_dir(&parent)?.flatten() {
             if entry.file_name().to_string_lossy().starts_with(PREFIX) {
@@ -52,17 +52,17 @@ impl Workspace {
         let lock = File::open(&path)?;
         lock.lock()?;
         File::create(path.join(MARKER))?;
-        Ok(Workspace { path, next: AtomicU64::new(0), _lock: lock })
+        Ok(RunnerWorkspace { path, next: AtomicU64::new(0), _lock: lock })
     }
 
     /// A new directory that belongs to `owner`, or to the runner.
     ///
     /// # Errors
     /// If it cannot be created.
-    pub fn directory(&self, owner: Option<u32>) -> io::Result<Directory> {
+    pub fn directory(&self, owner: Option<u32>) -> io::Result<WorkDirectory> {
         let path = self.path.join(self.next.fetch_add(1, Ordering::Relaxed).to_string());
         fs::create_dir(&path)?;
-        let directory = Directory(path);
+        let directory = WorkDirectory(path);
         chown(&directory.0, owner, owner)?;
         Ok(directory)
     }
@@ -92,13 +92,13 @@ fn remove(path: &Path) {
     }
 }
 
-impl Drop for Workspace {
+impl Drop for RunnerWorkspace {
     fn drop(&mut self) {
         remove(&self.path);
     }
 }
 
-impl Drop for Directory {
+impl Drop for WorkDirectory {
     fn drop(&mut self) {
         let path = std::mem::take(&mut self.0);
         if let Ok(runtime) = tokio::runtime::Handle::try_current() {

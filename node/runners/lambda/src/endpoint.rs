@@ -11,13 +11,13 @@ use std::time::Duration;
 
 use api_lambda::runner::family;
 use http::Uri;
-use node_client::in_time;
+use node_client::with_timeout;
 use tokio::io::copy_bidirectional;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
 
-use crate::host::Host;
-use crate::runtimes::Launch;
+use crate::host::RunnerHost;
+use crate::runtimes::ProcessLaunch;
 
 /// A process on AWS can open about as many files.
 const CONNECTIONS_MAX: usize = 1000;
@@ -25,15 +25,15 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 
 /// Dropping a relay closes its port and its connections.
 #[derive(Default)]
-pub(crate) struct Relay(JoinSet<()>);
+pub(crate) struct EndpointRelay(JoinSet<()>);
 
 /// Sets the variables for `endpoint`, and starts a relay if the runtime needs one.
 pub(crate) fn connect(
-    host: &Arc<Host>,
+    host: &Arc<RunnerHost>,
     endpoint: &Uri,
     runtime: &str,
-    launch: &mut Launch,
-) -> io::Result<Relay> {
+    launch: &mut ProcessLaunch,
+) -> io::Result<EndpointRelay> {
     let bundle = host.config.target.ca_bundle.as_ref();
     let bundle = bundle.and_then(|file| std::path::absolute(file).ok());
     if let Some(file) = &bundle {
@@ -49,7 +49,7 @@ pub(crate) fn connect(
     };
     let is_chosen = |name: &str| launch.variables.contains_key(name);
     let relayed = relayed.filter(|name| !is_chosen(name) && !is_chosen("AWS_ENDPOINT_URL"));
-    let mut relay = Relay::default();
+    let mut relay = EndpointRelay::default();
     if let Some(name) = relayed {
         let address = relay.start(host.clone(), endpoint.clone())?;
         launch.suggest(name, &format!("http://{address}"));
@@ -58,8 +58,8 @@ pub(crate) fn connect(
     Ok(relay)
 }
 
-impl Relay {
-    fn start(&mut self, host: Arc<Host>, endpoint: Uri) -> io::Result<SocketAddr> {
+impl EndpointRelay {
+    fn start(&mut self, host: Arc<RunnerHost>, endpoint: Uri) -> io::Result<SocketAddr> {
         let listener = std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         listener.set_nonblocking(true)?;
         let address = listener.local_addr()?;
@@ -68,7 +68,7 @@ impl Relay {
     }
 }
 
-async fn serve(listener: TcpListener, host: Arc<Host>, endpoint: Uri) {
+async fn serve(listener: TcpListener, host: Arc<RunnerHost>, endpoint: Uri) {
     let mut connections = JoinSet::new();
     loop {
         if connections.len() == CONNECTIONS_MAX {
@@ -83,9 +83,9 @@ async fn serve(listener: TcpListener, host: Arc<Host>, endpoint: Uri) {
     }
 }
 
-async fn copy(mut process: TcpStream, host: Arc<Host>, endpoint: Uri) -> anyhow::Result<()> {
+async fn copy(mut process: TcpStream, host: Arc<RunnerHost>, endpoint: Uri) -> anyhow::Result<()> {
     process.set_nodelay(true)?;
-    let mut node = in_time(host.config.target.open(&host.env, &endpoint)).await?;
+    let mut node = with_timeout(host.config.target.open(&host.env, &endpoint)).await?;
     copy_bidirectional(&mut process, &mut node).await?;
     Ok(())
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::Context;
 use bytes::Bytes;
 use http::{Request, Uri};
-use node_client::{Connection, ServiceError, Target};
+use node_client::{ApiConnection, ApiTarget, ServiceError};
 use parking_lot::Mutex;
 use raft::env::{Backoff, Env};
 use tokio::time::{sleep, timeout};
@@ -24,20 +24,25 @@ pub type KeySource =
     Arc<dyn Fn() -> anyhow::Result<(String, String, Option<String>)> + Send + Sync>;
 
 /// A client of several nodes. It sends only POST requests.
-pub struct Failover {
-    target: Target,
+pub struct FailoverClient {
+    target: ApiTarget,
     endpoints: Vec<Uri>,
     key: Option<KeySource>,
     env: Env,
     /// The number of failed polls, which selects the endpoint.
     failovers: AtomicUsize,
-    idle: Mutex<Vec<(Uri, Connection)>>,
+    idle: Mutex<Vec<(Uri, ApiConnection)>>,
 }
 
-impl Failover {
+impl FailoverClient {
     /// `endpoints` and `key` replace those of `target`. There must be at least one endpoint.
-    pub fn new(target: Target, endpoints: Vec<Uri>, key: Option<KeySource>, env: Env) -> Failover {
-        Failover {
+    pub fn new(
+        target: ApiTarget,
+        endpoints: Vec<Uri>,
+        key: Option<KeySource>,
+        env: Env,
+    ) -> FailoverClient {
+        FailoverClient {
             target,
             endpoints,
             key,
@@ -111,7 +116,7 @@ impl Failover {
         answer.inspect_err(|_| self.idle.lock().clear())
     }
 
-    async fn connect(&self, endpoint: &Uri) -> anyhow::Result<Connection> {
+    async fn connect(&self, endpoint: &Uri) -> anyhow::Result<ApiConnection> {
         let idle = self.idle.lock().pop();
         if let Some((_, connection)) = idle.filter(|(to, _)| to == endpoint) {
             return Ok(connection);

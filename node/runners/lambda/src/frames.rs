@@ -20,14 +20,14 @@ const MAGIC: [u8; 3] = [0xa5, 0x5a, 0x00];
 const HAS_TIME: u8 = 0b10;
 const TIME_BYTES: usize = 8;
 
-pub(crate) struct Message {
+pub(crate) struct LogMessage {
     pub(crate) text: String,
     pub(crate) is_frame: bool,
 }
 
 /// It holds one message at most, whatever length a frame announces.
 #[derive(Default)]
-pub(crate) struct Splitter {
+pub(crate) struct LogFrameSplitter {
     partial: Vec<u8>,
     state: State,
 }
@@ -41,9 +41,9 @@ enum State {
     Frame(u32),
 }
 
-impl Splitter {
+impl LogFrameSplitter {
     /// Returns the messages that these bytes complete.
-    pub(crate) fn feed(&mut self, bytes: &[u8]) -> Vec<Message> {
+    pub(crate) fn feed(&mut self, bytes: &[u8]) -> Vec<LogMessage> {
         let mut messages = Vec::new();
         for &byte in bytes {
             self.partial.push(byte);
@@ -73,9 +73,9 @@ impl Splitter {
     }
 
     /// Ends the current message. So an incomplete frame takes nothing from the next invocation.
-    pub(crate) fn end(&mut self) -> Option<Message> {
+    pub(crate) fn end(&mut self) -> Option<LogMessage> {
         let (bytes, state) = (std::mem::take(&mut self.partial), std::mem::take(&mut self.state));
-        (!bytes.is_empty() && state != State::Header).then(|| Message {
+        (!bytes.is_empty() && state != State::Header).then(|| LogMessage {
             text: String::from_utf8_lossy(&bytes).into_owned(),
             is_frame: state != State::Line,
         })

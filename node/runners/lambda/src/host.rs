@@ -8,29 +8,29 @@ use raft::env::Env;
 use tokio::sync::Semaphore;
 use tokio::task::spawn_blocking;
 
-use crate::config::Config;
-use crate::directory::Workspace;
-use crate::runtimes::Runtimes;
+use crate::config::FunctionRunnerConfig;
+use crate::directory::RunnerWorkspace;
+use crate::runtimes::InstalledRuntimes;
 use crate::sandbox::{Sandbox, SandboxMode};
 
 /// The most output of all processes that waits to be sent.
 pub(crate) const LOG_BUDGET_BYTES: u32 = 64 << 20;
 
-pub(crate) struct Host {
-    pub(crate) config: Config,
+pub(crate) struct RunnerHost {
+    pub(crate) config: FunctionRunnerConfig,
     pub(crate) env: Env,
     pub(crate) endpoints: Vec<Uri>,
     /// The functions' user, unless it is the runner's.
     pub(crate) user: Option<u32>,
-    pub(crate) workspace: Workspace,
+    pub(crate) workspace: RunnerWorkspace,
     /// The error says why functions run without one.
     pub(crate) sandbox: Result<Sandbox, String>,
-    pub(crate) runtimes: Runtimes,
+    pub(crate) runtimes: InstalledRuntimes,
     pub(crate) log_budget: Arc<Semaphore>,
 }
 
-impl Host {
-    pub(crate) async fn open(config: Config, env: Env) -> anyhow::Result<Host> {
+impl RunnerHost {
+    pub(crate) async fn open(config: FunctionRunnerConfig, env: Env) -> anyhow::Result<RunnerHost> {
         let mut endpoints = vec![config.target.url().await?];
         endpoints.extend(config.flags.fallback_endpoints.iter().cloned());
         endpoints.dedup();
@@ -40,11 +40,11 @@ impl Host {
             rustix::process::umask(rustix::fs::Mode::from_raw_mode(0o022));
         }
         let workspace =
-            Workspace::create(&env, user).context("cannot create a directory in TMPDIR")?;
-        Ok(Host {
+            RunnerWorkspace::create(&env, user).context("cannot create a directory in TMPDIR")?;
+        Ok(RunnerHost {
             sandbox: find_sandbox(&config, &workspace, user).await?,
             workspace,
-            runtimes: Runtimes::find(user).await,
+            runtimes: InstalledRuntimes::find(user).await,
             log_budget: Arc::new(Semaphore::new(LOG_BUDGET_BYTES as usize)),
             config,
             env,
@@ -60,8 +60,8 @@ impl Host {
 }
 
 async fn find_sandbox(
-    config: &Config,
-    workspace: &Workspace,
+    config: &FunctionRunnerConfig,
+    workspace: &RunnerWorkspace,
     user: Option<u32>,
 ) -> anyhow::Result<Result<Sandbox, String>> {
     let found = if config.flags.sandbox == SandboxMode::Off {

@@ -34,7 +34,7 @@ mod sandbox;
 mod system_log;
 mod unzip;
 
-pub use config::{Config, Flags};
+pub use config::{FunctionRunFlags, FunctionRunnerConfig};
 pub use runtimes::install::{InstallFlags, install};
 pub use sandbox::SandboxMode;
 
@@ -43,16 +43,16 @@ pub use sandbox::SandboxMode;
 /// # Errors
 /// If the configuration is invalid, or the temporary directory or a required sandbox is unusable.
 pub fn run(
-    config: Config,
+    config: FunctionRunnerConfig,
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async move {
         protect_credentials()?;
         let grace = Duration::from_secs(config.flags.grace_seconds.into());
-        let host = Arc::new(host::Host::open(config, env).await?);
-        let pool = Arc::new(pool::Pool::new(host.clone()));
-        let polling = polling::Polling::new(host.clone(), pool.clone(), stop.clone());
+        let host = Arc::new(host::RunnerHost::open(config, env).await?);
+        let pool = Arc::new(pool::ProcessPool::new(host.clone()));
+        let polling = polling::CoordinatorPoller::new(host.clone(), pool.clone(), stop.clone());
         let serve = async {
             join_all((0..COORDINATORS).map(|coordinator| polling.serve(coordinator))).await;
             let all_logs_sent = host.log_budget.acquire_many(host::LOG_BUDGET_BYTES);

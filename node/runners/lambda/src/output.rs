@@ -5,16 +5,16 @@ use std::io::{self, PipeReader};
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_lambda::runner::{LOGS_PATH, LogLevels, Logs, TAIL_BYTES_MAX};
+use api_lambda::runner::{LOGS_PATH, LogLevels, ProcessLogs, TAIL_BYTES_MAX};
 use parking_lot::Mutex;
 use tokio::net::unix::pipe::Receiver;
 use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tokio::task::{JoinSet, yield_now};
 
-use crate::client::Client;
-use crate::failure::Failure;
-use crate::frames::{Message, Splitter};
-use crate::host::Host;
+use crate::client::CoordinatorClient;
+use crate::failure::ProcessFailure;
+use crate::frames::{LogFrameSplitter, LogMessage};
+use crate::host::RunnerHost;
 use crate::system_log::is_below;
 
 /// The most output from the end of one invocation to the end of the next.
@@ -31,37 +31,37 @@ const BATCH_WAIT: Duration = Duration::from_millis(250);
 /// A line, its time in milliseconds, and its share of the host's budget.
 type Line = (String, u64, OwnedSemaphorePermit);
 
-pub(crate) struct Output {
+pub(crate) struct FunctionOutput {
     pipe: Arc<Receiver>,
     lines: Arc<Mutex<Lines>>,
     _reader: JoinSet<()>,
 }
 
 struct Lines {
-    host: Arc<Host>,
+    host: Arc<RunnerHost>,
     /// The host's budget bounds this queue.
     queue: mpsc::UnboundedSender<Line>,
-    splitter: Splitter,
+    splitter: LogFrameSplitter,
     levels: Option<LogLevels>,
     tail: VecDeque<u8>,
     bytes: usize,
     dropped: u64,
 }
 
-impl Output {
+impl FunctionOutput {
     /// Copies `pipe` to the log stream that `stream` names.
     pub(crate) fn start(
-        client: Arc<Client>,
+        client: Arc<CoordinatorClient>,
         pipe: PipeReader,
-        stream: Logs,
+        stream: ProcessLogs,
         levels: Option<LogLevels>,
-    ) -> io::Result<Output> {
+    ) -> io::Result<FunctionOutput> {
         let pipe = Arc::new(Receiver::from_owned_fd(pipe.into())?);
         let (queue, queued) = mpsc::unbounded_channel();
         let lines = Arc::new(Mutex::new(Lines {
             host: client.host.clone(),
             queue,
-            splitter: Splitter::default(),
+            splitter: LogFrameSplitter::default(),
             levels,
             tail: VecDeque::new(),
             bytes: 0,
@@ -70,7 +70,7 @@ impl Output {
         tokio::spawn(keep_sending(client, stream, queued));
         let mut reader = JoinSet::new();
         reader.spawn(keep_reading(pipe.clone(), lines.clone()));
-        Ok(Output { pipe, lines, _reader: reader })
+        Ok(FunctionOutput { pipe, lines, _reader: reader })
     }
 
     /// Reads all that the process has written, and then adds lines of the runner.
@@ -94,12 +94,12 @@ impl Output {
         }
     }
 
-    pub(crate) fn check_limit(&self) -> Result<(), Failure> {
+    pub(crate) fn check_limit(&self) -> Result<(), ProcessFailure> {
         if self.lines.lock().bytes <= OUTPUT_BYTES_MAX {
             return Ok(());
         }
         let message = format!("The function wrote more than {OUTPUT_BYTES_MAX} bytes of output");
-        Err(Failure::Function("Runtime.OutputLimitExceeded", message))
+        Err(ProcessFailure::Function("Runtime.OutputLimitExceeded", message))
     }
 
     /// Returns the end of an invocation's output, and renews the limit unless it was exceeded.
@@ -130,7 +130,7 @@ impl Lines {
     }
 
     /// A runtime client has applied the level to its frames, or the function has overridden it.
-    fn add(&mut self, Message { text, is_frame }: Message) {
+    fn add(&mut self, LogMessage { text, is_frame }: LogMessage) {
         self.bytes += LINE_OVERHEAD_BYTES;
         if !is_frame && self.levels.as_ref().is_some_and(|it| is_below(&text, &it.application)) {
             return;
@@ -169,8 +169,8 @@ async fn keep_reading(pipe: Arc<Receiver>, lines: Arc<Mutex<Lines>>) {
 
 /// Outlives the process until its last lines are sent.
 async fn keep_sending(
-    client: Arc<Client>,
-    mut batch: Logs,
+    client: Arc<CoordinatorClient>,
+    mut batch: ProcessLogs,
     mut queued: mpsc::UnboundedReceiver<Line>,
 ) {
     let (mut is_behind, mut has_warned) = (false, false);

@@ -4,41 +4,49 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_lambda::runner::{LEASE, Poll};
+use api_lambda::runner::{LEASE, RunnerPoll};
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep, timeout_at};
 use tokio_util::sync::CancellationToken;
 
-use crate::client::Client;
-use crate::custody::Custody;
+use crate::client::CoordinatorClient;
+use crate::custody::HeldInvocations;
 use crate::failover::RETRIES;
-use crate::host::Host;
-use crate::pool::Pool;
+use crate::host::RunnerHost;
+use crate::pool::ProcessPool;
 
 /// How long after the end of its lease a runner still hopes for a coordinator. Then it ends all of
 /// that coordinator's invocations, and forgets their results.
 const OUTAGE_MAX: Duration = Duration::from_secs(60);
 
-pub(crate) struct Polling {
+pub(crate) struct CoordinatorPoller {
     id: String,
-    host: Arc<Host>,
-    pool: Arc<Pool>,
+    host: Arc<RunnerHost>,
+    pool: Arc<ProcessPool>,
     stop: CancellationToken,
     isolation: Arc<Semaphore>,
 }
 
-impl Polling {
-    pub(crate) fn new(host: Arc<Host>, pool: Arc<Pool>, stop: CancellationToken) -> Polling {
+impl CoordinatorPoller {
+    pub(crate) fn new(
+        host: Arc<RunnerHost>,
+        pool: Arc<ProcessPool>,
+        stop: CancellationToken,
+    ) -> CoordinatorPoller {
         let id = host.random_id();
         tracing::info!(runner = id, runtimes = ?host.runtimes.offer().0, "running functions");
-        Polling { id, host, pool, stop, isolation: Arc::new(Semaphore::new(1)) }
+        CoordinatorPoller { id, host, pool, stop, isolation: Arc::new(Semaphore::new(1)) }
     }
 
     /// Serves one coordinator until the runner stops and all its results are settled.
     pub(crate) async fn serve(&self, coordinator: u32) {
-        let client = Arc::new(Client::new(self.host.clone()));
-        let mut custody =
-            Custody::new(coordinator, client.clone(), self.pool.clone(), self.isolation.clone());
+        let client = Arc::new(CoordinatorClient::new(self.host.clone()));
+        let mut custody = HeldInvocations::new(
+            coordinator,
+            client.clone(),
+            self.pool.clone(),
+            self.isolation.clone(),
+        );
         let (mut lease_end, mut pause) = (Instant::now(), Duration::ZERO);
         for sequence in 1.. {
             if Instant::now() >= lease_end + OUTAGE_MAX {
@@ -73,12 +81,12 @@ impl Polling {
         }
     }
 
-    fn poll(&self, coordinator: u32, sequence: u64, listed: Poll) -> Poll {
+    fn poll(&self, coordinator: u32, sequence: u64, listed: RunnerPoll) -> RunnerPoll {
         let (runtimes, missing) = match self.stop.is_cancelled() {
             true => Default::default(),
             false => self.host.runtimes.offer(),
         };
-        Poll {
+        RunnerPoll {
             runner: self.id.clone(),
             coordinator,
             sequence,
@@ -93,7 +101,11 @@ impl Polling {
 }
 
 /// Waits for `step`, and ends the lease on time.
-async fn under_lease<T>(step: impl Future<Output = T>, end: Instant, custody: &mut Custody) -> T {
+async fn under_lease<T>(
+    step: impl Future<Output = T>,
+    end: Instant,
+    custody: &mut HeldInvocations,
+) -> T {
     let mut step = pin!(step);
     if let Ok(output) = timeout_at(end, &mut step).await {
         return output;

@@ -4,48 +4,48 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_lambda::room::Capacity;
-use api_lambda::runner::{Ending, Environment, Invocation};
+use api_lambda::runner::{FunctionInvocation, InvocationEnd, ProcessEnvironment};
 use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
-use crate::admission::Admission;
-use crate::client::Client;
-use crate::code::Cache;
-use crate::failure::Failure;
-use crate::host::Host;
-use crate::process::{Outcome, Process};
+use crate::admission::RunnerAdmission;
+use crate::client::CoordinatorClient;
+use crate::code::CodeCache;
+use crate::failure::ProcessFailure;
+use crate::host::RunnerHost;
+use crate::process::{FunctionProcess, ProcessOutcome};
 
 const EVICTION_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(crate) struct Pool {
-    host: Arc<Host>,
-    code: Cache,
-    pub(crate) admission: Admission,
+pub(crate) struct ProcessPool {
+    host: Arc<RunnerHost>,
+    code: CodeCache,
+    pub(crate) admission: RunnerAdmission,
     /// The least recently used process comes first.
-    idle: Mutex<Vec<(Process, Capacity)>>,
+    idle: Mutex<Vec<(FunctionProcess, Capacity)>>,
 }
 
-impl Pool {
-    pub(crate) fn new(host: Arc<Host>) -> Pool {
-        let admission = Admission::new(host.config.flags.capacity(&host.env));
-        Pool { host, code: Cache::new(), admission, idle: Mutex::default() }
+impl ProcessPool {
+    pub(crate) fn new(host: Arc<RunnerHost>) -> ProcessPool {
+        let admission = RunnerAdmission::new(host.config.flags.capacity(&host.env));
+        ProcessPool { host, code: CodeCache::new(), admission, idle: Mutex::default() }
     }
 
     /// Runs an invocation. Dropping the future kills its process.
     pub(crate) async fn invoke(
         &self,
-        client: &Arc<Client>,
+        client: &Arc<CoordinatorClient>,
         coordinator: u32,
-        invocation: &Invocation,
-    ) -> Outcome {
+        invocation: &FunctionInvocation,
+    ) -> ProcessOutcome {
         let Some(slot) = self.admission.admit(coordinator, &invocation.demand) else {
-            return Outcome::not_run(Ok((Ending::Busy, Bytes::new())));
+            return ProcessOutcome::not_run(Ok((InvocationEnd::Busy, Bytes::new())));
         };
         let mut process = match self.process(client, &invocation.environment).await {
             Ok(process) => process,
-            Err(failure) => return Outcome::not_run(Err(failure)),
+            Err(failure) => return ProcessOutcome::not_run(Err(failure)),
         };
         let outcome = process.invoke(invocation).await;
         if outcome.result.is_ok() {
@@ -59,9 +59,9 @@ impl Pool {
 
     async fn process(
         &self,
-        client: &Arc<Client>,
-        wanted: &Environment,
-    ) -> Result<Process, Failure> {
+        client: &Arc<CoordinatorClient>,
+        wanted: &ProcessEnvironment,
+    ) -> Result<FunctionProcess, ProcessFailure> {
         // A process that ended after its last result is not this invocation's failure.
         if let Some(mut process) = self.take_warm(client, wanted)
             && process.resume().await
@@ -70,11 +70,15 @@ impl Pool {
         }
         let code = self.code.get(client, wanted).await?;
         let (client, wanted) = (client.clone(), wanted.clone());
-        spawn_blocking(move || Process::start(client, wanted, code)).await?
+        spawn_blocking(move || FunctionProcess::start(client, wanted, code)).await?
     }
 
     /// Takes a warm process, or makes room for a new one.
-    fn take_warm(&self, client: &Client, wanted: &Environment) -> Option<Process> {
+    fn take_warm(
+        &self,
+        client: &CoordinatorClient,
+        wanted: &ProcessEnvironment,
+    ) -> Option<FunctionProcess> {
         let mut idle = self.idle.lock();
         idle.retain(|(process, _)| {
             !process.runs(wanted) || process.is_current(wanted, client.endpoint())
@@ -83,7 +87,7 @@ impl Pool {
         let found = found.map(|index| idle.remove(index).0);
         let free = self.admission.free();
         let mut held = idle.iter().fold(Capacity::default(), |sum, (_, one)| sum + *one);
-        while !free.holds(held) && !idle.is_empty() {
+        while !free.contains(held) && !idle.is_empty() {
             held = held - idle.remove(0).1;
         }
         found

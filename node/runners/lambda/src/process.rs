@@ -6,7 +6,7 @@ use std::process::ExitStatus;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_lambda::runner::{Ending, Environment, Invocation, Logs};
+use api_lambda::runner::{FunctionInvocation, InvocationEnd, ProcessEnvironment, ProcessLogs};
 use bytes::Bytes;
 use http::Uri;
 use node_client::process_group::ProcessGroup;
@@ -14,18 +14,18 @@ use rustix::io::Errno;
 use tokio::process::{Child, Command};
 use tokio::time::{Instant, sleep_until};
 
-use crate::client::Client;
+use crate::client::CoordinatorClient;
 use crate::code::FunctionFiles;
-use crate::directory::Directory;
-use crate::endpoint::{self, Relay};
-use crate::failure::Failure;
-use crate::host::Host;
+use crate::directory::WorkDirectory;
+use crate::endpoint::{self, EndpointRelay};
+use crate::failure::ProcessFailure;
+use crate::host::RunnerHost;
 use crate::memory::largest_resident_bytes;
-use crate::output::Output;
-use crate::runtime_api::{self, Call, Reply, RuntimeApi};
-use crate::runtimes::Places;
-use crate::sandbox::{Enclosure, Mounts};
-use crate::system_log::{SystemLog, Usage};
+use crate::output::FunctionOutput;
+use crate::runtime_api::{self, RuntimeApi, RuntimeCall, RuntimeReply};
+use crate::runtimes::ProcessDirectories;
+use crate::sandbox::{ProcessSandbox, SandboxMounts};
+use crate::system_log::{InvocationUsage, SystemLog};
 
 /// AWS gives a start this long, and then tries again within the function's timeout.
 const INIT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -37,18 +37,18 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(100);
 const CREDENTIALS_MARGIN_SECONDS: u64 = 120;
 
 /// Dropping a process kills its process group and its sandbox.
-pub(crate) struct Process {
+pub(crate) struct FunctionProcess {
     child: Child,
     _group: ProcessGroup,
-    enclosure: Option<Enclosure>,
+    enclosure: Option<ProcessSandbox>,
     /// The program, until it first calls the Runtime API.
     starting: Option<PathBuf>,
     api: RuntimeApi,
-    _relay: Relay,
-    output: Output,
-    _directories: (FunctionFiles, Directory),
-    host: Arc<Host>,
-    function: Environment,
+    _relay: EndpointRelay,
+    output: FunctionOutput,
+    _directories: (FunctionFiles, WorkDirectory),
+    host: Arc<RunnerHost>,
+    function: ProcessEnvironment,
     endpoint: Uri,
     /// Wall time, because credentials also expire while the machine is suspended.
     started_ms: u64,
@@ -56,33 +56,35 @@ pub(crate) struct Process {
     idle_since: Instant,
     next_check: Instant,
     peak_bytes: u64,
-    /// The request for the next event, after [`Process::resume`].
-    waiting: Option<Reply>,
+    /// The request for the next event, after [`FunctionProcess::resume`].
+    waiting: Option<RuntimeReply>,
 }
 
-pub(crate) struct Outcome {
-    pub(crate) result: Result<(Ending, Bytes), Failure>,
+pub(crate) struct ProcessOutcome {
+    pub(crate) result: Result<(InvocationEnd, Bytes), ProcessFailure>,
     pub(crate) duration: Duration,
     pub(crate) log_tail: String,
 }
 
-impl Outcome {
-    pub(crate) fn not_run(result: Result<(Ending, Bytes), Failure>) -> Outcome {
-        Outcome { result, duration: Duration::ZERO, log_tail: String::new() }
+impl ProcessOutcome {
+    pub(crate) fn not_run(
+        result: Result<(InvocationEnd, Bytes), ProcessFailure>,
+    ) -> ProcessOutcome {
+        ProcessOutcome { result, duration: Duration::ZERO, log_tail: String::new() }
     }
 }
 
-impl Process {
+impl FunctionProcess {
     /// Starts a process. This blocks.
     pub(crate) fn start(
-        client: Arc<Client>,
-        function: Environment,
+        client: Arc<CoordinatorClient>,
+        function: ProcessEnvironment,
         code: FunctionFiles,
-    ) -> Result<Process, Failure> {
+    ) -> Result<FunctionProcess, ProcessFailure> {
         let (host, endpoint) = (client.host.clone(), client.endpoint().clone());
         let started_ms = host.env.clock.now().0;
         let day = api_wire::timestamp::utc(started_ms).format("%Y/%m/%d");
-        let logs = Logs {
+        let logs = ProcessLogs {
             account: function.account.clone(),
             region: function.region.clone(),
             name: function.name.clone(),
@@ -100,13 +102,18 @@ impl Process {
             std::os::unix::fs::fchown(&writer, host.user, None)?;
         }
         let layers = code.layers.as_ref().map(|layers| layers.0.as_path());
-        let mounts = Mounts { task: &code.task.0, layers, tmp: &home.0, runtime: &[] };
+        let mounts = SandboxMounts { task: &code.task.0, layers, tmp: &home.0, runtime: &[] };
         let seen = if host.sandbox.is_ok() { mounts.inside() } else { mounts };
         let layers = layers.and(seen.layers);
-        let places = Places { task: seen.task, layers, tmp: seen.tmp, task_on_host: mounts.task };
-        let mut launch = host.runtimes.launch(&function, &places)?;
+        let directories = ProcessDirectories {
+            task: seen.task,
+            layers,
+            tmp: seen.tmp,
+            task_on_host: mounts.task,
+        };
+        let mut launch = host.runtimes.launch(&function, &directories)?;
         let relay = endpoint::connect(&host, &endpoint, &function.runtime, &mut launch)?;
-        let mounts = Mounts { runtime: &launch.directories, ..mounts };
+        let mounts = SandboxMounts { runtime: &launch.directories, ..mounts };
         let mut command = launch.command(seen.task, host.user);
         command
             .env("AWS_LAMBDA_RUNTIME_API", listener.local_addr()?.to_string())
@@ -115,14 +122,14 @@ impl Process {
         let (child, enclosure) = spawn(&host, &mut command, &mounts, |command| {
             command.stdout(stdout).stderr(stderr).process_group(group.id());
         })?;
-        Ok(Process {
+        Ok(FunctionProcess {
             api: RuntimeApi::start(listener, child.id().filter(|_| enclosure.is_some()))?,
             child,
             _group: group,
             enclosure,
             starting: Some(command.as_std().get_program().into()),
             _relay: relay,
-            output: Output::start(client, reader, logs, function.json_logs.clone())?,
+            output: FunctionOutput::start(client, reader, logs, function.json_logs.clone())?,
             _directories: (code, home),
             host,
             function,
@@ -136,14 +143,14 @@ impl Process {
     }
 
     /// Whether the process belongs to the same version of the same function.
-    pub(crate) fn runs(&self, other: &Environment) -> bool {
+    pub(crate) fn runs(&self, other: &ProcessEnvironment) -> bool {
         let own = &self.function;
         (&own.name, &own.version, &own.account, &own.region)
             == (&other.name, &other.version, &other.account, &other.region)
     }
 
     /// Whether its code, configuration, endpoint and credentials are good for another invocation.
-    pub(crate) fn is_current(&self, wanted: &Environment, endpoint: &Uri) -> bool {
+    pub(crate) fn is_current(&self, wanted: &ProcessEnvironment, endpoint: &Uri) -> bool {
         let age_seconds = self.host.env.clock.now().0.saturating_sub(self.started_ms) / 1000;
         let needed = age_seconds + u64::from(wanted.timeout_seconds) + CREDENTIALS_MARGIN_SECONDS;
         self.function.id == wanted.id
@@ -166,7 +173,7 @@ impl Process {
     }
 
     /// Runs an invocation in a new or resumed process, and logs it as AWS does.
-    pub(crate) async fn invoke(&mut self, invocation: &Invocation) -> Outcome {
+    pub(crate) async fn invoke(&mut self, invocation: &FunctionInvocation) -> ProcessOutcome {
         let limit = Duration::from_secs(self.function.timeout_seconds.into());
         let (ready, init) = match self.waiting.take() {
             Some(reply) => (Ok(reply), None),
@@ -179,22 +186,22 @@ impl Process {
         let began = Instant::now();
         let result = async { self.handle(invocation, ready?, limit).await }.await;
         let duration = began.elapsed();
-        let usage = Usage { init, duration, peak_bytes: self.peak_bytes };
+        let usage = InvocationUsage { init, duration, peak_bytes: self.peak_bytes };
         self.output.write(&self.log(invocation).end(&usage, result.as_ref().err()));
         self.idle_since = Instant::now();
         let tail = Some(self.output.end_invocation()).filter(|_| invocation.wants_tail);
-        Outcome { result, duration, log_tail: tail.unwrap_or_default() }
+        ProcessOutcome { result, duration, log_tail: tail.unwrap_or_default() }
     }
 
-    fn log<'a>(&'a self, invocation: &'a Invocation) -> SystemLog<'a> {
+    fn log<'a>(&'a self, invocation: &'a FunctionInvocation) -> SystemLog<'a> {
         let now_ms = self.host.env.clock.now().0;
         SystemLog { function: &self.function, request_id: &invocation.request_id, now_ms }
     }
 
-    async fn ready(&mut self, limit: Duration) -> Result<Reply, Failure> {
+    async fn ready(&mut self, limit: Duration) -> Result<RuntimeReply, ProcessFailure> {
         let began = Instant::now();
         loop {
-            if let (Call::Next, reply) = self.next_call(began, limit).await?
+            if let (RuntimeCall::Next, reply) = self.next_call(began, limit).await?
                 && !reply.is_closed()
             {
                 return Ok(reply);
@@ -204,20 +211,20 @@ impl Process {
 
     async fn handle(
         &mut self,
-        invocation: &Invocation,
-        waiting: Reply,
+        invocation: &FunctionInvocation,
+        waiting: RuntimeReply,
         limit: Duration,
-    ) -> Result<(Ending, Bytes), Failure> {
+    ) -> Result<(InvocationEnd, Bytes), ProcessFailure> {
         let began = Instant::now();
         let deadline_ms = self.host.env.clock.now().0 + limit.as_millis() as u64;
         let _ = waiting.send(runtime_api::event(invocation, deadline_ms));
         loop {
             match self.next_call(began, limit).await? {
                 // As on AWS, a client that asks again gets the same event.
-                (Call::Next, reply) => {
+                (RuntimeCall::Next, reply) => {
                     drop(reply.send(runtime_api::event(invocation, deadline_ms)))
                 }
-                (Call::Done { request_id, ending, payload }, reply)
+                (RuntimeCall::Done { request_id, ending, payload }, reply)
                     if request_id == invocation.request_id =>
                 {
                     if self.peak_bytes == 0 {
@@ -236,14 +243,14 @@ impl Process {
         &mut self,
         began: Instant,
         limit: Duration,
-    ) -> Result<(Call, Reply), Failure> {
+    ) -> Result<(RuntimeCall, RuntimeReply), ProcessFailure> {
         loop {
             tokio::select! {
                 biased;
-                () = sleep_until(began + limit) => return Err(Failure::timeout(limit)),
+                () = sleep_until(began + limit) => return Err(ProcessFailure::timeout(limit)),
                 () = sleep_until(self.next_check) => self.check_limits()?,
                 Some(call) = self.api.calls.recv() => match call {
-                    (Call::Fatal(failure), _) => return Err(failure),
+                    (RuntimeCall::Fatal(failure), _) => return Err(failure),
                     call => {
                         self.starting = None;
                         return Ok(call);
@@ -254,27 +261,29 @@ impl Process {
         }
     }
 
-    fn exit_failure(&mut self, of_child: ExitStatus) -> Failure {
+    fn exit_failure(&mut self, of_child: ExitStatus) -> ProcessFailure {
         let Some(enclosure) = &mut self.enclosure else {
-            return Failure::exit(of_child);
+            return ProcessFailure::exit(of_child);
         };
         let Some(status) = enclosure.exit_status() else {
-            return Failure::Runner("its sandbox failed; the function's log says why".to_owned());
+            return ProcessFailure::Runner(
+                "its sandbox failed; the function's log says why".to_owned(),
+            );
         };
         // These are the codes of `env` for a program that it cannot start.
         match (self.starting.as_ref().filter(|path| path.ends_with("bootstrap")), status.code()) {
             (Some(program), Some(126)) => start_failure(program, &Errno::ACCESS.into()),
             (Some(program), Some(127)) => start_failure(program, &Errno::NOENT.into()),
-            _ => Failure::exit(status),
+            _ => ProcessFailure::exit(status),
         }
     }
 
-    fn check_limits(&mut self) -> Result<(), Failure> {
+    fn check_limits(&mut self) -> Result<(), ProcessFailure> {
         self.peak_bytes = self.peak_bytes.max(self.child.id().map_or(0, largest_resident_bytes));
         self.next_check = Instant::now() + CHECK_INTERVAL;
         if self.peak_bytes > u64::from(self.function.memory_mb) << 20 {
             let message = "Runtime exited with error: signal: killed";
-            return Err(Failure::Function("Runtime.OutOfMemory", message.to_owned()));
+            return Err(ProcessFailure::Function("Runtime.OutOfMemory", message.to_owned()));
         }
         self.output.check_limit()
     }
@@ -282,11 +291,11 @@ impl Process {
 
 /// Starts `command`, in a sandbox if the runner has one. `connect` sets its output and its group.
 fn spawn(
-    host: &Host,
+    host: &RunnerHost,
     command: &mut Command,
-    mounts: &Mounts<'_>,
+    mounts: &SandboxMounts<'_>,
     connect: impl FnOnce(&mut Command),
-) -> Result<(Child, Option<Enclosure>), Failure> {
+) -> Result<(Child, Option<ProcessSandbox>), ProcessFailure> {
     let spawned = if let Ok(sandbox) = &host.sandbox {
         sandbox.spawn(command, mounts, connect).map(|(child, enclosure)| (child, Some(enclosure)))
     } else {
@@ -296,12 +305,12 @@ fn spawn(
     spawned.map_err(|error| start_failure(Path::new(command.as_std().get_program()), &error))
 }
 
-fn start_failure(program: &Path, error: &io::Error) -> Failure {
+fn start_failure(program: &Path, error: &io::Error) -> ProcessFailure {
     let message = format!("cannot start {}: {error}", program.display());
     let is_unusable =
         matches!(Errno::from_io_error(error), Some(Errno::NOENT | Errno::ACCESS | Errno::NOEXEC));
     if (is_unusable && program.ends_with("bootstrap")) || error.kind() == ErrorKind::InvalidInput {
-        return Failure::Function("Runtime.InvalidEntrypoint", message);
+        return ProcessFailure::Function("Runtime.InvalidEntrypoint", message);
     }
-    Failure::Runner(message)
+    ProcessFailure::Runner(message)
 }

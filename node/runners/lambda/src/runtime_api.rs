@@ -5,7 +5,7 @@ use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;
 
-use api_lambda::runner::{Ending, Invocation, PAYLOAD_BYTES_MAX};
+use api_lambda::runner::{FunctionInvocation, InvocationEnd, PAYLOAD_BYTES_MAX};
 use bytes::Bytes;
 use http::{HeaderValue, Request, StatusCode};
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
@@ -18,29 +18,29 @@ use tokio::net::TcpListener;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinSet, spawn_blocking};
 
-use crate::failure::Failure;
+use crate::failure::ProcessFailure;
 use crate::sandbox::peer;
 
 const CONNECTIONS_MAX: usize = 8;
 const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 
 type Response = http::Response<Full<Bytes>>;
-/// Answers a [`Call`]. Dropping it rejects the call.
-pub(crate) type Reply = oneshot::Sender<Response>;
+/// Answers a [`RuntimeCall`]. Dropping it rejects the call.
+pub(crate) type RuntimeReply = oneshot::Sender<Response>;
 
 /// A request of the runtime client.
-pub(crate) enum Call {
+pub(crate) enum RuntimeCall {
     /// It waits for an event.
     Next,
     /// The handler returned or threw.
-    Done { request_id: String, ending: Ending, payload: Bytes },
+    Done { request_id: String, ending: InvocationEnd, payload: Bytes },
     /// The process cannot go on.
-    Fatal(Failure),
+    Fatal(ProcessFailure),
 }
 
 /// A server. Dropping it closes its port and its connections.
 pub(crate) struct RuntimeApi {
-    pub(crate) calls: mpsc::Receiver<(Call, Reply)>,
+    pub(crate) calls: mpsc::Receiver<(RuntimeCall, RuntimeReply)>,
     _server: JoinSet<()>,
 }
 
@@ -67,7 +67,7 @@ async fn serve(
     listener: TcpListener,
     address: SocketAddr,
     launcher: Option<u32>,
-    calls: mpsc::Sender<(Call, Reply)>,
+    calls: mpsc::Sender<(RuntimeCall, RuntimeReply)>,
 ) {
     let mut connections = JoinSet::new();
     loop {
@@ -96,7 +96,7 @@ async fn serve(
 
 async fn answer(
     request: Request<Incoming>,
-    calls: mpsc::Sender<(Call, Reply)>,
+    calls: mpsc::Sender<(RuntimeCall, RuntimeReply)>,
 ) -> Result<Response, Infallible> {
     let Some(call) = parse(request).await else {
         return Ok(json(StatusCode::NOT_FOUND, r#"{"errorType":"NotFound"}"#));
@@ -107,7 +107,7 @@ async fn answer(
     Ok(response.await.unwrap_or_else(|_| json(StatusCode::BAD_REQUEST, rejection)))
 }
 
-async fn parse(request: Request<Incoming>) -> Option<Call> {
+async fn parse(request: Request<Incoming>) -> Option<RuntimeCall> {
     let (head, body) = request.into_parts();
     // Web pages can reach loopback ports, directly or under a host name of their own.
     let host = head.headers.get("host").and_then(|host| host.to_str().ok()?.split(':').next());
@@ -124,21 +124,23 @@ async fn parse(request: Request<Incoming>) -> Option<Call> {
         Err(error) => {
             return error
                 .is::<LengthLimitError>()
-                .then(|| Call::Fatal(Failure::result_too_large()));
+                .then(|| RuntimeCall::Fatal(ProcessFailure::result_too_large()));
         }
     };
     let (id, ending) = match (head.method.as_str(), &path[..]) {
-        ("GET", ["invocation", "next"]) => return Some(Call::Next),
-        ("POST", ["init", "error"]) => return Some(Call::Fatal(Failure::Init(payload))),
-        ("POST", ["invocation", id, "response"]) => (*id, Ending::Succeeded),
-        ("POST", ["invocation", id, "error"]) => (*id, Ending::Failed),
+        ("GET", ["invocation", "next"]) => return Some(RuntimeCall::Next),
+        ("POST", ["init", "error"]) => {
+            return Some(RuntimeCall::Fatal(ProcessFailure::Init(payload)));
+        }
+        ("POST", ["invocation", id, "response"]) => (*id, InvocationEnd::Succeeded),
+        ("POST", ["invocation", id, "error"]) => (*id, InvocationEnd::Failed),
         _ => return None,
     };
-    Some(Call::Done { request_id: id.to_owned(), ending, payload })
+    Some(RuntimeCall::Done { request_id: id.to_owned(), ending, payload })
 }
 
-/// The answer to [`Call::Next`].
-pub(crate) fn event(invocation: &Invocation, deadline_ms: u64) -> Response {
+/// The answer to [`RuntimeCall::Next`].
+pub(crate) fn event(invocation: &FunctionInvocation, deadline_ms: u64) -> Response {
     let mut response = json(StatusCode::OK, invocation.payload.clone());
     // JSON may have line breaks between its tokens, but a header may not.
     let context = invocation.client_context.as_ref().map(|json| json.replace(['\r', '\n'], " "));
@@ -156,7 +158,7 @@ pub(crate) fn event(invocation: &Invocation, deadline_ms: u64) -> Response {
     response
 }
 
-/// The answer to [`Call::Done`].
+/// The answer to [`RuntimeCall::Done`].
 pub(crate) fn accepted() -> Response {
     json(StatusCode::ACCEPTED, r#"{"status":"OK"}"#)
 }

@@ -2,24 +2,24 @@
 
 use std::time::Duration;
 
-use api_lambda::runner::Environment;
+use api_lambda::runner::ProcessEnvironment;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::failure::Failure;
+use crate::failure::ProcessFailure;
 
 /// In rising order.
 const LEVELS: [&str; 6] = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"];
 
 /// Makes the lines about one invocation.
 pub(crate) struct SystemLog<'a> {
-    pub(crate) function: &'a Environment,
+    pub(crate) function: &'a ProcessEnvironment,
     pub(crate) request_id: &'a str,
     pub(crate) now_ms: u64,
 }
 
 /// What an invocation took.
-pub(crate) struct Usage {
+pub(crate) struct InvocationUsage {
     /// The start of the process, if this invocation was its first.
     pub(crate) init: Option<Duration>,
     pub(crate) duration: Duration,
@@ -35,12 +35,16 @@ impl SystemLog<'_> {
         Vec::from_iter(self.event("INFO", "start", json!({"requestId": id, "version": version})))
     }
 
-    pub(crate) fn end(&self, usage: &Usage, failure: Option<&Failure>) -> Vec<String> {
+    pub(crate) fn end(
+        &self,
+        usage: &InvocationUsage,
+        failure: Option<&ProcessFailure>,
+    ) -> Vec<String> {
         let (id, memory_mb) = (self.request_id, self.function.memory_mb);
         let millis = |time: Duration| time.as_micros() as f64 / 1e3;
         let (duration_ms, init_ms) = (millis(usage.duration), usage.init.map(millis));
         let (billed_ms, used_mb) = (duration_ms.ceil() as u64, usage.peak_bytes.div_ceil(1 << 20));
-        let (status, error_type) = failure.map_or(("success", None), Failure::status);
+        let (status, error_type) = failure.map_or(("success", None), ProcessFailure::status);
         if self.function.json_logs.is_none() {
             let report = [
                 Some(format!(

@@ -15,13 +15,13 @@ const BLOCK_BYTES: u64 = 4096;
 
 /// What was unpacked so far. Archives that are merged share it, and so they share the limits.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Written {
+pub(crate) struct UnpackedTotals {
     bytes: u64,
     /// This includes links, and directories that only paths mention.
     files: usize,
 }
 
-impl Written {
+impl UnpackedTotals {
     /// An estimate.
     pub(crate) fn disk_bytes(self) -> u64 {
         self.bytes + self.files as u64 * BLOCK_BYTES
@@ -37,7 +37,11 @@ struct Unpacker<'a> {
 }
 
 /// Unpacks into the empty directory `root`, and adds to what was written `before`.
-pub(crate) fn unzip(zip: &[u8], root: &Path, before: Written) -> anyhow::Result<Written> {
+pub(crate) fn unzip(
+    zip: &[u8],
+    root: &Path,
+    before: UnpackedTotals,
+) -> anyhow::Result<UnpackedTotals> {
     let (mut archive, _) = archive::open(Cursor::new(zip)).map_err(anyhow::Error::msg)?;
     let mut unpacker =
         Unpacker { root, bytes: before.bytes, files: before.files, links: Vec::new() };
@@ -49,7 +53,7 @@ pub(crate) fn unzip(zip: &[u8], root: &Path, before: Written) -> anyhow::Result<
     for (path, target) in unpacker.links {
         symlink(target, path).context("cannot unzip a link")?;
     }
-    Ok(Written { bytes: unpacker.bytes, files: unpacker.files })
+    Ok(UnpackedTotals { bytes: unpacker.bytes, files: unpacker.files })
 }
 
 /// Moves the contents of `upper` into `lower`. Directories are merged, and all else is replaced.

@@ -13,8 +13,8 @@ use tokio::time::Instant;
 use crate::Context;
 
 /// A status lists every replica. So larger clusters keep it longer, and its cost per second stays.
-const KEEP: Duration = Duration::from_secs(1);
-const KEEP_PER_GROUP: Duration = Duration::from_millis(5);
+const CACHE_TTL: Duration = Duration::from_secs(1);
+const CACHE_TTL_PER_GROUP: Duration = Duration::from_millis(5);
 /// Bounds the memory of one status.
 const GROUPS_MAX: usize = 50_000;
 /// The most problems, and the most moves, in an output.
@@ -23,9 +23,9 @@ const CERTIFICATE_WARNING_MS: u64 = 14 * 86_400_000;
 const CLOCK_OFFSET_MS_MAX: u64 = 1_000;
 
 /// The last output. Its lock lets one call at a time ask the nodes.
-pub(crate) type Cache = tokio::sync::Mutex<Option<Cached>>;
+pub(crate) type ClusterCache = tokio::sync::Mutex<Option<CachedOutput>>;
 
-pub(crate) struct Cached {
+pub(crate) struct CachedOutput {
     cluster: Cluster,
     until: Instant,
     /// Whether each node was connected. A failure or a return outdates the output at once.
@@ -46,9 +46,9 @@ pub(crate) async fn get_cluster(context: &Context<'_>, _: Empty) -> Result<Clust
         return Ok(cached.cluster.clone());
     }
     let cluster = summarize(&gather(backend).await?, backend.env.clock.now().0);
-    *cache = Some(Cached {
+    *cache = Some(CachedOutput {
         cluster: cluster.clone(),
-        until: Instant::now() + KEEP + KEEP_PER_GROUP * cluster.groups as u32,
+        until: Instant::now() + CACHE_TTL + CACHE_TTL_PER_GROUP * cluster.groups as u32,
         connected,
     });
     Ok(cluster)
@@ -190,7 +190,7 @@ impl Problems {
             self.add(Warning, "AtRisk", summary, advice, "status --wait");
         }
         // `NodeFull` covers throttling.
-        for it in status::troubles(status).into_iter().filter(|it| it.code != "Throttled") {
+        for it in status::problems(status).into_iter().filter(|it| it.code != "Throttled") {
             self.add(Critical, it.code, it.summary, it.advice, "status");
         }
         for replica in &status.quarantined {

@@ -60,7 +60,7 @@ pub(crate) fn serve(head: &Parts, sso: Option<&SingleSignOn>) -> Option<Response
         return None;
     }
     let (path, response) = (head.uri.path(), Response::builder());
-    if path == CONSOLE_PATH.trim_end_matches('/') || is_visit(head) {
+    if path == CONSOLE_PATH.trim_end_matches('/') || is_page_request(head) {
         let response = response.status(StatusCode::FOUND).header(header::LOCATION, CONSOLE_PATH);
         return response.body(Body::default()).ok();
     }
@@ -98,7 +98,7 @@ fn policy(sso: Option<&SingleSignOn>) -> String {
 }
 
 /// Whether a person has opened the bare endpoint in a browser.
-fn is_visit(head: &Parts) -> bool {
+fn is_page_request(head: &Parts) -> bool {
     head.uri.path_and_query().is_some_and(|target| target == "/")
         && !head.headers.contains_key(header::AUTHORIZATION)
         && contains(head, header::ACCEPT, "text/html")

@@ -6,11 +6,11 @@ use api_admin::{Events, EventsInput, JournalEvent, LIMIT_DEFAULT, parse_arn};
 use api_wire::error::{self, ApiError};
 use api_wire::sigv4::Caller;
 use node_cluster::admin::{event_of, pb, sentence};
-use node_core::journal::Filter;
-use node_core::routing::router::Question;
+use node_core::journal::JournalFilter;
+use node_core::routing::router::NodeQuestion;
 use serde::{Deserialize, Serialize};
 
-use crate::{Admin, Context, resources};
+use crate::{AdminService, Context, resources};
 
 const READ_TIMEOUT: Duration = Duration::from_secs(1);
 /// These fields of audit events are only for `millrace events` and the audit log.
@@ -45,13 +45,13 @@ pub(crate) struct ReadJournal {
     limit: usize,
 }
 
-impl Question for ReadJournal {
+impl NodeQuestion for ReadJournal {
     const NAME: &'static str = "journal-events";
-    type Answerer = Admin;
+    type Answerer = AdminService;
     type Answer = Vec<pb::Event>;
 
-    async fn answer(self, admin: &Admin) -> Option<Vec<pb::Event>> {
-        let filter = Filter {
+    async fn answer(self, admin: &AdminService) -> Option<Vec<pb::Event>> {
+        let filter = JournalFilter {
             time_ms: 0..u64::MAX,
             kinds: Vec::new(),
             subject: String::new(),
@@ -59,7 +59,7 @@ impl Question for ReadJournal {
             limit: self.limit,
         };
         let events = admin.backend.journal.read(filter, READ_TIMEOUT).await.ok()?;
-        let (node, catalog) = (admin.backend.groups.me().0, &*admin.backend.catalog);
+        let (node, catalog) = (admin.backend.groups.node_id().0, &*admin.backend.catalog);
         let events = events.into_iter().map(|event| event_of(event, node, Some(catalog)));
         Some(events.collect())
     }

@@ -3,8 +3,8 @@
 use api_wire::error::ApiError;
 use futures::future::BoxFuture;
 use http::request::Parts;
-use node_core::service::{Backend, Responding, Service};
-use node_s3::{Objects, S3Config};
+use node_core::service::{Backend, PendingResponse, Service};
+use node_s3::{GatewayObjects, S3Config};
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 use raft::peers::pb::ServiceMessage;
 use raft::types::GroupId;
@@ -33,7 +33,7 @@ mod usage;
 
 pub use console::{CONSOLE_PATH, SingleSignOn};
 
-type Context<'a> = node_core::service::Context<'a, Admin>;
+type Context<'a> = node_core::service::HandlerContext<'a, AdminService>;
 
 /// The service's settings.
 #[derive(Clone, Debug, Default)]
@@ -47,33 +47,33 @@ pub struct AdminConfig {
 }
 
 /// The service.
-pub struct Admin {
-    cluster: cluster::Cache,
+pub struct AdminService {
+    cluster: cluster::ClusterCache,
     config: AdminConfig,
-    viewers: overview::Viewers,
+    viewers: overview::OverviewCalls,
     backend: Backend,
     parked_rows: parked::ParkedRows,
-    scans: scans::Scans,
-    objects: Objects,
+    scans: scans::ScanLimiter,
+    objects: GatewayObjects,
 }
 
-impl Admin {
+impl AdminService {
     /// Creates the service.
-    pub fn new(backend: &Backend, config: &AdminConfig, s3: &S3Config) -> Admin {
-        Admin {
-            cluster: cluster::Cache::default(),
+    pub fn new(backend: &Backend, config: &AdminConfig, s3: &S3Config) -> AdminService {
+        AdminService {
+            cluster: cluster::ClusterCache::default(),
             config: config.clone(),
-            viewers: overview::Viewers::default(),
+            viewers: overview::OverviewCalls::default(),
             backend: backend.clone(),
             parked_rows: parked::ParkedRows::default(),
-            scans: scans::Scans::new(),
-            objects: Objects::new(backend, s3),
+            scans: scans::ScanLimiter::new(),
+            objects: GatewayObjects::new(backend, s3),
         }
     }
 }
 
 node_core::handlers! {
-    Admin serves api_admin;
+    AdminService serves api_admin;
     GetSession => session::get_session,
     GetCluster => cluster::get_cluster,
     GetClusterUsage => usage::get_cluster_usage,
@@ -95,7 +95,7 @@ node_core::handlers! {
     InspectStream => streams::inspect_stream,
 }
 
-impl Service for Admin {
+impl Service for AdminService {
     /// These reads return no message. They stay out of the journal, because the console polls them,
     /// and they work while the catalog has no leader. Peeks join them only with `omits_peeks`.
     fn data_operations(&self) -> &'static [&'static str] {
@@ -122,12 +122,12 @@ impl Service for Admin {
     fn answer_node(
         &self,
         _: GroupId,
-        asked: ServiceMessage,
+        request: ServiceMessage,
     ) -> BoxFuture<'_, Option<ServiceMessage>> {
-        Box::pin(questions::answer(self, asked))
+        Box::pin(questions::answer(self, request))
     }
 
-    fn route<'a>(&'a self, _: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+    fn route<'a>(&'a self, _: &'a Backend, head: &'a Parts) -> Option<PendingResponse<'a>> {
         let response = console::serve(head, self.config.sso.as_ref())?;
         Some(Box::pin(std::future::ready(response)))
     }

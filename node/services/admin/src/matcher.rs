@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use api_admin::{Attribute, Format, Message, Peek, Unwrapped, invalid};
-use api_firehose::records::Record;
+use api_firehose::records::DeliveryRecord;
 use api_firehose::records::aggregates::split_kpl;
-use api_sns::filter::{self, FilterPolicy, Published, Scope};
-use api_sqs::message_attributes::{MessageAttribute, Transport};
+use api_sns::filter::{self, FilterInput, FilterPolicy, FilterScope};
+use api_sqs::message_attributes::{AttributeTransport, MessageAttribute};
 use api_wire::error::ApiError;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -14,28 +14,28 @@ use bytes::Bytes;
 use serde::Deserialize;
 
 /// A peek's `Contains`, `BodyFilter` and `AttributeFilter`.
-pub(crate) struct Matcher {
+pub(crate) struct PeekMatcher {
     contains: Option<String>,
-    body: Option<filter::Matcher<()>>,
-    attributes: Option<filter::Matcher<()>>,
+    body: Option<filter::FilterMatcher<()>>,
+    attributes: Option<filter::FilterMatcher<()>>,
 }
 
-impl Matcher {
-    pub(crate) fn new(peek: &Peek) -> Result<Matcher, ApiError> {
+impl PeekMatcher {
+    pub(crate) fn new(peek: &Peek) -> Result<PeekMatcher, ApiError> {
         let compile = |name, text: &Option<String>, scope| {
             let policy = text.as_ref().map(|text| FilterPolicy::parse(text, scope));
             match policy.transpose() {
-                Ok(policy) => Ok(policy.map(|policy| filter::Matcher::new([((), &policy)]))),
+                Ok(policy) => Ok(policy.map(|policy| filter::FilterMatcher::new([((), &policy)]))),
                 Err(error) => Err(invalid(format!("{name} is not valid. {error}"))),
             }
         };
-        Ok(Matcher {
+        Ok(PeekMatcher {
             contains: peek.contains.clone(),
-            body: compile("BodyFilter", &peek.body_filter, Scope::MessageBody)?,
+            body: compile("BodyFilter", &peek.body_filter, FilterScope::MessageBody)?,
             attributes: compile(
                 "AttributeFilter",
                 &peek.attribute_filter,
-                Scope::MessageAttributes,
+                FilterScope::MessageAttributes,
             )?,
         })
     }
@@ -59,15 +59,15 @@ impl Matcher {
         let mut parts = inner.iter().flat_map(|inner| &inner.bodies);
         // Filters skip the wrapper, or `exists: false` would match every envelope.
         let body_matches = match &inner {
-            None => self.is_in(&body) && passes(&self.body, &body, &[]),
+            None => self.is_in(&body) && matches_filters(&self.body, &body, &[]),
             Some(inner) => parts.any(|part| {
                 let is_in = self.is_in(part) || inner.format == Format::Sns && self.is_in(&body);
-                is_in && passes(&self.body, part, &[])
+                is_in && matches_filters(&self.body, part, &[])
             }),
         };
         let enclosed = inner.iter().flat_map(|inner| &inner.attributes);
         let all: Vec<_> = attributes.iter().chain(enclosed).cloned().collect();
-        if !body_matches || !passes(&self.attributes, &[], &all) {
+        if !body_matches || !matches_filters(&self.attributes, &[], &all) {
             return None;
         }
         message.body = text(&body);
@@ -117,14 +117,14 @@ pub(crate) fn foreign_token() -> ApiError {
     invalid("NextToken is not valid for this resource. Start again without it.")
 }
 
-fn passes(
-    filter: &Option<filter::Matcher<()>>,
+fn matches_filters(
+    filter: &Option<filter::FilterMatcher<()>>,
     body: &[u8],
     attributes: &[MessageAttribute],
 ) -> bool {
     filter
         .as_ref()
-        .is_none_or(|filter| !filter.matching(&Published { attributes, body }).is_empty())
+        .is_none_or(|filter| !filter.matching(&FilterInput { attributes, body }).is_empty())
 }
 
 /// The contents of an envelope or an aggregate.
@@ -164,7 +164,11 @@ fn unwrap_sns(body: &[u8]) -> Option<Inner> {
 }
 
 fn unwrap_kpl(body: &Bytes) -> Option<Inner> {
-    let record = Record { data: body.clone(), kinesis: Some(Arc::default()), ..Record::default() };
+    let record = DeliveryRecord {
+        data: body.clone(),
+        kinesis: Some(Arc::default()),
+        ..DeliveryRecord::default()
+    };
     Some(Inner {
         format: Format::Kpl,
         bodies: split_kpl(&record)?.into_iter().map(|part| part.data).collect(),
@@ -178,7 +182,7 @@ fn text(bytes: &[u8]) -> String {
 }
 
 fn shown(attribute: &MessageAttribute) -> (String, Attribute) {
-    let is_text = attribute.transport() == Transport::Text;
+    let is_text = attribute.transport() == AttributeTransport::Text;
     let shown = Attribute {
         data_type: attribute.data_type.clone(),
         string_value: is_text.then(|| text(&attribute.value)),

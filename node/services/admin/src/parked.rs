@@ -11,7 +11,7 @@ use raft::types::GroupId;
 use tokio::sync::Mutex as AsyncMutex;
 use tokio::time::{Instant, timeout_at};
 
-use crate::Admin;
+use crate::AdminService;
 
 /// How long one answer waits for the disk. The next poll finds what was still being read.
 pub(crate) const DISK_WAIT: Duration = Duration::from_millis(500);
@@ -38,7 +38,7 @@ struct Cache {
 
 /// The number of applied entries and the values of `table`, if the group is parked on this node.
 pub(crate) async fn rows(
-    admin: &Admin,
+    admin: &AdminService,
     group: GroupId,
     table: u8,
     deadline: Instant,

@@ -9,7 +9,7 @@ pub(crate) async fn peek_messages(context: &Context<'_>, input: Peek) -> Result<
     if input.start_time.zip(input.end_time).is_some_and(|(start, end)| start > end) {
         return Err(invalid("StartTime must not be after EndTime."));
     }
-    let _turn = context.service.scans.turn(context).await?;
+    let _turn = context.service.scans.acquire(context).await?;
     match parse_arn(&input.arn)?.service {
         "sns" => topics::peek(context, input).await,
         "kinesis" => streams::peek(context, input).await,

@@ -3,28 +3,28 @@
 use api_admin::*;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use node_core::access::{Keys, Target};
-use node_core::service::Request;
+use node_core::access::{ConditionKeys, PolicyTarget};
+use node_core::service::ServiceRequest;
 
-use crate::Admin;
+use crate::AdminService;
 
 type Checked = Result<(), ApiError>;
 
-node_core::permissions! { Admin, |context, input|
+node_core::permissions! { AdminService, |context, input|
     Empty => match context.call.operation.0.name {
         "GetSession" => Ok(()),
-        _ => context.authorize_cluster(&Target::any()),
+        _ => context.authorize_cluster(&PolicyTarget::any()),
     };
-    UsageInput => context.authorize_cluster(&Target::any());
+    UsageInput => context.authorize_cluster(&PolicyTarget::any());
     EventsInput => match &input.arn {
         Some(arn) => owner_only(context, arn),
-        None => context.authorize_cluster(&Target::any()),
+        None => context.authorize_cluster(&PolicyTarget::any()),
     };
 
     BucketAssignment
-        => context.authorize_cluster(&Target::named(Arn::new("s3", "", "", &input.bucket)));
+        => context.authorize_cluster(&PolicyTarget::named(Arn::new("s3", "", "", &input.bucket)));
 
-    OverviewInput => context.authorize(&context.action(), &Target::any(), &Keys::default());
+    OverviewInput => context.authorize(&context.action(), &PolicyTarget::any(), &ConditionKeys::default());
 
     Peek, OnResource, PageOfResource, FilterTest => on_resource(context, &input.arn);
 
@@ -32,13 +32,13 @@ node_core::permissions! { Admin, |context, input|
 }
 
 /// The action belongs to the resource's service, so that its policy and `Deny sqs:*` apply.
-fn action(request: &Request<'_>, service: &str) -> String {
+fn action(request: &ServiceRequest<'_>, service: &str) -> String {
     [service, request.call.operation.0.name].join(":")
 }
 
-fn on_resource(request: &Request<'_>, arn: &str) -> Checked {
+fn on_resource(request: &ServiceRequest<'_>, arn: &str) -> Checked {
     let arn = parse_arn(arn)?;
-    let (action, keys) = (action(request, arn.service), Keys::default());
+    let (action, keys) = (action(request, arn.service), ConditionKeys::default());
     request.authorize_arn(&action, arn, &keys)?;
     let Some(target) = request.target(arn) else {
         return Ok(());
@@ -71,7 +71,7 @@ fn equivalents(action: &str) -> &'static [&'static str] {
 }
 
 /// An action that no policy can grant to another account.
-fn owner_only(request: &Request<'_>, resource: &str) -> Checked {
+fn owner_only(request: &ServiceRequest<'_>, resource: &str) -> Checked {
     on_resource(request, resource)?;
     let arn = parse_arn(resource)?;
     let reason = "because only the resource's account may do so";

@@ -1,17 +1,20 @@
 //! The questions that a node answers.
 
-use node_core::routing::router::{Answerer, Question, answer_as};
+use node_core::routing::router::{Answerer, NodeQuestion, answer_as};
 use raft::peers::pb::ServiceMessage;
 
-use crate::Admin;
+use crate::AdminService;
 
-impl Answerer for Admin {
+impl Answerer for AdminService {
     const SERVICE: &'static str = api_admin::SERVICE.signing_name;
     const IS_WORTH_CONNECTING: bool = false;
 }
 
 /// `None` for a question that this node does not know or cannot read.
-pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<ServiceMessage> {
+pub(crate) async fn answer(
+    admin: &AdminService,
+    request: ServiceMessage,
+) -> Option<ServiceMessage> {
     macro_rules! questions {
         ($($type:ty,)*) => {
             $(if asked.head == <$type>::NAME {
@@ -23,8 +26,8 @@ pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<Servi
         crate::overview::ReportQueues,
         crate::overview::SurveyScope,
         crate::queues::AskReport,
-        crate::queues::Read,
-        crate::queues::Wake,
+        crate::queues::PeekRead,
+        crate::queues::WakeReplica,
         crate::events::ReadJournal,
         crate::streams::MeasureLag,
         crate::streams::SurveyStream,

@@ -4,25 +4,34 @@ use std::sync::Arc;
 
 use api_admin::{invalid, not_found, parse_arn};
 use api_wire::error::ApiError;
-use node_core::routing::catalog::{Resource, View};
-use node_core::service::Request;
+use node_core::routing::catalog::{ParsedResource, ResourceView};
+use node_core::service::ServiceRequest;
 use raft::command::catalog::{ResourceKey, ResourceType};
 
-type Found<R> = Result<Arc<View<R>>, ApiError>;
+type Found<R> = Result<Arc<ResourceView<R>>, ApiError>;
 
-pub(crate) async fn queue(request: &Request<'_>, arn: &str) -> Found<node_sqs::view::Queue> {
+pub(crate) async fn queue(
+    request: &ServiceRequest<'_>,
+    arn: &str,
+) -> Found<node_sqs::view::ParsedQueue> {
     find(request, arn, "queue").await
 }
 
-pub(crate) async fn topic(request: &Request<'_>, arn: &str) -> Found<node_sns::Topic> {
+pub(crate) async fn topic(
+    request: &ServiceRequest<'_>,
+    arn: &str,
+) -> Found<node_sns::TopicResource> {
     find(request, arn, "topic").await
 }
 
-pub(crate) async fn stream(request: &Request<'_>, arn: &str) -> Found<node_streams::Stream> {
+pub(crate) async fn stream(
+    request: &ServiceRequest<'_>,
+    arn: &str,
+) -> Found<node_streams::StreamView> {
     find(request, arn, "stream").await
 }
 
-async fn find<R: Resource>(request: &Request<'_>, arn: &str, noun: &str) -> Found<R> {
+async fn find<R: ParsedResource>(request: &ServiceRequest<'_>, arn: &str, noun: &str) -> Found<R> {
     let key = key_of(arn).filter(|key| key.resource_type() == R::TYPE);
     let key = key.ok_or_else(|| invalid(format!("{arn} is not the ARN of a {noun}.")))?;
     request.resource(&key).await?.ok_or_else(|| not_found(arn))

@@ -2,7 +2,7 @@
 
 use api_admin::{Auth, Empty, Session};
 use api_wire::error::ApiError;
-use node_core::access::Mode;
+use node_core::access::AccessMode;
 
 use crate::Context;
 
@@ -11,9 +11,9 @@ pub(crate) async fn get_session(context: &Context<'_>, _: Empty) -> Result<Sessi
         arn: context.requester.identity.principal.arn().to_string(),
         account: context.call.caller.account.to_string(),
         auth: match context.backend.access.mode() {
-            Mode::Off => Auth::Off,
-            Mode::Audit => Auth::Audit,
-            Mode::Enforce => Auth::Enforce,
+            AccessMode::Off => Auth::Off,
+            AccessMode::Audit => Auth::Audit,
+            AccessMode::Enforce => Auth::Enforce,
         },
         version: env!("CARGO_PKG_VERSION").to_owned(),
         dev: context.service.config.is_dev,

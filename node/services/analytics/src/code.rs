@@ -1,10 +1,10 @@
 //! Copies jars and scripts into the code storage, one piece at a time.
 
 use api_analytics::errors::{ensure, invalid};
-use api_analytics::runner::Code;
-use api_s3::payload::Digest;
+use api_analytics::runner::ApplicationCode;
+use api_s3::payload::RunningChecksum;
 use api_wire::arn::Arn;
-use api_wire::error::{Fault, internal_failure, service_unavailable};
+use api_wire::error::{FaultParty, internal_failure, service_unavailable};
 use api_wire::protocol::Body;
 use base64::prelude::*;
 use bytes::Bytes;
@@ -15,7 +15,7 @@ use node_shared::code::{self as files, PIECE_BYTES};
 use raft::command::catalog::ResourceKey;
 use tokio::time::timeout;
 
-use crate::record::{Application, S3Object, StoredCode};
+use crate::record::{ApplicationRecord, S3Object, StoredCode};
 use crate::{Context, Result};
 
 /// A node's concurrent uploads.
@@ -25,7 +25,7 @@ const JAR_BYTES_MAX: u64 = 512 << 20;
 const SCRIPT_BYTES_MAX: u64 = 400 << 10;
 
 /// New code, as a request names it.
-pub(crate) enum Source {
+pub(crate) enum CodeSource {
     Inline(Bytes),
     S3(S3Object),
 }
@@ -35,20 +35,20 @@ pub(crate) async fn store(
     context: &Context<'_>,
     application: &ResourceKey,
     role: &Requester,
-    source: Source,
+    source: CodeSource,
     is_sql: bool,
 ) -> Result<StoredCode> {
     let backend = context.backend;
     let slot = timeout(backend.limits.timeout, context.service.uploads.acquire()).await;
     let _slot = slot.map_err(|_| context.call.framing.throttled())?;
     let ((bytes, body), origin) = match source {
-        Source::Inline(data) => ((data.len() as u64, Body::Whole(data)), None),
-        Source::S3(object) => (open(context, role, &object).await?, Some(object)),
+        CodeSource::Inline(data) => ((data.len() as u64, Body::Whole(data)), None),
+        CodeSource::S3(object) => (open(context, role, &object).await?, Some(object)),
     };
     let max = if is_sql { SCRIPT_BYTES_MAX } else { JAR_BYTES_MAX };
     ensure((1..=max).contains(&bytes), format!("The code must have 1 to {max} bytes."))?;
     let id = format!("{}.{}", application.name, random_id(&backend.env));
-    let mut file = Code { id, is_sql, bytes, sha256: String::new() };
+    let mut file = ApplicationCode { id, is_sql, bytes, sha256: String::new() };
     let copied = copy(context, application, &file, body).await;
     if copied.is_err() {
         files::discard(backend, application, &file.id).await;
@@ -68,7 +68,7 @@ pub(crate) async fn read(
 ) -> Result<Bytes> {
     let is_own = id.rsplit_once('.').is_some_and(|(name, _)| name == application.name);
     ensure(is_own, "The code does not belong to this application.")?;
-    files::read::<Application>(backend, application, id, offset).await
+    files::read::<ApplicationRecord>(backend, application, id, offset).await
 }
 
 /// The size and the content of an object.
@@ -83,7 +83,7 @@ pub(crate) async fn open(
     let opened = context.service.objects.open(role, bucket.resource, &object.key, version).await;
     let (head, body) = match opened.map_err(|error| (error.spec(), error)) {
         Ok(response) => response.into_parts(),
-        Err((spec, _)) if spec.fault == Fault::Receiver && spec.json_status != 501 => {
+        Err((spec, _)) if spec.fault == FaultParty::Receiver && spec.json_status != 501 => {
             return Err(service_unavailable());
         }
         // Terraform retries when it sees the first sentence.
@@ -104,12 +104,12 @@ pub(crate) async fn open(
 async fn copy(
     context: &Context<'_>,
     application: &ResourceKey,
-    file: &Code,
+    file: &ApplicationCode,
     body: Body,
-) -> Result<(Digest, Digest)> {
+) -> Result<(RunningChecksum, RunningChecksum)> {
     let Backend { env, limits, .. } = context.backend;
     let group = files::create(context, application, &file.id, file.bytes).await?;
-    let digests = Digest::named("sha256").zip(Digest::named("md5"));
+    let digests = RunningChecksum::named("sha256").zip(RunningChecksum::named("md5"));
     let mut digests = digests.ok_or_else(internal_failure)?;
     let (mut body, mut rest) = (body.into_stream(), Bytes::new());
     for index in 0..file.bytes.div_ceil(PIECE_BYTES) {

@@ -6,7 +6,7 @@ use api_wire::timestamp::Timestamp;
 use api_wire::validation::Enumeration;
 use node_core::service::Backend;
 
-use crate::record::{Application, StoredCode, Version};
+use crate::record::{ApplicationRecord, ApplicationVersion, StoredCode};
 use crate::{Context, Result, code, store};
 
 /// AWS's default, which is the only choice here.
@@ -47,7 +47,7 @@ pub(crate) async fn list_applications(
         page::take(records.filter_map(|record| record.key.clone()), size)
     });
     let summaries = keys.iter().filter_map(|key| {
-        let application = catalog.resource_here::<Application>(key)?;
+        let application = catalog.local_resource::<ApplicationRecord>(key)?;
         Some(ApplicationSummary {
             application_name: key.name.clone(),
             application_arn: application.arn(),
@@ -80,8 +80,8 @@ pub(crate) async fn list_application_versions(
 
 pub(crate) async fn detail(
     backend: &Backend,
-    application: &Application,
-    version: &Version,
+    application: &ApplicationRecord,
+    version: &ApplicationVersion,
 ) -> Result<ApplicationDetail> {
     let is_current = version.id == application.current().id;
     let previous = version.id.checked_sub(1).filter(|id| *id > 0);
@@ -114,7 +114,7 @@ pub(crate) async fn detail(
     })
 }
 
-pub(crate) fn logging(version: &Version) -> Vec<CloudWatchLoggingOptionDescription> {
+pub(crate) fn logging(version: &ApplicationVersion) -> Vec<CloudWatchLoggingOptionDescription> {
     let describe = |(id, log_stream_arn)| CloudWatchLoggingOptionDescription {
         cloud_watch_logging_option_id: Some(id),
         log_stream_arn,
@@ -122,7 +122,7 @@ pub(crate) fn logging(version: &Version) -> Vec<CloudWatchLoggingOptionDescripti
     version.log_streams.clone().into_iter().map(describe).collect()
 }
 
-pub(crate) fn vpc(version: &Version) -> Option<VpcConfigurationDescription> {
+pub(crate) fn vpc(version: &ApplicationVersion) -> Option<VpcConfigurationDescription> {
     version.vpc.clone().map(|vpc| VpcConfigurationDescription {
         vpc_configuration_id: vpc.id,
         vpc_id: String::new(),
@@ -131,7 +131,7 @@ pub(crate) fn vpc(version: &Version) -> Option<VpcConfigurationDescription> {
     })
 }
 
-fn status(application: &Application, version: u64) -> ApplicationStatus {
+fn status(application: &ApplicationRecord, version: u64) -> ApplicationStatus {
     match application.versions.get(&(version + 1)) {
         Some(next) if next.rolled_back_to.is_some() => ApplicationStatus::RolledBack,
         _ if version == application.current().id => application.lifecycle.status(),
@@ -141,7 +141,7 @@ fn status(application: &Application, version: u64) -> ApplicationStatus {
 
 async fn content(
     backend: &Backend,
-    application: &Application,
+    application: &ApplicationRecord,
     stored: &StoredCode,
 ) -> Result<CodeContentDescription> {
     let mut content = CodeContentDescription::default();
@@ -161,7 +161,7 @@ async fn content(
 }
 
 fn configuration(
-    version: &Version,
+    version: &ApplicationVersion,
     content: Option<CodeContentDescription>,
     run: Option<RunConfigurationDescription>,
 ) -> ApplicationConfigurationDescription {
@@ -196,7 +196,7 @@ fn configuration(
     }
 }
 
-fn flink(version: &Version) -> FlinkApplicationConfigurationDescription {
+fn flink(version: &ApplicationVersion) -> FlinkApplicationConfigurationDescription {
     let type_of = |is_custom| match is_custom {
         true => Some(ConfigurationType::Custom),
         false => Some(ConfigurationType::Default),

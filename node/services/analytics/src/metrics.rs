@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use api_analytics::runner::{Phase, Report};
-use node_core::meters::{Gauges, Namespace, Reading};
-use node_core::metrics::Page;
+use api_analytics::runner::{RunPhase, RunReport};
+use node_core::meters::{GaugeReading, Gauges, MeterNamespace};
+use node_core::metrics::MetricsPage;
 
-use crate::runners::Leader;
+use crate::runners::RunnerScheduler;
 
 node_core::declare_metrics! {
     /// The metrics of Flink applications.
@@ -30,7 +30,8 @@ node_core::declare_metrics! {
         "Failed checkpoints of an application's job.";
 }
 
-static ANALYTICS: Namespace = Namespace { name: "AWS/KinesisAnalytics", dimension: "Application" };
+static ANALYTICS: MeterNamespace =
+    MeterNamespace { name: "AWS/KinesisAnalytics", dimension: "Application" };
 
 pub(crate) const LAG_NAME: &str = "millisBehindLatest";
 pub(crate) const RESTARTS_NAME: &str = "numRestarts";
@@ -54,24 +55,24 @@ const PUBLISHED: &[(&str, &str)] = &[
 ];
 
 /// Flink has negative values for what it does not know yet.
-pub(crate) fn value(report: &Report, name: &str) -> Option<u64> {
+pub(crate) fn value(report: &RunReport, name: &str) -> Option<u64> {
     report.metrics.get(name).filter(|value| **value >= 0.0).map(|value| *value as u64)
 }
 
-pub(crate) fn sample(leader: &Leader, gauges: &mut Gauges) {
+pub(crate) fn sample(leader: &RunnerScheduler, gauges: &mut Gauges) {
     leader.each_active(&mut |application, report| {
         let readings = PUBLISHED.iter().filter_map(|(name, unit)| {
-            Some((ANALYTICS.metric(name, unit), Reading::Number(value(report?, name)?)))
+            Some((ANALYTICS.metric(name, unit), GaugeReading::Number(value(report?, name)?)))
         });
         gauges.set(&application.key, readings.collect());
     });
 }
 
-pub(crate) fn collect(leader: &Leader, page: &mut Page) {
+pub(crate) fn collect(leader: &RunnerScheduler, page: &mut MetricsPage) {
     let runners = leader.each_active(&mut |application, report| {
         let key = &application.key;
         let labels = || [&key.account, &key.region, &key.name].map(|text| text.clone().into());
-        page.gauge(&UP, labels(), report.is_some_and(|one| one.phase == Phase::Running));
+        page.gauge(&UP, labels(), report.is_some_and(|one| one.phase == RunPhase::Running));
         page.gauge(&FAILING, labels(), report.is_some_and(|one| one.is_failing));
         for (metric, name) in [(&LAG, LAG_NAME), (&CHECKPOINT, CHECKPOINT_NAME)] {
             if let Some(ms) = report.and_then(|report| value(report, name)) {

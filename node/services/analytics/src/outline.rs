@@ -1,12 +1,12 @@
 //! Applications, for the map of an account.
 
-use api_analytics::runner::{Phase, Report};
+use api_analytics::runner::{RunPhase, RunReport};
 use api_wire::validation::Enumeration;
 use node_core::service::Backend;
 use raft::command::catalog::{ResourceKey, ResourceType};
 
 use crate::metrics::{BAD_NAME, LAG_NAME, RESTARTS_NAME, value};
-use crate::record::Application;
+use crate::record::ApplicationRecord;
 use crate::record::lifecycle::shorten;
 use crate::{runners, store};
 
@@ -51,19 +51,19 @@ impl ApplicationOutline {
     }
 }
 
-fn outline(application: &Application, report: Option<Report>) -> ApplicationOutline {
-    let life = &application.lifecycle;
-    let trouble = match &report {
-        None if life.needs_flink() => Some("It waits for a runner."),
+fn outline(application: &ApplicationRecord, report: Option<RunReport>) -> ApplicationOutline {
+    let lifecycle = &application.lifecycle;
+    let problem = match &report {
+        None if lifecycle.needs_flink() => Some("It waits for a runner."),
         Some(report) if report.is_failing => report.error.as_deref().or(Some("The job is down.")),
-        Some(report) if report.phase != Phase::Running => report.error.as_deref(),
+        Some(report) if report.phase != RunPhase::Running => report.error.as_deref(),
         _ => None,
     };
-    let error = trouble.map(shorten).or_else(|| life.last_error());
+    let error = problem.map(shorten).or_else(|| lifecycle.last_error());
     let report = report.unwrap_or_default();
     ApplicationOutline {
         name: application.key.name.clone(),
-        status: life.status().name(),
+        status: lifecycle.status().name(),
         version: application.current().id,
         is_failing: report.is_failing,
         error,

@@ -4,16 +4,16 @@ use std::sync::Arc;
 
 use api_analytics::errors::{invalid, not_found};
 use api_wire::error::{ApiError, service_unavailable};
-use api_wire::page::{self, List};
+use api_wire::page::{self, ListIdentity};
 use api_wire::sigv4::Caller;
-use node_core::routing::catalog::View;
+use node_core::routing::catalog::ResourceView;
 use node_core::service::Backend;
 use node_core::service::update::{difference, set_attributes};
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RecordRead, ResourceKey, ResourceType, Transaction,
+    CatalogAnswer, CatalogOp, CatalogTransaction, RecordRead, ResourceKey, ResourceType,
 };
 
-use crate::record::Application;
+use crate::record::ApplicationRecord;
 use crate::{Context, Result};
 
 pub(crate) const PAGE_MAX: u32 = 50;
@@ -28,9 +28,12 @@ pub(crate) fn key(caller: &Caller, name: &str) -> ResourceKey {
 }
 
 /// An application with all changes that were acknowledged before the call.
-pub(crate) async fn current(context: &Context<'_>, name: &str) -> Result<Arc<View<Application>>> {
+pub(crate) async fn current(
+    context: &Context<'_>,
+    name: &str,
+) -> Result<Arc<ResourceView<ApplicationRecord>>> {
     context.catch_up().await?;
-    let found = context.backend.catalog.resource_here(&key(&context.call.caller, name));
+    let found = context.backend.catalog.local_resource(&key(&context.call.caller, name));
     found.ok_or_else(|| missing(name))
 }
 
@@ -39,30 +42,31 @@ pub(crate) fn scan(
     backend: &Backend,
     first: &ResourceKey,
     is_wanted: &dyn Fn(&ResourceKey) -> bool,
-) -> Vec<Arc<View<Application>>> {
+) -> Vec<Arc<ResourceView<ApplicationRecord>>> {
     let keys = backend.catalog.read(|catalog| {
         let keys = catalog.all_from(first.clone()).filter_map(|record| record.key.clone());
         Vec::from_iter(keys.take_while(is_wanted))
     });
-    keys.iter().filter_map(|key| backend.catalog.resource_here(key)).collect()
+    keys.iter().filter_map(|key| backend.catalog.local_resource(key)).collect()
 }
 
 /// Edits an application. An SDK's retry gets the record that its first attempt wrote.
 pub(crate) async fn change(
     context: &Context<'_>,
     name: &str,
-    edit: impl Fn(&mut Application) -> Result<()> + Sync,
-) -> Result<Application> {
+    edit: impl Fn(&mut ApplicationRecord) -> Result<()> + Sync,
+) -> Result<ApplicationRecord> {
     let key = key(&context.call.caller, name);
-    let edit = |application: &mut Application| edit(application).map(|()| application.prune());
-    context.edit(&key, &|| missing(name), &edit, Application::attributes).await
+    let edit =
+        |application: &mut ApplicationRecord| edit(application).map(|()| application.prune());
+    context.edit(&key, &|| missing(name), &edit, ApplicationRecord::attributes).await
 }
 
 /// Stores `after` unless the record has changed. Returns whether it is known to be stored.
 pub(crate) async fn replace(
     backend: &Backend,
-    before: &View<Application>,
-    mut after: Application,
+    before: &ResourceView<ApplicationRecord>,
+    mut after: ApplicationRecord,
 ) -> bool {
     after.prune();
     let changes = difference(before.attributes(), after.attributes());
@@ -70,12 +74,15 @@ pub(crate) async fn replace(
 }
 
 /// Deletes a record unless it has changed. Its code is left to the sweeper.
-pub(crate) async fn remove(backend: &Backend, application: &View<Application>) -> bool {
+pub(crate) async fn remove(
+    backend: &Backend,
+    application: &ResourceView<ApplicationRecord>,
+) -> bool {
     let (key, version) = (application.record.key.clone(), application.record.version);
-    let command = Transaction {
+    let command = CatalogTransaction {
         deletes: Vec::from_iter(key.clone()),
         reads: vec![RecordRead { key, version }],
-        ..Transaction::default()
+        ..CatalogTransaction::default()
     };
     is_applied(backend, CatalogOp::Transaction(Box::new(command))).await
 }
@@ -96,7 +103,7 @@ pub(crate) fn page<T>(
     limit: Option<u32>,
     all: impl Iterator<Item = (u64, T)>,
 ) -> Result<(Vec<T>, Option<String>)> {
-    let list = List::of(&[&context.action(), name]);
+    let list = ListIdentity::of(&[&context.action(), name]);
     let below = token.map_or(Some(u64::MAX), |token| list.open(&token).ok()?.parse().ok());
     let below = below.ok_or_else(|| invalid("The NextToken is invalid."))?;
     let rest = all.filter(|(key, _)| *key < below);

@@ -1,28 +1,28 @@
 //! EC2's operations on launch templates. A handler returns the content of its reply, in XML.
 
-use api_ec2::{DONE, LaunchTemplate, Page, Parameters, TemplateVersion, errors};
+use api_ec2::{DONE, Ec2Page, Ec2Parameters, LaunchTemplate, TemplateVersion, errors};
 use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError};
-use node_core::access::{Keys, Target, request_tags, tag_keys};
+use node_core::access::{ConditionKeys, PolicyTarget, request_tags, tag_keys};
 use node_core::service::Service;
-use node_shared::records::{self, RecordStore, Transaction};
+use node_shared::records::{self, RecordStore, RecordTransaction};
 
 use crate::Result;
 use crate::launch_templates::{StoredTemplate, by_id, by_name, names, save};
 
 const TEMPLATES_MAX: usize = 1_000;
 
-type Context<'a> = node_core::service::Context<'a, Ec2>;
+type Context<'a> = node_core::service::HandlerContext<'a, Ec2Service>;
 /// Changes a template. It runs again after a conflict.
 type Edit<'a, T> = &'a (dyn Fn(&mut LaunchTemplate) -> Result<T> + Sync);
 
 /// The part of EC2 that Auto Scaling needs.
-pub struct Ec2;
+pub struct Ec2Service;
 
-impl Service for Ec2 {}
+impl Service for Ec2Service {}
 
 node_core::handlers! {
-    Ec2 serves api_ec2;
+    Ec2Service serves api_ec2;
     CreateLaunchTemplate => create_launch_template,
     CreateLaunchTemplateVersion => create_launch_template_version,
     CreateTags => create_tags,
@@ -36,24 +36,24 @@ node_core::handlers! {
 }
 
 // A template's id and tags are not in the catalog. So each handler checks after reading them.
-node_core::permissions! { Ec2, |context, input|
-    Parameters => Ok(());
+node_core::permissions! { Ec2Service, |context, input|
+    Ec2Parameters => Ok(());
 }
 
-async fn create_launch_template(context: &Context<'_>, given: Parameters) -> Result<String> {
+async fn create_launch_template(context: &Context<'_>, given: Ec2Parameters) -> Result<String> {
     records::update(context, |transaction| create(context, transaction, &given)).await
 }
 
 async fn create(
     context: &Context<'_>,
-    transaction: Transaction,
-    given: &Parameters,
+    transaction: RecordTransaction,
+    given: &Ec2Parameters,
 ) -> Result<String> {
     let tags = given.new_tags()?;
     authorize(context, None, request_tags(&tags))?;
     if !tags.is_empty() {
         let keys = request_tags(&tags).with("ec2:CreateAction", "CreateLaunchTemplate");
-        context.authorize("ec2:CreateTags", &Target::named(arn(context, "*")), &keys)?;
+        context.authorize("ec2:CreateTags", &PolicyTarget::named(arn(context, "*")), &keys)?;
     }
     given.check_dry_run()?;
     let name = given.launch_template_name.first().map_or("", String::as_str);
@@ -78,25 +78,25 @@ async fn create(
 
 async fn create_launch_template_version(
     context: &Context<'_>,
-    given: Parameters,
+    given: Ec2Parameters,
 ) -> Result<String> {
     let new = new_version(context, &given);
     change(context, &given, &|template| template.add_version(&given, new.clone())).await
 }
 
-async fn modify_launch_template(context: &Context<'_>, given: Parameters) -> Result<String> {
+async fn modify_launch_template(context: &Context<'_>, given: Ec2Parameters) -> Result<String> {
     change(context, &given, &|template| template.modify(&given)).await
 }
 
 async fn delete_launch_template_versions(
     context: &Context<'_>,
-    given: Parameters,
+    given: Ec2Parameters,
 ) -> Result<String> {
     change(context, &given, &|template| template.delete_versions(&given)).await
 }
 
 /// A group that names the template keeps its back end.
-async fn delete_launch_template(context: &Context<'_>, given: Parameters) -> Result<String> {
+async fn delete_launch_template(context: &Context<'_>, given: Ec2Parameters) -> Result<String> {
     let given = &given;
     let attempt = |transaction| async move {
         let template = open(context, &transaction, given).await?;
@@ -109,16 +109,16 @@ async fn delete_launch_template(context: &Context<'_>, given: Parameters) -> Res
     records::update(context, attempt).await
 }
 
-async fn create_tags(context: &Context<'_>, given: Parameters) -> Result<String> {
+async fn create_tags(context: &Context<'_>, given: Ec2Parameters) -> Result<String> {
     let tags = given.new_tags()?;
     change_tags(context, &given, &request_tags(&tags), &|template| template.tag(&tags)).await
 }
 
-async fn delete_tags(context: &Context<'_>, given: Parameters) -> Result<String> {
+async fn delete_tags(context: &Context<'_>, given: Ec2Parameters) -> Result<String> {
     let mut keys = tag_keys(given.tag.iter().map(|tag| &tag.key));
     if given.tag.is_empty() {
         // The call removes all tags, so it must not pass a condition on their keys.
-        keys.add("aws:TagKeys", Keys::UNKNOWN);
+        keys.add("aws:TagKeys", ConditionKeys::UNKNOWN);
     }
     change_tags(context, &given, &keys, &|template| {
         template.untag(&given);
@@ -127,7 +127,7 @@ async fn delete_tags(context: &Context<'_>, given: Parameters) -> Result<String>
     .await
 }
 
-async fn describe_launch_templates(context: &Context<'_>, given: Parameters) -> Result<String> {
+async fn describe_launch_templates(context: &Context<'_>, given: Ec2Parameters) -> Result<String> {
     let reads =
         begin_reading(context, &given, &["launch-template-name", "tag-key", "tag:"]).await?;
     let (ids, wanted) = (&given.launch_template_id, &given.launch_template_name);
@@ -140,23 +140,23 @@ async fn describe_launch_templates(context: &Context<'_>, given: Parameters) -> 
     }
     let wants_all = ids.is_empty() && wanted.is_empty();
     all.retain(|id, name| wants_all || ids.contains(id) || wanted.contains(name));
-    let page = Page::new("launchTemplates", &given)?;
-    fill(page, &reads.state, all.into_keys().collect(), Page::add_template).await
+    let page = Ec2Page::new("launchTemplates", &given)?;
+    fill(page, &reads.state, all.into_keys().collect(), Ec2Page::add_template).await
 }
 
-async fn describe_tags(context: &Context<'_>, given: Parameters) -> Result<String> {
+async fn describe_tags(context: &Context<'_>, given: Ec2Parameters) -> Result<String> {
     let filters = ["resource-id", "resource-type", "key", "value", "tag:"];
     let reads = begin_reading(context, &given, &filters).await?;
     let ids = names(&reads).await?.0.into_keys().collect();
-    fill(Page::new("tagSet", &given)?, &reads.state, ids, Page::add_tags).await
+    fill(Ec2Page::new("tagSet", &given)?, &reads.state, ids, Ec2Page::add_tags).await
 }
 
 async fn describe_launch_template_versions(
     context: &Context<'_>,
-    given: Parameters,
+    given: Ec2Parameters,
 ) -> Result<String> {
     let reads = begin_reading(context, &given, &[]).await?;
-    let mut page = Page::new("launchTemplateVersionSet", &given)?;
+    let mut page = Ec2Page::new("launchTemplateVersionSet", &given)?;
     page.add_versions(&find(&reads, &given).await??)?;
     Ok(page.finish())
 }
@@ -164,10 +164,10 @@ async fn describe_launch_template_versions(
 /// Checks a read. As on AWS, a policy cannot limit it to some templates.
 async fn begin_reading(
     context: &Context<'_>,
-    given: &Parameters,
+    given: &Ec2Parameters,
     filters: &[&str],
-) -> Result<Transaction> {
-    context.authorize(&context.action(), &Target::any(), &Keys::default())?;
+) -> Result<RecordTransaction> {
+    context.authorize(&context.action(), &PolicyTarget::any(), &ConditionKeys::default())?;
     given.check_dry_run()?;
     given.check_filters(filters)?;
     Ok(RecordStore::of_caller(context).await?.begin())
@@ -175,10 +175,10 @@ async fn begin_reading(
 
 /// Reads one template after another until the page is full.
 async fn fill<'a>(
-    mut page: Page<'a>,
+    mut page: Ec2Page<'a>,
     state: &RecordStore,
     ids: Vec<String>,
-    add: fn(&mut Page<'a>, &LaunchTemplate),
+    add: fn(&mut Ec2Page<'a>, &LaunchTemplate),
 ) -> Result<String> {
     for id in ids {
         if page.wants(&id)
@@ -193,7 +193,7 @@ async fn fill<'a>(
 
 async fn change(
     context: &Context<'_>,
-    given: &Parameters,
+    given: &Ec2Parameters,
     edit: Edit<'_, String>,
 ) -> Result<String> {
     let attempt = |transaction| async move {
@@ -206,8 +206,8 @@ async fn change(
 
 async fn change_tags(
     context: &Context<'_>,
-    given: &Parameters,
-    keys: &Keys,
+    given: &Ec2Parameters,
+    keys: &ConditionKeys,
     edit: Edit<'_, ()>,
 ) -> Result<String> {
     // A transaction holds each template that it changes, and one can take 768 KiB.
@@ -228,17 +228,20 @@ async fn change_tags(
 /// Reads the template of a call, if the caller may change it.
 async fn open(
     context: &Context<'_>,
-    transaction: &Transaction,
-    given: &Parameters,
+    transaction: &RecordTransaction,
+    given: &Ec2Parameters,
 ) -> Result<LaunchTemplate> {
     let found = find(transaction, given).await?;
-    authorize(context, found.as_ref().ok(), Keys::default())?;
+    authorize(context, found.as_ref().ok(), ConditionKeys::default())?;
     given.check_dry_run()?;
     found
 }
 
 /// The template of a call. The inner error says that it does not exist.
-async fn find(transaction: &Transaction, given: &Parameters) -> Result<Result<LaunchTemplate>> {
+async fn find(
+    transaction: &RecordTransaction,
+    given: &Ec2Parameters,
+) -> Result<Result<LaunchTemplate>> {
     match (&given.launch_template_id[..], &given.launch_template_name[..]) {
         ([id], []) => Ok(by_id(transaction, id).await?.ok_or_else(|| errors::no_id(id))),
         ([], [name]) => Ok(by_name(transaction, name).await?.ok_or_else(|| errors::no_name(name))),
@@ -247,8 +250,12 @@ async fn find(transaction: &Transaction, given: &Parameters) -> Result<Result<La
 }
 
 /// Checks the operation on a template. One that does not exist has the id `*`.
-fn authorize(context: &Context<'_>, found: Option<&LaunchTemplate>, mut keys: Keys) -> Result<()> {
-    let mut target = Target::named(arn(context, found.map_or("*", |own| own.id.as_str())));
+fn authorize(
+    context: &Context<'_>,
+    found: Option<&LaunchTemplate>,
+    mut keys: ConditionKeys,
+) -> Result<()> {
+    let mut target = PolicyTarget::named(arn(context, found.map_or("*", |own| own.id.as_str())));
     for (key, value) in found.iter().flat_map(|own| &own.tags) {
         keys.add(format!("ec2:ResourceTag/{key}"), value);
         target.tags.insert(key.clone(), value.clone());
@@ -261,7 +268,7 @@ fn arn(context: &Context<'_>, id: &str) -> String {
     Arn::new("ec2", caller.region.as_str(), caller.account.as_str(), &resource).to_string()
 }
 
-fn new_version(context: &Context<'_>, given: &Parameters) -> TemplateVersion {
+fn new_version(context: &Context<'_>, given: &Ec2Parameters) -> TemplateVersion {
     let caller = context.requester.identity.principal.arn();
     let call_id = format!("{:x}", context.invocation);
     TemplateVersion::new(given, caller, call_id, context.backend.env.clock.now().0)

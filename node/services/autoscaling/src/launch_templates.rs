@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api_ec2::LaunchTemplate;
-use node_shared::records::{Record, Transaction};
+use node_shared::records::{RecordTransaction, RecordType};
 use serde::{Deserialize, Serialize};
 
 use crate::Result;
@@ -12,7 +12,7 @@ use crate::Result;
 #[derive(Serialize, Deserialize)]
 pub(crate) struct StoredTemplate(pub(crate) LaunchTemplate);
 
-impl Record for StoredTemplate {
+impl RecordType for StoredTemplate {
     const TABLE: u8 = 18;
     const IS_WORK: bool = false;
 }
@@ -21,21 +21,24 @@ impl Record for StoredTemplate {
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct TemplateNames(pub(crate) BTreeMap<String, String>);
 
-impl Record for TemplateNames {
+impl RecordType for TemplateNames {
     const TABLE: u8 = 19;
     const IS_WORK: bool = false;
 }
 
-pub(crate) async fn names(transaction: &Transaction) -> Result<TemplateNames> {
+pub(crate) async fn names(transaction: &RecordTransaction) -> Result<TemplateNames> {
     Ok(transaction.get("").await?.unwrap_or_default())
 }
 
-pub(crate) async fn by_id(transaction: &Transaction, id: &str) -> Result<Option<LaunchTemplate>> {
+pub(crate) async fn by_id(
+    transaction: &RecordTransaction,
+    id: &str,
+) -> Result<Option<LaunchTemplate>> {
     Ok(transaction.get(id).await?.map(|StoredTemplate(template)| template))
 }
 
 pub(crate) async fn by_name(
-    transaction: &Transaction,
+    transaction: &RecordTransaction,
     name: &str,
 ) -> Result<Option<LaunchTemplate>> {
     let found = names(transaction).await?.0.into_iter().find(|(_, own)| own == name);
@@ -45,7 +48,7 @@ pub(crate) async fn by_name(
     }
 }
 
-pub(crate) async fn save(transaction: &Transaction, template: LaunchTemplate) -> Result<()> {
+pub(crate) async fn save(transaction: &RecordTransaction, template: LaunchTemplate) -> Result<()> {
     let record = StoredTemplate(template);
     transaction.put(&record.0.id, &record).await
 }

@@ -2,7 +2,7 @@
 
 use futures::future::BoxFuture;
 use node_core::meters::Gauges;
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
 
@@ -18,22 +18,22 @@ mod stored;
 mod templates;
 
 pub use actions::AlarmActions;
-pub use ec2::Ec2;
+pub use ec2::Ec2Service;
 pub use metrics::METRICS;
 pub use outline::{GroupOutline, outline_groups};
-pub use templates::{Template, Templates};
+pub use templates::{BackendTemplate, LaunchTemplates};
 
-type Context<'a> = node_core::service::Context<'a, AutoScaling>;
+type Context<'a> = node_core::service::HandlerContext<'a, AutoScaling>;
 type Result<T, E = api_wire::error::ApiError> = std::result::Result<T, E>;
 
 /// The service.
 pub struct AutoScaling {
-    templates: Templates,
+    templates: LaunchTemplates,
 }
 
 impl AutoScaling {
     /// Creates the service.
-    pub fn new(templates: &Templates) -> AutoScaling {
+    pub fn new(templates: &LaunchTemplates) -> AutoScaling {
         AutoScaling { templates: templates.clone() }
     }
 }
@@ -51,7 +51,7 @@ impl Service for AutoScaling {
         Box::pin(metrics::sample(backend, gauges))
     }
 
-    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         Box::pin(metrics::collect(backend, page))
     }
 }

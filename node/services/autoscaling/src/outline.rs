@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use api_autoscaling::group::State;
-use api_cloudwatch::alarm::Alarm;
+use api_autoscaling::group::InstanceLifecycle;
+use api_cloudwatch::alarm::AlarmDefinition;
 use node_shared::records::{decode, local_items};
 use serde::{Deserialize, Serialize};
 use tokio::task::consume_budget;
 
-use crate::stored::Stored;
+use crate::stored::StoredGroup;
 
 /// An Auto Scaling group. Nodes exchange it as JSON.
 #[derive(Clone, Serialize, Deserialize)]
@@ -30,13 +30,13 @@ pub struct GroupOutline {
 /// The groups in this node's replica of an account's alarms.
 pub async fn outline_groups(replica: &raft::group::Group) -> Vec<GroupOutline> {
     let (mut groups, mut by_policy) = (Vec::new(), BTreeMap::new());
-    for item in local_items::<Stored>(replica) {
-        if let Ok((name, Stored(group))) = decode(&item.value) {
+    for item in local_items::<StoredGroup>(replica) {
+        if let Ok((name, StoredGroup(group))) = decode(&item.value) {
             by_policy.extend(group.policies.values().map(|one| (one.arn.clone(), groups.len())));
             groups.push(GroupOutline {
                 arn: group.arn(),
                 name,
-                in_service: group.count(State::InService),
+                in_service: group.count(InstanceLifecycle::InService),
                 desired: group.desired,
                 error: group.error,
                 dimensions: BTreeSet::new(),
@@ -47,10 +47,10 @@ pub async fn outline_groups(replica: &raft::group::Group) -> Vec<GroupOutline> {
     if by_policy.is_empty() {
         return groups;
     }
-    for item in local_items::<Alarm>(replica) {
+    for item in local_items::<AlarmDefinition>(replica) {
         // Most alarms scale nothing, and a search is much cheaper than parsing.
         if str::from_utf8(&item.value).is_ok_and(|json| json.contains(":autoscaling:"))
-            && let Ok((_, alarm)) = decode::<Alarm>(&item.value)
+            && let Ok((_, alarm)) = decode::<AlarmDefinition>(&item.value)
         {
             for at in alarm.all_actions().filter_map(|action| by_policy.get(action)) {
                 groups[*at].dimensions.extend(dimensions(&alarm));
@@ -61,7 +61,7 @@ pub async fn outline_groups(replica: &raft::group::Group) -> Vec<GroupOutline> {
     groups
 }
 
-fn dimensions(alarm: &Alarm) -> impl Iterator<Item = (String, String)> {
+fn dimensions(alarm: &AlarmDefinition) -> impl Iterator<Item = (String, String)> {
     let queries = alarm.config.metrics.iter().flatten();
     let lists = queries.filter_map(|query| query.metric_stat.as_ref()?.metric.dimensions.as_ref());
     let all = lists.chain(&alarm.config.dimensions).flatten();

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use api_autoscaling::ensure;
-use api_autoscaling::errors::at_most;
-use api_autoscaling::group::Group;
-use api_autoscaling::notification::Notification;
-use api_autoscaling::supervisors::Supervisors;
-use node_core::service::Request;
-use node_shared::records::{self, Record, RecordStore, Transaction};
+use api_autoscaling::errors::check_count;
+use api_autoscaling::group::ScalingGroup;
+use api_autoscaling::notification::ScalingNotification;
+use api_autoscaling::supervisors::SupervisorReports;
+use node_core::service::ServiceRequest;
+use node_shared::records::{self, RecordStore, RecordTransaction, RecordType};
 use serde::{Deserialize, Serialize};
 
 use crate::Result;
@@ -19,18 +19,18 @@ const CLAIMS: (&str, &str) = ("000000000000", "_");
 
 /// A group, under its name.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Stored(pub(crate) Group);
+pub(crate) struct StoredGroup(pub(crate) ScalingGroup);
 
-impl Record for Stored {
+impl RecordType for StoredGroup {
     const TABLE: u8 = 16;
     const IS_WORK: bool = true;
 }
 
 /// The reports of a group's supervisors, under the group's id.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Reports(pub(crate) Supervisors);
+pub(crate) struct StoredReports(pub(crate) SupervisorReports);
 
-impl Record for Reports {
+impl RecordType for StoredReports {
     const TABLE: u8 = 17;
     const IS_WORK: bool = false;
 }
@@ -44,7 +44,7 @@ struct Index {
     fence: u64,
 }
 
-impl Record for Index {
+impl RecordType for Index {
     const TABLE: u8 = 30;
     const IS_WORK: bool = false;
 }
@@ -58,45 +58,48 @@ struct Claim {
     id: String,
 }
 
-impl Record for Claim {
+impl RecordType for Claim {
     const TABLE: u8 = 31;
     const IS_WORK: bool = false;
 }
 
-pub(crate) async fn load(transaction: &Transaction, name: &str) -> Result<Option<Group>> {
-    Ok(transaction.get(name).await?.map(|Stored(group)| group))
+pub(crate) async fn load(
+    transaction: &RecordTransaction,
+    name: &str,
+) -> Result<Option<ScalingGroup>> {
+    Ok(transaction.get(name).await?.map(|StoredGroup(group)| group))
 }
 
 pub(crate) async fn save(
-    transaction: &Transaction,
-    group: &Group,
-    notifications: Vec<Notification>,
+    transaction: &RecordTransaction,
+    group: &ScalingGroup,
+    notifications: Vec<ScalingNotification>,
 ) -> Result<()> {
     for own in notifications {
-        transaction.notify(&records::Notification {
+        transaction.notify(&records::PendingNotification {
             topic: own.topic,
             source: group.arn(),
             subject: own.subject,
             message: own.message,
         });
     }
-    transaction.put(&group.name, &Stored(group.clone())).await
+    transaction.put(&group.name, &StoredGroup(group.clone())).await
 }
 
-pub(crate) async fn add(transaction: &Transaction, group: &Group) -> Result<()> {
+pub(crate) async fn add(transaction: &RecordTransaction, group: &ScalingGroup) -> Result<()> {
     let mut index = index(transaction).await?;
     index.groups.insert(group.name.clone(), group.template.clone());
-    at_most(index.groups.len(), GROUPS_MAX, "groups per account and region")?;
+    check_count(index.groups.len(), GROUPS_MAX, "groups per account and region")?;
     transaction.put("", &index).await?;
     save(transaction, group, Vec::new()).await
 }
 
-pub(crate) async fn remove(transaction: &Transaction, group: &Group) -> Result<()> {
+pub(crate) async fn remove(transaction: &RecordTransaction, group: &ScalingGroup) -> Result<()> {
     let mut index = index(transaction).await?;
     index.groups.remove(&group.name);
     transaction.put("", &index).await?;
-    transaction.remove::<Reports>(&group.id).await?;
-    transaction.remove::<Stored>(&group.name).await
+    transaction.remove::<StoredReports>(&group.id).await?;
+    transaction.remove::<StoredGroup>(&group.name).await
 }
 
 /// The names of all groups, in order.
@@ -111,11 +114,11 @@ pub(crate) async fn names(state: &RecordStore) -> Result<Vec<String>> {
 /// has no such group. The holder may be about to commit one, but it read its index before it
 /// claimed. So a write to that index stops it.
 pub(crate) async fn claim(
-    request: &Request<'_>,
-    creation: &Transaction,
+    request: &ServiceRequest<'_>,
+    creation: &RecordTransaction,
     template: &str,
 ) -> Result<()> {
-    let fence = |transaction: Transaction| async move {
+    let fence = |transaction: RecordTransaction| async move {
         let mut index = index(&transaction).await?;
         let is_free = index.groups.values().all(|used| used != template);
         ensure!(is_free, "The launch template {template} is in use by another group");
@@ -123,7 +126,7 @@ pub(crate) async fn claim(
         transaction.put("", &index).await
     };
     fence(creation.clone()).await?;
-    let take = |transaction: Transaction| async move {
+    let take = |transaction: RecordTransaction| async move {
         let (account, region) = (creation.state.account.clone(), creation.state.region.clone());
         if let Some(old) = transaction.get::<Claim>(template).await?
             && (old.account != account || old.region != region)
@@ -137,6 +140,6 @@ pub(crate) async fn claim(
     RecordStore::create(request, CLAIMS.0, CLAIMS.1).await?.update(take).await
 }
 
-async fn index(transaction: &Transaction) -> Result<Index> {
+async fn index(transaction: &RecordTransaction) -> Result<Index> {
     Ok(transaction.get("").await?.unwrap_or_default())
 }

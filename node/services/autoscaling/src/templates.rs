@@ -11,15 +11,15 @@ use node_core::http_client::is_http;
 
 /// The launch templates of a node. All nodes should have the same.
 #[derive(Clone, Debug, Default)]
-pub struct Templates {
-    by_name: BTreeMap<String, Template>,
+pub struct LaunchTemplates {
+    by_name: BTreeMap<String, BackendTemplate>,
     /// What all other names stand for.
-    fallback: Option<Template>,
+    fallback: Option<BackendTemplate>,
 }
 
 /// The back end that runs a group's instances.
 #[derive(Clone, PartialEq, Eq)]
-pub enum Template {
+pub enum BackendTemplate {
     /// The children of `millrace workers`.
     Processes,
     /// The pods of the workload at this path of the Kubernetes API.
@@ -28,16 +28,16 @@ pub enum Template {
     Webhook(String),
 }
 
-impl Templates {
+impl LaunchTemplates {
     /// Makes every name that is not configured a template for processes, as `millrace dev` does.
     #[must_use]
-    pub fn or_processes(self) -> Templates {
-        let fallback = Some(Template::Processes);
-        Templates { fallback, ..self }
+    pub fn or_processes(self) -> LaunchTemplates {
+        let fallback = Some(BackendTemplate::Processes);
+        LaunchTemplates { fallback, ..self }
     }
 
     /// The template with this name.
-    pub fn get(&self, name: &str) -> Option<&Template> {
+    pub fn get(&self, name: &str) -> Option<&BackendTemplate> {
         self.by_name.get(name).or(self.fallback.as_ref())
     }
 
@@ -49,8 +49,10 @@ impl Templates {
         let parts = text.split_once('=').filter(|(name, _)| LaunchTemplate::is_name(name));
         let (name, rest) =
             parts.ok_or("must be NAME=KIND:TARGET, with a name of 3 to 128 characters")?;
-        let template = Template::parse(rest).map_err(|form| format!("{name} must be {form}"))?;
-        if template != Template::Processes && self.by_name.values().any(|other| *other == template)
+        let template =
+            BackendTemplate::parse(rest).map_err(|form| format!("{name} must be {form}"))?;
+        if template != BackendTemplate::Processes
+            && self.by_name.values().any(|other| *other == template)
         {
             return Err(format!("{name} has the same target as another template"));
         }
@@ -61,17 +63,17 @@ impl Templates {
     }
 }
 
-impl Template {
-    fn parse(text: &str) -> Result<Template, &'static str> {
+impl BackendTemplate {
+    fn parse(text: &str) -> Result<BackendTemplate, &'static str> {
         match text.split_once(':').unwrap_or((text, "")) {
-            ("processes", "") => Ok(Template::Processes),
-            ("webhook", url) if is_http(url) => Ok(Template::Webhook(url.to_owned())),
+            ("processes", "") => Ok(BackendTemplate::Processes),
+            ("webhook", url) if is_http(url) => Ok(BackendTemplate::Webhook(url.to_owned())),
             ("kubernetes", target) => match target.split('/').collect::<Vec<_>>()[..] {
                 [namespace, kind @ ("deployment" | "statefulset"), name]
                     if is_dns_name(namespace) && is_dns_name(name) =>
                 {
                     let path = format!("/apis/apps/v1/namespaces/{namespace}/{kind}s/{name}");
-                    Ok(Template::Kubernetes(path))
+                    Ok(BackendTemplate::Kubernetes(path))
                 }
                 _ => Err("kubernetes:NAMESPACE/deployment/NAME, or the same with statefulset"),
             },
@@ -80,12 +82,12 @@ impl Template {
     }
 }
 
-impl fmt::Debug for Template {
+impl fmt::Debug for BackendTemplate {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
-            Template::Processes => "processes",
-            Template::Kubernetes(path) => path,
-            Template::Webhook(_) => "webhook",
+            BackendTemplate::Processes => "processes",
+            BackendTemplate::Kubernetes(path) => path,
+            BackendTemplate::Webhook(_) => "webhook",
         })
     }
 }
@@ -101,17 +103,17 @@ mod tests {
 
     #[test]
     fn only_configured_names_are_templates() {
-        let mut templates = Templates::default();
+        let mut templates = LaunchTemplates::default();
         templates.add("pods=kubernetes:shop/deployment/jobs").unwrap();
         let path = "/apis/apps/v1/namespaces/shop/deployments/jobs";
-        assert_eq!(templates.get("pods"), Some(&Template::Kubernetes(path.into())));
+        assert_eq!(templates.get("pods"), Some(&BackendTemplate::Kubernetes(path.into())));
         assert_eq!(templates.get("other"), None);
-        assert_eq!(templates.or_processes().get("other"), Some(&Template::Processes));
+        assert_eq!(templates.or_processes().get("other"), Some(&BackendTemplate::Processes));
     }
 
     #[test]
     fn bad_templates_are_rejected_without_their_passwords() {
-        let mut templates = Templates::default();
+        let mut templates = LaunchTemplates::default();
         templates.add("hook=webhook:https://a:secret@b/c?d=e").unwrap();
         assert!(!format!("{templates:?}").contains("secret"));
         for text in [

@@ -2,36 +2,36 @@
 
 use std::sync::atomic::Ordering;
 
-use api_cloudwatch::put_metric_data::{Input, Samples};
-use api_cloudwatch::{Dimension, Done, ListMetricsInput, ListMetricsOutput, Metric, errors};
+use api_cloudwatch::put_metric_data::{CheckedMetricData, MetricSamples};
+use api_cloudwatch::{Dimension, EmptyOutput, ListMetricsInput, ListMetricsOutput, Metric, errors};
 use api_wire::error::{self, ApiError};
 use api_wire::validation::Enumeration;
-use node_core::service::Context;
+use node_core::service::HandlerContext;
 
 use crate::CloudWatch;
-use crate::store::{self, Filter, Sample, SeriesKey, Summary, Unit};
+use crate::store::{self, MetricSample, MetricUnit, SampleSummary, SeriesFilter, SeriesKey};
 
 /// The metrics in a page of `ListMetrics`, as on AWS.
 const PAGE_METRICS: usize = 500;
 
 pub(crate) async fn put_metric_data(
-    context: &Context<'_, CloudWatch>,
-    input: Input,
-) -> Result<Done, ApiError> {
+    context: &HandlerContext<'_, CloudWatch>,
+    input: CheckedMetricData,
+) -> Result<EmptyOutput, ApiError> {
     let (caller, service) = (&context.call.caller, context.service);
     // A node that has just started does not know the time yet.
     let now = context.backend.env.clock.stamp().ok_or_else(error::service_unavailable)?;
     let (now_s, mut samples) = (now.0 / 1_000, Vec::new());
     for datum in input.data {
         tokio::task::consume_budget().await;
-        samples.push(Sample {
+        samples.push(MetricSample {
             time_s: datum.time_s(now_s)?,
-            unit: Unit::named(datum.unit.name())
+            unit: MetricUnit::from_name(datum.unit.name())
                 .ok_or_else(|| errors::invalid("Unit", datum.unit))?,
             summary: match datum.samples {
-                Samples::Values(values) => summarize(&values),
-                Samples::Statistics([count, sum, min, max]) => {
-                    Summary::of_statistics(count, sum, min, max)
+                MetricSamples::Values(values) => summarize(&values),
+                MetricSamples::Statistics([count, sum, min, max]) => {
+                    SampleSummary::of_statistics(count, sum, min, max)
                 }
             },
             key: SeriesKey {
@@ -45,15 +45,15 @@ pub(crate) async fn put_metric_data(
     }
     store::add(context.backend, service.limits, context.invocation.clone(), &samples).await?;
     service.metrics_put.fetch_add(samples.len() as u64, Ordering::Relaxed);
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 /// Merges halves, because each merge copies the histogram.
-fn summarize(values: &[(f64, f64)]) -> Summary {
+fn summarize(values: &[(f64, f64)]) -> SampleSummary {
     if values.len() < 2 {
         return values
             .first()
-            .map(|(value, count)| Summary::of(*value, *count))
+            .map(|(value, count)| SampleSummary::of(*value, *count))
             .unwrap_or_default();
     }
     let (left, right) = values.split_at(values.len() / 2);
@@ -64,7 +64,7 @@ fn summarize(values: &[(f64, f64)]) -> Summary {
 
 /// No accounts are linked, so a caller sees only its own metrics.
 pub(crate) async fn list_metrics(
-    context: &Context<'_, CloudWatch>,
+    context: &HandlerContext<'_, CloudWatch>,
     input: ListMetricsInput,
 ) -> Result<ListMetricsOutput, ApiError> {
     let account = context.call.caller.account.to_string();
@@ -74,7 +74,7 @@ pub(crate) async fn list_metrics(
     let from = input.next_token.map_or(Ok(0), |token| token.parse());
     let from = from.map_err(|_| errors::invalid("NextToken", "given"))?;
     let dimensions = input.dimensions.into_iter().flatten();
-    let filter = Filter {
+    let filter = SeriesFilter {
         account,
         region: context.call.caller.region.to_string(),
         namespace: input.namespace,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use futures::future::BoxFuture;
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
 
@@ -17,28 +17,28 @@ mod query;
 mod series_handler;
 mod store;
 
-use alarms::{Alarms, Policies, describe, ops};
+use alarms::{AlarmsShared, PolicyRunner, describe, ops};
 pub use series_handler::SeriesHandler;
-pub use store::Limits;
+pub use store::MetricLimits;
 
 /// The service.
 #[derive(Default)]
 pub struct CloudWatch {
-    alarms: Alarms,
+    alarms: AlarmsShared,
     large_reads: query::LargeReads,
-    limits: Limits,
+    limits: MetricLimits,
     metrics_put: AtomicU64,
     publish_failures: Arc<AtomicU64>,
 }
 
 impl CloudWatch {
     /// Creates the service.
-    pub fn new(limits: Limits) -> CloudWatch {
+    pub fn new(limits: MetricLimits) -> CloudWatch {
         CloudWatch { limits, ..CloudWatch::default() }
     }
 
     /// Lets alarms run scaling policies.
-    pub fn with_policies(mut self, policies: Arc<dyn Policies>) -> CloudWatch {
+    pub fn with_policies(mut self, policies: Arc<dyn PolicyRunner>) -> CloudWatch {
         self.alarms.policies = Some(policies);
         self
     }
@@ -70,7 +70,7 @@ impl Service for CloudWatch {
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
         self.alarms.add_workers(backend, workers);
         if backend.limits.service_metrics {
-            workers.add_sweep(publish::Publisher {
+            workers.add_sweep(publish::MetricPublisher {
                 backend: backend.clone(),
                 limits: self.limits,
                 failures: self.publish_failures.clone(),
@@ -79,7 +79,7 @@ impl Service for CloudWatch {
         }
     }
 
-    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         for (is_ok, outcome) in [(true, "ok"), (false, "failed")] {
             page.counter(&ALARM_EVALUATIONS, [outcome.into()], self.alarms.evaluations.get(is_ok));
             page.counter(

@@ -7,27 +7,29 @@ use std::time::Duration;
 
 use api_cloudwatch::errors::LIMIT_EXCEEDED_FAULT;
 use api_wire::error::ApiError;
-use node_core::meters::{Gauges, Metric, Part, Reading};
+use node_core::meters::{GaugeReading, Gauges, ResourceMetric, ResourcePart};
 use node_core::service::{Backend, fresh_invocation};
-use node_core::workers::frame::{Guard, Sweep};
+use node_core::workers::frame::{PanicGuard, Sweep};
 use raft::command::catalog::ResourceKey;
 use tokio::sync::Mutex;
 use tokio::task::consume_budget;
 use tokio::time::{sleep, timeout};
 
-use crate::store::{self, Gauge, Limits, Sample, SeriesKey, Summary, Unit};
+use crate::store::{
+    self, GaugeChange, MetricLimits, MetricSample, MetricUnit, SampleSummary, SeriesKey,
+};
 
 const TICK_S: u64 = 10;
 /// How long a batch of events is retried. The store recognises a retry for longer than this.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(120);
 const RETRY_PAUSE: Duration = Duration::from_secs(2);
 /// Gauges that the limit on series rejected are offered again after this time.
-const OFFER_AGAIN_S: u64 = 3_600;
+const REPUBLISH_INTERVAL_S: u64 = 3_600;
 
 /// The worker that stores the services' metrics.
-pub(crate) struct Publisher {
+pub(crate) struct MetricPublisher {
     pub(crate) backend: Backend,
-    pub(crate) limits: Limits,
+    pub(crate) limits: MetricLimits,
     /// Counts the writes that lost points.
     pub(crate) failures: Arc<AtomicU64>,
     /// Kept across a restart of the worker, because services report only changes.
@@ -41,15 +43,15 @@ struct Session {
     until_s: u64,
 }
 
-impl Sweep for Publisher {
+impl Sweep for MetricPublisher {
     const NAME: &'static str = "service_metrics";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         futures::future::join(self.publish_gauges(), self.publish_events()).await;
     }
 }
 
-impl Publisher {
+impl MetricPublisher {
     /// Waits for the next multiple of 10 seconds on the cluster's clock, and returns it.
     async fn next_tick(&self) -> u64 {
         let (clock, tick_ms) = (&self.backend.env.clock, TICK_S * 1_000);
@@ -94,12 +96,12 @@ impl Publisher {
         let (is_empty, mut changes) = (gauges.is_empty(), Vec::new());
         for (resource, metric, reading) in gauges.end_tick().await {
             let value = reading.map(|reading| match reading {
-                Reading::Number(number) => number as f64,
-                Reading::Age(since) => tick_s.saturating_sub(since.0 / 1_000) as f64,
+                GaugeReading::Number(number) => number as f64,
+                GaugeReading::Age(since) => tick_s.saturating_sub(since.0 / 1_000) as f64,
             });
-            let (key, unit) = series(&resource, &Part::Whole, metric);
-            let is_rising = matches!(reading, Some(Reading::Age(_)));
-            changes.push(Gauge { key, unit, value, is_rising });
+            let (key, unit) = series(&resource, &ResourcePart::Whole, metric);
+            let is_rising = matches!(reading, Some(GaugeReading::Age(_)));
+            changes.push(GaugeChange { key, unit, value, is_rising });
             consume_budget().await;
         }
         if is_empty && changes.is_empty() {
@@ -114,7 +116,7 @@ impl Publisher {
             > 0
         {
             self.fail(&"the limit on series is reached");
-            session.until_s = session.until_s.min(tick_s + OFFER_AGAIN_S);
+            session.until_s = session.until_s.min(tick_s + REPUBLISH_INTERVAL_S);
         }
         Ok(Some(session))
     }
@@ -128,8 +130,8 @@ impl Publisher {
                     let (key, unit) = series(resource, part, *metric);
                     let [count, sum, min, max] =
                         [tally.count, tally.sum, tally.min, tally.max].map(|n| n as f64);
-                    let summary = Summary::of_statistics(count, sum, min, max);
-                    samples.push(Sample { key, time_s, unit, summary });
+                    let summary = SampleSummary::of_statistics(count, sum, min, max);
+                    samples.push(MetricSample { key, time_s, unit, summary });
                     consume_budget().await;
                 }
             }
@@ -140,7 +142,7 @@ impl Publisher {
     }
 
     /// Retries until the store has answered. New events are summed in memory meanwhile.
-    async fn add(&self, samples: &[Sample]) {
+    async fn add(&self, samples: &[MetricSample]) {
         let invocation = fresh_invocation(&self.backend.env);
         while let Err(error) =
             store::add(&self.backend, self.limits, invocation.clone(), samples).await
@@ -160,13 +162,19 @@ impl Publisher {
     }
 }
 
-fn series(resource: &ResourceKey, part: &Part, metric: Metric) -> (SeriesKey, Unit) {
+fn series(
+    resource: &ResourceKey,
+    part: &ResourcePart,
+    metric: ResourceMetric,
+) -> (SeriesKey, MetricUnit) {
     let namespace = metric.namespace;
     let mut dimensions = BTreeMap::from([(namespace.dimension.to_owned(), resource.name.clone())]);
     dimensions.extend(match part {
-        Part::Whole => None,
-        Part::Shard(number) => Some(("ShardId".to_owned(), format!("shardId-{number:012}"))),
-        Part::Named(name, value) => Some(((*name).to_owned(), value.to_string())),
+        ResourcePart::Whole => None,
+        ResourcePart::Shard(number) => {
+            Some(("ShardId".to_owned(), format!("shardId-{number:012}")))
+        }
+        ResourcePart::Named(name, value) => Some(((*name).to_owned(), value.to_string())),
     });
     let key = SeriesKey {
         account: resource.account.clone(),
@@ -175,5 +183,5 @@ fn series(resource: &ResourceKey, part: &Part, metric: Metric) -> (SeriesKey, Un
         name: metric.name.to_owned(),
         dimensions,
     };
-    (key, Unit::named(metric.unit).unwrap_or_default())
+    (key, MetricUnit::from_name(metric.unit).unwrap_or_default())
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use api_dynamodb::errors;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use node_core::access::Target;
+use node_core::access::PolicyTarget;
 use node_core::service::{Backend, Service};
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 
@@ -35,7 +35,7 @@ impl Service for DynamoDb {
         ]
     }
 
-    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
         permissions::target(&backend.catalog, arn)
     }
 

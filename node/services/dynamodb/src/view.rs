@@ -1,23 +1,23 @@
 //! The parsed view of a table.
 
 use api_dynamodb::table::{TableRef, TableSettings};
-use node_core::routing::catalog::{Resource, View};
+use node_core::routing::catalog::{ParsedResource, ResourceView};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
 /// A table's attributes in typed form.
-pub(crate) struct Table {
+pub(crate) struct ParsedTable {
     /// The schema and settings. `None` if a later version wrote them in another format.
     pub settings: Option<TableSettings>,
 }
 
 /// A table's view. Its only partition stores its items.
-pub(crate) type TableView = View<Table>;
+pub(crate) type TableView = ResourceView<ParsedTable>;
 
-impl Resource for Table {
+impl ParsedResource for ParsedTable {
     const TYPE: ResourceType = ResourceType::Table;
 
-    fn parse(record: &ResourceRecord) -> Table {
-        Table { settings: TableSettings::of(&record.attributes) }
+    fn parse(record: &ResourceRecord) -> ParsedTable {
+        ParsedTable { settings: TableSettings::of(&record.attributes) }
     }
 }
 

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_firehose::formats::{BytesOnly, Formats};
+use api_firehose::formats::{BytesOnly, OutputFormats};
 
 /// A node's settings for Firehose.
 #[derive(Clone, Debug)]
 pub struct FirehoseConfig {
     /// Compresses and converts records.
-    pub formats: Arc<dyn Formats>,
+    pub formats: Arc<dyn OutputFormats>,
     /// Whether HTTP destinations may have private addresses.
     pub private_endpoints: bool,
     /// Caps every buffering interval.

@@ -3,59 +3,60 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_firehose::records::bulk::{self, Documents, Rejection};
-use api_firehose::records::{Failure, Record, endpoint};
-use api_firehose::settings::Endpoint;
+use api_firehose::records::bulk::{self, DocumentBuilder, IndexRejection};
+use api_firehose::records::{DeliveryRecord, RecordFailure, endpoint};
+use api_firehose::settings::EndpointDestination;
 use bytes::Bytes;
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
 use http::{HeaderMap, HeaderValue, StatusCode};
-use node_core::http_client::{AnswerLimits, Client};
+use node_core::http_client::{HttpClient, ResponseLimits};
 use raft::env::Net;
 
-use crate::processing::blocking;
+use crate::processing::run_blocking;
 
 /// AWS's limit of records in one request.
 pub(crate) const RECORDS_MAX: usize = 10_000;
 /// The documents in one bulk request. Their error lines must fit in one command.
 pub(crate) const DOCUMENTS_MAX: usize = 5_000;
 /// AWS's limits for a response.
-const ANSWER: AnswerLimits = AnswerLimits { timeout: Duration::from_secs(180), bytes_max: 1 << 20 };
+const ANSWER: ResponseLimits =
+    ResponseLimits { timeout: Duration::from_secs(180), bytes_max: 1 << 20 };
 
 /// The client for all endpoints.
 #[derive(Clone)]
-pub(crate) struct HttpEndpoints(Client);
+pub(crate) struct HttpEndpoints(HttpClient);
 
 /// A request that was not acknowledged.
 #[derive(Debug)]
-pub(crate) struct Refusal {
+pub(crate) struct EndpointRejection {
     /// Set for the status 413, which AWS does not retry.
     pub is_final: bool,
     /// The reason. It has neither the URL's path nor the access key.
-    pub failure: Failure,
+    pub failure: RecordFailure,
 }
 
 impl HttpEndpoints {
     pub(crate) fn new(net: Arc<dyn Net>, allows_private: bool) -> HttpEndpoints {
-        HttpEndpoints(Client::new(net, allows_private))
+        HttpEndpoints(HttpClient::new(net, allows_private))
     }
 
     /// Sends up to [`RECORDS_MAX`] records once.
     pub(crate) async fn send(
         &self,
-        to: &Endpoint,
+        to: &EndpointDestination,
         stream_arn: &str,
         request_id: &str,
         now_ms: u64,
         records: &[Bytes],
-    ) -> Result<(), Refusal> {
-        let unsent = |reason: &str| Refusal {
+    ) -> Result<(), EndpointRejection> {
+        let unsent = |reason: &str| EndpointRejection {
             is_final: false,
-            failure: Failure::new("HttpEndpoint.ConnectionFailed", reason),
+            failure: RecordFailure::new("HttpEndpoint.ConnectionFailed", reason),
         };
         let headers = endpoint::headers(to, stream_arn, request_id);
         let headers = headers.ok_or_else(|| unsent("The access key has control characters."))?;
         let (settings, id, records) = (to.clone(), request_id.to_owned(), records.to_vec());
-        let body = blocking(move || endpoint::body(&settings, &id, now_ms, &records)).await;
+        let body = run_blocking(move || endpoint::body(&settings, &id, now_ms, &records)).await;
         let body = body.map_err(|error| unsent(&error.to_string()))?;
         let answer = self.0.post_within(&to.url, headers, body.into(), ANSWER).await;
         let answer = answer.map_err(|reason| unsent(&reason))?;
@@ -65,24 +66,24 @@ impl HttpEndpoints {
                 failure.message = failure.message.replace(key, "***");
             }
             let is_final = answer.status == StatusCode::PAYLOAD_TOO_LARGE;
-            Refusal { is_final, failure }
+            EndpointRejection { is_final, failure }
         })
     }
 
     /// Sends records to OpenSearch once. Returns the rejection of each, or `None` if it is indexed.
     pub(crate) async fn index(
         &self,
-        to: &Endpoint,
-        documents: Documents,
-        records: Vec<Record>,
-    ) -> Vec<Option<Rejection>> {
-        let (body, mut all) = blocking(move || documents.request(&records)).await;
+        to: &EndpointDestination,
+        documents: DocumentBuilder,
+        records: Vec<DeliveryRecord>,
+    ) -> Vec<Option<IndexRejection>> {
+        let (body, mut all) = run_blocking(move || documents.request(&records)).await;
         let sent = Vec::from_iter(all.iter_mut().filter(|rejection| rejection.is_none()));
         let count = sent.len();
         if count > 0 {
             let answered = self.bulk(to, count, body).await;
             let answered = answered
-                .unwrap_or_else(|failure| vec![Some(Rejection::of_request(failure)); count]);
+                .unwrap_or_else(|failure| vec![Some(IndexRejection::of_request(failure)); count]);
             for (slot, rejection) in sent.into_iter().zip(answered) {
                 *slot = rejection;
             }
@@ -92,10 +93,10 @@ impl HttpEndpoints {
 
     async fn bulk(
         &self,
-        to: &Endpoint,
+        to: &EndpointDestination,
         count: usize,
         body: Vec<u8>,
-    ) -> Result<Vec<Option<Rejection>>, Failure> {
+    ) -> Result<Vec<Option<IndexRejection>>, RecordFailure> {
         let mut headers = HeaderMap::new();
         headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/x-ndjson"));
         let credentials = to.access_key.as_ref().and_then(|key| HeaderValue::from_str(key).ok());
@@ -103,10 +104,10 @@ impl HttpEndpoints {
         // Each document may get an error, which may quote one of its values twice.
         let bytes_max = ANSWER.bytes_max + 2 * body.len() + 512 * count;
         let (url, limits) =
-            (format!("{}{}", to.url, bulk::PATH), AnswerLimits { bytes_max, ..ANSWER });
+            (format!("{}{}", to.url, bulk::PATH), ResponseLimits { bytes_max, ..ANSWER });
         let answer = self.0.post_within(&url, headers, body.into(), limits).await;
-        let answer = answer.map_err(|reason| Failure::new("OS.ConnectionReset", &reason))?;
-        blocking(move || bulk::rejections(count, answer.status, &answer.body)).await
+        let answer = answer.map_err(|reason| RecordFailure::new("OS.ConnectionReset", &reason))?;
+        run_blocking(move || bulk::rejections(count, answer.status, &answer.body)).await
     }
 }
 

@@ -6,13 +6,13 @@
 
 use std::sync::Arc;
 
-use api_firehose::records::{KinesisOrigin, Record};
+use api_firehose::records::{DeliveryRecord, KinesisOrigin};
 use raft::command::shard::{self, RecordEntry};
 use raft::types::GroupId;
 
 /// The entry for a record. Records of one `directory` go into the same object. The directory is a
 /// dynamic partition or an error type, so it is part of a key and has no control characters.
-pub(crate) fn entry(mark: char, directory: &str, record: Record) -> RecordEntry {
+pub(crate) fn entry(mark: char, directory: &str, record: DeliveryRecord) -> RecordEntry {
     let mut label = format!("{mark}\0{}\0{directory}\0{}", record.arrival_ms, record.subsequence);
     if let Some(origin) = &record.kinesis {
         label.extend([
@@ -28,18 +28,18 @@ pub(crate) fn entry(mark: char, directory: &str, record: Record) -> RecordEntry 
 }
 
 /// When a record first arrived, in milliseconds since the Unix epoch.
-pub(crate) fn arrival_ms(stored: &shard::Record) -> u64 {
+pub(crate) fn arrival_ms(stored: &shard::StoredRecord) -> u64 {
     let field = stored.key().split('\0').nth(1);
     field.and_then(|text| text.parse().ok()).unwrap_or(stored.arrived_ms)
 }
 
 /// A record's dynamic partition or error type. It may be empty.
-pub(crate) fn directory(stored: &shard::Record) -> &str {
+pub(crate) fn directory(stored: &shard::StoredRecord) -> &str {
     stored.key().split('\0').nth(2).unwrap_or_default()
 }
 
 /// A record with the contents of its label.
-pub(crate) fn record(group: GroupId, stored: &shard::Record) -> Record {
+pub(crate) fn record(group: GroupId, stored: &shard::StoredRecord) -> DeliveryRecord {
     let mut fields = stored.key().splitn(7, '\0').skip(3);
     let subsequence = fields.next().and_then(|text| text.parse().ok()).unwrap_or(0);
     let mut origin = || {
@@ -49,7 +49,7 @@ pub(crate) fn record(group: GroupId, stored: &shard::Record) -> Record {
             partition_key: fields.next()?.to_owned(),
         })
     };
-    Record {
+    DeliveryRecord {
         data: stored.data.clone(),
         arrival_ms: arrival_ms(stored),
         id: record_id(group, stored.index),

@@ -6,13 +6,13 @@ use api_firehose::specs;
 use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError};
 use futures::future::BoxFuture;
-use node_core::access::Target;
+use node_core::access::PolicyTarget;
 use node_core::meters::Gauges;
-use node_core::metrics::Page;
-use node_core::service::destinations::{Accepting, Transfer};
+use node_core::metrics::MetricsPage;
+use node_core::service::destinations::{MessageTransfer, TransferFuture};
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
-use node_s3::{Objects, S3Config};
+use node_s3::{GatewayObjects, S3Config};
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 
 mod config;
@@ -32,8 +32,8 @@ mod view;
 mod workers;
 
 pub use config::FirehoseConfig;
+use metrics::FirehoseTotals;
 pub use metrics::METRICS;
-use metrics::Totals;
 pub use outline::{delivery_error, delivery_lag_ms, delivery_settings};
 use view::DeliveryStream;
 pub use workers::source::stream_readers;
@@ -41,28 +41,28 @@ pub use workers::source::stream_readers;
 /// The service principal that assumes the roles of a stream.
 const PRINCIPAL: &str = "firehose.amazonaws.com";
 
-type Context<'a> = node_core::service::Context<'a, Firehose>;
+type Context<'a> = node_core::service::HandlerContext<'a, FirehoseService>;
 
 /// The service.
-pub struct Firehose {
+pub struct FirehoseService {
     config: FirehoseConfig,
-    objects: Objects,
-    totals: Arc<Totals>,
+    objects: GatewayObjects,
+    totals: Arc<FirehoseTotals>,
 }
 
-impl Firehose {
+impl FirehoseService {
     /// Creates the service.
-    pub fn new(backend: &Backend, config: &FirehoseConfig, s3: &S3Config) -> Firehose {
-        Firehose {
+    pub fn new(backend: &Backend, config: &FirehoseConfig, s3: &S3Config) -> FirehoseService {
+        FirehoseService {
             config: config.clone(),
-            objects: Objects::new(backend, s3),
+            objects: GatewayObjects::new(backend, s3),
             totals: Arc::default(),
         }
     }
 }
 
 node_core::handlers! {
-    Firehose serves api_firehose;
+    FirehoseService serves api_firehose;
     PutRecord => put::put_record,
     PutRecordBatch => put::put_record_batch,
     GetDeliveryStatus => status::get_delivery_status,
@@ -78,17 +78,21 @@ node_core::handlers! {
     UntagDeliveryStream => control::tags::untag_delivery_stream,
 }
 
-impl Service for Firehose {
+impl Service for FirehoseService {
     fn data_operations(&self) -> &'static [&'static str] {
         &["PutRecordBatch", "PutRecord"]
     }
 
-    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
         let name = arn.resource.strip_prefix("deliverystream/")?;
         Some(backend.catalog.resource_at::<DeliveryStream>(arn, name)?.target(arn))
     }
 
-    fn accept<'a>(&'a self, backend: &'a Backend, transfer: Transfer<'a>) -> Accepting<'a> {
+    fn accept<'a>(
+        &'a self,
+        backend: &'a Backend,
+        transfer: MessageTransfer<'a>,
+    ) -> TransferFuture<'a> {
         Box::pin(inlet::accept(backend, &self.totals, transfer))
     }
 
@@ -100,7 +104,7 @@ impl Service for Firehose {
         Box::pin(meters::sample(backend))
     }
 
-    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         Box::pin(async { self.totals.collect(backend, page) })
     }
 

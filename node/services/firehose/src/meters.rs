@@ -1,21 +1,22 @@
 //! The metrics of delivery streams in CloudWatch. Names and units are those of the Firehose
 //! developer guide.
 
-use node_core::meters::{Meters, Metric, Namespace};
+use node_core::meters::{MeterNamespace, Meters, ResourceMetric};
 use node_core::service::Backend;
-use raft::command::buffer::{Cursor, Stage};
+use raft::command::buffer::{BufferStage, StageCursor};
 use raft::machine::MachineKind;
 
-use crate::view::Stream;
+use crate::view::DeliveryStreamView;
 
-const FIREHOSE: Namespace = Namespace { name: "AWS/Firehose", dimension: "DeliveryStreamName" };
+const FIREHOSE: MeterNamespace =
+    MeterNamespace { name: "AWS/Firehose", dimension: "DeliveryStreamName" };
 
 /// The metrics of one kind of destination.
 struct Destination {
-    bytes: Metric,
-    records: Metric,
-    success: Metric,
-    freshness: Metric,
+    bytes: ResourceMetric,
+    records: ResourceMetric,
+    success: ResourceMetric,
+    freshness: ResourceMetric,
 }
 
 macro_rules! destination {
@@ -30,9 +31,9 @@ macro_rules! destination {
 }
 
 /// Records the events of one delivery stream.
-pub(crate) struct Meter<'a>(pub(crate) &'a Meters, pub(crate) &'a Stream);
+pub(crate) struct DeliveryMeter<'a>(pub(crate) &'a Meters, pub(crate) &'a DeliveryStreamView);
 
-impl Meter<'_> {
+impl DeliveryMeter<'_> {
     /// Records a successful put.
     pub(crate) fn put(&self, records: u64, bytes: u64) {
         self.add(&[
@@ -43,7 +44,7 @@ impl Meter<'_> {
         ]);
     }
 
-    pub(crate) fn throttled(&self, records: u64) {
+    pub(crate) fn record_throttled(&self, records: u64) {
         self.add(&[(FIREHOSE.count("ThrottledRecords"), records)]);
     }
 
@@ -57,41 +58,41 @@ impl Meter<'_> {
     }
 
     /// Records an object or a request that the destination accepted.
-    pub(crate) fn delivered(&self, stage: Stage, records: u64, bytes: u64) {
+    pub(crate) fn record_delivery(&self, stage: BufferStage, records: u64, bytes: u64) {
         if let Some(to) = self.destination(stage) {
             self.add(&[(to.success, 1), (to.records, records), (to.bytes, bytes)]);
         }
     }
 
     /// Records a failed attempt to deliver.
-    pub(crate) fn failed(&self, stage: Stage) {
+    pub(crate) fn record_failure(&self, stage: BufferStage) {
         if let Some(to) = self.destination(stage) {
             self.add(&[(to.success, 0)]);
         }
     }
 
     /// Records the age of a stage's oldest record. Unprocessed records also wait for delivery.
-    pub(crate) fn waiting(&self, stage: Stage, cursor: &Cursor, now_ms: u64) {
-        let stage = if stage == Stage::Processing { Stage::Delivery } else { stage };
+    pub(crate) fn record_oldest_age(&self, stage: BufferStage, cursor: &StageCursor, now_ms: u64) {
+        let stage = if stage == BufferStage::Processing { BufferStage::Delivery } else { stage };
         if let Some(to) = self.destination(stage) {
             self.add(&[(to.freshness, now_ms.saturating_sub(cursor.oldest_ms) / 1_000)]);
         }
     }
 
     /// On AWS, all objects of a stream with an endpoint count as `DeliveryToS3`.
-    fn destination(&self, stage: Stage) -> Option<Destination> {
+    fn destination(&self, stage: BufferStage) -> Option<Destination> {
         match (stage, &self.1.settings.endpoint) {
-            (Stage::Processing, _) | (Stage::Errors, None) => None,
-            (Stage::Delivery, Some(endpoint)) if endpoint.index.is_some() => {
+            (BufferStage::Processing, _) | (BufferStage::Errors, None) => None,
+            (BufferStage::Delivery, Some(endpoint)) if endpoint.index.is_some() => {
                 Some(destination!("DeliveryToAmazonOpenSearchService"))
             }
-            (Stage::Delivery, Some(_)) => Some(destination!("DeliveryToHttpEndpoint")),
-            (Stage::Backup, None) => Some(destination!("BackupToS3")),
+            (BufferStage::Delivery, Some(_)) => Some(destination!("DeliveryToHttpEndpoint")),
+            (BufferStage::Backup, None) => Some(destination!("BackupToS3")),
             _ => Some(destination!("DeliveryToS3")),
         }
     }
 
-    fn add(&self, values: &[(Metric, u64)]) {
+    fn add(&self, values: &[(ResourceMetric, u64)]) {
         self.0.record(self.1.view.record.key.as_ref(), |events| {
             values.iter().for_each(|(metric, value)| events.add(*metric, *value));
         });
@@ -104,12 +105,12 @@ pub(crate) async fn sample(backend: &Backend) {
     for group in backend.groups.list() {
         if group.kind() == MachineKind::Shard
             && group.leads_with_lease()
-            && let Some(stream) = Stream::of_group(&backend.catalog, group.id())
+            && let Some(stream) = DeliveryStreamView::of_group(&backend.catalog, group.id())
             && let Some((buffer, now)) =
                 group.replica().read(|m| Some((m.as_shard()?.buffer()?.clone(), group.time(m))))
         {
             for (stage, cursor) in buffer.pending() {
-                Meter(&backend.meters, &stream).waiting(stage, cursor, now.0);
+                DeliveryMeter(&backend.meters, &stream).record_oldest_age(stage, cursor, now.0);
             }
         }
         tokio::task::consume_budget().await;

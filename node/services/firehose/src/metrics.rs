@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::service::Backend;
 use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
 use raft::machine::MachineKind;
 
-use crate::view::Stream;
+use crate::view::DeliveryStreamView;
 
 node_core::declare_metrics! {
     /// The metrics of Firehose.
@@ -48,17 +48,17 @@ pub(crate) struct StreamTotals {
 
 /// The counters of all streams that this node has served.
 #[derive(Default)]
-pub(crate) struct Totals(Mutex<BTreeMap<ResourceKey, StreamTotals>>);
+pub(crate) struct FirehoseTotals(Mutex<BTreeMap<ResourceKey, StreamTotals>>);
 
-impl Totals {
+impl FirehoseTotals {
     /// Updates a stream's counters.
-    pub(crate) fn count(&self, stream: &Stream, count: impl FnOnce(&mut StreamTotals)) {
+    pub(crate) fn count(&self, stream: &DeliveryStreamView, count: impl FnOnce(&mut StreamTotals)) {
         let key = stream.view.record.key.clone().unwrap_or_default();
         count(self.0.lock().entry(key).or_default());
     }
 
     /// Writes the numbers of existing streams to `page`, and drops the others.
-    pub(crate) fn collect(&self, backend: &Backend, page: &mut Page) {
+    pub(crate) fn collect(&self, backend: &Backend, page: &mut MetricsPage) {
         let catalog = &backend.catalog;
         self.0.lock().retain(|key, _| catalog.read(|c| c.resource(key).is_some()));
         let mut streams = self.0.lock().clone();

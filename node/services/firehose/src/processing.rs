@@ -7,21 +7,23 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_firehose::formats::{Formats, Query};
-use api_firehose::records::function::{self, PAYLOAD_BYTES_MAX, Verdict};
-use api_firehose::records::{Attempts, Failure, Record, aggregates, error_line};
-use api_firehose::settings::{Function, Settings};
+use api_firehose::formats::{OutputFormats, PartitionQuery};
+use api_firehose::records::function::{self, PAYLOAD_BYTES_MAX, TransformResult};
+use api_firehose::records::{
+    DeliveryAttempts, DeliveryRecord, RecordFailure, aggregates, error_line,
+};
+use api_firehose::settings::{DeliverySettings, TransformFunction};
 use bytes::Bytes;
 use node_core::access::Requester;
-use node_core::http_client::{AnswerLimits, Invocation};
+use node_core::http_client::{InvocationMode, ResponseLimits};
 use node_core::service::Backend;
 use node_core::service::destinations::Destinations;
-use node_core::service::functions::{CallError, FunctionCall};
-use raft::env::Random;
+use node_core::service::functions::{FunctionCall, FunctionCallError};
+use raft::env::RandomSource;
 use tokio::time::{Instant, sleep};
 
 /// AWS gives a function five minutes.
-const INVOCATION: Invocation = Invocation::RequestResponse(AnswerLimits {
+const INVOCATION: InvocationMode = InvocationMode::RequestResponse(ResponseLimits {
     timeout: Duration::from_secs(300),
     bytes_max: PAYLOAD_BYTES_MAX,
 });
@@ -31,24 +33,24 @@ const PARTS_MAX: usize = 1 << 16;
 
 /// Processes the records of all streams.
 #[derive(Clone)]
-pub(crate) struct Processor {
-    formats: Arc<dyn Formats>,
+pub(crate) struct RecordProcessor {
+    formats: Arc<dyn OutputFormats>,
     destinations: Destinations,
-    random: Arc<dyn Random>,
+    random: Arc<dyn RandomSource>,
 }
 
 /// What has become of a record, or of a part of one.
 #[derive(Debug)]
-pub(crate) enum Processed {
+pub(crate) enum ProcessedRecord {
     /// A record to deliver, with the label of its dynamic partition. The label may be empty.
-    Ok { record: Record, partition: String },
+    Ok { record: DeliveryRecord, partition: String },
     /// A line of an error object. `kind` is its `error-output-type`.
-    Failed { kind: &'static str, arrival_ms: u64, line: Bytes, failure: Failure },
+    Failed { kind: &'static str, arrival_ms: u64, line: Bytes, failure: RecordFailure },
 }
 
-impl Processor {
-    pub(crate) fn new(backend: &Backend, formats: Arc<dyn Formats>) -> Processor {
-        Processor {
+impl RecordProcessor {
+    pub(crate) fn new(backend: &Backend, formats: Arc<dyn OutputFormats>) -> RecordProcessor {
+        RecordProcessor {
             formats,
             destinations: backend.destinations.clone(),
             random: backend.env.random.clone(),
@@ -64,28 +66,28 @@ impl Processor {
     /// If this node cannot run the stream's processors. No record is at fault.
     pub(crate) async fn process(
         &self,
-        settings: &Settings,
+        settings: &DeliverySettings,
         role: Option<&Requester>,
-        mut records: Vec<Record>,
+        mut records: Vec<DeliveryRecord>,
         now_ms: u64,
-    ) -> Result<Option<Vec<Processed>>, Failure> {
+    ) -> Result<Option<Vec<ProcessedRecord>>, RecordFailure> {
         let processing = &settings.processing;
         let mut batch = Batch {
             settings: settings.clone(),
             query: None,
-            attempts: Attempts { made: 1, ended_ms: now_ms },
+            attempts: DeliveryAttempts { made: 1, ended_ms: now_ms },
             results: Vec::with_capacity(records.len()),
         };
         if let Some(expression) = processing.query.clone() {
             let formats = self.formats.clone();
-            let query = blocking(move || formats.query(&expression)).await;
+            let query = run_blocking(move || formats.query(&expression)).await;
             batch.query =
-                Some(query.map_err(|message| Failure { code: "InternalError", message })?);
+                Some(query.map_err(|message| RecordFailure { code: "InternalError", message })?);
         }
         let splits =
             processing.deaggregation.is_some() || records.iter().any(aggregates::looks_like_kpl);
         if splits {
-            match blocking(move || Some((batch.split(records)?, batch))).await {
+            match run_blocking(move || Some((batch.split(records)?, batch))).await {
                 Some(split) => (records, batch) = split,
                 None => return Ok(None),
             }
@@ -98,7 +100,7 @@ impl Processor {
                 Some(batch.results)
             };
             return Ok(if splits || processing.partitioned {
-                blocking(accept).await
+                run_blocking(accept).await
             } else {
                 accept()
             });
@@ -106,11 +108,11 @@ impl Processor {
         let started = Instant::now();
         while !records.is_empty() {
             let length = function::event_length(&records, function.buffering.bytes);
-            let sent: Arc<[Record]> = records.drain(..length).collect();
+            let sent: Arc<[DeliveryRecord]> = records.drain(..length).collect();
             let (verdicts, made) = self.transform(settings, function, role, &sent).await?;
             let ended_ms = now_ms + started.elapsed().as_millis() as u64;
-            batch.attempts = Attempts { made, ended_ms };
-            batch = blocking(move || batch.apply(&sent, verdicts)).await;
+            batch.attempts = DeliveryAttempts { made, ended_ms };
+            batch = run_blocking(move || batch.apply(&sent, verdicts)).await;
         }
         Ok(Some(batch.results))
     }
@@ -118,15 +120,16 @@ impl Processor {
     /// Invokes the function, with retries. Returns its verdicts and the number of attempts.
     async fn transform(
         &self,
-        settings: &Settings,
-        function: &Function,
+        settings: &DeliverySettings,
+        function: &TransformFunction,
         role: &Requester,
-        records: &Arc<[Record]>,
-    ) -> Result<(Vec<Verdict>, u32), Failure> {
+        records: &Arc<[DeliveryRecord]>,
+    ) -> Result<(Vec<TransformResult>, u32), RecordFailure> {
         let id = format!("{:016x}{:016x}", self.random.next_u64(), self.random.next_u64());
         let (arn, sent) = (settings.arn.clone(), records.clone());
         let source = settings.source.as_ref().map(|source| source.stream_arn.clone());
-        let event = blocking(move || function::event(&arn, source.as_deref(), &id, &sent)).await;
+        let event =
+            run_blocking(move || function::event(&arn, source.as_deref(), &id, &sent)).await;
         let mut attempts = 0;
         loop {
             attempts += 1;
@@ -141,26 +144,26 @@ impl Processor {
             };
             let answer = match self.destinations.invoke(call).await {
                 Ok(answer) => Ok(answer),
-                Err(CallError::Unreachable(reason)) => Err(reason),
+                Err(FunctionCallError::Unreachable(reason)) => Err(reason),
                 Err(error) => {
                     let code = match error {
-                        CallError::Missing => "Lambda.ResourceNotFound",
-                        CallError::Denied(_) => "Lambda.InvokeAccessDenied",
+                        FunctionCallError::Missing => "Lambda.ResourceNotFound",
+                        FunctionCallError::Denied(_) => "Lambda.InvokeAccessDenied",
                         _ => "Lambda.InternalServerError",
                     };
-                    return Err(Failure { code, message: error.to_string() });
+                    return Err(RecordFailure { code, message: error.to_string() });
                 }
             };
             let sent = records.clone();
             let read = move || {
                 let answer =
-                    answer.map_err(|reason| Failure::new("Lambda.FunctionError", &reason))?;
+                    answer.map_err(|reason| RecordFailure::new("Lambda.FunctionError", &reason))?;
                 function::verdicts(&sent, answer.status, &answer.headers, &answer.body)
             };
-            match blocking(read).await {
+            match run_blocking(read).await {
                 Ok(verdicts) => return Ok((verdicts, attempts)),
                 Err(failure) if attempts > function.retries => {
-                    return Ok((vec![Verdict::Failed(failure); records.len()], attempts));
+                    return Ok((vec![TransformResult::Failed(failure); records.len()], attempts));
                 }
                 // The pause doubles from 0.25 to 8 seconds.
                 Err(_) => sleep(Duration::from_millis(125 << attempts.min(6))).await,
@@ -170,22 +173,22 @@ impl Processor {
 }
 
 /// Names a batch by its first record, so that Lambda recognizes one that keeps ending runners.
-fn batch_id(stream_arn: &str, records: &[Record]) -> Bytes {
+fn batch_id(stream_arn: &str, records: &[DeliveryRecord]) -> Bytes {
     let mut hasher = DefaultHasher::new();
     (stream_arn, records.first().map(|first| (&first.id, first.subsequence))).hash(&mut hasher);
     Bytes::from_owner(u128::from(hasher.finish()).to_be_bytes())
 }
 
-/// The state of one call to [`Processor::process`].
+/// The state of one call to [`RecordProcessor::process`].
 struct Batch {
-    settings: Settings,
-    query: Option<Arc<dyn Query>>,
-    attempts: Attempts,
-    results: Vec<Processed>,
+    settings: DeliverySettings,
+    query: Option<Arc<dyn PartitionQuery>>,
+    attempts: DeliveryAttempts,
+    results: Vec<ProcessedRecord>,
 }
 
 impl Batch {
-    fn split(&mut self, records: Vec<Record>) -> Option<Vec<Record>> {
+    fn split(&mut self, records: Vec<DeliveryRecord>) -> Option<Vec<DeliveryRecord>> {
         let mut all = Vec::new();
         for outer in records {
             let mut numbers = 0..;
@@ -195,7 +198,7 @@ impl Batch {
                     None => all.push(record),
                     Some(Ok(parts)) => {
                         for (data, subsequence) in parts.into_iter().zip(&mut numbers) {
-                            all.push(Record { data, subsequence, ..record.clone() });
+                            all.push(DeliveryRecord { data, subsequence, ..record.clone() });
                         }
                     }
                     Some(Err(failure)) => {
@@ -211,12 +214,14 @@ impl Batch {
         Some(all)
     }
 
-    fn apply(mut self, records: &[Record], verdicts: Vec<Verdict>) -> Batch {
+    fn apply(mut self, records: &[DeliveryRecord], verdicts: Vec<TransformResult>) -> Batch {
         for (record, verdict) in records.iter().zip(verdicts) {
             match verdict {
-                Verdict::Ok(data, keys) => self.accept(Record { data, ..record.clone() }, &keys),
-                Verdict::Dropped => {}
-                Verdict::Failed(failure) => {
+                TransformResult::Ok(data, keys) => {
+                    self.accept(DeliveryRecord { data, ..record.clone() }, &keys)
+                }
+                TransformResult::Dropped => {}
+                TransformResult::Failed(failure) => {
                     self.results.push(self.failed("processing-failed", record, &failure))
                 }
             }
@@ -225,7 +230,7 @@ impl Batch {
     }
 
     /// Finds a record's partition and appends the delimiter.
-    fn accept(&mut self, mut record: Record, function_keys: &BTreeMap<String, String>) {
+    fn accept(&mut self, mut record: DeliveryRecord, function_keys: &BTreeMap<String, String>) {
         let settings = &self.settings;
         let keys =
             self.query.as_ref().map_or(Ok(BTreeMap::new()), |query| query.keys(&record.data));
@@ -241,27 +246,39 @@ impl Batch {
                 {
                     record.data = [&record.data[..], delimiter].concat().into();
                 }
-                Processed::Ok { record, partition }
+                ProcessedRecord::Ok { record, partition }
             }
             Err(message) => {
                 let failure =
-                    Failure::new("DynamicPartitioning.MetadataExtractionFailed", &message);
+                    RecordFailure::new("DynamicPartitioning.MetadataExtractionFailed", &message);
                 self.failed("metadata-extraction-failed", &record, &failure)
             }
         });
     }
 
-    fn failed(&self, kind: &'static str, record: &Record, failure: &Failure) -> Processed {
+    fn failed(
+        &self,
+        kind: &'static str,
+        record: &DeliveryRecord,
+        failure: &RecordFailure,
+    ) -> ProcessedRecord {
         let function = self.settings.processing.function.as_ref();
         let function = function.filter(|_| failure.code.starts_with("Lambda."));
         let line =
             error_line(record, failure, function.map(|function| &*function.arn), self.attempts);
-        Processed::Failed { kind, arrival_ms: record.arrival_ms, line, failure: failure.clone() }
+        ProcessedRecord::Failed {
+            kind,
+            arrival_ms: record.arrival_ms,
+            line,
+            failure: failure.clone(),
+        }
     }
 }
 
 /// Computes outside the runtime's threads. A panic reaches the caller.
-pub(crate) async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
+pub(crate) async fn run_blocking<T: Send + 'static>(
+    work: impl FnOnce() -> T + Send + 'static,
+) -> T {
     match tokio::task::spawn_blocking(work).await {
         Ok(result) => result,
         Err(error) if error.is_panic() => std::panic::resume_unwind(error.into_panic()),

@@ -11,13 +11,13 @@ use bytes::Bytes;
 use node_core::routing::catalog::Partition;
 use node_core::service::client::unexpected_reply;
 use prost::Message as _;
-use raft::command::buffer::Entries;
+use raft::command::buffer::BufferEntries;
 use raft::command::shard::{ShardAnswer, ShardCommand, ShardOp, ShardReply};
 use raft::types::GroupId;
 
 use crate::label::record_id;
-use crate::meters::Meter;
-use crate::view::Stream;
+use crate::meters::DeliveryMeter;
+use crate::view::DeliveryStreamView;
 use crate::{Context, inlet, stored};
 
 /// AWS's limit on the data of one call.
@@ -67,7 +67,7 @@ async fn put(context: &Context<'_>, name: &str, records: Vec<Bytes>) -> Result<P
         // An earlier attempt may have seen a growth that this node has not seen yet.
         context.catch_up().await?;
     }
-    let stream = existing(context, name).await?;
+    let stream = find_stream(context, name).await?;
     if stream.settings.source.is_some() {
         return Err(errors::has_source());
     }
@@ -76,7 +76,7 @@ async fn put(context: &Context<'_>, name: &str, records: Vec<Bytes>) -> Result<P
     let at = |partition: &Partition, first| Put { group: partition.group, first, is_encrypted };
     if context.may_be_retry() {
         for earlier in stream.view.earlier_partitions(number, context.backend.env.clock.now()) {
-            if let Some(first) = append(context, name, earlier, Entries::default()).await? {
+            if let Some(first) = append(context, name, earlier, BufferEntries::default()).await? {
                 return Ok(at(earlier, first));
             }
         }
@@ -84,10 +84,10 @@ async fn put(context: &Context<'_>, name: &str, records: Vec<Bytes>) -> Result<P
     let bytes = records.iter().map(|record| record.len() as u64).sum();
     let entries = inlet::arrivals(&context.backend.sealer, &stream, records).await?;
     let partition = stream.view.partition(number);
-    let meter = Meter(&context.backend.meters, &stream);
+    let meter = DeliveryMeter(&context.backend.meters, &stream);
     let first = append(context, name, partition, entries).await;
     if first.as_ref().is_err_and(|error| *error == context.call.framing.throttled()) {
-        meter.throttled(count);
+        meter.record_throttled(count);
     }
     let first = first?.ok_or_else(service_unavailable)?;
     meter.put(count, bytes);
@@ -96,10 +96,13 @@ async fn put(context: &Context<'_>, name: &str, records: Vec<Bytes>) -> Result<P
 }
 
 /// The caller's delivery stream of this name.
-pub(crate) async fn existing(context: &Context<'_>, name: &str) -> Result<Stream, ApiError> {
+pub(crate) async fn find_stream(
+    context: &Context<'_>,
+    name: &str,
+) -> Result<DeliveryStreamView, ApiError> {
     let caller = &context.call.caller;
     let view = context.resource(&stored::key(caller, name)).await?;
-    view.and_then(Stream::new).ok_or_else(|| errors::not_found(caller, name))
+    view.and_then(DeliveryStreamView::new).ok_or_else(|| errors::not_found(caller, name))
 }
 
 /// Returns the index of the call's first record, or `None` if the partition will never take it.
@@ -107,7 +110,7 @@ async fn append(
     context: &Context<'_>,
     name: &str,
     partition: &Partition,
-    entries: Entries,
+    entries: BufferEntries,
 ) -> Result<Option<u64>, ApiError> {
     let command =
         ShardCommand { invocation: context.invocation.clone(), op: Some(ShardOp::Append(entries)) };

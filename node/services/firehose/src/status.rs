@@ -6,28 +6,28 @@ use api_firehose::{GetDeliveryStatusInput, GetDeliveryStatusOutput};
 use api_wire::error::{ApiError, service_unavailable};
 use api_wire::timestamp::Timestamp;
 use futures::future::join_all;
-use raft::command::buffer::Buffer;
+use raft::command::buffer::BufferProgress;
 use raft::command::shard::ReadRecords;
 
 use crate::Context;
-use crate::put::existing;
+use crate::put::find_stream;
 
 /// A record that also waits for its backup counts twice.
 pub(crate) async fn get_delivery_status(
     context: &Context<'_>,
     input: GetDeliveryStatusInput,
 ) -> Result<GetDeliveryStatusOutput, ApiError> {
-    let stream = existing(context, &input.delivery_stream_name).await?;
+    let stream = find_stream(context, &input.delivery_stream_name).await?;
     let (internal, partitions) = (context.backend.internal(), &stream.view.partitions);
     let read = |partition| internal.records(partition, ReadRecords::default(), Duration::ZERO);
-    let mut buffers: Vec<Buffer> = Vec::new();
+    let mut buffers: Vec<BufferProgress> = Vec::new();
     for reply in join_all(partitions.iter().map(read)).await {
         let Ok(Ok(reply)) = reply else {
             return Err(service_unavailable());
         };
         buffers.extend(reply.buffer.map(|buffer| *buffer));
     }
-    let pending = || buffers.iter().flat_map(Buffer::pending);
+    let pending = || buffers.iter().flat_map(BufferProgress::pending);
     let due =
         pending().map(|(stage, cursor)| stream.due_ms(&context.service.config, stage, cursor));
     let now_ms = context.backend.env.clock.now().0;

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use api_firehose::settings::{Buffering, Processing, Settings};
-use node_core::routing::catalog::{CatalogView, Resource, View};
-use node_core::sealing::Encryption;
-use raft::command::buffer::{Cursor, Stage};
+use api_firehose::settings::{BufferLimits, DeliverySettings, ProcessingSteps};
+use node_core::routing::catalog::{CatalogView, ParsedResource, ResourceView};
+use node_core::sealing::ResourceEncryption;
+use raft::command::buffer::{BufferStage, StageCursor};
 use raft::command::catalog::{ResourceRecord, ResourceType};
 use raft::types::GroupId;
 
@@ -13,16 +13,16 @@ use crate::config::FirehoseConfig;
 use crate::stored;
 
 /// Processing without a function does not wait.
-const AT_ONCE: Buffering = Buffering { bytes: 1 << 20, interval_seconds: 0 };
+const NO_BUFFERING: BufferLimits = BufferLimits { bytes: 1 << 20, interval_seconds: 0 };
 
 /// A delivery stream's parsed attributes.
 pub(crate) struct DeliveryStream {
     /// `None` if they cannot be read.
-    settings: Option<Arc<Settings>>,
-    pub(crate) source_start: stored::Positions,
+    settings: Option<Arc<DeliverySettings>>,
+    pub(crate) source_start: stored::ShardPositions,
 }
 
-impl Resource for DeliveryStream {
+impl ParsedResource for DeliveryStream {
     const TYPE: ResourceType = ResourceType::DeliveryStream;
 
     fn parse(record: &ResourceRecord) -> DeliveryStream {
@@ -38,56 +38,61 @@ impl Resource for DeliveryStream {
 
 /// A delivery stream's record, partitions and settings.
 #[derive(Clone)]
-pub(crate) struct Stream {
-    pub(crate) view: Arc<View<DeliveryStream>>,
-    pub(crate) settings: Arc<Settings>,
+pub(crate) struct DeliveryStreamView {
+    pub(crate) view: Arc<ResourceView<DeliveryStream>>,
+    pub(crate) settings: Arc<DeliverySettings>,
 }
 
-impl Stream {
-    pub(crate) fn new(view: Arc<View<DeliveryStream>>) -> Option<Stream> {
-        Some(Stream { settings: view.settings.clone()?, view })
+impl DeliveryStreamView {
+    pub(crate) fn new(view: Arc<ResourceView<DeliveryStream>>) -> Option<DeliveryStreamView> {
+        Some(DeliveryStreamView { settings: view.settings.clone()?, view })
     }
 
     /// The delivery stream that a group belongs to, if there is one.
-    pub(crate) fn of_group(catalog: &CatalogView, group: GroupId) -> Option<Stream> {
+    pub(crate) fn of_group(catalog: &CatalogView, group: GroupId) -> Option<DeliveryStreamView> {
         let key = catalog.read(|c| {
             let key = c.group(group)?.resource.as_ref();
             key.filter(|key| key.resource_type() == DeliveryStream::TYPE).cloned()
         })?;
-        Stream::new(catalog.resource_here(&key)?)
+        DeliveryStreamView::new(catalog.local_resource(&key)?)
             .filter(|stream| stream.view.of_group(group).is_some())
     }
 
     /// The KMS key for new records.
-    pub(crate) fn encryption(&self) -> Option<Encryption> {
-        Some(Encryption::new(self.settings.key.as_ref()?, self.settings.arn.clone(), None))
+    pub(crate) fn encryption(&self) -> Option<ResourceEncryption> {
+        Some(ResourceEncryption::new(self.settings.key.as_ref()?, self.settings.arn.clone(), None))
     }
 
     pub(crate) fn has_processors(&self) -> bool {
-        self.settings.processing != Processing::default()
+        self.settings.processing != ProcessingSteps::default()
     }
 
     /// The mark of a record that has just arrived.
     pub(crate) fn mark(&self, needs_processing: bool) -> char {
-        let first = if needs_processing { Stage::Processing } else { Stage::Delivery };
-        let backup = self.settings.backup.as_ref().map(|_| Stage::Backup);
-        Stage::mark(backup.into_iter().chain([first]))
+        let first = if needs_processing { BufferStage::Processing } else { BufferStage::Delivery };
+        let backup = self.settings.backup.as_ref().map(|_| BufferStage::Backup);
+        BufferStage::mark(backup.into_iter().chain([first]))
     }
 
-    pub(crate) fn buffering(&self, stage: Stage) -> Buffering {
+    pub(crate) fn buffering(&self, stage: BufferStage) -> BufferLimits {
         match (stage, &self.settings.processing.function) {
-            (Stage::Processing, Some(function)) => function.buffering,
-            (Stage::Processing, None) => AT_ONCE,
-            (Stage::Delivery, _) => self.settings.buffering,
-            (Stage::Backup, _) => {
+            (BufferStage::Processing, Some(function)) => function.buffering,
+            (BufferStage::Processing, None) => NO_BUFFERING,
+            (BufferStage::Delivery, _) => self.settings.buffering,
+            (BufferStage::Backup, _) => {
                 self.settings.backup.as_ref().unwrap_or(&self.settings.bucket).buffering
             }
-            (Stage::Errors, _) => self.settings.bucket.buffering,
+            (BufferStage::Errors, _) => self.settings.bucket.buffering,
         }
     }
 
     /// When a stage's records are due, in milliseconds since the Unix epoch. 0 means at once.
-    pub(crate) fn due_ms(&self, config: &FirehoseConfig, stage: Stage, cursor: &Cursor) -> u64 {
+    pub(crate) fn due_ms(
+        &self,
+        config: &FirehoseConfig,
+        stage: BufferStage,
+        cursor: &StageCursor,
+    ) -> u64 {
         let buffering = self.buffering(stage);
         if !cursor.intent.is_empty() || cursor.bytes >= buffering.bytes {
             return 0;

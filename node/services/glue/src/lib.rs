@@ -2,7 +2,7 @@
 
 use api_glue::{TableRef, specs};
 use api_wire::error::{self, ApiError};
-use node_core::access::{Access, Keys, Requester};
+use node_core::access::{AccessControl, ConditionKeys, Requester};
 use node_core::routing::catalog::CatalogView;
 use node_core::service::Service;
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
@@ -12,12 +12,12 @@ mod ops;
 mod permissions;
 mod store;
 
-use store::Database;
+use store::DatabaseRef;
 
 /// The service.
-pub struct Glue;
+pub struct GlueService;
 
-impl Service for Glue {
+impl Service for GlueService {
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
         let message = error::quota_reached(exceeded.limit, "databases and tables");
         ApiError::new(&specs::RESOURCE_NUMBER_LIMIT_EXCEEDED, message)
@@ -30,14 +30,15 @@ impl Service for Glue {
 /// # Errors
 /// If the version does not exist, or `reader` lacks `glue:GetTableVersions`.
 pub fn columns(
-    access: &Access,
+    access: &AccessControl,
     catalog: &CatalogView,
     reader: &Requester,
     table: &TableRef,
 ) -> Result<Vec<(String, String)>, ApiError> {
-    let database = Database::new(catalog, &table.account, &table.region, &table.database);
+    let database = DatabaseRef::new(catalog, &table.account, &table.region, &table.database);
     for target in database.targets(Some(&table.table)) {
-        let checked = access.check(reader, "glue:GetTableVersions", &target, &Keys::default());
+        let checked =
+            access.check(reader, "glue:GetTableVersions", &target, &ConditionKeys::default());
         checked.map_err(|denied| api_glue::SERVICE.unauthorized(denied.to_string()))?;
     }
     let version = database.table(&table.table)?.version(table.version)?;

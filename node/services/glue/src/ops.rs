@@ -5,17 +5,17 @@ use api_wire::error::{ApiError, service_unavailable};
 use api_wire::page;
 use api_wire::tags::Tags;
 use api_wire::timestamp::Timestamp;
-use node_core::routing::catalog::View;
+use node_core::routing::catalog::ResourceView;
 use node_core::service::create::create_once_free;
-use node_core::service::update::Attributes;
+use node_core::service::update::AttributeStrings;
 use node_core::service::{Taggable, fresh_invocation, random_id};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceKey};
 use serde_json::{Value, json};
 
-use crate::Glue;
-use crate::store::{self, Database, DatabaseRecord, Table, invalid, not_found};
+use crate::GlueService;
+use crate::store::{self, DatabaseRecord, DatabaseRef, StoredTable, invalid, not_found};
 
-type Context<'a> = node_core::service::Context<'a, Glue>;
+type Context<'a> = node_core::service::HandlerContext<'a, GlueService>;
 type Result<T> = std::result::Result<T, ApiError>;
 
 /// The attribute with the idempotency key of the call that created the record.
@@ -31,9 +31,9 @@ macro_rules! reject {
     };
 }
 
-api_glue::with_handlers!(node_core::handlers! { Glue serves api_glue; });
+api_glue::with_handlers!(node_core::handlers! { GlueService serves api_glue; });
 
-async fn create_database(context: &Context<'_>, input: CreateDatabaseInput) -> Result<Done> {
+async fn create_database(context: &Context<'_>, input: CreateDatabaseInput) -> Result<EmptyOutput> {
     let database = database(context, input.catalog_id, &input.database_input.name).await?;
     let description = describe_database(context, &input.database_input)?;
     let attributes = [
@@ -50,13 +50,13 @@ async fn get_database(context: &Context<'_>, input: GetDatabaseInput) -> Result<
     Ok(GetDatabaseOutput { database: Some(description) })
 }
 
-async fn update_database(context: &Context<'_>, input: UpdateDatabaseInput) -> Result<Done> {
+async fn update_database(context: &Context<'_>, input: UpdateDatabaseInput) -> Result<EmptyOutput> {
     let database = database(context, input.catalog_id, &input.name).await?;
     let description = describe_database(context, &input.database_input)?;
     if input.database_input.name.to_lowercase() != database.key.name {
         return Err(invalid("A database cannot be renamed."));
     }
-    let change = |view: &View<DatabaseRecord>| {
+    let change = |view: &ResourceView<DatabaseRecord>| {
         let (mut attributes, mut description) =
             (view.record.attributes.clone(), description.clone());
         let stored = attributes.entry(store::DESCRIPTION.to_owned()).or_default();
@@ -64,10 +64,10 @@ async fn update_database(context: &Context<'_>, input: UpdateDatabaseInput) -> R
         *stored = description.to_string();
         Ok(attributes)
     };
-    context.update(&database.key, || not_found("Database"), change).await.map(|()| Done {})
+    context.update(&database.key, || not_found("Database"), change).await.map(|()| EmptyOutput {})
 }
 
-async fn delete_database(context: &Context<'_>, input: DeleteDatabaseInput) -> Result<Done> {
+async fn delete_database(context: &Context<'_>, input: DeleteDatabaseInput) -> Result<EmptyOutput> {
     let database = database(context, input.catalog_id, &input.name).await?;
     let deleted = delete(context, "Database", database.key.clone()).await;
     // This also finishes earlier calls that were interrupted.
@@ -79,7 +79,7 @@ async fn delete_database(context: &Context<'_>, input: DeleteDatabaseInput) -> R
     deleted
 }
 
-async fn create_table(context: &Context<'_>, input: CreateTableInput) -> Result<Done> {
+async fn create_table(context: &Context<'_>, input: CreateTableInput) -> Result<EmptyOutput> {
     reject!(input, name: "Name outside TableInput", transaction_id: "TransactionId");
     reject!(input, open_table_format_input: "OpenTableFormatInput");
     let indexes = input.partition_indexes.iter().flatten();
@@ -95,7 +95,7 @@ async fn create_table(context: &Context<'_>, input: CreateTableInput) -> Result<
     create(context, "Table", key, attributes.into(), Tags::new()).await
 }
 
-async fn update_table(context: &Context<'_>, input: UpdateTableInput) -> Result<Done> {
+async fn update_table(context: &Context<'_>, input: UpdateTableInput) -> Result<EmptyOutput> {
     reject!(input, name: "Name outside TableInput", transaction_id: "TransactionId");
     reject!(input, update_open_table_format_input: "UpdateOpenTableFormatInput");
     reject!(input, view_update_action: "ViewUpdateAction");
@@ -103,7 +103,7 @@ async fn update_table(context: &Context<'_>, input: UpdateTableInput) -> Result<
     let key = database.table_key(&input.table_input.name)?;
     let description = describe_table(context, &database, input.table_input)?;
     let expected = number(input.version_id)?;
-    let change = |table: &View<Table>| {
+    let change = |table: &ResourceView<StoredTable>| {
         let (mut attributes, latest) = (table.record.attributes.clone(), table.latest());
         if expected.is_some_and(|expected| expected != latest) {
             let message = format!("The table's version is now {latest}.");
@@ -118,10 +118,10 @@ async fn update_table(context: &Context<'_>, input: UpdateTableInput) -> Result<
         attributes.insert(next, description.to_string());
         Ok(attributes)
     };
-    context.update(&key, || not_found("Table"), change).await.map(|()| Done {})
+    context.update(&key, || not_found("Table"), change).await.map(|()| EmptyOutput {})
 }
 
-async fn delete_table(context: &Context<'_>, input: DeleteTableInput) -> Result<Done> {
+async fn delete_table(context: &Context<'_>, input: DeleteTableInput) -> Result<EmptyOutput> {
     reject!(input, transaction_id: "TransactionId");
     let database = database(context, input.catalog_id, &input.database_name).await?;
     delete(context, "Table", database.table_key(&input.name)?).await
@@ -183,19 +183,19 @@ async fn get_tags(context: &Context<'_>, input: GetTagsInput) -> Result<GetTagsO
     Ok(GetTagsOutput { tags: Some(taggable(context, &input.resource_arn)?.list(context).await?) })
 }
 
-async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result<Done> {
+async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result<EmptyOutput> {
     let database = taggable(context, &input.resource_arn)?;
-    database.tag(context, input.tags_to_add).await.map(|()| Done {})
+    database.tag(context, input.tags_to_add).await.map(|()| EmptyOutput {})
 }
 
-async fn untag_resource(context: &Context<'_>, input: UntagResourceInput) -> Result<Done> {
+async fn untag_resource(context: &Context<'_>, input: UntagResourceInput) -> Result<EmptyOutput> {
     let database = taggable(context, &input.resource_arn)?;
-    database.untag(context, input.tags_to_remove).await.map(|()| Done {})
+    database.untag(context, input.tags_to_remove).await.map(|()| EmptyOutput {})
 }
 
 fn taggable(context: &Context<'_>, arn: &str) -> Result<Taggable> {
-    let key = Database::at(context, arn)?.key;
-    if key != Database::of_caller(context, &key.name).key {
+    let key = DatabaseRef::at(context, arn)?.key;
+    if key != DatabaseRef::of_caller(context, &key.name).key {
         return Err(invalid("ResourceArn must be in the caller's account and region."));
     }
     let too_many = format!("A database has at most {TAGS_MAX} tags.");
@@ -208,12 +208,12 @@ async fn database<'a>(
     context: &Context<'a>,
     catalog_id: Option<String>,
     name: &str,
-) -> Result<Database<'a>> {
+) -> Result<DatabaseRef<'a>> {
     if catalog_id.is_some_and(|id| id != context.call.caller.account.as_str()) {
         return Err(invalid("CatalogId must be the caller's account."));
     }
     context.catch_up().await?;
-    Ok(Database::of_caller(context, name))
+    Ok(DatabaseRef::of_caller(context, name))
 }
 
 /// Turns the input for a database or a table into its description.
@@ -260,7 +260,7 @@ fn describe_index(index: &PartitionIndex, table: &TableInput) -> Result<Value> {
 
 fn describe_table(
     context: &Context<'_>,
-    database: &Database<'_>,
+    database: &DatabaseRef<'_>,
     mut table: TableInput,
 ) -> Result<Value> {
     reject!(table, target_table: "TargetTable", federated_table: "FederatedTable");
@@ -280,29 +280,29 @@ fn describe_table(
 
 async fn create(
     context: &Context<'_>,
-    what: &str,
+    kind: &str,
     key: ResourceKey,
-    mut complete: Attributes,
+    mut complete: AttributeStrings,
     tags: Tags,
-) -> Result<Done> {
-    let given = Attributes::from([(CREATED_BY.to_owned(), hex::encode(&context.invocation))]);
+) -> Result<EmptyOutput> {
+    let given = AttributeStrings::from([(CREATED_BY.to_owned(), hex::encode(&context.invocation))]);
     complete.extend(given.clone());
     let command =
         CreateResource { key: Some(key), given, complete, tags, ..CreateResource::default() };
-    let exists = || ApiError::new(&specs::ALREADY_EXISTS, format!("{what} already exists."));
+    let exists = || ApiError::new(&specs::ALREADY_EXISTS, format!("{kind} already exists."));
     let invocation = context.invocation.clone();
     create_once_free(context, invocation, command, exists, service_unavailable).await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
-async fn delete(context: &Context<'_>, what: &str, key: ResourceKey) -> Result<Done> {
+async fn delete(context: &Context<'_>, kind: &str, key: ResourceKey) -> Result<EmptyOutput> {
     if let CatalogAnswer::Done(_) = context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
-        return Ok(Done {});
+        return Ok(EmptyOutput {});
     }
-    Err(not_found(what))
+    Err(not_found(kind))
 }
 
-fn table_version(table: &Table, number: u64) -> Result<TableVersion> {
+fn table_version(table: &StoredTable, number: u64) -> Result<TableVersion> {
     Ok(TableVersion {
         table: Some(table.version(Some(number))?),
         version_id: Some(number.to_string()),

@@ -9,9 +9,9 @@ use std::sync::Arc;
 use api_glue::specs;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, internal_failure};
-use node_core::access::Target;
-use node_core::routing::catalog::{CatalogView, Resource, View};
-use node_core::service::Request;
+use node_core::access::PolicyTarget;
+use node_core::routing::catalog::{CatalogView, ParsedResource, ResourceView};
+use node_core::service::ServiceRequest;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde_json::Value;
 
@@ -23,28 +23,28 @@ pub(crate) const DESCRIPTION: &str = "Description";
 pub(crate) const INDEXES: &str = "PartitionIndexes";
 
 /// A database that may or may not exist in the local catalog.
-pub(crate) struct Database<'a> {
+pub(crate) struct DatabaseRef<'a> {
     catalog: &'a CatalogView,
     pub(crate) key: ResourceKey,
 }
 
-impl<'a> Database<'a> {
+impl<'a> DatabaseRef<'a> {
     pub(crate) fn new(catalog: &'a CatalogView, account: &str, region: &str, name: &str) -> Self {
         let key =
             ResourceKey::new(ResourceType::GlueDatabase, account, region, &name.to_lowercase());
-        Database { catalog, key }
+        DatabaseRef { catalog, key }
     }
 
-    pub(crate) fn of_caller(request: &Request<'a>, name: &str) -> Self {
+    pub(crate) fn of_caller(request: &ServiceRequest<'a>, name: &str) -> Self {
         let (catalog, caller) = (&request.backend.catalog, &request.call.caller);
-        Database::new(catalog, caller.account.as_str(), caller.region.as_str(), name)
+        DatabaseRef::new(catalog, caller.account.as_str(), caller.region.as_str(), name)
     }
 
-    pub(crate) fn at(request: &Request<'a>, arn: &str) -> Result<Self, ApiError> {
+    pub(crate) fn at(request: &ServiceRequest<'a>, arn: &str) -> Result<Self, ApiError> {
         let named =
             Arn::parse(arn).and_then(|arn| Some((arn, arn.resource.strip_prefix("database/")?)));
         let (arn, name) = named.ok_or_else(|| invalid("ResourceArn must name a database."))?;
-        Ok(Database::new(&request.backend.catalog, arn.account, arn.region, name))
+        Ok(DatabaseRef::new(&request.backend.catalog, arn.account, arn.region, name))
     }
 
     pub(crate) fn attribute(&self, name: &str) -> Result<String, ApiError> {
@@ -59,19 +59,24 @@ impl<'a> Database<'a> {
         })
     }
 
-    pub(crate) fn table(&self, name: &str) -> Result<Arc<View<Table>>, ApiError> {
-        let table = self.catalog.resource_here(&self.table_key(name)?);
+    pub(crate) fn table(&self, name: &str) -> Result<Arc<ResourceView<StoredTable>>, ApiError> {
+        let table = self.catalog.local_resource(&self.table_key(name)?);
         table.ok_or_else(|| not_found(&format!("Table {name}")))
     }
 
     /// The resources on which a call needs its action: as on AWS, the subject and its ancestors.
-    pub(crate) fn targets(&self, table: Option<&str>) -> Vec<Target> {
+    pub(crate) fn targets(&self, table: Option<&str>) -> Vec<PolicyTarget> {
         let ResourceKey { account, region, name, .. } = &self.key;
         let arn = |resource: &str| Arn::new("glue", region, account, resource).to_string();
         let tags = self.catalog.read(|c| c.resource(&self.key).map(|own| own.tags.clone()));
         let table = table.map(|table| arn(&format!("table/{name}/{}", table.to_lowercase())));
-        let own = Target::new(arn(&format!("database/{name}")), "", &tags.unwrap_or_default());
-        table.map(Target::named).into_iter().chain([own, Target::named(arn("catalog"))]).collect()
+        let own =
+            PolicyTarget::new(arn(&format!("database/{name}")), "", &tags.unwrap_or_default());
+        table
+            .map(PolicyTarget::named)
+            .into_iter()
+            .chain([own, PolicyTarget::named(arn("catalog"))])
+            .collect()
     }
 
     /// The tables of all deleted databases in this account and region. The quota bounds the scan.
@@ -92,7 +97,7 @@ impl<'a> Database<'a> {
 /// The type under which an update reads a database's record.
 pub(crate) struct DatabaseRecord;
 
-impl Resource for DatabaseRecord {
+impl ParsedResource for DatabaseRecord {
     const TYPE: ResourceType = ResourceType::GlueDatabase;
 
     fn parse(_: &ResourceRecord) -> DatabaseRecord {
@@ -101,21 +106,21 @@ impl Resource for DatabaseRecord {
 }
 
 /// A table. Each version is an attribute that is named by its number, with its description as JSON.
-pub(crate) struct Table {
+pub(crate) struct StoredTable {
     pub(crate) versions: BTreeMap<u64, String>,
 }
 
-impl Resource for Table {
+impl ParsedResource for StoredTable {
     const TYPE: ResourceType = ResourceType::GlueTable;
 
-    fn parse(record: &ResourceRecord) -> Table {
+    fn parse(record: &ResourceRecord) -> StoredTable {
         let all = record.attributes.iter();
         let versions = all.filter_map(|(name, json)| Some((name.parse().ok()?, json.clone())));
-        Table { versions: versions.collect() }
+        StoredTable { versions: versions.collect() }
     }
 }
 
-impl Table {
+impl StoredTable {
     pub(crate) fn latest(&self) -> u64 {
         self.versions.keys().next_back().copied().unwrap_or_default()
     }
@@ -131,8 +136,8 @@ pub(crate) fn parse(json: &str) -> Result<Value, ApiError> {
     serde_json::from_str(json).map_err(|_| internal_failure())
 }
 
-pub(crate) fn not_found(what: &str) -> ApiError {
-    ApiError::new(&specs::ENTITY_NOT_FOUND, format!("{what} not found."))
+pub(crate) fn not_found(kind: &str) -> ApiError {
+    ApiError::new(&specs::ENTITY_NOT_FOUND, format!("{kind} not found."))
 }
 
 pub(crate) fn invalid(message: &'static str) -> ApiError {

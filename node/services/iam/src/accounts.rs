@@ -9,10 +9,10 @@ use api_iam::{
     ClusterAccount, ClusterAccountLimit, CreateAccountInput, GetAccountLimitsInput,
     GetAccountLimitsOutput, RootCredentials, SetAccountLimitInput,
 };
-use node_identity::change::Change;
-use node_identity::directory::{Directory, catch_up, read};
+use node_identity::change::IdentityChange;
+use node_identity::directory::{AccountDirectory, catch_up, read};
 use node_identity::entity::{
-    ACCOUNT, ALIAS, CLUSTER_ACCOUNT, Entity, Field, ID, KEYS, Kind, SECRET,
+    ACCOUNT, ALIAS, CLUSTER_ACCOUNT, EntityField, EntityKind, ID, IamEntity, KEYS, SECRET,
 };
 use raft::command::catalog::AccountLimit;
 
@@ -21,7 +21,7 @@ use crate::{Context, Result, access_keys};
 /// The lowest generated account id. Leading zeros get lost in YAML and spreadsheets.
 const FIRST_ID: u64 = 100_000_000_000;
 
-pub(crate) fn create(change: &Change<'_>, input: &CreateAccountInput) -> Result {
+pub(crate) fn create(change: &IdentityChange<'_>, input: &CreateAccountInput) -> Result {
     let random = || (FIRST_ID + change.random() % (9 * FIRST_ID)).to_string();
     let id = input.account_id.clone().unwrap_or_else(random);
     let mut account = change.account_record(&id);
@@ -34,25 +34,25 @@ pub(crate) fn create(change: &Change<'_>, input: &CreateAccountInput) -> Result 
     replace_root_keys(change, account)
 }
 
-pub(crate) fn reset_root_keys(change: &Change<'_>, id: &str) -> Result {
+pub(crate) fn reset_root_keys(change: &IdentityChange<'_>, id: &str) -> Result {
     replace_root_keys(change, existing(change, id)?)
 }
 
-fn existing<'a>(directory: &Directory<'a>, id: &str) -> Result<Entity<'a>> {
-    if id != CLUSTER_ACCOUNT && directory.find(Kind::Account, id).is_none() {
+fn existing<'a>(directory: &AccountDirectory<'a>, id: &str) -> Result<IamEntity<'a>> {
+    if id != CLUSTER_ACCOUNT && directory.find(EntityKind::Account, id).is_none() {
         return Err(no_such_entity(format!("Account {id} cannot be found.")));
     }
     Ok(directory.account_record(id))
 }
 
 /// Without a value, the account gets the default again.
-pub(crate) fn set_limit(change: &Change<'_>, input: &SetAccountLimitInput) -> Result {
+pub(crate) fn set_limit(change: &IdentityChange<'_>, input: &SetAccountLimitInput) -> Result {
     let names = AccountLimit::ALL.map(AccountLimit::name);
     let Some(name) = names.into_iter().find(|name| *name == input.name) else {
         return Err(invalid_input(format!("The limit must be one of {}.", names.join(", "))));
     };
     let mut account = existing(change, &input.account_id)?;
-    account.set(Field(name), &input.limit.map(|limit| limit.to_string()).unwrap_or_default());
+    account.set(EntityField(name), &input.limit.map(|limit| limit.to_string()).unwrap_or_default());
     change.put_owner(account)
 }
 
@@ -75,31 +75,31 @@ pub(crate) async fn get_account_limits(
 }
 
 /// The new id also ends the root user's sessions.
-fn replace_root_keys(change: &Change<'_>, mut account: Entity<'_>) -> Result {
+fn replace_root_keys(change: &IdentityChange<'_>, mut account: IamEntity<'_>) -> Result {
     for key in access_keys::of(change, &account) {
         account.remove(KEYS, key.name());
         change.delete(&key);
     }
-    account.set(ID, &change.new_id(Kind::Account));
+    account.set(ID, &change.new_id(EntityKind::Account));
     access_keys::create(change, account)
 }
 
 /// An account has one alias, so a new one replaces the old one.
-pub(crate) fn create_alias(change: &Change<'_>, alias: &str) -> Result {
+pub(crate) fn create_alias(change: &IdentityChange<'_>, alias: &str) -> Result {
     let mut account = change.account_record(change.account);
     set_alias(change, &mut account, alias)?;
     change.put_owner(account)
 }
 
-fn set_alias(change: &Change<'_>, account: &mut Entity<'_>, alias: &str) -> Result {
-    if change.all(Kind::Account).any(|other| other.text(ALIAS) == alias) {
+fn set_alias(change: &IdentityChange<'_>, account: &mut IamEntity<'_>, alias: &str) -> Result {
+    if change.all(EntityKind::Account).any(|other| other.text(ALIAS) == alias) {
         return Err(already_exists(format!("The account alias {alias} already exists.")));
     }
     account.set(ALIAS, alias);
     Ok(())
 }
 
-pub(crate) fn delete_alias(change: &Change<'_>, alias: &str) -> Result {
+pub(crate) fn delete_alias(change: &IdentityChange<'_>, alias: &str) -> Result {
     let mut account = change.account_record(change.account);
     if account.text(ALIAS) != alias {
         return Err(no_such_entity(format!("The account alias {alias} cannot be found.")));
@@ -109,12 +109,13 @@ pub(crate) fn delete_alias(change: &Change<'_>, alias: &str) -> Result {
     Ok(())
 }
 
-pub(crate) fn all<'a>(directory: &Directory<'a>) -> Vec<Entity<'a>> {
-    let others = directory.all(Kind::Account).filter(|account| account.name() != CLUSTER_ACCOUNT);
+pub(crate) fn all<'a>(directory: &AccountDirectory<'a>) -> Vec<IamEntity<'a>> {
+    let others =
+        directory.all(EntityKind::Account).filter(|account| account.name() != CLUSTER_ACCOUNT);
     others.chain([directory.account_record(CLUSTER_ACCOUNT)]).collect()
 }
 
-pub(crate) fn listed(account: &Entity<'_>) -> ClusterAccount {
+pub(crate) fn listed(account: &IamEntity<'_>) -> ClusterAccount {
     ClusterAccount {
         account_id: account.name().into(),
         account_alias: account.get(ALIAS).map(Into::into),
@@ -122,7 +123,7 @@ pub(crate) fn listed(account: &Entity<'_>) -> ClusterAccount {
     }
 }
 
-pub(crate) fn root_credentials(key: &Entity<'_>) -> RootCredentials {
+pub(crate) fn root_credentials(key: &IamEntity<'_>) -> RootCredentials {
     RootCredentials {
         account_id: key.text(ACCOUNT).into(),
         access_key_id: key.name().into(),

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use node_core::access::{Credentials, Target};
+use node_core::access::{AccessKeyCredentials, PolicyTarget};
 use node_core::service::{Backend, Service};
-use node_identity::{Directory, Kind, credentials};
+use node_identity::{AccountDirectory, EntityKind, credentials};
 
 mod access_keys;
 mod accounts;
@@ -23,13 +23,13 @@ mod retire;
 mod simulate;
 mod tags;
 
-type Context<'a> = node_core::service::Context<'a, Iam>;
+type Context<'a> = node_core::service::HandlerContext<'a, IamService>;
 type Result<T = ()> = std::result::Result<T, ApiError>;
 
 /// The service.
-pub struct Iam;
+pub struct IamService;
 
-impl Service for Iam {
+impl Service for IamService {
     fn manages_accounts(&self) -> bool {
         true
     }
@@ -39,17 +39,18 @@ impl Service for Iam {
         backend: &Backend,
         access_key_id: &str,
         token: Option<&str>,
-    ) -> Option<Credentials> {
+    ) -> Option<AccessKeyCredentials> {
         backend.catalog.read(|catalog| match token {
             Some(token) => credentials::of_session(&backend.access, catalog, access_key_id, token),
             None => credentials::of_access_key(catalog, access_key_id),
         })
     }
 
-    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
-        let kind = Kind::of_resource(arn.resource).filter(|_| arn.service == "iam")?;
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
+        let kind = EntityKind::of_resource(arn.resource).filter(|_| arn.service == "iam")?;
         backend.catalog.read(|catalog| {
-            let entity = Directory::new(catalog, arn.account).by_arn(kind, &arn.to_string())?;
+            let entity =
+                AccountDirectory::new(catalog, arn.account).by_arn(kind, &arn.to_string())?;
             Some(Arc::new(entity.target()))
         })
     }

@@ -3,27 +3,27 @@
 
 use api_iam::errors::{no_such_entity, reject_option};
 use api_iam::*;
-use node_identity::change::{Change, commit};
-use node_identity::directory::{Directory, catch_up, read};
-use node_identity::entity::Kind::{Group, Policy, Profile, Provider, Role, User};
-use node_identity::entity::{ALIAS, INLINE, Kind};
+use node_identity::change::{IdentityChange, commit};
+use node_identity::directory::{AccountDirectory, catch_up, read};
+use node_identity::entity::EntityKind::{Group, Policy, Profile, Provider, Role, User};
+use node_identity::entity::{ALIAS, EntityKind, INLINE};
 use serde::Serialize;
 
 use crate::accounts::get_account_limits;
 use crate::attachments::{
     attach, attached, delete_inline, detach, get_inline, put_boundary, put_inline,
 };
-use crate::policies::Usage;
+use crate::policies::PolicyUsage;
 use crate::retire::retire;
 use crate::simulate::{simulate_custom_policy, simulate_principal_policy};
 use crate::tags::{tag, untag};
 use crate::{
-    Context, Iam, Result, access_keys, accounts, attachments, identities, policies, providers,
-    replies,
+    Context, IamService, Result, access_keys, accounts, attachments, identities, policies,
+    providers, replies,
 };
 
 api_iam::with_handlers!(node_core::handlers! {
-    Iam serves api_iam;
+    IamService serves api_iam;
 });
 
 /// Declares handlers that write: `name: Input => edit;`. `$commit` commits the edit. An operation
@@ -32,11 +32,11 @@ macro_rules! writes {
     ($commit:ident, |$change:ident, $input:ident|
      $($name:ident: $type:ty => $edit:expr $(, |$reported:pat_param| $output:expr)?;)*) => {$(
         async fn $name(context: &Context<'_>, $input: $type) -> Result<impl Serialize + use<>> {
-            let committed = $commit(context, &|$change: &Change<'_>| $edit).await;
+            let committed = $commit(context, &|$change: &IdentityChange<'_>| $edit).await;
             committed.map(writes!(@output $(|$reported| $output)?))
         }
     )*};
-    (@output) => { |_| Done {} };
+    (@output) => { |_| EmptyOutput {} };
     (@output $function:expr) => { $function };
 }
 
@@ -291,10 +291,10 @@ reads! { |context, directory, input|
     // Managed policies.
     get_policy: GetPolicyInput => {
         let policy = directory.get(Policy, &input.policy_arn)?;
-        GetPolicyOutput { policy: Some(Usage::of(directory).described(&policy)) }
+        GetPolicyOutput { policy: Some(PolicyUsage::of(directory).described(&policy)) }
     };
     list_policies: ListPoliciesInput => {
-        let usage = Usage::of(directory);
+        let usage = PolicyUsage::of(directory);
         paged!(context, input, ListPoliciesOutput.policies, usage.select(directory, &input),
             |policy| usage.listed(policy))
     };
@@ -325,20 +325,20 @@ reads! { |context, directory, input|
     // Credentials that nobody can have here. Terraform lists them before it deletes a user.
     list_mfa_devices: ListMfaDevicesInput =>
         paged!(context, input, ListMfaDevicesOutput.mfa_devices,
-            none_for(directory, &input.user_name)?, |_| Done {});
+            empty_list_for(directory, &input.user_name)?, |_| EmptyOutput {});
     list_virtual_mfa_devices: ListVirtualMfaDevicesInput =>
         paged!(context, input, ListVirtualMfaDevicesOutput.virtual_mfa_devices,
-            none_for(directory, &None)?, |_| Done {});
+            empty_list_for(directory, &None)?, |_| EmptyOutput {});
     list_ssh_public_keys: ListSshPublicKeysInput =>
         paged!(context, input, ListSshPublicKeysOutput.ssh_public_keys,
-            none_for(directory, &input.user_name)?, |_| Done {});
+            empty_list_for(directory, &input.user_name)?, |_| EmptyOutput {});
     list_signing_certificates: ListSigningCertificatesInput =>
         paged!(context, input, ListSigningCertificatesOutput.certificates,
-            none_for(directory, &input.user_name)?, |_| Done {});
+            empty_list_for(directory, &input.user_name)?, |_| EmptyOutput {});
     list_service_specific_credentials: ListServiceSpecificCredentialsInput => {
         reject_option("ServiceName", &input.service_name)?;
         paged!(context, input, ListServiceSpecificCredentialsOutput.service_specific_credentials,
-            none_for(directory, &input.user_name)?, |_| Done {})
+            empty_list_for(directory, &input.user_name)?, |_| EmptyOutput {})
     };
 
     // OpenID Connect providers.
@@ -365,11 +365,18 @@ reads! { |context, directory, input|
 }
 
 /// An empty list, unless the request names a user that does not exist.
-fn none_for(directory: &Directory<'_>, user: &Option<String>) -> Result<Vec<&'static str>> {
+fn empty_list_for(
+    directory: &AccountDirectory<'_>,
+    user: &Option<String>,
+) -> Result<Vec<&'static str>> {
     user.as_ref().map(|name| directory.get(User, name)).transpose()?;
     Ok(Vec::new())
 }
 
-fn tags_of(directory: &Directory<'_>, kind: Kind, reference: &str) -> Result<Vec<Tag>> {
+fn tags_of(
+    directory: &AccountDirectory<'_>,
+    kind: EntityKind,
+    reference: &str,
+) -> Result<Vec<Tag>> {
     Ok(replies::tags(&directory.get(kind, reference)?).unwrap_or_default())
 }

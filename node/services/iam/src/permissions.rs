@@ -2,15 +2,15 @@
 
 use api_iam::managed::standard_arn;
 use api_iam::*;
-use api_policy_engine::{Keys, Principal};
-use node_core::access::{CredentialsKind, Target};
+use api_policy_engine::{ConditionKeys, Principal};
+use node_core::access::{CredentialsKind, PolicyTarget};
 use node_identity::directory::read;
-use node_identity::entity::Kind::{Group, Policy, Profile, Provider, Role, User};
-use node_identity::entity::{BOUNDARY, CLUSTER_ACCOUNT, Entity, Kind};
+use node_identity::entity::EntityKind::{Group, Policy, Profile, Provider, Role, User};
+use node_identity::entity::{BOUNDARY, CLUSTER_ACCOUNT, EntityKind, IamEntity};
 
-use crate::{Context, Iam, Result, providers, simulate, tags};
+use crate::{Context, IamService, Result, providers, simulate, tags};
 
-node_core::permissions! { Iam, |context, input|
+node_core::permissions! { IamService, |context, input|
     CreateUserInput => new(context, User, &input.path, &input.user_name)
         .boundary(input.permissions_boundary.as_deref()).check_creation(&input.tags);
     CreateRoleInput => new(context, Role, &input.path, &input.role_name)
@@ -29,63 +29,63 @@ node_core::permissions! { Iam, |context, input|
     ListSigningCertificatesInput, ListServiceSpecificCredentialsInput =>
         on_user_or_caller(context, &input.user_name).check();
     DeleteUserInput, GetUserPolicyInput, ListUserPoliciesInput, ListAttachedUserPoliciesInput,
-    ListGroupsForUserInput, ListUserTagsInput => on(context, User, &input.user_name).check();
+    ListGroupsForUserInput, ListUserTagsInput => for_entity(context, User, &input.user_name).check();
     PutUserPolicyInput, DeleteUserPolicyInput, DeleteUserPermissionsBoundaryInput =>
-        on(context, User, &input.user_name).own_boundary().check();
+        for_entity(context, User, &input.user_name).own_boundary().check();
     AttachUserPolicyInput, DetachUserPolicyInput =>
-        on(context, User, &input.user_name).own_boundary().policy(&input.policy_arn).check();
+        for_entity(context, User, &input.user_name).own_boundary().policy(&input.policy_arn).check();
     PutUserPermissionsBoundaryInput =>
-        on(context, User, &input.user_name).boundary(Some(&input.permissions_boundary)).check();
-    UpdateUserInput => on(context, User, &input.user_name)
+        for_entity(context, User, &input.user_name).boundary(Some(&input.permissions_boundary)).check();
+    UpdateUserInput => for_entity(context, User, &input.user_name)
         .check_renaming(User, &input.new_path, &input.new_user_name);
 
     GetGroupInput, DeleteGroupInput, AddUserToGroupInput, RemoveUserFromGroupInput,
     PutGroupPolicyInput, GetGroupPolicyInput, DeleteGroupPolicyInput, ListGroupPoliciesInput,
-    ListAttachedGroupPoliciesInput => on(context, Group, &input.group_name).check();
+    ListAttachedGroupPoliciesInput => for_entity(context, Group, &input.group_name).check();
     AttachGroupPolicyInput, DetachGroupPolicyInput =>
-        on(context, Group, &input.group_name).policy(&input.policy_arn).check();
-    UpdateGroupInput => on(context, Group, &input.group_name)
+        for_entity(context, Group, &input.group_name).policy(&input.policy_arn).check();
+    UpdateGroupInput => for_entity(context, Group, &input.group_name)
         .check_renaming(Group, &input.new_path, &input.new_group_name);
 
     GetRolePolicyInput, ListRolePoliciesInput, ListAttachedRolePoliciesInput, ListRoleTagsInput,
-    ListInstanceProfilesForRoleInput => on(context, Role, &input.role_name).check();
+    ListInstanceProfilesForRoleInput => for_entity(context, Role, &input.role_name).check();
     GetRoleInput, DeleteRoleInput, UpdateRoleInput, UpdateRoleDescriptionInput,
     UpdateAssumeRolePolicyInput, PutRolePolicyInput, DeleteRolePolicyInput,
     DeleteRolePermissionsBoundaryInput =>
-        on(context, Role, &input.role_name).own_boundary().check();
+        for_entity(context, Role, &input.role_name).own_boundary().check();
     AttachRolePolicyInput, DetachRolePolicyInput =>
-        on(context, Role, &input.role_name).own_boundary().policy(&input.policy_arn).check();
+        for_entity(context, Role, &input.role_name).own_boundary().policy(&input.policy_arn).check();
     PutRolePermissionsBoundaryInput =>
-        on(context, Role, &input.role_name).boundary(Some(&input.permissions_boundary)).check();
+        for_entity(context, Role, &input.role_name).boundary(Some(&input.permissions_boundary)).check();
 
     GetInstanceProfileInput, DeleteInstanceProfileInput, RemoveRoleFromInstanceProfileInput,
-    ListInstanceProfileTagsInput => on(context, Profile, &input.instance_profile_name).check();
-    AddRoleToInstanceProfileInput => on(context, Profile, &input.instance_profile_name).check()
+    ListInstanceProfileTagsInput => for_entity(context, Profile, &input.instance_profile_name).check();
+    AddRoleToInstanceProfileInput => for_entity(context, Profile, &input.instance_profile_name).check()
         .and_then(|()| pass_role(context, &input.role_name));
 
     GetPolicyInput, DeletePolicyInput, CreatePolicyVersionInput, GetPolicyVersionInput,
     DeletePolicyVersionInput, SetDefaultPolicyVersionInput, ListPolicyVersionsInput,
     ListEntitiesForPolicyInput, ListPolicyTagsInput =>
-        on(context, Policy, &input.policy_arn).check();
+        for_entity(context, Policy, &input.policy_arn).check();
 
     GetOpenIdConnectProviderInput, DeleteOpenIdConnectProviderInput,
     AddClientIdToOpenIdConnectProviderInput, RemoveClientIdFromOpenIdConnectProviderInput,
     UpdateOpenIdConnectProviderThumbprintInput, ListOpenIdConnectProviderTagsInput =>
-        on(context, Provider, &input.open_id_connect_provider_arn).check();
+        for_entity(context, Provider, &input.open_id_connect_provider_arn).check();
 
-    TagUserInput => on(context, User, &input.user_name).tags(&input.tags).check();
-    UntagUserInput => on(context, User, &input.user_name).tag_keys(&input.tag_keys).check();
-    TagRoleInput => on(context, Role, &input.role_name).tags(&input.tags).check();
-    UntagRoleInput => on(context, Role, &input.role_name).tag_keys(&input.tag_keys).check();
-    TagPolicyInput => on(context, Policy, &input.policy_arn).tags(&input.tags).check();
-    UntagPolicyInput => on(context, Policy, &input.policy_arn).tag_keys(&input.tag_keys).check();
+    TagUserInput => for_entity(context, User, &input.user_name).tags(&input.tags).check();
+    UntagUserInput => for_entity(context, User, &input.user_name).tag_keys(&input.tag_keys).check();
+    TagRoleInput => for_entity(context, Role, &input.role_name).tags(&input.tags).check();
+    UntagRoleInput => for_entity(context, Role, &input.role_name).tag_keys(&input.tag_keys).check();
+    TagPolicyInput => for_entity(context, Policy, &input.policy_arn).tags(&input.tags).check();
+    UntagPolicyInput => for_entity(context, Policy, &input.policy_arn).tag_keys(&input.tag_keys).check();
     TagInstanceProfileInput =>
-        on(context, Profile, &input.instance_profile_name).tags(&input.tags).check();
+        for_entity(context, Profile, &input.instance_profile_name).tags(&input.tags).check();
     UntagInstanceProfileInput =>
-        on(context, Profile, &input.instance_profile_name).tag_keys(&input.tag_keys).check();
-    TagOpenIdConnectProviderInput => on(context, Provider, &input.open_id_connect_provider_arn)
+        for_entity(context, Profile, &input.instance_profile_name).tag_keys(&input.tag_keys).check();
+    TagOpenIdConnectProviderInput => for_entity(context, Provider, &input.open_id_connect_provider_arn)
         .tags(&input.tags).check();
-    UntagOpenIdConnectProviderInput => on(context, Provider, &input.open_id_connect_provider_arn)
+    UntagOpenIdConnectProviderInput => for_entity(context, Provider, &input.open_id_connect_provider_arn)
         .tag_keys(&input.tag_keys).check();
 
     ListUsersInput => new(context, User, &input.path_prefix, "").check();
@@ -95,11 +95,11 @@ node_core::permissions! { Iam, |context, input|
     ListInstanceProfilesInput => new(context, Profile, &input.path_prefix, "").check();
     ListOpenIdConnectProvidersInput, ListVirtualMfaDevicesInput, ListAccountAliasesInput,
     CreateAccountAliasInput, DeleteAccountAliasInput =>
-        allow(context, &Target::any(), &Keys::default());
+        allow(context, &PolicyTarget::any(), &ConditionKeys::default());
 
-    SimulateCustomPolicyInput => allow(context, &Target::any(), &Keys::default());
+    SimulateCustomPolicyInput => allow(context, &PolicyTarget::any(), &ConditionKeys::default());
     SimulatePrincipalPolicyInput => match simulate::entity_in(&input.policy_source_arn) {
-        Some((kind, name)) => on(context, kind, name).check(),
+        Some((kind, name)) => for_entity(context, kind, name).check(),
         None => Question::about(context, input.policy_source_arn.clone()).check(),
     };
 
@@ -110,7 +110,7 @@ node_core::permissions! { Iam, |context, input|
 }
 
 /// Checks the operation's own action.
-fn allow(context: &Context<'_>, target: &Target, keys: &Keys) -> Result {
+fn allow(context: &Context<'_>, target: &PolicyTarget, keys: &ConditionKeys) -> Result {
     check_credentials(context, &target.arn)?;
     context.authorize(&context.action(), target, keys)
 }
@@ -129,9 +129,9 @@ fn check_credentials(context: &Context<'_>, resource: &str) -> Result {
 
 /// Checks an operation on one account, or on all.
 fn manage_accounts(context: &Context<'_>, account: Option<&str>) -> Result {
-    let arn = Kind::Account.arn(CLUSTER_ACCOUNT, None, account.unwrap_or_default());
+    let arn = EntityKind::Account.arn(CLUSTER_ACCOUNT, None, account.unwrap_or_default());
     check_credentials(context, &arn)?;
-    context.authorize_cluster(&Target::named(arn))
+    context.authorize_cluster(&PolicyTarget::named(arn))
 }
 
 /// The caller gets the keys of any root user, also the cluster's. So no policy can grant this.
@@ -140,13 +140,13 @@ fn reset_root_keys(context: &Context<'_>, account: &str) -> Result {
     if matches!(context.requester.identity.principal, Principal::Root { .. }) {
         return Ok(());
     }
-    let arn = Kind::Account.arn(CLUSTER_ACCOUNT, None, account);
+    let arn = EntityKind::Account.arn(CLUSTER_ACCOUNT, None, account);
     let reason = format!("because only the root user of account {CLUSTER_ACCOUNT} may do so");
     context.deny("millrace:ResetAccountRootKeys", &arn, &reason)
 }
 
 fn pass_role(context: &Context<'_>, name: &str) -> Result {
-    let Question { target, keys, .. } = on(context, Role, name);
+    let Question { target, keys, .. } = for_entity(context, Role, name);
     let keys = keys.with("iam:PassedToService", "ec2.amazonaws.com");
     context.authorize("iam:PassRole", &target, &keys)
 }
@@ -155,15 +155,15 @@ fn pass_role(context: &Context<'_>, name: &str) -> Result {
 struct Question<'a> {
     context: &'a Context<'a>,
     /// It never has a policy: a trust policy has no say in who manages its role.
-    target: Target,
-    keys: Keys,
-    entity: Option<Entity<'static>>,
+    target: PolicyTarget,
+    keys: ConditionKeys,
+    entity: Option<IamEntity<'static>>,
 }
 
 /// A question about a path and a name as the request gives them.
 fn new<'a>(
     context: &'a Context<'a>,
-    kind: Kind,
+    kind: EntityKind,
     path: &Option<String>,
     name: &str,
 ) -> Question<'a> {
@@ -171,8 +171,9 @@ fn new<'a>(
 }
 
 /// A question about a stored entity. Its own ARN counts, however the request spells its name.
-fn on<'a>(context: &'a Context<'a>, kind: Kind, reference: &str) -> Question<'a> {
-    let found = read(context, |directory| directory.get(kind, reference).map(Entity::into_owned));
+fn for_entity<'a>(context: &'a Context<'a>, kind: EntityKind, reference: &str) -> Question<'a> {
+    let found =
+        read(context, |directory| directory.get(kind, reference).map(IamEntity::into_owned));
     let Ok(entity) = found else {
         return match kind {
             Policy | Provider => Question::about(context, reference.to_owned()),
@@ -190,14 +191,19 @@ fn on<'a>(context: &'a Context<'a>, kind: Kind, reference: &str) -> Question<'a>
 
 fn on_user_or_caller<'a>(context: &'a Context<'a>, name: &Option<String>) -> Question<'a> {
     match (name, &context.requester.identity.principal) {
-        (Some(name), _) | (None, Principal::User { name, .. }) => on(context, User, name),
+        (Some(name), _) | (None, Principal::User { name, .. }) => for_entity(context, User, name),
         (None, caller) => Question::about(context, caller.arn().to_owned()),
     }
 }
 
 impl<'a> Question<'a> {
     fn about(context: &'a Context<'a>, arn: String) -> Self {
-        Question { context, target: Target::named(arn), keys: Keys::default(), entity: None }
+        Question {
+            context,
+            target: PolicyTarget::named(arn),
+            keys: ConditionKeys::default(),
+            entity: None,
+        }
     }
 
     fn policy(mut self, arn: &str) -> Self {
@@ -254,7 +260,7 @@ impl<'a> Question<'a> {
     /// Renaming needs the permission for both the old ARN and the new one.
     fn check_renaming(
         mut self,
-        kind: Kind,
+        kind: EntityKind,
         path: &Option<String>,
         name: &Option<String>,
     ) -> Result {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use api_iam::documents::{compact, url_encoded};
 use api_iam::errors::{
-    Quota, delete_conflict, limit_exceeded, malformed_policy, no_such_entity, not_attachable,
+    IamQuota, delete_conflict, limit_exceeded, malformed_policy, no_such_entity, not_attachable,
 };
 use api_iam::managed::standard_arn;
 use api_iam::{
@@ -14,33 +14,34 @@ use api_iam::{
 };
 use api_policy_engine::PolicyKind;
 use api_wire::timestamp::Timestamp;
-use node_identity::change::Change;
-use node_identity::directory::{AWS_POLICIES, Directory};
+use node_identity::change::IdentityChange;
+use node_identity::directory::{AWS_POLICIES, AccountDirectory};
 use node_identity::entity::{
-    ATTACHED, BOUNDARY, DEFAULT_VERSION, DESCRIPTION, Entity, Kind, LAST_VERSION, VERSION_TIMES,
-    VERSIONS,
+    ATTACHED, BOUNDARY, DEFAULT_VERSION, DESCRIPTION, EntityKind, IamEntity, LAST_VERSION,
+    VERSION_TIMES, VERSIONS,
 };
 
-use crate::replies::{self, Listed};
+use crate::replies::{self, ListedEntity};
 use crate::{Context, Result, tags};
 
-const POLICY_SIZE: Quota = Quota("PolicySize", 6_144);
+const POLICY_SIZE: IamQuota = IamQuota("PolicySize", 6_144);
 const VERSIONS_MAX: usize = 5;
 /// The kinds that can have policies.
-const HOLDERS: [(Kind, EntityType); 3] = [
-    (Kind::User, EntityType::User),
-    (Kind::Group, EntityType::Group),
-    (Kind::Role, EntityType::Role),
+const HOLDERS: [(EntityKind, EntityType); 3] = [
+    (EntityKind::User, EntityType::User),
+    (EntityKind::Group, EntityType::Group),
+    (EntityKind::Role, EntityType::Role),
 ];
 
 /// Callers check the document's size first, which bounds the work of parsing.
 pub(crate) fn check_grammar(document: &str, kind: PolicyKind) -> Result {
-    let parsed = api_policy_engine::Policy::parse("", document, kind).map(drop);
-    parsed.map_err(|why| malformed_policy(why.to_string()))
+    let parsed = api_policy_engine::CompiledPolicy::parse("", document, kind).map(drop);
+    parsed.map_err(|error| malformed_policy(error.to_string()))
 }
 
-pub(crate) fn create(change: &Change<'_>, input: &CreatePolicyInput) -> Result {
-    let mut policy = change.create(Kind::Policy, input.path.as_deref(), &input.policy_name)?;
+pub(crate) fn create(change: &IdentityChange<'_>, input: &CreatePolicyInput) -> Result {
+    let mut policy =
+        change.create(EntityKind::Policy, input.path.as_deref(), &input.policy_name)?;
     let version = add_version(change, &mut policy, &input.policy_document)?;
     policy.set(DEFAULT_VERSION, &version);
     policy.set(DESCRIPTION, input.description.as_deref().unwrap_or_default());
@@ -49,9 +50,9 @@ pub(crate) fn create(change: &Change<'_>, input: &CreatePolicyInput) -> Result {
     Ok(())
 }
 
-pub(crate) fn delete(change: &Change<'_>, arn: &str) -> Result {
-    let policy = change.get_own(Kind::Policy, arn)?;
-    if Usage::of(change).includes(arn, None) {
+pub(crate) fn delete(change: &IdentityChange<'_>, arn: &str) -> Result {
+    let policy = change.get_own(EntityKind::Policy, arn)?;
+    if PolicyUsage::of(change).includes(arn, None) {
         return Err(delete_conflict("Cannot delete a policy attached to entities."));
     }
     if policy.keys(VERSIONS).count() > 1 {
@@ -64,8 +65,11 @@ pub(crate) fn delete(change: &Change<'_>, arn: &str) -> Result {
     Ok(())
 }
 
-pub(crate) fn create_version(change: &Change<'_>, input: &CreatePolicyVersionInput) -> Result {
-    let mut policy = change.get_own(Kind::Policy, &input.policy_arn)?;
+pub(crate) fn create_version(
+    change: &IdentityChange<'_>,
+    input: &CreatePolicyVersionInput,
+) -> Result {
+    let mut policy = change.get_own(EntityKind::Policy, &input.policy_arn)?;
     let version = add_version(change, &mut policy, &input.policy_document)?;
     if input.set_as_default == Some(true) {
         policy.set(DEFAULT_VERSION, &version);
@@ -75,7 +79,11 @@ pub(crate) fn create_version(change: &Change<'_>, input: &CreatePolicyVersionInp
 }
 
 /// Returns the new version's id.
-fn add_version(change: &Change<'_>, policy: &mut Entity<'_>, document: &str) -> Result<String> {
+fn add_version(
+    change: &IdentityChange<'_>,
+    policy: &mut IamEntity<'_>,
+    document: &str,
+) -> Result<String> {
     POLICY_SIZE.check(compact(document).count())?;
     check_grammar(document, PolicyKind::Identity)?;
     if policy.keys(VERSIONS).count() >= VERSIONS_MAX {
@@ -92,17 +100,17 @@ fn add_version(change: &Change<'_>, policy: &mut Entity<'_>, document: &str) -> 
     Ok(id)
 }
 
-pub(crate) fn set_default_version(change: &Change<'_>, arn: &str, id: &str) -> Result {
+pub(crate) fn set_default_version(change: &IdentityChange<'_>, arn: &str, id: &str) -> Result {
     with_version(change, arn, id)?;
-    change.update(Kind::Policy, arn, |policy| {
+    change.update(EntityKind::Policy, arn, |policy| {
         policy.set(DEFAULT_VERSION, id);
         Ok(())
     })
 }
 
-pub(crate) fn delete_version(change: &Change<'_>, arn: &str, id: &str) -> Result {
+pub(crate) fn delete_version(change: &IdentityChange<'_>, arn: &str, id: &str) -> Result {
     with_version(change, arn, id)?;
-    change.update(Kind::Policy, arn, |policy| {
+    change.update(EntityKind::Policy, arn, |policy| {
         if policy.text(DEFAULT_VERSION) == id {
             return Err(delete_conflict("Cannot delete the default version of a policy."));
         }
@@ -113,29 +121,37 @@ pub(crate) fn delete_version(change: &Change<'_>, arn: &str, id: &str) -> Result
 }
 
 /// The policy, if it has this version. AWS's message does not say which of the two is missing.
-fn with_version<'a>(directory: &Directory<'a>, arn: &str, id: &str) -> Result<Entity<'a>> {
-    let found = directory.get(Kind::Policy, arn).and_then(|policy| {
+fn with_version<'a>(
+    directory: &AccountDirectory<'a>,
+    arn: &str,
+    id: &str,
+) -> Result<IamEntity<'a>> {
+    let found = directory.get(EntityKind::Policy, arn).and_then(|policy| {
         policy.entry(VERSIONS, id).ok_or_else(|| no_such_entity(id))?;
         Ok(policy)
     });
     found.map_err(|error| not_attachable(error, &format!("Policy {arn} version {id}")))
 }
 
-pub(crate) fn get_version(directory: &Directory<'_>, arn: &str, id: &str) -> Result<PolicyVersion> {
+pub(crate) fn get_version(
+    directory: &AccountDirectory<'_>,
+    arn: &str,
+    id: &str,
+) -> Result<PolicyVersion> {
     let policy = with_version(directory, arn, id)?;
     let document = policy.entry(VERSIONS, id).map(url_encoded);
     Ok(PolicyVersion { document, ..version(&policy, id) })
 }
 
-pub(crate) fn versions(policy: &Entity<'_>) -> Vec<PolicyVersion> {
+pub(crate) fn versions(policy: &IamEntity<'_>) -> Vec<PolicyVersion> {
     policy.keys(VERSIONS).map(|id| version(policy, id)).collect()
 }
 
-pub(crate) fn newest_version(policy: &Entity<'_>) -> Option<PolicyVersion> {
-    versions(policy).into_iter().min_by_key(Listed::position)
+pub(crate) fn newest_version(policy: &IamEntity<'_>) -> Option<PolicyVersion> {
+    versions(policy).into_iter().min_by_key(ListedEntity::position)
 }
 
-fn version(policy: &Entity<'_>, id: &str) -> PolicyVersion {
+fn version(policy: &IamEntity<'_>, id: &str) -> PolicyVersion {
     let created_ms = policy.entry(VERSION_TIMES, id).and_then(|time| time.parse().ok());
     PolicyVersion {
         document: None,
@@ -145,7 +161,7 @@ fn version(policy: &Entity<'_>, id: &str) -> PolicyVersion {
     }
 }
 
-impl Listed for PolicyVersion {
+impl ListedEntity for PolicyVersion {
     /// The newest version comes first.
     fn position(&self) -> String {
         let number = self.version_id.as_ref().and_then(|id| id.get(1..)?.parse().ok());
@@ -155,11 +171,11 @@ impl Listed for PolicyVersion {
 
 /// How many of an account's entities use each policy, by its ARN and the kind of use.
 #[derive(Default)]
-pub(crate) struct Usage(BTreeMap<String, BTreeMap<PolicyUsageType, i32>>);
+pub(crate) struct PolicyUsage(BTreeMap<String, BTreeMap<PolicyUsageType, i32>>);
 
-impl Usage {
-    pub(crate) fn of(directory: &Directory<'_>) -> Usage {
-        let mut usage = Usage::default();
+impl PolicyUsage {
+    pub(crate) fn of(directory: &AccountDirectory<'_>) -> PolicyUsage {
+        let mut usage = PolicyUsage::default();
         for holder in HOLDERS.iter().flat_map(|(kind, _)| directory.all(*kind)) {
             for (arn, how) in uses(&holder) {
                 *usage
@@ -174,19 +190,19 @@ impl Usage {
     }
 
     /// Whether a policy is used in this way, or in any way.
-    fn includes(&self, arn: &str, how: Option<PolicyUsageType>) -> bool {
-        self.0.get(arn).is_some_and(|counts| how.is_none_or(|how| counts.contains_key(&how)))
+    fn includes(&self, arn: &str, usage: Option<PolicyUsageType>) -> bool {
+        self.0.get(arn).is_some_and(|counts| usage.is_none_or(|usage| counts.contains_key(&usage)))
     }
 
     /// The policies that pass the filters of `ListPolicies`.
     pub(crate) fn select<'a>(
         &self,
-        directory: &Directory<'a>,
+        directory: &AccountDirectory<'a>,
         input: &ListPoliciesInput,
-    ) -> Vec<Entity<'a>> {
+    ) -> Vec<IamEntity<'a>> {
         let mut all = Vec::new();
         if input.scope != Some(PolicyScopeType::Aws) {
-            all.extend(directory.all(Kind::Policy));
+            all.extend(directory.all(EntityKind::Policy));
         }
         if input.scope != Some(PolicyScopeType::Local) {
             all.extend_from_slice(&AWS_POLICIES);
@@ -199,9 +215,9 @@ impl Usage {
     }
 
     /// A policy as lists show it: without its description and its tags.
-    pub(crate) fn listed(&self, policy: &Entity<'_>) -> Policy {
+    pub(crate) fn listed(&self, policy: &IamEntity<'_>) -> Policy {
         let counts = self.0.get(&*standard_arn(policy.arn()));
-        let count = |how| counts.and_then(|counts| counts.get(&how).copied()).or(Some(0));
+        let count = |usage| counts.and_then(|counts| counts.get(&usage).copied()).or(Some(0));
         Policy {
             policy_name: Some(policy.name().into()),
             policy_id: Some(policy.id().into()),
@@ -217,7 +233,7 @@ impl Usage {
         }
     }
 
-    pub(crate) fn described(&self, policy: &Entity<'_>) -> Policy {
+    pub(crate) fn described(&self, policy: &IamEntity<'_>) -> Policy {
         Policy {
             description: policy.get(DESCRIPTION).map(Into::into),
             tags: Some(replies::tags(policy).unwrap_or_default()),
@@ -227,25 +243,25 @@ impl Usage {
 }
 
 /// A policy as `CreatePolicy` shows it: without its description.
-pub(crate) fn created(policy: &Entity<'_>) -> Policy {
-    Policy { tags: replies::tags(policy), ..Usage::default().listed(policy) }
+pub(crate) fn created(policy: &IamEntity<'_>) -> Policy {
+    Policy { tags: replies::tags(policy), ..PolicyUsage::default().listed(policy) }
 }
 
 /// The managed policies that an entity uses.
-fn uses<'a>(holder: &'a Entity<'_>) -> impl Iterator<Item = (&'a str, PolicyUsageType)> {
+fn uses<'a>(holder: &'a IamEntity<'_>) -> impl Iterator<Item = (&'a str, PolicyUsageType)> {
     let attached = holder.keys(ATTACHED).map(|arn| (arn, PolicyUsageType::PermissionsPolicy));
     attached.chain(holder.get(BOUNDARY).map(|arn| (arn, PolicyUsageType::PermissionsBoundary)))
 }
 
 pub(crate) fn list_entities(
     context: &Context<'_>,
-    directory: &Directory<'_>,
+    directory: &AccountDirectory<'_>,
     input: &ListEntitiesForPolicyInput,
 ) -> Result<ListEntitiesForPolicyOutput> {
     let policy = directory.attachable(&input.policy_arn)?;
     let wanted = standard_arn(policy.arn());
-    let is_wanted = |(arn, how): (&str, _)| {
-        standard_arn(arn) == wanted && input.policy_usage_filter.is_none_or(|only| only == how)
+    let is_wanted = |(arn, usage): (&str, _)| {
+        standard_arn(arn) == wanted && input.policy_usage_filter.is_none_or(|only| only == usage)
     };
     let holders = HOLDERS
         .iter()
@@ -257,9 +273,10 @@ pub(crate) fn list_entities(
         let holders = page.iter().filter(move |holder| holder.is(kind));
         holders.map(|holder| (Some(holder.name().to_owned()), Some(holder.id().to_owned())))
     };
-    let groups = of(Kind::Group).map(|(group_name, group_id)| PolicyGroup { group_name, group_id });
-    let users = of(Kind::User).map(|(user_name, user_id)| PolicyUser { user_name, user_id });
-    let roles = of(Kind::Role).map(|(role_name, role_id)| PolicyRole { role_name, role_id });
+    let groups =
+        of(EntityKind::Group).map(|(group_name, group_id)| PolicyGroup { group_name, group_id });
+    let users = of(EntityKind::User).map(|(user_name, user_id)| PolicyUser { user_name, user_id });
+    let roles = of(EntityKind::Role).map(|(role_name, role_id)| PolicyRole { role_name, role_id });
     Ok(ListEntitiesForPolicyOutput {
         policy_groups: Some(groups.collect()),
         policy_users: Some(users.collect()),

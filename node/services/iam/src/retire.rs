@@ -6,14 +6,14 @@
 
 use std::borrow::Cow;
 
-use api_iam::documents::Binding;
+use api_iam::documents::PrincipalBinding;
 use api_wire::arn::Arn;
 use api_wire::error;
 use futures::{StreamExt, TryStreamExt, stream};
-use node_core::service::Request;
-use node_identity::change::{Change, Edit, commit, plan};
+use node_core::service::ServiceRequest;
+use node_identity::change::{IdentityChange, IdentityEdit, commit, plan};
 use node_identity::directory::catch_up;
-use node_identity::entity::{Entity, POLICY};
+use node_identity::entity::{IamEntity, POLICY};
 use raft::command::catalog::{CatalogOp, ResourceKey, ResourceRecord, SetAttributes, SetStream};
 
 use crate::Result;
@@ -24,24 +24,27 @@ const PAGE_RECORDS: usize = 256;
 const REWRITES_MAX: usize = 16;
 
 /// Like [`commit`]. If the edit deletes a record, it must report the entity that loses its ARN.
-pub(crate) async fn retire(request: &Request<'_>, edit: Edit<'_>) -> Result<Entity<'static>> {
+pub(crate) async fn retire(
+    request: &ServiceRequest<'_>,
+    edit: IdentityEdit<'_>,
+) -> Result<IamEntity<'static>> {
     catch_up(request).await?;
     let planned = plan(request, edit);
     // After an earlier attempt, the plan fails or finds a new entity with the same name.
     if let Some(record) = request.earlier_update() {
-        return Ok(Entity(Cow::Owned(record)));
+        return Ok(IamEntity(Cow::Owned(record)));
     }
     let planned = planned?;
     let record = planned.result.filter(|_| !planned.deletes.is_empty());
-    let bound = Entity(Cow::Owned(record.unwrap_or_default()));
+    let bound = IamEntity(Cow::Owned(record.unwrap_or_default()));
     if let Some(arn) = Arn::parse(bound.arn()) {
         let (name, id) = (bound.name(), bound.id());
-        bind_all(request, Binding { arn, name, id }).await?;
+        bind_all(request, PrincipalBinding { arn, name, id }).await?;
     }
-    let checked = |change: &Change<'_>| {
+    let checked = |change: &IdentityChange<'_>| {
         edit(change)?;
         let record = change.transaction.borrow().result.clone();
-        let retired = Entity(Cow::Owned(record.unwrap_or_default()));
+        let retired = IamEntity(Cow::Owned(record.unwrap_or_default()));
         // Another entity may have taken the name meanwhile. SDKs retry after this error.
         let is_same = (retired.id(), retired.arn()) == (bound.id(), bound.arn());
         is_same.then_some(()).ok_or_else(error::throttling)
@@ -49,7 +52,7 @@ pub(crate) async fn retire(request: &Request<'_>, edit: Edit<'_>) -> Result<Enti
     commit(request, &checked).await
 }
 
-async fn bind_all(request: &Request<'_>, binding: Binding<'_>) -> Result {
+async fn bind_all(request: &ServiceRequest<'_>, binding: PrincipalBinding<'_>) -> Result {
     let mut next = Some(ResourceKey::default());
     while let Some(first) = next.take() {
         let keys: Vec<ResourceKey> = request.backend.catalog.read(|catalog| {
@@ -73,7 +76,11 @@ fn policies(record: &ResourceRecord) -> impl Iterator<Item = &String> {
     consumers.map(|consumer| &consumer.policy).chain(record.attributes.get(POLICY.0))
 }
 
-async fn bind(request: &Request<'_>, binding: Binding<'_>, key: ResourceKey) -> Result {
+async fn bind(
+    request: &ServiceRequest<'_>,
+    binding: PrincipalBinding<'_>,
+    key: ResourceKey,
+) -> Result {
     let plan = || {
         let record = request.backend.catalog.read(|catalog| catalog.resource(&key).cloned());
         Ok(record.and_then(|record| rewrite(record, binding)))
@@ -82,7 +89,7 @@ async fn bind(request: &Request<'_>, binding: Binding<'_>, key: ResourceKey) -> 
 }
 
 /// The command that rewrites a record's policies, if any of them names the principal.
-fn rewrite(mut record: ResourceRecord, binding: Binding<'_>) -> Option<CatalogOp> {
+fn rewrite(mut record: ResourceRecord, binding: PrincipalBinding<'_>) -> Option<CatalogOp> {
     let own = record.attributes.get(POLICY.0).and_then(|json| binding.apply(json));
     let mut is_changed = own.is_some();
     for consumer in record.stream.iter_mut().flat_map(|stream| &mut stream.consumers) {

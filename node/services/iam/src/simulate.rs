@@ -3,16 +3,18 @@
 use std::sync::Arc;
 
 use api_iam::errors::{invalid_input, reject_option, validation};
-use api_iam::simulation::{Evaluation, STORED};
+use api_iam::simulation::{STORED, SimulatedDecision};
 use api_iam::{
     ContextEntry, SimulateCustomPolicyInput, SimulatePolicyResponse, SimulatePrincipalPolicyInput,
 };
-use api_policy_engine::{Identity, Keys, Policy, PolicyKind, Principal, Request, explain};
+use api_policy_engine::{
+    AccessRequest, CallerIdentity, CompiledPolicy, ConditionKeys, PolicyKind, Principal, explain,
+};
 use api_wire::arn::Arn;
 use api_wire::timestamp::utc;
-use node_core::access::Target;
+use node_core::access::PolicyTarget;
 use node_identity::directory::{catch_up, read};
-use node_identity::entity::{CLUSTER_ACCOUNT, Kind};
+use node_identity::entity::{CLUSTER_ACCOUNT, EntityKind};
 
 use crate::{Context, Result};
 
@@ -35,7 +37,7 @@ pub(crate) async fn simulate_custom_policy(
     if input.resource_handling_option.is_some() {
         catch_up(context).await?;
     }
-    simulate(context, Identity::new(Principal::Anonymous), &input)
+    simulate(context, CallerIdentity::new(Principal::Anonymous), &input)
 }
 
 pub(crate) async fn simulate_principal_policy(
@@ -73,17 +75,17 @@ pub(crate) async fn simulate_principal_policy(
 }
 
 /// The kind and name of the user, group or role in an ARN. The path does not matter.
-pub(crate) fn entity_in(arn: &str) -> Option<(Kind, &str)> {
+pub(crate) fn entity_in(arn: &str) -> Option<(EntityKind, &str)> {
     let resource = Arn::parse(arn).filter(|arn| arn.service == "iam")?.resource;
-    let kind = Kind::of_resource(resource)?;
-    matches!(kind, Kind::User | Kind::Group | Kind::Role)
+    let kind = EntityKind::of_resource(resource)?;
+    matches!(kind, EntityKind::User | EntityKind::Group | EntityKind::Role)
         .then_some((kind, resource.rsplit_once('/')?.1))
 }
 
 /// Decides one page of all pairs of an action and a resource. The marker is the next pair's index.
 fn simulate(
     context: &Context<'_>,
-    mut identity: Identity,
+    mut identity: CallerIdentity,
     input: &SimulateCustomPolicyInput,
 ) -> Result<SimulatePolicyResponse> {
     add_inputs(&mut identity, input)?;
@@ -118,9 +120,9 @@ fn simulate(
         }
         let target = match uses_stored {
             true => stored_target(context, action, resource)?,
-            false => Target::named(resource),
+            false => PolicyTarget::named(resource),
         };
-        let request = Request {
+        let request = AccessRequest {
             action,
             resource,
             resource_policy: given.as_deref().or(target.policy.as_deref()),
@@ -128,13 +130,13 @@ fn simulate(
         };
         let found = explain(&identity, &request);
         cost += found.steps;
-        let result = Evaluation::new(&request, found);
+        let result = SimulatedDecision::new(&request, found);
         cost += result.bytes();
         results.push(result);
         next += 1;
     }
     if !uses_stored {
-        results.iter_mut().for_each(Evaluation::remove_extensions);
+        results.iter_mut().for_each(SimulatedDecision::remove_extensions);
     }
     Ok(SimulatePolicyResponse {
         evaluation_results: Some(results),
@@ -144,7 +146,7 @@ fn simulate(
 }
 
 /// Checks the options, and gives the identity the request's caller, policies and condition keys.
-fn add_inputs(identity: &mut Identity, input: &SimulateCustomPolicyInput) -> Result {
+fn add_inputs(identity: &mut CallerIdentity, input: &SimulateCustomPolicyInput) -> Result {
     reject_option(
         "OrderedOrganizationPolicyInputList",
         &input.ordered_organization_policy_input_list,
@@ -152,7 +154,8 @@ fn add_inputs(identity: &mut Identity, input: &SimulateCustomPolicyInput) -> Res
     let scenario = input.resource_handling_option.as_ref().filter(|option| *option != STORED);
     reject_option("this ResourceHandlingOption", &scenario)?;
     if let Some(arn) = &input.caller_arn {
-        let (Some(account), Some((Kind::User, name))) = (account_in(arn), entity_in(arn)) else {
+        let (Some(account), Some((EntityKind::User, name))) = (account_in(arn), entity_in(arn))
+        else {
             return Err(invalid_input("CallerArn must be the ARN of an IAM user."));
         };
         identity.principal = user(account, arn, name);
@@ -168,7 +171,7 @@ fn add_inputs(identity: &mut Identity, input: &SimulateCustomPolicyInput) -> Res
     Ok(())
 }
 
-fn compile_all(list: &str, documents: &[String]) -> Result<Vec<Arc<Policy>>> {
+fn compile_all(list: &str, documents: &[String]) -> Result<Vec<Arc<CompiledPolicy>>> {
     if documents.iter().map(String::len).sum::<usize>() > POLICIES_BYTES_MAX {
         return Err(invalid_input(format!("{list} has more than {POLICIES_BYTES_MAX} bytes.")));
     }
@@ -178,14 +181,14 @@ fn compile_all(list: &str, documents: &[String]) -> Result<Vec<Arc<Policy>>> {
         .collect()
 }
 
-fn compile(name: &str, json: &str, kind: PolicyKind) -> Result<Arc<Policy>> {
-    let policy = Policy::parse(name, json, kind).map(Arc::new);
+fn compile(name: &str, json: &str, kind: PolicyKind) -> Result<Arc<CompiledPolicy>> {
+    let policy = CompiledPolicy::parse(name, json, kind).map(Arc::new);
     policy.map_err(|reason| invalid_input(format!("{name} has invalid content: {reason}")))
 }
 
 /// An entry's type is not needed: each operator parses the values that it compares.
-fn keys(entries: &[ContextEntry]) -> Result<Keys> {
-    let (mut keys, mut count) = (Keys::default(), 0);
+fn keys(entries: &[ContextEntry]) -> Result<ConditionKeys> {
+    let (mut keys, mut count) = (ConditionKeys::default(), 0);
     for entry in entries {
         let (Some(name), Some(values)) = (&entry.context_key_name, &entry.context_key_values)
         else {
@@ -221,7 +224,7 @@ fn owner<'a>(
 }
 
 /// A resource's policy and tags. Results reveal them, so other accounts' resources are denied.
-fn stored_target(context: &Context<'_>, action: &str, resource: &str) -> Result<Target> {
+fn stored_target(context: &Context<'_>, action: &str, resource: &str) -> Result<PolicyTarget> {
     let account = context.call.caller.account.as_str();
     let is_root = matches!(context.requester.identity.principal, Principal::Root { .. });
     let sees_all = is_root && account == CLUSTER_ACCOUNT;
@@ -233,14 +236,14 @@ fn stored_target(context: &Context<'_>, action: &str, resource: &str) -> Result<
         )?;
     }
     let stored = Arn::parse(resource).and_then(|arn| context.target(arn));
-    let mut target = stored.map_or_else(|| Target::named(resource), Arc::unwrap_or_clone);
+    let mut target = stored.map_or_else(|| PolicyTarget::named(resource), Arc::unwrap_or_clone);
     // A trust policy has no say in who manages its role.
     target.policy.take_if(|_| action.to_ascii_lowercase().starts_with("iam:"));
     Ok(target)
 }
 
 /// The value of a condition key that neither the request nor the principal sets.
-fn default_value(context: &Context<'_>, target: &Target, key: &str) -> Option<String> {
+fn default_value(context: &Context<'_>, target: &PolicyTarget, key: &str) -> Option<String> {
     let now = || utc(context.backend.env.clock.now().0);
     match key {
         "aws:currenttime" => Some(now().to_rfc3339()),

@@ -10,13 +10,13 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use bytes::Bytes;
 use futures::future::BoxFuture;
-use node_core::access::Target;
-use node_core::metrics::Page;
+use node_core::access::PolicyTarget;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
-use node_streams::{Stream, StreamReader, StreamViewExt};
-use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey, StreamRecord};
+use node_streams::{StreamReader, StreamView, StreamViewExt};
+use raft::command::catalog::{QuotaExceeded, QuotaKind, ResourceKey, StreamRecord};
 use raft::command::shard::{ShardCommand, ShardOp};
 use raft::machine::Machine;
 
@@ -30,22 +30,22 @@ mod workers;
 
 use config::KinesisConfig;
 pub use metrics::METRICS;
-use metrics::Streams;
-use workers::resharding::Resharding;
+use metrics::StreamTotals;
+use workers::resharding::ReshardingWorker;
 use workers::shard_scaling::ShardScaling;
 
 /// The Kinesis service.
-pub struct Kinesis {
+pub struct KinesisService {
     config: KinesisConfig,
-    streams: Arc<Streams>,
+    streams: Arc<StreamTotals>,
     read_ahead: read_ahead::ReadAhead,
 }
 
-impl Kinesis {
+impl KinesisService {
     /// Creates the service for one node.
-    pub fn new(config: KinesisConfig) -> Kinesis {
+    pub fn new(config: KinesisConfig) -> KinesisService {
         let (streams, read_ahead) = Default::default();
-        Kinesis { config, streams, read_ahead }
+        KinesisService { config, streams, read_ahead }
     }
 
     /// What this node has counted for a stream, by shard.
@@ -64,23 +64,23 @@ impl Kinesis {
     }
 }
 
-impl Service for Kinesis {
+impl Service for KinesisService {
     fn data_operations(&self) -> &'static [&'static str] {
         &["PutRecord", "PutRecords", "GetRecords", "GetShardIterator", "SubscribeToShard"]
     }
 
-    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
         node_streams::target(&backend.catalog, arn)
     }
 
     fn over_quota(&self, key: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
         let limit = exceeded.limit;
         match exceeded.quota() {
-            Quota::Shards => {
+            QuotaKind::Shards => {
                 let [used, more, limit] = [exceeded.used, exceeded.more, limit].map(|n| n as usize);
                 errors::shard_limit_exceeded(&key.account, &key.region, used, more, limit)
             }
-            Quota::OnDemandStreams => errors::too_many_streams(limit, "on-demand streams"),
+            QuotaKind::OnDemandStreams => errors::too_many_streams(limit, "on-demand streams"),
             _ => errors::too_many_streams(limit, "streams"),
         }
     }
@@ -92,13 +92,14 @@ impl Service for Kinesis {
         machine: &Machine,
     ) -> Option<Bytes> {
         let known = machine.as_shard()?.config_version();
-        let view = catalog.resource_here::<Stream>(key)?;
+        let view = catalog.local_resource::<StreamView>(key)?;
         let configure = || ShardOp::Configure(view.configure(self.config.limits_shards));
-        (view.record.version > known).then(|| ShardCommand::own(configure()))
+        (view.record.version > known).then(|| ShardCommand::encoded(configure()))
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
-        workers.add(Resharding { internal: backend.internal(), groups: backend.groups.clone() });
+        workers
+            .add(ReshardingWorker { internal: backend.internal(), groups: backend.groups.clone() });
         if self.config.limits_shards {
             workers.add_sweep(ShardScaling {
                 internal: backend.internal(),
@@ -110,7 +111,7 @@ impl Service for Kinesis {
         }
     }
 
-    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         let first_shard = |stream: &ResourceKey| {
             backend.catalog.read(|c| {
                 let shards = &c.resource(stream)?.stream.as_ref()?.shards;

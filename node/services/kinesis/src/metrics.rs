@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use api_admin::ShardTraffic;
 use api_kinesis::ShardId;
-use node_core::metrics::Page;
-use node_streams::Progress;
+use node_core::metrics::MetricsPage;
+use node_streams::ReaderProgress;
 use parking_lot::Mutex;
 use raft::command::catalog::{ConsumerRecord, ResourceKey};
 use tokio::time::Instant;
@@ -59,12 +59,12 @@ pub(crate) struct ShardTotals {
     pub(crate) reads_throttled: u64,
     age: Age,
     /// The consumers that were last pushed to, newest first. A version is the time of the push.
-    consumers: Vec<(Arc<str>, Progress)>,
+    consumers: Vec<(Arc<str>, ReaderProgress)>,
 }
 
 impl ShardTotals {
     /// Records a fan-out consumer's position.
-    pub(crate) fn pushed(&mut self, consumer: &Arc<str>, progress: Progress) {
+    pub(crate) fn record_push(&mut self, consumer: &Arc<str>, progress: ReaderProgress) {
         self.consumers.retain(|(name, _)| name != consumer);
         self.consumers.insert(0, (consumer.clone(), progress));
         self.consumers.truncate(CONSUMERS_MAX);
@@ -109,9 +109,9 @@ type Shards = BTreeMap<u32, ShardTotals>;
 
 /// The counters of all streams that this node has served.
 #[derive(Default)]
-pub(crate) struct Streams(Mutex<BTreeMap<ResourceKey, Shards>>);
+pub(crate) struct StreamTotals(Mutex<BTreeMap<ResourceKey, Shards>>);
 
-impl Streams {
+impl StreamTotals {
     /// Updates a shard's counters.
     pub(crate) fn count(
         &self,
@@ -135,7 +135,7 @@ impl Streams {
         &self,
         stream: &ResourceKey,
         of: &ConsumerRecord,
-    ) -> BTreeMap<u32, Progress> {
+    ) -> BTreeMap<u32, ReaderProgress> {
         let streams = self.0.lock();
         let shards = streams.get(stream).into_iter().flatten().filter_map(|(shard, totals)| {
             let (_, progress) = totals.consumers.iter().find(|(name, _)| **name == of.name)?;
@@ -161,7 +161,11 @@ impl Streams {
 
     /// Writes the counters of existing shards to `page`, and drops the others. `first` returns the
     /// number of a stream's oldest shard, if the stream exists.
-    pub(crate) fn collect(&self, first: impl Fn(&ResourceKey) -> Option<u32>, page: &mut Page) {
+    pub(crate) fn collect(
+        &self,
+        first: impl Fn(&ResourceKey) -> Option<u32>,
+        page: &mut MetricsPage,
+    ) {
         let mut streams = self.0.lock();
         streams.retain(|stream, shards| match first(stream) {
             Some(first) => {
@@ -182,7 +186,7 @@ impl Streams {
 }
 
 impl ShardTotals {
-    fn collect(&self, stream: &ResourceKey, number: u32, page: &mut Page) {
+    fn collect(&self, stream: &ResourceKey, number: u32, page: &mut MetricsPage) {
         let labels = || {
             let shard = ShardId(number).to_string();
             let [account, region, name] = [&stream.account, &stream.region, &stream.name];
@@ -216,13 +220,13 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn shards_have_lines_while_they_exist() {
-        let streams = Streams::default();
+        let streams = StreamTotals::default();
         for shard in [0, 1, 2] {
             streams.count(Some(&key("clicks")), shard, |totals| totals.records_in += 3);
         }
         streams.count(Some(&key("gone")), 0, |totals| totals.records_in += 1);
         let first = |stream: &ResourceKey| (stream.name == "clicks").then_some(1);
-        let mut page = Page::new(METRICS);
+        let mut page = MetricsPage::new(METRICS);
         streams.collect(first, &mut page);
         let lines = page.lines(&SHARD_RECORDS_IN);
         assert_eq!(lines.len(), 2, "{lines:?}");

@@ -3,19 +3,19 @@
 use api_kinesis::tags::Tags;
 use api_kinesis::*;
 use api_wire::error::ApiError;
-use api_wire::protocol::Input;
-use node_core::access::{Keys, request_tags, tag_keys};
-use node_core::service::Request;
+use api_wire::protocol::OperationInput;
+use node_core::access::{ConditionKeys, request_tags, tag_keys};
+use node_core::service::ServiceRequest;
 
-use crate::Kinesis;
+use crate::KinesisService;
 
-node_core::permissions! { Kinesis, |context, input|
+node_core::permissions! { KinesisService, |context, input|
     CreateStream => create(context, input, Some(&input.tags), "kinesis:AddTagsToStream");
     OnStream<RegisterStreamConsumerInput>
         => create(context, input, input.request.tags.as_ref(), "kinesis:TagResource");
     OnResource<DeleteResourcePolicyInput> => match context.is_root_of(input) {
         true => Ok(()),
-        false => context.authorize_input(&context.action(), input, &Keys::default()),
+        false => context.authorize_input(&context.action(), input, &ConditionKeys::default()),
     };
     OnStream<AddTagsToStreamInput>, OnResource<TagResourceInput>
         => context.authorize_input(&context.action(), input, &request_tags(&input.request.tags));
@@ -35,13 +35,13 @@ node_core::permissions! { Kinesis, |context, input|
     OnStream<EnableEnhancedMonitoringInput>, OnStream<DisableEnhancedMonitoringInput>,
     OnStream<ListTagsForStreamInput>, OnResource<ListTagsForResourceInput>,
     OnResource<GetResourcePolicyInput>, OnResource<PutResourcePolicyInput>
-        => context.authorize_input(&context.action(), input, &Keys::default());
+        => context.authorize_input(&context.action(), input, &ConditionKeys::default());
 }
 
 /// Creating something with tags also needs the permission to tag.
 fn create(
-    request: &Request<'_>,
-    input: &impl Input,
+    request: &ServiceRequest<'_>,
+    input: &impl OperationInput,
     tags: Option<&Tags>,
     tag_action: &str,
 ) -> Result<(), ApiError> {

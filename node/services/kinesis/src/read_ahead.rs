@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use raft::command::shard::{ReadRecords, Records};
+use raft::command::shard::{ReadRecords, RecordsPage};
 use raft::types::GroupId;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
@@ -17,24 +17,24 @@ const READS_MAX: usize = 4;
 const LIFETIME: Duration = Duration::from_millis(500);
 
 /// A shard, the version of its stream's settings, and a read of it.
-pub(crate) type Key = (GroupId, u64, ReadRecords);
+pub(crate) type ReadAheadKey = (GroupId, u64, ReadRecords);
 
 /// The reads that no reader has asked for yet.
 #[derive(Default)]
 pub(crate) struct ReadAhead(Arc<Mutex<Vec<Pending>>>);
 
 struct Pending {
-    key: Key,
+    key: ReadAheadKey,
     until: Instant,
-    records: oneshot::Receiver<Records>,
+    records: oneshot::Receiver<RecordsPage>,
 }
 
 impl ReadAhead {
     /// Starts `read`, unless too many are pending.
     pub(crate) fn start(
         &self,
-        key: Key,
-        read: impl Future<Output = Option<Records>> + Send + 'static,
+        key: ReadAheadKey,
+        read: impl Future<Output = Option<RecordsPage>> + Send + 'static,
     ) {
         let mut pending = self.0.lock();
         if pending.len() >= READS_MAX {
@@ -55,7 +55,7 @@ impl ReadAhead {
     }
 
     /// The answer to a read, if it was started ahead and is full.
-    pub(crate) async fn take(&self, key: Key) -> Option<Records> {
+    pub(crate) async fn take(&self, key: ReadAheadKey) -> Option<RecordsPage> {
         let read = {
             let mut pending = self.0.lock();
             let index = pending.iter().position(|read| read.key == key)?;
@@ -75,7 +75,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn only_a_recent_full_answer_to_the_same_read_is_used() {
         let key = |shard| (GroupId(shard), 0, ReadRecords::default());
-        let answer = |next_arrived_ms| Some(Records { next_arrived_ms, ..Records::default() });
+        let answer =
+            |next_arrived_ms| Some(RecordsPage { next_arrived_ms, ..RecordsPage::default() });
         let ahead = ReadAhead::default();
         ahead.start(key(1), ready(answer(7)));
         ahead.start(key(2), ready(answer(0)));

@@ -19,24 +19,24 @@ const SALT_BYTES: usize = 20;
 const HEADER_BYTES: usize = 24 + SALT_BYTES;
 
 /// The secret of one key material.
-pub(crate) type Secret = [u8; 32];
+pub(crate) type KeySecret = [u8; 32];
 
 /// The key material that a ciphertext was made with.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Header {
+pub(crate) struct CiphertextHeader {
     pub(crate) account: String,
     pub(crate) key_id: String,
     /// The number of rotations before it.
     pub(crate) material: u16,
 }
 
-impl Header {
+impl CiphertextHeader {
     /// What a ciphertext claims. Only [`open`] proves it.
-    pub(crate) fn of(ciphertext: &[u8]) -> Option<Header> {
+    pub(crate) fn parse(ciphertext: &[u8]) -> Option<CiphertextHeader> {
         let (account, rest) = ciphertext.strip_prefix(&[VERSION])?.split_first_chunk::<5>()?;
         let (key_id, rest) = rest.split_first_chunk()?;
         let account = account.iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte));
-        Some(Header {
+        Some(CiphertextHeader {
             account: format!("{account:012}"),
             key_id: MessageId(*key_id).to_string(),
             material: u16::from_be_bytes(*rest.first_chunk()?),
@@ -46,8 +46,8 @@ impl Header {
 
 /// Encrypts. Returns `None` if the header's account or key id is malformed.
 pub(crate) fn seal(
-    header: &Header,
-    secret: &Secret,
+    header: &CiphertextHeader,
+    secret: &KeySecret,
     context: &EncryptionContext,
     plaintext: &[u8],
 ) -> Option<Vec<u8>> {
@@ -65,7 +65,7 @@ pub(crate) fn seal(
 
 /// Decrypts. Returns `None` unless the secret, the context and every byte are the original ones.
 pub(crate) fn open(
-    secret: &Secret,
+    secret: &KeySecret,
     context: &EncryptionContext,
     ciphertext: &[u8],
 ) -> Option<Vec<u8>> {
@@ -85,7 +85,7 @@ pub(crate) fn random<B: AsMut<[u8]>>(mut buffer: B) -> B {
 }
 
 /// The nonce is constant, because the key encrypts only once.
-fn derive(secret: &Secret, header: &[u8]) -> Option<(LessSafeKey, Nonce)> {
+fn derive(secret: &KeySecret, header: &[u8]) -> Option<(LessSafeKey, Nonce)> {
     let secret = Prk::new_less_safe(HKDF_SHA256, secret);
     let key = LessSafeKey::new(secret.expand(&[header], &AES_256_GCM).ok()?.into());
     Some((key, Nonce::assume_unique_for_key([0; NONCE_LEN])))
@@ -104,8 +104,8 @@ fn associated(context: &EncryptionContext) -> Aad<Vec<u8>> {
 mod tests {
     use super::*;
 
-    fn header() -> Header {
-        Header {
+    fn header() -> CiphertextHeader {
+        CiphertextHeader {
             account: "999999999999".into(),
             key_id: MessageId([3; 16]).to_string(),
             material: 258,
@@ -121,7 +121,7 @@ mod tests {
         let (secret, own) = ([7; 32], context("ab", "c"));
         let sealed = seal(&header(), &secret, &own, b"text").unwrap();
         assert_ne!(sealed, seal(&header(), &secret, &own, b"text").unwrap());
-        assert_eq!(Header::of(&sealed), Some(header()));
+        assert_eq!(CiphertextHeader::parse(&sealed), Some(header()));
         assert_eq!(open(&secret, &own, &sealed).unwrap(), b"text");
         assert_eq!(open(&[8; 32], &own, &sealed), None);
         assert_eq!(open(&secret, &context("a", "bc"), &sealed), None);
@@ -139,7 +139,7 @@ mod tests {
         let sealed = "01e8d4a50fff0303030303030303030303030303030301020001020304050607\
                       08090a0b0c0d0e0f1011121389bf5c84de86a6848cf40ed85e562855eae851a8";
         let sealed = hex::decode(sealed).unwrap();
-        assert_eq!(Header::of(&sealed), Some(header()));
+        assert_eq!(CiphertextHeader::parse(&sealed), Some(header()));
         assert_eq!(open(&[7; 32], &context("a", "b"), &sealed).unwrap(), b"text");
     }
 }

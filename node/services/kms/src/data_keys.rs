@@ -1,18 +1,25 @@
 //! Data keys for the node's other services. A call that succeeds sends no message.
 
 use api_kms::{EncryptionContext, KeyRef, policy};
-use node_core::access::Mode;
-use node_core::keys::{Asked, DATA_KEY_BYTES, DataKey, KeyError, KeyService, KeyUse, SealingRules};
+use node_core::access::AccessMode;
+use node_core::keys::{
+    DATA_KEY_BYTES, DataKey, KeyError, KeyFuture, KeyService, KeyUse, SealingRules,
+};
 
 use crate::cipher;
-use crate::key::Key;
-use crate::permission::{Detail, Permission};
-use crate::store::Store;
+use crate::key::KmsKey;
+use crate::permission::{GrantContext, KeyPermission};
+use crate::store::KeyStore;
 
-pub(crate) struct DataKeys(pub(crate) Store);
+pub(crate) struct DataKeys(pub(crate) KeyStore);
 
 impl KeyService for DataKeys {
-    fn resolve<'a>(&'a self, account: &'a str, region: &'a str, id: &'a str) -> Asked<'a, String> {
+    fn resolve<'a>(
+        &'a self,
+        account: &'a str,
+        region: &'a str,
+        id: &'a str,
+    ) -> KeyFuture<'a, String> {
         Box::pin(async move {
             let name = KeyRef::parse(account, region, id);
             let name = name.ok_or_else(|| KeyError::NotFound(id.to_owned()))?;
@@ -23,7 +30,7 @@ impl KeyService for DataKeys {
         })
     }
 
-    fn generate_data_key<'a>(&'a self, usage: KeyUse<'a>) -> Asked<'a, DataKey> {
+    fn generate_data_key<'a>(&'a self, usage: KeyUse<'a>) -> KeyFuture<'a, DataKey> {
         Box::pin(self.perform("GenerateDataKey", usage, |key, context| {
             let plaintext = cipher::random([0; DATA_KEY_BYTES]);
             let (wrapped, _) = key.encrypt(context, &plaintext)?;
@@ -31,7 +38,7 @@ impl KeyService for DataKeys {
         }))
     }
 
-    fn decrypt<'a>(&'a self, usage: KeyUse<'a>, wrapped: &'a [u8]) -> Asked<'a, DataKey> {
+    fn decrypt<'a>(&'a self, usage: KeyUse<'a>, wrapped: &'a [u8]) -> KeyFuture<'a, DataKey> {
         Box::pin(self.perform("Decrypt", usage, move |key, context| {
             let (plaintext, _) = key.decrypt(context, wrapped)?;
             let plaintext =
@@ -60,7 +67,7 @@ impl DataKeys {
         &self,
         operation: &str,
         usage: KeyUse<'_>,
-        apply: impl Fn(&Key, &EncryptionContext) -> Result<DataKey, KeyError>,
+        apply: impl Fn(&KmsKey, &EncryptionContext) -> Result<DataKey, KeyError>,
     ) -> Result<DataKey, KeyError> {
         let (store, access) = (&self.0, &self.0.access);
         let context: EncryptionContext = usage
@@ -70,15 +77,18 @@ impl DataKeys {
             .collect();
         let attempt = |is_final: bool| {
             let key = store.by_arn(usage.key_arn)?;
-            if let Some(who) = usage.requester.filter(|_| access.mode() != Mode::Off) {
-                let permission = Permission::new(operation, Detail::Context(&context))
-                    .with("kms:ViaService", policy::via_service(usage.service, &key.place.region));
+            if let Some(requester) = usage.requester.filter(|_| access.mode() != AccessMode::Off) {
+                let permission = KeyPermission::new(operation, GrantContext::Context(&context))
+                    .with(
+                        "kms:ViaService",
+                        policy::via_service(usage.service, &key.location.region),
+                    );
                 let (action, (target, keys)) =
-                    (permission.action(), permission.on(store, who, &key));
+                    (permission.action(), permission.on(store, requester, &key));
                 // Only `check` records a denial.
-                let denied = match is_final || access.mode() == Mode::Audit {
-                    true => access.check(who, &action, &target, &keys).err(),
-                    false => access.denial(who, &action, &target, &keys),
+                let denied = match is_final || access.mode() == AccessMode::Audit {
+                    true => access.check(requester, &action, &target, &keys).err(),
+                    false => access.denial(requester, &action, &target, &keys),
                 };
                 if let Some(denied) = denied {
                     return Err(KeyError::Denied(denied.to_string()));

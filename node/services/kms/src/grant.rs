@@ -6,23 +6,23 @@ use api_kms::{EncryptionContext, GrantConstraints};
 use api_wire::arn::Arn;
 use api_wire::types::AccountId;
 use node_core::access::Principal;
-use node_identity::{Directory, Kind};
+use node_identity::{AccountDirectory, EntityKind};
 use raft::machine::catalog::Catalog;
 use serde::{Deserialize, Serialize};
 
 /// A grant. It is stored as JSON, so the names of the fields are on disk.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Grant {
+pub(crate) struct KeyGrant {
     pub(crate) name: Option<String>,
-    pub(crate) grantee: Bound,
-    pub(crate) retiring: Option<Bound>,
+    pub(crate) grantee: BoundPrincipal,
+    pub(crate) retiring: Option<BoundPrincipal>,
     pub(crate) issuing_account: String,
     pub(crate) operations: BTreeSet<String>,
-    pub(crate) constraint: Constraint,
+    pub(crate) constraint: ContextConstraint,
     pub(crate) created_ms: u64,
 }
 
-impl Grant {
+impl KeyGrant {
     /// The ids of the principals that may retire it.
     pub(crate) fn retirers(&self) -> impl Iterator<Item = &str> {
         let grantee = self.operations.contains("RetireGrant").then_some(&self.grantee);
@@ -33,33 +33,33 @@ impl Grant {
 
 /// A principal, bound to the user or role that had its name when the grant was created.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Bound {
+pub(crate) struct BoundPrincipal {
     pub(crate) arn: String,
     /// An account id or a unique id, as a policy's `Principal` may have it.
     pub(crate) id: String,
 }
 
-impl Bound {
+impl BoundPrincipal {
     /// The account, user, role or role session with this ARN, if it exists.
-    pub(crate) fn find(catalog: &Catalog, text: &str) -> Option<Bound> {
+    pub(crate) fn find(catalog: &Catalog, text: &str) -> Option<BoundPrincipal> {
         let arn = Arn::parse(text).filter(|arn| AccountId::parse(arn.account).is_some())?;
-        let directory = Directory::new(catalog, arn.account);
+        let directory = AccountDirectory::new(catalog, arn.account);
         let id = match (arn.service, arn.resource.split_once('/')) {
             ("iam", None) if arn.resource == "root" => arn.account.to_owned(),
-            ("iam", Some(("user", _))) => directory.by_arn(Kind::User, text)?.id().to_owned(),
-            ("iam", Some(("role", _))) => directory.by_arn(Kind::Role, text)?.id().to_owned(),
+            ("iam", Some(("user", _))) => directory.by_arn(EntityKind::User, text)?.id().to_owned(),
+            ("iam", Some(("role", _))) => directory.by_arn(EntityKind::Role, text)?.id().to_owned(),
             ("sts", Some(("assumed-role", names))) => {
                 let (role, session) = names.split_once('/')?;
-                format!("{}:{session}", directory.find(Kind::Role, role)?.id())
+                format!("{}:{session}", directory.find(EntityKind::Role, role)?.id())
             }
             _ => return None,
         };
-        Some(Bound { arn: text.to_owned(), id })
+        Some(BoundPrincipal { arn: text.to_owned(), id })
     }
 
     /// The ARN, or the id once the principal is deleted.
     pub(crate) fn shown(&self, catalog: &Catalog) -> String {
-        let current = Bound::find(catalog, &self.arn).filter(|current| current == self);
+        let current = BoundPrincipal::find(catalog, &self.arn).filter(|current| current == self);
         current.map_or_else(|| self.id.clone(), |current| current.arn)
     }
 
@@ -76,46 +76,48 @@ impl Bound {
 
 /// What a grant demands of the encryption context. Names ignore case, and values do not.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) enum Constraint {
+pub(crate) enum ContextConstraint {
     None,
     Subset(EncryptionContext),
     Equals(EncryptionContext),
 }
 
-impl Constraint {
-    pub(crate) fn of(given: Option<&GrantConstraints>) -> Constraint {
+impl ContextConstraint {
+    pub(crate) fn of(given: Option<&GrantConstraints>) -> ContextConstraint {
         match given.map(|c| (&c.encryption_context_equals, &c.encryption_context_subset)) {
-            Some((Some(pairs), _)) => Constraint::Equals(pairs.clone()),
-            Some((_, Some(pairs))) => Constraint::Subset(pairs.clone()),
-            _ => Constraint::None,
+            Some((Some(pairs), _)) => ContextConstraint::Equals(pairs.clone()),
+            Some((_, Some(pairs))) => ContextConstraint::Subset(pairs.clone()),
+            _ => ContextConstraint::None,
         }
     }
 
     pub(crate) fn shown(&self) -> Option<GrantConstraints> {
         let mut shown = GrantConstraints::default();
         match self.clone() {
-            Constraint::None => return None,
-            Constraint::Subset(pairs) => shown.encryption_context_subset = Some(pairs),
-            Constraint::Equals(pairs) => shown.encryption_context_equals = Some(pairs),
+            ContextConstraint::None => return None,
+            ContextConstraint::Subset(pairs) => shown.encryption_context_subset = Some(pairs),
+            ContextConstraint::Equals(pairs) => shown.encryption_context_equals = Some(pairs),
         }
         Some(shown)
     }
 
     pub(crate) fn admits(&self, context: &EncryptionContext) -> bool {
         match self {
-            Constraint::None => true,
-            Constraint::Subset(pairs) => contains(context, pairs),
-            Constraint::Equals(pairs) => contains(context, pairs) && contains(pairs, context),
+            ContextConstraint::None => true,
+            ContextConstraint::Subset(pairs) => contains(context, pairs),
+            ContextConstraint::Equals(pairs) => {
+                contains(context, pairs) && contains(pairs, context)
+            }
         }
     }
 
     /// Whether it admits every context that `narrower` admits.
-    pub(crate) fn covers(&self, narrower: &Constraint) -> bool {
+    pub(crate) fn covers(&self, narrower: &ContextConstraint) -> bool {
         match (self, narrower) {
-            (_, Constraint::Equals(pairs)) => self.admits(pairs),
-            (Constraint::Equals(_), _) => false,
-            (_, Constraint::Subset(pairs)) => self.admits(pairs),
-            (_, Constraint::None) => self.admits(&EncryptionContext::new()),
+            (_, ContextConstraint::Equals(pairs)) => self.admits(pairs),
+            (ContextConstraint::Equals(_), _) => false,
+            (_, ContextConstraint::Subset(pairs)) => self.admits(pairs),
+            (_, ContextConstraint::None) => self.admits(&EncryptionContext::new()),
         }
     }
 }
@@ -136,9 +138,12 @@ mod tests {
             names.chars().map(|c| (c.into(), "v".into())).collect()
         };
         let contexts = ["", "a", "b", "ab", "c", "ac", "bc", "abc"].map(context);
-        let mut all = vec![Constraint::None];
+        let mut all = vec![ContextConstraint::None];
         for pairs in &contexts[..4] {
-            all.extend([Constraint::Subset(pairs.clone()), Constraint::Equals(pairs.clone())]);
+            all.extend([
+                ContextConstraint::Subset(pairs.clone()),
+                ContextConstraint::Equals(pairs.clone()),
+            ]);
         }
         for wide in &all {
             for narrow in &all {

@@ -8,37 +8,39 @@ use std::sync::Arc;
 
 use api_kms::{EncryptionContext, GrantOperation, policy};
 use api_wire::validation::Enumeration;
-use node_core::access::{Decision, Keys, Policy, PolicyKind, Requester, Target};
+use node_core::access::{
+    AccessDecision, CompiledPolicy, ConditionKeys, PolicyKind, PolicyTarget, Requester,
+};
 
-use crate::grant::{Bound, Constraint, Grant};
-use crate::key::Key;
-use crate::store::Store;
+use crate::grant::{BoundPrincipal, ContextConstraint, KeyGrant};
+use crate::key::KmsKey;
+use crate::store::KeyStore;
 
 /// What a caller wants to do with a key.
 #[derive(Clone)]
-pub(crate) struct Permission<'a> {
+pub(crate) struct KeyPermission<'a> {
     /// The action without `kms:`.
     pub(crate) operation: &'a str,
-    pub(crate) detail: Detail<'a>,
+    pub(crate) detail: GrantContext<'a>,
     /// The request's own condition keys.
-    pub(crate) keys: Keys,
+    pub(crate) keys: ConditionKeys,
 }
 
 /// The part of a request that grants are compared with.
 #[derive(Clone)]
-pub(crate) enum Detail<'a> {
+pub(crate) enum GrantContext<'a> {
     None,
     /// A cryptographic operation.
     Context(&'a EncryptionContext),
     /// A grantee may only pass on what its own grant allows.
-    NewGrant(&'a [GrantOperation], Constraint),
+    NewGrant(&'a [GrantOperation], ContextConstraint),
     /// The id of the grant to retire.
     Retirement(&'a str),
 }
 
-impl<'a> Permission<'a> {
-    pub(crate) fn new(operation: &'a str, detail: Detail<'a>) -> Permission<'a> {
-        Permission { operation, detail, keys: Keys::default() }
+impl<'a> KeyPermission<'a> {
+    pub(crate) fn new(operation: &'a str, detail: GrantContext<'a>) -> KeyPermission<'a> {
+        KeyPermission { operation, detail, keys: ConditionKeys::default() }
     }
 
     /// Adds a condition key.
@@ -53,29 +55,40 @@ impl<'a> Permission<'a> {
 
     /// The target and the condition keys to check. If the policies neither allow nor deny the
     /// action, the caller's matching grants replace the key policy.
-    pub(crate) fn on(&self, store: &Store, who: &Requester, key: &Key) -> (Arc<Target>, Keys) {
-        let (action, keys) = (self.action(), self.condition_keys(store, who, key));
-        let (ids, granted) = (Bound::ids_of(&who.identity.principal), self.granted(key));
+    pub(crate) fn on(
+        &self,
+        store: &KeyStore,
+        requester: &Requester,
+        key: &KmsKey,
+    ) -> (Arc<PolicyTarget>, ConditionKeys) {
+        let (action, keys) = (self.action(), self.condition_keys(store, requester, key));
+        let (ids, granted) =
+            (BoundPrincipal::ids_of(&requester.identity.principal), self.granted(key));
         let ids: Vec<&str> =
             ids.iter().map(String::as_str).filter(|id| granted.contains(id)).collect();
-        let decide = || store.access.decide(who, &action, &key.target, &keys);
-        if ids.is_empty() || !matches!(decide(), Decision::ImplicitDeny(_)) {
+        let decide = || store.access.decide(requester, &action, &key.target, &keys);
+        if ids.is_empty() || !matches!(decide(), AccessDecision::ImplicitDeny(_)) {
             return (key.target.clone(), keys);
         }
-        let grants = Policy::stored("grants", &policy::granting(&action, &ids), PolicyKind::Key);
-        let target = Target { policy: Some(Arc::new(grants)), ..Target::clone(&key.target) };
+        let grants = CompiledPolicy::stored(
+            "grants",
+            &policy::policy_for_grants(&action, &ids),
+            PolicyKind::Key,
+        );
+        let target =
+            PolicyTarget { policy: Some(Arc::new(grants)), ..PolicyTarget::clone(&key.target) };
         (Arc::new(target), keys)
     }
 
     /// The ids of all principals that a grant allows this.
-    fn granted<'k>(&self, key: &'k Key) -> Vec<&'k str> {
-        if let Detail::Retirement(id) = self.detail {
-            return key.grants.get(id).into_iter().flat_map(Grant::retirers).collect();
+    fn granted<'k>(&self, key: &'k KmsKey) -> Vec<&'k str> {
+        if let GrantContext::Retirement(id) = self.detail {
+            return key.grants.get(id).into_iter().flat_map(KeyGrant::retirers).collect();
         }
-        let is_within = |grant: &&Grant| match &self.detail {
-            Detail::None | Detail::Retirement(_) => true,
-            Detail::Context(context) => grant.constraint.admits(context),
-            Detail::NewGrant(operations, constraint) => {
+        let is_within = |grant: &&KeyGrant| match &self.detail {
+            GrantContext::None | GrantContext::Retirement(_) => true,
+            GrantContext::Context(context) => grant.constraint.admits(context),
+            GrantContext::NewGrant(operations, constraint) => {
                 operations.iter().all(|operation| grant.operations.contains(operation.name()))
                     && grant.constraint.covers(constraint)
             }
@@ -84,21 +97,26 @@ impl<'a> Permission<'a> {
         grants.filter(is_within).map(|grant| grant.grantee.id.as_str()).collect()
     }
 
-    fn condition_keys(&self, store: &Store, who: &Requester, key: &Key) -> Keys {
-        let mut keys = with_common_keys(self.keys.clone(), who);
+    fn condition_keys(
+        &self,
+        store: &KeyStore,
+        requester: &Requester,
+        key: &KmsKey,
+    ) -> ConditionKeys {
+        let mut keys = with_common_keys(self.keys.clone(), requester);
         for alias in store.aliases(key) {
             keys.add("kms:ResourceAliases", alias);
         }
         let context = match &self.detail {
-            Detail::Context(context) => {
+            GrantContext::Context(context) => {
                 keys.add("kms:EncryptionAlgorithm", "SYMMETRIC_DEFAULT");
                 *context
             }
-            Detail::NewGrant(_, Constraint::Subset(pairs)) => {
+            GrantContext::NewGrant(_, ContextConstraint::Subset(pairs)) => {
                 keys.add("kms:GrantConstraintType", "EncryptionContextSubset");
                 pairs
             }
-            Detail::NewGrant(_, Constraint::Equals(pairs)) => {
+            GrantContext::NewGrant(_, ContextConstraint::Equals(pairs)) => {
                 keys.add("kms:GrantConstraintType", "EncryptionContextEquals");
                 pairs
             }
@@ -113,8 +131,8 @@ impl<'a> Permission<'a> {
 }
 
 /// Adds the condition keys that do not depend on the key, because all keys have the same type.
-pub(crate) fn with_common_keys(mut keys: Keys, who: &Requester) -> Keys {
-    if let Some(account) = who.account() {
+pub(crate) fn with_common_keys(mut keys: ConditionKeys, requester: &Requester) -> ConditionKeys {
+    if let Some(account) = requester.account() {
         keys.add("kms:CallerAccount", account);
     }
     keys.with("kms:KeySpec", "SYMMETRIC_DEFAULT")

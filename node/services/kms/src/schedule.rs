@@ -8,14 +8,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_kms::{KeyState, RotationType};
-use node_core::workers::frame::{Guard, Sweep};
+use node_core::workers::frame::{PanicGuard, Sweep};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, ResourceKey, ResourceType, SetAttributes};
 use raft::groups::Groups;
 use raft::machine::catalog::Catalog;
 use raft::types::Millis;
 
-use crate::key::{self, Key, Status};
-use crate::store::Store;
+use crate::key::{self, KeyStatus, KmsKey};
+use crate::store::KeyStore;
 
 const INTERVAL: Duration = Duration::from_secs(2);
 /// While no key is due, keys are read this seldom. A new date is usually days away.
@@ -23,15 +23,15 @@ const SCAN_PAUSE: Millis = Millis(60_000);
 /// The most keys that one round changes.
 const ROUND_KEYS_MAX: usize = 100;
 
-pub(crate) struct Schedule {
-    pub(crate) store: Store,
+pub(crate) struct KeySchedule {
+    pub(crate) store: KeyStore,
     pub(crate) groups: Arc<Groups>,
 }
 
-impl Sweep for Schedule {
+impl Sweep for KeySchedule {
     const NAME: &'static str = "key_schedule";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         let catalog = &self.store.catalog;
         let mut interval = self.groups.cadence().every(INTERVAL);
         let mut next_scan = Millis(0);
@@ -58,11 +58,11 @@ impl Sweep for Schedule {
     }
 }
 
-impl Schedule {
+impl KeySchedule {
     async fn due_keys(&self, now: Millis) -> Vec<ResourceKey> {
         let mut due = Vec::new();
         let scan = self.store.each_key(|place, record| {
-            if due.len() < ROUND_KEYS_MAX && is_due(Status::of(record), now) {
+            if due.len() < ROUND_KEYS_MAX && is_due(KeyStatus::of(record), now) {
                 due.push(place.clone());
             }
         });
@@ -73,8 +73,11 @@ impl Schedule {
     /// Takes a key's next step.
     async fn advance(&self, place: &ResourceKey, now: Millis) -> Option<()> {
         self.store.catch_up(&place.name).await.ok()?;
-        let key =
-            self.store.catalog.resource_here::<Key>(place).filter(|key| is_due(key.status, now))?;
+        let key = self
+            .store
+            .catalog
+            .local_resource::<KmsKey>(place)
+            .filter(|key| is_due(key.status, now))?;
         let (changes, event) = match key.status.state {
             None => return self.remove(&key).await,
             Some(KeyState::PendingDeletion) => {
@@ -93,13 +96,13 @@ impl Schedule {
         Some(())
     }
 
-    async fn remove(&self, key: &Key) -> Option<()> {
-        let ResourceKey { account, region, .. } = &key.place;
+    async fn remove(&self, key: &KmsKey) -> Option<()> {
+        let ResourceKey { account, region, .. } = &key.location;
         for alias in self.store.aliases(key) {
             let alias = ResourceKey::new(ResourceType::KeyAlias, account, region, &alias);
             self.execute(CatalogOp::DeleteResource(alias)).await?;
         }
-        self.execute(CatalogOp::DeleteResource(key.place.clone())).await
+        self.execute(CatalogOp::DeleteResource(key.location.clone())).await
     }
 
     async fn execute(&self, op: CatalogOp) -> Option<()> {
@@ -112,7 +115,7 @@ fn has_keys(catalog: &Catalog) -> bool {
     catalog.all(ResourceType::Key).next().is_some()
 }
 
-fn is_due(status: Status, now: Millis) -> bool {
+fn is_due(status: KeyStatus, now: Millis) -> bool {
     match status.state {
         None => true,
         Some(KeyState::PendingDeletion) => status.delete_at.is_some_and(|date| date <= now),

@@ -9,9 +9,9 @@ use std::time::Duration;
 use api_kms::{KeyName, KeyRef, policy};
 use api_wire::arn::Arn;
 use api_wire::types::MessageId;
-use node_core::access::Access;
+use node_core::access::AccessControl;
 use node_core::keys::KeyError;
-use node_core::routing::catalog::{CatalogView, View};
+use node_core::routing::catalog::{CatalogView, ResourceView};
 use node_core::routing::internal_client::InternalClient;
 use node_core::service::Backend;
 use raft::command::catalog::{
@@ -19,7 +19,7 @@ use raft::command::catalog::{
 };
 use ring::digest::{SHA256, digest};
 
-use crate::key::{self, Key};
+use crate::key::{self, KmsKey};
 
 /// The aliases of the AWS managed keys.
 pub(crate) const MANAGED_ALIASES: [&str; 4] =
@@ -29,20 +29,20 @@ pub(crate) const TARGET: &str = "TargetKeyId";
 /// A scan lets other tasks run after this many attributes.
 const PAGE_ATTRIBUTES: usize = 4_000;
 
-pub(crate) type StoredKey = Arc<View<Key>>;
+pub(crate) type StoredKey = Arc<ResourceView<KmsKey>>;
 
 /// The keys of all accounts.
 #[derive(Clone)]
-pub(crate) struct Store {
+pub(crate) struct KeyStore {
     pub(crate) catalog: Arc<CatalogView>,
     pub(crate) client: InternalClient,
-    pub(crate) access: Arc<Access>,
+    pub(crate) access: Arc<AccessControl>,
     timeout: Duration,
 }
 
-impl Store {
-    pub(crate) fn new(backend: &Backend) -> Store {
-        Store {
+impl KeyStore {
+    pub(crate) fn new(backend: &Backend) -> KeyStore {
+        KeyStore {
             catalog: backend.catalog.clone(),
             client: backend.internal(),
             access: backend.access.clone(),
@@ -60,11 +60,12 @@ impl Store {
                 self.catalog.read(|c| c.resource(&alias)?.attributes.get(TARGET).cloned())
             }
         };
-        let key = id.and_then(|id| self.catalog.resource_here::<Key>(&at(ResourceType::Key, &id)));
+        let key =
+            id.and_then(|id| self.catalog.local_resource::<KmsKey>(&at(ResourceType::Key, &id)));
         key.filter(|key| key.status.state.is_some()).ok_or_else(|| KeyError::NotFound(name.arn()))
     }
 
-    /// Like [`Store::find`], for the ARN of a key and not of an alias.
+    /// Like [`KeyStore::find`], for the ARN of a key and not of an alias.
     pub(crate) fn by_arn(&self, text: &str) -> Result<StoredKey, KeyError> {
         let name = Arn::parse(text).and_then(|arn| KeyRef::parse(arn.account, arn.region, text));
         let name = name.filter(|name| matches!(name.name, KeyName::Id(_)));
@@ -103,8 +104,9 @@ impl Store {
         name: KeyRef<'_>,
     ) -> Option<ResourceRecord> {
         let KeyRef { account, region, .. } = name;
-        let is_meant = |alias: &&str| account == own_account && name.name == KeyName::Alias(alias);
-        let service = MANAGED_ALIASES.into_iter().find(is_meant)?.strip_prefix("alias/aws/")?;
+        let is_requested =
+            |alias: &&str| account == own_account && name.name == KeyName::Alias(alias);
+        let service = MANAGED_ALIASES.into_iter().find(is_requested)?.strip_prefix("alias/aws/")?;
         let description = format!("The default key of the service {service}");
         let mut attributes = key::new(&policy::managed(account, region, service), &description);
         attributes.extend(key::attributes([
@@ -126,8 +128,8 @@ impl Store {
     }
 
     /// The names of a key's aliases.
-    pub(crate) fn aliases(&self, key: &Key) -> Vec<String> {
-        let ResourceKey { account, region, name: id, .. } = &key.place;
+    pub(crate) fn aliases(&self, key: &KmsKey) -> Vec<String> {
+        let ResourceKey { account, region, name: id, .. } = &key.location;
         if key.is_managed {
             let is_own = |alias: &&str| {
                 managed_id(KeyRef { account, region, name: KeyName::Alias(alias) }) == *id

@@ -9,23 +9,23 @@ use std::time::Duration;
 use api_lambda::runner::LEASE;
 use api_wire::arn::Arn;
 use futures::FutureExt;
-use node_core::routing::catalog::Resource;
+use node_core::routing::catalog::ParsedResource;
 use node_core::service::Backend;
-use node_core::workers::frame::{Budget, Need, Turn, Worker};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerBudget, WorkerTurn};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::catalog::Catalog;
-use raft::machine::{MachineKind, Wake};
+use raft::machine::{MachineKind, WorkerWake};
 use raft::types::GroupId;
 use tokio::task::{AbortHandle, Id, JoinSet};
 use tokio::time::{Instant, sleep, sleep_until};
 
-use crate::function::{Function, FunctionName};
-use crate::invoker::{CATALOG_WAIT, Term};
-use crate::mappings::record::{Mapping, Source};
-use crate::task::{SETTLE, Task};
-use crate::{Lambda, event_delivery, mappings, partitions};
+use crate::function::{FunctionName, FunctionRecord};
+use crate::invoker::{CATALOG_WAIT, CoordinatorTerm};
+use crate::mappings::record::{MappingSource, SourceMapping};
+use crate::task::{LambdaTask, SETTLE};
+use crate::{LambdaService, event_delivery, mappings, partitions};
 
 /// The payloads of all pollers of a node.
 const POLLER_BYTES_MAX: usize = 256 << 20;
@@ -37,17 +37,17 @@ const SCAN_PAUSE: Duration = Duration::from_micros(50);
 const PANIC_PAUSE: Duration = Duration::from_secs(10);
 
 pub(crate) struct Coordinator {
-    lambda: Lambda,
+    lambda: LambdaService,
     backend: Backend,
-    budget: Arc<Budget>,
+    budget: Arc<WorkerBudget>,
 }
 
 impl Coordinator {
-    pub(crate) fn new(lambda: &Lambda, backend: &Backend) -> Coordinator {
+    pub(crate) fn new(lambda: &LambdaService, backend: &Backend) -> Coordinator {
         Coordinator {
             lambda: lambda.clone(),
             backend: backend.clone(),
-            budget: Arc::new(Budget::new(POLLER_BYTES_MAX)),
+            budget: Arc::new(WorkerBudget::new(POLLER_BYTES_MAX)),
         }
     }
 
@@ -64,25 +64,25 @@ impl Worker for Coordinator {
     /// Pollers are tasks of their own, and cannot borrow a turn's budget.
     const BYTES_MAX: usize = 0;
 
-    fn hears(wake: Wake) -> bool {
-        wake == Wake::NewLeader
+    fn wakes_on(wake: WorkerWake) -> bool {
+        wake == WorkerWake::NewLeader
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.backend.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         if group.kind() != MachineKind::Items || self.number_of(group.id()).is_none() {
-            Need::Nothing
+            WorkNeed::Nothing
         } else if group.leads_with_lease() && self.backend.env.clock.stamp().is_some() {
-            Need::Turn
+            WorkNeed::Turn
         } else {
-            Need::Look(LEASE_PAUSE)
+            WorkNeed::CheckAfter(LEASE_PAUSE)
         }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let term = self.lambda.invoker.begin_term(self.groups().get(turn.group)?);
         self.lambda.config.coordinating.notify_one();
         let _ends = term.ended.clone().drop_guard();
@@ -105,15 +105,15 @@ impl Worker for Coordinator {
             _ = mappings::store::sweep(&self.backend, turn.group) => {}
         }
         term.ended.cancel();
-        pollers.wind_down();
+        pollers.drain();
         Some(LEASE_PAUSE)
     }
 }
 
 /// What a record of the catalog asks of this coordinator.
 #[derive(Clone, PartialEq)]
-enum Duty {
-    Mapping(Arc<Mapping>),
+enum CoordinatorJob {
+    Mapping(Arc<SourceMapping>),
     /// The event queue of a function, with the time of its creation.
     Events(ResourceKey, u64),
     /// A function with reserved concurrency.
@@ -125,7 +125,7 @@ enum Duty {
 
 struct Known {
     version: u64,
-    duty: Duty,
+    job: CoordinatorJob,
     /// The earliest start of its next poller.
     start: Instant,
 }
@@ -134,18 +134,18 @@ struct Known {
 struct Pollers<'a> {
     coordinator: &'a Coordinator,
     number: u32,
-    term: &'a Arc<Term>,
+    term: &'a Arc<CoordinatorTerm>,
     began_ms: u64,
     /// All mappings, event queues and functions. A record is parsed only when it has changed.
     known: BTreeMap<ResourceKey, Known>,
-    running: BTreeMap<ResourceKey, (Duty, Arc<Task>, AbortHandle)>,
+    running: BTreeMap<ResourceKey, (CoordinatorJob, Arc<LambdaTask>, AbortHandle)>,
     /// The outdated pollers of queues that still run batches.
-    draining: Vec<(ResourceKey, Weak<Task>)>,
+    draining: Vec<(ResourceKey, Weak<LambdaTask>)>,
     tasks: JoinSet<()>,
 }
 
 impl Pollers<'_> {
-    async fn supervise(&mut self, turn: &Turn) {
+    async fn supervise(&mut self, turn: &WorkerTurn) {
         let catalog = &self.coordinator.backend.catalog;
         // Mappings also run while the catalog has no leader.
         let _ = catalog.catch_up(CATALOG_WAIT).await;
@@ -160,7 +160,8 @@ impl Pollers<'_> {
                 (scanned.replace(state) != Some(state)).then(|| self.scan(c))
             });
             if scan.is_some() {
-                let reserved = self.known.iter().filter(|(_, one)| one.duty == Duty::Reservation);
+                let reserved =
+                    self.known.iter().filter(|(_, one)| one.job == CoordinatorJob::Reservation);
                 self.term.reserve(reserved.map(|(key, _)| key));
             }
             if scan.is_some() || has_vacancy {
@@ -195,36 +196,42 @@ impl Pollers<'_> {
             if before.is_some_and(|known| known.version == record.version) {
                 continue;
             }
-            let duty = self.duty(key, record);
-            let waits = matches!(&duty, Duty::Mapping(m) if waits_for_lease(catalog, m));
+            let job = self.job(key, record);
+            let waits = matches!(&job, CoordinatorJob::Mapping(m) if waits_for_lease(catalog, m));
             let is_inherited = self.term.has_predecessor && record.created_ms < self.began_ms;
             let start = match before {
-                Some(known) if waits && known.duty == Duty::Foreign => Instant::now() + LEASE,
+                Some(known) if waits && known.job == CoordinatorJob::Foreign => {
+                    Instant::now() + LEASE
+                }
                 Some(known) => known.start,
                 None if waits && is_inherited => self.term.began + LEASE,
                 None => self.term.began,
             };
             let version = record.version;
-            self.known.insert(key.clone(), Known { version, duty, start });
+            self.known.insert(key.clone(), Known { version, job, start });
         }
     }
 
-    fn duty(&self, key: &ResourceKey, record: &ResourceRecord) -> Duty {
+    fn job(&self, key: &ResourceKey, record: &ResourceRecord) -> CoordinatorJob {
         let is_own = |function: &ResourceKey| partitions::of_function(function) == self.number;
         if key.resource_type() == ResourceType::FunctionEvents && is_own(key) {
-            return Duty::Events(key.with_type(ResourceType::Function), record.created_ms);
+            return CoordinatorJob::Events(
+                key.with_type(ResourceType::Function),
+                record.created_ms,
+            );
         }
         if key.resource_type() == ResourceType::Function {
-            let reserves = is_own(key) && Function::parse(record).reserved_concurrency > Some(0);
-            return if reserves { Duty::Reservation } else { Duty::Disabled };
+            let reserves =
+                is_own(key) && FunctionRecord::parse(record).reserved_concurrency > Some(0);
+            return if reserves { CoordinatorJob::Reservation } else { CoordinatorJob::Disabled };
         }
-        let own = Mapping::of(record).filter(|mapping| {
+        let own = SourceMapping::of(record).filter(|mapping| {
             FunctionName::from_arn(&mapping.function_arn).is_some_and(|name| is_own(&name.key))
         });
         match own {
-            Some(mapping) if mapping.enabled => Duty::Mapping(Arc::new(mapping)),
-            Some(_) => Duty::Disabled,
-            None => Duty::Foreign,
+            Some(mapping) if mapping.enabled => CoordinatorJob::Mapping(Arc::new(mapping)),
+            Some(_) => CoordinatorJob::Disabled,
+            None => CoordinatorJob::Foreign,
         }
     }
 
@@ -232,18 +239,22 @@ impl Pollers<'_> {
     /// A queue's starts at once, because the queue hides held messages and locks their groups.
     fn reconcile(&mut self) {
         self.draining.retain(|(_, task)| task.strong_count() > 0);
-        self.running.retain(|key, (duty, task, handle)| {
-            let wanted = self.known.get(key).map(|known| &known.duty);
-            if wanted == Some(&*duty) {
+        self.running.retain(|key, (job, task, handle)| {
+            let wanted = self.known.get(key).map(|known| &known.job);
+            if wanted == Some(&*job) {
                 return true;
             }
-            let queue = match &*duty {
-                Duty::Mapping(mapping) if matches!(mapping.source, Source::Queue(_)) => {
+            let queue = match &*job {
+                CoordinatorJob::Mapping(mapping)
+                    if matches!(mapping.source, MappingSource::Queue(_)) =>
+                {
                     Some(mapping)
                 }
                 _ => None,
             };
-            if wanted == Some(&Duty::Foreign) && queue.is_none_or(|mapping| mapping.is_fifo()) {
+            if wanted == Some(&CoordinatorJob::Foreign)
+                && queue.is_none_or(|mapping| mapping.is_fifo())
+            {
                 handle.abort();
                 return true;
             }
@@ -252,26 +263,26 @@ impl Pollers<'_> {
             queue.is_none()
         });
         let Coordinator { lambda, backend, budget } = self.coordinator;
-        for (key, Known { duty, start, .. }) in &self.known {
-            if matches!(duty, Duty::Mapping(_) | Duty::Events(..))
+        for (key, Known { job, start, .. }) in &self.known {
+            if matches!(job, CoordinatorJob::Mapping(_) | CoordinatorJob::Events(..))
                 && !self.running.contains_key(key)
             {
                 let earlier = self.draining.iter().filter(|(of, _)| of == key);
-                let task = Arc::new(Task::new(
+                let task = Arc::new(LambdaTask::new(
                     lambda.clone(),
                     backend.clone(),
                     budget.clone(),
                     self.term.clone(),
                     earlier.map(|(_, task)| task.clone()).collect(),
                 ));
-                let handle = self.tasks.spawn(run(task.clone(), duty.clone(), *start));
-                self.running.insert(key.clone(), (duty.clone(), task, handle));
+                let handle = self.tasks.spawn(run(task.clone(), job.clone(), *start));
+                self.running.insert(key.clone(), (job.clone(), task, handle));
             }
         }
     }
 
     /// Lets the pollers give back the messages that no runner has, so that these lose no receive.
-    fn wind_down(self) {
+    fn drain(self) {
         for (_, task, _) in self.running.values() {
             task.retire();
         }
@@ -293,26 +304,30 @@ impl Pollers<'_> {
     }
 }
 
-async fn run(task: Arc<Task>, duty: Duty, start: Instant) {
+async fn run(task: Arc<LambdaTask>, job: CoordinatorJob, start: Instant) {
     let polling = async {
-        match &duty {
-            Duty::Mapping(mapping) => match mapping.source {
-                Source::Queue(_) => mappings::queue::run(&task, mapping, start).boxed().await,
-                Source::Stream(_) => {
+        match &job {
+            CoordinatorJob::Mapping(mapping) => match mapping.source {
+                MappingSource::Queue(_) => {
+                    mappings::queue::run(&task, mapping, start).boxed().await
+                }
+                MappingSource::Stream(_) => {
                     sleep_until(start).await;
                     mappings::stream::run(&task, mapping).boxed().await;
                 }
             },
-            Duty::Events(function, _) => event_delivery::run(&task, function, start).boxed().await,
-            Duty::Reservation | Duty::Disabled | Duty::Foreign => {}
+            CoordinatorJob::Events(function, _) => {
+                event_delivery::run(&task, function, start).boxed().await
+            }
+            CoordinatorJob::Reservation | CoordinatorJob::Disabled | CoordinatorJob::Foreign => {}
         }
         // A poller that gives up is not restarted in a tight loop.
-        let _ = tokio::time::timeout(PANIC_PAUSE, task.retired()).await;
+        let _ = tokio::time::timeout(PANIC_PAUSE, task.until_retired()).await;
     };
     tokio::select! {
         // The order does not matter: both end the task.
         biased;
-        () = task.drained() => {}
+        () = task.until_drained() => {}
         () = polling => {}
     }
 }
@@ -332,7 +347,7 @@ fn records(catalog: &Catalog) -> impl Iterator<Item = &ResourceRecord> {
 
 /// Whether a mapping's order needs a wait for runners that still have another coordinator's batch.
 /// A held message has half of its visibility timeout left, so a long one protects a FIFO queue.
-fn waits_for_lease(catalog: &Catalog, mapping: &Mapping) -> bool {
+fn waits_for_lease(catalog: &Catalog, mapping: &SourceMapping) -> bool {
     let visibility = || {
         let arn = Arn::parse(&mapping.source_arn)?;
         let queue = catalog.resource(&ResourceKey::new(
@@ -345,7 +360,9 @@ fn waits_for_lease(catalog: &Catalog, mapping: &Mapping) -> bool {
         Some(Duration::from_secs(seconds))
     };
     match mapping.source {
-        Source::Stream(_) => true,
-        Source::Queue(_) => mapping.is_fifo() && visibility().is_none_or(|time| time / 2 <= LEASE),
+        MappingSource::Stream(_) => true,
+        MappingSource::Queue(_) => {
+            mapping.is_fifo() && visibility().is_none_or(|time| time / 2 <= LEASE)
+        }
     }
 }

@@ -2,13 +2,13 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 
 use crate::metrics::MESSAGES;
 
 /// What became of a message, a record or an event.
 #[derive(Clone, Copy)]
-pub(crate) enum Fate {
+pub(crate) enum ItemOutcome {
     Succeeded,
     Failed,
     Filtered,
@@ -20,7 +20,7 @@ pub(crate) enum Fate {
     RecordDropped,
 }
 
-/// The labels `source` and `outcome` of each [`Fate`].
+/// The labels `source` and `outcome` of each [`ItemOutcome`].
 const LABELS: [[&str; 2]; 9] = [
     ["queue", "succeeded"],
     ["queue", "failed"],
@@ -34,14 +34,14 @@ const LABELS: [[&str; 2]; 9] = [
 ];
 
 #[derive(Default)]
-pub(crate) struct Counters([AtomicU64; LABELS.len()]);
+pub(crate) struct LambdaCounters([AtomicU64; LABELS.len()]);
 
-impl Counters {
-    pub(crate) fn add(&self, fate: Fate, count: usize) {
-        self.0[fate as usize].fetch_add(count as u64, Ordering::Relaxed);
+impl LambdaCounters {
+    pub(crate) fn add(&self, outcome: ItemOutcome, count: usize) {
+        self.0[outcome as usize].fetch_add(count as u64, Ordering::Relaxed);
     }
 
-    pub(crate) fn collect(&self, page: &mut Page) {
+    pub(crate) fn collect(&self, page: &mut MetricsPage) {
         for (labels, count) in LABELS.into_iter().zip(&self.0) {
             page.counter(&MESSAGES, labels.map(Into::into), count.load(Ordering::Relaxed));
         }

@@ -6,32 +6,32 @@ use api_lambda::ensure;
 use api_lambda::errors::invalid;
 use api_sqs::message::BYTES_MAX as MESSAGE_BYTES_MAX;
 use api_wire::arn::Arn;
-use api_wire::error::{self, ApiError, Fault};
+use api_wire::error::{self, ApiError, FaultParty};
 use api_wire::protocol::Body;
 use bytes::Bytes;
 use http::{Extensions, HeaderMap, HeaderValue};
 use node_core::access::Requester;
-use node_core::service::destinations::{Transfer, TransferError};
+use node_core::service::destinations::{MessageTransfer, TransferError};
 use node_core::service::{
-    Backend, CallError, CallInput, InternalCall, fresh_invocation, random_id,
+    Backend, CallInput, InternalCall, InternalCallError, fresh_invocation, random_id,
 };
 use node_identity::service_session;
 use serde_json::json;
 
-use crate::events::{self, Event};
+use crate::events::{self, AsyncInvocation};
 use crate::function::FunctionName;
-use crate::{Lambda, PRINCIPAL};
+use crate::{LambdaService, PRINCIPAL};
 
 /// The execution role of a function.
 #[derive(Clone, Copy)]
-pub(crate) struct Role<'a> {
+pub(crate) struct ExecutionRole<'a> {
     pub(crate) function_arn: &'a str,
     pub(crate) role_arn: &'a str,
 }
 
 /// What a destination gets.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Record<'a> {
+pub(crate) struct DestinationRecord<'a> {
     pub(crate) body: &'a str,
     /// Only for buckets.
     pub(crate) object_key: &'a str,
@@ -53,7 +53,7 @@ pub(crate) struct DestinationError {
     pub(crate) is_transient: bool,
 }
 
-impl Role<'_> {
+impl ExecutionRole<'_> {
     /// A session with the role's current policies.
     pub(crate) fn session(self, backend: &Backend) -> Result<Requester, DestinationError> {
         let Backend { access, catalog, .. } = backend;
@@ -70,13 +70,13 @@ impl Role<'_> {
 
 /// Makes one attempt to deliver a record.
 pub(crate) async fn send(
-    lambda: &Lambda,
-    role: Role<'_>,
+    lambda: &LambdaService,
+    role: ExecutionRole<'_>,
     to_arn: &str,
-    record: Record<'_>,
+    record: DestinationRecord<'_>,
 ) -> Result<(), DestinationError> {
     let (backend, key) = (&lambda.backend, record.key);
-    let who = &role.session(backend)?;
+    let requester = &role.session(backend)?;
     let resource = Arn::parse(to_arn).ok_or(TransferError::Missing)?;
     let bytes = || Bytes::copy_from_slice(record.body.as_bytes());
     match resource.service {
@@ -95,7 +95,7 @@ pub(crate) async fn send(
                 body["MessageAttributes"][name] = attribute;
             }
             let input = CallInput::Json { target: "AmazonSQS.SendMessage", body: &body };
-            let call = InternalCall { who, resource, input, key };
+            let call = InternalCall { requester, resource, input, key };
             backend.call_with(call, origin(backend, role, record)).await?;
         }
         "sns" => {
@@ -104,7 +104,7 @@ pub(crate) async fn send(
             parameters.extend([("TopicArn", to_arn), ("Message", record.body)]);
             parameters.extend(attributes.iter().map(|(name, value)| (name.as_str(), *value)));
             let input = CallInput::Query(&parameters);
-            backend.call(InternalCall { who, resource, input, key }).await?;
+            backend.call(InternalCall { requester, resource, input, key }).await?;
         }
         "s3" => {
             let (bucket, body) = (resource.resource, Body::Whole(bytes()));
@@ -112,11 +112,11 @@ pub(crate) async fn send(
             if let Some(Ok(trace)) = record.trace.map(HeaderValue::from_str) {
                 headers.insert("x-amzn-trace-id", trace);
             }
-            lambda.objects.put(who, bucket, record.object_key, headers, body).await?;
+            lambda.objects.put(requester, bucket, record.object_key, headers, body).await?;
         }
         _ => {
-            let function = events::authorize(backend, who, to_arn).await?;
-            let event = Event {
+            let function = events::authorize(backend, requester, to_arn).await?;
+            let event = AsyncInvocation {
                 qualifier: function.qualifier,
                 request_id: random_id(&backend.env).to_string(),
                 trace: record.trace.map(str::to_owned),
@@ -130,7 +130,7 @@ pub(crate) async fn send(
 }
 
 /// Passes a dead letter's origin to SQS.
-fn origin(backend: &Backend, role: Role<'_>, record: Record<'_>) -> Extensions {
+fn origin(backend: &Backend, role: ExecutionRole<'_>, record: DestinationRecord<'_>) -> Extensions {
     let mut extensions = Extensions::new();
     let origin = record.failure.map(|(attempts, cause)| {
         node_sqs::origin::new(&backend.catalog, role.function_arn, attempts, cause)
@@ -142,7 +142,7 @@ fn origin(backend: &Backend, role: Role<'_>, record: Record<'_>) -> Extensions {
 }
 
 /// A record's attributes as parameters of SNS's `Publish`.
-fn attribute_parameters(record: Record<'_>) -> Vec<(String, &str)> {
+fn attribute_parameters(record: DestinationRecord<'_>) -> Vec<(String, &str)> {
     let entries = (1..).zip(record.attributes).flat_map(|(number, &(name, data_type, value))| {
         [("Name", name), ("Value.DataType", data_type), ("Value.StringValue", value)]
             .map(|(member, text)| (format!("MessageAttributes.entry.{number}.{member}"), text))
@@ -152,12 +152,13 @@ fn attribute_parameters(record: Record<'_>) -> Vec<(String, &str)> {
 
 /// Checks that a destination of one of `services` exists, and that the role may write to it.
 pub(crate) async fn check(
-    lambda: &Lambda,
-    role: Role<'_>,
+    lambda: &LambdaService,
+    role: ExecutionRole<'_>,
     to_arn: &str,
     services: &[&str],
 ) -> Result<(), ApiError> {
-    let unusable = |why: &str| invalid(format!("The destination ARN {to_arn} is invalid: {why}"));
+    let unusable =
+        |reason: &str| invalid(format!("The destination ARN {to_arn} is invalid: {reason}"));
     let to = Arn::parse(to_arn).filter(|arn| services.contains(&arn.service));
     let to = to.ok_or_else(|| unusable(&format!("use one of {}", services.join(", "))))?;
     ensure!(
@@ -169,8 +170,8 @@ pub(crate) async fn check(
         "s3" => {
             let checked = lambda.objects.check_put(sender, to.resource, "aws/lambda/").await;
             return checked.map_err(|error| match error.spec().fault {
-                Fault::Receiver => error::service_unavailable(),
-                Fault::Sender => unusable(error.message()),
+                FaultParty::Receiver => error::service_unavailable(),
+                FaultParty::Sender => unusable(error.message()),
             });
         }
         _ if to_arn.ends_with(".fifo") => return Err(unusable("FIFO is not supported")),
@@ -181,7 +182,7 @@ pub(crate) async fn check(
     match lambda
         .backend
         .destinations
-        .transfer(Transfer {
+        .transfer(MessageTransfer {
             sender,
             to,
             messages: &[],
@@ -207,8 +208,8 @@ impl fmt::Display for DestinationError {
     }
 }
 
-impl From<CallError> for DestinationError {
-    fn from(error: CallError) -> DestinationError {
+impl From<InternalCallError> for DestinationError {
+    fn from(error: InternalCallError) -> DestinationError {
         DestinationError { message: error.to_string(), is_transient: error.is_transient() }
     }
 }
@@ -216,7 +217,7 @@ impl From<CallError> for DestinationError {
 impl From<ApiError> for DestinationError {
     fn from(error: ApiError) -> DestinationError {
         let is_throttled = error.is(api_lambda::errors::throttled().spec());
-        let error = DestinationError::from(CallError::from(error));
+        let error = DestinationError::from(InternalCallError::from(error));
         DestinationError { is_transient: error.is_transient || is_throttled, ..error }
     }
 }

@@ -9,12 +9,14 @@ use std::time::Duration;
 
 use api_wire::timestamp::utc;
 use bytes::Bytes;
-use node_core::meters::Metric;
-use node_core::routing::catalog::{Resource, View};
+use node_core::meters::ResourceMetric;
+use node_core::routing::catalog::{ParsedResource, ResourceView};
 use node_core::service::fresh_invocation;
-use node_core::workers::frame::Held;
+use node_core::workers::frame::BudgetReservation;
 use raft::command::catalog::ResourceKey;
-use raft::command::queue::{Delete, Delivered, QueueAnswer, QueueOp, Receipt, Receive};
+use raft::command::queue::{
+    DeleteMessages, DeliveredMessage, DeliveryReceipt, QueueAnswer, QueueOp, ReceiveMessages,
+};
 use raft::env::Backoff;
 use raft::types::GroupId;
 use ring::digest::{SHA256, digest};
@@ -23,24 +25,27 @@ use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use crate::counters::Fate;
-use crate::destinations::{self, Record, Role};
-use crate::events::{EVENT_BYTES_MAX, Event, EventQueue};
-use crate::function::{self, Function, FunctionName, Resolved};
-use crate::invoker::{Call, Claim, Detached, Outcome, Ran, START_WAIT, Ticket, fingerprint};
+use crate::counters::ItemOutcome;
+use crate::destinations::{self, DestinationRecord, ExecutionRole};
+use crate::events::{AsyncInvocation, EVENT_BYTES_MAX, EventQueue};
+use crate::function::{self, FunctionName, FunctionRecord, ResolvedFunction};
+use crate::invoker::{
+    DetachedInvocation, FunctionResult, InvocationTicket, InvokeCall, InvokeOutcome, ResultClaim,
+    START_WAIT, fingerprint,
+};
 use crate::lineage;
 use crate::meters::LAMBDA;
 use crate::polling::{
-    self, AFTER_ERROR, CONCURRENCY_MAX, Consumer, LONG_POLL, Lease, UNAVAILABLE, Verdict, ask,
-    has_message,
+    self, AFTER_ERROR, CONCURRENCY_MAX, CapacitySignal, LONG_POLL, QueueConsumer, UNAVAILABLE,
+    VisibilityLease, execute, has_message,
 };
-use crate::task::Task;
+use crate::task::LambdaTask;
 
 /// AWS's defaults.
 const RETRIES: u32 = 2;
 const AGE_SECONDS_MAX: u32 = 6 * 60 * 60;
 /// AWS's delays for an event that is throttled.
-const POSTPONED: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
+const THROTTLE_DELAYS: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
 /// For an event that has waited for room. It would lose its place in a further pause.
 const KEEP_PLACE: Next = Next::Postpone(Duration::ZERO);
 /// An event that no runner has runs again this long after its coordinator was lost.
@@ -51,23 +56,23 @@ const UNSENT_BYTES_MAX: usize = 32 << 20;
 const ERROR_CHARS_MAX: usize = 1_024;
 
 /// Runs the events of a function until the task is retired.
-pub(crate) async fn run(task: &Task, function: &ResourceKey, start: Instant) {
+pub(crate) async fn run(task: &LambdaTask, function: &ResourceKey, start: Instant) {
     polling::run(task, &Poller { task, function, unsent_bytes: AtomicUsize::new(0) }, start).await;
 }
 
 struct Poller<'a> {
-    task: &'a Task,
+    task: &'a LambdaTask,
     function: &'a ResourceKey,
     unsent_bytes: AtomicUsize,
 }
 
 struct Taken<'a> {
-    queue: Arc<View<EventQueue>>,
-    message: Delivered,
-    lease: Lease<'a>,
-    memory: Option<Held>,
+    queue: Arc<ResourceView<EventQueue>>,
+    message: DeliveredMessage,
+    lease: VisibilityLease<'a>,
+    memory: Option<BudgetReservation>,
     /// Set if an earlier coordinator has started the function. The message then has no body.
-    adopted: Option<Detached>,
+    adopted: Option<DetachedInvocation>,
 }
 
 /// Subtracts its bytes from the sum when it is dropped.
@@ -92,9 +97,9 @@ struct Details {
 /// How an attempt gets its outcome.
 #[derive(Clone, Copy)]
 enum Source<'a> {
-    Adopted(&'a Detached),
+    Adopted(&'a DetachedInvocation),
     /// A new invocation, for a message of this group.
-    New(GroupId, &'a Claim),
+    New(GroupId, &'a ResultClaim),
 }
 
 /// What becomes of an event after an attempt.
@@ -116,21 +121,21 @@ enum Condition {
 }
 
 struct Ending {
-    event: Event,
+    event: AsyncInvocation,
     condition: Condition,
     attempts: u32,
     /// `None` if the event ended while it waited.
-    ran: Option<Ran>,
+    result: Option<FunctionResult>,
 }
 
-impl<'a> Consumer for Poller<'a> {
+impl<'a> QueueConsumer for Poller<'a> {
     type Batch = Taken<'a>;
 
     fn concurrency_max(&self) -> u32 {
         if self.unsent_bytes.load(Ordering::Relaxed) > UNSENT_BYTES_MAX {
             return 1;
         }
-        let function = self.task.backend.catalog.resource_here::<Function>(self.function);
+        let function = self.task.backend.catalog.local_resource::<FunctionRecord>(self.function);
         function.and_then(|function| function.reserved_concurrency).unwrap_or(CONCURRENCY_MAX)
     }
 
@@ -142,14 +147,15 @@ impl<'a> Consumer for Poller<'a> {
     async fn take(&self) -> Result<Option<Taken<'a>>, String> {
         let (backend, queue) = (&self.task.backend, self.queue()?);
         let mut memory = self.task.budget.reserve(EVENT_BYTES_MAX).await;
-        let (mut lease, key) = (Lease::new(backend, VISIBILITY), fresh_invocation(&backend.env));
-        let receive = QueueOp::Receive(Receive {
+        let (mut lease, key) =
+            (VisibilityLease::new(backend, VISIBILITY), fresh_invocation(&backend.env));
+        let receive = QueueOp::Receive(ReceiveMessages {
             max: 1,
             visibility_ms: VISIBILITY.as_millis() as u64,
             partitions: 1,
-            ..Receive::default()
+            ..ReceiveMessages::default()
         });
-        let answer = ask(backend, queue.partition(0), key, receive, Some(Duration::ZERO)).await;
+        let answer = execute(backend, queue.partition(0), key, receive, Some(Duration::ZERO)).await;
         let Some(QueueAnswer::Received(mut received)) = answer else {
             return Err(UNAVAILABLE.to_owned());
         };
@@ -164,18 +170,18 @@ impl<'a> Consumer for Poller<'a> {
         format!("events {} {} {}", self.function.account, self.function.region, self.function.name)
     }
 
-    async fn resume(&self, adopted: Detached) -> Option<Taken<'a>> {
+    async fn resume(&self, adopted: DetachedInvocation) -> Option<Taken<'a>> {
         let Details { group, sequence, delivery, sent_ms, attributes } = adopted.details()?;
-        let (queue, receipt) = (self.queue().ok()?, Receipt { sequence, delivery });
-        let mut lease = Lease::new(&self.task.backend, VISIBILITY);
+        let (queue, receipt) = (self.queue().ok()?, DeliveryReceipt { sequence, delivery });
+        let mut lease = VisibilityLease::new(&self.task.backend, VISIBILITY);
         lease.add(queue.of_group(GroupId(group))?, receipt);
         lease.hide(VISIBILITY).await;
-        let message = Delivered {
+        let message = DeliveredMessage {
             receipt: Some(receipt),
             receive_count: delivery,
             sent_ms,
             attributes: attributes.into(),
-            ..Delivered::default()
+            ..DeliveredMessage::default()
         };
         Some(Taken { queue, message, lease, memory: None, adopted: Some(adopted) })
     }
@@ -184,8 +190,8 @@ impl<'a> Consumer for Poller<'a> {
         true
     }
 
-    async fn process(&self, mut taken: Taken<'a>) -> Verdict {
-        let claim = Claim::default();
+    async fn process(&self, mut taken: Taken<'a>) -> CapacitySignal {
+        let claim = ResultClaim::default();
         let source = match &taken.adopted {
             Some(adopted) => Source::Adopted(adopted),
             None => Source::New(taken.queue.partition(0).group, &claim),
@@ -193,18 +199,19 @@ impl<'a> Consumer for Poller<'a> {
         match taken.lease.during(self.attempt(&taken.message, source, taken.memory.take())).await {
             Next::Delete => {
                 let receipts = Vec::from_iter(taken.message.receipt);
-                let delete = QueueOp::Delete(Delete { receipts });
-                ask(&self.task.backend, taken.queue.partition(0), Bytes::new(), delete, None).await;
+                let delete = QueueOp::Delete(DeleteMessages { receipts });
+                execute(&self.task.backend, taken.queue.partition(0), Bytes::new(), delete, None)
+                    .await;
             }
             Next::Retry(delay) => {
                 taken.lease.hide(delay).await;
             }
             Next::Postpone(delay) => {
                 taken.lease.undo(delay).await;
-                return Verdict::NotRun;
+                return CapacitySignal::NotRun;
             }
         }
-        Verdict::Done
+        CapacitySignal::Done
     }
 
     fn report(&self, problem: &str) {
@@ -213,16 +220,22 @@ impl<'a> Consumer for Poller<'a> {
 }
 
 impl Poller<'_> {
-    fn queue(&self) -> Result<Arc<View<EventQueue>>, String> {
+    fn queue(&self) -> Result<Arc<ResourceView<EventQueue>>, String> {
         let key = self.function.with_type(EventQueue::TYPE);
-        self.task.backend.catalog.resource_here(&key).ok_or_else(|| UNAVAILABLE.to_owned())
+        self.task.backend.catalog.local_resource(&key).ok_or_else(|| UNAVAILABLE.to_owned())
     }
 
-    async fn attempt(&self, message: &Delivered, source: Source<'_>, memory: Option<Held>) -> Next {
-        let (task, backend, mut event) = (self.task, &self.task.backend, Event::of(message));
+    async fn attempt(
+        &self,
+        message: &DeliveredMessage,
+        source: Source<'_>,
+        memory: Option<BudgetReservation>,
+    ) -> Next {
+        let (task, backend, mut event) =
+            (self.task, &self.task.backend, AsyncInvocation::of(message));
         let age =
             || Duration::from_millis(backend.env.clock.now().0.saturating_sub(message.sent_ms));
-        let postpone = || Next::Postpone(POSTPONED.clamp(age() / 4));
+        let postpone = || Next::Postpone(THROTTLE_DELAYS.clamp(age() / 4));
         let name = FunctionName { key: self.function.clone(), qualifier: event.qualifier.clone() };
         let resolved = match function::find(backend, &name).await {
             Ok(resolved) => resolved,
@@ -236,7 +249,7 @@ impl Poller<'_> {
         let age_max = Duration::from_secs(config.age_seconds_max.unwrap_or(AGE_SECONDS_MAX).into());
         let is_new = matches!(source, Source::New(..));
         let rounds = event.trace.as_ref().map_or(0, |trace| lineage::rounds(trace, &resolved.name));
-        let (condition, ran) = if rounds >= lineage::ROUNDS_MAX {
+        let (condition, result) = if rounds >= lineage::ROUNDS_MAX {
             self.meter(LAMBDA.count("RecursiveInvocationsDropped"), 1);
             if rounds > lineage::ROUNDS_MAX {
                 // The record about the loop has itself come back.
@@ -255,13 +268,13 @@ impl Poller<'_> {
                 Source::New(group, claim) => {
                     let age_ms = age().as_millis() as u64;
                     self.meter(LAMBDA.metric("AsyncEventAge", "Milliseconds"), age_ms);
-                    let call = Call {
+                    let call = InvokeCall {
                         request_id: event.request_id.clone(),
-                        trace: Call::trace(backend, event.trace.as_deref()),
+                        trace: InvokeCall::trace(backend, event.trace.as_deref()),
                         ticket: self.ticket(group, message),
                         items: vec![fingerprint(&event.request_id)],
                         claim: claim.clone(),
-                        ..Call::new(backend, name, event.payload.clone())
+                        ..InvokeCall::new(backend, name, event.payload.clone())
                     };
                     task.invoke(call).await
                 }
@@ -270,38 +283,43 @@ impl Poller<'_> {
             let seconds = task.lambda.config.retry_seconds.unwrap_or(crate::RETRY_SECONDS);
             let delay = Duration::from_secs(u64::from(seconds) * u64::from(message.receive_count));
             match outcome {
-                Outcome::Succeeded(ran) => (Condition::Success, Some(ran)),
-                Outcome::Failed(ran) if is_last => (Condition::RetriesExhausted, Some(ran)),
-                Outcome::Failed(_) if age() + delay < age_max => return Next::Retry(delay),
-                Outcome::Failed(ran) => (Condition::EventAgeExceeded, Some(ran)),
-                Outcome::Throttled(_) if began.elapsed() >= START_WAIT => return KEEP_PLACE,
+                InvokeOutcome::Succeeded(result) => (Condition::Success, Some(result)),
+                InvokeOutcome::Failed(result) if is_last => {
+                    (Condition::RetriesExhausted, Some(result))
+                }
+                InvokeOutcome::Failed(_) if age() + delay < age_max => return Next::Retry(delay),
+                InvokeOutcome::Failed(result) => (Condition::EventAgeExceeded, Some(result)),
+                InvokeOutcome::Throttled(_) if began.elapsed() >= START_WAIT => return KEEP_PLACE,
                 _ => return postpone(),
             }
         };
-        let attempts = message.receive_count.saturating_sub(ran.is_none().into());
-        if let (Some(ran), Source::Adopted(_)) = (&ran, source) {
-            event.payload = ran.event.clone();
+        let attempts = message.receive_count.saturating_sub(result.is_none().into());
+        if let (Some(result), Source::Adopted(_)) = (&result, source) {
+            event.payload = result.event.clone();
         }
         // Waiting for more memory while holding some could block all pollers.
         drop(memory);
-        self.finish(&resolved, Ending { event, condition, attempts, ran }).await;
+        self.finish(&resolved, Ending { event, condition, attempts, result }).await;
         Next::Delete
     }
 
-    fn ticket(&self, group: GroupId, message: &Delivered) -> Ticket {
-        let Receipt { sequence, delivery } = message.receipt.unwrap_or_default();
+    fn ticket(&self, group: GroupId, message: &DeliveredMessage) -> InvocationTicket {
+        let DeliveryReceipt { sequence, delivery } = message.receipt.unwrap_or_default();
         let attributes = String::from_utf8_lossy(&message.attributes).into_owned();
         let (group, sent_ms) = (group.0, message.sent_ms);
-        Ticket::new(self.owner(), &Details { group, sequence, delivery, sent_ms, attributes })
+        InvocationTicket::new(
+            self.owner(),
+            &Details { group, sequence, delivery, sent_ms, attributes },
+        )
     }
 
     /// Tells the function's destination and its dead-letter target.
-    async fn finish(&self, resolved: &Resolved, ending: Ending) {
+    async fn finish(&self, resolved: &ResolvedFunction, ending: Ending) {
         let (config, request_id) = (resolved.event_config(), &ending.event.request_id);
         let is_success = ending.condition == Condition::Success;
         let destination = if is_success { config.on_success } else { config.on_failure };
         // The event and the result, and a record of both, stay while a destination is away.
-        let result_bytes = ending.ran.as_ref().map_or(0, |ran| ran.payload.len());
+        let result_bytes = ending.result.as_ref().map_or(0, |result| result.payload.len());
         let may_wait = destination.is_some() || !is_success;
         let bytes = if may_wait { 2 * (ending.event.payload.len() + result_bytes) } else { 0 };
         self.unsent_bytes.fetch_add(bytes, Ordering::Relaxed);
@@ -311,30 +329,30 @@ impl Poller<'_> {
         if let Some(to) = destination {
             let now_ms = self.task.backend.env.clock.now().0;
             let date = utc(now_ms).format("%Y/%m/%d/%Y-%m-%dT%H.%M.%S").to_string();
-            let trace = Call::trace(&self.task.backend, ending.event.trace.as_deref());
-            let record = Record {
+            let trace = InvokeCall::trace(&self.task.backend, ending.event.trace.as_deref());
+            let record = DestinationRecord {
                 trace: Some(&lineage::extend(&trace, &resolved.name)),
                 failure: ending.failure(),
                 body: &ending.record(&resolved.name, now_ms),
                 object_key: &format!("aws/lambda/async/{}/{date}-{request_id}", self.function.name),
-                ..Record::default()
+                ..DestinationRecord::default()
             };
             self.send(resolved, &to, request_id, record, "DestinationDeliveryFailures").await;
         }
         if is_success {
-            return self.task.lambda.counters.add(Fate::EventSucceeded, 1);
+            return self.task.lambda.counters.add(ItemOutcome::EventSucceeded, 1);
         }
         self.count_dropped();
         if let Some(to) = &resolved.version.config.dead_letter_arn {
-            let record = Record {
+            let record = DestinationRecord {
                 failure: ending.failure(),
                 body: &String::from_utf8_lossy(&ending.event.payload),
                 attributes: &[
                     ("RequestID", "String", request_id),
-                    ("ErrorCode", "Number", if ending.ran.is_some() { "200" } else { "429" }),
+                    ("ErrorCode", "Number", if ending.result.is_some() { "200" } else { "429" }),
                     ("ErrorMessage", "String", &ending.error_message()),
                 ],
-                ..Record::default()
+                ..DestinationRecord::default()
             };
             self.send(resolved, to, request_id, record, "DeadLetterErrors").await;
         }
@@ -343,14 +361,16 @@ impl Poller<'_> {
     /// Retries while the destination is unavailable. A rejection counts in the metric `errors`.
     async fn send(
         &self,
-        resolved: &Resolved,
+        resolved: &ResolvedFunction,
         to: &str,
         request_id: &str,
-        mut record: Record<'_>,
+        mut record: DestinationRecord<'_>,
         errors: &'static str,
     ) {
-        let role =
-            Role { function_arn: &resolved.name.arn(), role_arn: &resolved.version.config.role };
+        let role = ExecutionRole {
+            function_arn: &resolved.name.arn(),
+            role_arn: &resolved.version.config.role,
+        };
         // The next coordinator may settle the same result again.
         let key = digest(&SHA256, format!("{request_id} {errors} {:?}", record.failure).as_bytes());
         record.key = key.as_ref().first_chunk().copied();
@@ -366,11 +386,11 @@ impl Poller<'_> {
     }
 
     fn count_dropped(&self) {
-        self.task.lambda.counters.add(Fate::EventDropped, 1);
+        self.task.lambda.counters.add(ItemOutcome::EventDropped, 1);
         self.meter(LAMBDA.count("AsyncEventsDropped"), 1);
     }
 
-    fn meter(&self, metric: Metric, value: u64) {
+    fn meter(&self, metric: ResourceMetric, value: u64) {
         self.task.backend.meters.record(Some(self.function), |events| events.add(metric, value));
     }
 }
@@ -413,14 +433,14 @@ impl Ending {
                 "approximateInvokeCount": self.attempts,
             }),
             request_payload: json_or_string(&self.event.payload),
-            response_context: self.ran.as_ref().map(|ran| {
-                let mut context = json!({"statusCode": 200, "executedVersion": ran.version});
+            response_context: self.result.as_ref().map(|result| {
+                let mut context = json!({"statusCode": 200, "executedVersion": result.version});
                 if self.condition != Condition::Success {
                     context["functionError"] = "Unhandled".into();
                 }
                 context
             }),
-            response_payload: self.ran.as_ref().map(|ran| json_or_string(&ran.payload)),
+            response_payload: self.result.as_ref().map(|result| json_or_string(&result.payload)),
         };
         serde_json::to_string(&record).expect("a record has only JSON values")
     }
@@ -432,7 +452,8 @@ impl Ending {
             #[serde(rename = "errorMessage")]
             message: String,
         }
-        let error = self.ran.as_ref().and_then(|ran| serde_json::from_slice(&ran.payload).ok());
+        let error =
+            self.result.as_ref().and_then(|result| serde_json::from_slice(&result.payload).ok());
         let mut message = error.map_or_else(String::new, |error: Error| error.message);
         message.retain(|c| matches!(c, '\n' | ' '..='\u{fffd}' | '\u{10000}'..));
         match message.is_empty() {

@@ -6,18 +6,20 @@ use std::sync::Arc;
 
 pub(crate) use api_lambda::runner::EVENT_BYTES_MAX;
 use api_lambda::{errors, specs};
-use api_wire::error::{self, ApiError, Fault};
+use api_wire::error::{self, ApiError, FaultParty};
 use bytes::Bytes;
-use node_core::access::{Keys, Requester};
-use node_core::routing::catalog::{CatalogView, Resource, View};
+use node_core::access::{ConditionKeys, Requester};
+use node_core::routing::catalog::{CatalogView, ParsedResource, ResourceView};
 use node_core::routing::router::RouteError;
-use node_core::service::destinations::{Numbered, Transfer, TransferError};
+use node_core::service::destinations::{MessageTransfer, NumberedMessage, TransferError};
 use node_core::service::{Backend, random_id};
 use node_sqs::view::configure_if_newer;
 use raft::command::catalog::{
     CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
 };
-use raft::command::queue::{self, Accept, Configure, Delivered, Incoming, QueueOp, SendEntry};
+use raft::command::queue::{
+    self, AcceptMessages, ConfigureQueue, DeliveredMessage, IncomingMessage, QueueOp, SendEntry,
+};
 use raft::machine::Machine;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
@@ -31,7 +33,7 @@ const RETENTION_MS: u64 = 14 * 24 * 60 * 60 * 1000;
 /// An asynchronous invocation. Its message has the payload as its body, and the other fields as
 /// JSON in its attributes.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Event {
+pub(crate) struct AsyncInvocation {
     pub(crate) qualifier: Option<String>,
     pub(crate) request_id: String,
     pub(crate) trace: Option<String>,
@@ -39,9 +41,9 @@ pub(crate) struct Event {
     pub(crate) payload: Bytes,
 }
 
-impl Event {
-    pub(crate) fn of(message: &Delivered) -> Event {
-        Event {
+impl AsyncInvocation {
+    pub(crate) fn of(message: &DeliveredMessage) -> AsyncInvocation {
+        AsyncInvocation {
             payload: message.body.clone(),
             ..serde_json::from_slice(&message.attributes).unwrap_or_default()
         }
@@ -55,7 +57,7 @@ impl Event {
 /// The queue's resource. It has its function's name.
 pub(crate) struct EventQueue;
 
-impl Resource for EventQueue {
+impl ParsedResource for EventQueue {
     const TYPE: ResourceType = ResourceType::FunctionEvents;
 
     fn parse(_: &ResourceRecord) -> EventQueue {
@@ -67,7 +69,7 @@ impl Resource for EventQueue {
 pub(crate) async fn enqueue(
     backend: &Backend,
     function: &ResourceKey,
-    event: Event,
+    event: AsyncInvocation,
     idempotency_key: Bytes,
 ) -> Result<(), ApiError> {
     if event.payload.len() > EVENT_BYTES_MAX {
@@ -83,29 +85,29 @@ pub(crate) async fn enqueue(
         body: event.payload,
         ..SendEntry::default()
     }];
-    add(backend, function, idempotency_key, QueueOp::Send(queue::Send { entries }), 1).await
+    add(backend, function, idempotency_key, QueueOp::Send(queue::SendMessages { entries }), 1).await
 }
 
 /// See [`Service::accept`](node_core::service::Service::accept).
 pub(crate) async fn accept(
     backend: &Backend,
-    transfer: Transfer<'_>,
+    transfer: MessageTransfer<'_>,
 ) -> Result<usize, TransferError> {
     let arn = transfer.to.to_string();
     let function = authorize(backend, transfer.sender, &arn).await?;
-    let incoming = |message: &Numbered| {
-        let event = Event {
+    let incoming = |message: &NumberedMessage| {
+        let event = AsyncInvocation {
             qualifier: function.qualifier.clone(),
             request_id: random_id(&backend.env).to_string(),
             trace: Some(message.trace.clone()).filter(|trace| !trace.is_empty()),
             payload: message.body.clone(),
         };
-        (event.payload.len() <= EVENT_BYTES_MAX).then(|| Incoming {
+        (event.payload.len() <= EVENT_BYTES_MAX).then(|| IncomingMessage {
             number: message.number,
             attributes: event.attributes(),
             body: event.payload,
             made_new: true,
-            ..Incoming::default()
+            ..IncomingMessage::default()
         })
     };
     let messages = Vec::from_iter(transfer.messages.iter().filter_map(incoming));
@@ -113,7 +115,7 @@ pub(crate) async fn accept(
     if count > 0 {
         // Senders keep order for each ARN, but all qualifiers of a function share this queue.
         let origin = transfer.origin ^ u64::from(crc32c::crc32c(arn.as_bytes())) << 32;
-        let accept = QueueOp::Accept(Accept { origin, messages, ended_before: 0 });
+        let accept = QueueOp::Accept(AcceptMessages { origin, messages, ended_before: 0 });
         let added = add(backend, &function.key, Bytes::new(), accept, count).await;
         added.map_err(|_| TransferError::Unavailable)?;
     }
@@ -128,11 +130,12 @@ pub(crate) async fn authorize(
 ) -> Result<FunctionName, TransferError> {
     let name = FunctionName::from_arn(arn).ok_or(TransferError::Missing)?;
     function::find(backend, &name).await.map_err(|error| match error.spec().fault {
-        Fault::Sender => TransferError::Missing,
-        Fault::Receiver => TransferError::Unavailable,
+        FaultParty::Sender => TransferError::Missing,
+        FaultParty::Receiver => TransferError::Unavailable,
     })?;
     let target = function::target(backend, &name).ok_or(TransferError::Missing)?;
-    let checked = backend.access.check(sender, "lambda:InvokeFunction", &target, &Keys::default());
+    let checked =
+        backend.access.check(sender, "lambda:InvokeFunction", &target, &ConditionKeys::default());
     checked.map(|()| name).map_err(|_| TransferError::Denied)
 }
 
@@ -159,14 +162,14 @@ async fn add(
 async fn find_or_create(
     backend: &Backend,
     function: &ResourceKey,
-) -> Option<Arc<View<EventQueue>>> {
+) -> Option<Arc<ResourceView<EventQueue>>> {
     let (catalog, timeout) = (&backend.catalog, backend.limits.timeout);
     let key = function.with_type(EventQueue::TYPE);
     if let Some(queue) = catalog.resource(&key, timeout).await.ok()? {
         return Some(queue);
     }
     // The queue of a deleted function keeps the name until its replicas are closed.
-    catalog.comes_true(Instant::now() + timeout, |catalog| !catalog.keeps_name(&key)).await;
+    catalog.wait_until(Instant::now() + timeout, |catalog| !catalog.is_name_reserved(&key)).await;
     let create = CatalogOp::CreateResource(CreateResource {
         key: Some(key.clone()),
         partitions: 1,
@@ -186,11 +189,11 @@ pub(crate) fn newer_settings(
     if key.resource_type() != EventQueue::TYPE {
         return None;
     }
-    let configure = Configure {
-        version: catalog.resource_here::<EventQueue>(key)?.record.version,
+    let configure = ConfigureQueue {
+        version: catalog.local_resource::<EventQueue>(key)?.record.version,
         retention_ms: RETENTION_MS,
         partitions: 1,
-        ..Configure::default()
+        ..ConfigureQueue::default()
     };
     configure_if_newer(machine, configure)
 }

@@ -11,7 +11,7 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::function::{self, FunctionName};
-use crate::invoker::{CATALOG_WAIT, Call, Claim, Ticket, convert};
+use crate::invoker::{CATALOG_WAIT, InvocationTicket, InvokeCall, ResultClaim, convert};
 use crate::{Context, events};
 
 /// AWS's limit for the encoded `ClientContext`.
@@ -43,9 +43,9 @@ pub(crate) async fn invoke(
     match kind {
         InvocationType::DryRun => Ok(status(204)),
         InvocationType::Event => {
-            let Call { request_id, trace, payload, .. } = call;
+            let InvokeCall { request_id, trace, payload, .. } = call;
             let (qualifier, trace) = (name.qualifier, Some(trace));
-            let event = events::Event { qualifier, request_id, trace, payload };
+            let event = events::AsyncInvocation { qualifier, request_id, trace, payload };
             events::enqueue(backend, &name.key, event, context.invocation.clone()).await?;
             Ok(status(202))
         }
@@ -65,7 +65,7 @@ pub(crate) async fn invoke(
     }
 }
 
-fn parse(context: &Context<'_>, input: InvokeInput) -> Result<Call, ApiError> {
+fn parse(context: &Context<'_>, input: InvokeInput) -> Result<InvokeCall, ApiError> {
     ensure!(input.durable_execution_name.is_none(), "DurableExecutionName is not supported.");
     ensure!(input.tenant_id.is_none(), "TenantId is not supported.");
     let payload = input.payload.map(|blob| blob.0).filter(|bytes| !bytes.is_empty());
@@ -80,16 +80,16 @@ fn parse(context: &Context<'_>, input: InvokeInput) -> Result<Call, ApiError> {
     let function = FunctionName::parse(&context.call.caller, &input.function_name, qualifier)?;
     // An SDK's retry has the same idempotency key, so it finds its invocation.
     let owner = format!("call {} {}", function.arn(), hex::encode(&context.invocation));
-    Ok(Call {
+    Ok(InvokeCall {
         function,
-        ticket: Ticket::new(owner, &()),
+        ticket: InvocationTicket::new(owner, &()),
         items: Vec::new(),
-        claim: Claim::default(),
+        claim: ResultClaim::default(),
         adopted: None,
         payload,
         request_id: context.request_id.to_owned(),
         client_context: client_context.transpose()?,
-        trace: Call::trace(context.backend, trace.and_then(|value| value.to_str().ok())),
+        trace: InvokeCall::trace(context.backend, trace.and_then(|value| value.to_str().ok())),
         wants_tail: input.log_type == Some(LogType::Tail),
         is_awaited: true,
     })

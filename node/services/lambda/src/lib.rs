@@ -8,18 +8,18 @@ use api_wire::error::{ApiError, quota_reached};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::request::Parts;
-use node_core::access::Target;
-use node_core::http_client::{Client, Functions};
+use node_core::access::PolicyTarget;
+use node_core::http_client::{FunctionEndpoints, HttpClient};
 use node_core::meters::{Gauges, Meters};
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
-use node_core::service::destinations::{Accepting, Transfer};
+use node_core::service::destinations::{MessageTransfer, TransferFuture};
 use node_core::service::functions::FunctionHost;
-use node_core::service::{Backend, Responding, Service};
+use node_core::service::{Backend, PendingResponse, Service};
 use node_core::workers::Workers;
-use node_s3::{Objects, S3Config};
+use node_s3::{GatewayObjects, S3Config};
 use node_shared::code;
-use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey};
+use raft::command::catalog::{QuotaExceeded, QuotaKind, ResourceKey};
 use raft::machine::Machine;
 use raft::peers::pb::ServiceMessage;
 use raft::types::GroupId;
@@ -57,7 +57,7 @@ pub use outline::{FunctionOutline, MappingOutline, last_invocations, mapping_rat
 /// The service principal that assumes a function's role.
 const PRINCIPAL: &str = "lambda.amazonaws.com";
 
-type Context<'a> = node_core::service::Context<'a, Lambda>;
+type Context<'a> = node_core::service::HandlerContext<'a, LambdaService>;
 
 /// AWS's delay before an asynchronous invocation's first retry.
 pub const RETRY_SECONDS: u32 = 60;
@@ -66,7 +66,7 @@ pub const RETRY_SECONDS: u32 = 60;
 #[derive(Clone, Debug, Default)]
 pub struct LambdaConfig {
     /// The functions that are called at a URL.
-    pub functions: Functions,
+    pub functions: FunctionEndpoints,
     /// The delay before an asynchronous invocation's first retry, if it is not AWS's minute.
     pub retry_seconds: Option<u32>,
     /// Notified when this node becomes a coordinator. `dev` starts its runner only then.
@@ -75,29 +75,29 @@ pub struct LambdaConfig {
 
 /// The service. Clones share its state.
 #[derive(Clone)]
-pub struct Lambda {
+pub struct LambdaService {
     backend: Backend,
     config: Arc<LambdaConfig>,
     invoker: invoker::Invoker,
     /// Calls the URLs of functions for other services.
-    client: Client,
-    objects: Objects,
-    counters: Arc<counters::Counters>,
+    client: HttpClient,
+    objects: GatewayObjects,
+    counters: Arc<counters::LambdaCounters>,
     /// The records that each mapping reads from its stream. They are not sent to CloudWatch.
     reads: Meters,
     /// Bounds the zip files from S3 that are in memory.
     imports: Arc<Semaphore>,
 }
 
-impl Lambda {
+impl LambdaService {
     /// Creates the service.
-    pub fn new(backend: &Backend, config: &LambdaConfig, s3: &S3Config) -> Lambda {
-        Lambda {
+    pub fn new(backend: &Backend, config: &LambdaConfig, s3: &S3Config) -> LambdaService {
+        LambdaService {
             backend: backend.clone(),
             config: Arc::new(config.clone()),
             invoker: invoker::Invoker::new(backend, config.functions.clone()),
-            client: Client::new(backend.env.net.clone(), true),
-            objects: Objects::new(backend, s3),
+            client: HttpClient::new(backend.env.net.clone(), true),
+            objects: GatewayObjects::new(backend, s3),
             counters: Arc::default(),
             reads: backend.limits.service_metrics.then(Meters::enabled).unwrap_or_default(),
             imports: Arc::new(Semaphore::new(2)),
@@ -106,15 +106,15 @@ impl Lambda {
 }
 
 mod handlers {
-    use crate::Lambda;
+    use crate::LambdaService;
     use crate::control::{aliases::*, describe::*, functions::*, invocation_settings::*};
     use crate::control::{layers::*, policies::*, tags::*};
     use crate::{invoke::*, mappings::control::*, runners::*};
 
-    api_lambda::with_handlers!(node_core::handlers! { Lambda serves api_lambda; });
+    api_lambda::with_handlers!(node_core::handlers! { LambdaService serves api_lambda; });
 }
 
-impl Service for Lambda {
+impl Service for LambdaService {
     fn data_operations(&self) -> &'static [&'static str] {
         &["PollInvocations", "ReportInvocation", "Invoke", "PutFunctionLogs", "ReadFunctionCode"]
     }
@@ -138,19 +138,19 @@ impl Service for Lambda {
         })
     }
 
-    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         self.counters.collect(page);
         Box::pin(async { self.invoker.collect(page) })
     }
 
-    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
         match function::FunctionName::from_arn(&arn.to_string()) {
             Some(name) => function::target(backend, &name),
             None => mappings::permissions::target(backend, arn).map(Arc::new),
         }
     }
 
-    fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+    fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<PendingResponse<'a>> {
         zip_file::download::route(backend, head)
     }
 
@@ -163,7 +163,11 @@ impl Service for Lambda {
         code::newer_settings(key, machine).or_else(|| events::newer_settings(catalog, key, machine))
     }
 
-    fn accept<'a>(&'a self, backend: &'a Backend, transfer: Transfer<'a>) -> Accepting<'a> {
+    fn accept<'a>(
+        &'a self,
+        backend: &'a Backend,
+        transfer: MessageTransfer<'a>,
+    ) -> TransferFuture<'a> {
         Box::pin(events::accept(backend, transfer))
     }
 
@@ -177,11 +181,11 @@ impl Service for Lambda {
     }
 
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
-        let (spec, what) = match exceeded.quota() {
-            Quota::FunctionCodeBytes => (&specs::CODE_STORAGE_EXCEEDED, "bytes of code"),
-            Quota::Functions => (&specs::INVALID_PARAMETER_VALUE, "functions and layers"),
+        let (spec, quota_name) = match exceeded.quota() {
+            QuotaKind::FunctionCodeBytes => (&specs::CODE_STORAGE_EXCEEDED, "bytes of code"),
+            QuotaKind::Functions => (&specs::INVALID_PARAMETER_VALUE, "functions and layers"),
             _ => (&specs::INVALID_PARAMETER_VALUE, "event source mappings"),
         };
-        ApiError::new(spec, quota_reached(exceeded.limit, what))
+        ApiError::new(spec, quota_reached(exceeded.limit, quota_name))
     }
 }

@@ -4,10 +4,10 @@ use node_core::service::Backend;
 use raft::command::catalog::ResourceKey;
 use raft::types::GroupId;
 
-use crate::function::Function;
+use crate::function::FunctionRecord;
 use crate::function::layer::is_layer;
-use crate::mappings::record::{Mapping, Source};
-use crate::{Lambda, LastInvocations, partitions};
+use crate::mappings::record::{MappingSource, SourceMapping};
+use crate::{LambdaService, LastInvocations, partitions};
 
 /// A function, and the ARNs that its versions send the results of asynchronous invocations to.
 pub struct FunctionOutline {
@@ -31,7 +31,7 @@ impl FunctionOutline {
         if is_layer(key) {
             return None;
         }
-        let function = backend.catalog.resource_here::<Function>(key)?;
+        let function = backend.catalog.local_resource::<FunctionRecord>(key)?;
         let configs = || function.event_configs.values();
         let dead_letters = function.versions().map(|version| &version.config.dead_letter_arn);
         let on_failure = configs().map(|config| &config.on_failure).chain(dead_letters);
@@ -49,13 +49,13 @@ impl FunctionOutline {
 
 /// How a function's last invocations through this node ended.
 pub fn last_invocations(backend: &Backend, function: &ResourceKey) -> Option<LastInvocations> {
-    backend.with_service(|lambda: &Lambda| lambda.invoker.last_invocations(function))?
+    backend.with_service(|lambda: &LambdaService| lambda.invoker.last_invocations(function))?
 }
 
 /// The records per second that this node reads from streams, by the UUID of each mapping.
 pub fn mapping_rates(backend: &Backend, account: &str, region: &str) -> Vec<(String, f64)> {
     let is_wanted = |key: &ResourceKey| key.account == account && key.region == region;
-    let all = backend.with_service(|lambda: &Lambda| lambda.reads.rates(is_wanted));
+    let all = backend.with_service(|lambda: &LambdaService| lambda.reads.rates(is_wanted));
     let all = all.into_iter().flatten();
     all.map(|(key, rates)| (key.name, rates.values().map(|rate| rate.sum).sum())).collect()
 }
@@ -79,7 +79,7 @@ pub struct MappingOutline {
 impl MappingOutline {
     /// Reads the local catalog.
     pub fn of(backend: &Backend, key: &ResourceKey) -> Option<MappingOutline> {
-        let mapping = backend.catalog.read(|catalog| Mapping::of(catalog.resource(key)?))?;
+        let mapping = backend.catalog.read(|catalog| SourceMapping::of(catalog.resource(key)?))?;
         Some(MappingOutline {
             source_arn: mapping.source_arn,
             function_arn: mapping.function_arn,
@@ -87,8 +87,8 @@ impl MappingOutline {
             batching_window_seconds: mapping.batching_window_seconds,
             patterns: mapping.patterns,
             on_failure: match mapping.source {
-                Source::Stream(settings) => settings.on_failure,
-                Source::Queue(_) => None,
+                MappingSource::Stream(settings) => settings.on_failure,
+                MappingSource::Queue(_) => None,
             },
         })
     }

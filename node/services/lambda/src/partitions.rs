@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use api_lambda::runner::COORDINATORS;
 use api_wire::error::{ApiError, service_unavailable};
-use node_core::routing::catalog::{Resource, View};
+use node_core::routing::catalog::{ParsedResource, ResourceView};
 use node_core::service::Backend;
 use raft::command::catalog::{
     CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
@@ -13,19 +13,19 @@ use raft::types::GroupId;
 use tokio::time::Instant;
 
 /// The resource. It has no attributes.
-pub(crate) struct Coordinators;
+pub(crate) struct CoordinatorResource;
 
-impl Resource for Coordinators {
+impl ParsedResource for CoordinatorResource {
     const TYPE: ResourceType = ResourceType::FunctionCoordinators;
 
-    fn parse(_: &ResourceRecord) -> Coordinators {
-        Coordinators
+    fn parse(_: &ResourceRecord) -> CoordinatorResource {
+        CoordinatorResource
     }
 }
 
 pub(crate) fn key() -> ResourceKey {
     ResourceKey {
-        resource_type: Coordinators::TYPE.into(),
+        resource_type: CoordinatorResource::TYPE.into(),
         // No queue, topic or stream can have this name.
         name: "lambda:coordinators".to_owned(),
         ..ResourceKey::default()
@@ -33,8 +33,8 @@ pub(crate) fn key() -> ResourceKey {
 }
 
 /// `None` before the cluster's first function.
-pub(crate) fn find(backend: &Backend) -> Option<Arc<View<Coordinators>>> {
-    backend.catalog.resource_here(&key())
+pub(crate) fn find(backend: &Backend) -> Option<Arc<ResourceView<CoordinatorResource>>> {
+    backend.catalog.local_resource(&key())
 }
 
 /// Creates the resource if it is missing.
@@ -49,7 +49,7 @@ pub(crate) async fn ensure(backend: &Backend) -> Result<(), ApiError> {
         });
         backend.internal().catalog(create).await.map_err(|_| service_unavailable())?;
     }
-    let exists = catalog.comes_true(until, |c| c.resource(&key()).is_some()).await;
+    let exists = catalog.wait_until(until, |c| c.resource(&key()).is_some()).await;
     exists.then_some(()).ok_or_else(service_unavailable)
 }
 

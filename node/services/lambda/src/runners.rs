@@ -2,8 +2,8 @@
 
 use api_lambda::errors::invalid;
 use api_lambda::runner::{
-    COORDINATORS, EVENT_BYTES_MAX, Logs, PAYLOAD_BYTES_MAX, POLL_WAIT, Poll, ReadCode, Report,
-    TAIL_BYTES_MAX, Work,
+    COORDINATORS, EVENT_BYTES_MAX, InvocationReport, PAYLOAD_BYTES_MAX, POLL_WAIT, ProcessLogs,
+    ReadCode, RunnerPoll, RunnerWork, TAIL_BYTES_MAX,
 };
 use api_lambda::{
     GetRunnerStatusInput, GetRunnerStatusOutput, RunnerRequest, RunnerResponse, ensure,
@@ -14,19 +14,19 @@ use api_wire::types::Blob;
 use bytes::Bytes;
 use node_core::service::Backend;
 use node_shared::code;
-use node_shared::logs::{Append, Event};
+use node_shared::logs::{LogAppend, ServiceLogEvent};
 use ring::digest::{SHA256, digest};
 use serde::de::DeserializeOwned;
 use tokio::time::Instant;
 
-use crate::function::{Function, FunctionName};
+use crate::function::{FunctionName, FunctionRecord};
 use crate::invoker::{convert, encode};
 use crate::{Context, PRINCIPAL, partitions};
 
 type Response = Result<RunnerResponse, ApiError>;
 
 pub(crate) async fn poll_invocations(context: &Context<'_>, input: RunnerRequest) -> Response {
-    let poll: Poll = parse(input).await?;
+    let poll: RunnerPoll = parse(input).await?;
     ensure!(poll.coordinator < COORDINATORS, "There are only {COORDINATORS} coordinators.");
     ensure!((1..=128).contains(&poll.runner.len()), "A runner's id must have 1 to 128 bytes.");
     let (backend, began) = (context.backend, Instant::now());
@@ -35,16 +35,19 @@ pub(crate) async fn poll_invocations(context: &Context<'_>, input: RunnerRequest
         context.service.invoker.poll(poll).await.map_err(|_| service_unavailable())
     } else {
         let key = partitions::key();
-        backend.catalog.comes_true(began + POLL_WAIT, |c| c.resource(&key).is_some()).await;
+        backend.catalog.wait_until(began + POLL_WAIT, |c| c.resource(&key).is_some()).await;
         // Only a coordinator may renew the lease of invocations.
-        Ok(encode(&Work { cancel: [poll.running, poll.reported].concat(), ..Work::default() }))
+        Ok(encode(&RunnerWork {
+            cancel: [poll.running, poll.reported].concat(),
+            ..RunnerWork::default()
+        }))
     };
     context.waited.add(began.elapsed());
     respond(work?)
 }
 
 pub(crate) async fn report_invocation(context: &Context<'_>, input: RunnerRequest) -> Response {
-    let mut report: Report = parse(input).await?;
+    let mut report: InvocationReport = parse(input).await?;
     ensure!(
         report.payload.len() <= PAYLOAD_BYTES_MAX,
         "The result exceeds {PAYLOAD_BYTES_MAX} bytes."
@@ -57,14 +60,15 @@ pub(crate) async fn report_invocation(context: &Context<'_>, input: RunnerReques
 }
 
 pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerRequest) -> Response {
-    let logs: Logs = parse(input).await?;
+    let logs: ProcessLogs = parse(input).await?;
     let Backend { access, catalog, .. } = context.backend;
     let arn = Arn::new("lambda", &logs.region, &logs.account, &format!("function:{}", logs.name))
         .to_string();
     let sender = node_identity::service_session(access, catalog, PRINCIPAL, &arn, &logs.role);
-    let events = logs.lines.into_iter().map(|(time_ms, message)| Event { time_ms, message });
+    let events =
+        logs.lines.into_iter().map(|(time_ms, message)| ServiceLogEvent { time_ms, message });
     let id = digest(&SHA256, format!("{} {}", logs.sequence, logs.stream).as_bytes());
-    let append = Append {
+    let append = LogAppend {
         sender: &sender.ok_or_else(|| invalid("The function's role cannot be assumed."))?,
         account: &logs.account,
         region: &logs.region,
@@ -82,7 +86,7 @@ pub(crate) async fn read_function_code(context: &Context<'_>, input: RunnerReque
     let (arn, id) = id.split_once(' ').unwrap_or_default();
     let function =
         FunctionName::from_arn(arn).ok_or_else(|| invalid("The code's id is malformed."))?;
-    respond(code::read::<Function>(context.backend, &function.key, id, offset).await?)
+    respond(code::read::<FunctionRecord>(context.backend, &function.key, id, offset).await?)
 }
 
 /// Tells an account why each of its runners without a sandbox has none.

@@ -5,48 +5,58 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use node_core::service::Backend;
-use node_core::workers::frame::Budget;
+use node_core::workers::frame::WorkerBudget;
 use tokio::sync::RwLock;
 use tokio_util::sync::CancellationToken;
 
-use crate::Lambda;
+use crate::LambdaService;
 use crate::function::FunctionName;
-use crate::invoker::{Call, Detached, Outcome, Term};
+use crate::invoker::{CoordinatorTerm, DetachedInvocation, InvokeCall, InvokeOutcome};
 
 /// The time that a retired poller has to record the outcome of its last invocation.
 pub(crate) const SETTLE: Duration = Duration::from_secs(2);
 
-pub(crate) struct Task {
-    pub(crate) lambda: Lambda,
+pub(crate) struct LambdaTask {
+    pub(crate) lambda: LambdaService,
     pub(crate) backend: Backend,
     /// Bounds the payloads of all pollers of this node.
-    pub(crate) budget: Arc<Budget>,
+    pub(crate) budget: Arc<WorkerBudget>,
     /// The number of batches that a queue's poller runs.
     pub(crate) batches: AtomicUsize,
     /// Cancelled when another poller of the same mapping starts beside this one.
     pub(crate) replaced: CancellationToken,
-    predecessors: Vec<Weak<Task>>,
-    pub(crate) term: Arc<Term>,
-    retired: CancellationToken,
+    predecessors: Vec<Weak<LambdaTask>>,
+    pub(crate) term: Arc<CoordinatorTerm>,
+    until_retired: CancellationToken,
     /// Each invocation holds it for reading.
     invoking: RwLock<()>,
 }
 
-impl Task {
+impl LambdaTask {
     pub(crate) fn new(
-        lambda: Lambda,
+        lambda: LambdaService,
         backend: Backend,
-        budget: Arc<Budget>,
-        term: Arc<Term>,
-        predecessors: Vec<Weak<Task>>,
-    ) -> Task {
+        budget: Arc<WorkerBudget>,
+        term: Arc<CoordinatorTerm>,
+        predecessors: Vec<Weak<LambdaTask>>,
+    ) -> LambdaTask {
         predecessors.iter().filter_map(Weak::upgrade).for_each(|task| task.replaced.cancel());
-        let (batches, replaced, retired, invoking) = Default::default();
-        Task { lambda, backend, budget, batches, replaced, predecessors, term, retired, invoking }
+        let (batches, replaced, until_retired, invoking) = Default::default();
+        LambdaTask {
+            lambda,
+            backend,
+            budget,
+            batches,
+            replaced,
+            predecessors,
+            term,
+            until_retired,
+            invoking,
+        }
     }
 
     /// Runs a function of this coordinator. Never returns if the task was retired before.
-    pub(crate) async fn invoke(&self, call: Call) -> Outcome {
+    pub(crate) async fn invoke(&self, call: InvokeCall) -> InvokeOutcome {
         self.halt_if_retired().await;
         let _invoking = self.invoking.read().await;
         // Boxed, so that an idle poller stays small.
@@ -54,12 +64,12 @@ impl Task {
     }
 
     /// Waits for an invocation that an earlier coordinator started.
-    pub(crate) async fn follow(&self, adopted: &Detached) -> Outcome {
+    pub(crate) async fn follow(&self, adopted: &DetachedInvocation) -> InvokeOutcome {
         let _invoking = self.invoking.read().await;
         self.lambda.invoker.follow(adopted).await
     }
 
-    /// See [`Term::ready`]. Never returns if the task is retired.
+    /// See [`CoordinatorTerm::ready`]. Never returns if the task is retired.
     pub(crate) async fn ready(&self, function: &FunctionName) -> Result<(), String> {
         let ready = self.term.ready(function).await;
         self.halt_if_retired().await;
@@ -74,23 +84,23 @@ impl Task {
 
     /// Lets running invocations finish, and starts no more.
     pub(crate) fn retire(&self) {
-        self.retired.cancel();
+        self.until_retired.cancel();
     }
 
     /// Returns once the task is retired.
-    pub(crate) async fn retired(&self) {
-        self.retired.cancelled().await;
+    pub(crate) async fn until_retired(&self) {
+        self.until_retired.cancelled().await;
     }
 
     /// Returns when the task is retired and its poller can be dropped.
-    pub(crate) async fn drained(&self) {
-        self.retired().await;
+    pub(crate) async fn until_drained(&self) {
+        self.until_retired().await;
         let _idle = self.invoking.write().await;
         tokio::time::sleep(SETTLE).await;
     }
 
     async fn halt_if_retired(&self) {
-        if self.retired.is_cancelled() {
+        if self.until_retired.is_cancelled() {
             std::future::pending().await
         }
     }

@@ -8,26 +8,28 @@ use api_wire::types::AccountId;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::{HeaderMap, HeaderValue, StatusCode};
-use node_core::access::{Keys, Target};
-use node_core::http_client::{Answer, Invocation};
+use node_core::access::{ConditionKeys, PolicyTarget};
+use node_core::http_client::{EndpointResponse, InvocationMode};
 use node_core::service::Backend;
 use node_core::service::destinations::TransferError;
-use node_core::service::functions::{CallError, FunctionCall, FunctionHost, Location};
+use node_core::service::functions::{
+    FunctionCall, FunctionCallError, FunctionHost, FunctionLocation,
+};
 
 use crate::function::{self, FunctionName};
-use crate::invoker::{Call, Outcome, Ticket, fingerprint};
-use crate::{Lambda, events};
+use crate::invoker::{InvocationTicket, InvokeCall, InvokeOutcome, fingerprint};
+use crate::{LambdaService, events};
 
 const ACTION: &str = "lambda:InvokeFunction";
 
-impl FunctionHost for Lambda {
-    fn locate(&self, backend: &Backend, arn: &str) -> Option<Location> {
+impl FunctionHost for LambdaService {
+    fn locate(&self, backend: &Backend, arn: &str) -> Option<FunctionLocation> {
         let urls = &self.config.functions;
         let exists =
             |name: &FunctionName| backend.catalog.read(|c| c.resource(&name.key).is_some());
         match FunctionName::from_arn(arn).filter(exists) {
-            Some(name) => function::resolve(backend, &name).map(|_| Location::Catalog),
-            None => urls.url(arn).map(|_| Location::Url(urls.limit(arn))),
+            Some(name) => function::resolve(backend, &name).map(|_| FunctionLocation::Catalog),
+            None => urls.url(arn).map(|_| FunctionLocation::Url(urls.limit(arn))),
         }
     }
 
@@ -35,47 +37,49 @@ impl FunctionHost for Lambda {
         &'a self,
         backend: &'a Backend,
         call: FunctionCall<'a>,
-    ) -> BoxFuture<'a, Result<Answer, CallError>> {
+    ) -> BoxFuture<'a, Result<EndpointResponse, FunctionCallError>> {
         Box::pin(async move {
             match self.locate(backend, call.arn) {
-                Some(Location::Url(_)) if call.allows_url => self.invoke_url(backend, call).await,
+                Some(FunctionLocation::Url(_)) if call.allows_url => {
+                    self.invoke_url(backend, call).await
+                }
                 _ => self.invoke_created(backend, call).await,
             }
         })
     }
 }
 
-impl Lambda {
+impl LambdaService {
     async fn invoke_url(
         &self,
         backend: &Backend,
         mut call: FunctionCall<'_>,
-    ) -> Result<Answer, CallError> {
+    ) -> Result<EndpointResponse, FunctionCallError> {
         // A URL has no policy that could admit a service, so only a role is checked. It belongs to
         // the operator's account, whatever the ARN says.
         if call.sender.account().is_some() {
             let operator = AccountId::default_account();
-            let mut arn = Arn::parse(call.arn).ok_or(CallError::Missing)?;
+            let mut arn = Arn::parse(call.arn).ok_or(FunctionCallError::Missing)?;
             arn.account = operator.as_str();
-            let (target, keys) = (Target::named(arn), Keys::default());
+            let (target, keys) = (PolicyTarget::named(arn), ConditionKeys::default());
             backend.access.check(call.sender, ACTION, &target, &keys).map_err(|_| denied(&call))?;
         }
         let urls = &self.config.functions;
         if let (None, Some(limit)) = (&call.permit, urls.limit(call.arn)) {
             call.permit = limit.permits.acquire_owned().await.ok();
         }
-        let url = urls.url(call.arn).ok_or(CallError::Missing)?;
+        let url = urls.url(call.arn).ok_or(FunctionCallError::Missing)?;
         let answer = self.client.invoke(url, call.invocation, call.payload, call.permit);
-        answer.await.map_err(CallError::Unreachable)
+        answer.await.map_err(FunctionCallError::Unreachable)
     }
 
     async fn invoke_created(
         &self,
         backend: &Backend,
         call: FunctionCall<'_>,
-    ) -> Result<Answer, CallError> {
-        let mut own = Call::new(backend, admit(backend, &call).await?, call.payload);
-        let Invocation::RequestResponse(limits) = call.invocation else {
+    ) -> Result<EndpointResponse, FunctionCallError> {
+        let mut own = InvokeCall::new(backend, admit(backend, &call).await?, call.payload);
+        let InvocationMode::RequestResponse(limits) = call.invocation else {
             if own.payload.len() > events::EVENT_BYTES_MAX {
                 return Ok(answer(StatusCode::PAYLOAD_TOO_LARGE, Bytes::new()));
             }
@@ -83,7 +87,7 @@ impl Lambda {
             if let Ok(id) = HeaderValue::from_str(&own.request_id) {
                 accepted.headers.insert("x-amzn-requestid", id);
             }
-            let event = events::Event {
+            let event = events::AsyncInvocation {
                 qualifier: own.function.qualifier,
                 request_id: own.request_id,
                 trace: None,
@@ -91,33 +95,43 @@ impl Lambda {
             };
             events::enqueue(backend, &own.function.key, event, call.id)
                 .await
-                .map_err(CallError::Lambda)?;
+                .map_err(FunctionCallError::Rejected)?;
             return Ok(accepted);
         };
-        own.ticket = Ticket::new(format!("call {}", own.request_id), &());
+        own.ticket = InvocationTicket::new(format!("call {}", own.request_id), &());
         own.items.push(fingerprint((call.arn, &call.id)));
         match tokio::time::timeout(limits.timeout, self.invoker.invoke(own)).await {
-            Ok(Outcome::Succeeded(ran)) => Ok(answer(StatusCode::OK, ran.payload)),
-            Ok(Outcome::Failed(ran)) => {
+            Ok(InvokeOutcome::Succeeded(ran)) => Ok(answer(StatusCode::OK, ran.payload)),
+            Ok(InvokeOutcome::Failed(ran)) => {
                 let mut failed = answer(StatusCode::OK, ran.payload);
                 failed
                     .headers
                     .insert("x-amz-function-error", HeaderValue::from_static("Unhandled"));
                 Ok(failed)
             }
-            Ok(Outcome::Throttled(_)) => Ok(answer(StatusCode::TOO_MANY_REQUESTS, Bytes::new())),
-            Ok(Outcome::Missing) => Err(CallError::Missing),
-            Ok(Outcome::NotRun(reason) | Outcome::Lost(reason) | Outcome::RunnerFault(reason)) => {
-                Err(CallError::Lambda(ApiError::new(service_unavailable().spec(), reason)))
+            Ok(InvokeOutcome::Throttled(_)) => {
+                Ok(answer(StatusCode::TOO_MANY_REQUESTS, Bytes::new()))
             }
-            Ok(Outcome::Moved) => Err(CallError::Lambda(service_unavailable())),
+            Ok(InvokeOutcome::Missing) => Err(FunctionCallError::Missing),
+            Ok(
+                InvokeOutcome::NotRun(reason)
+                | InvokeOutcome::Lost(reason)
+                | InvokeOutcome::RunnerFault(reason),
+            ) => Err(FunctionCallError::Rejected(ApiError::new(
+                service_unavailable().spec(),
+                reason,
+            ))),
+            Ok(InvokeOutcome::Moved) => Err(FunctionCallError::Rejected(service_unavailable())),
             Err(_) => Ok(answer(StatusCode::GATEWAY_TIMEOUT, Bytes::new())),
         }
     }
 }
 
 /// Checks that the function exists and admits the sender. Only a current catalog may say no.
-async fn admit(backend: &Backend, call: &FunctionCall<'_>) -> Result<FunctionName, CallError> {
+async fn admit(
+    backend: &Backend,
+    call: &FunctionCall<'_>,
+) -> Result<FunctionName, FunctionCallError> {
     let mut admitted = events::authorize(backend, call.sender, call.arn).await;
     if let Err(TransferError::Denied) = admitted {
         admitted = match backend.catalog.catch_up(backend.limits.timeout).await {
@@ -126,17 +140,20 @@ async fn admit(backend: &Backend, call: &FunctionCall<'_>) -> Result<FunctionNam
         };
     }
     admitted.map_err(|error| match error {
-        TransferError::Missing => CallError::Missing,
+        TransferError::Missing => FunctionCallError::Missing,
         TransferError::Denied => denied(call),
-        _ => CallError::Lambda(service_unavailable()),
+        _ => FunctionCallError::Rejected(service_unavailable()),
     })
 }
 
-fn denied(call: &FunctionCall<'_>) -> CallError {
+fn denied(call: &FunctionCall<'_>) -> FunctionCallError {
     let sender = call.sender.identity.principal.arn();
-    CallError::Denied(format!("{sender} is not authorized to perform: {ACTION} on {}", call.arn))
+    FunctionCallError::Denied(format!(
+        "{sender} is not authorized to perform: {ACTION} on {}",
+        call.arn
+    ))
 }
 
-fn answer(status: StatusCode, body: Bytes) -> Answer {
-    Answer { status, headers: HeaderMap::new(), body }
+fn answer(status: StatusCode, body: Bytes) -> EndpointResponse {
+    EndpointResponse { status, headers: HeaderMap::new(), body }
 }

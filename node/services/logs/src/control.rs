@@ -2,7 +2,7 @@
 
 use api_logs::*;
 use api_wire::error::{ApiError, internal_failure};
-use api_wire::page::{self, List};
+use api_wire::page::{self, ListIdentity};
 use api_wire::validation::Enumeration;
 use node_core::service::create::create_once_free;
 use node_shared::logs;
@@ -19,7 +19,7 @@ const CLASS: &str = "Class";
 pub(crate) async fn create_log_group(
     context: &Context<'_>,
     input: CreateLogGroupInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     input.check()?;
     let mut create = logs::creation(context.backend, key_of(context, &input.log_group_name)?);
     create.given = [(CREATOR.to_owned(), format!("{:x}", context.invocation))].into();
@@ -31,36 +31,36 @@ pub(crate) async fn create_log_group(
     let exists =
         || ApiError::new(&specs::RESOURCE_ALREADY_EXISTS, "The specified log group already exists");
     create_once_free(context, context.invocation.clone(), create, exists, internal_failure).await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 pub(crate) async fn delete_log_group(
     context: &Context<'_>,
     input: DeleteLogGroupInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let key = key_of(context, &input.log_group_name)?;
     match context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
         CatalogAnswer::Rejected(_) => Err(not_found("group")),
-        _ => Ok(Done {}),
+        _ => Ok(EmptyOutput {}),
     }
 }
 
 pub(crate) async fn put_retention_policy(
     context: &Context<'_>,
     input: PutRetentionPolicyInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     input.check()?;
     let key = key_of(context, &input.log_group_name)?;
     let days = u16::try_from(input.retention_in_days).ok();
-    group::set_retention(context, &key, &|_| days).await.map(|()| Done {})
+    group::set_retention(context, &key, &|_| days).await.map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn delete_retention_policy(
     context: &Context<'_>,
     input: DeleteRetentionPolicyInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let key = key_of(context, &input.log_group_name)?;
-    group::set_retention(context, &key, &|_| None).await.map(|()| Done {})
+    group::set_retention(context, &key, &|_| None).await.map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn describe_log_groups(
@@ -69,7 +69,7 @@ pub(crate) async fn describe_log_groups(
 ) -> Result<DescribeLogGroupsOutput> {
     input.check()?;
     let first = key_of(context, input.log_group_name_prefix.as_deref().unwrap_or_default())?;
-    let list = List::of(&["log groups", &first.name]);
+    let list = ListIdentity::of(&["log groups", &first.name]);
     let after = input.next_token.as_ref().map(|token| list.open(token));
     let after = after.transpose().map_err(|_| invalid_token())?;
     let named = input.log_group_identifiers.iter().flatten();

@@ -7,14 +7,14 @@ use std::time::Duration;
 
 use api_logs::*;
 use api_wire::error::internal_failure;
-use node_core::routing::catalog::View;
-use node_shared::logs::{Event, Group, events_of};
+use node_core::routing::catalog::ResourceView;
+use node_shared::logs::{LogGroupView, ServiceLogEvent, events_of};
 use raft::command::log_streams::ListStreams;
-use raft::command::shard::Record;
+use raft::command::shard::StoredRecord;
 use tokio::time::Instant;
 
 use crate::group::{self, either};
-use crate::scan::{self, Permit, Scan};
+use crate::scan::{self, LogScan, ScanPermit};
 use crate::{Context, Result, streams};
 
 /// AWS's limit on a page.
@@ -23,7 +23,7 @@ const PAGE_EVENTS_MAX: u32 = 10_000;
 const MATCHING_TIME_MAX: Duration = Duration::from_secs(5);
 
 /// A record, and its wanted events with their numbers.
-type Selected = (Record, Vec<(usize, Event)>);
+type Selected = (StoredRecord, Vec<(usize, ServiceLogEvent)>);
 
 pub(crate) async fn filter_log_events(
     context: &Context<'_>,
@@ -57,7 +57,7 @@ pub(crate) async fn filter_log_events(
         indexes: 0..u64::MAX,
         lead_ms: found.lead_ms,
         times: input.start_time.unwrap_or(0)..input.end_time.unwrap_or(u64::MAX).saturating_add(1),
-        pattern: Arc::new(Pattern::parse(&input.filter_pattern.unwrap_or_default())?),
+        pattern: Arc::new(LogFilterPattern::parse(&input.filter_pattern.unwrap_or_default())?),
         limit: input.limit,
         permit,
     };
@@ -116,15 +116,15 @@ pub(crate) async fn get_log_events(
 
 struct Query<'a> {
     from: Cursor,
-    records: &'a (dyn Fn(&Record) -> bool + Sync),
+    records: &'a (dyn Fn(&StoredRecord) -> bool + Sync),
     /// No wanted record is outside these.
     indexes: Range<u64>,
     /// An event may have arrived this long before its time.
     lead_ms: u64,
     times: Range<u64>,
-    pattern: Arc<Pattern>,
+    pattern: Arc<LogFilterPattern>,
     limit: Option<u32>,
-    permit: Permit,
+    permit: ScanPermit,
 }
 
 struct Page {
@@ -137,12 +137,12 @@ struct Page {
 }
 
 impl Query<'_> {
-    async fn run(&self, context: &Context<'_>, group: &View<Group>) -> Result<Page> {
+    async fn run(&self, context: &Context<'_>, group: &ResourceView<LogGroupView>) -> Result<Page> {
         let Cursor { is_forward, at } = self.from;
         let range = if is_forward { at.0..u64::MAX } else { 0..at.0.saturating_add(1) };
         let range = range.start.max(self.indexes.start)..range.end.min(self.indexes.end);
         let since_ms = self.times.start.saturating_sub(self.lead_ms);
-        let mut scan = Scan::start(context, group.partition(0), range, since_ms).await?;
+        let mut scan = LogScan::start(context, group.partition(0), range, since_ms).await?;
         let mut page = Page {
             events: Vec::new(),
             next: self.from,
@@ -182,10 +182,10 @@ impl Query<'_> {
     }
 
     /// Finds the wanted events outside the runtime's threads, because a pattern can take seconds.
-    async fn select(&self, records: Vec<Record>) -> Result<Vec<Selected>> {
+    async fn select(&self, records: Vec<StoredRecord>) -> Result<Vec<Selected>> {
         let Cursor { is_forward, at } = self.from;
         let (times, pattern) = (self.times.clone(), self.pattern.clone());
-        let of_record = move |record: Record| -> Result<Selected> {
+        let of_record = move |record: StoredRecord| -> Result<Selected> {
             let mut events = Vec::from_iter(events_of(&record)?.into_iter().enumerate());
             events.retain(|(number, event)| {
                 ((record.index, *number) >= at) == is_forward
@@ -215,13 +215,13 @@ struct Cursor {
 }
 
 impl Cursor {
-    fn token(self, group: &Group) -> String {
+    fn token(self, group: &LogGroupView) -> String {
         let direction = if self.is_forward { "f" } else { "b" };
         format!("{direction}/{}", group.pages.token(&format!("{}.{}", self.at.0, self.at.1)))
     }
 
     /// A token's cursor. Without a token, it is at the end from which the direction leads.
-    fn open(group: &Group, token: Option<&str>, is_forward: bool) -> Result<Cursor> {
+    fn open(group: &LogGroupView, token: Option<&str>, is_forward: bool) -> Result<Cursor> {
         let Some(token) = token else {
             let at = (if is_forward { 0 } else { u64::MAX }, 0);
             return Ok(Cursor { is_forward, at });

@@ -5,12 +5,12 @@ use std::sync::Arc;
 use api_logs::{DAY_MS, invalid, not_found, specs};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
-use node_core::routing::catalog::View;
-use node_core::service::Request;
-use node_core::service::update::Attributes;
-use node_shared::logs::{AUTOMATIC, Group, key};
+use node_core::routing::catalog::ResourceView;
+use node_core::service::ServiceRequest;
+use node_core::service::update::AttributeStrings;
+use node_shared::logs::{AUTOMATIC, LogGroupView, key};
 use raft::command::catalog::{ResourceKey, ResourceRecord};
-use raft::command::shard::{Configure, ShardOp};
+use raft::command::shard::{ConfigureShard, ShardOp};
 
 use crate::{Context, LogsConfig, Result};
 
@@ -20,7 +20,7 @@ const RETENTION_DAYS: &str = "RetentionInDays";
 const ENDLESS_DAYS: u64 = 100 * 365;
 
 /// The key for an ARN, or for a name in the caller's account.
-pub(crate) fn key_of(request: &Request<'_>, identifier: &str) -> Result<ResourceKey> {
+pub(crate) fn key_of(request: &ServiceRequest<'_>, identifier: &str) -> Result<ResourceKey> {
     let caller = &request.call.caller;
     let region = caller.region.as_str();
     if !identifier.contains(':') {
@@ -45,13 +45,16 @@ pub(crate) fn either(members: [&Option<String>; 2]) -> Result<&str> {
     }
 }
 
-pub(crate) async fn find(request: &Request<'_>, identifier: &str) -> Result<Arc<View<Group>>> {
+pub(crate) async fn find(
+    request: &ServiceRequest<'_>,
+    identifier: &str,
+) -> Result<Arc<ResourceView<LogGroupView>>> {
     request.catch_up().await?;
     request.resource(&key_of(request, identifier)?).await?.ok_or_else(|| not_found("group"))
 }
 
 /// The retention policy. For an automatic group it is the operator's limit, rounded up.
-pub(crate) fn retention_days(attributes: &Attributes, config: LogsConfig) -> Option<u16> {
+pub(crate) fn retention_days(attributes: &AttributeStrings, config: LogsConfig) -> Option<u16> {
     if attributes.contains_key(AUTOMATIC) {
         return u16::try_from((config.retention.as_millis() as u64).div_ceil(DAY_MS)).ok();
     }
@@ -65,7 +68,7 @@ pub(crate) async fn set_retention(
     change: &(dyn Fn(Option<u16>) -> Option<u16> + Sync),
 ) -> Result<()> {
     let (config, missing) = (context.service.config, || not_found("group"));
-    let changed = |group: &View<Group>| -> Result<Attributes> {
+    let changed = |group: &ResourceView<LogGroupView>| -> Result<AttributeStrings> {
         let mut attributes = group.record.attributes.clone();
         let days = change(retention_days(&attributes, config));
         attributes.retain(|name, _| name != AUTOMATIC && name != RETENTION_DAYS);
@@ -74,7 +77,7 @@ pub(crate) async fn set_retention(
     };
     context.update(key, missing, changed).await?;
     // A quiet or parked shard would keep its old retention until its next event.
-    let group = context.resource::<Group>(key).await?.ok_or_else(missing)?;
+    let group = context.resource::<LogGroupView>(key).await?.ok_or_else(missing)?;
     let configure = configure(&group.record, config);
     let answer = context.backend.internal().shard(group.partition(0).group, configure).await;
     answer.map(drop).map_err(|_| service_unavailable())
@@ -88,5 +91,10 @@ pub(crate) fn configure(record: &ResourceRecord, config: LogsConfig) -> ShardOp 
         (retention_days(&record.attributes, config).map_or(ENDLESS_DAYS, u64::from) * DAY_MS, 0)
     };
     let version = record.version;
-    ShardOp::Configure(Configure { version, retention_ms, bytes_max, ..Configure::default() })
+    ShardOp::Configure(ConfigureShard {
+        version,
+        retention_ms,
+        bytes_max,
+        ..ConfigureShard::default()
+    })
 }

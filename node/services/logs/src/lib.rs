@@ -7,7 +7,7 @@ use std::time::Duration;
 use api_wire::error::ApiError;
 use bytes::Bytes;
 use futures::future::BoxFuture;
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service};
 use raft::command::catalog::{QuotaExceeded, ResourceKey, ResourceType};
@@ -40,7 +40,7 @@ node_core::declare_metrics! {
 /// The most scans at a time on a node. Others wait.
 const SCANS_MAX: usize = 8;
 
-type Context<'a> = node_core::service::Context<'a, Logs>;
+type Context<'a> = node_core::service::HandlerContext<'a, LogsService>;
 type Result<T> = std::result::Result<T, ApiError>;
 
 /// The bounds of the groups that services create ([`node_shared::logs::AUTOMATIC`]). A group adopts
@@ -60,19 +60,19 @@ impl Default for LogsConfig {
 }
 
 /// The service.
-pub struct Logs {
+pub struct LogsService {
     config: LogsConfig,
     scans: Arc<Semaphore>,
 }
 
-impl Logs {
+impl LogsService {
     /// Creates the service.
-    pub fn new(config: LogsConfig) -> Logs {
-        Logs { config, scans: Arc::new(Semaphore::new(SCANS_MAX)) }
+    pub fn new(config: LogsConfig) -> LogsService {
+        LogsService { config, scans: Arc::new(Semaphore::new(SCANS_MAX)) }
     }
 }
 
-impl Service for Logs {
+impl Service for LogsService {
     fn data_operations(&self) -> &'static [&'static str] {
         &["FilterLogEvents", "PutLogEvents"]
     }
@@ -93,14 +93,14 @@ impl Service for Logs {
         let known = machine.as_shard()?.config_version();
         catalog.read(|c| {
             let record = c.resource(key).filter(|record| record.version > known)?;
-            Some(ShardCommand::own(group::configure(record, self.config)))
+            Some(ShardCommand::encoded(group::configure(record, self.config)))
         })
     }
 
-    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         page.gauge(&GROUPS, [], backend.catalog.read(|c| c.all(ResourceType::LogGroup).count()));
         Box::pin(async {})
     }
 }
 
-api_logs::with_handlers!(node_core::handlers! { Logs serves api_logs; });
+api_logs::with_handlers!(node_core::handlers! { LogsService serves api_logs; });

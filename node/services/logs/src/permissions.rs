@@ -3,14 +3,14 @@
 
 use api_logs::*;
 use api_wire::arn::Arn;
-use node_core::access::{Keys, request_tags, tag_keys};
-use node_core::service::Request;
+use node_core::access::{ConditionKeys, request_tags, tag_keys};
+use node_core::service::ServiceRequest;
 use node_shared::logs::target;
 
 use crate::group::{either, key_of};
-use crate::{Logs, Result};
+use crate::{LogsService, Result};
 
-node_core::permissions! { Logs, |context, input|
+node_core::permissions! { LogsService, |context, input|
     CreateLogGroupInput => create(context, input);
     DescribeLogGroupsInput => check(context, "", Some(""));
     DeleteLogGroupInput, PutRetentionPolicyInput, DeleteRetentionPolicyInput, ListTagsLogGroupInput
@@ -33,11 +33,16 @@ node_core::permissions! { Logs, |context, input|
         => check_with(context, &input.log_group_name, Some(""), &tag_keys(&input.tags));
 }
 
-fn check(request: &Request<'_>, group: &str, stream: Option<&str>) -> Result<()> {
-    check_with(request, group, stream, &Keys::default())
+fn check(request: &ServiceRequest<'_>, group: &str, stream: Option<&str>) -> Result<()> {
+    check_with(request, group, stream, &ConditionKeys::default())
 }
 
-fn check_with(request: &Request<'_>, group: &str, stream: Option<&str>, keys: &Keys) -> Result<()> {
+fn check_with(
+    request: &ServiceRequest<'_>,
+    group: &str,
+    stream: Option<&str>,
+    keys: &ConditionKeys,
+) -> Result<()> {
     let (key, action) = (key_of(request, group)?, request.action());
     let exists = request.backend.catalog.read(|c| c.resource(&key).is_some());
     let target = target(request.backend, &key, stream);
@@ -48,7 +53,7 @@ fn check_with(request: &Request<'_>, group: &str, stream: Option<&str>, keys: &K
     }
 }
 
-fn create(request: &Request<'_>, input: &CreateLogGroupInput) -> Result<()> {
+fn create(request: &ServiceRequest<'_>, input: &CreateLogGroupInput) -> Result<()> {
     let target = target(request.backend, &key_of(request, &input.log_group_name)?, Some(""));
     let keys = request_tags(input.tags.iter().flatten());
     request.authorize(&request.action(), &target, &keys)?;

@@ -2,7 +2,7 @@
 
 use api_logs::*;
 use api_wire::error::service_unavailable;
-use node_shared::logs::{self, AUTOMATIC, Event, Group, StreamWrite};
+use node_shared::logs::{self, AUTOMATIC, LogGroupView, ServiceLogEvent, StreamWrite};
 
 use crate::group::{self, key_of};
 use crate::{Context, Result};
@@ -12,7 +12,7 @@ pub(crate) async fn put_log_events(
     input: PutLogEventsInput,
 ) -> Result<PutLogEventsOutput> {
     let key = key_of(context, &input.log_group_name)?;
-    let group = context.resource::<Group>(&key).await?.ok_or_else(|| not_found("group"))?;
+    let group = context.resource::<LogGroupView>(&key).await?.ok_or_else(|| not_found("group"))?;
     let now = context.backend.env.clock.stamp().ok_or_else(service_unavailable)?;
     let days = group::retention_days(&group.record.attributes, context.service.config);
     let (accepted, rejected_log_events_info) = input.accepted(now.0, days)?;
@@ -21,7 +21,8 @@ pub(crate) async fn put_log_events(
         group::set_retention(context, &key, &|shown| shown).await?;
     }
     let events = input.log_events.into_iter().take(accepted.end).skip(accepted.start);
-    let events = events.map(|event| Event { time_ms: event.timestamp, message: event.message });
+    let events =
+        events.map(|event| ServiceLogEvent { time_ms: event.timestamp, message: event.message });
     let events = Vec::from_iter(events);
     let write = StreamWrite {
         group: &group,

@@ -7,7 +7,7 @@ use std::time::Duration;
 use api_wire::error::service_unavailable;
 use node_core::routing::catalog::Partition;
 use node_core::routing::internal_client::InternalClient;
-use raft::command::shard::{ReadRecords, Record, Records};
+use raft::command::shard::{ReadRecords, RecordsPage, StoredRecord};
 use tokio::sync::OwnedSemaphorePermit;
 
 use crate::{Context, Result};
@@ -17,23 +17,23 @@ const SCAN_BYTES_MAX: u64 = 128 << 20;
 const READ_BYTES_MAX: u64 = 2 << 20;
 const READ_RECORDS_MAX: u64 = 8_192;
 
-pub(crate) struct Scan<'a> {
+pub(crate) struct LogScan<'a> {
     internal: InternalClient,
     shard: &'a Partition,
     since_ms: u64,
     /// The indexes that have not been read yet.
     pub(crate) unread: Range<u64>,
-    fetched: Vec<Record>,
+    fetched: Vec<StoredRecord>,
     /// The records that the next backward read asks for.
     window: u64,
     bytes: u64,
 }
 
 /// A thread that outlives its request keeps a copy.
-pub(crate) type Permit = Arc<OwnedSemaphorePermit>;
+pub(crate) type ScanPermit = Arc<OwnedSemaphorePermit>;
 
 /// Waits until the node may run one more large read.
-pub(crate) async fn permit(context: &Context<'_>) -> Result<Permit> {
+pub(crate) async fn permit(context: &Context<'_>) -> Result<ScanPermit> {
     let permit = context.service.scans.clone().acquire_owned();
     let Ok(Ok(permit)) = tokio::time::timeout(context.backend.limits.timeout, permit).await else {
         return Err(context.call.framing.throttled());
@@ -41,16 +41,16 @@ pub(crate) async fn permit(context: &Context<'_>) -> Result<Permit> {
     Ok(Arc::new(permit))
 }
 
-impl<'a> Scan<'a> {
+impl<'a> LogScan<'a> {
     /// Starts a scan of the records in `range` that have arrived since a time. The caller has a
-    /// [`Permit`].
+    /// [`ScanPermit`].
     pub(crate) async fn start(
         context: &Context<'_>,
         shard: &'a Partition,
         range: Range<u64>,
         since_ms: u64,
-    ) -> Result<Scan<'a>> {
-        let mut scan = Scan {
+    ) -> Result<LogScan<'a>> {
+        let mut scan = LogScan {
             internal: context.backend.internal(),
             shard,
             since_ms,
@@ -67,7 +67,7 @@ impl<'a> Scan<'a> {
     }
 
     /// The next records, or `None` at the end or at the limit. A scan must keep its direction.
-    pub(crate) async fn next(&mut self, is_forward: bool) -> Result<Option<Vec<Record>>> {
+    pub(crate) async fn next(&mut self, is_forward: bool) -> Result<Option<Vec<StoredRecord>>> {
         while self.fetched.is_empty() && !self.unread.is_empty() && self.bytes < SCAN_BYTES_MAX {
             if is_forward {
                 let found = self.read(self.unread.start, READ_RECORDS_MAX).await?;
@@ -107,7 +107,7 @@ impl<'a> Scan<'a> {
         Ok(())
     }
 
-    async fn read(&mut self, from: u64, records_max: u64) -> Result<Records> {
+    async fn read(&mut self, from: u64, records_max: u64) -> Result<RecordsPage> {
         let read = ReadRecords {
             from,
             since_ms: self.since_ms,

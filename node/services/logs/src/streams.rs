@@ -5,9 +5,9 @@ use std::time::Duration;
 use api_logs::*;
 use api_wire::error::ApiError;
 use api_wire::page;
-use node_core::routing::catalog::View;
+use node_core::routing::catalog::ResourceView;
 use node_core::service::client::unexpected_reply;
-use node_shared::logs::{self, Group};
+use node_shared::logs::{self, LogGroupView};
 use prost::Message;
 use raft::command::log_streams::{self, LOG_STREAMS_MAX, ListStreams, LogStreams, StreamName};
 use raft::command::shard::{ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply};
@@ -18,19 +18,19 @@ use crate::{Context, Result};
 pub(crate) async fn create_log_stream(
     context: &Context<'_>,
     input: CreateLogStreamInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let group = group::find(context, &input.log_group_name).await?;
     let create = ShardOp::CreateStream(StreamName { name: input.log_stream_name });
-    execute(context, &group, create).await.map(|_| Done {})
+    execute(context, &group, create).await.map(|_| EmptyOutput {})
 }
 
 pub(crate) async fn delete_log_stream(
     context: &Context<'_>,
     input: DeleteLogStreamInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let group = group::find(context, &input.log_group_name).await?;
     let delete = ShardOp::DeleteStream(StreamName { name: input.log_stream_name });
-    execute(context, &group, delete).await.map(|_| Done {})
+    execute(context, &group, delete).await.map(|_| EmptyOutput {})
 }
 
 pub(crate) async fn describe_log_streams(
@@ -68,7 +68,7 @@ pub(crate) async fn describe_log_streams(
 
 pub(crate) async fn list(
     context: &Context<'_>,
-    group: &View<Group>,
+    group: &ResourceView<LogGroupView>,
     list: ListStreams,
 ) -> Result<LogStreams> {
     match execute(context, group, ShardOp::ListStreams(list)).await? {
@@ -77,7 +77,7 @@ pub(crate) async fn list(
     }
 }
 
-fn describe(group: &Group, stream: log_streams::LogStream) -> LogStream {
+fn describe(group: &LogGroupView, stream: log_streams::LogStream) -> LogStream {
     let has_events = stream.end > 0;
     LogStream {
         arn: Some(logs::arn(&group.key, Some(&stream.name))),
@@ -93,12 +93,16 @@ fn describe(group: &Group, stream: log_streams::LogStream) -> LogStream {
 }
 
 /// Runs a command on the group's shard, and converts its rejections.
-async fn execute(context: &Context<'_>, group: &View<Group>, op: ShardOp) -> Result<ShardAnswer> {
+async fn execute(
+    context: &Context<'_>,
+    group: &ResourceView<LogGroupView>,
+    op: ShardOp,
+) -> Result<ShardAnswer> {
     let command = ShardCommand { invocation: context.invocation.clone(), op: Some(op) };
     let (bytes, mut waited) = (command.encode_to_vec().into(), Duration::ZERO);
     let reply = context.partition_reply::<ShardReply>(group.partition(0), bytes, None, &mut waited);
     match reply.await?.ok_or_else(|| not_found("group"))?.answer {
-        Some(ShardAnswer::Rejected(why)) => Err(match ShardRejection::try_from(why) {
+        Some(ShardAnswer::Rejected(rejection)) => Err(match ShardRejection::try_from(rejection) {
             Ok(ShardRejection::NoSuchStream) => not_found("stream"),
             Ok(ShardRejection::TooManyStreams) => too_many_streams(LOG_STREAMS_MAX),
             Ok(ShardRejection::StreamExists) => {

@@ -9,31 +9,40 @@ use crate::{Context, Result};
 
 const TAGS_MAX: u32 = 50;
 
-pub(crate) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result<Done> {
+pub(crate) async fn tag_resource(
+    context: &Context<'_>,
+    input: TagResourceInput,
+) -> Result<EmptyOutput> {
     check_tags(&input.tags)?;
-    group(context, &input.resource_arn)?.tag(context, input.tags).await.map(|()| Done {})
+    group(context, &input.resource_arn)?.tag(context, input.tags).await.map(|()| EmptyOutput {})
 }
 
-pub(crate) async fn tag_log_group(context: &Context<'_>, input: TagLogGroupInput) -> Result<Done> {
+pub(crate) async fn tag_log_group(
+    context: &Context<'_>,
+    input: TagLogGroupInput,
+) -> Result<EmptyOutput> {
     check_tags(&input.tags)?;
     let mut group = group(context, &input.log_group_name)?;
     // This call's model has no error for the limit.
     group.too_many = invalid(group.too_many.message());
-    group.tag(context, input.tags).await.map(|()| Done {})
+    group.tag(context, input.tags).await.map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn untag_resource(
     context: &Context<'_>,
     input: UntagResourceInput,
-) -> Result<Done> {
-    group(context, &input.resource_arn)?.untag(context, input.tag_keys).await.map(|()| Done {})
+) -> Result<EmptyOutput> {
+    group(context, &input.resource_arn)?
+        .untag(context, input.tag_keys)
+        .await
+        .map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn untag_log_group(
     context: &Context<'_>,
     input: UntagLogGroupInput,
-) -> Result<Done> {
-    group(context, &input.log_group_name)?.untag(context, input.tags).await.map(|()| Done {})
+) -> Result<EmptyOutput> {
+    group(context, &input.log_group_name)?.untag(context, input.tags).await.map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn list_tags_for_resource(

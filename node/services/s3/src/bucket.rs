@@ -9,12 +9,12 @@ use api_wire::arn::{Arn, partition_of};
 use api_wire::error::{self, ApiError};
 use api_wire::tags::Tags;
 use api_wire::types::AccountId;
-use node_core::access::Policy;
-use node_core::routing::catalog::{CatalogView, Resource};
+use node_core::access::CompiledPolicy;
+use node_core::routing::catalog::{CatalogView, ParsedResource};
 use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
-use node_core::service::update::{Attributes, difference, set_attributes};
-use node_core::service::{Request, fresh_invocation};
+use node_core::service::update::{AttributeStrings, difference, set_attributes};
+use node_core::service::{ServiceRequest, fresh_invocation};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceRecord,
     ResourceType,
@@ -48,18 +48,18 @@ pub(crate) fn key(name: &str) -> ResourceKey {
 
 /// A bucket that the gateway serves, or is about to create.
 #[derive(Clone)]
-pub(crate) struct Bucket {
+pub(crate) struct GatewayBucket {
     pub(crate) name: String,
     pub(crate) owner: String,
     pub(crate) region: String,
     pub(crate) record: Option<ResourceRecord>,
-    pub(crate) policy: Option<Arc<Policy>>,
+    pub(crate) policy: Option<Arc<CompiledPolicy>>,
 }
 
 /// The type of a bucket's view, which caches its compiled policy.
 struct Viewed;
 
-impl Resource for Viewed {
+impl ParsedResource for Viewed {
     const TYPE: ResourceType = ResourceType::Bucket;
 
     fn parse(_: &ResourceRecord) -> Viewed {
@@ -67,26 +67,26 @@ impl Resource for Viewed {
     }
 }
 
-impl Bucket {
+impl GatewayBucket {
     /// A bucket without a record.
-    pub(crate) fn new(name: &str, owner: String, region: String) -> Bucket {
-        Bucket { name: name.to_owned(), owner, region, record: None, policy: None }
+    pub(crate) fn new(name: &str, owner: String, region: String) -> GatewayBucket {
+        GatewayBucket { name: name.to_owned(), owner, region, record: None, policy: None }
     }
 
     /// The bucket, if the local catalog has its record.
-    pub(crate) fn here(catalog: &CatalogView, name: &str) -> Option<Bucket> {
-        let view = catalog.resource_here::<Viewed>(&key(name))?;
-        Some(Bucket {
+    pub(crate) fn here(catalog: &CatalogView, name: &str) -> Option<GatewayBucket> {
+        let view = catalog.local_resource::<Viewed>(&key(name))?;
+        Some(GatewayBucket {
             record: Some(view.record.clone()),
             policy: view.target(Arn::new("s3", "", "", name)).policy.clone(),
-            ..Bucket::summary(name, &view.record)
+            ..GatewayBucket::summary(name, &view.record)
         })
     }
 
     /// The owner and the region, without a copy of the record.
-    pub(crate) fn summary(name: &str, record: &ResourceRecord) -> Bucket {
+    pub(crate) fn summary(name: &str, record: &ResourceRecord) -> GatewayBucket {
         let attribute = |name: &str| record.attributes.get(name).cloned().unwrap_or_default();
-        Bucket::new(name, attribute(OWNER), attribute(REGION))
+        GatewayBucket::new(name, attribute(OWNER), attribute(REGION))
     }
 
     pub(crate) fn arn(&self) -> String {
@@ -113,20 +113,21 @@ impl Bucket {
     /// Changes attributes, and an empty value removes one. `check` sees the bucket as it is then.
     pub(crate) async fn set(
         &self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         changes: &[(&str, String)],
-        check: &(dyn Fn(&Bucket) -> Result<(), ApiError> + Sync),
+        check: &(dyn Fn(&GatewayBucket) -> Result<(), ApiError> + Sync),
     ) -> Result<(), ApiError> {
         let catalog = &request.backend.catalog;
         let plan = || {
-            let now = Bucket::here(catalog, &self.name).ok_or_else(errors::no_such_bucket)?;
+            let now =
+                GatewayBucket::here(catalog, &self.name).ok_or_else(errors::no_such_bucket)?;
             self.check_exists(catalog)?;
             check(&now)?;
             let changed = changes
                 .iter()
                 .filter(|(name, value)| now.attribute(name).map_or("", String::as_str) != value)
                 .map(|(name, value)| ((*name).to_owned(), value.clone()));
-            let changed = Attributes::from_iter(changed);
+            let changed = AttributeStrings::from_iter(changed);
             Ok(now.record.filter(|_| !changed.is_empty()).map(|it| set_attributes(&it, changed)))
         };
         request.update_catalog_idempotently(&plan).await.map(drop)
@@ -145,16 +146,16 @@ impl Bucket {
     }
 
     /// Whether an earlier attempt of this call made the record.
-    pub(crate) fn was_created_by(&self, request: &Request<'_>) -> bool {
+    pub(crate) fn was_created_by(&self, request: &ServiceRequest<'_>) -> bool {
         self.attribute(CREATOR) == Some(&hex::encode(&request.invocation))
     }
 
     /// Creates the record with these tags and settings, unless it exists.
     pub(crate) async fn register(
         &self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         tags: Tags,
-        mut complete: Attributes,
+        mut complete: AttributeStrings,
     ) -> Result<(), ApiError> {
         let given = BTreeMap::from([(OWNER.to_owned(), self.owner.clone())]);
         complete.extend(given.clone());
@@ -173,9 +174,9 @@ impl Bucket {
     }
 
     /// Gives the record to this owner in one step. Only its region and its tags stay.
-    pub(crate) async fn replace(&self, request: &Request<'_>) -> Result<(), ApiError> {
+    pub(crate) async fn replace(&self, request: &ServiceRequest<'_>) -> Result<(), ApiError> {
         let plan = || {
-            let before = Bucket::here(&request.backend.catalog, &self.name);
+            let before = GatewayBucket::here(&request.backend.catalog, &self.name);
             let before = before.ok_or_else(errors::no_such_bucket)?;
             let after =
                 [(OWNER.to_owned(), self.owner.clone()), (REGION.to_owned(), before.region)];
@@ -187,10 +188,12 @@ impl Bucket {
     }
 
     /// Deletes the record, unless it is gone.
-    pub(crate) async fn unregister(&self, request: &Request<'_>) -> Result<(), ApiError> {
+    pub(crate) async fn unregister(&self, request: &ServiceRequest<'_>) -> Result<(), ApiError> {
         match request.catalog_answer(CatalogOp::DeleteResource(key(&self.name))).await? {
-            CatalogAnswer::Rejected(why) if why.reason() != RejectionReason::NoSuchResource => {
-                Err(unexpected_reply(&why))
+            CatalogAnswer::Rejected(reason)
+                if reason.reason() != RejectionReason::NoSuchResource =>
+            {
+                Err(unexpected_reply(&reason))
             }
             _ => Ok(()),
         }

@@ -3,9 +3,9 @@
 
 use std::sync::OnceLock;
 
-use api_s3::form::Form;
-use api_s3::input::{self, Input, header};
-use api_s3::payload::Payload;
+use api_s3::form::UploadForm;
+use api_s3::input::{self, S3Input, header};
+use api_s3::payload::UploadPayload;
 use api_s3::{FRAMING, Operation, errors, names, signature, versions};
 use api_wire::error::ApiError;
 use api_wire::protocol::{Body, ByteStream};
@@ -14,26 +14,32 @@ use futures::StreamExt;
 use http::header::{ACCESS_CONTROL_EXPOSE_HEADERS, ORIGIN};
 use http::request::Parts;
 use http::{HeaderValue, Response};
-use node_core::service::{self, Arrival, Call, Request, Responding, StreamingService};
+use node_core::service::{
+    self, PendingResponse, ServiceApiCall, ServiceRequest, StreamingRequest, StreamingService,
+};
 
-use crate::bucket::Bucket;
-use crate::objects::Objects;
-use crate::ops::{self, Content, Context, Reply};
-use crate::permissions::Wanted;
-use crate::slots::Slots;
-use crate::transfer::{self, Checksums};
+use crate::bucket::GatewayBucket;
+use crate::objects::GatewayObjects;
+use crate::ops::{self, RequestContent, S3Context, S3Reply};
+use crate::permissions::RequestedAccess;
+use crate::slots::TransferSlots;
+use crate::transfer::{self, BodyChecksums};
 
-pub(crate) struct Gateway {
-    pub(crate) objects: Objects,
+pub(crate) struct S3Gateway {
+    pub(crate) objects: GatewayObjects,
     pub(crate) domains: Vec<String>,
-    pub(crate) slots: Slots,
+    pub(crate) slots: TransferSlots,
 }
 
-impl StreamingService for Gateway {
-    fn answer<'a>(&'a self, arrival: &'a Arrival<'a>, body: ByteStream) -> Responding<'a> {
+impl StreamingService for S3Gateway {
+    fn answer<'a>(
+        &'a self,
+        arrival: &'a StreamingRequest<'a>,
+        body: ByteStream,
+    ) -> PendingResponse<'a> {
         Box::pin(async move {
             let mut head = arrival.head.clone();
-            let reply = match Input::parse(&mut head, &self.domains) {
+            let reply = match S3Input::parse(&mut head, &self.domains) {
                 Ok(input) if input.operation == Operation::PostObject => {
                     self.answer_form(arrival, head, input, body).await
                 }
@@ -65,14 +71,14 @@ fn sandbox(headers: &mut http::HeaderMap) {
     }
 }
 
-impl Gateway {
+impl S3Gateway {
     async fn answer_call(
         &self,
-        arrival: &Arrival<'_>,
+        arrival: &StreamingRequest<'_>,
         head: Parts,
-        input: Input,
+        input: S3Input,
         body: ByteStream,
-    ) -> Reply {
+    ) -> S3Reply {
         let chain = OnceLock::new();
         let verify = |secret: &str, now_ms| {
             signature::verify(&head, &input, secret, now_ms).map(|found| drop(chain.set(found)))
@@ -81,15 +87,16 @@ impl Gateway {
         let mut request = arrival.authenticate(call, &head, &verify).await?;
         let mut share = arrival.share();
         let reply = async {
-            let payload = Payload::new(&head.headers, chain.into_inner().flatten())?;
-            let (length, checksums) = (payload.left(), Checksums::default());
+            let payload = UploadPayload::new(&head.headers, chain.into_inner().flatten())?;
+            let (length, checksums) = (payload.left(), BodyChecksums::default());
             let data = transfer::verified(body, payload, checksums.clone());
             let content = match input.operation {
                 Operation::PutObject | Operation::UploadPart => {
-                    Content::Data(data, length, checksums)
+                    RequestContent::Data(data, length, checksums)
                 }
                 other => {
-                    Content::of(other, transfer::document(other, data, &mut share).await?).await?
+                    RequestContent::of(other, transfer::document(other, data, &mut share).await?)
+                        .await?
                 }
             };
             self.execute(&mut request, &input, content).await
@@ -103,32 +110,34 @@ impl Gateway {
 
     async fn answer_form(
         &self,
-        arrival: &Arrival<'_>,
+        arrival: &StreamingRequest<'_>,
         mut head: Parts,
-        mut input: Input,
+        mut input: S3Input,
         body: ByteStream,
-    ) -> Reply {
+    ) -> S3Reply {
         let (mut form, file_name, file) = transfer::form(arrival, body).await?;
         let fields = form.complete(&mut input, &file_name)?;
-        let file = transfer::verified(file, Payload::new(&fields, None)?, Checksums::default());
+        let file =
+            transfer::verified(file, UploadPayload::new(&fields, None)?, BodyChecksums::default());
         head.headers.extend(fields);
         let call = call(&input, form.caller()?, &head);
-        let verify = |secret: &str, _| Form::verify(&form, secret);
+        let verify = |secret: &str, _| UploadForm::verify(&form, secret);
         let mut request = arrival.authenticate(call, &head, &verify).await?;
         let sizes = form.check_policy(request.backend.env.clock.now().0)?;
-        let reply = self.execute(&mut request, &input, Content::File(form, sizes, file)).await;
+        let reply =
+            self.execute(&mut request, &input, RequestContent::File(form, sizes, file)).await;
         reply.map_err(|error| errors::naming(error, &input.bucket, &input.key))
     }
 
     async fn execute(
         &self,
-        request: &mut Request<'_>,
-        input: &Input,
-        mut content: Content<'_>,
-    ) -> Reply {
+        request: &mut ServiceRequest<'_>,
+        input: &S3Input,
+        mut content: RequestContent<'_>,
+    ) -> S3Reply {
         let bucket = self.authorize(request, input, &mut content).await?;
         let slots = self.slots.take(request, input.operation).await?;
-        let context = Context { request, objects: &self.objects, input, bucket };
+        let context = S3Context { request, objects: &self.objects, input, bucket };
         let response = ops::execute(&context, content).await?;
         Ok(response.map(|body| match body {
             // A download keeps its slot until it ends.
@@ -142,17 +151,17 @@ impl Gateway {
     /// Finds the bucket and checks the permissions. Marks the keys that may not be deleted.
     async fn authorize(
         &self,
-        request: &mut Request<'_>,
-        input: &Input,
-        content: &mut Content<'_>,
-    ) -> Result<Bucket, ApiError> {
+        request: &mut ServiceRequest<'_>,
+        input: &S3Input,
+        content: &mut RequestContent<'_>,
+    ) -> Result<GatewayBucket, ApiError> {
         let region = match &*content {
-            Content::NewBucket(Some(region), _) => region.to_string(),
+            RequestContent::NewBucket(Some(region), _) => region.to_string(),
             _ => request.call.caller.region.to_string(),
         };
         let bucket = match input.operation {
             Operation::ListBuckets | Operation::CreateBucket => {
-                Bucket::new(&input.bucket, request.call.caller.account.to_string(), region)
+                GatewayBucket::new(&input.bucket, request.call.caller.account.to_string(), region)
             }
             _ => self.bucket(request, &input.bucket, "x-amz-expected-bucket-owner").await?,
         };
@@ -162,9 +171,13 @@ impl Gateway {
             ),
             None => None,
         };
-        let wanted =
-            Wanted { input, bucket: &bucket, source: source.as_ref(), tags: &content.tags() };
-        let Content::Deletions { keys, .. } = content else {
+        let wanted = RequestedAccess {
+            input,
+            bucket: &bucket,
+            source: source.as_ref(),
+            tags: &content.tags(),
+        };
+        let RequestContent::Deletions { keys, .. } = content else {
             request
                 .check_permissions(&|request| wanted.check(request, &input.key, input.version()))
                 .await?;
@@ -174,7 +187,7 @@ impl Gateway {
         for (object, verdict) in keys {
             tokio::task::consume_budget().await;
             let (key, version) = (object.key.as_str(), object.version.as_deref());
-            let check = |request: &Request<'_>| wanted.check(request, key, version);
+            let check = |request: &ServiceRequest<'_>| wanted.check(request, key, version);
             *verdict = match names::check_key(key).and(version.map_or(Ok(()), versions::check_id)) {
                 Ok(()) if is_current => check(request),
                 // Its first denial reads the caller's policies again, and once is enough.
@@ -190,10 +203,10 @@ impl Gateway {
 
     async fn bucket(
         &self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         name: &str,
         owner_header: &str,
-    ) -> Result<Bucket, ApiError> {
+    ) -> Result<GatewayBucket, ApiError> {
         let bucket = self.objects.bucket(name).await?;
         match header(&request.head.headers, owner_header) {
             Some(expected) if expected != bucket.owner => {
@@ -204,12 +217,17 @@ impl Gateway {
     }
 }
 
-fn call(input: &Input, caller: Caller, head: &Parts) -> Call {
-    Call::streamed(service::Operation(input.operation.spec()), caller, FRAMING, &head.headers)
+fn call(input: &S3Input, caller: Caller, head: &Parts) -> ServiceApiCall {
+    ServiceApiCall::streamed(
+        service::DynOperation(input.operation.spec()),
+        caller,
+        FRAMING,
+        &head.headers,
+    )
 }
 
 /// S3 Control has a further element around its errors.
-fn fail(arrival: &Arrival<'_>, error: &ApiError) -> Response<Body> {
+fn fail(arrival: &StreamingRequest<'_>, error: &ApiError) -> Response<Body> {
     FRAMING.fail(error, arrival.request_id).map(|body| match body {
         Body::Whole(bare) if input::is_for_control(arrival.head) => {
             let opened =

@@ -3,10 +3,12 @@
 use api_wire::error::ApiError;
 use futures::future::BoxFuture;
 use http::request::Parts;
-use node_core::metrics::Page;
-use node_core::service::{Backend, Dispatch, Request, Responding, Service, StreamingService};
+use node_core::metrics::MetricsPage;
+use node_core::service::{
+    Backend, Dispatch, PendingResponse, Service, ServiceRequest, StreamingService,
+};
 use node_core::workers::Workers;
-use node_object_store::{StoreConfig, TierConfig, Tiering};
+use node_object_store::{StoreConfig, TierConfig, TieredStorage};
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 
 mod bucket;
@@ -20,10 +22,10 @@ mod permissions;
 mod slots;
 mod transfer;
 
-use gateway::Gateway;
+use gateway::S3Gateway;
 pub use metrics::METRICS;
 use metrics::TRANSFER_SLOTS;
-pub use objects::Objects;
+pub use objects::GatewayObjects;
 pub use outline::buckets_of;
 
 /// A node's settings for S3. All nodes of a cluster must use the same store.
@@ -40,36 +42,36 @@ pub struct S3Config {
 }
 
 /// The service.
-pub struct S3 {
-    gateway: Gateway,
-    tiering: Tiering,
+pub struct S3Service {
+    gateway: S3Gateway,
+    tiering: TieredStorage,
 }
 
-impl S3 {
+impl S3Service {
     /// Creates the service.
-    pub fn new(backend: &Backend, config: &S3Config) -> S3 {
-        let gateway = Gateway {
-            objects: Objects::new(backend, config),
+    pub fn new(backend: &Backend, config: &S3Config) -> S3Service {
+        let gateway = S3Gateway {
+            objects: GatewayObjects::new(backend, config),
             domains: config.domains.clone(),
-            slots: slots::Slots::new(),
+            slots: slots::TransferSlots::new(),
         };
-        let tiering = Tiering::start(backend, config.tier.as_ref());
-        S3 { gateway, tiering }
+        let tiering = TieredStorage::start(backend, config.tier.as_ref());
+        S3Service { gateway, tiering }
     }
 }
 
-impl Dispatch for S3 {
+impl Dispatch for S3Service {
     fn signing_name(&self) -> &'static str {
         api_s3::SERVICE.signing_name
     }
 
     /// All requests for S3 are streamed, so the registry recognises none.
-    fn dispatch<'a>(&'a self, request: &'a mut Request<'_>) -> Responding<'a> {
+    fn dispatch<'a>(&'a self, request: &'a mut ServiceRequest<'_>) -> PendingResponse<'a> {
         Box::pin(std::future::ready(request.without_handler()))
     }
 }
 
-impl Service for S3 {
+impl Service for S3Service {
     fn streaming(&self, head: &Parts) -> Option<&dyn StreamingService> {
         api_s3::input::is_for_s3(head).then_some(&self.gateway)
     }
@@ -94,7 +96,7 @@ impl Service for S3 {
         self.tiering.add_workers(backend, workers);
     }
 
-    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         page.gauge(&TRANSFER_SLOTS, [], self.gateway.slots.used());
         let events = &self.gateway.objects.events;
         events.totals.collect(events.backlog(), page);

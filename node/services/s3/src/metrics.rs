@@ -2,7 +2,7 @@
 
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 
 node_core::declare_metrics! {
     /// The metrics about S3.
@@ -31,7 +31,7 @@ impl EventTotals {
         self.dropped.fetch_add(dropped, Relaxed);
     }
 
-    pub(crate) fn collect(&self, waiting: usize, page: &mut Page) {
+    pub(crate) fn collect(&self, waiting: usize, page: &mut MetricsPage) {
         page.counter(&EVENTS_DELIVERED, [], self.delivered.load(Relaxed) as u64);
         page.counter(&EVENTS_DROPPED, [], self.dropped.load(Relaxed) as u64);
         page.gauge(&EVENTS_WAITING, [], waiting);

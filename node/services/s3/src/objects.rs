@@ -1,45 +1,45 @@
-//! Objects for the gateway and for other services. Every write passes through [`Objects::write`].
+//! Objects for the gateway and for other services. Every write passes through [`GatewayObjects::write`].
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
 use api_s3::input::PARTS_MAX;
-use api_s3::xml::{Completion, Part, StoreAnswer};
+use api_s3::xml::{Completion, StoreAnswer, UploadedPart};
 use api_s3::{Operation, errors, names, versions};
-use api_wire::error::{self, ApiError, Fault};
+use api_wire::error::{self, ApiError, FaultParty};
 use api_wire::protocol::Body;
 use api_wire::tags::Tags;
 use bytes::Bytes;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt, TryStreamExt};
 use http::{HeaderMap, Response};
-use node_core::access::Mode;
-use node_core::access::{Access, Requester};
+use node_core::access::AccessMode;
+use node_core::access::{AccessControl, Requester};
 use node_core::routing::catalog::CatalogView;
-use node_core::service::update::Attributes;
-use node_core::service::{Backend, Request, random_id};
-use node_object_store::{self as store, ObjectInfo, Store, StoreConfig, StoreRequest, found};
+use node_core::service::update::AttributeStrings;
+use node_core::service::{Backend, ServiceRequest, random_id};
+use node_object_store::{self as store, ObjectInfo, ObjectStore, StoreConfig, StoreRequest, found};
 use raft::command::catalog::{CLUSTER_ACCOUNT, ResourceKey, ResourceType};
 use raft::env::Env;
 use tokio::sync::{Mutex, MutexGuard};
 
 use crate::S3Config;
-use crate::bucket::Bucket;
-use crate::events::{Cause, Events, Written};
+use crate::bucket::GatewayBucket;
+use crate::events::{BucketEvents, WriteCause, WrittenObject};
 use crate::permissions::check_internal;
 
 /// An upload of unknown length is sent in parts of this size.
 const PART_BYTES: usize = 8 << 20;
 /// The concurrent calls to the store for one `DeleteObjects`.
-const WRITES_AT_ONCE: usize = 8;
+const CONCURRENT_WRITES: usize = 8;
 
 /// Access to objects. Clones share the connections to the store.
 #[derive(Clone)]
-pub struct Objects {
-    pub(crate) store: Arc<dyn Store>,
-    pub(crate) events: Events,
-    access: Arc<Access>,
+pub struct GatewayObjects {
+    pub(crate) store: Arc<dyn ObjectStore>,
+    pub(crate) events: BucketEvents,
+    access: Arc<AccessControl>,
     catalog: Arc<CatalogView>,
     env: Env,
     timeout: Duration,
@@ -51,15 +51,15 @@ pub struct Objects {
 
 type Outcome = Result<Response<Body>, ApiError>;
 
-impl Objects {
+impl GatewayObjects {
     /// Access to the configured store.
-    pub fn new(backend: &Backend, config: &S3Config) -> Objects {
+    pub fn new(backend: &Backend, config: &S3Config) -> GatewayObjects {
         let store = config.store.open(&backend.env);
         let tier = config.tier.iter().map(|tier| &tier.prefix.bucket);
-        Objects {
+        GatewayObjects {
             has_store: !matches!(config.store, StoreConfig::None),
             reserved: config.reserved_buckets.iter().chain(tier).cloned().collect(),
-            events: Events::new(backend, store.clone()),
+            events: BucketEvents::new(backend, store.clone()),
             store,
             access: backend.access.clone(),
             catalog: backend.catalog.clone(),
@@ -80,7 +80,7 @@ impl Objects {
     /// a time. A stream that fails leaves no object.
     ///
     /// # Errors
-    /// The stream's error, or S3's, such as `AccessDenied`. See [`Store::call`] for the outcome.
+    /// The stream's error, or S3's, such as `AccessDenied`. See [`ObjectStore::call`] for the outcome.
     pub async fn put(
         &self,
         requester: &Requester,
@@ -94,7 +94,7 @@ impl Objects {
         let trace = headers.remove("x-amzn-trace-id");
         let bucket = &self.bucket(bucket).await?;
         check_internal(&self.access, requester, "PutObject", bucket, key, None)?;
-        let cause = Cause {
+        let cause = WriteCause {
             operation: Operation::PutObject,
             bucket,
             requester,
@@ -104,17 +104,17 @@ impl Objects {
         self.upload(cause, key, headers, body.into_stream()).await
     }
 
-    /// Checks the bucket and the permission for [`Objects::put`], and writes nothing.
+    /// Checks the bucket and the permission for [`GatewayObjects::put`], and writes nothing.
     ///
     /// # Errors
     /// S3's, such as `NoSuchBucket` or `AccessDenied`.
     pub async fn check_put(
         &self,
-        who: &Requester,
+        requester: &Requester,
         bucket: &str,
         key: &str,
     ) -> Result<(), ApiError> {
-        check_internal(&self.access, who, "PutObject", &self.bucket(bucket).await?, key, None)
+        check_internal(&self.access, requester, "PutObject", &self.bucket(bucket).await?, key, None)
     }
 
     /// Reads a whole object, or a version of it, of at most `bytes_max`.
@@ -157,7 +157,7 @@ impl Objects {
     /// S3's, if the store lacks the bucket or it is reserved.
     pub async fn assign(
         &self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         name: &str,
         owner: &str,
     ) -> Result<(), ApiError> {
@@ -171,23 +171,23 @@ impl Objects {
         let account = ResourceKey::new(ResourceType::Account, "", "", owner);
         let is_known =
             owner == CLUSTER_ACCOUNT || self.catalog.read(|c| c.resource(&account).is_some());
-        if !is_known && request.backend.access.mode() == Mode::Enforce {
+        if !is_known && request.backend.access.mode() == AccessMode::Enforce {
             return Err(errors::invalid_argument("The account does not exist."));
         }
         let region = request.call.caller.region.to_string();
-        let bucket = Bucket::new(name, owner.to_owned(), region);
+        let bucket = GatewayBucket::new(name, owner.to_owned(), region);
         match existing {
             Some(_) => bucket.replace(request).await,
-            None => bucket.register(request, Tags::new(), Attributes::new()).await,
+            None => bucket.register(request, Tags::new(), AttributeStrings::new()).await,
         }
     }
 
     /// A bucket that is served. Every access to an object starts here, and the store's other
     /// buckets count as missing.
-    pub(crate) async fn bucket(&self, name: &str) -> Result<Bucket, ApiError> {
+    pub(crate) async fn bucket(&self, name: &str) -> Result<GatewayBucket, ApiError> {
         names::check_bucket(name)?;
         self.catch_up().await?;
-        let bucket = Bucket::here(&self.catalog, name).filter(|_| !self.is_reserved(name));
+        let bucket = GatewayBucket::here(&self.catalog, name).filter(|_| !self.is_reserved(name));
         bucket.ok_or_else(|| errors::naming(errors::no_such_bucket(), name, ""))
     }
 
@@ -251,16 +251,16 @@ impl Objects {
     /// store rejected it. Fails as a whole if an outcome is unknown.
     pub(crate) async fn write(
         &self,
-        cause: Cause<'_>,
+        cause: WriteCause<'_>,
         requests: Vec<StoreRequest>,
     ) -> Result<Vec<Outcome>, ApiError> {
-        let objects = Vec::from_iter(requests.iter().map(Written::by));
+        let objects = Vec::from_iter(requests.iter().map(WrittenObject::by));
         // A write that the back-off rejects has no effect, so it must leave no intent.
         self.store.ready(&cause.bucket.name).await?;
         let intent = self.events.begin(cause, &objects).await?;
         // Deletes of one key's versions take turns, because each may change the current version.
         let keys = BTreeSet::from_iter(objects.iter().map(|object| &object.key)).len();
-        let at_once = if keys == objects.len() { WRITES_AT_ONCE } else { 1 };
+        let at_once = if keys == objects.len() { CONCURRENT_WRITES } else { 1 };
         let calls = Vec::from_iter(requests.into_iter().map(|request| self.store.call(request)));
         let (mut calls, mut outcomes) = (stream::iter(calls).buffered(at_once).boxed(), Vec::new());
         let mut unknown = None;
@@ -268,12 +268,12 @@ impl Objects {
             && let Some(outcome) = calls.next().await
         {
             match outcome {
-                Err(error) if error.spec().fault == Fault::Receiver => unknown = Some(error),
+                Err(error) if error.spec().fault == FaultParty::Receiver => unknown = Some(error),
                 outcome => outcomes.push(outcome),
             }
         }
         if let Some(intent) = intent {
-            let known = objects.into_iter().zip(&outcomes).map(|(object, outcome)| Written {
+            let known = objects.into_iter().zip(&outcomes).map(|(object, outcome)| WrittenObject {
                 etag: outcome.as_ref().ok().and_then(store::etag),
                 version: outcome.as_ref().ok().and_then(|it| store::version(it.headers())),
                 has_failed: outcome.is_err(),
@@ -285,15 +285,15 @@ impl Objects {
         unknown.map_or(Ok(outcomes), Err)
     }
 
-    /// [`Objects::write`] for one request.
-    pub(crate) async fn write_one(&self, cause: Cause<'_>, request: StoreRequest) -> Outcome {
+    /// [`GatewayObjects::write`] for one request.
+    pub(crate) async fn write_one(&self, cause: WriteCause<'_>, request: StoreRequest) -> Outcome {
         self.write(cause, vec![request]).await?.pop().ok_or_else(error::internal_failure)?
     }
 
     /// Writes data of unknown length. Stores need a length, so large data goes in parts.
     pub(crate) async fn upload(
         &self,
-        cause: Cause<'_>,
+        cause: WriteCause<'_>,
         key: &str,
         headers: HeaderMap,
         pieces: BoxStream<'_, Result<Bytes, ApiError>>,
@@ -310,7 +310,7 @@ impl Objects {
         } else {
             let create = request(Operation::CreateMultipartUpload, Body::default());
             let created: StoreAnswer =
-                store::ask(&*self.store, StoreRequest { headers, ..create }).await?;
+                store::request_document(&*self.store, StoreRequest { headers, ..create }).await?;
             let request =
                 |operation, body| request(operation, body).with("uploadId", &created.upload_id);
             let unfinished = self.events.track_upload(cause.bucket, key, &created.upload_id).await;
@@ -323,7 +323,7 @@ impl Objects {
                 let upload = request(Operation::UploadPart, Body::Whole(part));
                 let response = self.store.call(upload.with("partNumber", part_number)).await?;
                 let e_tag = store::etag(&response).ok_or_else(store::nonsense)?;
-                completion.parts.push(Part { part_number, e_tag });
+                completion.parts.push(UploadedPart { part_number, e_tag });
                 part = parts.next().await?;
                 cause.bucket.check_exists(&self.catalog)?;
             }

@@ -3,17 +3,19 @@
 //! Calls of clients and of other services all get their target from [`describe`]. So none misses
 //! the bucket's owner, its policy or its public access block.
 
-use api_s3::input::{Input, header};
+use api_s3::input::{S3Input, header};
 use api_s3::routes::{ENCRYPTION, STORAGE_CLASS};
 use api_s3::{Operation, errors, names};
-use api_wire::endpoint::Scheme;
+use api_wire::endpoint::UrlScheme;
 use api_wire::error::ApiError;
 use api_wire::tags::Tags;
 use http::request::Parts;
-use node_core::access::{Access, Keys, Principal, Requester, Target, request_tags};
-use node_core::service::Request;
+use node_core::access::{
+    AccessControl, ConditionKeys, PolicyTarget, Principal, Requester, request_tags,
+};
+use node_core::service::ServiceRequest;
 
-use crate::bucket::{Bucket, IS_PUBLIC};
+use crate::bucket::{GatewayBucket, IS_PUBLIC};
 
 const ACL_KEY: &str = "s3:x-amz-acl";
 const OWNER_ACL: &str = "bucket-owner-full-control";
@@ -29,39 +31,41 @@ const UNKNOWN_KEYS: [&str; 7] = [
 ];
 
 /// What a request asks for.
-pub(crate) struct Wanted<'a> {
-    pub(crate) input: &'a Input,
-    pub(crate) bucket: &'a Bucket,
+pub(crate) struct RequestedAccess<'a> {
+    pub(crate) input: &'a S3Input,
+    pub(crate) bucket: &'a GatewayBucket,
     /// The bucket of the object to copy.
-    pub(crate) source: Option<&'a Bucket>,
+    pub(crate) source: Option<&'a GatewayBucket>,
     /// The tags in the body.
     pub(crate) tags: &'a Tags,
 }
 
-impl Wanted<'_> {
+impl RequestedAccess<'_> {
     /// Checks the operation on one key, which is empty for a bucket.
     pub(crate) fn check(
         &self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         key: &str,
         version: Option<&str>,
     ) -> Result<(), ApiError> {
-        let (input, who, route) = (self.input, &request.requester, self.input.operation.route());
+        let (input, requester, route) =
+            (self.input, &request.requester, self.input.operation.route());
         let own_keys = self.condition_keys(request.head)?;
-        let authorize = |action: &str, bucket: &Bucket, key: &str, version: Option<&str>| {
-            let (action, target, keys) = describe(who, action, bucket, key, version, &own_keys);
+        let authorize = |action: &str, bucket: &GatewayBucket, key: &str, version: Option<&str>| {
+            let (action, target, keys) =
+                describe(requester, action, bucket, key, version, &own_keys);
             request.authorize(&action, &target, &keys)
         };
         let (action, target, keys) =
-            describe(who, route.action, self.bucket, key, version, &own_keys);
+            describe(requester, route.action, self.bucket, key, version, &own_keys);
         if route.selector == "policy" {
             request.name_resource(&target.arn);
-            if who.account() != Some(&self.bucket.owner) {
+            if requester.account() != Some(&self.bucket.owner) {
                 let reason = "because only the bucket's own account may do so";
                 return request.deny(&action, &target.arn, reason);
             }
             // Otherwise a careless `Deny` would lock everyone out for good.
-            if matches!(who.identity.principal, Principal::Root { .. }) {
+            if matches!(requester.identity.principal, Principal::Root { .. }) {
                 return Ok(());
             }
         }
@@ -83,7 +87,7 @@ impl Wanted<'_> {
         Ok(())
     }
 
-    fn condition_keys(&self, head: &Parts) -> Result<Keys, ApiError> {
+    fn condition_keys(&self, head: &Parts) -> Result<ConditionKeys, ApiError> {
         let input = self.input;
         let mut tags = self.tags.clone();
         tags.extend(names::pairs(header(&input.headers, "x-amz-tagging").unwrap_or_default())?);
@@ -126,8 +130,8 @@ impl Wanted<'_> {
         }
         // The node accepts nothing older than 1.2. It cannot tell what a proxy has accepted.
         if head.headers.contains_key("x-forwarded-proto") {
-            keys.add("s3:TlsVersion", Keys::UNKNOWN);
-        } else if head.extensions.get::<Scheme>() == Some(&Scheme::Https) {
+            keys.add("s3:TlsVersion", ConditionKeys::UNKNOWN);
+        } else if head.extensions.get::<UrlScheme>() == Some(&UrlScheme::Https) {
             keys.add("s3:TlsVersion", "1.2");
         }
         Ok(keys)
@@ -137,12 +141,12 @@ impl Wanted<'_> {
 /// Only the first call of a multipart upload has its encryption and its ACL, and that call was
 /// checked. So a later call passes if it would with any of their values.
 fn with_settings_of_upload(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     action: &str,
-    target: &Target,
-    keys: Keys,
-) -> Keys {
-    let passes = |keys: &Keys| {
+    target: &PolicyTarget,
+    keys: ConditionKeys,
+) -> ConditionKeys {
+    let passes = |keys: &ConditionKeys| {
         request.backend.access.denial(&request.requester, action, target, keys).is_none()
     };
     if passes(&keys) {
@@ -155,36 +159,37 @@ fn with_settings_of_upload(
 
 /// Checks a call from another service of this node. `action` has no prefix.
 pub(crate) fn check_internal(
-    access: &Access,
-    who: &Requester,
+    access: &AccessControl,
+    requester: &Requester,
     action: &str,
-    bucket: &Bucket,
+    bucket: &GatewayBucket,
     key: &str,
     version: Option<&str>,
 ) -> Result<(), ApiError> {
-    let mut keys = Keys::default();
+    let mut keys = ConditionKeys::default();
     if action == "PutObject" {
         // Firehose sends this ACL on AWS, and its guide's policy for other accounts demands it.
         keys = keys.with(ACL_KEY, OWNER_ACL).with("s3:ObjectCreationOperation", "true");
     }
-    let (action, target, keys) = describe(who, action, bucket, key, version, &keys);
-    let checked = access.check(who, &action, &target, &keys);
+    let (action, target, keys) = describe(requester, action, bucket, key, version, &keys);
+    let checked = access.check(requester, &action, &target, &keys);
     checked.map_err(|denied| errors::access_denied(denied.to_string()))
 }
 
 /// The action, the target and all condition keys of an access.
 fn describe(
-    who: &Requester,
+    requester: &Requester,
     action: &str,
-    bucket: &Bucket,
+    bucket: &GatewayBucket,
     key: &str,
     version: Option<&str>,
-    own_keys: &Keys,
-) -> (String, Target, Keys) {
+    own_keys: &ConditionKeys,
+) -> (String, PolicyTarget, ConditionKeys) {
     let owner = bucket.owner.as_str();
     let keys =
         own_keys.clone().with("aws:ResourceAccount", owner).with("s3:ResourceAccount", owner);
-    let keys = UNKNOWN_KEYS.into_iter().fold(keys, |keys, name| keys.with(name, Keys::UNKNOWN));
+    let keys =
+        UNKNOWN_KEYS.into_iter().fold(keys, |keys, name| keys.with(name, ConditionKeys::UNKNOWN));
     let (action, keys) = match version {
         Some(id) => (action.replace("Object", "ObjectVersion"), keys.with("s3:VersionId", id)),
         None => (action.to_owned(), keys),
@@ -196,15 +201,15 @@ fn describe(
     };
     // Without the policy, the engine denies every other account.
     let is_restricted = bucket.attribute(IS_PUBLIC).is_some()
-        && who.account() != Some(owner)
-        && !matches!(who.identity.principal, Principal::Service { .. })
+        && requester.account() != Some(owner)
+        && !matches!(requester.identity.principal, Principal::Service { .. })
         && bucket.public_access_block().is_some_and(|block| block.restrict_public_buckets);
     let policy = bucket.policy.clone().filter(|_| !is_restricted);
     // A bucket's ARN names no region.
     let region = bucket.region.clone();
     (
         format!("s3:{action}"),
-        Target { region, policy, ..Target::new(arn, "", &bucket.tags()) },
+        PolicyTarget { region, policy, ..PolicyTarget::new(arn, "", &bucket.tags()) },
         keys,
     )
 }

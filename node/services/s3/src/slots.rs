@@ -10,7 +10,7 @@ use api_s3::input::header;
 use api_s3::{Operation, errors};
 use api_wire::error::ApiError;
 use http::header::{AUTHORIZATION, CONTENT_LENGTH};
-use node_core::service::Request;
+use node_core::service::ServiceRequest;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
@@ -19,15 +19,15 @@ const SLOTS: usize = 256;
 /// A form upload holds its file, up to a part of 8 MiB.
 const FORM_SLOTS_MAX: u32 = 8;
 
-pub(crate) struct Slots {
+pub(crate) struct TransferSlots {
     all: Arc<Semaphore>,
     /// By principal, and by whether the request is presigned.
     shares: Mutex<BTreeMap<(String, bool), Weak<Semaphore>>>,
 }
 
-impl Slots {
-    pub(crate) fn new() -> Slots {
-        Slots { all: Arc::new(Semaphore::new(SLOTS)), shares: Mutex::default() }
+impl TransferSlots {
+    pub(crate) fn new() -> TransferSlots {
+        TransferSlots { all: Arc::new(Semaphore::new(SLOTS)), shares: Mutex::default() }
     }
 
     pub(crate) fn used(&self) -> usize {
@@ -37,7 +37,7 @@ impl Slots {
     /// Waits for a request's slots. Fails with `SlowDown` after the node's timeout.
     pub(crate) async fn take(
         &self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         operation: Operation,
     ) -> Result<[OwnedSemaphorePermit; 2], ApiError> {
         let (headers, is_form) = (&request.head.headers, operation == Operation::PostObject);

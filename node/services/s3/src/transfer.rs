@@ -3,9 +3,9 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 
-use api_s3::form::Form;
+use api_s3::form::UploadForm;
 use api_s3::input::header;
-use api_s3::payload::Payload;
+use api_s3::payload::UploadPayload;
 use api_s3::{Operation, errors};
 use api_wire::error::{self, ApiError};
 use api_wire::protocol::ByteStream;
@@ -13,8 +13,8 @@ use bytes::Bytes;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt, TryStreamExt};
 use http::HeaderMap;
-use node_core::service::Arrival;
-use raft::env::Share;
+use node_core::service::StreamingRequest;
+use raft::env::MemoryShare;
 
 /// Enough for 10,000 parts, or for 1,000 of the longest keys.
 const LIST_BYTES_MAX: usize = 2 << 20;
@@ -25,23 +25,27 @@ const FIELDS_MAX: usize = 200;
 /// How far the parser of a form may read before it has found the file.
 const READ_AHEAD_BYTES_MAX: usize = 4 << 20;
 
-pub(crate) type Pieces<'a> = BoxStream<'a, Result<Bytes, ApiError>>;
+pub(crate) type BodyPieces<'a> = BoxStream<'a, Result<Bytes, ApiError>>;
 
 /// A body's checksums as headers. They are set once it is verified.
-pub(crate) type Checksums = Arc<OnceLock<HeaderMap>>;
+pub(crate) type BodyChecksums = Arc<OnceLock<HeaderMap>>;
 
 /// The data of a body. The piece that completes the declared length is withheld until the whole
 /// body is verified. So a store never receives all of a wrong body.
-pub(crate) fn verified(raw: Pieces<'_>, payload: Payload, checksums: Checksums) -> Pieces<'_> {
+pub(crate) fn verified(
+    raw: BodyPieces<'_>,
+    payload: UploadPayload,
+    checksums: BodyChecksums,
+) -> BodyPieces<'_> {
     let reader = Reader { raw, input: Bytes::new(), payload: Some(payload), checksums };
     stream::try_unfold(reader, Reader::next).boxed()
 }
 
 struct Reader<'a> {
-    raw: Pieces<'a>,
+    raw: BodyPieces<'a>,
     input: Bytes,
-    payload: Option<Payload>,
-    checksums: Checksums,
+    payload: Option<UploadPayload>,
+    checksums: BodyChecksums,
 }
 
 impl Reader<'_> {
@@ -75,8 +79,8 @@ impl Reader<'_> {
 /// Reads an XML body within the node's budget for bodies.
 pub(crate) async fn document(
     operation: Operation,
-    mut data: Pieces<'_>,
-    share: &mut Share,
+    mut data: BodyPieces<'_>,
+    share: &mut MemoryShare,
 ) -> Result<Bytes, ApiError> {
     let bytes_max = match operation {
         Operation::CompleteMultipartUpload | Operation::DeleteObjects => LIST_BYTES_MAX,
@@ -90,7 +94,7 @@ pub(crate) async fn document(
     Ok(whole.into())
 }
 
-fn count(piece: &[u8], share: &mut Share, bytes_max: usize) -> Result<(), ApiError> {
+fn count(piece: &[u8], share: &mut MemoryShare, bytes_max: usize) -> Result<(), ApiError> {
     if share.bytes() + piece.len() > bytes_max {
         return Err(error::request_too_large(bytes_max));
     }
@@ -99,9 +103,9 @@ fn count(piece: &[u8], share: &mut Share, bytes_max: usize) -> Result<(), ApiErr
 
 /// Reads a form up to its file. Returns the fields, the file's name and its data.
 pub(crate) async fn form<'a>(
-    arrival: &'a Arrival<'a>,
+    arrival: &'a StreamingRequest<'a>,
     body: ByteStream,
-) -> Result<(Form, String, Pieces<'a>), ApiError> {
+) -> Result<(UploadForm, String, BodyPieces<'a>), ApiError> {
     let content_type = header(&arrival.head.headers, "content-type").unwrap_or_default();
     let boundary = multer::parse_boundary(content_type).map_err(form_error)?;
     let (mut share, is_at_file) = (arrival.share(), Arc::new(AtomicBool::new(false)));
@@ -113,7 +117,7 @@ pub(crate) async fn form<'a>(
         other => other,
     });
     let mut parser = multer::Multipart::new(body, boundary);
-    let (mut form, mut bytes) = (Form::default(), 0);
+    let (mut form, mut bytes) = (UploadForm::default(), 0);
     while let Some(field) = parser.next_field().await.map_err(form_error)? {
         let name = field.name().unwrap_or_default().to_ascii_lowercase();
         if name == "file" {

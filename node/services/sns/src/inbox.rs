@@ -22,12 +22,12 @@ const BYTES_MAX: usize = 2 << 20;
 
 /// The most recent messages, oldest first.
 #[derive(Debug, Default)]
-pub struct Inbox(Mutex<VecDeque<Received>>);
+pub struct DevInbox(Mutex<VecDeque<InboxMessage>>);
 
 /// An email or an SMS message.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct Received {
+pub(crate) struct InboxMessage {
     /// The email address or the phone number.
     pub(crate) to: String,
     /// `None` for SMS.
@@ -36,11 +36,11 @@ pub(crate) struct Received {
     pub(crate) message: String,
 }
 
-impl Inbox {
-    pub(crate) fn put(&self, received: Received) {
+impl DevInbox {
+    pub(crate) fn put(&self, received: InboxMessage) {
         let mut all = self.0.lock();
         all.push_back(received);
-        let mut bytes: usize = all.iter().map(Received::bytes).sum();
+        let mut bytes: usize = all.iter().map(InboxMessage::bytes).sum();
         while all.len() > MESSAGES_MAX || bytes > BYTES_MAX {
             bytes -= all.pop_front().map_or(0, |oldest| oldest.bytes());
         }
@@ -78,7 +78,7 @@ impl Inbox {
     }
 }
 
-impl Received {
+impl InboxMessage {
     fn bytes(&self) -> usize {
         self.to.len() + self.subject.as_ref().map_or(0, String::len) + self.message.len()
     }
@@ -91,9 +91,9 @@ mod tests {
     #[test]
     fn the_oldest_messages_are_dropped() {
         for (bytes, kept) in [(1, MESSAGES_MAX), (BYTES_MAX / 8, 7)] {
-            let inbox = Inbox::default();
+            let inbox = DevInbox::default();
             for number in 0..=kept {
-                inbox.put(Received {
+                inbox.put(InboxMessage {
                     to: number.to_string(),
                     subject: None,
                     message: "x".repeat(bytes),

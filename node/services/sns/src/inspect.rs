@@ -3,19 +3,23 @@
 use api_sqs::message_attributes::MessageAttribute;
 use api_wire::arn::Arn;
 use bytes::Bytes;
-use node_core::access::{Keys, Mode, Requester};
-use node_core::sealing::Opener;
+use node_core::access::{AccessMode, ConditionKeys, Requester};
+use node_core::sealing::EnvelopeOpener;
 use node_core::service::Backend;
-use node_sqs::view::Queue;
+use node_sqs::view::ParsedQueue;
 use prost::Message;
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::command::topic::{MessageFields, Subscription};
+use raft::command::topic::{MessageFields, TopicSubscription};
 
 use crate::permissions::PRINCIPAL;
 use crate::workers::topics::attributes_of;
 
 /// Why a subscription cannot get messages, as far as the local catalog shows.
-pub fn obstacle(backend: &Backend, topic_arn: &str, to: &Subscription) -> Option<&'static str> {
+pub fn undeliverable_reason(
+    backend: &Backend,
+    topic_arn: &str,
+    to: &TopicSubscription,
+) -> Option<&'static str> {
     if to.is_pending() {
         return Some("The subscription is not confirmed yet.");
     }
@@ -24,12 +28,18 @@ pub fn obstacle(backend: &Backend, topic_arn: &str, to: &Subscription) -> Option
     let arn = Arn::parse(&to.endpoint).filter(|arn| arn.account == owner)?;
     match &*to.protocol {
         "sqs" => {
-            let Some(queue) = backend.catalog.resource_at::<Queue>(arn, arn.resource) else {
+            let Some(queue) = backend.catalog.resource_at::<ParsedQueue>(arn, arn.resource) else {
                 return Some("The queue does not exist.");
             };
             let (access, sns) = (&backend.access, Requester::service(PRINCIPAL, topic_arn));
-            access.denial(&sns, "sqs:SendMessage", &queue.target(arn), &Keys::default())?;
-            (access.mode() == Mode::Enforce).then_some("The queue's policy denies this topic.")
+            access.denial(
+                &sns,
+                "sqs:SendMessage",
+                &queue.target(arn),
+                &ConditionKeys::default(),
+            )?;
+            (access.mode() == AccessMode::Enforce)
+                .then_some("The queue's policy denies this topic.")
         }
         "lambda" => backend
             .destinations
@@ -54,7 +64,7 @@ pub fn obstacle(backend: &Backend, topic_arn: &str, to: &Subscription) -> Option
 
 /// A stored message's body and attributes, decrypted.
 pub async fn open_archived(
-    opener: &mut Opener<'_>,
+    opener: &mut EnvelopeOpener<'_>,
     mut body_and_fields: [Bytes; 2],
 ) -> (Result<Bytes, String>, Vec<MessageAttribute>) {
     for part in &mut body_and_fields {

@@ -12,13 +12,13 @@ use api_wire::error::ApiError;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::request::Parts;
-use node_core::access::Target;
-use node_core::metrics::Page;
+use node_core::access::PolicyTarget;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
-use node_core::service::destinations::{Accepting, Transfer};
-use node_core::service::{Backend, Responding, Service};
+use node_core::service::destinations::{MessageTransfer, TransferFuture};
+use node_core::service::{Backend, PendingResponse, Service};
 use node_core::workers::Workers;
-use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey, ResourceType};
+use raft::command::catalog::{QuotaExceeded, QuotaKind, ResourceKey, ResourceType};
 use raft::machine::Machine;
 use raft::peers::pb::ServiceMessage;
 use raft::types::GroupId;
@@ -37,34 +37,35 @@ mod view;
 mod workers;
 
 use config::SnsConfig;
-pub use inspect::{obstacle, open_archived};
+pub use inspect::{open_archived, undeliverable_reason};
 pub use metrics::METRICS;
 pub use metrics::subscriptions::SubscriptionCounts;
-use metrics::{CATALOG_TOPICS, Deliveries, STATUS_LINES_DROPPED, Topics};
-use signing::Signing;
-pub use view::Topic;
-use workers::endpoints::{self, Endpoints};
+use metrics::{CATALOG_TOPICS, EndpointMetrics, STATUS_LINES_DROPPED, TopicMetrics};
+use signing::ClusterSigner;
+pub use view::TopicResource;
+use workers::endpoints::{self, EndpointWorker};
 use workers::events::ApplicationEvents;
 use workers::status_log::{StatusLines, StatusWriter};
-use workers::topics::{CatchUps, Delivery, Rounds};
+use workers::topics::{CatchUpWorker, DeliveryRoundWorker, TopicDelivery};
 
 /// The SNS service.
 pub struct Sns {
     config: SnsConfig,
-    signing: Arc<Signing>,
-    topics: Arc<Topics>,
-    deliveries: Arc<Deliveries>,
+    signing: Arc<ClusterSigner>,
+    topics: Arc<TopicMetrics>,
+    deliveries: Arc<EndpointMetrics>,
     status_lines: Arc<StatusLines>,
 }
 
 impl Sns {
     /// Creates the service for a node that has joined a cluster.
     pub fn new(backend: &Backend, config: &SnsConfig) -> Sns {
-        let signing = Signing::new(backend.internal(), backend.addresses.own(), &config.signatures);
+        let signing =
+            ClusterSigner::new(backend.internal(), backend.addresses.own(), &config.signatures);
         Sns {
             config: config.clone(),
             signing: Arc::new(signing),
-            topics: Arc::new(Topics::new(backend.meters.clone())),
+            topics: Arc::new(TopicMetrics::new(backend.meters.clone())),
             deliveries: Arc::default(),
             status_lines: Arc::new(StatusLines::new(backend.env.clone())),
         }
@@ -86,22 +87,22 @@ impl Service for Sns {
         matches!(operation, "ConfirmSubscription" | "Unsubscribe")
     }
 
-    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
         // Platform applications and their endpoints have no policies or tags.
         if arn.resource.contains('/') {
-            return Some(Arc::new(Target::named(arn)));
+            return Some(Arc::new(PolicyTarget::named(arn)));
         }
-        Some(backend.catalog.resource_at::<view::Topic>(arn, arn.resource)?.target(arn))
+        Some(backend.catalog.resource_at::<view::TopicResource>(arn, arn.resource)?.target(arn))
     }
 
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
         match exceeded.quota() {
-            Quota::PlatformApplications => errors::too_many_applications(exceeded.limit),
+            QuotaKind::PlatformApplications => errors::too_many_applications(exceeded.limit),
             _ => errors::too_many_topics(),
         }
     }
 
-    fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+    fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<PendingResponse<'a>> {
         ops::certificate(backend, head).or_else(|| {
             let response = self.config.gateways.inbox.as_ref()?.answer(head)?;
             Some(Box::pin(ready(response)))
@@ -117,28 +118,32 @@ impl Service for Sns {
         view::newer_settings(catalog, key, machine)
     }
 
-    fn accept<'a>(&'a self, backend: &'a Backend, transfer: Transfer<'a>) -> Accepting<'a> {
+    fn accept<'a>(
+        &'a self,
+        backend: &'a Backend,
+        transfer: MessageTransfer<'a>,
+    ) -> TransferFuture<'a> {
         Box::pin(ops::accept(self, backend, transfer))
     }
 
     fn answer_node(
         &self,
         _: GroupId,
-        asked: ServiceMessage,
+        request: ServiceMessage,
     ) -> BoxFuture<'_, Option<ServiceMessage>> {
-        Box::pin(self.signing.help(asked))
+        Box::pin(self.signing.sign_for_peer(request))
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
         let (signing, lines) = (self.signing.clone(), self.status_lines.clone());
         let delivery =
-            Arc::new(Delivery::new(backend, self.topics.clone(), signing, lines.clone()));
+            Arc::new(TopicDelivery::new(backend, self.topics.clone(), signing, lines.clone()));
         workers.add_sweep(StatusWriter { backend: backend.clone(), lines });
-        workers.add(Rounds(delivery.clone()));
-        workers.add(CatchUps(delivery));
+        workers.add(DeliveryRoundWorker(delivery.clone()));
+        workers.add(CatchUpWorker(delivery));
         workers
             .add(ApplicationEvents { backend: backend.clone(), metrics: self.deliveries.clone() });
-        workers.add(Endpoints::new(endpoints::Parts {
+        workers.add(EndpointWorker::new(endpoints::EndpointWorkerParts {
             access: backend.access.clone(),
             internal: backend.internal(),
             groups: backend.groups.clone(),
@@ -155,7 +160,7 @@ impl Service for Sns {
         }));
     }
 
-    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         let catalog = &backend.catalog;
         let topics = catalog.read(|c| c.all(ResourceType::Topic).count());
         page.gauge(&CATALOG_TOPICS, [], topics);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_sns::endpoint::Protocol;
+use api_sns::endpoint::DeliveryProtocol;
 use api_sns::page::AccountListing;
 use api_sns::platform::*;
 use api_sns::sms::*;
@@ -14,16 +14,18 @@ use api_sns::topic_arn::TopicRef;
 use api_sns::*;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::protocol::Input;
+use api_wire::protocol::OperationInput;
 use api_wire::types::AccountId;
-use node_core::access::{Access, Keys, Mode, Requester, Target, request_tags, tag_keys};
+use node_core::access::{
+    AccessControl, AccessMode, ConditionKeys, PolicyTarget, Requester, request_tags, tag_keys,
+};
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::router::RouteError;
-use node_core::service::Request;
-use node_core::service::functions::Location;
+use node_core::service::ServiceRequest;
+use node_core::service::functions::FunctionLocation;
 use node_sqs::view::QueueView;
 use raft::command::catalog::ResourceKey;
-use raft::command::topic::Subscription;
+use raft::command::topic::TopicSubscription;
 use raft::types::GroupId;
 
 use crate::Sns;
@@ -36,7 +38,7 @@ type Checked = Result<(), ApiError>;
 
 node_core::permissions! { Sns, |context, input|
     Publication, BatchPublication
-        => context.authorize_input("SNS:Publish", input, &Keys::default());
+        => context.authorize_input("SNS:Publish", input, &ConditionKeys::default());
     NewTopic => create(context, input);
     TopicUpdate => match context.is_root_of(input) {
         true => Ok(()),
@@ -76,33 +78,37 @@ node_core::permissions! { Sns, |context, input|
     AccountListing<ListPhoneNumbersOptedOutInput>,
     GetSmsSandboxAccountStatusInput, AccountListing<ListSmsSandboxPhoneNumbersInput>,
     NewSandboxNumber, SandboxVerification, OnPhoneNumber<DeleteSmsSandboxPhoneNumberInput>
-        => own_action(context, input, &Keys::default());
+        => own_action(context, input, &ConditionKeys::default());
 }
 
-fn action(request: &Request<'_>) -> String {
+fn action(request: &ServiceRequest<'_>) -> String {
     format!("SNS:{}", request.call.operation.0.name)
 }
 
-fn own_action(request: &Request<'_>, input: &impl Input, keys: &Keys) -> Checked {
+fn own_action(
+    request: &ServiceRequest<'_>,
+    input: &impl OperationInput,
+    keys: &ConditionKeys,
+) -> Checked {
     request.authorize_input(&action(request), input, keys)
 }
 
 /// SNS writes delivery status logs as the roles in these attributes, so the caller must pass them.
-fn pass_roles(request: &Request<'_>, attributes: &BTreeMap<String, String>) -> Checked {
+fn pass_roles(request: &ServiceRequest<'_>, attributes: &BTreeMap<String, String>) -> Checked {
     let mut roles = delivery_status::roles(attributes);
     roles.try_for_each(|role| node_identity::pass_role(request, role, PRINCIPAL))
 }
 
 fn with_roles(
-    request: &Request<'_>,
-    input: &impl Input,
+    request: &ServiceRequest<'_>,
+    input: &impl OperationInput,
     set: &BTreeMap<String, String>,
 ) -> Checked {
-    own_action(request, input, &Keys::default())?;
+    own_action(request, input, &ConditionKeys::default())?;
     pass_roles(request, set)
 }
 
-fn create(request: &Request<'_>, input: &NewTopic) -> Checked {
+fn create(request: &ServiceRequest<'_>, input: &NewTopic) -> Checked {
     let keys = request_tags(input.tags.iter().flatten());
     own_action(request, input, &keys)?;
     pass_roles(request, &input.attributes.given)?;
@@ -112,13 +118,13 @@ fn create(request: &Request<'_>, input: &NewTopic) -> Checked {
     }
 }
 
-fn new_subscription(request: &Request<'_>, input: &NewSubscription) -> Checked {
+fn new_subscription(request: &ServiceRequest<'_>, input: &NewSubscription) -> Checked {
     let (protocol, address) = (input.endpoint.protocol, &input.endpoint.address);
     let keys = endpoint_keys(&protocol.to_string(), address);
     own_action(request, input, &keys)?;
     check_attributes(request, &input.topic, &input.attributes)?;
     match protocol {
-        Protocol::Application => {
+        DeliveryProtocol::Application => {
             check_endpoint_owner(request, address, Arn::parse(address).map(|arn| arn.account))
         }
         _ => Ok(()),
@@ -128,12 +134,12 @@ fn new_subscription(request: &Request<'_>, input: &NewSubscription) -> Checked {
 /// Checks that a function is the subscriber's. URLs are found by name alone, so they belong to the
 /// operator's account whatever the ARN says.
 pub(crate) fn check_function(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     arn: &str,
-    location: Option<&Location>,
+    location: Option<&FunctionLocation>,
 ) -> Checked {
     match location {
-        Some(Location::Catalog) => {
+        Some(FunctionLocation::Catalog) => {
             check_endpoint_owner(request, arn, Arn::parse(arn).map(|arn| arn.account))
         }
         _ => check_endpoint_owner(request, arn, Some(AccountId::default_account().as_str())),
@@ -141,7 +147,11 @@ pub(crate) fn check_function(
 }
 
 /// Devices and functions do not confirm a subscription, so only their account may subscribe them.
-fn check_endpoint_owner(request: &Request<'_>, address: &str, owner: Option<&str>) -> Checked {
+fn check_endpoint_owner(
+    request: &ServiceRequest<'_>,
+    address: &str,
+    owner: Option<&str>,
+) -> Checked {
     let reason = "because the endpoint belongs to another account";
     match owner == request.requester.account() {
         true => Ok(()),
@@ -151,7 +161,7 @@ fn check_endpoint_owner(request: &Request<'_>, address: &str, owner: Option<&str
 
 /// Checks the role and the dead-letter queue that a subscription's new attributes name, if any.
 pub(crate) fn check_attributes(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     topic: &TopicRef,
     attributes: &BTreeMap<String, String>,
 ) -> Checked {
@@ -164,16 +174,16 @@ pub(crate) fn check_attributes(
     settings.role.map_or(Ok(()), |role| node_identity::pass_role(request, &role, PRINCIPAL))
 }
 
-fn endpoint_keys(protocol: &str, address: &str) -> Keys {
-    Keys::default().with("sns:Protocol", protocol).with("sns:Endpoint", address)
+fn endpoint_keys(protocol: &str, address: &str) -> ConditionKeys {
+    ConditionKeys::default().with("sns:Protocol", protocol).with("sns:Endpoint", address)
 }
 
 /// A change can widen a filter or replay the archive. So a subscriber in another account must still
 /// have the right to subscribe.
 pub(crate) fn check_change(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     topic: &TopicRef,
-    subscription: &Subscription,
+    subscription: &TopicSubscription,
 ) -> Checked {
     if request.requester.account() == Some(topic.account.as_str()) {
         return Ok(());
@@ -184,22 +194,24 @@ pub(crate) fn check_change(
 
 /// A topic's policy cannot grant these actions, so a subscriber in another account needs only its
 /// own permission. The handler then checks the token, or calls [`check_owner`].
-fn on_subscription(request: &Request<'_>, topic: &TopicRef) -> Checked {
+fn on_subscription(request: &ServiceRequest<'_>, topic: &TopicRef) -> Checked {
     const OPEN: &str =
         r#"{"Statement":{"Effect":"Allow","Principal":"*","Action":"*","Resource":"*"}}"#;
-    let (action, keys) = (action(request), Keys::default());
+    let (action, keys) = (action(request), ConditionKeys::default());
     match request.requester.account() {
         None => Ok(()),
         Some(account) if account == topic.account.as_str() => {
             request.authorize_arn(&action, topic.arn(), &keys)
         }
-        Some(_) => request.authorize(&action, &Target::new(topic, OPEN, &BTreeMap::new()), &keys),
+        Some(_) => {
+            request.authorize(&action, &PolicyTarget::new(topic, OPEN, &BTreeMap::new()), &keys)
+        }
     }
 }
 
 /// An unsigned caller may follow the unsubscribe link of an endpoint that had to confirm. Only such
 /// subscriptions have a signed id.
-fn on_link(request: &Request<'_>, subscription: &SubscriptionRef) -> Checked {
+fn on_link(request: &ServiceRequest<'_>, subscription: &SubscriptionRef) -> Checked {
     let key = LinkKey::find(&request.backend.catalog, &subscription.topic);
     if key.is_some_and(|key| key.has_issued(subscription.id.0)) {
         return Ok(());
@@ -211,9 +223,9 @@ fn on_link(request: &Request<'_>, subscription: &SubscriptionRef) -> Checked {
 /// Only the accounts of a subscription, of its topic and of its queue may use it. An unsigned
 /// caller has already passed [`on_link`].
 pub(crate) fn check_owner(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     topic: &TopicRef,
-    subscription: &Subscription,
+    subscription: &TopicSubscription,
 ) -> Checked {
     let queue = Arn::parse(&subscription.endpoint).filter(|arn| arn.service == "sqs");
     let is_allowed = request.requester.account().is_none_or(|account| {
@@ -234,7 +246,7 @@ pub(crate) fn check_owner(
 /// # Errors
 /// If the catalog is needed and has no leader within `timeout`.
 pub(crate) async fn admitting_queue(
-    access: &Access,
+    access: &AccessControl,
     catalog: &CatalogView,
     key: &ResourceKey,
     source_arn: &str,
@@ -244,10 +256,10 @@ pub(crate) async fn admitting_queue(
     let unavailable = |_| RouteError::Unavailable(GroupId::CATALOG);
     let mut queue: Option<Arc<QueueView>> =
         catalog.resource(key, timeout).await.map_err(unavailable)?;
-    if access.mode() == Mode::Off {
+    if access.mode() == AccessMode::Off {
         return Ok(queue);
     }
-    let (sns, keys) = (Requester::service(PRINCIPAL, source_arn), Keys::default());
+    let (sns, keys) = (Requester::service(PRINCIPAL, source_arn), ConditionKeys::default());
     let arn = Arn::new("sqs", &key.region, &key.account, &key.name);
     if queue
         .as_ref()
@@ -255,10 +267,10 @@ pub(crate) async fn admitting_queue(
     {
         return Ok(queue);
     }
-    if access.mode() == Mode::Enforce {
+    if access.mode() == AccessMode::Enforce {
         // A denied message is not tried again, so an old policy must not decide.
         catalog.catch_up(timeout).await.map_err(unavailable)?;
-        queue = catalog.resource_here(key);
+        queue = catalog.local_resource(key);
     }
     Ok(queue.filter(|queue| access.check(&sns, SEND, &queue.target(arn), &keys).is_ok()))
 }

@@ -6,7 +6,7 @@ use node_core::service::Backend;
 use node_shared::items::{ItemContent, ItemStore};
 use prost::Message;
 use raft::command::catalog::ResourceKey;
-use raft::command::items::{Item, Phone, Spend, TextItem, TextItemKind};
+use raft::command::items::{MonthlySpend, PhoneRecord, StoredItem, TextItem, TextItemKind};
 use raft::types::Millis;
 use ring::digest::{SHA256, digest};
 
@@ -20,11 +20,11 @@ type Result<T> = std::result::Result<T, ApiError>;
 
 /// An account's phone numbers, as the SMS gateway uses them.
 #[derive(Clone)]
-pub(crate) struct Phones(pub(crate) ResourceKey);
+pub(crate) struct AccountPhones(pub(crate) ResourceKey);
 
-impl Phones {
+impl AccountPhones {
     /// Returns the reason if a number must not get messages.
-    pub(crate) async fn may_get(
+    pub(crate) async fn check_recipient(
         &self,
         backend: &Backend,
         number: &str,
@@ -43,7 +43,7 @@ impl Phones {
 
     pub(crate) async fn opt_out(&self, backend: &Backend, number: &str) -> Result<()> {
         let store = self.store(backend).ok_or_else(service_unavailable)?;
-        change_phone(store, number, &|phone| Ok(Phone { opted_out: true, ..phone })).await
+        change_phone(store, number, &|phone| Ok(PhoneRecord { opted_out: true, ..phone })).await
     }
 
     /// Adds a message's cost to this month's spending.
@@ -53,9 +53,9 @@ impl Phones {
             return Ok(());
         }
         let month = month(backend.catalog.time());
-        let add = |item: Option<&Item>| {
+        let add = |item: Option<&StoredItem>| {
             let micro_usd = spent_in(month, item).saturating_add(more);
-            Ok(Some(content(TextItemKind::Spend(Spend { month, micro_usd }))))
+            Ok(Some(content(TextItemKind::Spend(MonthlySpend { month, micro_usd }))))
         };
         let store = self.store(backend).ok_or_else(service_unavailable)?;
         store.update(key(SPEND), &add).await.map(drop)
@@ -63,13 +63,13 @@ impl Phones {
 
     /// The group is created before the first message, but this node may not know it yet.
     fn store<'a>(&self, backend: &'a Backend) -> Option<ItemStore<'a>> {
-        let view = backend.catalog.resource_here::<TextMessages>(&self.0)?;
+        let view = backend.catalog.local_resource::<TextMessages>(&self.0)?;
         Some(ItemStore::OfGroup(backend, view.partition(0).group))
     }
 }
 
 /// Reads a phone number's record. An unknown number has the default one.
-pub(crate) async fn read_phone(store: ItemStore<'_>, number: &str) -> Result<Phone> {
+pub(crate) async fn read_phone(store: ItemStore<'_>, number: &str) -> Result<PhoneRecord> {
     Ok(phone(number, store.get(&key(number)).await?.as_ref()))
 }
 
@@ -77,9 +77,9 @@ pub(crate) async fn read_phone(store: ItemStore<'_>, number: &str) -> Result<Pho
 pub(crate) async fn change_phone(
     store: ItemStore<'_>,
     number: &str,
-    change: &(dyn Fn(Phone) -> Result<Phone> + Sync),
+    change: &(dyn Fn(PhoneRecord) -> Result<PhoneRecord> + Sync),
 ) -> Result<()> {
-    let change = |item: Option<&Item>| {
+    let change = |item: Option<&StoredItem>| {
         let before = phone(number, item);
         let after = change(before.clone())?;
         Ok((after != before).then(|| content(TextItemKind::Phone(after))))
@@ -88,7 +88,7 @@ pub(crate) async fn change_phone(
 }
 
 /// Decodes an item.
-pub(crate) fn kind(item: &Item) -> Option<TextItemKind> {
+pub(crate) fn kind(item: &StoredItem) -> Option<TextItemKind> {
     TextItem::decode(item.value.clone()).ok()?.kind
 }
 
@@ -99,14 +99,14 @@ pub(crate) fn key(name: &str) -> [u8; 16] {
     key
 }
 
-fn phone(number: &str, item: Option<&Item>) -> Phone {
+fn phone(number: &str, item: Option<&StoredItem>) -> PhoneRecord {
     match item.and_then(kind) {
         Some(TextItemKind::Phone(phone)) => phone,
-        _ => Phone { number: number.to_owned(), ..Phone::default() },
+        _ => PhoneRecord { number: number.to_owned(), ..PhoneRecord::default() },
     }
 }
 
-fn spent_in(month: u32, item: Option<&Item>) -> u64 {
+fn spent_in(month: u32, item: Option<&StoredItem>) -> u64 {
     match item.and_then(kind) {
         Some(TextItemKind::Spend(spend)) if spend.month == month => spend.micro_usd,
         _ => 0,

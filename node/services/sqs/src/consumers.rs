@@ -21,23 +21,23 @@ const CONSUMERS_MAX: usize = 10;
 const SWEPT_MIN: usize = 1_024;
 
 /// The activity of all queues on this node.
-pub struct Consumers {
+pub struct QueueConsumers {
     /// Nothing is known about the time before this.
     pub since: Instant,
     catalog: Arc<CatalogView>,
-    queues: RwLock<Queues>,
+    queues: RwLock<ActivityByQueue>,
 }
 
 #[derive(Default)]
-struct Queues {
+struct ActivityByQueue {
     /// By the first partition, which a new queue of the same name does not share.
-    all: BTreeMap<GroupId, Arc<Mutex<Activity>>>,
+    all: BTreeMap<GroupId, Arc<Mutex<ConsumerActivity>>>,
     after_sweep: usize,
 }
 
 /// The activity of one queue on this node.
 #[derive(Clone, Default)]
-pub struct Activity {
+pub struct ConsumerActivity {
     /// The latest consumers, with their addresses and the start of their last receive.
     pub consumers: Vec<(Principal, Option<IpAddr>, Instant)>,
     /// The receives that have not returned yet.
@@ -49,16 +49,16 @@ pub struct Activity {
 }
 
 /// Counts a receive as waiting until it is dropped.
-pub struct Receiving(Arc<Mutex<Activity>>);
+pub struct ReceiveGuard(Arc<Mutex<ConsumerActivity>>);
 
-impl Consumers {
+impl QueueConsumers {
     /// Starts without any activity.
-    pub(crate) fn new(catalog: Arc<CatalogView>) -> Consumers {
-        Consumers { since: Instant::now(), catalog, queues: RwLock::default() }
+    pub(crate) fn new(catalog: Arc<CatalogView>) -> QueueConsumers {
+        QueueConsumers { since: Instant::now(), catalog, queues: RwLock::default() }
     }
 
     /// Notes the start of a receive.
-    pub fn receiving(&self, queue: &QueueView, who: &Requester) -> Receiving {
+    pub fn receiving(&self, queue: &QueueView, who: &Requester) -> ReceiveGuard {
         let (principal, address, now) = (&who.identity.principal, who.address(), Instant::now());
         let entry = self.entry(queue.partition(0).group);
         let mut activity = entry.lock();
@@ -73,7 +73,7 @@ impl Consumers {
             *oldest = (principal.clone(), address, now);
         }
         drop(activity);
-        Receiving(entry)
+        ReceiveGuard(entry)
     }
 
     /// Notes that a consumer has deleted a message.
@@ -82,12 +82,12 @@ impl Consumers {
     }
 
     /// The activity of a queue.
-    pub fn of(&self, queue: &QueueView) -> Activity {
+    pub fn of(&self, queue: &QueueView) -> ConsumerActivity {
         let entry = self.queues.read().all.get(&queue.partition(0).group).cloned();
         entry.map(|entry| entry.lock().clone()).unwrap_or_default()
     }
 
-    fn entry(&self, group: GroupId) -> Arc<Mutex<Activity>> {
+    fn entry(&self, group: GroupId) -> Arc<Mutex<ConsumerActivity>> {
         if let Some(entry) = self.queues.read().all.get(&group) {
             return entry.clone();
         }
@@ -100,14 +100,14 @@ impl Consumers {
     }
 }
 
-impl Receiving {
+impl ReceiveGuard {
     /// Notes that the receive returned a message that had been received before.
     pub(crate) fn note_redelivery(&self) {
         self.0.lock().redelivered = Some(Instant::now());
     }
 }
 
-impl Drop for Receiving {
+impl Drop for ReceiveGuard {
     fn drop(&mut self) {
         self.0.lock().waiting -= 1;
     }

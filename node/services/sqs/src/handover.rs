@@ -4,17 +4,17 @@
 
 use std::sync::Arc;
 
-use api_sqs::{DeliveredMessage, ReceiveMessageOutput, Selection};
+use api_sqs::{AttributeSelection, DeliveredMessage, ReceiveMessageOutput};
 use parking_lot::Mutex;
 
 /// An extension of an internal `ReceiveMessage`. The call's own reply then has no messages.
 #[derive(Clone, Default)]
-pub struct Handover(Arc<Mutex<Option<Received>>>);
+pub struct ReceiveHandover(Arc<Mutex<Option<Received>>>);
 
-type Received = (Vec<DeliveredMessage>, Selection);
+type Received = (Vec<DeliveredMessage>, AttributeSelection);
 
-impl Handover {
-    pub(crate) fn put(&self, messages: Vec<DeliveredMessage>, selection: Selection) {
+impl ReceiveHandover {
+    pub(crate) fn put(&self, messages: Vec<DeliveredMessage>, selection: AttributeSelection) {
         *self.0.lock() = Some((messages, selection));
     }
 

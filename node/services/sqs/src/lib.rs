@@ -9,11 +9,11 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use bytes::Bytes;
 use futures::future::BoxFuture;
-use node_core::access::Target;
+use node_core::access::PolicyTarget;
 use node_core::meters::Gauges;
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
-use node_core::service::destinations::{Accepting, Transfer};
+use node_core::service::destinations::{MessageTransfer, TransferFuture};
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
 use node_core::workers::partition_scaling::PartitionScaling;
@@ -33,10 +33,10 @@ pub mod view;
 mod watches;
 mod workers;
 
-use consumers::Consumers;
+use consumers::QueueConsumers;
 pub use metrics::METRICS;
-use view::{Queue, QueueViewExt, configure_if_newer};
-use workers::courier::Courier;
+use view::{ParsedQueue, QueueViewExt, configure_if_newer};
+use workers::courier::DeadLetterCourier;
 use workers::move_tasks::MoveTaskRunner;
 use workers::partition_scaling::GrowingQueues;
 
@@ -44,11 +44,11 @@ use workers::partition_scaling::GrowingQueues;
 pub struct Sqs {
     config: SqsConfig,
     /// Who receives from queues through this node.
-    pub consumers: Consumers,
+    pub consumers: QueueConsumers,
     /// Number of times this node has added partitions to a queue.
     grown: Arc<AtomicU64>,
-    sampler: tokio::sync::Mutex<gauges::Sampler>,
-    watches: watches::Watches,
+    sampler: tokio::sync::Mutex<gauges::QueueSampler>,
+    watches: watches::PollWatches,
 }
 
 /// The settings of SQS.
@@ -63,7 +63,7 @@ impl Sqs {
     pub fn new(backend: &Backend, config: SqsConfig) -> Sqs {
         Sqs {
             config,
-            consumers: Consumers::new(backend.catalog.clone()),
+            consumers: QueueConsumers::new(backend.catalog.clone()),
             grown: Arc::default(),
             sampler: Default::default(),
             watches: Default::default(),
@@ -93,8 +93,8 @@ impl Service for Sqs {
         true
     }
 
-    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
-        Some(backend.catalog.resource_at::<Queue>(arn, arn.resource)?.target(arn))
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
+        Some(backend.catalog.resource_at::<ParsedQueue>(arn, arn.resource)?.target(arn))
     }
 
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
@@ -110,15 +110,19 @@ impl Service for Sqs {
         if key.resource_type() != ResourceType::Queue {
             return None;
         }
-        configure_if_newer(machine, catalog.resource_here::<Queue>(key)?.configure())
+        configure_if_newer(machine, catalog.local_resource::<ParsedQueue>(key)?.configure())
     }
 
-    fn accept<'a>(&'a self, backend: &'a Backend, transfer: Transfer<'a>) -> Accepting<'a> {
+    fn accept<'a>(
+        &'a self,
+        backend: &'a Backend,
+        transfer: MessageTransfer<'a>,
+    ) -> TransferFuture<'a> {
         Box::pin(accept::accept(backend, transfer))
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
-        workers.add(Courier {
+        workers.add(DeadLetterCourier {
             clock: backend.env.clock.clone(),
             internal: backend.internal(),
             groups: backend.groups.clone(),
@@ -140,7 +144,7 @@ impl Service for Sqs {
         Box::pin(async { self.sampler.lock().await.sample(backend, gauges).await })
     }
 
-    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         let grown = self.grown.load(Ordering::Relaxed);
         Box::pin(metrics::collect(backend, grown, page))
     }

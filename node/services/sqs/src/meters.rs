@@ -1,17 +1,17 @@
 //! The events of queues in CloudWatch. Names and units are those of the SQS developer guide.
 
-use node_core::meters::{Meters, Namespace, Part, Tally};
+use node_core::meters::{MeterNamespace, MeterTally, Meters, ResourcePart};
 
 use crate::view::QueueView;
 
-pub(crate) const SQS: Namespace = Namespace { name: "AWS/SQS", dimension: "QueueName" };
+pub(crate) const SQS: MeterNamespace = MeterNamespace { name: "AWS/SQS", dimension: "QueueName" };
 
 /// Records messages that were added to a queue, by their sizes in bytes.
-pub fn sent(meters: &Meters, queue: &QueueView, sizes: Option<Tally>) {
+pub fn sent(meters: &Meters, queue: &QueueView, sizes: Option<MeterTally>) {
     let Some(sizes) = sizes else { return };
     meters.record(queue.record.key.as_ref(), |events| {
         events.add(SQS.count("NumberOfMessagesSent"), sizes.count);
-        events.add_to(Part::Whole, SQS.bytes("SentMessageSize"), sizes);
+        events.add_to(ResourcePart::Whole, SQS.bytes("SentMessageSize"), sizes);
     });
 }
 

@@ -4,11 +4,16 @@
 use bytes::Bytes;
 use node_core::routing::catalog::CatalogView;
 use prost::Message as _;
-use raft::command::queue::{Attributes, Origin};
+use raft::command::queue::{DeadLetterOrigin, StoredAttributes};
 
 /// The origin of a dead letter that is sent now.
-pub fn new(catalog: &CatalogView, source: &str, attempts: u32, cause: &'static str) -> Box<Origin> {
-    Box::new(Origin {
+pub fn new(
+    catalog: &CatalogView,
+    source: &str,
+    attempts: u32,
+    cause: &'static str,
+) -> Box<DeadLetterOrigin> {
+    Box::new(DeadLetterOrigin {
         source: source.to_owned(),
         time_ms: catalog.time().0,
         attempts,
@@ -17,7 +22,7 @@ pub fn new(catalog: &CatalogView, source: &str, attempts: u32, cause: &'static s
 }
 
 /// Adds an origin to encoded attributes.
-pub fn attach(attributes: Bytes, origin: Box<Origin>) -> Bytes {
-    let others = Attributes::decode(attributes).unwrap_or_default();
-    Attributes { origin: Some(origin), ..others }.encode_to_vec().into()
+pub fn attach(attributes: Bytes, origin: Box<DeadLetterOrigin>) -> Bytes {
+    let others = StoredAttributes::decode(attributes).unwrap_or_default();
+    StoredAttributes { origin: Some(origin), ..others }.encode_to_vec().into()
 }

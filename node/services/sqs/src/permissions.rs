@@ -4,12 +4,12 @@ use api_sqs::queue_url::QueueRef;
 use api_sqs::*;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::protocol::Input;
-use node_core::access::{Keys, request_tags, tag_keys};
-use node_core::service::Request;
+use api_wire::protocol::OperationInput;
+use node_core::access::{ConditionKeys, request_tags, tag_keys};
+use node_core::service::ServiceRequest;
 
 use crate::Sqs;
-use crate::view::{Queue, key_of};
+use crate::view::{ParsedQueue, key_of};
 
 type Checked = Result<(), ApiError>;
 
@@ -30,13 +30,13 @@ node_core::permissions! { Sqs, |context, input|
     GetQueueUrl => queue_url(context, input);
     OnQueue<PurgeQueueInput> => shared(context, &action(context), input.queue.arn());
     OnQueue<DeleteQueueInput>, OnQueue<ListQueueTagsInput>
-        => owner_only(context, input, &Keys::default());
+        => owner_only(context, input, &ConditionKeys::default());
     SetQueueAttributes => match context.is_root_of(input) {
         true => Ok(()),
-        false => owner_only(context, input, &Keys::default()),
+        false => owner_only(context, input, &ConditionKeys::default()),
     };
     AddQueuePermission, RemoveQueuePermission, ListQueues
-        => owner_only(context, input, &Keys::default());
+        => owner_only(context, input, &ConditionKeys::default());
     CreateQueue => create(context, input);
     TagQueue => owner_only(context, input, &request_tags(&input.tags));
     UntagQueue => owner_only(context, input, &tag_keys(&input.keys));
@@ -45,13 +45,13 @@ node_core::permissions! { Sqs, |context, input|
     ListMessageMoveTasks => move_task(context, input, &[GET_ATTRIBUTES]);
 }
 
-fn action(request: &Request<'_>) -> String {
+fn action(request: &ServiceRequest<'_>) -> String {
     request.action().to_ascii_lowercase()
 }
 
 /// An action that a queue's policy can grant to other accounts, and to unsigned callers.
-fn shared(request: &Request<'_>, action: &str, queue: Arn<'_>) -> Checked {
-    request.authorize_arn(action, queue, &Keys::default())?;
+fn shared(request: &ServiceRequest<'_>, action: &str, queue: Arn<'_>) -> Checked {
+    request.authorize_arn(action, queue, &ConditionKeys::default())?;
     if request.requester.account().is_none() && is_encrypted(request, queue) {
         let reason = "because requests to an encrypted queue must be signed";
         return request.deny(action, &queue.to_string(), reason);
@@ -59,8 +59,8 @@ fn shared(request: &Request<'_>, action: &str, queue: Arn<'_>) -> Checked {
     Ok(())
 }
 
-fn is_encrypted(request: &Request<'_>, queue: Arn<'_>) -> bool {
-    let view = request.backend.catalog.resource_at::<Queue>(queue, queue.resource);
+fn is_encrypted(request: &ServiceRequest<'_>, queue: Arn<'_>) -> bool {
+    let view = request.backend.catalog.resource_at::<ParsedQueue>(queue, queue.resource);
     view.is_some_and(|view| {
         let value = |name| view.record.attributes.get(name).map_or("", String::as_str);
         value("SqsManagedSseEnabled") == "true" || !value("KmsMasterKeyId").is_empty()
@@ -68,7 +68,11 @@ fn is_encrypted(request: &Request<'_>, queue: Arn<'_>) -> bool {
 }
 
 /// The operation's own action, which no policy can grant to another account.
-fn owner_only(request: &Request<'_>, input: &impl Input, keys: &Keys) -> Checked {
+fn owner_only(
+    request: &ServiceRequest<'_>,
+    input: &impl OperationInput,
+    keys: &ConditionKeys,
+) -> Checked {
     let action = action(request);
     request.authorize_input(&action, input, keys)?;
     match input.resource(&request.call.caller) {
@@ -79,7 +83,7 @@ fn owner_only(request: &Request<'_>, input: &impl Input, keys: &Keys) -> Checked
     }
 }
 
-fn create(request: &Request<'_>, input: &CreateQueue) -> Checked {
+fn create(request: &ServiceRequest<'_>, input: &CreateQueue) -> Checked {
     let keys = request_tags(&input.tags);
     owner_only(request, input, &keys)?;
     match input.tags.is_empty() {
@@ -89,19 +93,23 @@ fn create(request: &Request<'_>, input: &CreateQueue) -> Checked {
 }
 
 /// A caller without permission does not learn that the queue exists.
-fn queue_url(request: &Request<'_>, input: &GetQueueUrl) -> Checked {
+fn queue_url(request: &ServiceRequest<'_>, input: &GetQueueUrl) -> Checked {
     let mut queue = QueueRef::of(&request.call.caller, input.name.clone());
     queue.account = input.owner.clone().unwrap_or(queue.account);
     shared(request, &action(request), queue.arn()).map_err(|_| errors::queue_is_hidden())
 }
 
-fn move_task(request: &Request<'_>, input: &impl Input, on_source: &[&str]) -> Checked {
-    let keys = Keys::default();
+fn move_task(
+    request: &ServiceRequest<'_>,
+    input: &impl OperationInput,
+    on_source: &[&str],
+) -> Checked {
+    let keys = ConditionKeys::default();
     owner_only(request, input, &keys)?;
     on_source.iter().try_for_each(|action| request.authorize_input(action, input, &keys))
 }
 
-fn start_move(request: &Request<'_>, input: &StartMessageMoveTask) -> Checked {
+fn start_move(request: &ServiceRequest<'_>, input: &StartMessageMoveTask) -> Checked {
     move_task(request, input, &[RECEIVE, DELETE, GET_ATTRIBUTES])?;
     if let Some(destination) = &input.destination {
         return shared(request, SEND, destination.0.arn());

@@ -2,38 +2,38 @@
 
 use std::time::Duration;
 
-use api_sqs::attributes::{QueueSettings, Redrive};
+use api_sqs::attributes::{QueueRedrivePolicy, QueueSettings};
 use api_sqs::queue_url::QueueRef;
 use api_sqs::sequence_number::SequenceNumber;
 use bytes::Bytes;
-use node_core::routing::catalog::{Resource, View};
-use node_core::sealing::Encryption;
+use node_core::routing::catalog::{ParsedResource, ResourceView};
+use node_core::sealing::ResourceEncryption;
 use prost::Message;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
-use raft::command::queue::{Configure, QueueCommand, QueueOp};
+use raft::command::queue::{ConfigureQueue, QueueCommand, QueueOp};
 use raft::machine::Machine;
 use raft::machine::catalog::arn::of_queue;
-use raft::machine::queue::share;
+use raft::machine::queue::partition_of_group;
 
 /// A queue's attributes in typed form.
-pub struct Queue {
+pub struct ParsedQueue {
     /// All settings except the redrive policy.
     pub settings: QueueSettings,
     /// The KMS key for new messages.
-    pub encryption: Option<Encryption>,
+    pub encryption: Option<ResourceEncryption>,
     /// The redrive policy and its dead-letter queue.
-    pub redrive: Option<(Redrive, ResourceKey)>,
+    pub redrive: Option<(QueueRedrivePolicy, ResourceKey)>,
 }
 
 /// A queue's record, partitions and parsed attributes.
-pub type QueueView = View<Queue>;
+pub type QueueView = ResourceView<ParsedQueue>;
 
-impl Resource for Queue {
+impl ParsedResource for ParsedQueue {
     const TYPE: ResourceType = ResourceType::Queue;
 
-    fn parse(record: &ResourceRecord) -> Queue {
-        let redrive = Redrive::of(&record.attributes);
-        Queue {
+    fn parse(record: &ResourceRecord) -> ParsedQueue {
+        let redrive = QueueRedrivePolicy::of(&record.attributes);
+        ParsedQueue {
             settings: QueueSettings::of(&record.attributes),
             encryption: encryption(record),
             redrive: redrive.map(|redrive| {
@@ -44,11 +44,11 @@ impl Resource for Queue {
     }
 }
 
-fn encryption(record: &ResourceRecord) -> Option<Encryption> {
+fn encryption(record: &ResourceRecord) -> Option<ResourceEncryption> {
     let key_id = record.attributes.get("KmsMasterKeyId").filter(|id| !id.is_empty())?;
     let reuse = record.attributes.get("KmsDataKeyReusePeriodSeconds");
     let reuse = reuse.and_then(|seconds| seconds.parse().ok()).map(Duration::from_secs);
-    Some(Encryption::new(key_id, of_queue(record.key.as_ref()?), reuse))
+    Some(ResourceEncryption::new(key_id, of_queue(record.key.as_ref()?), reuse))
 }
 
 /// Values derived from a queue's settings and partitions.
@@ -57,16 +57,16 @@ pub trait QueueViewExt {
     fn share(&self, group: &str) -> usize;
 
     /// The settings that the queue's partitions need.
-    fn configure(&self) -> Configure;
+    fn configure(&self) -> ConfigureQueue;
 }
 
 impl QueueViewExt for QueueView {
     fn share(&self, group: &str) -> usize {
-        share(group, self.partitions.len())
+        partition_of_group(group, self.partitions.len())
     }
 
-    fn configure(&self) -> Configure {
-        Configure {
+    fn configure(&self) -> ConfigureQueue {
+        ConfigureQueue {
             version: self.record.version,
             fifo: self.settings.fifo,
             retention_ms: self.settings.retention_ms,
@@ -93,7 +93,7 @@ pub fn first_sequence_number(record: &ResourceRecord) -> SequenceNumber {
 }
 
 /// The command that configures a queue's machine, if the machine has an older version.
-pub fn configure_if_newer(machine: &Machine, configure: Configure) -> Option<Bytes> {
+pub fn configure_if_newer(machine: &Machine, configure: ConfigureQueue) -> Option<Bytes> {
     let is_newer = configure.version > machine.as_queue()?.config_version();
     is_newer.then(|| {
         let command =

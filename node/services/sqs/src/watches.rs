@@ -21,13 +21,13 @@ use tokio::time::Instant;
 /// A poll follows if its queue has this many watchers.
 const WATCHERS: usize = 2;
 /// How long a new follower relies on the watchers alone.
-const TRUST: Duration = Duration::from_secs(1);
+const WATCHER_TRUST_PERIOD: Duration = Duration::from_secs(1);
 /// How long a poll waits for the sweep of another.
-const TURN_MAX: Duration = Duration::from_millis(250);
+const SWEEP_LOCK_TIMEOUT: Duration = Duration::from_millis(250);
 
 /// The long polls in progress on this node. The edge bounds their number.
 #[derive(Default)]
-pub(crate) struct Watches(Mutex<BTreeMap<WatchKey, Watch>>);
+pub(crate) struct PollWatches(Mutex<BTreeMap<WatchKey, Watch>>);
 
 /// Polls with the same key can receive the same messages.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,7 +54,7 @@ struct Watch {
 
 /// One poll's part in its queue's watch.
 pub(crate) struct LongPoll<'a> {
-    watches: &'a Watches,
+    watches: &'a PollWatches,
     key: WatchKey,
     number: u64,
     deadline: Instant,
@@ -66,9 +66,9 @@ pub(crate) struct LongPoll<'a> {
 pub(crate) struct SweepNumber(u64);
 
 /// Holds back the sweeps of other polls. `None` if the previous sweep took too long.
-pub(crate) type Turn = Option<OwnedMutexGuard<()>>;
+pub(crate) type SweepGuard = Option<OwnedMutexGuard<()>>;
 
-impl Watches {
+impl PollWatches {
     /// Adds a poll that neither watches nor follows yet.
     pub(crate) fn join(&self, key: WatchKey, deadline: Instant) -> LongPoll<'_> {
         let mut watches = self.0.lock();
@@ -141,15 +141,15 @@ impl LongPoll<'_> {
     }
 
     /// Polls that need a sweep together take turns, so that the first sweep serves them all.
-    pub(crate) async fn turn(&self) -> Turn {
+    pub(crate) async fn lock_sweep(&self) -> SweepGuard {
         let lock = self.with(|watch| watch.sweeping.clone());
-        tokio::time::timeout(TURN_MAX, lock.lock_owned()).await.ok()
+        tokio::time::timeout(SWEEP_LOCK_TIMEOUT, lock.lock_owned()).await.ok()
     }
 
     /// Ends when a new follower has to sweep. Never ends if another poll's sweep covers it.
-    pub(crate) async fn until_in_doubt(&self) -> Turn {
-        tokio::time::sleep(TRUST).await;
-        let turn = self.turn().await;
+    pub(crate) async fn until_in_doubt(&self) -> SweepGuard {
+        tokio::time::sleep(WATCHER_TRUST_PERIOD).await;
+        let turn = self.lock_sweep().await;
         if !self.was_empty() {
             return turn;
         }
@@ -198,11 +198,11 @@ mod tests {
     const KEY: WatchKey =
         WatchKey { first_partition: GroupId(7), partitions: 4, leaves_visible: false };
 
-    fn join(watches: &Watches, seconds: u64) -> LongPoll<'_> {
+    fn join(watches: &PollWatches, seconds: u64) -> LongPoll<'_> {
         watches.join(KEY, Instant::now() + Duration::from_secs(seconds))
     }
 
-    fn watcher(watches: &Watches) -> LongPoll<'_> {
+    fn watcher(watches: &PollWatches) -> LongPoll<'_> {
         let mut poll = join(watches, 20);
         assert!(poll.follow().is_none());
         poll.watch();
@@ -215,7 +215,7 @@ mod tests {
 
     #[test]
     fn followers_wake_when_no_watcher_is_left() {
-        let watches = Watches::default();
+        let watches = PollWatches::default();
         let (first, second) = (watcher(&watches), watcher(&watches));
         let mut polls = [join(&watches, 5), join(&watches, 10)];
         let mut woken = polls.each_mut().map(|poll| poll.follow().unwrap());
@@ -233,7 +233,7 @@ mod tests {
 
     #[test]
     fn a_watcher_that_ends_hands_over_to_the_longest_poll() {
-        let watches = Watches::default();
+        let watches = PollWatches::default();
         let (first, second) = (watcher(&watches), watcher(&watches));
         let (mut long, mut short) = (join(&watches, 100), join(&watches, 5));
         let mut woken = [long.follow().unwrap(), short.follow().unwrap()];
@@ -250,22 +250,25 @@ mod tests {
     /// The watchers may wait at a parked replica that has missed its wake.
     #[tokio::test(start_paused = true)]
     async fn one_of_the_new_followers_sweeps_although_the_watchers_are_silent() {
-        let watches = Watches::default();
+        let watches = PollWatches::default();
         let _watchers = (watcher(&watches), watcher(&watches));
         let (mut first, mut second) = (join(&watches, 20), join(&watches, 20));
         let _woken = [first.follow().unwrap(), second.follow().unwrap()];
-        let turn = tokio::time::timeout(TRUST * 2, first.until_in_doubt()).await.unwrap();
+        let turn =
+            tokio::time::timeout(WATCHER_TRUST_PERIOD * 2, first.until_in_doubt()).await.unwrap();
         first.step_out();
         first.note_empty(first.begin_sweep());
         drop(turn);
         assert!(first.follow().is_some());
-        assert!(tokio::time::timeout(TRUST * 10, second.until_in_doubt()).await.is_err());
-        assert!(first.turn().await.is_some());
+        assert!(
+            tokio::time::timeout(WATCHER_TRUST_PERIOD * 10, second.until_in_doubt()).await.is_err()
+        );
+        assert!(first.lock_sweep().await.is_some());
     }
 
     #[test]
     fn a_sweep_counts_only_for_polls_that_began_before_it() {
-        let watches = Watches::default();
+        let watches = PollWatches::default();
         let (sweeper, earlier) = (join(&watches, 20), join(&watches, 20));
         let sweep = sweeper.begin_sweep();
         let later = join(&watches, 20);

@@ -1,7 +1,7 @@
 //! Operations on the caller's own identity, and on access keys.
 
-use api_iam::token::{Session, Subject};
-use api_sts::session::Attributes;
+use api_iam::token::{SessionSubject, TokenSession};
+use api_sts::session::SessionAttributes;
 use api_sts::{
     FederatedUser, GetAccessKeyInfoInput, GetAccessKeyInfoOutput, GetCallerIdentityInput,
     GetCallerIdentityOutput, GetFederationTokenInput, GetFederationTokenOutput,
@@ -12,7 +12,8 @@ use node_core::access::Principal;
 
 use crate::permissions::federated_user_arn;
 use crate::session::{
-    HOUR_SECONDS, MFA, Options, access_denied, catch_up, check_token_size, start, unsupported,
+    HOUR_SECONDS, MFA, SessionOptions, access_denied, catch_up, check_token_size, start,
+    unsupported,
 };
 use crate::{Context, Result};
 
@@ -48,7 +49,7 @@ pub(crate) async fn get_session_token(
     unsupported(MFA, input.serial_number.or(input.token_code))?;
     check_token_size(input.minimum_session_token_size)?;
     let (session, seconds) = own_session(context, input.duration_seconds)?;
-    let options = Options { seconds, ..Options::default() };
+    let options = SessionOptions { seconds, ..SessionOptions::default() };
     let started = start(context, session, options).await?;
     Ok(GetSessionTokenOutput {
         credentials: started.credentials,
@@ -69,11 +70,11 @@ pub(crate) async fn get_federation_token(
         arn: federated_user_arn(context, &input.name),
     };
     session.name = Some(input.name);
-    let options = Options {
+    let options = SessionOptions {
         seconds,
         policy: input.policy,
         policy_arns: input.policy_arns,
-        attributes: Attributes::new(&input.tags.unwrap_or_default(), &[], None)?,
+        attributes: SessionAttributes::new(&input.tags.unwrap_or_default(), &[], None)?,
     };
     let started = start(context, session, options).await?;
     Ok(GetFederationTokenOutput {
@@ -86,16 +87,20 @@ pub(crate) async fn get_federation_token(
 }
 
 /// A session with the caller's rights, and its duration. A root's is cut to an hour, as on AWS.
-fn own_session(context: &Context<'_>, seconds: Option<u32>) -> Result<(Session, u32)> {
+fn own_session(context: &Context<'_>, seconds: Option<u32>) -> Result<(TokenSession, u32)> {
     let seconds = seconds.unwrap_or(USER_SECONDS_DEFAULT);
     let (account, subject, seconds) = match context.requester.identity.principal.clone() {
-        Principal::Root { account, .. } => (account, Subject::Root, seconds.min(HOUR_SECONDS)),
-        Principal::User { account, name, id, .. } => (account, Subject::User { name, id }, seconds),
+        Principal::Root { account, .. } => {
+            (account, SessionSubject::Root, seconds.min(HOUR_SECONDS))
+        }
+        Principal::User { account, name, id, .. } => {
+            (account, SessionSubject::User { name, id }, seconds)
+        }
         _ => {
             let operation = context.call.operation.0.name;
             return Err(access_denied(format!("Cannot call {operation} with session credentials")));
         }
     };
-    let session = Session { account, subject, ..Session::default() };
+    let session = TokenSession { account, subject, ..TokenSession::default() };
     Ok((session, seconds))
 }

@@ -10,31 +10,31 @@ mod roles;
 mod session;
 
 use callers::{get_access_key_info, get_caller_identity, get_federation_token, get_session_token};
-use providers::Providers;
+use providers::OidcProviders;
 pub use providers::{PrivateIssuer, StsConfig};
 use roles::{assume_role, assume_role_with_web_identity};
 
-type Context<'a> = node_core::service::Context<'a, Sts>;
+type Context<'a> = node_core::service::HandlerContext<'a, StsService>;
 type Result<T = ()> = std::result::Result<T, ApiError>;
 
 /// The service.
-pub struct Sts {
-    providers: Providers,
+pub struct StsService {
+    providers: OidcProviders,
 }
 
-impl Sts {
+impl StsService {
     /// Creates the service. It contacts a provider only when a token needs it.
-    pub fn new(backend: &Backend, config: &StsConfig) -> Sts {
-        Sts { providers: Providers::new(backend.env.net.clone(), config.clone()) }
+    pub fn new(backend: &Backend, config: &StsConfig) -> StsService {
+        StsService { providers: OidcProviders::new(backend.env.net.clone(), config.clone()) }
     }
 }
 
-impl Service for Sts {
+impl Service for StsService {
     fn accepts_unsigned(&self, operation: &str) -> bool {
         operation == "AssumeRoleWithWebIdentity"
     }
 }
 
 api_sts::with_handlers!(node_core::handlers! {
-    Sts serves api_sts;
+    StsService serves api_sts;
 });

@@ -15,7 +15,7 @@ use api_wire::error::ApiError;
 use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
-use node_core::http_client::Client;
+use node_core::http_client::HttpClient;
 use node_core::trust;
 use parking_lot::Mutex;
 use raft::env::Net;
@@ -52,10 +52,10 @@ pub struct PrivateIssuer {
     pub token_file: Option<PathBuf>,
 }
 
-pub(crate) struct Providers {
+pub(crate) struct OidcProviders {
     net: Arc<dyn Net>,
     /// For all but the private issuers.
-    client: Client,
+    client: HttpClient,
     private_issuers: Vec<PrivateIssuer>,
     issuers: Mutex<BTreeMap<String, Issuer>>,
 }
@@ -90,10 +90,10 @@ impl Issuer {
     }
 }
 
-impl Providers {
-    pub(crate) fn new(net: Arc<dyn Net>, config: StsConfig) -> Providers {
-        Providers {
-            client: Client::new(net.clone(), config.private_endpoints),
+impl OidcProviders {
+    pub(crate) fn new(net: Arc<dyn Net>, config: StsConfig) -> OidcProviders {
+        OidcProviders {
+            client: HttpClient::new(net.clone(), config.private_endpoints),
             net,
             private_issuers: config.private_issuers,
             issuers: Mutex::default(),
@@ -171,7 +171,7 @@ impl PrivateIssuer {
         let roots = self.ca_file.as_deref().map(trust::roots_in).transpose();
         let token = self.token_file.as_ref().map(std::fs::read_to_string).transpose();
         Ok(Source {
-            client: Client::trusting(net, roots.context("cannot read --oidc-ca-file")?),
+            client: HttpClient::trusting(net, roots.context("cannot read --oidc-ca-file")?),
             token: token.context("cannot read --oidc-token-file")?,
         })
     }
@@ -179,7 +179,7 @@ impl PrivateIssuer {
 
 /// The means to read one issuer's documents.
 struct Source {
-    client: Client,
+    client: HttpClient,
     token: Option<String>,
 }
 

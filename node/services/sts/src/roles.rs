@@ -1,19 +1,19 @@
 //! Assuming a role, with credentials or with the token of an OpenID Connect provider.
 
-use api_iam::token::{Session, Subject};
-use api_sts::oidc::{Token, WebIdentity};
+use api_iam::token::{SessionSubject, TokenSession};
+use api_sts::oidc::{UnverifiedToken, WebIdentity};
 use api_sts::{
     AssumeRoleInput, AssumeRoleOutput, AssumeRoleWithWebIdentityInput,
     AssumeRoleWithWebIdentityOutput, AssumedRoleUser, specs,
 };
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use node_core::access::{CredentialsKind, Identity, Mode, Principal};
-use node_identity::{Directory, Entity, Kind};
+use node_core::access::{AccessMode, CallerIdentity, CredentialsKind, Principal};
+use node_identity::{AccountDirectory, EntityKind, IamEntity};
 
-use crate::permissions::{find_role, may_assume, needed, role_target};
+use crate::permissions::{find_role, may_assume, required_actions, role_target};
 use crate::session::{
-    HOUR_SECONDS, MFA, Options, access_denied, catch_up, chained_attributes, check_arn,
+    HOUR_SECONDS, MFA, SessionOptions, access_denied, catch_up, chained_attributes, check_arn,
     check_token_size, now_ms, start, unsupported,
 };
 use crate::{Context, Result};
@@ -28,7 +28,7 @@ pub(crate) async fn assume_role(
     check_token_size(input.minimum_session_token_size)?;
     catch_up(context).await?;
     let role = find_role(context, &input.role_arn);
-    if context.backend.access.mode() == Mode::Enforce {
+    if context.backend.access.mode() == AccessMode::Enforce {
         // The role may have been replaced since the first check.
         may_assume(context, &input, role.as_ref())?;
     }
@@ -38,7 +38,7 @@ pub(crate) async fn assume_role(
     if context.requester.kind == CredentialsKind::AssumedRole && seconds > HOUR_SECONDS {
         return Err(too_long("1 hour session limit for roles assumed by role chaining"));
     }
-    let options = Options {
+    let options = SessionOptions {
         seconds,
         attributes: chained_attributes(context, &input)?,
         policy: input.policy,
@@ -75,7 +75,7 @@ pub(crate) async fn assume_role_with_web_identity(
         .ok_or_else(|| access_denied(format!("Not authorized to perform {}", context.action())))?;
     let (mut session, user) = role_session(&role, input.role_session_name);
     session.keys = claim_keys(&provider, &holder);
-    let options = Options {
+    let options = SessionOptions {
         seconds: duration(&role, input.duration_seconds)?,
         policy: input.policy,
         policy_arns: input.policy_arns,
@@ -99,12 +99,14 @@ pub(crate) async fn assume_role_with_web_identity(
 async fn verify(
     context: &Context<'_>,
     input: &AssumeRoleWithWebIdentityInput,
-) -> Result<(Entity<'static>, WebIdentity)> {
-    let token = Token::parse(&input.web_identity_token)?;
+) -> Result<(IamEntity<'static>, WebIdentity)> {
+    let token = UnverifiedToken::parse(&input.web_identity_token)?;
     let issuer = token.issuer();
     let provider = context.backend.catalog.read(|catalog| {
-        let directory = Directory::new(catalog, account_of(&input.role_arn));
-        directory.find(Kind::Provider, issuer.strip_prefix("https://")?).map(Entity::into_owned)
+        let directory = AccountDirectory::new(catalog, account_of(&input.role_arn));
+        directory
+            .find(EntityKind::Provider, issuer.strip_prefix("https://")?)
+            .map(IamEntity::into_owned)
     });
     let provider = provider.ok_or_else(|| {
         let message = format!("No OpenIDConnect provider found in your account for {issuer}");
@@ -119,27 +121,28 @@ async fn verify(
 fn trusting_role(
     context: &Context<'_>,
     input: &AssumeRoleWithWebIdentityInput,
-    provider: &Entity<'_>,
+    provider: &IamEntity<'_>,
     holder: &WebIdentity,
-) -> Option<Entity<'static>> {
-    let (actions, mut keys) = needed(context, &holder.attributes);
+) -> Option<IamEntity<'static>> {
+    let (actions, mut keys) = required_actions(context, &holder.attributes);
     keys.add("sts:RoleSessionName", &input.role_session_name);
     for (name, value) in claim_keys(provider, holder) {
         keys.add(name, value);
     }
     let provider = provider.arn().to_owned();
-    let who = context.requester.with_identity(Identity::new(Principal::Federated { provider }));
+    let requester =
+        context.requester.with_identity(CallerIdentity::new(Principal::Federated { provider }));
     let role = find_role(context, &input.role_arn);
     let target = role_target(&input.role_arn, role.as_ref());
     context.name_resource(&target.arn);
     for action in &actions {
-        context.backend.access.check(&who, action, &target, &keys).ok()?;
+        context.backend.access.check(&requester, action, &target, &keys).ok()?;
     }
     role
 }
 
 /// Condition keys such as `example.com:sub`, for the trust policy and for the session.
-fn claim_keys(provider: &Entity<'_>, holder: &WebIdentity) -> Vec<(String, String)> {
+fn claim_keys(provider: &IamEntity<'_>, holder: &WebIdentity) -> Vec<(String, String)> {
     let claims = [("sub", &holder.subject), ("aud", &holder.audience)].into_iter();
     claims
         .chain(holder.methods.iter().map(|method| ("amr", method)))
@@ -148,17 +151,17 @@ fn claim_keys(provider: &Entity<'_>, holder: &WebIdentity) -> Vec<(String, Strin
         .collect()
 }
 
-fn role_session(role: &Entity<'_>, session_name: String) -> (Session, AssumedRoleUser) {
+fn role_session(role: &IamEntity<'_>, session_name: String) -> (TokenSession, AssumedRoleUser) {
     let [account, name, id] = [account_of(role.arn()), role.name(), role.id()].map(str::to_owned);
     let user = AssumedRoleUser {
         assumed_role_id: format!("{id}:{session_name}"),
         arn: format!("arn:aws:sts::{account}:assumed-role/{name}/{session_name}"),
     };
-    let session = Session {
+    let session = TokenSession {
         account,
-        subject: Subject::Role { name, id },
+        subject: SessionSubject::Role { name, id },
         name: Some(session_name),
-        ..Session::default()
+        ..TokenSession::default()
     };
     (session, user)
 }
@@ -167,7 +170,7 @@ fn account_of(arn: &str) -> &str {
     Arn::parse(arn).map_or("", |arn| arn.account)
 }
 
-fn duration(role: &Entity<'_>, seconds: Option<u32>) -> Result<u32> {
+fn duration(role: &IamEntity<'_>, seconds: Option<u32>) -> Result<u32> {
     let seconds = seconds.unwrap_or(HOUR_SECONDS);
     match seconds <= role.max_session_seconds() {
         true => Ok(seconds),

@@ -1,13 +1,13 @@
 //! What all operations that issue credentials share.
 
-use api_iam::token::Session;
-use api_sts::session::Attributes;
+use api_iam::token::TokenSession;
+use api_sts::session::SessionAttributes;
 use api_sts::{AssumeRoleInput, Credentials, PolicyDescriptorType, specs};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use api_wire::timestamp::Timestamp;
-use node_core::access::{Mode, Policy, PolicyKind};
-use node_identity::{Directory, Kind};
+use node_core::access::{AccessMode, CompiledPolicy, PolicyKind};
+use node_identity::{AccountDirectory, EntityKind};
 
 use crate::{Context, Result};
 
@@ -19,15 +19,15 @@ const TRANSITIVE_KEYS: &str = "millrace:TransitiveTagKeys";
 
 /// What a request asks of a new session.
 #[derive(Default)]
-pub(crate) struct Options {
+pub(crate) struct SessionOptions {
     pub(crate) seconds: u32,
     pub(crate) policy: Option<String>,
     pub(crate) policy_arns: Option<Vec<PolicyDescriptorType>>,
-    pub(crate) attributes: Attributes,
+    pub(crate) attributes: SessionAttributes,
 }
 
 /// The members that all replies with credentials have.
-pub(crate) struct Started {
+pub(crate) struct StartedSession {
     pub(crate) credentials: Option<Credentials>,
     /// How much of a token's room the session takes.
     pub(crate) percent: Option<u32>,
@@ -39,10 +39,10 @@ pub(crate) struct Started {
 /// Completes an authorized session with the options, and issues its credentials.
 pub(crate) async fn start(
     context: &Context<'_>,
-    mut session: Session,
-    options: Options,
-) -> Result<Started> {
-    let Attributes { tags, transitive_keys, source_identity } = options.attributes;
+    mut session: TokenSession,
+    options: SessionOptions,
+) -> Result<StartedSession> {
+    let SessionAttributes { tags, transitive_keys, source_identity } = options.attributes;
     session.tags = tags;
     session.keys.extend(transitive_keys.into_iter().map(|key| (TRANSITIVE_KEYS.to_owned(), key)));
     session.keys.extend(source_identity.map(|name| (SOURCE_IDENTITY.to_owned(), name)));
@@ -63,7 +63,7 @@ pub(crate) async fn start(
     let is_plain =
         session.policy.is_none() && session.policy_arns.is_empty() && session.tags.is_empty();
     let issued = node_identity::issue(context, session).await?;
-    Ok(Started {
+    Ok(StartedSession {
         percent: Some(percent),
         packed_percent: (!is_plain).then_some(percent),
         token_bytes: issued.token.len().try_into().ok(),
@@ -76,15 +76,15 @@ pub(crate) async fn start(
     })
 }
 
-fn check_policies(context: &Context<'_>, session: &Session) -> Result {
+fn check_policies(context: &Context<'_>, session: &TokenSession) -> Result {
     let malformed = |message: String| ApiError::new(&specs::MALFORMED_POLICY_DOCUMENT, message);
     if let Some(json) = &session.policy {
-        Policy::parse("", json, PolicyKind::Identity)
+        CompiledPolicy::parse("", json, PolicyKind::Identity)
             .map_err(|reason| malformed(reason.to_string()))?;
     }
     let missing = context.backend.catalog.read(|catalog| {
-        let directory = Directory::new(catalog, &session.account);
-        session.policy_arns.iter().find(|arn| directory.by_arn(Kind::Policy, arn).is_none())
+        let directory = AccountDirectory::new(catalog, &session.account);
+        session.policy_arns.iter().find(|arn| directory.by_arn(EntityKind::Policy, arn).is_none())
     });
     match missing {
         Some(arn) => Err(malformed(format!("Policy {arn} does not exist or is not attachable."))),
@@ -96,17 +96,17 @@ fn check_policies(context: &Context<'_>, session: &Session) -> Result {
 pub(crate) fn chained_attributes(
     context: &Context<'_>,
     input: &AssumeRoleInput,
-) -> Result<Attributes> {
+) -> Result<SessionAttributes> {
     let keys = &context.requester.identity.keys;
     let transitive_keys = keys.get(TRANSITIVE_KEYS);
     let tag =
         |key: &String| Some((key.clone(), keys.get(&format!("aws:PrincipalTag/{key}")).pop()?));
-    let given = Attributes::new(
+    let given = SessionAttributes::new(
         input.tags.as_deref().unwrap_or_default(),
         input.transitive_tag_keys.as_deref().unwrap_or_default(),
         input.source_identity.clone(),
     );
-    given?.inherit(Attributes {
+    given?.inherit(SessionAttributes {
         tags: transitive_keys.iter().filter_map(tag).collect(),
         transitive_keys: transitive_keys.into_iter().collect(),
         source_identity: keys.get(SOURCE_IDENTITY).pop(),
@@ -116,8 +116,8 @@ pub(crate) fn chained_attributes(
 /// Catches up with the catalog. In enforce mode, the permission check has already done so.
 pub(crate) async fn catch_up(context: &Context<'_>) -> Result {
     match context.backend.access.mode() {
-        Mode::Enforce => Ok(()),
-        Mode::Audit | Mode::Off => context.catch_up().await,
+        AccessMode::Enforce => Ok(()),
+        AccessMode::Audit | AccessMode::Off => context.catch_up().await,
     }
 }
 

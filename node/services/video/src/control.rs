@@ -2,18 +2,20 @@
 
 use api_video::*;
 use api_wire::error::{ApiError, service_unavailable};
-use api_wire::page::{self, List};
-use api_wire::tags::{self, Pass, Rule};
+use api_wire::page::{self, ListIdentity};
+use api_wire::tags::{self, TagRule, TagRulePass};
 use api_wire::timestamp::Timestamp;
-use node_core::routing::catalog::Resource;
-use node_core::sealing::Encryption;
+use node_core::routing::catalog::ParsedResource;
+use node_core::sealing::ResourceEncryption;
 use node_core::service::Taggable;
 use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
-use raft::command::catalog::{CatalogOp, CreateResource, RecordRead, ResourceRecord, Transaction};
+use raft::command::catalog::{
+    CatalogOp, CatalogTransaction, CreateResource, RecordRead, ResourceRecord,
+};
 
-use crate::store::Store;
-use crate::streams::{self, KEY_ERRORS, Settings, StreamRef, VERSION, VideoStream};
+use crate::store::VideoStore;
+use crate::streams::{self, KEY_ERRORS, StreamRef, VERSION, VideoStream, VideoStreamSettings};
 use crate::{Context, Result};
 
 const RETENTION_HOURS_MAX: u32 = 87_600;
@@ -21,7 +23,7 @@ const HOUR_MS: u64 = 3_600_000;
 /// The catalog is locked while a page is read.
 const PAGE_STREAMS_MAX: usize = 1_000;
 const TAGS_MAX: u32 = 50;
-const TAG_RULES: &[Pass] = &[&[(Rule::NoReservedPrefixInAnyCase, |at| {
+const TAG_RULES: &[TagRulePass] = &[&[(TagRule::NoReservedPrefixInAnyCase, |at| {
     errors::invalid(format!("The tag key {} has the reserved prefix aws:.", at.key))
 })]];
 
@@ -30,16 +32,17 @@ pub(crate) async fn create_stream(
     input: CreateStreamInput,
 ) -> Result<CreateStreamOutput> {
     let stream = StreamRef::of(context, &input)?;
-    let settings = Settings {
+    let settings = VideoStreamSettings {
         retention_hours: retention(input.data_retention_in_hours.unwrap_or(0).into())?,
         version: new_version(context),
         device_name: input.device_name.clone(),
         media_type: input.media_type.clone(),
         key_id: input.kms_key_id.clone(),
-        ..Settings::default()
+        ..VideoStreamSettings::default()
     };
     // The key cannot be changed later. Its policy applies to producers and readers.
-    let encryption = input.kms_key_id.as_ref().map(|id| Encryption::new(id, stream.arn(), None));
+    let encryption =
+        input.kms_key_id.as_ref().map(|id| ResourceEncryption::new(id, stream.arn(), None));
     let key = context.backend.sealer.key(encryption.as_ref(), None).await;
     key.map_err(|error| KEY_ERRORS.of(&error))?;
     let command = CreateResource {
@@ -58,7 +61,7 @@ pub(crate) async fn create_stream(
     };
     let (invocation, missing) = (context.invocation.clone(), errors::stream_not_found);
     let record = create_once_free(context, invocation, command, exists, missing).await?;
-    Ok(CreateStreamOutput { stream_arn: Some(Settings::parse(&record).arn) })
+    Ok(CreateStreamOutput { stream_arn: Some(VideoStreamSettings::parse(&record).arn) })
 }
 
 pub(crate) async fn describe_stream(
@@ -75,7 +78,8 @@ pub(crate) async fn list_streams(
 ) -> Result<ListStreamsOutput> {
     let prefix = input.stream_name_condition.and_then(|condition| condition.comparison_value);
     let first = StreamRef::of(context, &(prefix.as_deref().or(Some("")), None))?.key;
-    let list = List::of(&[SERVICE.signing_name, &first.account, &first.region, &first.name]);
+    let list =
+        ListIdentity::of(&[SERVICE.signing_name, &first.account, &first.region, &first.name]);
     // The model allows only the standard alphabet of base64.
     let token = input.next_token.filter(|token| !token.is_empty());
     let after = token.map(|token| list.open(&token.replace('+', "-").replace('/', "_")));
@@ -104,7 +108,7 @@ pub(crate) async fn update_stream(
     context: &Context<'_>,
     input: UpdateStreamInput,
 ) -> Result<UpdateStreamOutput> {
-    let change = |settings: &mut Settings| {
+    let change = |settings: &mut VideoStreamSettings| {
         check_version(settings, &input.current_version)?;
         settings.version = new_version(context);
         settings.device_name = input.device_name.clone().or(settings.device_name.take());
@@ -125,7 +129,7 @@ pub(crate) async fn update_data_retention(
         UpdateDataRetentionOperation::IncreaseDataRetention => hours,
         UpdateDataRetentionOperation::DecreaseDataRetention => -hours,
     };
-    let change = |settings: &mut Settings| {
+    let change = |settings: &mut VideoStreamSettings| {
         check_version(settings, &input.current_version)?;
         settings.version = new_version(context);
         // A parked group has not removed its expired fragments. They must not come back.
@@ -138,7 +142,7 @@ pub(crate) async fn update_data_retention(
     };
     streams::edit(context, &input, &change).await?;
     let stream = streams::find(context, &input).await?;
-    Store::new(context.backend, &stream, None).configure(&stream).await?;
+    VideoStore::new(context.backend, &stream, None).configure(&stream).await?;
     Ok(UpdateDataRetentionOutput {})
 }
 
@@ -152,14 +156,14 @@ pub(crate) async fn delete_stream(
             check_version(&stream, version)?;
         }
         let (key, version) = (stream.record.key.clone(), stream.record.version);
-        let delete = Transaction {
+        let delete = CatalogTransaction {
             deletes: Vec::from_iter(key.clone()),
             reads: vec![RecordRead { key, version }],
-            ..Transaction::default()
+            ..CatalogTransaction::default()
         };
         Ok(Some(CatalogOp::Transaction(Box::new(delete))))
     };
-    context.update_catalog(plan, |why| unexpected_reply(why)).await?;
+    context.update_catalog(plan, |rejection| unexpected_reply(rejection)).await?;
     Ok(DeleteStreamOutput {})
 }
 
@@ -194,7 +198,7 @@ pub(crate) async fn list_tags_for_stream(
 }
 
 fn describe(record: &ResourceRecord) -> StreamInfo {
-    let settings = Settings::parse(record);
+    let settings = VideoStreamSettings::parse(record);
     StreamInfo {
         device_name: settings.device_name,
         stream_name: Some(settings.name),
@@ -222,7 +226,7 @@ fn new_version(context: &Context<'_>) -> String {
     hex::encode(&context.invocation)
 }
 
-fn check_version(settings: &Settings, given: &str) -> Result<()> {
+fn check_version(settings: &VideoStreamSettings, given: &str) -> Result<()> {
     let message = "The stream has another version. DescribeStream returns the current one.";
     match settings.version == given {
         true => Ok(()),

@@ -10,8 +10,8 @@ use api_wire::error::{ApiError, quota_reached};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::request::Parts;
-use node_core::access::Target;
-use node_core::metrics::Page;
+use node_core::access::PolicyTarget;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service, StreamingService};
 use node_core::workers::Workers;
@@ -34,9 +34,9 @@ mod streams;
 
 pub use metrics::METRICS;
 pub use store::VideoHandler;
-pub use streams::{Settings, VideoStream};
+pub use streams::{VideoStream, VideoStreamSettings};
 
-type Context<'a> = node_core::service::Context<'a, Video>;
+type Context<'a> = node_core::service::HandlerContext<'a, VideoService>;
 type Result<T, E = ApiError> = std::result::Result<T, E>;
 
 /// The settings of video streams on a node.
@@ -47,32 +47,32 @@ pub struct VideoConfig {
 }
 
 /// The Kinesis Video Streams service.
-pub struct Video {
-    notifications: Arc<notifications::Outcomes>,
-    connections: capture::Connections,
+pub struct VideoService {
+    notifications: Arc<notifications::NotificationOutcomes>,
+    connections: capture::CaptureConnections,
     config: VideoConfig,
     readers: Arc<Semaphore>,
     decoders: Semaphore,
     read_budget: store::ReadBudget,
-    playback: play::Slots,
+    playback: play::PlaybackSlots,
 }
 
-impl Video {
+impl VideoService {
     /// Creates the service for one node.
-    pub fn new(backend: &Backend, config: &VideoConfig) -> Video {
-        Video {
+    pub fn new(backend: &Backend, config: &VideoConfig) -> VideoService {
+        VideoService {
             notifications: Arc::default(),
-            connections: capture::Connections::new(backend),
+            connections: capture::CaptureConnections::new(backend),
             config: config.clone(),
             readers: Arc::new(Semaphore::new(read::READERS_MAX)),
             decoders: Semaphore::new(images::DECODERS_MAX),
             read_budget: store::ReadBudget::default(),
-            playback: play::Slots::default(),
+            playback: play::PlaybackSlots::default(),
         }
     }
 }
 
-impl Service for Video {
+impl Service for VideoService {
     fn data_operations(&self) -> &'static [&'static str] {
         &[
             "PutMedia",
@@ -91,14 +91,14 @@ impl Service for Video {
         routes::claims(head).then_some(self)
     }
 
-    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut MetricsPage) -> BoxFuture<'a, ()> {
         self.notifications.collect(page);
         page.gauge(&metrics::READERS, [], read::READERS_MAX - self.readers.available_permits());
         self.connections.collect(page);
         Box::pin(async {})
     }
 
-    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
         permissions::target(backend, arn)
     }
 
@@ -112,7 +112,7 @@ impl Service for Video {
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
-        workers.add(notifications::Courier {
+        workers.add(notifications::FragmentNotifier {
             backend: backend.clone(),
             outcomes: self.notifications.clone(),
         });

@@ -1,9 +1,10 @@
 //! The metrics of video streams.
 
-use node_core::meters::Namespace;
+use node_core::meters::MeterNamespace;
 
 /// The service's namespace in CloudWatch.
-pub(crate) const VIDEO: Namespace = Namespace { name: "AWS/KinesisVideo", dimension: "StreamName" };
+pub(crate) const VIDEO: MeterNamespace =
+    MeterNamespace { name: "AWS/KinesisVideo", dimension: "StreamName" };
 
 node_core::declare_metrics! {
     /// The metrics about video streams.

@@ -1,6 +1,6 @@
 //! Finds each operation's handler by its name.
 
-use crate::Video;
+use crate::VideoService;
 use crate::control::*;
 use crate::images::*;
 use crate::notifications::*;
@@ -8,5 +8,5 @@ use crate::play::*;
 use crate::read::*;
 
 api_video::with_handlers!(node_core::handlers! {
-    Video serves api_video;
+    VideoService serves api_video;
 });

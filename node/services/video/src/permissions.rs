@@ -4,15 +4,15 @@ use std::sync::Arc;
 
 use api_video::*;
 use api_wire::arn::Arn;
-use node_core::access::{Keys, Target, request_tags, tag_keys};
-use node_core::service::{Backend, Request};
+use node_core::access::{ConditionKeys, PolicyTarget, request_tags, tag_keys};
+use node_core::service::{Backend, ServiceRequest};
 
-use crate::streams::{Settings, StreamRef};
-use crate::{Result, Video};
+use crate::streams::{StreamRef, VideoStreamSettings};
+use crate::{Result, VideoService};
 
-node_core::permissions! { Video, |context, input|
+node_core::permissions! { VideoService, |context, input|
     CreateStreamInput => create(context, input);
-    ListStreamsInput => context.authorize(&context.action(), &Target::any(), &Keys::default());
+    ListStreamsInput => context.authorize(&context.action(), &PolicyTarget::any(), &ConditionKeys::default());
     TagStreamInput => authorize(context, &context.action(), input, &request_tags(&input.tags));
     UntagStreamInput
         => authorize(context, &context.action(), input, &tag_keys(&input.tag_key_list));
@@ -25,20 +25,20 @@ node_core::permissions! { Video, |context, input|
 }
 
 /// Checks the operation's own action on the stream that the request names.
-pub(crate) fn on_stream(request: &Request<'_>, input: &impl NamesStream) -> Result<()> {
-    authorize(request, &request.action(), input, &Keys::default())
+pub(crate) fn on_stream(request: &ServiceRequest<'_>, input: &impl NamesStream) -> Result<()> {
+    authorize(request, &request.action(), input, &ConditionKeys::default())
 }
 
 /// A stream's full ARN and its tags. `arn` may have `*` for the creation time.
-pub(crate) fn target(backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+pub(crate) fn target(backend: &Backend, arn: Arn<'_>) -> Option<Arc<PolicyTarget>> {
     let named = StreamRef::at(arn)?;
-    let stream = backend.catalog.resource_here::<Settings>(&named.key)?;
+    let stream = backend.catalog.local_resource::<VideoStreamSettings>(&named.key)?;
     let own = Arn::parse(&stream.arn)?;
-    named.means(&stream).then(|| stream.target(own))
+    named.matches(&stream).then(|| stream.target(own))
 }
 
 /// Creating a stream with tags also needs the permission to tag.
-fn create(request: &Request<'_>, input: &CreateStreamInput) -> Result<()> {
+fn create(request: &ServiceRequest<'_>, input: &CreateStreamInput) -> Result<()> {
     let keys = request_tags(input.tags.iter().flatten());
     authorize(request, &request.action(), input, &keys)?;
     match input.tags {
@@ -49,21 +49,24 @@ fn create(request: &Request<'_>, input: &CreateStreamInput) -> Result<()> {
 
 /// A topic's default policy admits the service. So the caller must be allowed to publish, or it
 /// could reach every topic of its account through a stream.
-fn notify(request: &Request<'_>, input: &UpdateNotificationConfigurationInput) -> Result<()> {
+fn notify(
+    request: &ServiceRequest<'_>,
+    input: &UpdateNotificationConfigurationInput,
+) -> Result<()> {
     on_stream(request, input)?;
     let wanted = input.notification_configuration.as_ref();
     let enabled = wanted.filter(|wanted| wanted.status == ConfigurationStatus::Enabled);
     match enabled.and_then(|wanted| Arn::parse(&wanted.destination_config.uri)) {
-        Some(topic) => request.authorize_arn("sns:Publish", topic, &Keys::default()),
+        Some(topic) => request.authorize_arn("sns:Publish", topic, &ConditionKeys::default()),
         None => Ok(()),
     }
 }
 
 fn authorize(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     action: &str,
     input: &impl NamesStream,
-    keys: &Keys,
+    keys: &ConditionKeys,
 ) -> Result<()> {
     let arn = StreamRef::of(request, input)?.arn();
     request.authorize_arn(action, Arn::parse(&arn).ok_or_else(errors::stream_not_found)?, keys)

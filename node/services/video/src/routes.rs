@@ -2,16 +2,20 @@
 
 use api_wire::protocol::ByteStream;
 use http::request::Parts;
-use node_core::service::{Arrival, Responding, StreamingService};
+use node_core::service::{PendingResponse, StreamingRequest, StreamingService};
 
-use crate::{Video, capture, play};
+use crate::{VideoService, capture, play};
 
 pub(crate) fn claims(head: &Parts) -> bool {
     capture::claims(head) || play::claims(head)
 }
 
-impl StreamingService for Video {
-    fn answer<'a>(&'a self, arrival: &'a Arrival<'a>, _: ByteStream) -> Responding<'a> {
+impl StreamingService for VideoService {
+    fn answer<'a>(
+        &'a self,
+        arrival: &'a StreamingRequest<'a>,
+        _: ByteStream,
+    ) -> PendingResponse<'a> {
         match play::claims(arrival.head) {
             true => Box::pin(play::serve(self, arrival)),
             false => Box::pin(capture::put_media(self, arrival)),

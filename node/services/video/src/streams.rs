@@ -5,10 +5,10 @@ use std::sync::Arc;
 use api_video::{NamesStream, SERVICE, errors, specs};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
-use node_core::routing::catalog::{Resource, View};
-use node_core::sealing::{Encryption, KeyErrors};
-use node_core::service::update::Attributes;
-use node_core::service::{Backend, Request};
+use node_core::routing::catalog::{ParsedResource, ResourceView};
+use node_core::sealing::{KeyErrors, ResourceEncryption};
+use node_core::service::update::AttributeStrings;
+use node_core::service::{Backend, ServiceRequest};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
 use crate::Result;
@@ -21,17 +21,17 @@ pub(crate) static KEY_ERRORS: KeyErrors = KeyErrors {
     denied: &specs::NOT_AUTHORIZED,
 };
 
-/// The attribute of [`Settings::version`].
+/// The attribute of [`VideoStreamSettings::version`].
 pub(crate) const VERSION: &str = "Version";
 /// Stands for the creation time in the ARN of a stream that is known only by its name.
 const ANY_TIME: &str = "*";
 
 /// A stream's record, group and settings.
-pub type VideoStream = View<Settings>;
+pub type VideoStream = ResourceView<VideoStreamSettings>;
 
 /// A stream's attributes in typed form.
 #[derive(Clone, Default)]
-pub struct Settings {
+pub struct VideoStreamSettings {
     /// The stream's name.
     pub name: String,
     /// Its ARN, which ends in its creation time.
@@ -41,7 +41,7 @@ pub struct Settings {
     /// Older fragments had expired before the retention was last increased.
     pub kept_since_ms: u64,
     /// The KMS key of its fragments.
-    pub encryption: Option<Encryption>,
+    pub encryption: Option<ResourceEncryption>,
     /// The version that clients see. Unlike the record's, it does not change with tags.
     pub(crate) version: String,
     pub(crate) device_name: Option<String>,
@@ -51,19 +51,19 @@ pub struct Settings {
     pub(crate) notifies: bool,
 }
 
-impl Resource for Settings {
+impl ParsedResource for VideoStreamSettings {
     const TYPE: ResourceType = ResourceType::VideoStream;
 
-    fn parse(record: &ResourceRecord) -> Settings {
+    fn parse(record: &ResourceRecord) -> VideoStreamSettings {
         let text = |name: &str| record.attributes.get(name).cloned();
         let key = record.key.clone().unwrap_or_default();
         let arn = arn_of(&key, &record.created_ms.to_string());
         let key_id = text("KmsKeyId");
-        Settings {
+        VideoStreamSettings {
             name: key.name,
             retention_hours: text("RetentionHours").and_then(|n| n.parse().ok()).unwrap_or(0),
             kept_since_ms: text("KeptSince").and_then(|n| n.parse().ok()).unwrap_or(0),
-            encryption: key_id.as_ref().map(|id| Encryption::new(id, arn.clone(), None)),
+            encryption: key_id.as_ref().map(|id| ResourceEncryption::new(id, arn.clone(), None)),
             arn,
             version: text(VERSION).unwrap_or_default(),
             device_name: text("DeviceName"),
@@ -75,7 +75,7 @@ impl Resource for Settings {
     }
 }
 
-impl Settings {
+impl VideoStreamSettings {
     /// The ARN of the topic that gets notifications, if they are enabled.
     pub fn topic(&self) -> Option<&str> {
         self.topic_arn.as_deref().filter(|_| self.notifies)
@@ -90,7 +90,7 @@ impl Settings {
         }
     }
 
-    pub(crate) fn attributes(&self) -> Attributes {
+    pub(crate) fn attributes(&self) -> AttributeStrings {
         let all = [
             ("RetentionHours", Some(self.retention_hours.to_string())),
             ("KeptSince", Some(self.kept_since_ms.to_string())),
@@ -113,7 +113,10 @@ pub(crate) struct StreamRef<'a> {
 }
 
 impl<'a> StreamRef<'a> {
-    pub(crate) fn of(request: &Request<'_>, input: &'a impl NamesStream) -> Result<StreamRef<'a>> {
+    pub(crate) fn of(
+        request: &ServiceRequest<'_>,
+        input: &'a impl NamesStream,
+    ) -> Result<StreamRef<'a>> {
         let caller = &request.call.caller;
         let (account, region) = (caller.account.as_str(), caller.region.as_str());
         match input.name_and_arn() {
@@ -134,7 +137,7 @@ impl<'a> StreamRef<'a> {
     }
 
     fn new(account: &str, region: &str, name: &str, created: &'a str) -> StreamRef<'a> {
-        let key = ResourceKey::new(Settings::TYPE, account, region, name);
+        let key = ResourceKey::new(VideoStreamSettings::TYPE, account, region, name);
         StreamRef { key, created }
     }
 
@@ -143,26 +146,26 @@ impl<'a> StreamRef<'a> {
     }
 
     /// Whether this is the stream that is meant, and not an earlier or later one of its name.
-    pub(crate) fn means(&self, stream: &Settings) -> bool {
+    pub(crate) fn matches(&self, stream: &VideoStreamSettings) -> bool {
         self.created == ANY_TIME || stream.arn.rsplit('/').next() == Some(self.created)
     }
 
     async fn find(&self, backend: &Backend) -> Result<Arc<VideoStream>> {
         let (catalog, timeout) = (&backend.catalog, backend.limits.timeout);
-        let found = catalog.resource::<Settings>(&self.key, timeout).await;
+        let found = catalog.resource::<VideoStreamSettings>(&self.key, timeout).await;
         let mut found = found.map_err(|_| service_unavailable())?;
-        if found.as_ref().is_some_and(|stream| !self.means(stream)) {
+        if found.as_ref().is_some_and(|stream| !self.matches(stream)) {
             // This node may have missed that the stream was deleted and created again.
             catalog.catch_up(timeout).await.map_err(|_| service_unavailable())?;
-            found = catalog.resource_here(&self.key);
+            found = catalog.local_resource(&self.key);
         }
-        found.filter(|stream| self.means(stream)).ok_or_else(errors::stream_not_found)
+        found.filter(|stream| self.matches(stream)).ok_or_else(errors::stream_not_found)
     }
 }
 
 /// The stream that a request names. Its settings may lag behind the catalog's leader.
 pub(crate) async fn find(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     input: &impl NamesStream,
 ) -> Result<Arc<VideoStream>> {
     StreamRef::of(request, input)?.find(request.backend).await
@@ -170,7 +173,7 @@ pub(crate) async fn find(
 
 /// Like [`find`], but catches up with the catalog first.
 pub(crate) async fn current(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     input: &impl NamesStream,
 ) -> Result<Arc<VideoStream>> {
     request.catch_up().await?;
@@ -185,20 +188,20 @@ pub(crate) async fn by_arn(backend: &Backend, arn: &str) -> Result<Arc<VideoStre
 
 /// Changes a stream's settings atomically, and once for each call.
 pub(crate) async fn edit(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     input: &impl NamesStream,
-    change: &(dyn Fn(&mut Settings) -> Result<()> + Sync),
-) -> Result<Settings> {
+    change: &(dyn Fn(&mut VideoStreamSettings) -> Result<()> + Sync),
+) -> Result<VideoStreamSettings> {
     let (stream, missing) = (StreamRef::of(request, input)?, errors::stream_not_found);
-    let change = |settings: &mut Settings| match stream.means(settings) {
+    let change = |settings: &mut VideoStreamSettings| match stream.matches(settings) {
         true => change(settings),
         false => Err(missing()),
     };
-    request.edit(&stream.key, &missing, &change, Settings::attributes).await
+    request.edit(&stream.key, &missing, &change, VideoStreamSettings::attributes).await
 }
 
 /// The URL at which the caller reaches the cluster, without the operation's path.
-pub(crate) fn endpoint(request: &Request<'_>) -> Result<String> {
+pub(crate) fn endpoint(request: &ServiceRequest<'_>) -> Result<String> {
     let url = request.endpoint()?.to_string();
     let path = request.head.uri.path().trim_end_matches('/');
     Ok(url.strip_suffix(path).unwrap_or(&url).to_owned())

@@ -10,43 +10,43 @@ use api_iam::errors::already_exists;
 use api_iam::ids;
 use api_wire::error::{self, ApiError};
 use futures::future::BoxFuture;
-use node_core::service::Request;
+use node_core::service::ServiceRequest;
 use node_core::service::client::unexpected_reply;
-use raft::command::catalog::{CatalogOp, Transaction};
+use raft::command::catalog::{CatalogOp, CatalogTransaction};
 
 use crate::Result;
-use crate::directory::{Directory, aws_policy};
-use crate::entity::{Entity, ID, Kind};
+use crate::directory::{AccountDirectory, aws_policy};
+use crate::entity::{EntityKind, ID, IamEntity};
 
 /// A function that computes a change. It may run several times.
-pub type Edit<'a> = &'a (dyn Fn(&Change<'_>) -> Result + Sync);
+pub type IdentityEdit<'a> = &'a (dyn Fn(&IdentityChange<'_>) -> Result + Sync);
 
-/// A [`Directory`] that also takes writes. Its reads do not see them.
-pub struct Change<'a> {
-    directory: Directory<'a>,
-    pub request: &'a Request<'a>,
+/// A [`AccountDirectory`] that also takes writes. Its reads do not see them.
+pub struct IdentityChange<'a> {
+    directory: AccountDirectory<'a>,
+    pub request: &'a ServiceRequest<'a>,
     pub now_ms: u64,
 }
 
-/// Commits an edit, and returns what it has [reported](Change::report).
+/// Commits an edit, and returns what it has [reported](IdentityChange::report).
 pub fn commit<'a>(
-    request: &'a Request<'a>,
-    edit: Edit<'a>,
-) -> BoxFuture<'a, Result<Entity<'static>>> {
+    request: &'a ServiceRequest<'a>,
+    edit: IdentityEdit<'a>,
+) -> BoxFuture<'a, Result<IamEntity<'static>>> {
     Box::pin(async move {
         let command = || async { Ok(Some(CatalogOp::Transaction(Box::new(plan(request, edit)?)))) };
-        let result = request.update_catalog(command, |why| unexpected_reply(why)).await?;
-        Ok(Entity(Cow::Owned(result)))
+        let result = request.update_catalog(command, |reply| unexpected_reply(reply)).await?;
+        Ok(IamEntity(Cow::Owned(result)))
     })
 }
 
 /// Runs an edit without committing it.
-pub fn plan(request: &Request<'_>, edit: Edit<'_>) -> Result<Transaction> {
+pub fn plan(request: &ServiceRequest<'_>, edit: IdentityEdit<'_>) -> Result<CatalogTransaction> {
     // IAM's times have whole seconds.
     let now_ms = request.backend.catalog.time().0 / 1_000 * 1_000;
     request.backend.catalog.read(|catalog| {
-        let change = Change {
-            directory: Directory::new(catalog, request.call.caller.account.as_str()),
+        let change = IdentityChange {
+            directory: AccountDirectory::new(catalog, request.call.caller.account.as_str()),
             request,
             now_ms,
         };
@@ -55,33 +55,38 @@ pub fn plan(request: &Request<'_>, edit: Edit<'_>) -> Result<Transaction> {
     })
 }
 
-impl<'a> Change<'a> {
+impl<'a> IdentityChange<'a> {
     /// A new entity, if its name is free and its quota has room. It is not stored yet.
-    pub fn create(&self, kind: Kind, path: Option<&str>, name: &str) -> Result<Entity<'a>> {
+    pub fn create(
+        &self,
+        kind: EntityKind,
+        path: Option<&str>,
+        name: &str,
+    ) -> Result<IamEntity<'a>> {
         self.check_free(kind, name)?;
         self.check_room(kind)?;
-        let mut entity = Entity::created_at(self.now_ms);
-        entity.place(kind, self.account, path, name);
+        let mut entity = IamEntity::created_at(self.now_ms);
+        entity.set_path_and_name(kind, self.account, path, name);
         entity.set(ID, &self.new_id(kind));
         Ok(entity)
     }
 
-    pub fn check_free(&self, kind: Kind, name: &str) -> Result {
+    pub fn check_free(&self, kind: EntityKind, name: &str) -> Result {
         if self.find(kind, name).is_none() {
             return Ok(());
         }
         Err(already_exists(match kind {
-            Kind::Policy => {
+            EntityKind::Policy => {
                 format!("A policy called {name} already exists. Duplicate names are not allowed.")
             }
-            Kind::Profile => format!("Instance Profile {name} already exists."),
-            Kind::Provider => format!("Provider with url https://{name} already exists."),
+            EntityKind::Profile => format!("Instance Profile {name} already exists."),
+            EntityKind::Provider => format!("Provider with url https://{name} already exists."),
             _ => format!("{kind:?} with name {name} already exists."),
         }))
     }
 
-    /// Like [`Directory::get`], but rejects AWS managed policies.
-    pub fn get_own(&self, kind: Kind, reference: &str) -> Result<Entity<'a>> {
+    /// Like [`AccountDirectory::get`], but rejects AWS managed policies.
+    pub fn get_own(&self, kind: EntityKind, reference: &str) -> Result<IamEntity<'a>> {
         if aws_policy(reference).is_some() {
             let message = "Cannot modify policies outside your own account.";
             return Err(ApiError::new(&error::ACCESS_DENIED, message));
@@ -92,9 +97,9 @@ impl<'a> Change<'a> {
     /// Changes one entity.
     pub fn update(
         &self,
-        kind: Kind,
+        kind: EntityKind,
         reference: &str,
-        update: impl FnOnce(&mut Entity<'a>) -> Result,
+        update: impl FnOnce(&mut IamEntity<'a>) -> Result,
     ) -> Result {
         let mut entity = self.get_own(kind, reference)?;
         update(&mut entity)?;
@@ -102,30 +107,30 @@ impl<'a> Change<'a> {
         Ok(())
     }
 
-    pub fn put(&self, entity: Entity<'_>) {
+    pub fn put(&self, entity: IamEntity<'_>) {
         self.transaction.borrow_mut().puts.push(entity.0.into_owned());
     }
 
     /// Stores a user or an account. An account's first record counts towards the quota.
-    pub fn put_owner(&self, mut owner: Entity<'_>) -> Result {
-        if owner.is(Kind::Account) && self.find(Kind::Account, owner.name()).is_none() {
-            self.check_room(Kind::Account)?;
+    pub fn put_owner(&self, mut owner: IamEntity<'_>) -> Result {
+        if owner.is(EntityKind::Account) && self.find(EntityKind::Account, owner.name()).is_none() {
+            self.check_room(EntityKind::Account)?;
             owner.0.to_mut().created_ms = self.now_ms;
         }
         self.put(owner);
         Ok(())
     }
 
-    pub fn delete(&self, entity: &Entity<'_>) {
+    pub fn delete(&self, entity: &IamEntity<'_>) {
         self.transaction.borrow_mut().deletes.extend(entity.0.key.clone());
     }
 
     /// Makes an entity the result of the call and of its retries.
-    pub fn report(&self, entity: &Entity<'_>) {
+    pub fn report(&self, entity: &IamEntity<'_>) {
         self.transaction.borrow_mut().result = Some(entity.0.clone().into_owned());
     }
 
-    pub fn put_and_report(&self, entity: Entity<'_>) {
+    pub fn put_and_report(&self, entity: IamEntity<'_>) {
         self.report(&entity);
         self.put(entity);
     }
@@ -135,16 +140,16 @@ impl<'a> Change<'a> {
         self.request.backend.env.random.next_u64()
     }
 
-    pub fn new_id(&self, kind: Kind) -> String {
+    pub fn new_id(&self, kind: EntityKind) -> String {
         let random = u128::from(self.random()) << 64 | u128::from(self.random());
         ids::unique_id(kind.id_prefix(), random)
     }
 }
 
-impl<'a> Deref for Change<'a> {
-    type Target = Directory<'a>;
+impl<'a> Deref for IdentityChange<'a> {
+    type Target = AccountDirectory<'a>;
 
-    fn deref(&self) -> &Directory<'a> {
+    fn deref(&self) -> &AccountDirectory<'a> {
         &self.directory
     }
 }

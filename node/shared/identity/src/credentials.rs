@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use api_iam::token::{self, Contents, Session, Subject};
+use api_iam::token::{self, SessionSubject, TokenContents, TokenSession};
 use api_iam::{StatusType, ids};
-use api_policy_engine::{Identity, Keys, Policy, PolicyKind, Principal};
+use api_policy_engine::{CallerIdentity, CompiledPolicy, ConditionKeys, PolicyKind, Principal};
 use api_wire::error::internal_failure;
 use api_wire::timestamp::Timestamp;
 use api_wire::validation::Enumeration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use node_core::access::{Access, Credentials, CredentialsKind, Mode};
-use node_core::service::{Backend, Request};
+use node_core::access::{AccessControl, AccessKeyCredentials, AccessMode, CredentialsKind};
+use node_core::service::{Backend, ServiceRequest};
 use raft::command::catalog::CatalogOp;
 use raft::machine::catalog::Catalog;
 use raft::types::Millis;
@@ -20,11 +20,11 @@ use ring::hmac;
 use ring::rand::{SecureRandom, SystemRandom};
 
 use crate::Result;
-use crate::change::{Change, plan};
-use crate::directory::Directory;
+use crate::change::{IdentityChange, plan};
+use crate::directory::AccountDirectory;
 use crate::entity::{
-    ACCOUNT, ATTACHED, BOUNDARY, CLUSTER_ACCOUNT, DEFAULT_VERSION, Entity, INLINE, Kind, SECRET,
-    STATUS, USER, VERSIONS,
+    ACCOUNT, ATTACHED, BOUNDARY, CLUSTER_ACCOUNT, DEFAULT_VERSION, EntityKind, INLINE, IamEntity,
+    SECRET, STATUS, USER, VERSIONS,
 };
 
 /// The name of the record with the cluster's secret for tokens.
@@ -33,7 +33,7 @@ const TOKEN_KEY: &str = "sessions";
 const DENY_ALL: &str = r#"{"Statement":{"Effect":"Deny","Action":"*","Resource":"*"}}"#;
 
 /// The credentials of a new session.
-pub struct Issued {
+pub struct IssuedCredentials {
     /// The access key id.
     pub access_key_id: String,
     /// The secret access key.
@@ -46,11 +46,15 @@ pub struct Issued {
 /// writes to the catalog: it creates the secret for tokens.
 ///
 /// # Errors
-/// If that write fails, or [`Session::packed_percent`] is above 100.
-pub async fn issue(request: &Request<'_>, session: Session) -> Result<Issued> {
+/// If that write fails, or [`TokenSession::packed_percent`] is above 100.
+pub async fn issue(
+    request: &ServiceRequest<'_>,
+    session: TokenSession,
+) -> Result<IssuedCredentials> {
     let catalog = &request.backend.catalog;
-    let mut root_id = catalog.read(|catalog| Directory::new(catalog, &session.account).root_id());
-    if session.subject == Subject::Root && session.account == CLUSTER_ACCOUNT {
+    let mut root_id =
+        catalog.read(|catalog| AccountDirectory::new(catalog, &session.account).root_id());
+    if session.subject == SessionSubject::Root && session.account == CLUSTER_ACCOUNT {
         let configured = request.backend.access.root_fingerprints();
         let used = request.call.caller.access_key.as_ref().and_then(|id| configured.get(id));
         root_id = used.map(|key| STANDARD.encode(key)).unwrap_or_default();
@@ -64,7 +68,7 @@ pub async fn issue(request: &Request<'_>, session: Session) -> Result<Issued> {
 ///
 /// # Errors
 /// If the catalog cannot be written.
-pub async fn prepare_sessions(request: &Request<'_>) -> Result {
+pub async fn prepare_sessions(request: &ServiceRequest<'_>) -> Result {
     if token_key(request.backend).is_some() {
         return Ok(());
     }
@@ -84,33 +88,35 @@ pub fn signing_key(backend: &Backend, purpose: &str) -> Option<hmac::Key> {
     Some(key(hmac::sign(&root, purpose.as_bytes()).as_ref()))
 }
 
-pub(crate) fn token_key(backend: &Backend) -> Option<Entity<'static>> {
+pub(crate) fn token_key(backend: &Backend) -> Option<IamEntity<'static>> {
     backend.catalog.read(|catalog| {
-        Directory::new(catalog, "").find(Kind::TokenKey, TOKEN_KEY).map(Entity::into_owned)
+        AccountDirectory::new(catalog, "")
+            .find(EntityKind::TokenKey, TOKEN_KEY)
+            .map(IamEntity::into_owned)
     })
 }
 
 pub(crate) fn seal(
     backend: &Backend,
-    key: &Entity<'_>,
-    session: Session,
+    key: &IamEntity<'_>,
+    session: TokenSession,
     root_id: String,
-) -> Result<Issued> {
+) -> Result<IssuedCredentials> {
     let random = backend.env.random.next_u64();
     let access_key_id = ids::access_key_id(ids::TEMPORARY, &session.account, random);
-    let contents = Contents { secret: new_secret()?, root_id, session };
+    let contents = TokenContents { secret: new_secret()?, root_id, session };
     let key = key.get(SECRET).ok_or_else(internal_failure)?;
     let token = contents.seal(key.as_bytes(), &access_key_id, secure_random()?);
-    Ok(Issued {
+    Ok(IssuedCredentials {
         access_key_id,
         secret: contents.secret,
         token: token.ok_or_else(internal_failure)?,
     })
 }
 
-fn create_token_key(change: &Change<'_>) -> Result {
-    if change.find(Kind::TokenKey, TOKEN_KEY).is_none() {
-        let mut key = change.create(Kind::TokenKey, None, TOKEN_KEY)?;
+fn create_token_key(change: &IdentityChange<'_>) -> Result {
+    if change.find(EntityKind::TokenKey, TOKEN_KEY).is_none() {
+        let mut key = change.create(EntityKind::TokenKey, None, TOKEN_KEY)?;
         key.set(SECRET, &STANDARD.encode(secure_random::<32>()?));
         change.put(key);
     }
@@ -129,16 +135,16 @@ fn secure_random<const BYTES: usize>() -> Result<[u8; BYTES]> {
     Ok(bytes)
 }
 
-pub fn of_access_key(catalog: &Catalog, access_key_id: &str) -> Option<Credentials> {
-    let directory = Directory::new(catalog, "");
-    let key = directory.find(Kind::AccessKey, access_key_id);
+pub fn of_access_key(catalog: &Catalog, access_key_id: &str) -> Option<AccessKeyCredentials> {
+    let directory = AccountDirectory::new(catalog, "");
+    let key = directory.find(EntityKind::AccessKey, access_key_id);
     let key = key.filter(|key| key.text(STATUS) == StatusType::Active.name())?;
     let directory = directory.of_account(key.get(ACCOUNT)?);
     let identity = match key.get(USER) {
-        Some(name) => directory.identity(&directory.find(Kind::User, name)?, ""),
+        Some(name) => directory.identity(&directory.find(EntityKind::User, name)?, ""),
         None => directory.root(),
     };
-    Some(Credentials {
+    Some(AccessKeyCredentials {
         secret: key.get(SECRET)?.to_owned(),
         identity: Arc::new(identity),
         kind: CredentialsKind::LongTerm,
@@ -148,29 +154,29 @@ pub fn of_access_key(catalog: &Catalog, access_key_id: &str) -> Option<Credentia
 }
 
 pub fn of_session(
-    access: &Access,
+    access: &AccessControl,
     catalog: &Catalog,
     access_key_id: &str,
     token: &str,
-) -> Option<Credentials> {
-    let directory = Directory::new(catalog, "");
-    let key = directory.find(Kind::TokenKey, TOKEN_KEY)?;
+) -> Option<AccessKeyCredentials> {
+    let directory = AccountDirectory::new(catalog, "");
+    let key = directory.find(EntityKind::TokenKey, TOKEN_KEY)?;
     let contents = token::open(key.get(SECRET)?.as_bytes(), access_key_id, token)?;
     let session = &contents.session;
     let directory = directory.of_account(&session.account);
     let same = |kind, name, id: &str| directory.find(kind, name).filter(|found| found.id() == id);
     let entity = match &session.subject {
-        Subject::Root if is_current_root(access, &directory, &contents.root_id) => None,
-        Subject::Root => return None,
-        Subject::User { name, id } => Some(same(Kind::User, name, id)?),
-        Subject::Role { name, id } => Some(same(Kind::Role, name, id)?),
+        SessionSubject::Root if is_current_root(access, &directory, &contents.root_id) => None,
+        SessionSubject::Root => return None,
+        SessionSubject::User { name, id } => Some(same(EntityKind::User, name, id)?),
+        SessionSubject::Role { name, id } => Some(same(EntityKind::Role, name, id)?),
     };
     let mut identity = match &entity {
         Some(entity) => directory.identity(entity, session.name.as_deref().unwrap_or_default()),
         None => directory.root(),
     };
     let kind = match (&session.subject, &session.name) {
-        (Subject::Role { .. }, _) => CredentialsKind::AssumedRole,
+        (SessionSubject::Role { .. }, _) => CredentialsKind::AssumedRole,
         (_, None) => CredentialsKind::SessionToken,
         (_, Some(name)) => {
             identity.principal = Principal::FederatedUser {
@@ -189,7 +195,7 @@ pub fn of_session(
     // A federated user without session policies has no permissions.
     let is_limited = !policies.is_empty() || matches!(kind, CredentialsKind::FederationToken);
     identity.session_policies = is_limited.then_some(policies);
-    identity.keys = principal_tags(entity.iter().flat_map(Entity::tags).chain(&session.tags));
+    identity.keys = principal_tags(entity.iter().flat_map(IamEntity::tags).chain(&session.tags));
     let issued = Timestamp::from_millis(session.issued_ms)?;
     identity.keys.add("aws:TokenIssueTime", issued.to_string());
     // Policies that demand MFA deny on this value, which AWS sets for all sessions without MFA.
@@ -197,7 +203,7 @@ pub fn of_session(
     for (name, value) in &session.keys {
         identity.keys.add(name.clone(), value);
     }
-    Some(Credentials {
+    Some(AccessKeyCredentials {
         secret: contents.secret.clone(),
         identity: Arc::new(identity),
         kind,
@@ -208,9 +214,13 @@ pub fn of_session(
 
 /// Whether a root user's session still stands. One of the cluster's root ends with the configured
 /// key that asked for it. If no such key asked, it never counts in enforce mode.
-fn is_current_root(access: &Access, directory: &Directory<'_>, root_id: &str) -> bool {
+fn is_current_root(
+    access: &AccessControl,
+    directory: &AccountDirectory<'_>,
+    root_id: &str,
+) -> bool {
     match (directory.account, root_id) {
-        (CLUSTER_ACCOUNT, "") => access.mode() != Mode::Enforce,
+        (CLUSTER_ACCOUNT, "") => access.mode() != AccessMode::Enforce,
         (CLUSTER_ACCOUNT, _) => {
             access.root_fingerprints().values().any(|key| STANDARD.encode(key) == root_id)
         }
@@ -218,13 +228,13 @@ fn is_current_root(access: &Access, directory: &Directory<'_>, root_id: &str) ->
     }
 }
 
-impl Directory<'_> {
+impl AccountDirectory<'_> {
     /// A user, a group or a role with all its policies. Only roles use `session_name`. A group
     /// counts as a user, for simulations of its policies.
-    pub fn identity(&self, entity: &Entity<'_>, session_name: &str) -> Identity {
+    pub fn identity(&self, entity: &IamEntity<'_>, session_name: &str) -> CallerIdentity {
         let [account, arn, id, name] =
             [self.account, entity.arn(), entity.id(), entity.name()].map(str::to_owned);
-        let mut identity = Identity::new(match entity.is(Kind::Role) {
+        let mut identity = CallerIdentity::new(match entity.is(EntityKind::Role) {
             true => Principal::RoleSession {
                 arn: format!("arn:aws:sts::{account}:assumed-role/{name}/{session_name}"),
                 account,
@@ -249,36 +259,37 @@ impl Directory<'_> {
     }
 
     /// The default version of one of the account's managed policies, or of one of AWS's.
-    fn managed_policy(&self, arn: &str) -> Option<Arc<Policy>> {
-        let policy = self.by_arn(Kind::Policy, arn)?;
+    fn managed_policy(&self, arn: &str) -> Option<Arc<CompiledPolicy>> {
+        let policy = self.by_arn(EntityKind::Policy, arn)?;
         Some(compile(arn, policy.entry(VERSIONS, policy.text(DEFAULT_VERSION))?))
     }
 
-    fn required(&self, arn: &str) -> Arc<Policy> {
+    fn required(&self, arn: &str) -> Arc<CompiledPolicy> {
         self.managed_policy(arn).unwrap_or_else(|| compile(arn, DENY_ALL))
     }
 
-    pub fn root(&self) -> Identity {
-        Identity::new(Principal::Root {
+    pub fn root(&self) -> CallerIdentity {
+        CallerIdentity::new(Principal::Root {
             account: self.account.to_owned(),
             arn: format!("arn:aws:iam::{}:root", self.account),
         })
     }
 
     fn root_id(&self) -> String {
-        let account = self.find(Kind::Account, self.account);
+        let account = self.find(EntityKind::Account, self.account);
         account.map(|account| account.id().to_owned()).unwrap_or_default()
     }
 }
 
-fn compile(name: &str, json: &str) -> Arc<Policy> {
-    Arc::new(Policy::stored(name, json, PolicyKind::Identity))
+fn compile(name: &str, json: &str) -> Arc<CompiledPolicy> {
+    Arc::new(CompiledPolicy::stored(name, json, PolicyKind::Identity))
 }
 
 /// A later tag replaces an earlier one whose key differs at most in case.
-fn principal_tags<'a>(tags: impl Iterator<Item = (&'a String, &'a String)>) -> Keys {
+fn principal_tags<'a>(tags: impl Iterator<Item = (&'a String, &'a String)>) -> ConditionKeys {
     let mut distinct = BTreeMap::new();
     distinct.extend(tags.map(|(key, value)| (key.to_lowercase(), (key, value))));
-    let add = |keys: Keys, (key, value)| keys.with(format!("aws:PrincipalTag/{key}"), value);
-    distinct.into_values().fold(Keys::default(), add)
+    let add =
+        |keys: ConditionKeys, (key, value)| keys.with(format!("aws:PrincipalTag/{key}"), value);
+    distinct.into_values().fold(ConditionKeys::default(), add)
 }

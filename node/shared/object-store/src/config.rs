@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use raft::env::Env;
 
-use crate::store::{NoStore, Remote, RemoteConfig, Store};
+use crate::store::{NoStore, ObjectStore, RemoteConfig, RemoteStore};
 
 /// A node's settings for tiered storage.
 #[derive(Clone, Debug)]
@@ -43,15 +43,15 @@ pub enum StoreConfig {
     /// In a server that speaks S3.
     Remote(RemoteConfig),
     /// In a store that the nodes of this process share.
-    Custom(Arc<dyn Store>),
+    Custom(Arc<dyn ObjectStore>),
 }
 
 impl StoreConfig {
     /// A client of the store.
-    pub fn open(&self, env: &Env) -> Arc<dyn Store> {
+    pub fn open(&self, env: &Env) -> Arc<dyn ObjectStore> {
         match self {
             StoreConfig::None => Arc::new(NoStore),
-            StoreConfig::Remote(config) => Arc::new(Remote::new(config.clone(), env)),
+            StoreConfig::Remote(config) => Arc::new(RemoteStore::new(config.clone(), env)),
             StoreConfig::Custom(store) => store.clone(),
         }
     }

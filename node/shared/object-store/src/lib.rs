@@ -11,6 +11,8 @@ mod tier;
 pub use config::{PrefixConfig, StoreConfig, TierConfig};
 pub use metrics::METRICS;
 pub use prefix::PrefixClient;
-pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest};
-pub use store::{ask, etag, found, has_bucket, no_store, nonsense, stat, version, versioning};
-pub use tier::{Tiering, is_whole_object};
+pub use store::{DirectoryStore, ObjectInfo, ObjectStore, RemoteConfig, StoreRequest};
+pub use store::{
+    etag, found, has_bucket, no_store, nonsense, request_document, stat, version, versioning,
+};
+pub use tier::{TieredStorage, is_whole_object};

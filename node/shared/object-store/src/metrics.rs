@@ -3,7 +3,7 @@
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
@@ -26,9 +26,9 @@ node_core::declare_metrics! {
 /// What tiered storage has done since the node started.
 #[derive(Default)]
 pub(crate) struct TierTotals {
-    pub(crate) uploads: Outcomes,
-    pub(crate) reads: Outcomes,
-    pub(crate) deletions: Outcomes,
+    pub(crate) uploads: TierOutcomes,
+    pub(crate) reads: TierOutcomes,
+    pub(crate) deletions: TierOutcomes,
 }
 
 impl TierTotals {
@@ -46,11 +46,11 @@ impl TierTotals {
         }
     }
 
-    fn all(&self) -> [&Outcomes; 3] {
+    fn all(&self) -> [&TierOutcomes; 3] {
         [&self.uploads, &self.reads, &self.deletions]
     }
 
-    pub(crate) fn collect(&self, page: &mut Page, damaged: usize) {
+    pub(crate) fn collect(&self, page: &mut MetricsPage, damaged: usize) {
         page.gauge(&TIER_DAMAGED, [], damaged as u64);
         for (metric, name, outcomes) in [
             (&TIER_UPLOADED, "upload", &self.uploads),
@@ -65,14 +65,14 @@ impl TierTotals {
 
 /// The outcomes of one operation of tiered storage.
 #[derive(Default)]
-pub(crate) struct Outcomes {
+pub(crate) struct TierOutcomes {
     done: AtomicU64,
     failures: AtomicU64,
     logged: Mutex<Option<Instant>>,
     failure: Mutex<Option<(Instant, String)>>,
 }
 
-impl Outcomes {
+impl TierOutcomes {
     const LOG_PAUSE: Duration = Duration::from_secs(10);
 
     pub(crate) fn succeed(&self, amount: u64) {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_s3::input::set_header;
-use api_s3::xml::{Listing, Page};
+use api_s3::xml::{Listing, ObjectPage};
 use api_s3::{Operation, errors};
 use api_wire::error::ApiError;
 use api_wire::protocol::Body;
@@ -15,7 +15,7 @@ use bytes::Bytes;
 use raft::env::Env;
 
 use crate::config::{PrefixConfig, StoreConfig};
-use crate::store::{self, RemoteConfig, Store, StoreRequest};
+use crate::store::{self, ObjectStore, RemoteConfig, StoreRequest};
 
 /// The timeout of a call, without the time for its data.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -73,7 +73,7 @@ impl PrefixConfig {
 /// A client of a prefix. Keys are relative to it.
 #[derive(Clone)]
 pub struct PrefixClient {
-    store: Arc<dyn Store>,
+    store: Arc<dyn ObjectStore>,
     bucket: String,
     /// Empty, or ends with a slash.
     prefix: String,
@@ -152,7 +152,7 @@ impl PrefixClient {
         in_time(0, async { store::found(self.store.call(request).await).map(drop) }).await
     }
 
-    async fn page(&self, prefix: &str, after: &str) -> Result<Page, String> {
+    async fn page(&self, prefix: &str, after: &str) -> Result<ObjectPage, String> {
         let mut request = StoreRequest::new(Operation::ListObjects, &self.bucket, "")
             .with("max-keys", 1000)
             .with("prefix", self.prefix.clone() + prefix);
@@ -160,9 +160,9 @@ impl PrefixClient {
             request = request.with("marker", self.prefix.clone() + after);
         }
         in_time(0, async {
-            let listing: Listing = store::ask(&*self.store, request).await?;
+            let listing: Listing = store::request_document(&*self.store, request).await?;
             // An empty page would pass for the end.
-            let is_sound = |page: &Page| page.next.is_none() || !page.objects.is_empty();
+            let is_sound = |page: &ObjectPage| page.next.is_none() || !page.objects.is_empty();
             listing.page().filter(is_sound).ok_or_else(store::nonsense)
         })
         .await

@@ -8,16 +8,16 @@ use std::time::Duration;
 use api_lambda::errors;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use bytes::Bytes;
-use node_core::routing::catalog::Resource;
+use node_core::routing::catalog::ParsedResource;
 use node_core::routing::router::RouteError;
 use node_core::service::create::create_once_free;
-use node_core::service::update::Attributes;
-use node_core::service::{Backend, Request, fresh_invocation};
+use node_core::service::update::AttributeStrings;
+use node_core::service::{Backend, ServiceRequest, fresh_invocation};
 use raft::command::catalog::{
     CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
 };
 use raft::command::shard::{
-    Configure, PutRecords, ReadRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
+    ConfigureShard, PutRecords, ReadRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
 };
 use raft::machine::Machine;
 use raft::types::GroupId;
@@ -45,7 +45,7 @@ pub struct CodeFile<Owner> {
     pub bytes: u64,
 }
 
-impl<Owner: Resource> Resource for CodeFile<Owner> {
+impl<Owner: ParsedResource> ParsedResource for CodeFile<Owner> {
     const TYPE: ResourceType = Owner::TYPE.code();
 
     fn parse(record: &ResourceRecord) -> Self {
@@ -56,7 +56,7 @@ impl<Owner: Resource> Resource for CodeFile<Owner> {
 
 /// Creates an empty file for `bytes`. The sweeper removes it unless its owner soon refers to it.
 pub async fn create(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     owner: &ResourceKey,
     id: &str,
     bytes: u64,
@@ -66,7 +66,10 @@ pub async fn create(
     let secret = hex::encode(secret.map_err(|_| internal_failure())?.expose());
     let command = CreateResource {
         key: Some(key(owner, id)),
-        complete: Attributes::from([(SIZE.into(), bytes.to_string()), (SECRET.into(), secret)]),
+        complete: AttributeStrings::from([
+            (SIZE.into(), bytes.to_string()),
+            (SECRET.into(), secret),
+        ]),
         partitions: 1,
         replicas: backend.partitions.replicas,
         ..CreateResource::default()
@@ -80,7 +83,7 @@ pub async fn create(
 
 /// Stores the next piece of a file. All but the last have [`PIECE_BYTES`].
 pub async fn append(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     file: GroupId,
     index: u64,
     data: Bytes,
@@ -96,7 +99,7 @@ pub async fn append(
 }
 
 /// Reads up to 1 MiB from `offset` on. The result is empty only at the end of the file.
-pub async fn read<Owner: Resource>(
+pub async fn read<Owner: ParsedResource>(
     backend: &Backend,
     owner: &ResourceKey,
     id: &str,
@@ -130,9 +133,10 @@ pub async fn discard(backend: &Backend, owner: &ResourceKey, id: &str) {
 
 /// The settings of a new shard of code.
 pub fn newer_settings(key: &ResourceKey, machine: &Machine) -> Option<Bytes> {
-    let settings = Configure { version: 1, retention_ms: RETENTION_MS, ..Configure::default() };
+    let settings =
+        ConfigureShard { version: 1, retention_ms: RETENTION_MS, ..ConfigureShard::default() };
     (TYPES.contains(&key.resource_type()) && machine.as_shard()?.config_version() == 0)
-        .then(|| ShardCommand::own(ShardOp::Configure(settings)))
+        .then(|| ShardCommand::encoded(ShardOp::Configure(settings)))
 }
 
 /// The catalog key of an owner's file.

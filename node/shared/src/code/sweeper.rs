@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use node_core::service::Backend;
-use node_core::workers::frame::{Guard, Sweep};
+use node_core::workers::frame::{PanicGuard, Sweep};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use raft::machine::catalog::Catalog;
 
@@ -19,7 +19,7 @@ pub struct CodeSweeper(pub Backend);
 impl Sweep for CodeSweeper {
     const NAME: &'static str = "function_code";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         let mut before = BTreeSet::new();
         loop {
             tokio::time::sleep(INTERVAL).await;

@@ -5,23 +5,23 @@ use std::sync::Arc;
 use api_logs::{EVENT_BYTES_MAX, invalid, too_many_groups, too_many_streams};
 use api_wire::error::{ApiError, access_denied, service_unavailable};
 use bytes::Bytes;
-use node_core::access::{Keys, Requester};
-use node_core::routing::catalog::View;
+use node_core::access::{ConditionKeys, Requester};
+use node_core::routing::catalog::ResourceView;
 use node_core::routing::router::RouteError;
 use node_core::service::Backend;
 use prost::Message;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, Quota, ResourceKey};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, QuotaKind, ResourceKey};
 use raft::command::log_streams::{LOG_STREAMS_MAX, PutEvents, StreamName};
 use raft::command::shard::{ShardAnswer, ShardOp, ShardRejection};
 
-use super::{AUTOMATIC, Batch, Event, Group, metrics};
+use super::{AUTOMATIC, Batch, LogGroupView, ServiceLogEvent, metrics};
 
 const APPEND_BYTES_MAX: usize = 4 << 20;
 /// A record ends with the event that reaches this size.
 const RECORD_BYTES: usize = 32 << 10;
 
 /// Events that a service writes to one log stream.
-pub struct Append<'a> {
+pub struct LogAppend<'a> {
     /// The principal that needs `logs:PutLogEvents`. It also needs `logs:CreateLogGroup` if the
     /// group does not exist, and `logs:CreateLogStream` if the stream does not.
     pub sender: &'a Requester,
@@ -36,17 +36,17 @@ pub struct Append<'a> {
     /// The idempotency key: 16 bytes, which a retry repeats.
     pub id: Bytes,
     /// At most 4 MiB, oldest first. Each is cut at 1 MiB, and empty ones are skipped.
-    pub events: &'a [Event],
+    pub events: &'a [ServiceLogEvent],
 }
 
 /// Events for a stream of a group that has been found.
 pub struct StreamWrite<'a> {
-    pub group: &'a View<Group>,
+    pub group: &'a ResourceView<LogGroupView>,
     pub stream: &'a str,
-    /// As in [`Append`].
+    /// As in [`LogAppend`].
     pub id: Bytes,
-    /// As in [`Append`].
-    pub events: &'a [Event],
+    /// As in [`LogAppend`].
+    pub events: &'a [ServiceLogEvent],
     /// Later events get this time. Readers look back as far as any event was ahead.
     pub time_ms_max: u64,
     /// The error if the group's nodes are full or overloaded.
@@ -57,15 +57,16 @@ pub struct StreamWrite<'a> {
 ///
 /// # Errors
 /// A sender's error for invalid input, a denial or a quota. Other errors are safe to retry.
-pub async fn append(backend: &Backend, append: Append<'_>) -> Result<(), ApiError> {
+pub async fn append(backend: &Backend, append: LogAppend<'_>) -> Result<(), ApiError> {
     api_logs::check_names(append.group, append.stream)?;
-    if append.events.iter().map(Event::encoded_len).sum::<usize>() > APPEND_BYTES_MAX {
+    if append.events.iter().map(ServiceLogEvent::encoded_len).sum::<usize>() > APPEND_BYTES_MAX {
         return Err(invalid(format!("The events exceed {APPEND_BYTES_MAX} bytes.")));
     }
     let key = super::key(append.account, append.region, append.group);
     let check = |action, stream| {
         let target = super::target(backend, &key, Some(stream));
-        let checked = backend.access.check(append.sender, action, &target, &Keys::default());
+        let checked =
+            backend.access.check(append.sender, action, &target, &ConditionKeys::default());
         checked.map_err(|_| access_denied(&target.arn))
     };
     check("logs:PutLogEvents", append.stream)?;
@@ -118,7 +119,10 @@ pub async fn store(backend: &Backend, write: &StreamWrite<'_>) -> Result<Option<
     }
 }
 
-async fn find(backend: &Backend, key: &ResourceKey) -> Result<Option<Arc<View<Group>>>, ApiError> {
+async fn find(
+    backend: &Backend,
+    key: &ResourceKey,
+) -> Result<Option<Arc<ResourceView<LogGroupView>>>, ApiError> {
     let found = backend.catalog.resource(key, backend.limits.timeout).await;
     found.map_err(|_| service_unavailable())
 }
@@ -126,11 +130,11 @@ async fn find(backend: &Backend, key: &ResourceKey) -> Result<Option<Arc<View<Gr
 async fn create(backend: &Backend, key: &ResourceKey) -> Result<(), ApiError> {
     let (catalog, limits) = (&backend.catalog, &backend.limits);
     // Otherwise every append of an account at its quota would write to the catalog's log.
-    if catalog.read(|c| c.used(key, Quota::LogGroups)) >= limits.quotas.log_groups {
+    if catalog.read(|c| c.used(key, QuotaKind::LogGroups)) >= limits.quotas.log_groups {
         return Err(too_many_groups(limits.quotas.log_groups));
     }
     let until = tokio::time::Instant::now() + limits.timeout;
-    let free = catalog.comes_true(until, |c| !c.keeps_name(key));
+    let free = catalog.wait_until(until, |c| !c.is_name_reserved(key));
     if !free.await {
         return Err(service_unavailable());
     }
@@ -155,7 +159,7 @@ fn command(write: &StreamWrite<'_>) -> PutEvents {
             let time_ms = event.time_ms.min(write.time_ms_max);
             (oldest_ms, newest_ms) = (time_ms.min(oldest_ms), time_ms.max(newest_ms));
             bytes += event.encoded_len();
-            batch.events.push(Event { time_ms, message: message.to_owned() });
+            batch.events.push(ServiceLogEvent { time_ms, message: message.to_owned() });
         }
         records.push(Bytes::from(batch.encode_to_vec()));
     }

@@ -5,23 +5,23 @@
 
 use std::collections::BTreeMap;
 
-use api_cloudwatch::put_metric_data::{Input, Wire};
+use api_cloudwatch::put_metric_data::{CheckedMetricData, RawMetricData};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
 use api_wire::parsing;
-use api_wire::protocol::Input as _;
+use api_wire::protocol::OperationInput as _;
 use api_wire::sigv4::{Caller, Signature};
-use node_core::access::{Identity, Principal, Requester};
-use node_core::meters::Namespace;
+use node_core::access::{CallerIdentity, Principal, Requester};
+use node_core::meters::MeterNamespace;
 use node_core::service::{Backend, CallInput, InternalCall};
 use raft::command::catalog::ResourceKey;
 use ring::digest::{SHA256, digest};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::Event;
+use super::ServiceLogEvent;
 
-const LOGS: Namespace = Namespace { name: "AWS/Logs", dimension: "LogGroupName" };
+const LOGS: MeterNamespace = MeterNamespace { name: "AWS/Logs", dimension: "LogGroupName" };
 const TARGET: &str = "GraniteServiceVersion20100801.PutMetricData";
 /// Points are sent once they have this size.
 const CALL_BYTES: usize = 64 << 10;
@@ -42,7 +42,7 @@ pub(super) async fn extract(
     group: &ResourceKey,
     id: &[u8],
     arrived_ms: u64,
-    events: &[Event],
+    events: &[ServiceLogEvent],
 ) -> Result<(), ApiError> {
     let pending = BTreeMap::new();
     let mut points = Points { backend, group, id, pending, pending_bytes: 0, work: 0, lost: 0 };
@@ -135,10 +135,10 @@ impl Points<'_> {
             // As on AWS, the writer needs no permission for metrics.
             let root = Principal::Root { account: account.clone(), arn: resource.to_string() };
             let logs = Requester::service("logs.amazonaws.com", &super::arn(self.group, None));
-            let who = logs.with_identity(Identity::new(root));
+            let requester = logs.with_identity(CallerIdentity::new(root));
             let body = json!({ "Namespace": namespace, "MetricData": data });
             let call = InternalCall {
-                who: &who,
+                requester: &requester,
                 resource: Arn::new("cloudwatch", region, account, "*"),
                 input: CallInput::Json { target: TARGET, body: &body },
                 key,
@@ -194,10 +194,10 @@ fn datum(document: &Value, metric: &Value, dimensions: &Value, time_s: u64) -> V
 
 fn is_valid(call: &Value, now_ms: u64) -> bool {
     let caller = Caller::of(&Signature::of(None, None));
-    let (Ok(wire), Ok(caller)) = (Wire::deserialize(call), caller) else {
+    let (Ok(wire), Ok(caller)) = (RawMetricData::deserialize(call), caller) else {
         return false;
     };
-    Input::check(wire, &caller)
+    CheckedMetricData::check(wire, &caller)
         .is_ok_and(|input| input.data.iter().all(|point| point.time_s(now_ms / 1_000).is_ok()))
 }
 

@@ -4,18 +4,18 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, internal_failure};
-use api_wire::page::List;
-use node_core::access::Target;
-use node_core::routing::catalog::Resource;
+use api_wire::page::ListIdentity;
+use node_core::access::PolicyTarget;
+use node_core::routing::catalog::ParsedResource;
 use node_core::service::Backend;
 use prost::Message;
 use raft::command::catalog::{CreateResource, ResourceKey, ResourceRecord, ResourceType};
-use raft::command::shard::Record;
+use raft::command::shard::StoredRecord;
 
 mod append;
 mod metrics;
 
-pub use append::{Append, StreamWrite, append, store};
+pub use append::{LogAppend, StreamWrite, append, store};
 
 /// The attribute of a group that a service has created, and that no client has configured or
 /// written to. Such a group has the operator's limits on age and size.
@@ -23,7 +23,7 @@ pub const AUTOMATIC: &str = "Automatic";
 
 /// A log event.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Event {
+pub struct ServiceLogEvent {
     /// When it happened, in milliseconds since 1970.
     #[prost(uint64, tag = "1")]
     pub time_ms: u64,
@@ -36,31 +36,31 @@ pub struct Event {
 #[derive(prost::Message)]
 struct Batch {
     #[prost(message, repeated, tag = "1")]
-    events: Vec<Event>,
+    events: Vec<ServiceLogEvent>,
 }
 
-pub fn events_of(record: &Record) -> Result<Vec<Event>, ApiError> {
+pub fn events_of(record: &StoredRecord) -> Result<Vec<ServiceLogEvent>, ApiError> {
     Batch::decode(&record.data[..]).map(|batch| batch.events).map_err(|_| internal_failure())
 }
 
-pub struct Group {
+pub struct LogGroupView {
     pub key: ResourceKey,
     /// Makes the tokens of its pages. A later group of the same name rejects them.
-    pub pages: List,
+    pub pages: ListIdentity,
 }
 
-impl Resource for Group {
+impl ParsedResource for LogGroupView {
     const TYPE: ResourceType = ResourceType::LogGroup;
 
-    fn parse(record: &ResourceRecord) -> Group {
+    fn parse(record: &ResourceRecord) -> LogGroupView {
         let key = record.key.clone().unwrap_or_default();
-        Group { pages: List::of(&[&key.name, &record.created_ms.to_string()]), key }
+        LogGroupView { pages: ListIdentity::of(&[&key.name, &record.created_ms.to_string()]), key }
     }
 }
 
 pub fn key(account: &str, region: &str, name: &str) -> ResourceKey {
     let [account, region, name] = [account, region, name].map(str::to_owned);
-    ResourceKey { resource_type: Group::TYPE.into(), account, region, name }
+    ResourceKey { resource_type: LogGroupView::TYPE.into(), account, region, name }
 }
 
 /// The ARN of a group, or of one of its streams.
@@ -71,9 +71,9 @@ pub fn arn(key: &ResourceKey, stream: Option<&str>) -> String {
 }
 
 /// The same as policies see it, with the group's tags.
-pub fn target(backend: &Backend, key: &ResourceKey, stream: Option<&str>) -> Target {
+pub fn target(backend: &Backend, key: &ResourceKey, stream: Option<&str>) -> PolicyTarget {
     let tags = backend.catalog.read(|c| Some(c.resource(key)?.tags.clone()));
-    Target::new(arn(key, stream), "", &tags.unwrap_or_default())
+    PolicyTarget::new(arn(key, stream), "", &tags.unwrap_or_default())
 }
 
 pub fn creation(backend: &Backend, key: ResourceKey) -> CreateResource {

@@ -1,24 +1,24 @@
 //! The records that alarms and Auto Scaling share, with transactions.
 //!
 //! Each account and region has one group of items, created at the first write. A record is one
-//! item, in JSON. A [`Transaction`] changes several records in one log entry, if none that it has
+//! item, in JSON. A [`RecordTransaction`] changes several records in one log entry, if none that it has
 //! read has changed since.
 
 use std::sync::Arc;
 
-use api_cloudwatch::alarm::{Alarm, HistoryEntry};
+use api_cloudwatch::alarm::{AlarmDefinition, HistoryEntry};
 use api_wire::error::{self, ApiError};
 use bytes::Bytes;
 use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
-use node_core::service::{Backend, Request, fresh_invocation};
-use node_core::workers::frame::Need;
+use node_core::service::{Backend, ServiceRequest, fresh_invocation};
+use node_core::workers::frame::WorkNeed;
 use raft::command::catalog::{CreateResource, ResourceKey, ResourceType};
-use raft::command::items::{Item, ItemsOp, ListItems, WORK_PREFIX};
+use raft::command::items::{ItemsOp, ListItems, StoredItem, WORK_PREFIX};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::catalog::Catalog;
-use raft::machine::{MachineKind, Wake};
+use raft::machine::{MachineKind, WorkerWake};
 use raft::types::GroupId;
 use ring::digest::{SHA256, digest};
 use serde::Serialize;
@@ -28,7 +28,7 @@ use crate::items::ItemStore;
 
 mod transaction;
 
-pub use transaction::{Notification, Transaction, update};
+pub use transaction::{PendingNotification, RecordTransaction, update};
 
 /// Separates the owner in a record's name from the rest. An owner's records have adjacent keys.
 const OWNER_END: char = '\n';
@@ -40,7 +40,7 @@ const TABLE_BYTES: usize = 5;
 pub const OWNER_BYTES: usize = 8;
 
 /// A type of record.
-pub trait Record: Serialize + DeserializeOwned + Send {
+pub trait RecordType: Serialize + DeserializeOwned + Send {
     /// The number on disk. CloudWatch uses 1 to 15, and Auto Scaling those from 16.
     const TABLE: u8;
     /// Whether such a record keeps its group from being parked. Writing one wakes the workers.
@@ -48,12 +48,12 @@ pub trait Record: Serialize + DeserializeOwned + Send {
 }
 
 // These types belong to `api-cloudwatch`, so the service's crate cannot implement the trait.
-impl Record for Alarm {
+impl RecordType for AlarmDefinition {
     const TABLE: u8 = 2;
     const IS_WORK: bool = true;
 }
 
-impl Record for HistoryEntry {
+impl RecordType for HistoryEntry {
     const TABLE: u8 = 3;
     const IS_WORK: bool = false;
 }
@@ -76,7 +76,7 @@ impl RecordStore {
     ///
     /// # Errors
     /// `ServiceUnavailable` if the catalog is needed and has no leader.
-    pub async fn of_caller(request: &Request<'_>) -> Result<RecordStore, ApiError> {
+    pub async fn of_caller(request: &ServiceRequest<'_>) -> Result<RecordStore, ApiError> {
         let caller = &request.call.caller;
         RecordStore::find(
             request,
@@ -90,7 +90,7 @@ impl RecordStore {
     /// # Errors
     /// As for [`RecordStore::of_caller`].
     pub async fn create(
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         account: &str,
         region: &str,
     ) -> Result<RecordStore, ApiError> {
@@ -108,7 +108,7 @@ impl RecordStore {
         RecordStore::find(request, key).await
     }
 
-    async fn find(request: &Request<'_>, key: ResourceKey) -> Result<RecordStore, ApiError> {
+    async fn find(request: &ServiceRequest<'_>, key: ResourceKey) -> Result<RecordStore, ApiError> {
         let find = |catalog: &Catalog| catalog.resource(&key)?.partitions.first().copied();
         if request.backend.catalog.read(find).is_none() {
             request.catch_up().await?;
@@ -133,13 +133,13 @@ impl RecordStore {
     }
 
     /// Reads one record.
-    pub async fn get<R: Record>(&self, name: &str) -> Result<Option<R>, ApiError> {
+    pub async fn get<R: RecordType>(&self, name: &str) -> Result<Option<R>, ApiError> {
         let item = self.item(key::<R>(name)).await?;
         item.map(|item| Ok(decode(&item.value)?.1)).transpose()
     }
 
     /// Reads all records of a type, sorted by name. Beyond 1 MiB they are not one snapshot.
-    pub async fn scan<R: Record>(&self) -> Result<Vec<(String, R)>, ApiError> {
+    pub async fn scan<R: RecordType>(&self) -> Result<Vec<(String, R)>, ApiError> {
         let mut records: Vec<(String, R)> = Vec::new();
         for item in self.items::<R>(None).await? {
             records.push(decode(&item.value)?);
@@ -150,11 +150,14 @@ impl RecordStore {
     }
 
     /// The items of a type. With an `owner`, those of nearly all other owners are left out.
-    pub async fn items<R: Record>(&self, owner: Option<&str>) -> Result<Vec<Item>, ApiError> {
+    pub async fn items<R: RecordType>(
+        &self,
+        owner: Option<&str>,
+    ) -> Result<Vec<StoredItem>, ApiError> {
         let key = key::<R>(owner.unwrap_or_default());
         let prefix = &key[..owner.map_or(TABLE_BYTES, |_| OWNER_BYTES)];
         let padded = |byte| Bytes::from([prefix, &[byte; 16][prefix.len()..]].concat());
-        let mut items: Vec<Item> = Vec::new();
+        let mut items: Vec<StoredItem> = Vec::new();
         let Some(store) = self.item_store() else {
             return Ok(items);
         };
@@ -170,7 +173,7 @@ impl RecordStore {
         }
     }
 
-    async fn item(&self, key: Key) -> Result<Option<Item>, ApiError> {
+    async fn item(&self, key: Key) -> Result<Option<StoredItem>, ApiError> {
         match self.item_store() {
             Some(store) => store.get(&key).await,
             None => Ok(None),
@@ -183,25 +186,29 @@ impl RecordStore {
 }
 
 /// Whether a wake may bring work for a worker that reads records.
-pub fn hears(wake: Wake) -> bool {
-    matches!(wake, Wake::NewLeader | Wake::WorkItem)
+pub fn wakes_on(wake: WorkerWake) -> bool {
+    matches!(wake, WorkerWake::NewLeader | WorkerWake::WorkItem)
 }
 
 /// Asks for a turn if the group has a [`RecordStore`] with records of this type.
-pub fn need<R: Record>(backend: &Backend, group: &Group) -> Need {
+pub fn need<R: RecordType>(backend: &Backend, group: &Group) -> WorkNeed {
     let has_records =
         group.kind() == MachineKind::Items && owner_of_group(backend, group.id()).is_some();
-    if has_records && !local_items::<R>(group).is_empty() { Need::Turn } else { Need::Nothing }
+    if has_records && !local_items::<R>(group).is_empty() {
+        WorkNeed::Turn
+    } else {
+        WorkNeed::Nothing
+    }
 }
 
 /// The group, if this node leads it.
-pub fn led(groups: &Groups, group: GroupId) -> Option<Arc<Group>> {
+pub fn led_group(groups: &Groups, group: GroupId) -> Option<Arc<Group>> {
     groups.get(group).filter(|group| group.is_leader_now() == Some(true))
 }
 
 /// The items of a type in this node's replica, oldest first. They may be stale. The group must
 /// have a [`RecordStore`].
-pub fn local_items<R: Record>(group: &Group) -> Vec<Item> {
+pub fn local_items<R: RecordType>(group: &Group) -> Vec<StoredItem> {
     let key = key::<R>("");
     group.replica().read(|machine| {
         let items = machine.as_items();
@@ -213,11 +220,11 @@ pub fn local_items<R: Record>(group: &Group) -> Vec<Item> {
 ///
 /// # Errors
 /// `InternalFailure` if it is not of this type.
-pub fn decode<R: Record>(value: &[u8]) -> Result<(String, R), ApiError> {
+pub fn decode<R: RecordType>(value: &[u8]) -> Result<(String, R), ApiError> {
     serde_json::from_slice(value).map_err(|error| unexpected_reply(&error))
 }
 
-fn key<R: Record>(name: &str) -> Key {
+fn key<R: RecordType>(name: &str) -> Key {
     let mut key = Key::default();
     if R::IS_WORK {
         key[..WORK_PREFIX.len()].copy_from_slice(WORK_PREFIX);

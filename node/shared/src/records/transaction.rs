@@ -8,13 +8,13 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use node_core::routing::router::RouteError;
 use node_core::service::client::unexpected_reply;
-use node_core::service::{Request, fresh_invocation, random_id};
+use node_core::service::{ServiceRequest, fresh_invocation, random_id};
 use parking_lot::Mutex;
-use raft::command::items::{Item, ItemWrite, ItemsAnswer, ItemsOp, WriteItems};
+use raft::command::items::{ItemWrite, ItemsAnswer, ItemsOp, StoredItem, WriteItems};
 use raft::types::Millis;
 use serde::{Deserialize, Serialize};
 
-use super::{Key, OWNER_END, Record, RecordStore, decode, key};
+use super::{Key, OWNER_END, RecordStore, RecordType, decode, key};
 use crate::items::retry_conflicts;
 
 /// Calls cannot grow the records of an account and region beyond this.
@@ -24,11 +24,11 @@ const RECORD_BYTES_MAX: usize = 768 << 10;
 const REMOVALS_MAX: usize = 10_000;
 
 /// A change whose output is kept elsewhere, so that the code that runs it is compiled once.
-type Change<'a> = &'a (dyn Fn(Transaction) -> BoxFuture<'a, Result<(), ApiError>> + Sync);
+type Change<'a> = &'a (dyn Fn(RecordTransaction) -> BoxFuture<'a, Result<(), ApiError>> + Sync);
 
 /// A message that waits for delivery to a topic or a function.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Notification {
+pub struct PendingNotification {
     /// The ARN of the topic or function.
     pub topic: String,
     /// The ARN of the alarm or group. Its service is the principal, such as
@@ -40,14 +40,14 @@ pub struct Notification {
     pub message: String,
 }
 
-impl Record for Notification {
+impl RecordType for PendingNotification {
     const TABLE: u8 = 1;
     const IS_WORK: bool = true;
 }
 
 /// One attempt to change records. Clones share it.
 #[derive(Clone)]
-pub struct Transaction {
+pub struct RecordTransaction {
     /// Reads through this do not see the transaction's writes, and the commit does not check them.
     pub state: RecordStore,
     /// When the attempt began.
@@ -64,8 +64,8 @@ pub struct Transaction {
 /// # Errors
 /// Those of `change`; `LimitExceeded`; throttling if nodes are full or conflicts persist.
 pub async fn update<T: Default + Send, F: Future<Output = Result<T, ApiError>> + Send>(
-    request: &Request<'_>,
-    change: impl Fn(Transaction) -> F + Sync,
+    request: &ServiceRequest<'_>,
+    change: impl Fn(RecordTransaction) -> F + Sync,
 ) -> Result<T, ApiError> {
     let output = Mutex::new(None);
     update_once(request, &|transaction| keep_output(&output, change(transaction))).await?;
@@ -73,7 +73,7 @@ pub async fn update<T: Default + Send, F: Future<Output = Result<T, ApiError>> +
 }
 
 fn update_once<'a>(
-    request: &'a Request<'a>,
+    request: &'a ServiceRequest<'a>,
     change: Change<'a>,
 ) -> BoxFuture<'a, Result<(), ApiError>> {
     Box::pin(async move {
@@ -120,7 +120,7 @@ impl RecordStore {
     /// Those of `change`. After `ServiceUnavailable` the outcome is unknown.
     pub async fn update<T: Send, F: Future<Output = Result<T, ApiError>> + Send>(
         &self,
-        change: impl Fn(Transaction) -> F + Sync,
+        change: impl Fn(RecordTransaction) -> F + Sync,
     ) -> Result<T, ApiError> {
         let output = Mutex::new(None);
         self.run(None, &|transaction| keep_output(&output, change(transaction))).await?;
@@ -129,7 +129,7 @@ impl RecordStore {
 
     /// Removes the first of these items until the rest have at most `bytes_max`. Returns how many
     /// it removed, which is zero after a failure.
-    pub async fn trim(&self, items: &[Item], bytes_max: usize) -> usize {
+    pub async fn trim(&self, items: &[StoredItem], bytes_max: usize) -> usize {
         let mut bytes: usize = items.iter().map(|item| item.value.len()).sum();
         let mut removals = Vec::new();
         while bytes > bytes_max && removals.len() < REMOVALS_MAX {
@@ -142,13 +142,17 @@ impl RecordStore {
     }
 
     /// A transaction that is never committed. It reads each record only once.
-    pub fn begin(&self) -> Transaction {
-        Transaction { state: self.clone(), now: self.backend.env.clock.now(), used: Arc::default() }
+    pub fn begin(&self) -> RecordTransaction {
+        RecordTransaction {
+            state: self.clone(),
+            now: self.backend.env.clock.now(),
+            used: Arc::default(),
+        }
     }
 
     fn run<'a: 'b, 'b>(
         &'b self,
-        request: Option<&'b Request<'b>>,
+        request: Option<&'b ServiceRequest<'b>>,
         change: Change<'a>,
     ) -> BoxFuture<'b, Result<(), ApiError>> {
         let attempt = move || async move {
@@ -156,7 +160,7 @@ impl RecordStore {
             let Some(now) = self.backend.env.clock.stamp() else {
                 return Ok(None);
             };
-            let transaction = Transaction { now, ..self.begin() };
+            let transaction = RecordTransaction { now, ..self.begin() };
             change(transaction.clone()).await?;
             let is_done =
                 !transaction.has_writes() || self.write(request, transaction.writes()).await?;
@@ -170,7 +174,7 @@ impl RecordStore {
     /// Returns `false` after a conflict.
     async fn write(
         &self,
-        request: Option<&Request<'_>>,
+        request: Option<&ServiceRequest<'_>>,
         writes: Vec<ItemWrite>,
     ) -> Result<bool, ApiError> {
         // A deletion must work when there is no room, although it also writes history.
@@ -199,10 +203,10 @@ impl RecordStore {
     }
 }
 
-impl Transaction {
+impl RecordTransaction {
     /// Reads a record, as this transaction has left it. The commit fails if another one has
     /// changed or created it since.
-    pub async fn get<R: Record>(&self, name: &str) -> Result<Option<R>, ApiError> {
+    pub async fn get<R: RecordType>(&self, name: &str) -> Result<Option<R>, ApiError> {
         let value = self.load(key::<R>(name)).await?;
         value.map(|value| Ok(decode(&value)?.1)).transpose()
     }
@@ -211,7 +215,7 @@ impl Transaction {
     ///
     /// # Errors
     /// `LimitExceeded` above 768 KiB.
-    pub async fn put<R: Record + Sync>(&self, name: &str, record: &R) -> Result<(), ApiError> {
+    pub async fn put<R: RecordType + Sync>(&self, name: &str, record: &R) -> Result<(), ApiError> {
         let value = encode(name, record);
         if value.len() > RECORD_BYTES_MAX {
             return Err(too_large("The resource"));
@@ -220,12 +224,12 @@ impl Transaction {
     }
 
     /// Removes a record if it exists.
-    pub async fn remove<R: Record>(&self, name: &str) -> Result<(), ApiError> {
+    pub async fn remove<R: RecordType>(&self, name: &str) -> Result<(), ApiError> {
         self.replace(key::<R>(name), None).await
     }
 
     /// Sends a message once if the transaction commits. A topic gets its messages in order.
-    pub fn notify(&self, notification: &Notification) {
+    pub fn notify(&self, notification: &PendingNotification) {
         self.append(&notification.topic, notification);
     }
 
@@ -235,7 +239,7 @@ impl Transaction {
     }
 
     /// Adds a small record under a new name.
-    pub fn append<R: Record>(&self, owner: &str, record: &R) {
+    pub fn append<R: RecordType>(&self, owner: &str, record: &R) {
         let name = format!("{owner}{OWNER_END}{:x}", self.state.backend.env.random.next_u64());
         self.set(key::<R>(&name), Some(encode(&name, record)));
     }
@@ -284,15 +288,15 @@ fn check(key: &[u8], version: u64) -> ItemWrite {
     ItemWrite { key: Bytes::copy_from_slice(key), version, stays: true, value: None }
 }
 
-fn encode<R: Record>(name: &str, record: &R) -> Bytes {
+fn encode<R: RecordType>(name: &str, record: &R) -> Bytes {
     let json = serde_json::to_vec(&(name, record));
     json.expect("maps in records have strings as keys").into()
 }
 
-fn throttled(request: Option<&Request<'_>>) -> ApiError {
+fn throttled(request: Option<&ServiceRequest<'_>>) -> ApiError {
     request.map_or_else(error::service_unavailable, |request| request.call.framing.throttled())
 }
 
-fn too_large(what: &str) -> ApiError {
-    api_cloudwatch::alarm::limit_exceeded(format!("{what} would exceed the size limit."))
+fn too_large(subject: &str) -> ApiError {
+    api_cloudwatch::alarm::limit_exceeded(format!("{subject} would exceed the size limit."))
 }

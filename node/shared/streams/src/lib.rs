@@ -11,8 +11,8 @@ mod shard_handler;
 mod target;
 mod view;
 
-pub use progress::{Progress, StreamReader, missed_records};
+pub use progress::{ReaderProgress, StreamReader, missed_records};
 pub use shard_handler::ShardHandler;
 pub use target::target;
 pub use view::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND};
-pub use view::{Stream, StreamView, StreamViewExt, encryption, range_of, stream_key};
+pub use view::{StreamView, StreamViewExt, encryption, range_of, stream_key};

@@ -10,19 +10,21 @@ use api_kinesis::ShardLevelMetric::{
     ReadProvisionedThroughputExceeded, WriteProvisionedThroughputExceeded,
 };
 use api_wire::validation::Enumeration;
-use node_core::meters::{Events, Meters, Metric, Namespace, Part, Tally};
-use raft::command::shard::Records;
+use node_core::meters::{
+    MeterNamespace, MeterTally, MeteredEvents, Meters, ResourceMetric, ResourcePart,
+};
+use raft::command::shard::RecordsPage;
 
 use crate::StreamView;
 
-const KINESIS: Namespace = Namespace { name: "AWS/Kinesis", dimension: "StreamName" };
+const KINESIS: MeterNamespace = MeterNamespace { name: "AWS/Kinesis", dimension: "StreamName" };
 
 /// Records the events of one stream.
-pub struct Meter<'a>(pub &'a Meters, pub &'a StreamView);
+pub struct StreamMeter<'a>(pub &'a Meters, pub &'a StreamView);
 
 /// The outcome of a put.
 #[derive(Default)]
-pub struct Put {
+pub struct MeteredPut {
     /// The number of records in the call.
     pub total: u64,
     pub throttled: u64,
@@ -33,18 +35,18 @@ pub struct Put {
 
 /// The outcome of a successful read.
 #[derive(Clone, Copy)]
-pub struct Read {
+pub struct MeteredRead {
     pub records: u64,
     pub bytes: u64,
     pub behind_ms: u64,
 }
 
-impl Read {
+impl MeteredRead {
     /// Measures decrypted records. The age is that of the next unread record, or 0 without one.
-    pub fn of(read: &Records) -> Read {
+    pub fn of(read: &RecordsPage) -> MeteredRead {
         let sizes =
             read.records.iter().map(|record| record.data.len() + record.partition_key.len());
-        Read {
+        MeteredRead {
             records: read.records.len() as u64,
             bytes: sizes.sum::<usize>() as u64,
             behind_ms: match read.next_arrived_ms {
@@ -55,9 +57,9 @@ impl Read {
     }
 }
 
-impl Meter<'_> {
+impl StreamMeter<'_> {
     /// Records a call of `PutRecord`.
-    pub fn put_record(&self, put: &Put, took: Duration) {
+    pub fn put_record(&self, put: &MeteredPut, took: Duration) {
         self.record(|events| {
             incoming(events, put, "PutRecord.Bytes");
             events.add(millis("PutRecord.Latency"), took.as_millis() as u64);
@@ -66,7 +68,7 @@ impl Meter<'_> {
     }
 
     /// Records a call of `PutRecords`.
-    pub fn put_records(&self, put: &Put, took: Duration) {
+    pub fn put_records(&self, put: &MeteredPut, took: Duration) {
         self.record(|events| {
             incoming(events, put, "PutRecords.Bytes");
             events.add(millis("PutRecords.Latency"), took.as_millis() as u64);
@@ -91,7 +93,13 @@ impl Meter<'_> {
     }
 
     /// Records a call of `GetRecords`. `read` is `None` if it failed.
-    pub fn get_records(&self, shard: u32, read: Option<Read>, is_throttled: bool, took: Duration) {
+    pub fn get_records(
+        &self,
+        shard: u32,
+        read: Option<MeteredRead>,
+        is_throttled: bool,
+        took: Duration,
+    ) {
         self.record(|events| {
             events.add(KINESIS.count("GetRecords.Success"), read.is_some().into());
             events.add(KINESIS.count("ReadProvisionedThroughputExceeded"), is_throttled.into());
@@ -118,7 +126,7 @@ impl Meter<'_> {
     }
 
     /// Records an event of a subscription.
-    pub fn pushed(&self, consumer: &Arc<str>, read: Read) {
+    pub fn pushed(&self, consumer: &Arc<str>, read: MeteredRead) {
         let values = [
             (KINESIS.count("SubscribeToShardEvent.Success"), 1),
             (KINESIS.count("SubscribeToShardEvent.Records"), read.records),
@@ -128,10 +136,14 @@ impl Meter<'_> {
         self.of_consumer(consumer, &values);
     }
 
-    fn of_consumer(&self, name: &Arc<str>, values: &[(Metric, u64)]) {
+    fn of_consumer(&self, name: &Arc<str>, values: &[(ResourceMetric, u64)]) {
         self.record(|events| {
             for (metric, value) in values {
-                events.add_to(Part::Named("ConsumerName", name.clone()), *metric, (*value).into());
+                events.add_to(
+                    ResourcePart::Named("ConsumerName", name.clone()),
+                    *metric,
+                    (*value).into(),
+                );
             }
         });
     }
@@ -144,18 +156,22 @@ impl Meter<'_> {
                 IteratorAgeMilliseconds => millis(name.name()),
                 _ => KINESIS.count(name.name()),
             };
-            self.record(|events| events.add_to(Part::Shard(shard), metric, value.into()));
+            self.record(|events| events.add_to(ResourcePart::Shard(shard), metric, value.into()));
         }
     }
 
-    fn record(&self, record: impl FnOnce(&mut Events)) {
+    fn record(&self, record: impl FnOnce(&mut MeteredEvents)) {
         self.0.record(self.1.record.key.as_ref(), record);
     }
 }
 
-fn incoming(events: &mut Events, put: &Put, bytes_name: &'static str) {
-    if let Some(throttled) = Tally::of((0..put.total).map(|n| u64::from(n < put.throttled))) {
-        events.add_to(Part::Whole, KINESIS.count("WriteProvisionedThroughputExceeded"), throttled);
+fn incoming(events: &mut MeteredEvents, put: &MeteredPut, bytes_name: &'static str) {
+    if let Some(throttled) = MeterTally::of((0..put.total).map(|n| u64::from(n < put.throttled))) {
+        events.add_to(
+            ResourcePart::Whole,
+            KINESIS.count("WriteProvisionedThroughputExceeded"),
+            throttled,
+        );
     }
     if put.records > 0 {
         events.add(KINESIS.count("IncomingRecords"), put.records);
@@ -164,6 +180,6 @@ fn incoming(events: &mut Events, put: &Put, bytes_name: &'static str) {
     }
 }
 
-fn millis(name: &'static str) -> Metric {
+fn millis(name: &'static str) -> ResourceMetric {
     KINESIS.metric(name, "Milliseconds")
 }

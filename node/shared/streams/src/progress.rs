@@ -12,12 +12,12 @@ pub struct StreamReader {
     /// A few words about its state.
     pub detail: Option<String>,
     /// Its known positions, by shard number.
-    pub shards: BTreeMap<u32, Progress>,
+    pub shards: BTreeMap<u32, ReaderProgress>,
 }
 
 /// A reader's position in a shard. Of two reports, the greater one is newer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Progress {
+pub struct ReaderProgress {
     /// Orders the reports of a reader that can move backwards.
     pub version: u64,
     /// The index of the first unread record.

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use raft::command::envelope::plain_bytes;
-use raft::command::shard::{ReadRecords, Records, ShardRejection, Subscription};
+use raft::command::shard::{ReadRecords, RecordsPage, ShardRejection, ShardSubscription};
 use raft::env::RateLimiter;
 use raft::types::GroupId;
 use tokio::time::Instant;
@@ -34,7 +34,7 @@ struct ReaderState {
     calls: RateLimiter,
     bytes: RateLimiter,
     /// Each consumer's active subscription, and the time of its last read.
-    subscriptions: Vec<(Subscription, Instant)>,
+    subscriptions: Vec<(ShardSubscription, Instant)>,
     used: Instant,
 }
 
@@ -72,7 +72,7 @@ impl ShardReaders {
         &self,
         shard: GroupId,
         request: &ReadRecords,
-        records: &Records,
+        records: &RecordsPage,
     ) -> Result<(), ShardRejection> {
         if let Some(subscription) = request.subscription {
             return self.with(shard, |readers| readers.subscribe(subscription));
@@ -104,7 +104,7 @@ impl ShardReaders {
 impl ReaderState {
     /// Makes `new` its consumer's active subscription. It can replace only a subscription that
     /// began at least [`TAKEOVER_AGE_MS`] earlier.
-    fn subscribe(&mut self, new: Subscription) -> Result<(), ShardRejection> {
+    fn subscribe(&mut self, new: ShardSubscription) -> Result<(), ShardRejection> {
         let now = Instant::now();
         let others = &mut self.subscriptions;
         others.retain(|(_, last_read)| *last_read + IDLE_TIMEOUT > now);
@@ -130,7 +130,7 @@ impl ReaderState {
 }
 
 /// The bytes that count towards the limit: the data before encryption, and the partition keys.
-fn bytes(records: &Records) -> u64 {
+fn bytes(records: &RecordsPage) -> u64 {
     let records = records.records.iter();
     records
         .map(|record| {
@@ -141,7 +141,7 @@ fn bytes(records: &Records) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use raft::command::shard::Record;
+    use raft::command::shard::StoredRecord;
 
     use super::*;
 
@@ -151,11 +151,14 @@ mod tests {
         ReadRecords { records_max: 1, is_limited: true, ..ReadRecords::default() }
     }
 
-    fn of(consumer: u64, id: u64, began_ms: u64) -> Subscription {
-        Subscription { consumer, began_ms, id, has_ended: false }
+    fn of(consumer: u64, id: u64, began_ms: u64) -> ShardSubscription {
+        ShardSubscription { consumer, began_ms, id, has_ended: false }
     }
 
-    fn admit(readers: &ShardReaders, subscription: Subscription) -> Result<(), ShardRejection> {
+    fn admit(
+        readers: &ShardReaders,
+        subscription: ShardSubscription,
+    ) -> Result<(), ShardRejection> {
         let request = ReadRecords { subscription: Some(subscription), ..ReadRecords::default() };
         readers.admit(SHARD, &request)
     }
@@ -177,9 +180,12 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn after_a_long_answer_the_next_calls_wait() {
         let readers = ShardReaders::default();
-        let long = Records {
-            records: vec![Record { data: vec![0; 10 << 20].into(), ..Record::default() }],
-            ..Records::default()
+        let long = RecordsPage {
+            records: vec![StoredRecord {
+                data: vec![0; 10 << 20].into(),
+                ..StoredRecord::default()
+            }],
+            ..RecordsPage::default()
         };
         assert_eq!(readers.admit(SHARD, &limited()), Ok(()));
         assert_eq!(readers.record_reply(SHARD, &limited(), &long), Ok(()));
@@ -200,7 +206,7 @@ mod tests {
         assert_eq!(admit(&readers, second), Ok(()));
         assert_eq!(admit(&readers, first), Err(ShardRejection::Subscribed), "taken over");
         // An ended subscription blocks no other. Ending a replaced one changes nothing.
-        let ended = |subscription| Subscription { has_ended: true, ..subscription };
+        let ended = |subscription| ShardSubscription { has_ended: true, ..subscription };
         assert_eq!(admit(&readers, ended(first)), Ok(()));
         assert_eq!(admit(&readers, of(1, 13, 6_100)), Err(ShardRejection::Subscribed));
         assert_eq!(admit(&readers, ended(second)), Ok(()));

@@ -9,14 +9,14 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use node_core::routing::kinds::{Execution, KindHandler, answered};
-use node_core::routing::local::{Done, Local};
+use node_core::routing::local::{CommandOutcome, LocalExecutor};
 use prost::Message;
 use raft::command::log_streams::lists_streams;
 use raft::command::shard::{
-    Expire, ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardReply,
+    ExpireRecords, ReadRecords, RecordsPage, ShardAnswer, ShardCommand, ShardOp, ShardReply,
 };
 use raft::group::{Group, ProposeError};
-use raft::machine::Reply;
+use raft::machine::MachineReply;
 use raft::types::{GroupId, Millis};
 use tokio::time::Instant;
 
@@ -35,43 +35,51 @@ impl KindHandler for ShardHandler {
         if !lists_streams(command) || !group.leads_with_lease() {
             return None;
         }
-        group.replica().read(|machine| machine.as_shard()?.look(command)).map(answered)
+        group.replica().read(|machine| machine.as_shard()?.query_log_streams(command)).map(answered)
     }
 
     /// Reads records, and waits up to `wait` for the first one.
-    fn receive(&self, local: &Local, id: GroupId, command: Bytes, wait: Duration) -> Execution {
+    fn receive(
+        &self,
+        local: &LocalExecutor,
+        id: GroupId,
+        command: Bytes,
+        wait: Duration,
+    ) -> Execution {
         let (local, readers, begun) = (local.clone(), self.readers.clone(), Instant::now());
         Box::pin(async move {
             let Some(ShardOp::Read(request)) = operation(&command) else {
-                return Ok(Done::at_once(Reply::Unintelligible));
+                return Ok(CommandOutcome::immediate(MachineReply::Unintelligible));
             };
             let group = local.open(id).await?;
             if group.leadership().leads
                 && let Err(rejection) = readers.admit(id, &request)
             {
-                return Ok(Done::at_once(reply(ShardAnswer::Rejected(rejection.into()))));
+                return Ok(CommandOutcome::immediate(reply(ShardAnswer::Rejected(
+                    rejection.into(),
+                ))));
             }
             if !group.leads_with_lease() {
                 // A leader that was just elected may not have applied its old settings yet.
-                group.confirmed().await?;
+                group.confirm_leadership().await?;
             }
             // Under the old retention, the reader would skip records that are still kept. The
             // leader puts new settings before any command.
             if lacks_longer_retention(&local, &group) == Some(true) {
-                group.propose(ShardCommand::own(ShardOp::Expire(Expire {}))).await?;
+                group.propose(ShardCommand::encoded(ShardOp::Expire(ExpireRecords {}))).await?;
             }
             let (records, waited) = read_or_wait(&group, &request, begun + wait).await?;
             let answer = match readers.record_reply(id, &request, &records) {
                 Ok(()) => ShardAnswer::Records(records),
                 Err(rejection) => ShardAnswer::Rejected(rejection.into()),
             };
-            Ok(Done { reply: reply(answer), waited })
+            Ok(CommandOutcome { reply: reply(answer), waited })
         })
     }
 }
 
 /// Whether the catalog has a longer retention for a shard than its machine has.
-fn lacks_longer_retention(local: &Local, shard: &Group) -> Option<bool> {
+fn lacks_longer_retention(local: &LocalExecutor, shard: &Group) -> Option<bool> {
     let ShardOp::Configure(newer) = operation(&local.newer_settings(shard)?)? else {
         return None;
     };
@@ -79,8 +87,8 @@ fn lacks_longer_retention(local: &Local, shard: &Group) -> Option<bool> {
     Some(Millis(newer.retention_ms) > retention)
 }
 
-fn reply(answer: ShardAnswer) -> Reply {
-    Reply::of(ShardReply { answer: Some(answer) })
+fn reply(answer: ShardAnswer) -> MachineReply {
+    MachineReply::of(ShardReply { answer: Some(answer) })
 }
 
 fn operation(command: &Bytes) -> Option<ShardOp> {
@@ -93,7 +101,7 @@ async fn read_or_wait(
     group: &Group,
     request: &ReadRecords,
     deadline: Instant,
-) -> Result<(Records, Duration), ProposeError> {
+) -> Result<(RecordsPage, Duration), ProposeError> {
     let mut waited = Duration::ZERO;
     loop {
         group.note_use();
@@ -121,11 +129,11 @@ async fn read_or_wait(
 
 /// Reads everything that was acknowledged before the call. A leader without a lease confirms with a
 /// majority.
-async fn read(group: &Group, request: &ReadRecords) -> Result<Records, ProposeError> {
+async fn read(group: &Group, request: &ReadRecords) -> Result<RecordsPage, ProposeError> {
     loop {
         let has_lease = group.leads_with_lease();
         if !has_lease {
-            group.confirmed().await?;
+            group.confirm_leadership().await?;
         }
         let found = group.replica().read(|machine| {
             let (shard, now) = (machine.as_shard()?, group.time(machine));
@@ -135,7 +143,7 @@ async fn read(group: &Group, request: &ReadRecords) -> Result<Records, ProposeEr
             Some((shard.read(request, now), load, buffer.cloned().map(Box::new)))
         });
         let (found, load, buffer) = found.ok_or(ProposeError::Stopped)?;
-        let records = Records { load, buffer, ..group.read_payloads(found).await? };
+        let records = RecordsPage { load, buffer, ..group.read_payloads(found).await? };
         // A lease that expired during the read proves nothing.
         if !has_lease || group.leads_with_lease() {
             return Ok(records);

@@ -2,45 +2,45 @@
 
 use api_kinesis::{HashKey, HashRange, StreamMode, StreamRef, StreamSettings};
 use api_wire::arn::Arn;
-use node_core::routing::catalog::{Partition, Resource, View};
-use node_core::sealing::Encryption;
+use node_core::routing::catalog::{ParsedResource, Partition, ResourceView};
+use node_core::sealing::ResourceEncryption;
 use raft::command::catalog::{
-    Lineage, ResourceKey, ResourceRecord, ResourceType, ShardPhase, ShardRecord, StreamRecord,
+    ResourceKey, ResourceRecord, ResourceType, ShardLineage, ShardPhase, ShardRecord, StreamRecord,
 };
-use raft::command::shard::Configure;
+use raft::command::shard::ConfigureShard;
 use raft::types::{GroupId, Millis};
 
 /// A stream's attributes in typed form, and an index from hash keys to shards.
-pub struct Stream {
+pub struct StreamView {
     /// The stream's settings.
     pub settings: StreamSettings,
     /// The KMS key for new records.
-    pub encryption: Option<Encryption>,
+    pub encryption: Option<ResourceEncryption>,
     /// The shards that accept records, sorted by last hash key, each with its shard index and
     /// partition index.
     by_last_key: Vec<(HashKey, usize, usize)>,
     /// The closed shards, sorted by closing time, each with its shard index.
     by_closed_ms: Vec<(u64, usize)>,
     /// Which shards are open for clients.
-    pub lineage: Lineage,
+    pub lineage: ShardLineage,
 }
 
 /// A stream's record, partitions and parsed attributes.
-pub type StreamView = View<Stream>;
+pub type StreamView = ResourceView<StreamView>;
 
-impl Resource for Stream {
+impl ParsedResource for StreamView {
     const TYPE: ResourceType = ResourceType::Stream;
 
-    fn parse(record: &ResourceRecord) -> Stream {
+    fn parse(record: &ResourceRecord) -> StreamView {
         let (mut by_last_key, mut by_closed_ms) = (Vec::new(), Vec::new());
         let shards = record.stream.iter().flat_map(|stream| &stream.shards);
         // Intermediate shards have no group.
         let mut partition = 0;
-        for (place, shard) in shards.enumerate() {
-            if takes_records(shard) {
-                by_last_key.push((range_of(shard).last, place, partition));
+        for (position, shard) in shards.enumerate() {
+            if accepts_records(shard) {
+                by_last_key.push((range_of(shard).last, position, partition));
             } else if shard.phase() == ShardPhase::Closed {
-                by_closed_ms.push((shard.closed_ms, place));
+                by_closed_ms.push((shard.closed_ms, position));
             }
             partition += usize::from(shard.group != 0);
         }
@@ -48,21 +48,21 @@ impl Resource for Stream {
         by_closed_ms.sort_unstable();
         let settings = StreamSettings::of(&record.attributes);
         let key_id = settings.key_id.as_ref().zip(record.key.as_ref());
-        Stream {
+        StreamView {
             encryption: key_id.map(|(key_id, stream)| encryption(stream, key_id)),
             settings,
             by_last_key,
             by_closed_ms,
-            lineage: record.stream.as_ref().map(Lineage::of).unwrap_or_default(),
+            lineage: record.stream.as_ref().map(ShardLineage::of).unwrap_or_default(),
         }
     }
 }
 
 /// The encryption of a stream under a KMS key.
-pub fn encryption(stream: &ResourceKey, key_id: &str) -> Encryption {
+pub fn encryption(stream: &ResourceKey, key_id: &str) -> ResourceEncryption {
     let name = format!("stream/{}", stream.name);
     let arn = Arn::new("kinesis", &stream.region, &stream.account, &name);
-    Encryption::new(key_id, arn.to_string(), None)
+    ResourceEncryption::new(key_id, arn.to_string(), None)
 }
 
 /// Values derived from a stream's settings and record.
@@ -84,7 +84,7 @@ pub trait StreamViewExt {
 
     /// The settings that each shard's state machine needs. `is_limited` enforces AWS's throughput
     /// limits on provisioned shards.
-    fn configure(&self, is_limited: bool) -> Configure;
+    fn configure(&self, is_limited: bool) -> ConfigureShard;
 }
 
 impl StreamViewExt for StreamView {
@@ -123,12 +123,12 @@ impl StreamViewExt for StreamView {
         Some((shard, group.and_then(|group| self.of_group(group))))
     }
 
-    fn configure(&self, is_limited: bool) -> Configure {
+    fn configure(&self, is_limited: bool) -> ConfigureShard {
         let (records, bytes) = match is_limited && self.settings.mode == StreamMode::Provisioned {
             true => (SHARD_RECORDS_PER_SECOND, SHARD_BYTES_PER_SECOND),
             false => (0, 0),
         };
-        Configure {
+        ConfigureShard {
             version: self.record.version,
             retention_ms: self.retention().0,
             records_per_second: records,
@@ -144,7 +144,7 @@ pub const SHARD_RECORDS_PER_SECOND: u32 = 1_000;
 pub const SHARD_BYTES_PER_SECOND: u64 = 1 << 20;
 
 /// Whether a shard accepts records, according to the catalog.
-fn takes_records(shard: &ShardRecord) -> bool {
+fn accepts_records(shard: &ShardRecord) -> bool {
     matches!(shard.phase(), ShardPhase::Open | ShardPhase::Closing)
 }
 

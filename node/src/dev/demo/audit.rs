@@ -10,24 +10,25 @@ use anyhow::Context;
 use node_client::api::{ADMIN, SQS};
 use serde_json::json;
 
-use super::ledger::{Findings, Key};
-use super::{Client, ORDERS, PACKING, PAYMENTS, SHIPPING, SHIPPING_DEAD, Shop, arn};
+use super::ledger::{AuditFindings, OrderKey};
+use super::{Client, DemoShop, ORDERS, PACKING, PAYMENTS, SHIPPING, SHIPPING_DEAD, arn};
 
 const PAUSE: Duration = Duration::from_secs(2);
 /// The shop's own messages fit on one page, but anyone may send more.
 const PAGES_MAX: usize = 5;
 
 /// Returns the pause before the next audit.
-pub(super) async fn run(shop: &Shop, client: &mut Client) -> anyhow::Result<Duration> {
+pub(super) async fn run(shop: &DemoShop, client: &mut Client) -> anyhow::Result<Duration> {
     let findings = search(shop, client).await;
     let mut ledger = shop.ledger.lock();
-    ledger.obstacle = findings.as_ref().err().map(|error| format!("{error:#}"));
+    ledger.audit_error = findings.as_ref().err().map(|error| format!("{error:#}"));
     ledger.audited(&findings?, shop.env.clock.now().0);
     Ok(PAUSE)
 }
 
-async fn search(shop: &Shop, client: &mut Client) -> anyhow::Result<Findings> {
-    let mut findings = Findings { sought: shop.ledger.lock().sought(), ..Findings::default() };
+async fn search(shop: &DemoShop, client: &mut Client) -> anyhow::Result<AuditFindings> {
+    let mut findings =
+        AuditFindings { audit_keys: shop.ledger.lock().audit_keys(), ..AuditFindings::default() };
     let topic = client.call(ADMIN, "InspectTopic", json!({ "Arn": arn("sns", ORDERS) })).await?;
     for subscription in serde_json::from_value::<api_admin::Topic>(topic)?.subscriptions {
         let is_its = |queue: &&str| subscription.endpoint == arn("sqs", queue);
@@ -51,10 +52,10 @@ async fn search(shop: &Shop, client: &mut Client) -> anyhow::Result<Findings> {
 }
 
 async fn peek(
-    shop: &Shop,
+    shop: &DemoShop,
     client: &mut Client,
     queue: &'static str,
-) -> anyhow::Result<BTreeSet<Key>> {
+) -> anyhow::Result<BTreeSet<OrderKey>> {
     let source = if queue == SHIPPING_DEAD { SHIPPING } else { queue };
     let mut input = json!({ "Arn": arn("sqs", queue), "Limit": 1_000 });
     let mut found = BTreeSet::new();

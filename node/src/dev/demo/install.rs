@@ -8,15 +8,15 @@ use std::time::Duration;
 use anyhow::{Context, ensure};
 use bytes::Bytes;
 use http::Request;
-use node_cli::resources::Declarations;
+use node_cli::resources::ResourceFile;
 use node_client::api::{AUTOSCALING, CLOUDWATCH, VIDEO};
-use node_client::{Connection, Target, has_code, in_time};
+use node_client::{ApiConnection, ApiTarget, has_code, with_timeout};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 use zip::write::SimpleFileOptions;
 
-use super::{CAMERA, CLIP_SECONDS, PACKERS, PACKERS_MAX, PACKING, REGION, Shop, arn};
-use crate::dev::setup::Setup;
+use super::{CAMERA, CLIP_SECONDS, DemoShop, PACKERS, PACKERS_MAX, PACKING, REGION, arn};
+use crate::dev::setup::DevSetup;
 use crate::settings::ffmpeg;
 
 const ROLE: &str = "shop-services";
@@ -26,8 +26,8 @@ const RUNNER_TIMEOUT: Duration = Duration::from_secs(30);
 const RUNNER_PAUSE: Duration = Duration::from_millis(250);
 
 /// Returns the banner's lines, which say what has joined.
-pub(super) async fn all(shop: &mut Shop, setup: &Setup) -> anyhow::Result<String> {
-    let client = Target::at(shop.endpoint.parse()?).client(&shop.env).await?;
+pub(super) async fn all(shop: &mut DemoShop, setup: &DevSetup) -> anyhow::Result<String> {
+    let client = ApiTarget::at(shop.endpoint.parse()?).client(&shop.env).await?;
     let (client, directory) = (&mut shop.signed(client)?, &setup.data.demo());
     std::fs::create_dir_all(directory)?;
     role(client).await?;
@@ -40,9 +40,9 @@ pub(super) async fn all(shop: &mut Shop, setup: &Setup) -> anyhow::Result<String
     };
     shop.ledger.lock().has_function = function.is_ok();
     let camera = camera(client).await.map(|clip| shop.clip = Some(clip));
-    let line = |what: &str, outcome: anyhow::Result<()>| match outcome {
-        Ok(()) => format!("Its {what} has joined."),
-        Err(error) => format!("It has no {what}: {error:#}."),
+    let line = |label: &str, outcome: anyhow::Result<()>| match outcome {
+        Ok(()) => format!("Its {label} has joined."),
+        Err(error) => format!("It has no {label}: {error:#}."),
     };
     let (function, camera) = (line("function", function), line("camera", camera));
     let tour = "The demonstration shop is open. Take the tour in the console.";
@@ -50,14 +50,14 @@ pub(super) async fn all(shop: &mut Shop, setup: &Setup) -> anyhow::Result<String
 }
 
 /// The files stay in the data directory, as examples for `millrace apply`.
-async fn apply(shop: &Shop, path: &Path, declarations: &str) -> anyhow::Result<()> {
+async fn apply(shop: &DemoShop, path: &Path, declarations: &str) -> anyhow::Result<()> {
     std::fs::write(path, declarations)?;
     let (id, secret) = shop.access.root_key()?;
-    Declarations::read(path)?.init(&shop.endpoint, REGION, &id, &secret).await
+    ResourceFile::read(path)?.init(&shop.endpoint, REGION, &id, &secret).await
 }
 
 /// The role of the delivery stream and the function. It reaches only the shop's resources.
-async fn role(client: &mut Connection) -> anyhow::Result<()> {
+async fn role(client: &mut ApiConnection) -> anyhow::Result<()> {
     let policy =
         |statement| json!({ "Version": "2012-10-17", "Statement": [statement] }).to_string();
     let trust = policy(json!({
@@ -84,7 +84,7 @@ async fn role(client: &mut Connection) -> anyhow::Result<()> {
 }
 
 /// An alarm on the backlog of packing calls in all packers, and sends them home afterwards.
-async fn scaling(client: &mut Connection) -> anyhow::Result<()> {
+async fn scaling(client: &mut ApiConnection) -> anyhow::Result<()> {
     let group = json!({
         "AutoScalingGroupName": PACKERS, "MinSize": 1, "MaxSize": PACKERS_MAX, "DefaultCooldown": 0,
         "LaunchTemplate": { "LaunchTemplateName": PACKERS },
@@ -110,7 +110,11 @@ async fn scaling(client: &mut Connection) -> anyhow::Result<()> {
 }
 
 /// A sandbox may hide the Python on the `PATH`, so only a call shows whether the function can run.
-async fn function(shop: &Shop, client: &mut Connection, directory: &Path) -> anyhow::Result<()> {
+async fn function(
+    shop: &DemoShop,
+    client: &mut ApiConnection,
+    directory: &Path,
+) -> anyhow::Result<()> {
     ffmpeg::find("python3".as_ref()).context("python3 is not on the PATH")?;
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
     zip.start_file("bootstrap", SimpleFileOptions::default().unix_permissions(0o755))?;
@@ -124,7 +128,7 @@ async fn function(shop: &Shop, client: &mut Connection, directory: &Path) -> any
     apply(shop, &directory.join("invoices.toml"), include_str!("invoices.toml")).await
 }
 
-async fn try_function(client: &mut Connection) -> anyhow::Result<()> {
+async fn try_function(client: &mut ApiConnection) -> anyhow::Result<()> {
     let began = Instant::now();
     let result = loop {
         let request = Request::post(format!("{FUNCTION}/invocations"));
@@ -138,7 +142,7 @@ async fn try_function(client: &mut Connection) -> anyhow::Result<()> {
 }
 
 /// Renders the clip once. An encoder that ran all the time would cost more than the whole shop.
-async fn camera(client: &mut Connection) -> anyhow::Result<Bytes> {
+async fn camera(client: &mut ApiConnection) -> anyhow::Result<Bytes> {
     let program = ffmpeg::find("ffmpeg".as_ref()).context("ffmpeg is not on the PATH")?;
     let flags = format!(
         "-v error -f lavfi -i testsrc=size=320x180:rate=10 -t {CLIP_SECONDS} -c:v libx264 -crf 30 \
@@ -146,7 +150,8 @@ async fn camera(client: &mut Connection) -> anyhow::Result<Bytes> {
     );
     let mut command = tokio::process::Command::new(program);
     command.args(flags.split(' ')).stdin(Stdio::null()).kill_on_drop(true);
-    let output = in_time(async { Ok(command.output().await?) }).await.context("ffmpeg failed")?;
+    let output =
+        with_timeout(async { Ok(command.output().await?) }).await.context("ffmpeg failed")?;
     ensure!(output.status.success(), "ffmpeg cannot encode H.264");
     let stream = json!({ "StreamName": CAMERA, "DataRetentionInHours": 1 });
     or_exists(client.invoke(VIDEO, "CreateStream", &stream).await, "ResourceInUseException")?;

@@ -5,15 +5,15 @@ use std::time::Duration;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
 use http::Request;
-use node_client::api::{AUTOSCALING, Api, KINESIS, SNS, SQS, VIDEO};
+use node_client::api::{AUTOSCALING, KINESIS, SNS, SQS, ServiceApi, VIDEO};
 use node_client::{elements, text};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::ledger::TICKET;
 use super::{
-    CAMERA, CLIP_SECONDS, Client, ORDERS, PACKERS, PACKERS_MAX, PACKING, PAYMENTS, SHIPPING, Shop,
-    arn, audit,
+    CAMERA, CLIP_SECONDS, Client, DemoShop, ORDERS, PACKERS, PACKERS_MAX, PACKING, PAYMENTS,
+    SHIPPING, arn, audit,
 };
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -25,7 +25,7 @@ const HANG_SECONDS: u64 = 3 * 3_600;
 /// The bucket of `dev` has no lifecycle rules, so the shop deletes older objects itself.
 const OBJECTS_KEPT: usize = 30;
 
-pub(super) enum Job {
+pub(super) enum DemoJob {
     Sell {
         round: u64,
         last_order: u64,
@@ -41,40 +41,48 @@ pub(super) enum Job {
     Film(Bytes),
 }
 
-impl Job {
-    pub(super) fn all(clip: Option<Bytes>) -> impl Iterator<Item = Job> {
-        let sell = Job::Sell { round: 0, last_order: 0 };
-        [sell, Job::Browse, Job::Supervise, Job::Charge, Job::Ship, Job::Audit, Job::Tidy]
-            .into_iter()
-            .chain((0..PACKERS_MAX).map(Job::Pack))
-            .chain(clip.map(Job::Film))
+impl DemoJob {
+    pub(super) fn all(clip: Option<Bytes>) -> impl Iterator<Item = DemoJob> {
+        let sell = DemoJob::Sell { round: 0, last_order: 0 };
+        [
+            sell,
+            DemoJob::Browse,
+            DemoJob::Supervise,
+            DemoJob::Charge,
+            DemoJob::Ship,
+            DemoJob::Audit,
+            DemoJob::Tidy,
+        ]
+        .into_iter()
+        .chain((0..PACKERS_MAX).map(DemoJob::Pack))
+        .chain(clip.map(DemoJob::Film))
     }
 
     /// Returns the pause before the next step.
     pub(super) async fn step(
         &mut self,
-        shop: &Shop,
+        shop: &DemoShop,
         client: &mut Client,
     ) -> anyhow::Result<Duration> {
         match self {
-            Job::Sell { .. } if shop.ledger.lock().is_full() => Ok(SECOND),
-            Job::Sell { round, last_order } => sell(shop, client, round, last_order).await,
-            Job::Browse => browse(shop, client).await,
-            Job::Pack(place) if *place >= shop.packers.lock().len() => Ok(SECOND),
-            Job::Pack(_) => pack(shop, client).await.map(|()| Duration::ZERO),
-            Job::Supervise => supervise(shop, client).await,
-            Job::Charge => charge(shop, client).await.map(|()| Duration::ZERO),
-            Job::Ship => ship(shop, client).await.map(|()| Duration::ZERO),
-            Job::Audit => audit::run(shop, client).await,
-            Job::Tidy => tidy(client).await,
-            Job::Film(clip) => film(shop, client, clip.clone()).await,
+            DemoJob::Sell { .. } if shop.ledger.lock().is_full() => Ok(SECOND),
+            DemoJob::Sell { round, last_order } => sell(shop, client, round, last_order).await,
+            DemoJob::Browse => browse(shop, client).await,
+            DemoJob::Pack(place) if *place >= shop.packers.lock().len() => Ok(SECOND),
+            DemoJob::Pack(_) => pack(shop, client).await.map(|()| Duration::ZERO),
+            DemoJob::Supervise => supervise(shop, client).await,
+            DemoJob::Charge => charge(shop, client).await.map(|()| Duration::ZERO),
+            DemoJob::Ship => ship(shop, client).await.map(|()| Duration::ZERO),
+            DemoJob::Audit => audit::run(shop, client).await,
+            DemoJob::Tidy => delete_old_objects(client).await,
+            DemoJob::Film(clip) => send_clip(shop, client, clip.clone()).await,
         }
     }
 }
 
 /// One customer places an order and pays. Every three minutes, a few customers place ten each.
 async fn sell(
-    shop: &Shop,
+    shop: &DemoShop,
     client: &mut Client,
     round: &mut u64,
     last_order: &mut u64,
@@ -127,28 +135,28 @@ fn lacks_postcode(order: u64) -> bool {
 
 /// Sends a message with a ticket, and records which queues must deliver it.
 async fn send(
-    shop: &Shop,
+    shop: &DemoShop,
     client: &mut Client,
-    (api, operation, mut input): (Api, &str, Value),
+    (api, operation, mut input): (ServiceApi, &str, Value),
     order: u64,
     queues: &[&'static str],
 ) -> anyhow::Result<()> {
     let ticket = shop.ledger.lock().ticket(order);
     input["MessageAttributes"][TICKET] = json!({ "DataType": "String", "StringValue": ticket });
-    shop.ledger.lock().sending(queues, order, shop.env.clock.now().0);
+    shop.ledger.lock().record_send_start(queues, order, shop.env.clock.now().0);
     let outcome = client.call(api, operation, input).await;
     shop.ledger.lock().sent(queues, order, outcome.is_ok());
     outcome.map(drop)
 }
 
-async fn pack(shop: &Shop, client: &mut Client) -> anyhow::Result<()> {
+async fn pack(shop: &DemoShop, client: &mut Client) -> anyhow::Result<()> {
     let Some(message) = receive(shop, client, PACKING).await? else { return Ok(()) };
     sleep(PACKING_TIME).await;
     finish(shop, client, PACKING, &message).await
 }
 
 /// One customer's payment hangs, and holds their group until someone releases it.
-async fn charge(shop: &Shop, client: &mut Client) -> anyhow::Result<()> {
+async fn charge(shop: &DemoShop, client: &mut Client) -> anyhow::Result<()> {
     let Some(message) = receive(shop, client, PAYMENTS).await? else { return Ok(()) };
     if message["Attributes"]["MessageGroupId"] == STUCK_CUSTOMER {
         if message["Attributes"]["ApproximateReceiveCount"] != "1" {
@@ -161,17 +169,21 @@ async fn charge(shop: &Shop, client: &mut Client) -> anyhow::Result<()> {
 }
 
 /// An order without a postcode fails each time, until someone edits its dead letter.
-async fn ship(shop: &Shop, client: &mut Client) -> anyhow::Result<()> {
+async fn ship(shop: &DemoShop, client: &mut Client) -> anyhow::Result<()> {
     let Some(message) = receive(shop, client, SHIPPING).await? else { return Ok(()) };
     let order: Value = serde_json::from_str(text(&message["Body"])).unwrap_or_default();
     if text(&order["postcode"]).is_empty() && !order["postcode"].is_number() {
         return hide(shop, client, SHIPPING, &message, 1).await;
     }
-    shop.ledger.lock().is_mended |= order["order"].as_u64().is_some_and(lacks_postcode);
+    shop.ledger.lock().is_corrected |= order["order"].as_u64().is_some_and(lacks_postcode);
     finish(shop, client, SHIPPING, &message).await
 }
 
-async fn receive(shop: &Shop, client: &mut Client, queue: &str) -> anyhow::Result<Option<Value>> {
+async fn receive(
+    shop: &DemoShop,
+    client: &mut Client,
+    queue: &str,
+) -> anyhow::Result<Option<Value>> {
     let input = json!({
         "QueueUrl": shop.queue_url(queue), "WaitTimeSeconds": 10,
         "MessageAttributeNames": [TICKET], "MessageSystemAttributeNames": ["All"],
@@ -180,7 +192,7 @@ async fn receive(shop: &Shop, client: &mut Client, queue: &str) -> anyhow::Resul
 }
 
 async fn hide(
-    shop: &Shop,
+    shop: &DemoShop,
     client: &mut Client,
     queue: &str,
     message: &Value,
@@ -195,7 +207,7 @@ async fn hide(
 
 /// Records the delivery, and deletes the message.
 async fn finish(
-    shop: &Shop,
+    shop: &DemoShop,
     client: &mut Client,
     queue: &'static str,
     message: &Value,
@@ -213,7 +225,7 @@ async fn finish(
 }
 
 /// The heartbeat of `millrace workers`. With a fixed id, a restart keeps the group's instances.
-async fn supervise(shop: &Shop, client: &mut Client) -> anyhow::Result<Duration> {
+async fn supervise(shop: &DemoShop, client: &mut Client) -> anyhow::Result<Duration> {
     let ready = |id| json!({ "InstanceId": id, "Ready": true });
     let workers = Vec::from_iter(shop.packers.lock().iter().cloned().map(ready));
     let input = json!({
@@ -225,11 +237,11 @@ async fn supervise(shop: &Shop, client: &mut Client) -> anyhow::Result<Duration>
     Ok(2 * SECOND)
 }
 
-async fn browse(shop: &Shop, client: &mut Client) -> anyhow::Result<Duration> {
+async fn browse(shop: &DemoShop, client: &mut Client) -> anyhow::Result<Duration> {
     let records = [(); 4].map(|()| {
-        let luck = shop.env.random.next_u64();
-        let page = ["/", "/tea", "/cake", "/cart", "/checkout"][(luck % 5) as usize];
-        let customer = format!("customer-{}", 1 + luck % 7);
+        let random = shop.env.random.next_u64();
+        let page = ["/", "/tea", "/cake", "/cart", "/checkout"][(random % 5) as usize];
+        let customer = format!("customer-{}", 1 + random % 7);
         let click = format!("{}\n", json!({ "customer": customer, "page": page }));
         json!({ "PartitionKey": customer, "Data": BASE64_STANDARD.encode(click) })
     });
@@ -238,7 +250,7 @@ async fn browse(shop: &Shop, client: &mut Client) -> anyhow::Result<Duration> {
 }
 
 /// Keys start with their time, so the oldest are listed first.
-async fn tidy(client: &mut Client) -> anyhow::Result<Duration> {
+async fn delete_old_objects(client: &mut Client) -> anyhow::Result<Duration> {
     let list = Request::get("/shop-lake?list-type=2&prefix=clicks%2F");
     let keys = Vec::from_iter(elements(&client.send("s3", list, Bytes::new()).await?, "Key"));
     for key in &keys[..keys.len().saturating_sub(OBJECTS_KEPT)] {
@@ -248,7 +260,7 @@ async fn tidy(client: &mut Client) -> anyhow::Result<Duration> {
 }
 
 /// Sends the clip as the video of the last few seconds. The clips join without gaps.
-async fn film(shop: &Shop, client: &mut Client, clip: Bytes) -> anyhow::Result<Duration> {
+async fn send_clip(shop: &DemoShop, client: &mut Client, clip: Bytes) -> anyhow::Result<Duration> {
     let (now_ms, clip_ms) = (shop.env.clock.now().0, CLIP_SECONDS * 1_000);
     sleep(Duration::from_millis(clip_ms - now_ms % clip_ms)).await;
     let request = Request::post("/putMedia")

@@ -8,14 +8,14 @@ use std::time::Duration;
 
 use api_wire::types::AccountId;
 use bytes::Bytes;
-use node_client::api::Api;
-use node_client::{Connection, ServiceError, Target, in_time};
+use node_client::api::ServiceApi;
+use node_client::{ApiConnection, ApiTarget, ServiceError, with_timeout};
 use parking_lot::Mutex;
 use raft::env::Env;
 use serde_json::Value;
 use tokio::time::sleep;
 
-use super::setup::Setup;
+use super::setup::DevSetup;
 use crate::settings::access::AccessFlags;
 
 mod audit;
@@ -23,8 +23,8 @@ mod install;
 mod jobs;
 mod ledger;
 
-use jobs::Job;
-pub(super) use ledger::Ledger;
+use jobs::DemoJob;
+pub(super) use ledger::OrderLedger;
 
 const REGION: &str = "us-east-1";
 const ORDERS: &str = "shop-orders";
@@ -40,41 +40,41 @@ const PACKERS_MAX: usize = 4;
 const CLIP_SECONDS: u64 = 2;
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
 
-pub(super) struct Shop {
+pub(super) struct DemoShop {
     env: Env,
     endpoint: String,
     access: AccessFlags,
-    ledger: Arc<Mutex<Ledger>>,
+    ledger: Arc<Mutex<OrderLedger>>,
     /// The instances that the scaling group wants.
     packers: Mutex<Vec<Value>>,
     clip: Option<Bytes>,
 }
 
 /// A connection whose calls have a timeout and a single attempt.
-struct Client(Connection);
+struct Client(ApiConnection);
 
-impl Shop {
+impl DemoShop {
     /// Creates the shop's resources, and starts a new count. Also returns lines for the banner.
     pub(super) async fn open(
-        setup: &Setup,
-        ledger: Arc<Mutex<Ledger>>,
-    ) -> anyhow::Result<(Shop, String)> {
+        setup: &DevSetup,
+        ledger: Arc<Mutex<OrderLedger>>,
+    ) -> anyhow::Result<(DemoShop, String)> {
         let (env, access) = (setup.env.clone(), setup.dev.shared.access.clone());
-        *ledger.lock() = Ledger::new(&env);
+        *ledger.lock() = OrderLedger::new(&env);
         let (endpoint, packers) = (setup.endpoint(), Mutex::default());
-        let mut shop = Shop { env, endpoint, access, ledger, packers, clip: None };
+        let mut shop = DemoShop { env, endpoint, access, ledger, packers, clip: None };
         let banner = install::all(&mut shop, setup).await?;
         Ok((shop, banner))
     }
 
     /// Works until it is dropped.
     pub(super) async fn run(self) {
-        let jobs = Job::all(self.clip.clone()).map(|job| self.repeat(job));
+        let jobs = DemoJob::all(self.clip.clone()).map(|job| self.repeat(job));
         futures::future::join_all(jobs).await;
     }
 
     /// Outages are part of the tour, so only other errors are worth a warning.
-    async fn repeat(&self, mut job: Job) {
+    async fn repeat(&self, mut job: DemoJob) {
         let mut last_code = String::new();
         loop {
             let Err(error) = self.work(&mut job).await;
@@ -89,8 +89,8 @@ impl Shop {
         }
     }
 
-    async fn work(&self, job: &mut Job) -> anyhow::Result<std::convert::Infallible> {
-        let connection = Target::at(self.endpoint.parse()?).connect(&self.env).await?;
+    async fn work(&self, job: &mut DemoJob) -> anyhow::Result<std::convert::Infallible> {
+        let connection = ApiTarget::at(self.endpoint.parse()?).connect(&self.env).await?;
         let mut client = Client(self.signed(connection)?);
         loop {
             sleep(job.step(self, &mut client).await?).await;
@@ -98,7 +98,7 @@ impl Shop {
     }
 
     /// The key is read for each connection, because it may be rotated.
-    fn signed(&self, mut connection: Connection) -> anyhow::Result<Connection> {
+    fn signed(&self, mut connection: ApiConnection) -> anyhow::Result<ApiConnection> {
         let (id, secret) = self.access.root_key()?;
         connection.sign_with(&id, &secret);
         Ok(connection)
@@ -110,8 +110,13 @@ impl Shop {
 }
 
 impl Client {
-    async fn call(&mut self, api: Api, operation: &str, input: Value) -> anyhow::Result<Value> {
-        in_time(self.0.invoke(api, operation, &input)).await
+    async fn call(
+        &mut self,
+        api: ServiceApi,
+        operation: &str,
+        input: Value,
+    ) -> anyhow::Result<Value> {
+        with_timeout(self.0.invoke(api, operation, &input)).await
     }
 
     /// Calls an operation that has its own path, and returns the response's text.
@@ -121,7 +126,7 @@ impl Client {
         request: http::request::Builder,
         body: Bytes,
     ) -> anyhow::Result<String> {
-        let response = in_time(self.0.send(service, request, body)).await?;
+        let response = with_timeout(self.0.send(service, request, body)).await?;
         Ok(String::from_utf8_lossy(&response).into_owned())
     }
 }

@@ -1,6 +1,6 @@
 //! Signatures, the policies of queues, topics and streams, and the audit trail, with boto3.
 
-use harness::{Cluster, Load, Ports, root};
+use harness::{PortBlock, TestCluster, TestLoad, root};
 
 use crate::tools::{pass_with, run_script, venv};
 
@@ -32,8 +32,8 @@ fn audit_mode() {
 
 #[test]
 fn accounts_are_a_boundary() {
-    Load::Busy.reserve();
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    TestLoad::Busy.reserve();
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     let [keys, log] = ["store", "audit.jsonl"].map(|name| directory.path().join(name));
     std::fs::write(&keys, "store-key:store-secret").unwrap();
     let store = format!("http://{}", ports.address(0));
@@ -47,7 +47,7 @@ fn accounts_are_a_boundary() {
         ["--tier-credentials-file", keys.to_str().unwrap()],
     ];
     let flags = [flags.as_flattened(), &["--private-endpoints"]].concat();
-    let cluster = Cluster::start_enforcing(3, &flags);
+    let cluster = TestCluster::start_enforcing(3, &flags);
     let mut script = venv::script("access/account_boundary.py");
     root::sign_in(&mut script)
         .env("AUDIT_LOG", &log)

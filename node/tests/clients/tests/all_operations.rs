@@ -1,6 +1,6 @@
 //! Every operation of every service, by callers who must be refused and by one who is allowed.
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::tools::{run_script, venv};
 
@@ -8,8 +8,8 @@ const HOUR_MS: i64 = 3_600_000;
 
 #[test]
 fn each_operation_refuses_callers_without_its_permissions() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::describe_only(3);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::describe_only(3);
     // The first run gets a session, which expires when the clocks are set right.
     for i in 0..3 {
         cluster.set_flag(i, "--auth", Some("enforce"));

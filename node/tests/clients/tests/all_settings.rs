@@ -1,13 +1,13 @@
 //! Every member of every served operation, against the tables of settings.
 
-use harness::{Dev, Load, Ports, root};
+use harness::{Dev, PortBlock, TestLoad, root};
 
 use crate::tools::venv;
 
 #[test]
 fn each_member_has_its_effect_is_stored_or_is_rejected() {
-    Load::Busy.reserve();
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    TestLoad::Busy.reserve();
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     let keys = format!("{}:{}", root::ACCESS_KEY_ID, root::SECRET);
     std::fs::write(directory.path().join("root"), keys).unwrap();
     let flags = [

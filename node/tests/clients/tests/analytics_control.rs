@@ -1,13 +1,13 @@
 //! The operations that create and configure Flink applications. They need no Java.
 
-use harness::Load;
+use harness::TestLoad;
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{pass_enforcing, venv};
 
 #[test]
 fn boto3_manages_applications() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let store = Seaweed::start();
     let quotas = ["--quota-applications=2", "--quota-function-code-bytes=4000000"];
     let flags = [&store.flags()[..], &quotas].concat();

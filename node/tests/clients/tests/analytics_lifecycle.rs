@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 
-use harness::{Cluster, root};
+use harness::{TestCluster, root};
 
 use crate::lambda::script;
 
@@ -11,7 +11,7 @@ use crate::lambda::script;
 fn applications_follow_calls_and_a_scripted_runner() {
     let mut script = script("analytics/lifecycle.py");
     root::sign_in(&mut script);
-    let mut cluster = Cluster::start_enforcing(3, &["--service-metrics=true"]);
+    let mut cluster = TestCluster::start_enforcing(3, &["--service-metrics=true"]);
     script.args(cluster.endpoints());
     script.args((0..3).map(|node| cluster.admin(node).to_string()));
     script.stdin(Stdio::piped()).stdout(Stdio::piped());

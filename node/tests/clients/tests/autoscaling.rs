@@ -1,18 +1,18 @@
 //! The operations of Auto Scaling and of launch templates, and `millrace scaling show`.
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::tools::{run_script, venv};
 
 #[test]
 fn boto3_and_the_command() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let flags = [
         "--scaling-template=workers=processes",
         // Nothing listens there.
         "--scaling-template=hook=webhook:http://127.0.0.1:1",
     ];
-    let cluster = Cluster::start_enforcing(1, &flags);
+    let cluster = TestCluster::start_enforcing(1, &flags);
     for name in ["autoscaling/conformance.py", "autoscaling/launch_templates.py"] {
         let mut script = venv::script(name);
         script.env("MILLRACE_BINARY", env!("CARGO_BIN_EXE_millrace"));

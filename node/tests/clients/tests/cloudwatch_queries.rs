@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use harness::{Cluster, root};
+use harness::{TestCluster, root};
 
 use crate::tools::{compiled, run_script, venv};
 
@@ -17,7 +17,7 @@ fn the_calls_of_keda_and_grafana() {
 }
 
 fn pass(mut script: Command) {
-    let cluster = Cluster::start_enforcing(1, &["--service-metrics", "true"]);
+    let cluster = TestCluster::start_enforcing(1, &["--service-metrics", "true"]);
     root::sign_in(&mut script);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }

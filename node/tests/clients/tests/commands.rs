@@ -1,15 +1,15 @@
 //! The commands for queues and other resources, and the examples in `--help`.
 
 use clap::{Command, CommandFactory};
-use harness::{Dev, Load, Ports, root};
+use harness::{Dev, PortBlock, TestLoad, root};
 use node::command::Cli;
 
 use crate::tools::venv;
 
 #[test]
 fn drills_and_every_command() {
-    Load::Busy.reserve();
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    TestLoad::Busy.reserve();
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     std::fs::write(directory.path().join("root"), [root::ACCESS_KEY_ID, root::SECRET].join(":"))
         .unwrap();
     let flags = [

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use harness::{Cluster, Dev, Load, Ports, root, run};
+use harness::{Dev, PortBlock, TestCluster, TestLoad, root, run};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{npm, pass, run_script, venv};
@@ -10,8 +10,8 @@ use crate::tools::{npm, pass, run_script, venv};
 /// Runs the scripts, one after the other, on a `dev` that enforces access control and has these
 /// further flags. Each gets the endpoints of the three nodes, and the root's key.
 fn on_dev(flags: &[&str], scripts: impl IntoIterator<Item = Command>) {
-    Load::Busy.reserve();
-    let ports = Ports::reserve().unwrap();
+    TestLoad::Busy.reserve();
+    let ports = PortBlock::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let key = format!("{}:{}\n", root::ACCESS_KEY_ID, root::SECRET);
     std::fs::write(directory.path().join("root"), key).unwrap();
@@ -37,8 +37,8 @@ fn drills_and_access() {
 /// servers, because `dev` has no such clock and reaches private addresses anyway.
 #[test]
 fn single_sign_on() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::describe_only(3);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::describe_only(3);
     let issuer = format!("https://{}/realm", cluster.spare_address());
     let roles = ["viewer", "operator"].map(|name| format!("arn:aws:iam::000000000000:role/{name}"));
     let certificate = cluster.directory().join("provider.crt").display().to_string();

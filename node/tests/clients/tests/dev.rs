@@ -3,19 +3,19 @@
 use std::path::Path;
 use std::process::{Command, Output};
 
-use harness::{Dev, Load, Ports, run};
+use harness::{Dev, PortBlock, TestLoad, run};
 
 use crate::tools::{first_call, venv};
 
 /// Runs lines in a new shell that knows nothing of AWS.
 fn paste(lines: &[&str], path: &Path) -> Output {
-    let usual = std::env::var("PATH").unwrap_or_default();
+    let default_path = std::env::var("PATH").unwrap_or_default();
     let mut shell = Command::new("sh");
     shell.args(["-e", "-c", &lines.join("\n")]);
     for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("AWS_")) {
         shell.env_remove(name);
     }
-    let shell = shell.env("PATH", format!("{}:{usual}", path.display()));
+    let shell = shell.env("PATH", format!("{}:{default_path}", path.display()));
     // Neither a profile of this machine nor its role in a cloud counts.
     let shell = shell.env("HOME", "/nonexistent").env("AWS_EC2_METADATA_DISABLED", "true");
     shell.output().unwrap()
@@ -23,9 +23,9 @@ fn paste(lines: &[&str], path: &Path) -> Output {
 
 #[test]
 fn the_printed_commands_work() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let programs = venv::programs();
-    let ports = Ports::reserve().unwrap();
+    let ports = PortBlock::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let (dev, all) = Dev::start(directory.path(), ports.address(0).port(), &["--ephemeral"]);
     let commands = all.lines().filter_map(|line| line.strip_prefix("    "));
@@ -63,19 +63,19 @@ fn the_printed_commands_work() {
 
 #[test]
 fn topics_reach_an_inbox_and_may_leave_out_signatures() {
-    let ports = Ports::reserve().unwrap();
+    let ports = PortBlock::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let flags = ["--ephemeral", "--unsigned-queue-notifications"];
-    let (dev, said) = Dev::start(directory.path(), ports.address(0).port(), &flags);
+    let (dev, output) = Dev::start(directory.path(), ports.address(0).port(), &flags);
     let endpoint = format!("http://{}", ports.address(0));
-    assert!(said.contains("/_millrace/inbox"), "{said}");
+    assert!(output.contains("/_millrace/inbox"), "{output}");
     run(venv::script("sns/dev.py").arg(endpoint)).unwrap();
     dev.stop();
 }
 
 #[test]
 fn boto3_accepts_its_certificate() {
-    let ports = Ports::reserve().unwrap();
+    let ports = PortBlock::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &[]);
     let mut secure = venv::script("security/https.py");
@@ -86,7 +86,7 @@ fn boto3_accepts_its_certificate() {
 
 #[test]
 fn the_compose_files_pass_a_localstack_users_drill() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut isolated = Command::new("unshare");
     isolated.args(["--map-root-user", "--net", "--mount"]);
     isolated.arg(venv::programs().join("python"));

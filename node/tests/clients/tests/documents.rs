@@ -1,6 +1,6 @@
 //! The commands and samples of `deploy/docs`, and the declarative file.
 
-use harness::{Dev, Load, Ports, millrace_command};
+use harness::{Dev, PortBlock, TestLoad, millrace_command};
 
 use crate::tools::venv;
 
@@ -13,8 +13,8 @@ fn pass(script: &str, argument: &str) {
 
 #[test]
 fn the_pages_and_the_declarative_file_work_on_dev() {
-    Load::Busy.reserve();
-    let ports = Ports::reserve().unwrap();
+    TestLoad::Busy.reserve();
+    let ports = PortBlock::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &["--ephemeral"]);
     let endpoint = format!("http://{}", ports.address(0));
@@ -25,7 +25,7 @@ fn the_pages_and_the_declarative_file_work_on_dev() {
 
 #[test]
 fn the_samples_make_a_cluster_that_a_backup_restores() {
-    Load::Busy.reserve();
-    let ports = Ports::reserve().unwrap();
+    TestLoad::Busy.reserve();
+    let ports = PortBlock::reserve().unwrap();
     pass("deployment/installation.py", &ports.address(0).port().to_string());
 }

@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{run_script, venv};
@@ -13,9 +13,9 @@ use crate::tools::{run_script, venv};
 fn writes_raise_their_events_also_while_nodes_are_killed() {
     let [mut checks, mut uploads] =
         ["s3/event_conformance.py", "s3/uploads_under_kills.py"].map(venv::script);
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let store = Seaweed::start();
-    let mut cluster = Cluster::start_enforcing(3, &store.flags());
+    let mut cluster = TestCluster::start_enforcing(3, &store.flags());
     root::sign_in(&mut checks);
     run_script(checks, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 

@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 
-use harness::{Balancer, Cluster, FAILOVER, Load, root};
+use harness::{Balancer, FAILOVER, TestCluster, TestLoad, root};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{run_script, venv};
@@ -11,7 +11,7 @@ use crate::tools::{run_script, venv};
 /// The two parts share the store, because it is slow to start.
 #[test]
 fn buffers_lose_and_repeat_no_record() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut store = Seaweed::start();
     records_wait_for_their_bucket_role_and_key_until_they_expire(&store);
     each_record_is_in_one_object_while_servers_are_killed(&mut store);
@@ -28,7 +28,7 @@ fn each_record_is_in_one_object_while_servers_are_killed(store: &mut Seaweed) {
         "1",
         "--unlimited-shards",
     ];
-    let mut cluster = Cluster::start_with(3, &[&store.flags()[..], &flags, &FAILOVER].concat());
+    let mut cluster = TestCluster::start_with(3, &[&store.flags()[..], &flags, &FAILOVER].concat());
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
     script.arg(balancer.endpoint()).stdin(Stdio::piped()).stdout(Stdio::piped());
@@ -52,7 +52,7 @@ fn records_wait_for_their_bucket_role_and_key_until_they_expire(store: &Seaweed)
     let growth = ["--private-endpoints", "--grow-after-seconds", "1", "--grow-at-percent", "1"];
     let retention = ["--firehose-retention-seconds", "1"];
     for (part, flags) in [("waiting", &growth[..]), ("expiry", &retention)] {
-        let cluster = Cluster::start_enforcing(1, &[&store.flags()[..], flags].concat());
+        let cluster = TestCluster::start_enforcing(1, &[&store.flags()[..], flags].concat());
         let mut script = venv::script("firehose/buffers.py");
         root::sign_in(&mut script);
         script.arg(part).arg(cluster.admin(0).to_string()).arg(cluster.directory());

@@ -7,8 +7,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use api::firehose::formats::Formats;
-use harness::Load;
+use api::firehose::formats::OutputFormats;
+use harness::TestLoad;
 use node_formats::AllFormats;
 
 use crate::tools::conda_program;
@@ -37,7 +37,7 @@ struct Case {
 
 #[test]
 fn generated_expressions_give_the_answers_of_jq_1_6() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let jq = conda_program("jq", "1.6", "jq");
     assert_eq!(Command::new(&jq).arg("--version").output().unwrap().stdout, b"jq-1.6\n");
     let mut grammar = Grammar::new();
@@ -50,7 +50,10 @@ fn generated_expressions_give_the_answers_of_jq_1_6() {
         let Ok(program) = AllFormats.query(&query) else { continue };
         let results: Vec<_> = records.iter().map(|own| program.keys(own.as_bytes())).collect();
         // jq would crash, or take gigabytes.
-        if results.iter().any(|own| own.as_ref().is_err_and(|why| why.contains("too much work"))) {
+        if results
+            .iter()
+            .any(|own| own.as_ref().is_err_and(|error| error.contains("too much work")))
+        {
             continue;
         }
         if results.iter().any(Result::is_ok) {
@@ -83,10 +86,11 @@ fn differences(jq: &Path, cases: &[Case]) -> Vec<String> {
     let mut answers = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Keys>();
     let mut differences = Vec::new();
     for Case { query, records, keys } in cases {
-        for (record, ours) in records.iter().zip(keys) {
-            let theirs = answers.next().unwrap().unwrap();
-            if *ours != theirs {
-                differences.push(format!("{query}\n  on {record}\n  is {ours:?}, not {theirs:?}"));
+        for (record, actual) in records.iter().zip(keys) {
+            let expected = answers.next().unwrap().unwrap();
+            if *actual != expected {
+                differences
+                    .push(format!("{query}\n  on {record}\n  is {actual:?}, not {expected:?}"));
             }
         }
     }

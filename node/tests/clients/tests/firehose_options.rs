@@ -1,6 +1,6 @@
 //! Each option of a delivery stream, shown by its effect in a real store.
 
-use harness::{Cluster, Load, Ports, root};
+use harness::{PortBlock, TestCluster, TestLoad, root};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{run_script, venv};
@@ -9,12 +9,12 @@ use crate::tools::{run_script, venv};
 /// streams. `firehose_buffers.rs` tests replication.
 #[test]
 fn options_have_their_effects() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut script = venv::script("firehose/options.py");
-    let (store, ports) = (Seaweed::start(), Ports::reserve().unwrap());
+    let (store, ports) = (Seaweed::start(), PortBlock::reserve().unwrap());
     let functions = format!("http://{}", ports.address(0));
     let flags = ["--private-endpoints", "--lambda-endpoint", &functions];
-    let cluster = Cluster::start_enforcing(1, &[&store.flags()[..], &flags].concat());
+    let cluster = TestCluster::start_enforcing(1, &[&store.flags()[..], &flags].concat());
     root::sign_in(&mut script).env("HTTP_PORT", ports.address(0).port().to_string());
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }

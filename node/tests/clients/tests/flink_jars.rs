@@ -2,19 +2,19 @@
 
 use std::process::Command;
 
-use harness::{Authority, Cluster, Load, root};
+use harness::{Authority, TestCluster, TestLoad, root};
 
 use crate::lambda::script;
 use crate::tools::{flink, run_script};
 
 /// Runs a script on a node that checks access and has a certificate.
 pub(crate) fn pass_with_tls(mut script: Command, flags: &[&str]) {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     let directory = tempfile::tempdir().unwrap();
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
     let tls = ["--api-tls-dir", certificate.to_str().unwrap()];
-    let cluster = Cluster::start_enforcing(1, &[&tls[..], flags].concat());
+    let cluster = TestCluster::start_enforcing(1, &[&tls[..], flags].concat());
     root::sign_in(&mut script);
     script.env("AWS_CA_BUNDLE", authority.directory().join("ca.crt"));
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));

@@ -1,6 +1,6 @@
 //! SQL applications on real Flink: exact results under faults.
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::lambda::script;
 use crate::tools::{flink, pass_with_kills};
@@ -8,9 +8,9 @@ use crate::tools::{flink, pass_with_kills};
 pub(crate) fn pass_on_nodes(nodes: usize, name: &str, flags: &[&str]) {
     flink::install("FLINK-2_3");
     let mut script = script(name);
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     let node_flags = ["--unlimited-shards", "--service-metrics=true"];
-    let mut cluster = Cluster::start_enforcing(nodes, &node_flags);
+    let mut cluster = TestCluster::start_enforcing(nodes, &node_flags);
     root::sign_in(&mut script).args(flags).args(cluster.endpoints());
     pass_with_kills(script, &mut cluster);
 }

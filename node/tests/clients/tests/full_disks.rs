@@ -8,21 +8,21 @@ use aws_sdk_sqs::Client;
 use aws_sdk_sqs::config::retry::RetryConfig;
 use aws_sdk_sqs::error::{ProvideErrorMetadata, SdkError};
 use aws_sdk_sqs::types::{DeleteMessageBatchRequestEntry, Message};
-use harness::{Cluster, Load, client_within, poll};
+use harness::{TestCluster, TestLoad, client_with_timeout, poll};
 
 use crate::tools::venv;
 
 const DISK_BYTES: u64 = 256 << 20;
 const BODY_BYTES: usize = 200_000;
-const LIMIT: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// Sends rejected in a row after which the disks count as full: one rejection may come of a burst.
 const REJECTED_IN_A_ROW: u32 = 20;
 /// More messages than would fit on the disk.
 const SENDS_MAX: usize = 2_000;
 
 /// A client that repeats nothing, so that the test sees each rejection.
-fn client(cluster: &Cluster, node: usize) -> Client {
-    let patient = client_within(&cluster.endpoint(node), LIMIT, LIMIT);
+fn client(cluster: &TestCluster, node: usize) -> Client {
+    let patient = client_with_timeout(&cluster.endpoint(node), TIMEOUT, TIMEOUT);
     let config = patient.config().to_builder();
     Client::from_conf(config.retry_config(RetryConfig::disabled()).build())
 }
@@ -102,16 +102,16 @@ async fn drain(client: &Client, url: &str, sent: &BTreeMap<String, String>) {
 
 /// Waits until no node says that its disk is full, and a send is taken again. Leaders hear of it a
 /// moment later.
-async fn await_room(
-    cluster: &Cluster,
+async fn await_free_space(
+    cluster: &TestCluster,
     client: &Client,
     url: &str,
     name: &str,
 ) -> BTreeMap<String, String> {
-    let begun = std::time::Instant::now();
+    let started = std::time::Instant::now();
     loop {
-        assert!(begun.elapsed() < LIMIT, "sends are still rejected");
-        poll::until(LIMIT, "the disks to have room", || {
+        assert!(started.elapsed() < TIMEOUT, "sends are still rejected");
+        poll::until(TIMEOUT, "the disks to have room", || {
             let status = tokio::task::block_in_place(|| cluster.status(0));
             let mut nodes = status["nodes"].as_array()?.iter();
             nodes.all(|node| node["disk_full"] == false).then_some(())
@@ -125,15 +125,15 @@ async fn await_room(
 
 #[tokio::test(flavor = "multi_thread")]
 async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &[]);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_on_disks(3, DISK_BYTES, &[]);
     let client = client(&cluster, 0);
     let url = client.create_queue().queue_name("filled").send().await;
     let url = url.unwrap().queue_url.unwrap();
     let sent = fill(&client, &url, "first").await;
     println!("{} messages of {BODY_BYTES} bytes were taken", sent.len());
     assert!(sent.len() > 50, "only {} messages were taken", sent.len());
-    poll::until(LIMIT, "the status to say so", || {
+    poll::until(TIMEOUT, "the status to say so", || {
         let status = cluster.status(0);
         let mut nodes = status["nodes"].as_array()?.iter();
         nodes.any(|node| node["disk_full"] == true).then_some(())
@@ -152,14 +152,14 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
     client.delete_queue().queue_url(other).send().await.unwrap();
 
     drain(&client, &url, &sent).await;
-    let sent = await_room(&cluster, &client, &url, "between").await;
+    let sent = await_free_space(&cluster, &client, &url, "between").await;
     drain(&client, &url, &sent).await;
 
     // Once more, and this time everything is thrown away.
     let sent = fill(&client, &url, "second").await;
     assert!(sent.len() > 50, "only {} messages were taken", sent.len());
     client.purge_queue().queue_url(&url).send().await.unwrap();
-    let sent = await_room(&cluster, &client, &url, "after").await;
+    let sent = await_free_space(&cluster, &client, &url, "after").await;
     let mut came = false;
     while !came {
         for message in receive(&client, &url).await {
@@ -168,24 +168,24 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
         }
     }
     for node in 0..3 {
-        assert!(cluster.runs(node), "node {} has ended: {}", node + 1, cluster.log(node));
+        assert!(cluster.is_running(node), "node {} has ended: {}", node + 1, cluster.log(node));
     }
 }
 
 /// Runs a script on three nodes with small disks. No node may end.
 fn passes_on_small_disks(script: &str, flags: &[&str]) {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut script = venv::script(script);
     // Without their own limits, shards throttle only for lack of room.
     let flags = [&["--unlimited-shards"], flags].concat();
-    let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &flags);
+    let mut cluster = TestCluster::start_on_disks(3, DISK_BYTES, &flags);
     for node in 0..3 {
         script.args([cluster.endpoint(node), cluster.admin(node).to_string(), cluster.disk(node)]);
     }
     let out = script.output().unwrap();
     println!("{}", String::from_utf8_lossy(&out.stdout));
     for node in 0..3 {
-        assert!(cluster.runs(node), "node {} has ended: {}", node + 1, cluster.log(node));
+        assert!(cluster.is_running(node), "node {} has ended: {}", node + 1, cluster.log(node));
     }
     assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
 }

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::process::Command;
 
-use harness::{Authority, Cluster, Load, TlsProxy, run};
+use harness::{Authority, TestCluster, TestLoad, TlsProxy, run};
 
 use crate::tools::{compiled, npm, venv};
 
@@ -16,13 +16,13 @@ fn boto3(node: SocketAddr) -> Command {
 /// Without a certificate of ours, the node makes one, which no client can check.
 #[test]
 fn boto3_connects_with_and_without_checks() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     run(&mut boto3(cluster.addresses()[0])).unwrap();
     drop(cluster);
     let directory = tempfile::tempdir().unwrap();
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
-    let cluster = Cluster::start_with(1, &["--api-tls-dir", certificate.to_str().unwrap()]);
+    let cluster = TestCluster::start_with(1, &["--api-tls-dir", certificate.to_str().unwrap()]);
     let trusted = authority.directory().join("ca.crt");
     run(boto3(cluster.addresses()[0]).arg(trusted)).unwrap();
 }
@@ -30,8 +30,8 @@ fn boto3_connects_with_and_without_checks() {
 /// SDKs send to the queue's URL, not to the endpoint that they were given.
 #[tokio::test(flavor = "multi_thread")]
 async fn behind_a_tls_proxy() {
-    Load::Busy.reserve();
-    let cluster = Cluster::start_with(1, &["--trust-forwarded"]);
+    TestLoad::Busy.reserve();
+    let cluster = TestCluster::start_with(1, &["--trust-forwarded"]);
     let (listen, node) = (cluster.spare_address(), cluster.addresses()[0]);
     let proxy = TlsProxy::start(listen, node, cluster.directory()).await;
     let java = |class| {
@@ -43,12 +43,12 @@ async fn behind_a_tls_proxy() {
     let trusted = format!("curl.cainfo={}", proxy.authority().display());
     php.args(["-d", &trusted, "tests/clients/php/async_aws.php"]);
     let clients = [
-        proxy.told_to(venv::script("sqs/queue_urls.py")),
-        proxy.told_to(npm::script("queue_urls.js")),
-        proxy.told_to(java("SdkV1")),
-        proxy.told_to(java("SdkV2")),
-        proxy.told_to(Command::new(compiled::go("go-sdk", "../go/sdk.go"))),
-        proxy.told_to(php),
+        proxy.configure_client(venv::script("sqs/queue_urls.py")),
+        proxy.configure_client(npm::script("queue_urls.js")),
+        proxy.configure_client(java("SdkV1")),
+        proxy.configure_client(java("SdkV2")),
+        proxy.configure_client(Command::new(compiled::go("go-sdk", "../go/sdk.go"))),
+        proxy.configure_client(php),
     ];
     for client in clients {
         tokio::task::spawn_blocking(|| succeeds(client)).await.unwrap();
@@ -57,6 +57,6 @@ async fn behind_a_tls_proxy() {
 
 fn succeeds(mut client: Command) {
     let out = client.output().unwrap();
-    let told = String::from_utf8_lossy(&out.stdout) + String::from_utf8_lossy(&out.stderr);
-    assert!(out.status.success(), "{client:?}: {told}");
+    let output = String::from_utf8_lossy(&out.stdout) + String::from_utf8_lossy(&out.stderr);
+    assert!(out.status.success(), "{client:?}: {output}");
 }

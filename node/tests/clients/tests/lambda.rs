@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use harness::{Cluster, Load, Ports, root, run};
+use harness::{PortBlock, TestCluster, TestLoad, root, run};
 
 use crate::tools::{run_script, venv};
 
@@ -16,13 +16,13 @@ pub(crate) fn script(name: &str) -> Command {
 fn pass_on_one_node(name: &str) {
     let mut script = script(name);
     root::sign_in(&mut script);
-    let cluster = Cluster::start_enforcing(1, &[]);
+    let cluster = TestCluster::start_enforcing(1, &[]);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
 
 #[test]
 fn processes_keep_their_limits() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     pass_on_one_node("lambda_/processes.py");
 }
 
@@ -35,23 +35,23 @@ fn runners_start_stop_and_die() {
 fn functions_share_runners_fairly() {
     let mut script = script("lambda_/fairness.py");
     root::sign_in(&mut script);
-    let cluster = Cluster::start_enforcing(3, &[]);
+    let cluster = TestCluster::start_enforcing(3, &[]);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
 
 #[test]
 fn sandboxes_keep_functions_apart() {
-    Load::Busy.reserve();
-    let (mut script, ports) = (script("lambda_/sandbox.py"), Ports::reserve().unwrap());
+    TestLoad::Busy.reserve();
+    let (mut script, ports) = (script("lambda_/sandbox.py"), PortBlock::reserve().unwrap());
     root::sign_in(&mut script);
     script.env("DEV_PORT", ports.address(0).port().to_string());
-    let cluster = Cluster::start_enforcing(3, &[]);
+    let cluster = TestCluster::start_enforcing(3, &[]);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
 
 #[test]
 fn dev_runs_functions_but_not_for_web_pages() {
-    Load::Heavy.reserve();
-    let ports = Ports::reserve().unwrap();
+    TestLoad::Heavy.reserve();
+    let ports = PortBlock::reserve().unwrap();
     run(script("lambda_/dev.py").arg(ports.address(0).port().to_string())).unwrap();
 }

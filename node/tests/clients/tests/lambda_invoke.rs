@@ -3,21 +3,21 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::tools::venv;
 
 #[test]
 fn invocations_reach_runners_and_urls_through_any_node() {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     let mut script = venv::script("lambda_/invoke.py");
     root::sign_in(&mut script);
     // This cluster never starts. It reserves an address for the script's URL.
-    let reserved = Cluster::describe_only(1);
+    let reserved = TestCluster::describe_only(1);
     let address = reserved.spare_address().to_string();
     let urls = format!("bare=http://{address},hosted=http://{address}");
     let mut cluster =
-        Cluster::start_enforcing(3, &["--lambda-endpoint", &urls, "--service-metrics=true"]);
+        TestCluster::start_enforcing(3, &["--lambda-endpoint", &urls, "--service-metrics=true"]);
     script.arg(address).args(cluster.endpoints());
     let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     for line in BufReader::new(child.stdout.take().unwrap()).lines() {

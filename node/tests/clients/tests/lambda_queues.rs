@@ -1,6 +1,6 @@
 //! Queue mappings and asynchronous invocations, and all mappings under failures.
 
-use harness::{Balancer, Cluster, FAILOVER, Load, root};
+use harness::{Balancer, FAILOVER, TestCluster, TestLoad, root};
 
 use crate::lambda::script;
 use crate::tools::{pass_with_kills, run_script};
@@ -17,10 +17,10 @@ fn pollers_let_queues_park_and_keep_limits_of_size_and_age() {
 
 /// One node, because the checks count invocations, and a change of leader may repeat some.
 fn pass_checks(flags: &[&str], choice: &str) {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut checks = script("lambda_/queues.py");
     root::sign_in(&mut checks);
-    let cluster = Cluster::start_enforcing(1, flags);
+    let cluster = TestCluster::start_enforcing(1, flags);
     checks.args([choice, "apart"]).env("ADMIN", cluster.admin(0).to_string());
     run_script(checks, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
@@ -28,11 +28,11 @@ fn pass_checks(flags: &[&str], choice: &str) {
 /// `LAMBDA_COUNT=100000 LAMBDA_KILLS=8` makes it the full run.
 #[test]
 fn mappings_lose_nothing_and_keep_order_under_kills() {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     let mut script = script("lambda_/failover.py");
     root::sign_in(&mut script);
     let mut cluster =
-        Cluster::start_enforcing(3, &[&FAILOVER[..], &["--unlimited-shards"]].concat());
+        TestCluster::start_enforcing(3, &[&FAILOVER[..], &["--unlimited-shards"]].concat());
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
     script.arg(balancer.endpoint());

@@ -1,6 +1,6 @@
 //! Each option of a stream mapping, shown by its effect.
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::tools::run_script;
 use crate::tools::seaweed::Seaweed;
@@ -9,10 +9,10 @@ use crate::tools::seaweed::Seaweed;
 /// simulation tests replication.
 #[test]
 fn options_have_their_effects() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let (mut script, store) = (crate::lambda::script("lambda_/streams.py"), Seaweed::start());
     let flags = [&store.flags()[..], &["--service-metrics=true"]].concat();
-    let cluster = Cluster::start_enforcing(1, &flags);
+    let cluster = TestCluster::start_enforcing(1, &flags);
     root::sign_in(&mut script);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }

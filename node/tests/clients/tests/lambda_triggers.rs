@@ -1,6 +1,6 @@
 //! Functions that other services invoke, and the log groups that keep their output.
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::lambda::script;
 use crate::tools::seaweed::Seaweed;
@@ -8,7 +8,7 @@ use crate::tools::{pass_enforcing, run_script};
 
 #[test]
 fn other_services_invoke_functions() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let store = Seaweed::start();
     let url = ["--lambda-endpoint=shared=http://127.0.0.1:1"];
     pass_enforcing(&[&store.flags()[..], &url].concat(), [script("lambda_/triggers.py")]);
@@ -16,10 +16,10 @@ fn other_services_invoke_functions() {
 
 #[test]
 fn operators_see_what_functions_did() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let store = Seaweed::start();
     let flags = ["--service-metrics=true", "--worker-threads=1"];
-    let cluster = Cluster::start_enforcing(3, &[&store.flags()[..], &flags].concat());
+    let cluster = TestCluster::start_enforcing(3, &[&store.flags()[..], &flags].concat());
     let pids = [0, 1, 2].map(|node| cluster.pid(node).to_string()).join(" ");
     for choice in ["--only", "--but"] {
         let mut checks = script("lambda_/visibility.py");
@@ -47,9 +47,9 @@ fn services_write_logs_and_embedded_metrics() {
 
 /// With more nodes a coordinator could move. A call could then run and print twice.
 fn pass_on_one_node(name: &str, flags: &[&str]) {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut script = script(name);
     root::sign_in(&mut script);
-    let cluster = Cluster::start_enforcing(1, flags);
+    let cluster = TestCluster::start_enforcing(1, flags);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }

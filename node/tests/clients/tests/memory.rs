@@ -1,6 +1,6 @@
 //! The memory that one client can make a node use.
 
-use harness::{Cluster, Load};
+use harness::{TestCluster, TestLoad};
 
 use crate::tools::{run_script, venv};
 
@@ -8,8 +8,8 @@ use crate::tools::{run_script, venv};
 /// read their replies hold a bounded amount.
 #[test]
 fn hostile_requests_take_bounded_memory() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_with(1, &["--memory-limit-bytes", "268435456"]);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_with(1, &["--memory-limit-bytes", "268435456"]);
     // Memory that the allocator keeps from one request would hide the peak of the next.
     cluster.set_environment(&[("MIMALLOC_PURGE_DELAY", "0")]);
     cluster.terminate(0);

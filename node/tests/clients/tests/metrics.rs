@@ -1,13 +1,13 @@
 //! Prometheus's own parser reads the metrics.
 
-use harness::{Cluster, client, run};
+use harness::{TestCluster, client, run};
 
 use crate::tools::venv;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn prometheus_can_read_the_metrics() {
     let mut parser = venv::script("deployment/metrics_format.py");
-    let cluster = Cluster::start(3);
+    let cluster = TestCluster::start(3);
     // Some series exist only after a message, an error and a long poll.
     let sqs = client(&cluster.endpoint(0));
     let created = sqs.create_queue().queue_name("measured").send().await;

@@ -1,13 +1,13 @@
 //! The map of an account: `GetOverview`.
 
-use harness::{Cluster, FAILOVER, Load, root};
+use harness::{FAILOVER, TestCluster, TestLoad, root};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{run_script, venv};
 
 #[test]
 fn the_map_shows_all_kinds_and_wakes_nothing() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let (whole, store) = (venv::script("admin/overview.py"), Seaweed::start());
     let flags = [
         "--service-metrics=true",
@@ -19,8 +19,8 @@ fn the_map_shows_all_kinds_and_wakes_nothing() {
         // Nothing listens there.
         "--scaling-template=hook=webhook:http://127.0.0.1:1/SECRET",
     ];
-    let mut cluster = Cluster::start_enforcing(3, &[&store.flags()[..], &flags].concat());
-    let run = |mut script: std::process::Command, cluster: &Cluster, part| {
+    let mut cluster = TestCluster::start_enforcing(3, &[&store.flags()[..], &flags].concat());
+    let run = |mut script: std::process::Command, cluster: &TestCluster, part| {
         script.arg(part).arg(cluster.admin(0).to_string());
         script.env("MILLRACE_BINARY", env!("CARGO_BIN_EXE_millrace"));
         root::sign_in(&mut script);

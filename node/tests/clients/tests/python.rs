@@ -1,7 +1,7 @@
 //! Clients in Python against a cluster: boto3, the AWS CLI, the query protocol of older SDKs, and
 //! Celery, which many applications use without ever calling SQS themselves.
 
-use harness::Ports;
+use harness::PortBlock;
 
 use crate::tools::{pass, pass_enforcing, pass_with, venv};
 
@@ -39,7 +39,7 @@ fn recorded() {
 /// The script plays the identity provider, and fills its files.
 #[test]
 fn sts() {
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     let issuer = format!("https://{}", ports.address(0));
     let [ca, token] = ["ca.crt", "token"].map(|name| {
         let path = directory.path().join(name);
@@ -64,7 +64,7 @@ fn sns() {
 /// stand in for the services that reach them.
 #[test]
 fn sns_gateways() {
-    let ports = Ports::reserve().unwrap();
+    let ports = PortBlock::reserve().unwrap();
     let [http, apns, smtp] = [0, 1, 2].map(|n| ports.address(n).port().to_string());
     let url = |port: &str| format!("http://127.0.0.1:{port}");
     let scripts = ["sns/gateways.py", "sns/errors_conformance.py"].map(|name| {

@@ -3,13 +3,13 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::tools::venv;
 
 #[test]
 fn selected_messages_move_once_even_if_their_leader_dies() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut script = venv::script("admin/redrive.py");
     let flags = [
         "--partitions=2",
@@ -17,7 +17,7 @@ fn selected_messages_move_once_even_if_their_leader_dies() {
         "--checkpoint-bytes=65536",
         "--park-after-seconds=3600",
     ];
-    let mut cluster = Cluster::start_enforcing(3, &flags);
+    let mut cluster = TestCluster::start_enforcing(3, &flags);
     root::sign_in(&mut script).args(cluster.endpoints());
     let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let mut leader = None;

@@ -1,6 +1,6 @@
 //! The S3 gateway with boto3: on both kinds of store, and on one that misbehaves.
 
-use harness::{Cluster, Dev, Load, Ports, millrace_command, root, run};
+use harness::{Dev, PortBlock, TestCluster, TestLoad, millrace_command, root, run};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{pass_enforcing, run_script, venv};
@@ -9,7 +9,7 @@ const DOMAIN: [&str; 2] = ["--s3-domain", "objects.test"];
 
 #[test]
 fn on_seaweedfs() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let (store, mut script) = (Seaweed::start(), venv::script("s3/conformance.py"));
     script.envs(store.variables());
     pass_enforcing(&[&store.flags()[..], &DOMAIN].concat(), [script]);
@@ -17,8 +17,8 @@ fn on_seaweedfs() {
 
 #[test]
 fn on_the_directory_of_dev() {
-    Load::Busy.reserve();
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    TestLoad::Busy.reserve();
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     let keys = format!("{}:{}", root::ACCESS_KEY_ID, root::SECRET);
     std::fs::write(directory.path().join("root"), keys).unwrap();
     let flags = [["--auth", "enforce"], ["--root-credentials-file", "root"], DOMAIN];
@@ -33,10 +33,10 @@ fn on_the_directory_of_dev() {
 
 #[test]
 fn on_a_store_that_misbehaves() {
-    let (ports, keys) = (Ports::reserve().unwrap(), tempfile::NamedTempFile::new().unwrap());
+    let (ports, keys) = (PortBlock::reserve().unwrap(), tempfile::NamedTempFile::new().unwrap());
     std::fs::write(&keys, "store-key:store-secret").unwrap();
     let (endpoint, file) = (format!("http://{}", ports.address(0)), keys.path().to_str().unwrap());
-    let cluster = Cluster::start_with(
+    let cluster = TestCluster::start_with(
         1,
         &["--s3-endpoint", &endpoint, "--s3-credentials-file", file, "--quota-buckets=1"],
     );
@@ -47,8 +47,8 @@ fn on_a_store_that_misbehaves() {
 
 #[test]
 fn behind_a_faulty_network_and_with_a_killed_node() {
-    Load::Busy.reserve();
-    let (store, ports) = (Seaweed::start(), Ports::reserve().unwrap());
+    TestLoad::Busy.reserve();
+    let (store, ports) = (Seaweed::start(), PortBlock::reserve().unwrap());
     let mut script = venv::script("s3/store_faults.py");
     script.envs(store.variables()).arg(millrace_command().get_program());
     script.arg(ports.address(0).port().to_string());

@@ -1,6 +1,6 @@
 //! Queues, topics and streams with a KMS key, with boto3.
 
-use harness::{Cluster, Load, Ports, root};
+use harness::{PortBlock, TestCluster, TestLoad, root};
 
 use crate::tools::{run_script, venv};
 
@@ -8,10 +8,10 @@ use crate::tools::{run_script, venv};
 #[test]
 fn bodies_are_sealed_under_kms_keys() {
     let mut script = venv::script("kms/sealing_conformance.py");
-    Load::Busy.reserve();
-    let ports = Ports::reserve().unwrap();
+    TestLoad::Busy.reserve();
+    let ports = PortBlock::reserve().unwrap();
     let flags = ["--private-endpoints", "--checkpoint-bytes", "65536"];
-    let cluster = Cluster::start_enforcing(3, &flags);
+    let cluster = TestCluster::start_enforcing(3, &flags);
     let admins = [0, 1, 2].map(|node| cluster.admin(node).to_string());
     root::sign_in(&mut script);
     script

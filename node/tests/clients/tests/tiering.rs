@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 
-use harness::{Cluster, Load};
+use harness::{TestCluster, TestLoad};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::venv;
@@ -20,10 +20,10 @@ fn every_trouble_of_the_tier_is_shown_and_has_a_way_out() {
 }
 
 /// The script decides when servers start and die.
-fn pass(name: &str) -> Cluster {
-    Load::Busy.reserve();
+fn pass(name: &str) -> TestCluster {
+    TestLoad::Busy.reserve();
     let mut script = venv::script(name);
-    let (mut store, mut cluster) = (Seaweed::start(), Cluster::describe_only(3));
+    let (mut store, mut cluster) = (Seaweed::start(), TestCluster::describe_only(3));
     cluster.set_environment(&[("MILLRACE_UNLIMITED_SHARDS", "true")]);
     script.envs(store.variables()).arg(cluster.directory());
     script.env("BINARY", harness::millrace_command().get_program());

@@ -3,22 +3,22 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};
 
-use harness::{Cluster, FAILOVER, Load, root};
+use harness::{FAILOVER, TestCluster, TestLoad, root};
 
 use crate::tools::{compiled, venv};
 
 #[test]
 fn persisted_fragments_are_read_once_after_kills() {
     let (checks, mut java) = (venv::script("video/capture.py"), compiled::video("Failover"));
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_enforcing(3, &FAILOVER);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_enforcing(3, &FAILOVER);
     serve(checks, &mut cluster);
     java.env("LD_LIBRARY_PATH", cluster.directory());
     serve(java, &mut cluster);
 }
 
 /// Runs a client that must succeed, and stops or starts the nodes that it names.
-pub(crate) fn serve(mut client: Command, cluster: &mut Cluster) {
+pub(crate) fn serve(mut client: Command, cluster: &mut TestCluster) {
     root::sign_in(&mut client).args(cluster.endpoints());
     let mut client = client.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     for line in BufReader::new(client.stdout.take().unwrap()).lines() {

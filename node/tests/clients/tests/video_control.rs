@@ -1,6 +1,6 @@
 //! The operations that manage video streams, their permissions and keys, and notifications.
 
-use harness::{Cluster, Load, root};
+use harness::{TestCluster, TestLoad, root};
 
 use crate::tools::{pass_with_kills, venv};
 
@@ -8,8 +8,8 @@ const TWO_HOURS_MS: i64 = 7_200_000;
 
 #[test]
 fn streams_are_managed_and_notify_once() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::describe_only(3);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::describe_only(3);
     for i in 0..3 {
         cluster.set_flag(i, "--auth", Some("enforce"));
         cluster.set_flag(i, "--quota-video-streams", Some("3"));

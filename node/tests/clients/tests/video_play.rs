@@ -1,6 +1,6 @@
 //! Clips, HLS and DASH with ffmpeg, and with Chromium while the stream's leader is killed.
 
-use harness::{Cluster, Load};
+use harness::{TestCluster, TestLoad};
 
 use crate::tools::{npm, venv};
 use crate::video_capture::serve;
@@ -11,8 +11,8 @@ fn ffmpeg_and_chromium_play_through_a_failover() {
     let browser = npm::script("players.js");
     players.arg(browser.get_program()).args(browser.get_args());
     players.envs(browser.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_enforcing(3, &["--ffmpeg=ffmpeg"]);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_enforcing(3, &["--ffmpeg=ffmpeg"]);
     serve(checks, &mut cluster);
     serve(players, &mut cluster);
 }

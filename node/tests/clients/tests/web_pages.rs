@@ -1,6 +1,6 @@
 //! Foreign web pages get nothing, and nobody can make a node call the cluster's own ports.
 
-use harness::{Dev, Load, Ports, run};
+use harness::{Dev, PortBlock, TestLoad, run};
 
 use crate::tools::{npm, pass_enforcing, venv};
 
@@ -8,8 +8,8 @@ use crate::tools::{npm, pass_enforcing, venv};
 fn dev_rejects_foreign_pages_and_its_own_requests() {
     let scripts = [venv::script("security/web_pages.py"), venv::script("security/own_ports.py")];
     let browser = npm::script("foreign_page.js");
-    Load::Busy.reserve();
-    let ports = Ports::reserve().unwrap();
+    TestLoad::Busy.reserve();
+    let ports = PortBlock::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let flags = ["--ephemeral", "--cors-origins=https://app.example"];
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);

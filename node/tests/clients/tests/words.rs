@@ -6,7 +6,7 @@
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 
-use harness::{Balancer, Cluster, FAILOVER, Load};
+use harness::{Balancer, FAILOVER, TestCluster, TestLoad};
 
 use crate::tools::venv;
 
@@ -26,10 +26,10 @@ const LINES: &str = "MILLRACE_TEST_LINES";
 /// Runs the script, which says where it is, and kills the queue's leader halfway in and halfway
 /// out.
 async fn survive(queue: &str, lines: usize) {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let lines = std::env::var(LINES).unwrap_or_else(|_| lines.to_string());
     let mut command = venv::script("sqs/words.py");
-    let mut cluster = Cluster::start_with(3, &FAILOVER);
+    let mut cluster = TestCluster::start_with(3, &FAILOVER);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     command.args([balancer.endpoint(), "--queue", queue, "--lines", &lines]);
     let mut child = command.stdout(Stdio::piped()).spawn().expect("the installed Python runs");

@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::time::Duration;
 
-use harness::{Cluster, Dev, Load, Ports, poll, raw, root, run};
+use harness::{Dev, PortBlock, TestCluster, TestLoad, poll, raw, root, run};
 use serde_json::{Value, json};
 
 use super::Shell;
@@ -13,8 +13,8 @@ const LIMIT: Duration = Duration::from_secs(120);
 
 #[test]
 fn one_endpoint_finds_dev_while_its_first_node_is_stopped() {
-    Load::Busy.reserve();
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    TestLoad::Busy.reserve();
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     let (dev, banner) = Dev::start(directory.path(), ports.address(0).port(), &["--ephemeral"]);
     let endpoint = format!("http://{}", ports.address(0));
     let shell = Shell { directory: directory.path(), endpoint: endpoint.clone() };
@@ -31,7 +31,7 @@ fn one_endpoint_finds_dev_while_its_first_node_is_stopped() {
     stop(1);
     let at_risk = || shell.command("status").output().unwrap().status.code().filter(|it| *it == 4);
     poll::until(LIMIT, "the status of two nodes", at_risk).unwrap();
-    shell.says("events", 0, &["the events of node 1 are missing"]);
+    shell.expect_output("events", 0, &["the events of node 1 are missing"]);
     for line in ["health", "cluster upgrade", "backup saved --plaintext"] {
         shell.ok(line);
     }
@@ -42,7 +42,7 @@ fn one_endpoint_finds_dev_while_its_first_node_is_stopped() {
     let errors = run(shell.command("status").env("MILLRACE_SERVER", "127.0.0.1:1")).unwrap_err();
     assert!(errors.contains("cannot reach a node at 127.0.0.1:1"), "{errors}");
     stop(2);
-    shell.says("health", 1, &["Two of the three nodes are stopped"]);
+    shell.expect_output("health", 1, &["Two of the three nodes are stopped"]);
     dev.stop();
     // The default ports would be another cluster's.
     for line in ["cluster drain 1", "health"] {
@@ -53,14 +53,14 @@ fn one_endpoint_finds_dev_while_its_first_node_is_stopped() {
 
 #[test]
 fn a_dev_that_enforces_names_its_certificate() {
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     let key = [root::ACCESS_KEY_ID, root::SECRET].join(":");
     std::fs::write(directory.path().join("root"), key).unwrap();
     let flags = ["--auth=enforce", "--root-credentials-file=root"];
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);
     let endpoint = format!("http://{}", ports.address(0));
     let shell = Shell { directory: directory.path(), endpoint };
-    let variables = shell.says("env", 0, &["export MILLRACE_TLS_DIR=", "peer-tls"]);
+    let variables = shell.expect_output("env", 0, &["export MILLRACE_TLS_DIR=", "peer-tls"]);
     assert!(!variables.contains("export AWS_ACCESS_KEY_ID"), "{variables}");
     shell.ok("status --wait");
     dev.stop();
@@ -68,22 +68,26 @@ fn a_dev_that_enforces_names_its_certificate() {
 
 #[test]
 fn a_foreign_endpoint_selects_no_server() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let endpoint = cluster.endpoint(0);
     let shell = Shell { directory: cluster.directory(), endpoint: endpoint.clone() };
     // Whether something runs on the default port is not up to this test.
     let errors = shell.command("status").output().unwrap().stderr;
     let errors = String::from_utf8_lossy(&errors);
     assert!(errors.contains("calling 127.0.0.1:4567, not AWS_ENDPOINT_URL"), "{errors}");
-    shell.says(&format!("events --endpoint {endpoint}"), 1, &["not a `millrace dev`", "--server"]);
-    shell.says("env", 1, &["not a `millrace dev`"]);
+    shell.expect_output(
+        &format!("events --endpoint {endpoint}"),
+        1,
+        &["not a `millrace dev`", "--server"],
+    );
+    shell.expect_output("env", 1, &["not a `millrace dev`"]);
     shell.ok(&format!("health --admin {}", cluster.admin(0)));
 
     // A `dev` in a container names ports that this server has here.
     let ports = [[1, cluster.admin(0).port()]];
     let description = json!({"cluster": "other", "ports": ports, "is_enforcing": false});
     let shell = Shell { endpoint: serve_once(description), ..shell };
-    shell.says("cluster drain 1", 1, &["another cluster has the port"]);
+    shell.expect_output("cluster drain 1", 1, &["another cluster has the port"]);
 }
 
 /// The URL of a server that answers one request with this document.

@@ -5,7 +5,7 @@ use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use harness::{Cluster, client, millrace_command, raw, run};
+use harness::{TestCluster, client, millrace_command, raw, run};
 
 use crate::recovery::create;
 
@@ -37,9 +37,9 @@ impl Shell<'_> {
         let mut child = command.spawn().unwrap();
         child.stdin.take().unwrap().write_all(input).unwrap();
         let done = child.wait_with_output().unwrap();
-        let said = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
-        assert_eq!(done.status.code(), Some(code), "{line}: {said}");
-        said
+        let output = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
+        assert_eq!(done.status.code(), Some(code), "{line}: {output}");
+        output
     }
 
     /// The output of a command that must succeed.
@@ -59,14 +59,14 @@ impl Shell<'_> {
         serde_json::from_str(&self.ok(&format!("{line} --output json"))).unwrap()
     }
 
-    fn says(&self, line: &str, code: i32, parts: &[&str]) -> String {
-        let said = self.piped(line, b"", code);
-        assert!(parts.iter().all(|part| said.contains(part)), "{line}: no {parts:?} in {said}");
-        said
+    fn expect_output(&self, line: &str, code: i32, parts: &[&str]) -> String {
+        let output = self.piped(line, b"", code);
+        assert!(parts.iter().all(|part| output.contains(part)), "{line}: no {parts:?} in {output}");
+        output
     }
 }
 
-fn create_topic(cluster: &Cluster, account: &str, region: &str, name: &str) {
+fn create_topic(cluster: &TestCluster, account: &str, region: &str, name: &str) {
     let scope = format!("{account}/20260101/{region}/sns/aws4_request");
     let signature = format!("AWS4-HMAC-SHA256 Credential={scope}, SignedHeaders=host, Signature=0");
     let headers = [
@@ -78,7 +78,11 @@ fn create_topic(cluster: &Cluster, account: &str, region: &str, name: &str) {
 }
 
 /// Runs `millrace topic` with the cluster's directory as its home, and only these AWS variables.
-fn topic(cluster: &Cluster, variables: &[(&str, &str)], words: &[&str]) -> Result<String, String> {
+fn topic(
+    cluster: &TestCluster,
+    variables: &[(&str, &str)],
+    words: &[&str],
+) -> Result<String, String> {
     let mut command = millrace_command();
     for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("AWS_")) {
         command.env_remove(name);
@@ -89,7 +93,7 @@ fn topic(cluster: &Cluster, variables: &[(&str, &str)], words: &[&str]) -> Resul
 
 #[tokio::test(flavor = "multi_thread")]
 async fn commands_follow_the_settings_of_aws_and_show_a_whole_topic() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let endpoint = cluster.endpoint(0);
     create_topic(&cluster, "test", "us-east-1", "virginia");
     create_topic(&cluster, "test", "eu-west-1", "ireland");

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use harness::{Dev, Load, Ports, raw};
+use harness::{Dev, PortBlock, TestLoad, raw};
 
 use super::Shell;
 
@@ -17,8 +17,8 @@ const SAME: &str = "Nothing to change.\n";
 
 #[test]
 fn an_export_fills_an_empty_cluster() {
-    Load::Busy.reserve();
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    TestLoad::Busy.reserve();
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
     let flags = ["--ephemeral", "--no-runner"];
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);
     let endpoint = format!("http://{}", ports.address(0));

@@ -42,14 +42,14 @@ async fn create([a, b, c]: &[Client; 3]) -> String {
     create().send().await.unwrap();
     let rejected = create().send().await.unwrap_err();
     assert_eq!(rejected.code(), Some("ResourceInUseException"));
-    let begun = Instant::now();
+    let started = Instant::now();
     loop {
         let summary = b.describe_stream_summary().stream_name(STREAM).send().await;
         let summary = summary.unwrap().stream_description_summary.unwrap();
         if summary.stream_status == StreamStatus::Active {
             break;
         }
-        assert!(begun.elapsed() < LIMIT, "{summary:?}");
+        assert!(started.elapsed() < LIMIT, "{summary:?}");
     }
     let summary = c.describe_stream_summary().stream_name(STREAM).send().await;
     summary.unwrap().stream_description_summary.unwrap().stream_arn

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use harness::{Cluster, poll};
+use harness::{TestCluster, poll};
 
-use super::receiver::Receiver;
+use super::receiver::TestEndpoint;
 use super::{LIMIT, element, sns, subscribe};
 
 const FAILED: &str = r#"millrace_endpoint_requests_total{outcome="failed"}"#;
@@ -36,7 +36,7 @@ fn hung_endpoints_do_not_delay_a_healthy_one() {
     });
     publish_many(&cluster, &topic, 40);
     // The confirmation is one more.
-    until("the healthy one to get all", || receiver.taken("/healthy").len() > 80);
+    until("the healthy one to get all", || receiver.accepted_messages("/healthy").len() > 80);
     assert_eq!(metric(&cluster, FAILED), 0, "it had to wait until calls timed out");
 }
 
@@ -83,7 +83,7 @@ fn a_function_can_be_limited_to_one_call_at_a_time() {
         publish_many(&cluster, &topic, 20);
         calls += 20;
         until("calls of both functions", || {
-            receiver.posts(&free).len() >= calls && receiver.has_heard_from(&single)
+            receiver.posts(&free).len() >= calls && receiver.has_received(&single)
         });
         assert_eq!(receiver.posts(&single).len(), 1);
         // The call still counts when its topic is no longer led here.
@@ -99,16 +99,16 @@ async fn messages_of_a_dead_endpoint_and_a_poison_message_become_dead_letters() 
     cluster.kill(0);
     cluster.restart(&[0]);
     let sqs = harness::client(&cluster.endpoint(0));
-    let letters = sqs.create_queue().queue_name("letters").send().await.unwrap();
+    let dead_letter_queue = sqs.create_queue().queue_name("letters").send().await.unwrap();
     let topic = create_topic(&cluster, "poisoned");
     subscribe(&cluster, &topic, &receiver, "/poisoned", &REDRIVE);
     publish(&cluster, &topic, POISON);
     publish(&cluster, &topic, "harmless");
     until("the poison to be given up", || metric(&cluster, DEAD_LETTERS) == 1);
     assert_eq!(metric(&cluster, PANICS), 3);
-    assert!(cluster.runs(0));
-    assert!(receiver.taken("/poisoned").contains(&"harmless".to_owned()));
-    let receive = sqs.receive_message().queue_url(letters.queue_url().unwrap());
+    assert!(cluster.is_running(0));
+    assert!(receiver.accepted_messages("/poisoned").contains(&"harmless".to_owned()));
+    let receive = sqs.receive_message().queue_url(dead_letter_queue.queue_url().unwrap());
     let received = receive.wait_time_seconds(20).send().await.unwrap();
     assert_eq!(received.messages()[0].body(), Some(POISON));
 
@@ -125,7 +125,7 @@ async fn messages_of_a_dead_endpoint_and_a_poison_message_become_dead_letters() 
 }
 
 /// Credentials are sent only in answer to a challenge.
-pub(super) fn challenges_are_answered(cluster: &Cluster, receiver: &Receiver) {
+pub(super) fn challenges_are_answered(cluster: &TestCluster, receiver: &TestEndpoint) {
     let topic = create_topic(cluster, "guarded");
     for (path, user, challenge, proof) in [
         ("/basic", "user", r#"Basic realm="r""#, "Basic dXNlcjo="),
@@ -151,33 +151,33 @@ pub(super) fn challenges_are_answered(cluster: &Cluster, receiver: &Receiver) {
 }
 
 /// Starts a single node, so that no change of leader resets lanes or repeats calls.
-fn start() -> (Cluster, Receiver) {
-    let receiver = Receiver::start();
+fn start() -> (TestCluster, TestEndpoint) {
+    let receiver = TestEndpoint::start();
     let functions = format!("--lambda-endpoint={}", receiver.url(""));
     let flags = ["--private-endpoints", &functions, "--lambda-concurrency=single=1"];
-    (Cluster::start_with(1, &flags), receiver)
+    (TestCluster::start_with(1, &flags), receiver)
 }
 
-fn until(what: &str, mut is_so: impl FnMut() -> bool) {
-    poll::until(LIMIT, what, || is_so().then_some(())).unwrap();
+fn until(description: &str, mut is_so: impl FnMut() -> bool) {
+    poll::until(LIMIT, description, || is_so().then_some(())).unwrap();
 }
 
-fn metric(cluster: &Cluster, series: &str) -> usize {
-    let (_, page) = cluster.admin_says(0, "/metrics");
+fn metric(cluster: &TestCluster, series: &str) -> usize {
+    let (_, page) = cluster.admin_get(0, "/metrics");
     let value = page.lines().find_map(|line| line.strip_prefix(series));
     value.unwrap().trim().parse().unwrap()
 }
 
-fn publish(cluster: &Cluster, topic: &str, message: &str) {
+fn publish(cluster: &TestCluster, topic: &str, message: &str) {
     sns(cluster, 0, "Publish", &[("TopicArn", topic), ("Message", message)]);
 }
 
-fn create_topic(cluster: &Cluster, name: &str) -> String {
+fn create_topic(cluster: &TestCluster, name: &str) -> String {
     element(&sns(cluster, 0, "CreateTopic", &[("Name", name)]), "TopicArn").to_owned()
 }
 
 /// Returns the path at which the function is invoked.
-fn subscribe_function(cluster: &Cluster, topic: &str, name: &str) -> String {
+fn subscribe_function(cluster: &TestCluster, topic: &str, name: &str) -> String {
     let arn = format!("arn:aws:lambda:us-east-1:000000000000:function:{name}");
     let parameters = [("TopicArn", topic), ("Protocol", "lambda"), ("Endpoint", &arn)];
     sns(cluster, 0, "Subscribe", &parameters);
@@ -185,7 +185,7 @@ fn subscribe_function(cluster: &Cluster, topic: &str, name: &str) -> String {
 }
 
 /// Publishes the numbers below `count`, which is a multiple of ten.
-fn publish_many(cluster: &Cluster, topic: &str, count: usize) {
+fn publish_many(cluster: &TestCluster, topic: &str, count: usize) {
     for first in (0..count).step_by(10) {
         let entries = (0..10).flat_map(|n| {
             let name = |member| format!("PublishBatchRequestEntries.member.{}.{member}", n + 1);

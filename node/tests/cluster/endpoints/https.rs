@@ -1,20 +1,20 @@
 //! Endpoints behind TLS: they are vouched for by an authority that the nodes trust, or get nothing.
 
-use harness::{Cluster, Ports, TlsProxy, poll, raw};
+use harness::{PortBlock, TestCluster, TlsProxy, poll, raw};
 
-use super::receiver::Receiver;
+use super::receiver::TestEndpoint;
 use super::{LIMIT, element, publish, sns, visit};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn https_endpoints_show_a_certificate() {
-    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
-    let receiver = Receiver::start();
+    let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
+    let receiver = TestEndpoint::start();
     let (trusted, other) = (ports.address(0), ports.address(1));
     let _other = TlsProxy::start(other, receiver.address(), directory.path()).await;
     // Its authority takes the place of the other one's.
     let _trusted = TlsProxy::start(trusted, receiver.address(), directory.path()).await;
     let authority = directory.path().join("authority.pem").display().to_string();
-    let mut cluster = Cluster::describe_only(3);
+    let mut cluster = TestCluster::describe_only(3);
     cluster.set_environment(&[
         ("MILLRACE_PRIVATE_ENDPOINTS", "true"),
         ("SSL_CERT_FILE", authority.leak()),
@@ -38,11 +38,11 @@ async fn https_endpoints_show_a_certificate() {
         (0..3).any(|node| failures(&cluster, node) > 0).then_some(())
     });
     failed.unwrap();
-    assert!(!receiver.has_heard_from("/other"), "whoever it is got a message");
+    assert!(!receiver.has_received("/other"), "whoever it is got a message");
 }
 
 /// Requests to endpoints that failed.
-fn failures(cluster: &Cluster, node: usize) -> u64 {
+fn failures(cluster: &TestCluster, node: usize) -> u64 {
     let page = raw(cluster.admin(node), "GET", "/metrics", &[], b"").unwrap();
     let name = r#"millrace_endpoint_requests_total{outcome="failed"} "#;
     let line = page.body.lines().find_map(|line| line.strip_prefix(name));

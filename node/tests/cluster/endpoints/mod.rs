@@ -5,7 +5,7 @@ use std::io;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use harness::{Answer, Cluster, client, poll, raw};
+use harness::{RawResponse, TestCluster, client, poll, raw};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 mod hostile;
@@ -14,7 +14,7 @@ mod receiver;
 mod signature;
 mod takeover;
 
-use receiver::{Post, Receiver};
+use receiver::{ReceivedPost, TestEndpoint};
 
 const LIMIT: Duration = Duration::from_secs(120);
 const QUICK_RETRIES: &str =
@@ -22,11 +22,11 @@ const QUICK_RETRIES: &str =
 
 /// Calls an operation of SNS once.
 fn call(
-    cluster: &Cluster,
+    cluster: &TestCluster,
     node: usize,
     action: &str,
     parameters: &[(&str, &str)],
-) -> io::Result<Answer> {
+) -> io::Result<RawResponse> {
     let mut form = format!("Action={action}&Version=2010-03-31");
     for (name, value) in parameters {
         form += &format!("&{name}={}", utf8_percent_encode(value, NON_ALPHANUMERIC));
@@ -39,7 +39,7 @@ fn call(
 }
 
 /// Calls an operation of SNS, and gives its answer if it succeeded.
-fn sns(cluster: &Cluster, node: usize, action: &str, parameters: &[(&str, &str)]) -> String {
+fn sns(cluster: &TestCluster, node: usize, action: &str, parameters: &[(&str, &str)]) -> String {
     // A cluster that was born a moment ago has no topics yet. SDKs repeat such calls, too.
     let answer = poll::until(LIMIT, action, || {
         let answer = call(cluster, node, action, parameters).ok()?;
@@ -57,7 +57,7 @@ fn element<'a>(xml: &'a str, name: &str) -> &'a str {
 }
 
 /// Visits a URL of a message, as anybody can.
-fn visit(url: &str) -> Answer {
+fn visit(url: &str) -> RawResponse {
     let (host, path) = url.strip_prefix("http://").unwrap().split_once('/').unwrap();
     let to: SocketAddr = host.parse().unwrap();
     raw(to, "GET", &format!("/{path}"), &[], b"").unwrap()
@@ -65,9 +65,9 @@ fn visit(url: &str) -> Answer {
 
 /// Subscribes an endpoint, and has it confirm that.
 fn subscribe(
-    cluster: &Cluster,
+    cluster: &TestCluster,
     topic: &str,
-    receiver: &Receiver,
+    receiver: &TestEndpoint,
     path: &str,
     more: &[(&str, &str)],
 ) {
@@ -85,15 +85,15 @@ fn subscribe(
     assert!(element(&confirmed.body, "SubscriptionArn").starts_with(topic));
 }
 
-fn publish(cluster: &Cluster, topic: &str, message: &str) {
+fn publish(cluster: &TestCluster, topic: &str, message: &str) {
     let parameters = [("TopicArn", topic), ("Message", message), ("Subject", "news")];
     sns(cluster, 1, "Publish", &parameters);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn http_endpoints_subscribe_to_topics() {
-    let cluster = Cluster::start_with(3, &["--private-endpoints"]);
-    let receiver = Receiver::start();
+    let cluster = TestCluster::start_with(3, &["--private-endpoints"]);
+    let receiver = TestEndpoint::start();
     let topic = sns(&cluster, 2, "CreateTopic", &[("Name", "hooks")]);
     let topic = element(&topic, "TopicArn");
     let quick =
@@ -110,7 +110,7 @@ async fn http_endpoints_subscribe_to_topics() {
     its_name_is_free_at_once(&cluster, topic, &receiver);
 }
 
-fn arrives_signed(post: &Post) {
+fn arrives_signed(post: &ReceivedPost) {
     let message = post.json();
     assert_eq!((&message["Message"], &message["Subject"]), (&"hello".into(), &"news".into()));
     signature::check(&message, &["Message", "MessageId", "Subject", "Timestamp"]);
@@ -118,22 +118,22 @@ fn arrives_signed(post: &Post) {
     assert!(message["UnsubscribeURL"].as_str().unwrap().ends_with(arn));
 }
 
-fn all_arrive_after_an_outage(cluster: &Cluster, topic: &str, receiver: &Receiver) {
+fn all_arrive_after_an_outage(cluster: &TestCluster, topic: &str, receiver: &TestEndpoint) {
     receiver.answer("/hook", 503);
     let wanted: Vec<String> = (0..20).map(|n| format!("during the outage {n}")).collect();
     wanted.iter().for_each(|message| publish(cluster, topic, message));
     receiver.next("/hook", "Notification");
     receiver.answer("/hook", 200);
     let all = poll::until(LIMIT, "all messages to arrive", || {
-        let taken = receiver.taken("/hook");
+        let taken = receiver.accepted_messages("/hook");
         wanted.iter().all(|message| taken.contains(message)).then_some(())
     });
-    all.unwrap_or_else(|reason| panic!("{reason}: {:?}", receiver.taken("/hook")));
+    all.unwrap_or_else(|reason| panic!("{reason}: {:?}", receiver.accepted_messages("/hook")));
 }
 
-async fn what_is_rejected_becomes_a_dead_letter(cluster: &Cluster, receiver: &Receiver) {
+async fn what_is_rejected_becomes_a_dead_letter(cluster: &TestCluster, receiver: &TestEndpoint) {
     let sqs = client(&cluster.endpoint(0));
-    let letters = sqs.create_queue().queue_name("letters").send().await.unwrap();
+    let dead_letter_queue = sqs.create_queue().queue_name("letters").send().await.unwrap();
     let topic = sns(cluster, 0, "CreateTopic", &[("Name", "rejected")]);
     let topic = element(&topic, "TopicArn");
     let redrive = r#"{"deadLetterTargetArn":"arn:aws:sqs:us-east-1:000000000000:letters"}"#;
@@ -143,14 +143,19 @@ async fn what_is_rejected_becomes_a_dead_letter(cluster: &Cluster, receiver: &Re
     receiver.answer("/rejects", 403);
     publish(cluster, topic, "unwanted");
     let receive = sqs.receive_message().wait_time_seconds(20);
-    let received = receive.queue_url(letters.queue_url().unwrap()).send().await.unwrap();
+    let received = receive.queue_url(dead_letter_queue.queue_url().unwrap()).send().await.unwrap();
     let [letter] = received.messages() else { panic!("one dead letter, not {received:?}") };
     let letter: serde_json::Value = serde_json::from_str(letter.body().unwrap()).unwrap();
     assert_eq!(letter["Message"], "unwanted");
     signature::check(&letter, &["Message", "MessageId", "Subject", "Timestamp"]);
 }
 
-fn ends_by_its_url(cluster: &Cluster, topic: &str, receiver: &Receiver, post: &Post) {
+fn ends_by_its_url(
+    cluster: &TestCluster,
+    topic: &str,
+    receiver: &TestEndpoint,
+    post: &ReceivedPost,
+) {
     let ended = visit(post.json()["UnsubscribeURL"].as_str().unwrap());
     assert_eq!(ended.status, 200, "{}", ended.body);
     let notice = receiver.next("/hook", "UnsubscribeConfirmation");
@@ -165,7 +170,7 @@ fn ends_by_its_url(cluster: &Cluster, topic: &str, receiver: &Receiver, post: &P
     assert_eq!(count(), "1");
 }
 
-fn its_name_is_free_at_once(cluster: &Cluster, topic: &str, receiver: &Receiver) {
+fn its_name_is_free_at_once(cluster: &TestCluster, topic: &str, receiver: &TestEndpoint) {
     for node in 0..3 {
         sns(cluster, node, "DeleteTopic", &[("TopicArn", topic)]);
         // The first attempt waits for the name, and so does that for the topic's deliveries.

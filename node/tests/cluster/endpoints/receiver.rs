@@ -15,7 +15,7 @@ const SILENCE: u16 = 0;
 
 /// A request that came.
 #[derive(Clone, Debug)]
-pub(super) struct Post {
+pub(super) struct ReceivedPost {
     path: String,
     /// With names in lower case.
     headers: BTreeMap<String, String>,
@@ -25,7 +25,7 @@ pub(super) struct Post {
     seen: bool,
 }
 
-impl Post {
+impl ReceivedPost {
     pub(super) fn header(&self, name: &str) -> Option<&str> {
         self.headers.get(name).map(String::as_str)
     }
@@ -37,7 +37,7 @@ impl Post {
 
 #[derive(Default)]
 struct State {
-    posts: Vec<Post>,
+    posts: Vec<ReceivedPost>,
     /// What paths answer, if not 200.
     statuses: BTreeMap<String, u16>,
     /// The bodies of their answers, if not "ok".
@@ -47,13 +47,13 @@ struct State {
 }
 
 /// The endpoint. Its threads end with the test.
-pub(super) struct Receiver {
+pub(super) struct TestEndpoint {
     address: SocketAddr,
     state: Arc<Mutex<State>>,
 }
 
-impl Receiver {
-    pub(super) fn start() -> Receiver {
+impl TestEndpoint {
+    pub(super) fn start() -> TestEndpoint {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap();
         let state = Arc::new(Mutex::new(State::default()));
@@ -64,7 +64,7 @@ impl Receiver {
                 std::thread::spawn(move || serve(&stream, &state));
             }
         });
-        Receiver { address, state }
+        TestEndpoint { address, state }
     }
 
     pub(super) fn address(&self) -> SocketAddr {
@@ -91,7 +91,7 @@ impl Receiver {
     }
 
     /// All requests that have come to a path.
-    pub(super) fn posts(&self, path: &str) -> Vec<Post> {
+    pub(super) fn posts(&self, path: &str) -> Vec<ReceivedPost> {
         let state = self.state.lock();
         state.posts.iter().filter(|post| post.path == path).cloned().collect()
     }
@@ -102,11 +102,11 @@ impl Receiver {
     }
 
     /// The next message of a type at a path, whatever it was answered.
-    pub(super) fn next(&self, path: &str, message_type: &str) -> Post {
-        let what = format!("a {message_type} at {path}");
-        let next = poll::until(LIMIT, &what, || {
+    pub(super) fn next(&self, path: &str, message_type: &str) -> ReceivedPost {
+        let description = format!("a {message_type} at {path}");
+        let next = poll::until(LIMIT, &description, || {
             let mut state = self.state.lock();
-            let is_next = |post: &&mut Post| {
+            let is_next = |post: &&mut ReceivedPost| {
                 let is_of_type = post.header("x-amz-sns-message-type") == Some(message_type);
                 !post.seen && post.path == path && is_of_type
             };
@@ -118,15 +118,17 @@ impl Receiver {
     }
 
     /// Whether anything has come to a path.
-    pub(super) fn has_heard_from(&self, path: &str) -> bool {
+    pub(super) fn has_received(&self, path: &str) -> bool {
         self.state.lock().posts.iter().any(|post| post.path == path)
     }
 
     /// The texts of all notifications that a path has taken.
-    pub(super) fn taken(&self, path: &str) -> Vec<String> {
+    pub(super) fn accepted_messages(&self, path: &str) -> Vec<String> {
         let state = self.state.lock();
-        let taken = state.posts.iter().filter(|post| post.path == path && post.status == 200);
-        let texts = taken.filter_map(|post| Some(post.json()["Message"].as_str()?.to_owned()));
+        let accepted_messages =
+            state.posts.iter().filter(|post| post.path == path && post.status == 200);
+        let texts =
+            accepted_messages.filter_map(|post| Some(post.json()["Message"].as_str()?.to_owned()));
         texts.collect()
     }
 }
@@ -158,7 +160,7 @@ fn serve(stream: &TcpStream, state: &Mutex<State>) {
     }
 }
 
-fn read(reader: &mut impl BufRead) -> Option<Post> {
+fn read(reader: &mut impl BufRead) -> Option<ReceivedPost> {
     let mut lines = Vec::new();
     loop {
         let mut line = String::new();
@@ -174,5 +176,11 @@ fn read(reader: &mut impl BufRead) -> Option<Post> {
         headers.map(|(name, value)| (name.to_lowercase(), value.trim().to_owned())).collect();
     let mut body = vec![0; headers.get("content-length")?.parse().ok()?];
     reader.read_exact(&mut body).ok()?;
-    Some(Post { path, headers, body: String::from_utf8(body).ok()?, status: 0, seen: false })
+    Some(ReceivedPost {
+        path,
+        headers,
+        body: String::from_utf8(body).ok()?,
+        status: 0,
+        seen: false,
+    })
 }

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, poll};
+use harness::{TestCluster, poll};
 
-use super::receiver::Receiver;
+use super::receiver::TestEndpoint;
 use super::{element, publish, sns, subscribe};
 
 /// Far less than the 45 seconds for which a message is invisible that is being sent.
@@ -12,8 +12,8 @@ const SOON: Duration = Duration::from_secs(25);
 
 #[test]
 fn what_a_dead_leader_was_sending_arrives_soon() {
-    let mut cluster = Cluster::start_with(3, &["--private-endpoints"]);
-    let receiver = Receiver::start();
+    let mut cluster = TestCluster::start_with(3, &["--private-endpoints"]);
+    let receiver = TestEndpoint::start();
     let topic = sns(&cluster, 0, "CreateTopic", &[("Name", "slow")]);
     let topic = element(&topic, "TopicArn");
     subscribe(&cluster, topic, &receiver, "/slow", &[]);
@@ -27,8 +27,8 @@ fn what_a_dead_leader_was_sending_arrives_soon() {
     cluster.kill(leader);
     receiver.answer("/slow", 200);
     let all = poll::until(SOON, "all messages to arrive again", || {
-        let taken = receiver.taken("/slow");
+        let taken = receiver.accepted_messages("/slow");
         wanted.iter().all(|message| taken.contains(message)).then_some(())
     });
-    all.unwrap_or_else(|reason| panic!("{reason}: {:?}", receiver.taken("/slow")));
+    all.unwrap_or_else(|reason| panic!("{reason}: {:?}", receiver.accepted_messages("/slow")));
 }

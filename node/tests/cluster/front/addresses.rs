@@ -1,10 +1,10 @@
 //! Queue URLs lead back to the cluster, whatever stands between.
 
-use harness::{Cluster, raw, send_raw};
+use harness::{TestCluster, raw, send_raw};
 
 #[test]
 fn hosts_are_completed_or_rejected() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let node = cluster.addresses()[0];
     let form = ("content-type", "application/x-www-form-urlencoded");
     let create = b"Action=CreateQueue&QueueName=addressed";
@@ -34,7 +34,7 @@ fn hosts_are_completed_or_rejected() {
 
 #[test]
 fn the_public_url_is_what_clients_get() {
-    let cluster = Cluster::start_with(1, &["--public-url", "https://queues.example.com/aws"]);
+    let cluster = TestCluster::start_with(1, &["--public-url", "https://queues.example.com/aws"]);
     let form = ("content-type", "application/x-www-form-urlencoded");
     let create = b"Action=CreateQueue&QueueName=public";
     let answer = raw(cluster.addresses()[0], "POST", "/aws/", &[form], create).unwrap();

@@ -3,24 +3,24 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use harness::{Answer, Cluster, poll, raw};
+use harness::{RawResponse, TestCluster, poll, raw};
 
 const PAGE: (&str, &str) = ("origin", "https://app.example.com");
 const EXPOSED: &str =
     "access-control-expose-headers: x-amzn-requestid,x-amzn-errortype,x-amzn-errormessage,date";
 
-fn preflight(node: SocketAddr, path: &str) -> Answer {
-    let asked = [
+fn preflight(node: SocketAddr, path: &str) -> RawResponse {
+    let request = [
         PAGE,
         ("access-control-request-method", "POST"),
         ("access-control-request-headers", "content-type,x-amz-target"),
     ];
-    raw(node, "OPTIONS", path, &asked, b"").unwrap()
+    raw(node, "OPTIONS", path, &request, b"").unwrap()
 }
 
 #[test]
 fn other_origins_are_served() {
-    let cluster = Cluster::start_enforcing(1, &[]);
+    let cluster = TestCluster::start_enforcing(1, &[]);
     let node = cluster.addresses()[0];
     for path in ["/", "/000000000000/orders", "/any/path?with=query"] {
         let answer = preflight(node, path);
@@ -44,7 +44,7 @@ fn other_origins_are_served() {
 
 #[test]
 fn origins_can_be_named() {
-    let cluster = Cluster::start_enforcing(
+    let cluster = TestCluster::start_enforcing(
         1,
         &["--cors-origins", "https://app.example.com,https://other.example.com"],
     );
@@ -59,7 +59,7 @@ fn origins_can_be_named() {
 
 #[test]
 fn a_node_that_is_not_ready_rejects_foreign_pages() {
-    let mut cluster = Cluster::describe_only(3);
+    let mut cluster = TestCluster::describe_only(3);
     cluster.launch(0);
     let node = cluster.addresses()[0];
     let ask = |headers: &[(&str, &str)]| raw(node, "POST", "/", headers, b"").ok();

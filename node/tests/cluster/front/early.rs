@@ -5,7 +5,7 @@ use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
-use harness::Cluster;
+use harness::TestCluster;
 
 /// Of one body. More of them than fit into the room that a node has for bodies, which keeps a
 /// quarter for small ones.
@@ -34,7 +34,7 @@ fn head(node: SocketAddr, length: usize) -> Vec<u8> {
 
 #[test]
 fn a_body_that_is_too_long_gets_its_answer() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let answer = exchange(cluster.addresses()[0], &vec![b' '; 3 * BODY_BYTES]);
     assert!(answer.starts_with("http/1.1 413 "), "{answer}");
     assert!(answer.contains("\r\nconnection: close\r\n"), "{answer}");
@@ -42,7 +42,7 @@ fn a_body_that_is_too_long_gets_its_answer() {
 
 #[test]
 fn only_what_has_come_takes_room() {
-    let cluster = Cluster::start_with(1, &["--memory-limit-bytes=1073741824"]);
+    let cluster = TestCluster::start_with(1, &["--memory-limit-bytes=1073741824"]);
     let node = cluster.addresses()[0];
     let large = [b"{", &vec![b' '; 1 << 20][..], b"}"].concat();
     let announced: Vec<_> = (0..BODIES)

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use harness::{Authority, Cluster, INSECURE, millrace_command, poll, raw, run, send_raw};
+use harness::{Authority, INSECURE, TestCluster, millrace_command, poll, raw, run, send_raw};
 use http::{Request, Version};
 use http_body_util::{BodyExt, Empty};
 use hyper::body::Bytes;
@@ -21,17 +21,17 @@ use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 
 const LIMIT: Duration = Duration::from_secs(60);
 const HOST: &str = "127.0.0.1";
-const ASK: &str = "/?Action=GetQueueUrl&QueueName=secure";
+const REQUEST: &str = "/?Action=GetQueueUrl&QueueName=secure";
 
 /// A client that speaks HTTP/2 over TLS, as Java's asynchronous one does.
-pub(crate) struct Http2 {
+pub(crate) struct Http2Client {
     node: SocketAddr,
     sender: SendRequest<Empty<Bytes>>,
 }
 
-impl Http2 {
+impl Http2Client {
     /// Connects, if this authority vouches for the node.
-    pub(crate) async fn connect(node: SocketAddr, authority: &Path) -> anyhow::Result<Http2> {
+    pub(crate) async fn connect(node: SocketAddr, authority: &Path) -> anyhow::Result<Http2Client> {
         let mut roots = RootCertStore::empty();
         roots.add(CertificateDer::from_pem_file(authority)?)?;
         let mut config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
@@ -45,7 +45,7 @@ impl Http2 {
         assert_eq!(stream.get_ref().1.alpn_protocol(), Some(&b"h2"[..]));
         let (sender, connection) = handshake(TokioExecutor::new(), TokioIo::new(stream)).await?;
         tokio::spawn(connection);
-        Ok(Http2 { node, sender })
+        Ok(Http2Client { node, sender })
     }
 
     pub(crate) async fn get(&mut self, path: &str) -> anyhow::Result<String> {
@@ -58,10 +58,10 @@ impl Http2 {
 }
 
 /// A node with a certificate of this authority, and further flags.
-fn start(authority: &Authority, flags: &[&str]) -> Cluster {
+fn start(authority: &Authority, flags: &[&str]) -> TestCluster {
     let directory = authority.api(HOST);
     let directory = directory.to_str().unwrap();
-    Cluster::start_with(1, &[&["--api-tls-dir", directory], flags].concat())
+    TestCluster::start_with(1, &[&["--api-tls-dir", directory], flags].concat())
 }
 
 fn create_queue(node: SocketAddr) {
@@ -80,23 +80,23 @@ async fn a_new_certificate_is_shown_while_the_node_runs() {
     let cluster = start(&before, &[]);
     let node = cluster.addresses()[0];
     create_queue(node);
-    let mut early = Http2::connect(node, &old).await.unwrap();
+    let mut early = Http2Client::connect(node, &old).await.unwrap();
     let expected = format!("<QueueUrl>https://{node}/000000000000/secure</QueueUrl>");
-    let answer = early.get(ASK).await.unwrap();
+    let answer = early.get(REQUEST).await.unwrap();
     assert!(answer.contains(&expected), "{answer}");
-    Http2::connect(node, &new).await.err().expect("nobody vouches for the node");
+    Http2Client::connect(node, &new).await.err().expect("nobody vouches for the node");
 
     let renewed = after.api(HOST);
     for file in ["tls.key", "tls.crt"] {
-        let there = before.directory().join(format!("api-{HOST}")).join(file);
-        fs::copy(renewed.join(file), there).unwrap();
+        let source = before.directory().join(format!("api-{HOST}")).join(file);
+        fs::copy(renewed.join(file), source).unwrap();
     }
     let runtime = tokio::runtime::Handle::current();
-    let connect = || runtime.block_on(Http2::connect(node, &new)).ok();
+    let connect = || runtime.block_on(Http2Client::connect(node, &new)).ok();
     let late = tokio::task::block_in_place(|| poll::until(LIMIT, "the certificate", connect));
-    assert!(late.unwrap().get(ASK).await.unwrap().contains(&expected));
+    assert!(late.unwrap().get(REQUEST).await.unwrap().contains(&expected));
     // An open connection stays.
-    assert!(early.get(ASK).await.unwrap().contains(&expected));
+    assert!(early.get(REQUEST).await.unwrap().contains(&expected));
 }
 
 /// Half of the places are taken by clients that say nothing, half by handshakes that go no further.
@@ -113,14 +113,14 @@ async fn silent_clients_and_broken_handshakes_lock_nobody_out() {
         let _ = stream.write_all(b"\x16\x03\x01");
     }
     let trusted = authority.directory().join("ca.crt");
-    let mut secure = Http2::connect(node, &trusted).await.unwrap();
-    assert!(secure.get(ASK).await.unwrap().contains("<QueueUrl>https://"));
-    assert!(raw(node, "GET", ASK, &[], b"").unwrap().body.contains("<QueueUrl>http://"));
+    let mut secure = Http2Client::connect(node, &trusted).await.unwrap();
+    assert!(secure.get(REQUEST).await.unwrap().contains("<QueueUrl>https://"));
+    assert!(raw(node, "GET", REQUEST, &[], b"").unwrap().body.contains("<QueueUrl>http://"));
 
     // A greeting of one byte gets an alert, and the end.
     let answer = send_raw(node, b"\x16\x03\x01\x00\x05\x01\x00\x00\x01\x00").unwrap();
     assert_eq!(answer.first(), Some(&0x15), "{answer:?}");
-    assert!(secure.get(ASK).await.unwrap().contains("<QueueUrl>https://"));
+    assert!(secure.get(REQUEST).await.unwrap().contains("<QueueUrl>https://"));
     let first = &mut held[0];
     first.set_read_timeout(Some(LIMIT)).unwrap();
     let left = first.read(&mut [0]);
@@ -138,14 +138,15 @@ async fn plain_http_can_be_rejected() {
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let cluster = start(&authority, &["--api-tls-required"]);
     let node = cluster.addresses()[0];
-    let answer = raw(node, "GET", ASK, &[], b"").unwrap();
+    let answer = raw(node, "GET", REQUEST, &[], b"").unwrap();
     assert_eq!(answer.status, 403, "{answer:?}");
     assert!(answer.body.contains("<Code>InvalidSecurity</Code>"), "{answer:?}");
     for path in ["/_millrace/console/", "/_function-code/a/b/c/d/e"] {
         let answer = raw(node, "GET", path, &[], b"").unwrap();
         assert!(answer.status == 403 && answer.body.contains("HTTPS"), "{path}: {answer:?}");
     }
-    let mut secure = Http2::connect(node, &authority.directory().join("ca.crt")).await.unwrap();
+    let mut secure =
+        Http2Client::connect(node, &authority.directory().join("ca.crt")).await.unwrap();
     let answer = secure.get("/?Action=CreateQueue&QueueName=secure").await.unwrap();
     assert!(answer.contains("<QueueUrl>https://"), "{answer}");
 }

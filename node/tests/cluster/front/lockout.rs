@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use harness::{Cluster, raw};
+use harness::{TestCluster, raw};
 use serde_json::json;
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
@@ -18,24 +18,24 @@ const TRICKLE: Duration = Duration::from_millis(500);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn strangers_lock_nobody_out() {
-    let cluster = Cluster::start(1);
+    let cluster = TestCluster::start(1);
     let node = cluster.addresses()[0];
     for queue in ["used", "polled"] {
         call(node, "CreateQueue", &json!({"QueueName": queue}));
     }
     use_queue(node);
     for _ in 0..WAVES {
-        use_queue_beside_strangers(node).await;
+        use_queue_during_flood(node).await;
     }
 }
 
-async fn use_queue_beside_strangers(node: SocketAddr) {
+async fn use_queue_during_flood(node: SocketAddr) {
     // With these lengths, what is announced fills the room for bodies to the last byte.
     let small = head(node, "SendMessage", "content-length: 2097152");
     let large = head(node, "SendMessage", "content-length: 6291456");
-    let asked = r#"{"QueueUrl":"/000000000000/polled","WaitTimeSeconds":20}"#;
+    let request = r#"{"QueueUrl":"/000000000000/polled","WaitTimeSeconds":20}"#;
     let poll = head(node, "ReceiveMessage", "transfer-encoding: chunked")
-        + &format!("{:x}\r\n{asked}\r\n0\r\n\r\n", asked.len());
+        + &format!("{:x}\r\n{request}\r\n0\r\n\r\n", request.len());
     let (mut silent, mut slow) = (Vec::new(), JoinSet::new());
     for _ in 0..OF_EACH_KIND {
         silent.push(connect(node, &small).await);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use harness::{Cluster, FAILOVER, client};
+use harness::{FAILOVER, TestCluster, client};
 
 use super::{create, receive_exactly, send_each};
 
@@ -12,7 +12,7 @@ const SHIFTS: [u16; 7] = [3, 0, 12, 1, 6, 5, 9];
 
 #[tokio::test(flavor = "multi_thread")]
 async fn three_servers_whose_ports_all_change_find_each_other() {
-    let mut cluster = Cluster::start_with(3, &FAILOVER);
+    let mut cluster = TestCluster::start_with(3, &FAILOVER);
     let url = create(&client(&cluster.endpoint(0)), "moved", 30).await;
     let id = cluster.status(0)["cluster"].clone();
     let mut sent = BTreeMap::new();

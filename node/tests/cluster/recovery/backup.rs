@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use aws_sdk_sqs::types::QueueAttributeName;
 use harness::calls::{LIMIT, kinesis, sns, try_sns};
-use harness::{Cluster, client, millrace_command, poll};
+use harness::{TestCluster, client, millrace_command, poll};
 use serde_json::json;
 
 use super::{create, delete, receive, receive_count, receive_exactly, send_each};
@@ -15,7 +15,7 @@ const TOPIC: &str = "TopicArn=arn:aws:sns:us-east-1:000000000000:news";
 const DAY_MS: i64 = 86_400_000;
 
 /// The command's output, or its error.
-fn run(cluster: &Cluster, place: &Path, words: &[&str]) -> Result<String, String> {
+fn run(cluster: &TestCluster, place: &Path, words: &[&str]) -> Result<String, String> {
     let server = format!("--server={}", cluster.peer(0));
     let out = millrace_command().args(words).arg(server).arg(place).output().unwrap();
     match out.status.success() {
@@ -52,8 +52,8 @@ fn add_topic_and_stream(node: SocketAddr) {
 }
 
 /// It is five days later, so everything is older than its retention.
-fn restore_at_the_second_attempt(place: &Path) -> Cluster {
-    let mut new = Cluster::describe_only(3);
+fn restore_at_the_second_attempt(place: &Path) -> TestCluster {
+    let mut new = TestCluster::describe_only(3);
     for node in 0..3 {
         new.shift_clock(node, 5 * DAY_MS);
         new.set_flag(node, "--await-restore", Some("true"));
@@ -76,7 +76,7 @@ fn restore_at_the_second_attempt(place: &Path) -> Cluster {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_old_backup_is_restored_after_a_failed_attempt_and_held_until_it_is_resumed() {
-    let mut old = Cluster::start(1);
+    let mut old = TestCluster::start(1);
     let (node, sqs) = (old.addresses()[0], client(&old.endpoint(0)));
     let place = &old.directory().join("backups");
     let orders = create(&sqs, "orders.fifo", 30).await;
@@ -136,7 +136,7 @@ async fn an_old_backup_is_restored_after_a_failed_attempt_and_held_until_it_is_r
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_chosen_queue_of_an_encrypted_cluster_is_restored_with_its_key() {
-    let mut old = Cluster::describe_only(1);
+    let mut old = TestCluster::describe_only(1);
     let (place, key) = (&old.directory().join("backups"), old.directory().join("key"));
     fs::write(&key, "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE=").unwrap();
     old.set_flag(0, "--master-key-file", key.to_str());
@@ -173,7 +173,7 @@ async fn a_chosen_queue_of_an_encrypted_cluster_is_restored_with_its_key() {
         assert!(!String::from_utf8_lossy(&fs::read(path).unwrap()).contains("confidential"));
     }
 
-    let new = Cluster::start_with(1, &["--await-restore"]);
+    let new = TestCluster::start_with(1, &["--await-restore"]);
     fails(run(&new, place, &["restore"]), "--key-file");
     run(&new, place, &["restore", key]).unwrap();
     new.operate(0, &["resume"]).unwrap();

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use aws_sdk_sqs::error::ProvideErrorMetadata;
-use harness::{Cluster, Load, client};
+use harness::{TestCluster, TestLoad, client};
 
 use super::{SMALL_CHECKPOINTS, create, delete, receive, receive_exactly, send, send_each};
 
@@ -20,8 +20,8 @@ fn bodies(range: std::ops::Range<usize>) -> impl Iterator<Item = String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_follower_behind_the_purged_log_gets_a_snapshot() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_with(3, &SMALL_CHECKPOINTS);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_with(3, &SMALL_CHECKPOINTS);
     let any = client(&cluster.endpoint(0));
     let fifo = create(&any, "behind.fifo", 30).await;
     let held = create(&any, "behind-held", 600).await;
@@ -68,8 +68,8 @@ type Wreck = fn(&Path);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn lost_and_damaged_checkpoints_are_fetched_from_a_peer() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_with(3, &SMALL_CHECKPOINTS);
+    TestLoad::Busy.reserve();
+    let mut cluster = TestCluster::start_with(3, &SMALL_CHECKPOINTS);
     let any = client(&cluster.endpoint(0));
     let url = create(&any, "wrecked.fifo", 30).await;
     let mut sent = send_each(&any, &url, bodies(0..SENDS)).await;

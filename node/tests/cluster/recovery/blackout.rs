@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::types::Message;
-use harness::{Cluster, client};
+use harness::{TestCluster, client};
 
 use super::{
     SMALL_CHECKPOINTS, create, delete, receive, receive_count, receive_exactly, send, send_each,
@@ -21,7 +21,7 @@ fn body(n: usize) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn all_nodes_die_after_checkpoints() {
-    let mut cluster = Cluster::start_with(3, &SMALL_CHECKPOINTS);
+    let mut cluster = TestCluster::start_with(3, &SMALL_CHECKPOINTS);
     let before = client(&cluster.endpoint(0));
     let plain = create(&before, "blackout-held", VISIBILITY.as_secs()).await;
     let fifo = create(&before, "blackout-order.fifo", 30).await;

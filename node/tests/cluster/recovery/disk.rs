@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use harness::{Balancer, Cluster, client_within};
+use harness::{Balancer, TestCluster, client_with_timeout};
 
 use super::{create, receive_exactly, send_each};
 
@@ -13,10 +13,10 @@ const END_LIMIT: Duration = Duration::from_secs(20);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_cannot_write_ends_and_the_others_go_on() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     let client =
-        client_within(balancer.endpoint(), Duration::from_secs(5), Duration::from_secs(30));
+        client_with_timeout(balancer.endpoint(), Duration::from_secs(5), Duration::from_secs(30));
     let url = create(&client, "full.fifo", 30).await;
     let body = |n: usize| format!("{n:05} {}", "z".repeat(1000));
     let mut sent = send_each(&client, &url, (0..5).map(body)).await;
@@ -24,7 +24,7 @@ async fn a_node_that_cannot_write_ends_and_the_others_go_on() {
     let leader = cluster.leader_of("full.fifo");
     cluster.limit_files(leader, FILE_BYTES_MAX);
     sent.extend(send_each(&client, &url, (5..200).map(body)).await);
-    let status = cluster.await_end(leader, END_LIMIT);
+    let status = cluster.await_exit(leader, END_LIMIT);
     assert_eq!(status.code(), Some(1));
     let log = cluster.log(leader);
     let last = log.lines().last().unwrap();

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use harness::calls::{LIMIT, kinesis, sns};
 use harness::streams::{STREAM, create_stream};
-use harness::{Cluster, client, millrace_command, poll};
+use harness::{TestCluster, client, millrace_command, poll};
 use serde_json::json;
 
 use super::{create, receive_exactly, send_each};
@@ -29,7 +29,7 @@ const RECORD: &str = "confidential-record";
 /// Nodes 1 and 2 are encrypted with different keys. Node 3 has the same data in plaintext.
 #[tokio::test(flavor = "multi_thread")]
 async fn only_the_files_of_a_node_without_a_key_reveal_anything() {
-    let mut cluster = Cluster::describe_only(3);
+    let mut cluster = TestCluster::describe_only(3);
     for node in 0..3 {
         SMALL.chunks(2).for_each(|flag| cluster.set_flag(node, flag[0], Some(flag[1])));
     }
@@ -72,7 +72,7 @@ async fn only_the_files_of_a_node_without_a_key_reveal_anything() {
 /// One node, so that no peer can replace what it fails to read.
 #[tokio::test(flavor = "multi_thread")]
 async fn data_survives_wrong_keys_and_a_rotation() {
-    let mut cluster = Cluster::describe_only(1);
+    let mut cluster = TestCluster::describe_only(1);
     SMALL.chunks(2).for_each(|flag| cluster.set_flag(0, flag[0], Some(flag[1])));
     set_keys(&mut cluster, 0, &[OLD]);
     cluster.restart(&[0]);
@@ -108,7 +108,7 @@ async fn data_survives_wrong_keys_and_a_rotation() {
 /// The procedure of `deploy/docs/encryption.md`.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_plain_node_rejects_a_key_and_is_replaced_by_an_encrypted_one() {
-    let mut cluster = Cluster::start_with(3, &SMALL);
+    let mut cluster = TestCluster::start_with(3, &SMALL);
     let (url, sent) = fill(&cluster).await;
     await_files(&cluster, 0);
     cluster.terminate(0);
@@ -128,7 +128,7 @@ async fn a_plain_node_rejects_a_key_and_is_replaced_by_an_encrypted_one() {
     assert_has_all(&cluster, new, &url, &sent).await;
 }
 
-fn set_keys(cluster: &mut Cluster, node: usize, keys: &[&str]) -> PathBuf {
+fn set_keys(cluster: &mut TestCluster, node: usize, keys: &[&str]) -> PathBuf {
     let file = cluster.data(node).with_extension("key");
     fs::write(&file, keys.join("\n")).unwrap();
     cluster.set_flag(node, FLAG, file.to_str());
@@ -141,7 +141,7 @@ fn record() -> String {
 }
 
 /// Writes to the catalog, a queue, a topic and a stream. Returns the queue and its messages.
-async fn fill(cluster: &Cluster) -> (String, BTreeMap<String, String>) {
+async fn fill(cluster: &TestCluster) -> (String, BTreeMap<String, String>) {
     let (node, sqs) = (cluster.addresses()[0], client(&cluster.endpoint(0)));
     let url = create(&sqs, &format!("{NAME}.fifo"), 300).await;
     let tags = (0..40).map(|number| (number.to_string(), ATTRIBUTE.repeat(10)));
@@ -162,7 +162,7 @@ async fn fill(cluster: &Cluster) -> (String, BTreeMap<String, String>) {
 }
 
 async fn assert_has_all(
-    cluster: &Cluster,
+    cluster: &TestCluster,
     node: usize,
     url: &str,
     sent: &BTreeMap<String, String>,
@@ -179,7 +179,7 @@ async fn assert_has_all(
 }
 
 /// Waits until the catalog and the queue have checkpoints, and the record is in a payload file.
-fn await_files(cluster: &Cluster, node: usize) {
+fn await_files(cluster: &TestCluster, node: usize) {
     cluster.await_catalog_purge(node, 1);
     cluster.await_checkpoint(node, &format!("{NAME}.fifo"), 5);
     let payloads = cluster.data(node).join("letters");
@@ -188,7 +188,7 @@ fn await_files(cluster: &Cluster, node: usize) {
 }
 
 /// The journal's API calls. Reading them also makes them durable.
-fn events(cluster: &Cluster) -> String {
+fn events(cluster: &TestCluster) -> String {
     let server = cluster.peer(0).to_string();
     let mut command = millrace_command();
     command.args(["events", "--kind", "api", "--server", &server]);
@@ -196,10 +196,10 @@ fn events(cluster: &Cluster) -> String {
 }
 
 /// The node exits with an error that has all these parts, and changes no file.
-fn assert_rejected(cluster: &mut Cluster, node: usize, parts: &[&str]) {
+fn assert_rejected(cluster: &mut TestCluster, node: usize, parts: &[&str]) {
     let (before, logged) = (files(cluster.data(node)), cluster.log(node).len());
     cluster.launch(node);
-    assert!(!cluster.await_end(node, LIMIT).success());
+    assert!(!cluster.await_exit(node, LIMIT).success());
     let log = &cluster.log(node)[logged..];
     assert!(parts.iter().all(|part| log.contains(part)), "{log}");
     assert!(![OLD, NEW, "a password"].iter().any(|key| log.contains(key)), "{log}");

@@ -4,17 +4,17 @@ use std::fs;
 use std::time::Duration;
 
 use aws_sdk_sqs::types::QueueAttributeName;
-use harness::{Cluster, client, raw};
+use harness::{TestCluster, client, raw};
 
 use super::{create, receive_exactly, send_each};
 
 /// Longer than the nodes of a cluster need to find each other.
 const LONELY: Duration = Duration::from_secs(3);
-const REJECTION_LIMIT: Duration = Duration::from_secs(20);
+const REJECTION_TIMEOUT: Duration = Duration::from_secs(20);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_wiped_node_is_rejected_and_a_new_one_joins() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "membership.fifo", 30).await;
     let mut sent =
         send_each(&client(&cluster.endpoint(0)), &url, (0..5).map(|n| n.to_string())).await;
@@ -22,7 +22,7 @@ async fn a_wiped_node_is_rejected_and_a_new_one_joins() {
     cluster.kill(2);
     fs::remove_dir_all(cluster.data(2)).unwrap();
     cluster.launch(2);
-    let status = cluster.await_end(2, REJECTION_LIMIT);
+    let status = cluster.await_exit(2, REJECTION_TIMEOUT);
     assert_eq!(status.code(), Some(1));
     let log = cluster.log(2);
     let last = log.lines().last().unwrap();
@@ -39,9 +39,9 @@ async fn a_wiped_node_is_rejected_and_a_new_one_joins() {
 
     // It has no replica of the queue, and serves it all the same.
     assert!(cluster.replica(new, "membership.fifo").is_none());
-    let there = client(&cluster.endpoint(new));
-    sent.extend(send_each(&there, &url, (8..9).map(|n| n.to_string())).await);
-    receive_exactly(&there, &url, &sent).await;
+    let new_client = client(&cluster.endpoint(new));
+    sent.extend(send_each(&new_client, &url, (8..9).map(|n| n.to_string())).await);
+    receive_exactly(&new_client, &url, &sent).await;
 }
 
 /// It was no founder and knows nobody but its seeds; the state of the catalog comes from them.
@@ -49,7 +49,7 @@ async fn a_wiped_node_is_rejected_and_a_new_one_joins() {
 async fn a_joined_node_without_checkpoints_fetches_the_catalog() {
     // Of 300 entries of more than 100 bytes each, the last two times this much at most are kept.
     let small = ["--checkpoint-bytes", "5000"];
-    let mut cluster = Cluster::start_with(3, &small);
+    let mut cluster = TestCluster::start_with(3, &small);
     let here = client(&cluster.endpoint(0));
     let new = cluster.add(&small);
     cluster.restart(&[new]);
@@ -66,16 +66,16 @@ async fn a_joined_node_without_checkpoints_fetches_the_catalog() {
     fs::remove_dir_all(cluster.data(new).join("checkpoints")).unwrap();
     cluster.restart(&[new]);
     assert!(cluster.log(new).contains("the state was fetched"), "nothing was lost");
-    let there = client(&cluster.endpoint(new));
-    let asked = there.get_queue_attributes().queue_url(&url);
-    let asked = asked.attribute_names(QueueAttributeName::VisibilityTimeout);
-    let attributes = asked.send().await.unwrap().attributes.unwrap();
+    let new_client = client(&cluster.endpoint(new));
+    let request = new_client.get_queue_attributes().queue_url(&url);
+    let request = request.attribute_names(QueueAttributeName::VisibilityTimeout);
+    let attributes = request.send().await.unwrap().attributes.unwrap();
     assert_eq!(attributes[&QueueAttributeName::VisibilityTimeout], "299");
 }
 
 #[test]
 fn a_lonely_node_founds_no_cluster() {
-    let mut cluster = Cluster::describe_only(3);
+    let mut cluster = TestCluster::describe_only(3);
     cluster.launch(0);
     cluster.await_listening(0);
     std::thread::sleep(LONELY);

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 
 use aws_sdk_sqs::Client;
 use harness::calls::{LIMIT, kinesis, sns, try_kinesis};
-use harness::{Cluster, client, poll};
+use harness::{TestCluster, client, poll};
 use serde_json::{Value, json};
 
 use super::unsafe_recover::{group, recover_all, recover_catalog, replicas};
@@ -37,7 +37,7 @@ async fn all_arrive(node: SocketAddr, sqs: &Client, url: &str, name: &str, count
 
 #[tokio::test(flavor = "multi_thread")]
 async fn all_messages_arrive_that_are_published_after_a_topics_recovery() {
-    let mut cluster = Cluster::start(5);
+    let mut cluster = TestCluster::start(5);
     let nodes = cluster.addresses();
     sns(nodes[0], "CreateTopic", "Name=news");
     let had = replicas(&group(&cluster, 0, "news"));
@@ -66,7 +66,7 @@ async fn all_messages_arrive_that_are_published_after_a_topics_recovery() {
 }
 
 /// Puts a record and sends a FIFO message. Returns their sequence numbers.
-async fn write(cluster: &Cluster, node: usize, url: &str, key: &str) -> [String; 2] {
+async fn write(cluster: &TestCluster, node: usize, url: &str, key: &str) -> [String; 2] {
     let record = json!({"StreamName": "clicks", "PartitionKey": key, "Data": "eA=="});
     let put = kinesis(cluster.addresses()[node], "PutRecord", &record);
     let send = client(&cluster.endpoint(node)).send_message().queue_url(url);
@@ -78,7 +78,7 @@ async fn write(cluster: &Cluster, node: usize, url: &str, key: &str) -> [String;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn sequence_numbers_rise_over_a_recovery_and_readers_miss_no_new_record() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let nodes = cluster.addresses();
     let url = create(&client(&cluster.endpoint(0)), "orders.fifo", 30).await;
     kinesis(nodes[0], "CreateStream", &json!({"StreamName": "clicks", "ShardCount": 1}));
@@ -89,8 +89,8 @@ async fn sequence_numbers_rise_over_a_recovery_and_readers_miss_no_new_record() 
     let lost = write(&cluster, 1, &url, "missed-too").await;
     cluster.kill(1);
     cluster.kill(2);
-    let (done, said) = recover_catalog(&cluster, 0, "--yes");
-    assert!(done, "{said}");
+    let (done, output) = recover_catalog(&cluster, 0, "--yes");
+    assert!(done, "{output}");
     cluster.restart(&[0]);
     recover_all(&cluster, 0);
 
@@ -109,7 +109,7 @@ async fn sequence_numbers_rise_over_a_recovery_and_readers_miss_no_new_record() 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_shard_ends_although_its_survivor_has_missed_the_split() {
-    let mut cluster = Cluster::start(5);
+    let mut cluster = TestCluster::start(5);
     let nodes = cluster.addresses();
     let stream = json!({"StreamName": "clicks", "ShardCount": 1});
     kinesis(nodes[0], "CreateStream", &stream);

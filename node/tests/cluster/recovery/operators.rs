@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader};
 use std::process::{Output, Stdio};
 use std::time::Duration;
 
-use harness::{Cluster, client, millrace_command, poll};
+use harness::{TestCluster, client, millrace_command, poll};
 
 use super::create;
 
@@ -20,7 +20,7 @@ fn errors(out: &Output) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_lost_majority_is_said_by_status_and_the_log() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     create(&client(&cluster.endpoint(0)), "orders", 30).await;
     let server = cluster.peer(0).to_string();
     let well = millrace(&["status", "--server", &server, "--wait"]);
@@ -65,7 +65,7 @@ async fn a_lost_majority_is_said_by_status_and_the_log() {
 /// As in a script that starts a cluster and goes on when it is there.
 #[test]
 fn status_waits_for_a_cluster_that_only_starts() {
-    let mut cluster = Cluster::describe_only(3);
+    let mut cluster = TestCluster::describe_only(3);
     let server = cluster.peer(0).to_string();
     let mut waiting = millrace_command()
         .args(["status", "--server", &server, "--wait"])
@@ -74,27 +74,28 @@ fn status_waits_for_a_cluster_that_only_starts() {
         .spawn()
         .unwrap();
     // The nodes start only after the first attempt, or they could be listening before it.
-    let mut said = BufReader::new(waiting.stderr.take().unwrap()).lines().map(Result::unwrap);
-    let first = said.next().unwrap();
+    let mut output = BufReader::new(waiting.stderr.take().unwrap()).lines().map(Result::unwrap);
+    let first = output.next().unwrap();
     assert!(first.contains("cannot reach a node at"), "{first}");
     cluster.restart(&[0, 1, 2]);
-    let rest: Vec<String> = said.collect();
+    let rest: Vec<String> = output.collect();
     assert!(waiting.wait().unwrap().success(), "{rest:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn groups_have_names_and_rejections_say_what_to_do() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     create(&client(&cluster.endpoint(0)), "orders", 30).await;
     let server = cluster.peer(0).to_string();
     let leader = cluster.leader_of("orders") + 1;
     let others: Vec<String> = (1..=3).filter(|n| *n != leader).map(|n| n.to_string()).collect();
-    for (what, to) in [("orders", &others[0]), ("g1", &others[1]), ("1", &others[0])] {
-        let out = millrace(&["cluster", "--server", &server, "transfer", what, to, "--wait"]);
-        assert!(out.status.success(), "{what}: {}", errors(&out));
-        assert_eq!((cluster.leader_of("orders") + 1).to_string(), *to, "{what}");
-        let said = format!("node {to} is now the leader");
-        let log = poll::until(LIMIT, &said, || cluster.log(0).contains(&said).then_some(()));
+    for (description, to) in [("orders", &others[0]), ("g1", &others[1]), ("1", &others[0])] {
+        let out =
+            millrace(&["cluster", "--server", &server, "transfer", description, to, "--wait"]);
+        assert!(out.status.success(), "{description}: {}", errors(&out));
+        assert_eq!((cluster.leader_of("orders") + 1).to_string(), *to, "{description}");
+        let output = format!("node {to} is now the leader");
+        let log = poll::until(LIMIT, &output, || cluster.log(0).contains(&output).then_some(()));
         log.unwrap();
     }
 

@@ -4,7 +4,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use harness::{Answer, Cluster, client, client_within, raw, send_raw};
+use harness::{RawResponse, TestCluster, client, client_with_timeout, raw, send_raw};
 
 use super::{create, receive, receive_exactly, send};
 
@@ -16,7 +16,7 @@ const POLLS_MAX: usize = 2;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn excess_requests_are_throttled() {
-    let cluster = Cluster::start_with(3, &["--max-requests", "1"]);
+    let cluster = TestCluster::start_with(3, &["--max-requests", "1"]);
     let api = cluster.addresses()[0];
     let here = client(&cluster.endpoint(0));
     let url = create(&here, "throttled", 30).await;
@@ -49,7 +49,7 @@ async fn excess_requests_are_throttled() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn excess_polls_are_throttled() {
-    let mut cluster = Cluster::start_with(3, &["--max-polls", &POLLS_MAX.to_string()]);
+    let mut cluster = TestCluster::start_with(3, &["--max-polls", &POLLS_MAX.to_string()]);
     let url = create(&client(&cluster.endpoint(0)), "polled", 30).await;
     let leader = cluster.leader_of("polled");
     let api = cluster.addresses()[leader];
@@ -81,23 +81,24 @@ async fn excess_polls_are_throttled() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn nonsense_gets_an_error_and_does_no_harm() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     let api = cluster.addresses()[0];
-    let here = client_within(&cluster.endpoint(0), Duration::from_secs(5), Duration::from_secs(20));
+    let here =
+        client_with_timeout(&cluster.endpoint(0), Duration::from_secs(5), Duration::from_secs(20));
     let url = create(&here, "nonsense", 30).await;
 
-    nonsense_in_json(api);
-    nonsense_in_forms(api);
-    no_http(api);
+    malformed_json(api);
+    malformed_forms(api);
+    malformed_http(api);
 
-    assert!(cluster.runs(0) && cluster.is_ready(0));
+    assert!(cluster.is_running(0) && cluster.is_ready(0));
     let log = cluster.log(0);
     assert!(!log.contains("panicked"), "{log}");
     let sent = super::send_each(&here, &url, std::iter::once("after all".to_owned())).await;
     receive_exactly(&here, &url, &sent).await;
 }
 
-fn nonsense_in_json(api: SocketAddr) {
+fn malformed_json(api: SocketAddr) {
     let long = vec![b'x'; 7 << 20];
     expect(&json(api, "SendMessage", &long), 413, "#RequestEntityTooLargeException\"");
     expect(&json(api, "SendMessage", b"{\"QueueUrl\": "), 400, "#SerializationException\"");
@@ -109,7 +110,7 @@ fn nonsense_in_json(api: SocketAddr) {
     expect(&json(api, "MakeCoffee", b"{}"), 400, "#UnknownOperationException\"");
 }
 
-fn nonsense_in_forms(api: SocketAddr) {
+fn malformed_forms(api: SocketAddr) {
     let long = vec![b'x'; 7 << 20];
     expect(&post(api, &[FORM], &long), 413, "<Code>RequestEntityTooLarge</Code>");
     expect(
@@ -122,7 +123,7 @@ fn nonsense_in_forms(api: SocketAddr) {
     expect(&raw(api, "GET", "/nowhere", &[], b"").unwrap(), 404, "<Unknown");
 }
 
-fn no_http(api: SocketAddr) {
+fn malformed_http(api: SocketAddr) {
     let nonsense: [&[u8]; 4] = [
         b"SSH-2.0-OpenSSH_9.9\r\n\r\n",
         &[0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00, 0x01, 0xfc, 0x0d, 0x0a, 0x0d, 0x0a],
@@ -138,15 +139,15 @@ fn no_http(api: SocketAddr) {
     }
 }
 
-fn json(api: SocketAddr, operation: &str, body: &[u8]) -> Answer {
+fn json(api: SocketAddr, operation: &str, body: &[u8]) -> RawResponse {
     post(api, &[JSON, ("x-amz-target", &format!("AmazonSQS.{operation}"))], body)
 }
 
-fn post(api: SocketAddr, headers: &[(&str, &str)], body: &[u8]) -> Answer {
+fn post(api: SocketAddr, headers: &[(&str, &str)], body: &[u8]) -> RawResponse {
     raw(api, "POST", "/", headers, body).unwrap()
 }
 
-fn expect(answer: &Answer, status: u16, words: &str) {
+fn expect(answer: &RawResponse, status: u16, words: &str) {
     assert_eq!(answer.status, status, "{answer:?}");
     assert!(answer.body.contains(words), "no {words} in {answer:?}");
 }

@@ -1,12 +1,12 @@
 //! `millrace status`, for people and for programs, also while a node is away.
 
-use harness::{Cluster, client};
+use harness::{TestCluster, client};
 
 use super::create;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn status_shows_nodes_and_groups() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     create(&client(&cluster.endpoint(0)), "shown", 30).await;
     let leader = cluster.leader_of("shown");
     cluster.await_caught_up();
@@ -34,9 +34,9 @@ async fn status_shows_nodes_and_groups() {
     assert_eq!(catalog["lag"].as_object().map(serde_json::Map::len), Some(3));
     assert!(json["cluster"].as_str().is_some_and(|id| table.contains(id)));
 
-    let away = (leader + 1) % 3;
-    cluster.kill(away);
+    let stopped_node = (leader + 1) % 3;
+    cluster.kill(stopped_node);
     let table = cluster.status_text(leader, &[]);
-    let cells = row(&table, &cluster.addresses()[away].to_string());
+    let cells = row(&table, &cluster.addresses()[stopped_node].to_string());
     assert_eq!(cells[4], "unreachable", "{table}");
 }

@@ -1,14 +1,14 @@
 //! A node that was paused while resources were deleted and created again.
 
 use harness::calls::{LIMIT, kinesis, sns, try_kinesis, try_sns};
-use harness::{Cluster, poll};
+use harness::{TestCluster, poll};
 use serde_json::json;
 
 const TOPIC: &str = "TopicArn=arn:aws:sns:us-east-1:000000000000:news";
 
 #[test]
 fn a_paused_node_denies_no_resource_that_was_created_again() {
-    let cluster = Cluster::start(3);
+    let cluster = TestCluster::start(3);
     let (awake, paused) = (cluster.addresses()[0], cluster.addresses()[2]);
     let create = || {
         let stream = json!({"StreamName": "clicks", "ShardCount": 1});

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use aws_sdk_sqs::error::ProvideErrorMetadata;
-use harness::{Cluster, FAILOVER, Load, client, poll, raw};
+use harness::{FAILOVER, TestCluster, TestLoad, client, poll, raw};
 use serde_json::Value;
 
 use super::{create, receive, send};
@@ -15,19 +15,19 @@ const POISON_QUEUE: &str = "the-catalog-panics-on-this-queue";
 const PLANTED: [(&str, &str); 1] = [("MILLRACE_POISON_PANICS", "1")];
 const ALL: [usize; 3] = [0, 1, 2];
 /// How long a node may take to say how it is.
-const TOLD_LIMIT: Duration = Duration::from_secs(30);
+const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
-    Load::Idle.reserve();
-    let mut cluster = Cluster::start_with(3, &FAILOVER);
+    TestLoad::Idle.reserve();
+    let mut cluster = TestCluster::start_with(3, &FAILOVER);
     let any = client(&cluster.endpoint(0));
     let poisoned = create(&any, "poisoned", 30).await;
     let healthy = create(&any, "healthy", 0).await;
     send(&any, &poisoned, "before").await;
-    begin_anew(&mut cluster, &PLANTED);
+    restart_all(&mut cluster, &PLANTED);
     for i in ALL {
-        rejected(&cluster, i, &poisoned).await;
+        assert_rejected(&cluster, i, &poisoned).await;
         serves(&cluster, i, &healthy).await;
     }
     // The leader rejects the call before a follower has applied the entry. The last replica may
@@ -49,16 +49,16 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
         "{rejected_with}"
     );
     for i in ALL {
-        assert!(cluster.runs(i), "node {} ended", i + 1);
+        assert!(cluster.is_running(i), "node {} ended", i + 1);
     }
 
     // A restart finds no node in a loop, and a retry with the same program no way past the entry.
-    begin_anew(&mut cluster, &PLANTED);
+    restart_all(&mut cluster, &PLANTED);
     for i in ALL {
         serves(&cluster, i, &healthy).await;
-        rejected(&cluster, i, &poisoned).await;
+        assert_rejected(&cluster, i, &poisoned).await;
     }
-    let failure = poll::until(TOLD_LIMIT, "a retry to fail", || {
+    let failure = poll::until(REPORT_TIMEOUT, "a retry to fail", || {
         await_majority(&cluster);
         let retried = cluster.operate(2, &["retry", "poisoned"]);
         // After five seconds, the command leaves slow replicas to finish opening.
@@ -70,9 +70,9 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     let failure = failure.unwrap();
     assert!(failure.contains("not every replica of poisoned could be opened"), "{failure}");
     await_majority(&cluster);
-    rejected(&cluster, 0, &poisoned).await;
+    assert_rejected(&cluster, 0, &poisoned).await;
 
-    begin_anew(&mut cluster, &[]);
+    restart_all(&mut cluster, &[]);
     let still = quarantined(&cluster, 0).len();
     assert!(still >= 2, "only an operator ends a quarantine: {still} left");
     tokio::task::block_in_place(|| cluster.operate(0, &["retry", "poisoned"])).unwrap();
@@ -90,38 +90,38 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
 }
 
 /// The quarantined replicas, once they are a majority.
-fn await_majority(cluster: &Cluster) -> Vec<Value> {
-    let told = poll::until(TOLD_LIMIT, "a majority to be quarantined", || {
-        Some(quarantined(cluster, 1)).filter(|told| told.len() > ALL.len() / 2)
+fn await_majority(cluster: &TestCluster) -> Vec<Value> {
+    let reported = poll::until(REPORT_TIMEOUT, "a majority to be quarantined", || {
+        Some(quarantined(cluster, 1)).filter(|reported| reported.len() > ALL.len() / 2)
     });
-    told.unwrap()
+    reported.unwrap()
 }
 
 /// The queue has been open since its creation: no restart and no parking has told of its replica.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_retry_opens_a_queue_that_was_created_in_this_run() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     cluster.kill(0);
     cluster.set_environment(&PLANTED);
     cluster.restart(&[0]);
     let any = client(&cluster.endpoint(0));
     let poisoned = create(&any, "poisoned", 30).await;
     send(&any, &poisoned, "before").await;
-    rejected(&cluster, 0, &poisoned).await;
+    assert_rejected(&cluster, 0, &poisoned).await;
     let is_quarantined = || quarantined(&cluster, 0).pop();
-    poll::until(TOLD_LIMIT, "the quarantine", is_quarantined).unwrap();
+    poll::until(REPORT_TIMEOUT, "the quarantine", is_quarantined).unwrap();
 
     // The replica meets the entry again. It does not pass for an empty queue.
     let retried = tokio::task::block_in_place(|| cluster.operate(0, &["retry", "poisoned"]));
     assert!(retried.is_err(), "{retried:?}");
-    poll::until(TOLD_LIMIT, "the next quarantine", is_quarantined).unwrap();
+    poll::until(REPORT_TIMEOUT, "the next quarantine", is_quarantined).unwrap();
 }
 
 /// The quarantine of the catalog lies in the node's directory. A file that cannot be read counts,
 /// too.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let any = client(&cluster.endpoint(0));
     let queue = create(&any, "served", 0).await;
     cluster.await_caught_up();
@@ -130,12 +130,12 @@ async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
     cluster.launch(2);
     cluster.await_listening(2);
 
-    let told = poll::until(TOLD_LIMIT, "the node to say what is quarantined", || {
+    let reported = poll::until(REPORT_TIMEOUT, "the node to say what is quarantined", || {
         quarantined(&cluster, 2).into_iter().next()
     });
-    let told = told.unwrap();
-    assert_eq!((&told["group"], &told["cause"]), (&Value::from(0), &Value::from("entry")));
-    assert!(!cluster.is_ready(2) && cluster.runs(2));
+    let reported = reported.unwrap();
+    assert_eq!((&reported["group"], &reported["cause"]), (&Value::from(0), &Value::from("entry")));
+    assert!(!cluster.is_ready(2) && cluster.is_running(2));
     for i in [0, 1] {
         serves(&cluster, i, &queue).await;
     }
@@ -148,7 +148,7 @@ async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
     // Its data was never touched: nothing has to be sent again.
     tokio::task::block_in_place(|| cluster.operate(2, &["retry", "catalog"])).unwrap();
     let ready =
-        poll::until(TOLD_LIMIT, "the node to be ready", || cluster.is_ready(2).then_some(()));
+        poll::until(REPORT_TIMEOUT, "the node to be ready", || cluster.is_ready(2).then_some(()));
     ready.unwrap();
     serves(&cluster, 2, &queue).await;
     assert_eq!(quarantined(&cluster, 2), [Value::Null; 0]);
@@ -158,7 +158,7 @@ async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
 /// catalog go on with the others.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_catalog_that_panics_on_one_node_is_quarantined_there_and_the_cluster_goes_on() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let any = client(&cluster.endpoint(0));
     let queue = create(&any, "served", 0).await;
     cluster.await_caught_up();
@@ -170,22 +170,22 @@ async fn a_catalog_that_panics_on_one_node_is_quarantined_there_and_the_cluster_
     let poison = create(&any, POISON_QUEUE, 0).await;
 
     // The node begins a new life, and rejects connections for a moment.
-    let told = poll::until(TOLD_LIMIT, "another node to say what is quarantined", || {
+    let reported = poll::until(REPORT_TIMEOUT, "another node to say what is quarantined", || {
         quarantined(&cluster, 0).into_iter().next()
     });
-    let told = told.unwrap();
-    assert_eq!(told["node"], 3);
-    assert_eq!((&told["group"], &told["cause"]), (&Value::from(0), &Value::from("entry")));
-    let reason = told["reason"].as_str().unwrap();
+    let reported = reported.unwrap();
+    assert_eq!(reported["node"], 3);
+    assert_eq!((&reported["group"], &reported["cause"]), (&Value::from(0), &Value::from("entry")));
+    let reason = reported["reason"].as_str().unwrap();
     assert!(reason.contains("a poisoned queue was created"), "{reason}");
     // The other node may have heard of it before the old life had ended.
-    poll::until(TOLD_LIMIT, "the quarantine to be counted", || {
+    poll::until(REPORT_TIMEOUT, "the quarantine to be counted", || {
         let metrics = raw(cluster.admin(2), "GET", "/metrics", &[], b"").ok()?.body;
         let counted = "millrace_raft_groups_quarantined{cause=\"entry\"} 1";
         metrics.lines().any(|line| line == counted).then_some(())
     })
     .unwrap();
-    assert!(!cluster.is_ready(2) && cluster.runs(2));
+    assert!(!cluster.is_ready(2) && cluster.is_running(2));
     for i in [0, 1] {
         serves(&cluster, i, &queue).await;
         serves(&cluster, i, &poison).await;
@@ -195,21 +195,21 @@ async fn a_catalog_that_panics_on_one_node_is_quarantined_there_and_the_cluster_
     // The same program panics again. One that can apply the entry lacks nothing.
     let retried = tokio::task::block_in_place(|| cluster.operate(2, &["retry", "catalog"]));
     assert!(retried.is_err(), "{retried:?}");
-    poll::until(TOLD_LIMIT, "the catalog to be quarantined again", || {
+    poll::until(REPORT_TIMEOUT, "the catalog to be quarantined again", || {
         quarantined(&cluster, 0).into_iter().next()
     })
     .unwrap();
-    assert!(cluster.runs(2));
+    assert!(cluster.is_running(2));
     cluster.kill(2);
     cluster.launch(2);
     cluster.await_listening(2);
-    poll::until(TOLD_LIMIT, "the quarantine to be known after a restart", || {
+    poll::until(REPORT_TIMEOUT, "the quarantine to be known after a restart", || {
         quarantined(&cluster, 2).into_iter().next()
     })
     .unwrap();
     tokio::task::block_in_place(|| cluster.operate(2, &["retry", "catalog"])).unwrap();
     let ready =
-        poll::until(TOLD_LIMIT, "the node to be ready", || cluster.is_ready(2).then_some(()));
+        poll::until(REPORT_TIMEOUT, "the node to be ready", || cluster.is_ready(2).then_some(()));
     ready.unwrap();
     for url in [&queue, &poison, &later] {
         serves(&cluster, 2, url).await;
@@ -218,27 +218,27 @@ async fn a_catalog_that_panics_on_one_node_is_quarantined_there_and_the_cluster_
 }
 
 /// Ends all nodes and starts them with this environment.
-fn begin_anew(cluster: &mut Cluster, environment: &[(&'static str, &'static str)]) {
+fn restart_all(cluster: &mut TestCluster, environment: &[(&'static str, &'static str)]) {
     ALL.iter().for_each(|i| cluster.kill(*i));
     cluster.set_environment(environment);
     cluster.restart(&ALL);
 }
 
 /// Sends the poisoned message by a node, and expects the service's error, by name.
-async fn rejected(cluster: &Cluster, i: usize, url: &str) {
+async fn assert_rejected(cluster: &TestCluster, i: usize, url: &str) {
     let client = client(&cluster.endpoint(i));
     let sent = client.send_message().queue_url(url).message_body(POISON);
     let error = sent.send().await.unwrap_err();
     assert_eq!(error.code(), Some("ServiceUnavailable"), "{error:?}");
 }
 
-async fn serves(cluster: &Cluster, i: usize, url: &str) {
+async fn serves(cluster: &TestCluster, i: usize, url: &str) {
     let client = client(&cluster.endpoint(i));
     let sent = send(&client, url, "hello").await;
     let received = receive(&client, url, 10, 5).await;
     assert!(received.iter().any(|message| message.message_id.as_deref() == Some(&sent)));
 }
 
-fn quarantined(cluster: &Cluster, i: usize) -> Vec<Value> {
+fn quarantined(cluster: &TestCluster, i: usize) -> Vec<Value> {
     cluster.status(i)["quarantined"].as_array().unwrap().clone()
 }

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::config::retry::RetryConfig;
-use harness::{Answer, Balancer, Cluster, Load, client, client_within, raw};
+use harness::{Balancer, RawResponse, TestCluster, TestLoad, client, client_with_timeout, raw};
 
 use super::{create, delete, receive, receive_exactly, send, send_each};
 
@@ -15,12 +15,15 @@ const WAIT_MIN: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn without_a_quorum_sends_are_rejected_and_repeated() {
-    Load::Idle.reserve();
-    let mut cluster = Cluster::start(3);
+    TestLoad::Idle.reserve();
+    let mut cluster = TestCluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "quorum", 30).await;
     let alone = cluster.leader_of("quorum");
-    let here =
-        client_within(&cluster.endpoint(alone), Duration::from_secs(30), Duration::from_secs(90));
+    let here = client_with_timeout(
+        &cluster.endpoint(alone),
+        Duration::from_secs(30),
+        Duration::from_secs(90),
+    );
     let mut sent = send_each(&here, &url, std::iter::once("before".to_owned())).await;
     let others: Vec<usize> = (0..3).filter(|i| *i != alone).collect();
     others.iter().for_each(|i| cluster.kill(*i));
@@ -33,7 +36,7 @@ async fn without_a_quorum_sends_are_rejected_and_repeated() {
         async move { send(&stubborn, &url, "repeated").await }
     });
     are_rejected(cluster.addresses()[alone], &url).await;
-    assert!(cluster.runs(alone));
+    assert!(cluster.is_running(alone));
 
     cluster.restart(&others);
     sent.insert("repeated".to_owned(), sdk.await.unwrap());
@@ -90,8 +93,8 @@ async fn are_rejected(api: SocketAddr, url: &str) {
 /// Requests that wait for a leader take half of what a node works on; the rest is for others.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_queue_without_a_leader_leaves_room_for_others() {
-    Load::Idle.reserve();
-    let mut cluster = Cluster::start_with(3, &["--max-requests", "2"]);
+    TestLoad::Idle.reserve();
+    let mut cluster = TestCluster::start_with(3, &["--max-requests", "2"]);
     let url = create(&client(&cluster.endpoint(0)), "leaderless", 30).await;
     let leader = cluster.leader_of("leaderless");
     let alone = (leader + 1) % 3;
@@ -99,7 +102,7 @@ async fn a_queue_without_a_leader_leaves_room_for_others() {
     let api = cluster.addresses()[alone];
     let waiting = [(); 2].map(|()| {
         let url = url.clone();
-        std::thread::spawn(move || send_until_taken(api, &url))
+        std::thread::spawn(move || send_until_accepted(api, &url))
     });
     // The first attempts of the two may still be under way.
     let has_waited = loop {
@@ -119,7 +122,7 @@ async fn a_queue_without_a_leader_leaves_room_for_others() {
 }
 
 /// Three requests at once are one too many for the node: it rejects any of them with 400 then.
-fn send_until_taken(api: SocketAddr, url: &str) -> Answer {
+fn send_until_accepted(api: SocketAddr, url: &str) -> RawResponse {
     loop {
         let answer = send_json(api, url, "until taken");
         if answer.status != 400 {
@@ -128,7 +131,7 @@ fn send_until_taken(api: SocketAddr, url: &str) -> Answer {
     }
 }
 
-fn send_json(api: SocketAddr, url: &str, text: &str) -> Answer {
+fn send_json(api: SocketAddr, url: &str, text: &str) -> RawResponse {
     let headers =
         [("x-amz-target", "AmazonSQS.SendMessage"), ("content-type", "application/x-amz-json-1.0")];
     let body =
@@ -136,7 +139,7 @@ fn send_json(api: SocketAddr, url: &str, text: &str) -> Answer {
     raw(api, "POST", "/", &headers, body.as_bytes()).unwrap()
 }
 
-fn send_query(api: SocketAddr, url: &str, text: &str) -> Answer {
+fn send_query(api: SocketAddr, url: &str, text: &str) -> RawResponse {
     let headers = [("content-type", "application/x-www-form-urlencoded")];
     let version = "Action=SendMessage&Version=2012-11-05";
     let body = format!("{version}&QueueUrl={url}&MessageBody=query: {text}").replace(' ', "+");
@@ -147,12 +150,12 @@ fn send_query(api: SocketAddr, url: &str, text: &str) -> Answer {
 /// and when the old one goes on it must not answer from what it remembers.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_frozen_leader_is_replaced() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "frozen.fifo", 30).await;
     let leader = cluster.leader_of("frozen.fifo");
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     let clients =
-        client_within(balancer.endpoint(), Duration::from_secs(3), Duration::from_secs(30));
+        client_with_timeout(balancer.endpoint(), Duration::from_secs(3), Duration::from_secs(30));
     let awake = client(&cluster.endpoint((leader + 1) % 3));
     let mut sent = send_each(&clients, &url, (0..20).map(|n| format!("{n:05}"))).await;
 

@@ -3,25 +3,25 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, millrace_command, poll};
+use harness::{TestCluster, millrace_command, poll};
 
 const LIMIT: Duration = Duration::from_secs(60);
 
 /// Waits until node `i` says why it is not ready, with all these words.
-fn await_reason(cluster: &Cluster, i: usize, words: &[&str]) {
+fn await_reason(cluster: &TestCluster, i: usize, words: &[&str]) {
     let mut last = String::new();
-    let said = poll::until(LIMIT, "a reason", || {
-        let (status, text) = cluster.admin_says(i, "/health/ready");
+    let output = poll::until(LIMIT, "a reason", || {
+        let (status, text) = cluster.admin_get(i, "/health/ready");
         assert_eq!(status, 503, "{text}");
         last = text;
         words.iter().all(|word| last.contains(word)).then_some(())
     });
-    said.unwrap_or_else(|reason| panic!("{reason}: {last}"));
+    output.unwrap_or_else(|reason| panic!("{reason}: {last}"));
 }
 
 #[test]
 fn a_node_whose_seeds_are_silent_waits_for_them_and_joins_when_they_answer() {
-    let mut cluster = Cluster::describe_only(3);
+    let mut cluster = TestCluster::describe_only(3);
     let new = cluster.add(&[]);
     cluster.set_flag(new, "--bootstrap-expect", None);
     cluster.launch(new);
@@ -44,7 +44,7 @@ fn a_node_whose_seeds_are_silent_waits_for_them_and_joins_when_they_answer() {
 
 #[test]
 fn a_node_with_wrong_seeds_says_what_is_wrong_with_each() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     let new = cluster.add(&[]);
     let api = cluster.addresses()[0];
     let seeds = format!("nosuchhost.invalid:4567,{api},{}", cluster.admin(0));
@@ -59,7 +59,7 @@ fn a_node_with_wrong_seeds_says_what_is_wrong_with_each() {
 
 #[test]
 fn a_node_that_finds_another_cluster_among_its_seeds_says_so() {
-    let mut cluster = Cluster::describe_only(2);
+    let mut cluster = TestCluster::describe_only(2);
     for i in [0, 1] {
         cluster.set_flag(i, "--seeds", None);
         cluster.set_flag(i, "--bootstrap-expect", None);
@@ -74,26 +74,26 @@ fn a_node_that_finds_another_cluster_among_its_seeds_says_so() {
     cluster.restart(&[1]);
     poll::until(LIMIT, "the status to say it", || {
         let text = cluster.status_text(1, &[]);
-        let said = format!("its seed {seed} belongs to another cluster");
-        text.contains(&said).then_some(())
+        let output = format!("its seed {seed} belongs to another cluster");
+        text.contains(&output).then_some(())
     })
     .unwrap();
     assert!(cluster.log(1).contains("this seed belongs to another cluster"));
-    let (_, metrics) = cluster.admin_says(1, "/metrics");
+    let (_, metrics) = cluster.admin_get(1, "/metrics");
     assert!(metrics.contains("\nmillrace_seeds_of_other_clusters 1\n"), "{metrics}");
 }
 
 #[test]
 fn what_cluster_add_prints_joins_the_cluster() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     let new = cluster.add(&[]);
     let server = cluster.peer(0).to_string();
     let out = millrace_command().args(["cluster", "add", "--server", &server]).output().unwrap();
     let text = String::from_utf8(out.stdout).unwrap();
-    let told = text.lines().find_map(|line| line.trim().strip_prefix("millrace "));
-    let told = told.unwrap_or_else(|| panic!("no command in {text}"));
-    assert!(told.contains(" --join "), "{told}");
-    cluster.start_as_told(new, told);
+    let suggested = text.lines().find_map(|line| line.trim().strip_prefix("millrace "));
+    let suggested = suggested.unwrap_or_else(|| panic!("no command in {text}"));
+    assert!(suggested.contains(" --join "), "{suggested}");
+    cluster.use_command_line(new, suggested);
     cluster.restart(&[new]);
     assert_eq!(cluster.status(0)["nodes"].as_array().map(Vec::len), Some(2));
 }

@@ -6,23 +6,23 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-use harness::{Cluster, INSECURE, millrace_command};
+use harness::{INSECURE, TestCluster, millrace_command};
 
-const REJECTION_LIMIT: Duration = Duration::from_secs(60);
+const REJECTION_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[test]
 fn a_node_does_not_start_with_senseless_settings() {
     let directory = tempfile::tempdir().unwrap();
     let data = directory.path().join("data");
     let data = data.to_str().unwrap();
-    assert_says(&rejected(&["server", "--data-dir", data]), &["--node-id is missing"]);
-    assert_says(&rejected(&["server", "--node-id", "1"]), &["--data-dir is missing"]);
+    assert_output_contains(&rejected(&["server", "--data-dir", data]), &["--node-id is missing"]);
+    assert_output_contains(&rejected(&["server", "--node-id", "1"]), &["--data-dir is missing"]);
     let zero = ["server", "--node-id", "0", "--data-dir", data];
-    assert_says(&rejected(&zero), &["--node-id must be at least 1"]);
+    assert_output_contains(&rejected(&zero), &["--node-id must be at least 1"]);
     let alone = ["server", "--node-id", "1", "--data-dir", data, "--seeds", "127.0.0.1:1"];
-    assert_says(&rejected(&alone), &["--advertise is missing"]);
+    assert_output_contains(&rejected(&alone), &["--advertise is missing"]);
     let election = ["server", "--node-id", "1", "--data-dir", data, "--election-min-ms", "10"];
-    assert_says(&rejected(&election), &["--election-min-ms"]);
+    assert_output_contains(&rejected(&election), &["--election-min-ms"]);
     assert!(!Path::new(data).exists(), "a rejected node has made its directory");
 }
 
@@ -30,7 +30,7 @@ fn a_node_does_not_start_with_senseless_settings() {
 /// cluster was founded.
 #[test]
 fn all_senseless_settings_are_told_at_once() {
-    let says = rejected(&[
+    let message = rejected(&[
         "server",
         "--worker-threads=0",
         "--node-id=0",
@@ -56,9 +56,9 @@ fn all_senseless_settings_are_told_at_once() {
         "--segment-bytes must be from 4194304 to",
     ];
     for words in wanted {
-        assert!(says.contains(words), "no {words:?} in: {says}");
+        assert!(message.contains(words), "no {words:?} in: {message}");
     }
-    assert_says(
+    assert_output_contains(
         &rejected(&["dev", "--port", "65530"]),
         &["--port must be from 1 to 65513, not 65530"],
     );
@@ -67,8 +67,8 @@ fn all_senseless_settings_are_told_at_once() {
 #[test]
 fn an_unoptimised_build_says_so_in_one_line() {
     let notes = |arguments: &[&str]| {
-        let said = rejected(&[arguments, &["--worker-threads=0"]].concat());
-        Vec::from_iter(said.lines().filter(|line| line.contains("--release")).map(str::to_owned))
+        let output = rejected(&[arguments, &["--worker-threads=0"]].concat());
+        Vec::from_iter(output.lines().filter(|line| line.contains("--release")).map(str::to_owned))
     };
     let expected = usize::from(cfg!(debug_assertions));
     for command in ["dev", "server", "bench"] {
@@ -84,50 +84,61 @@ fn an_unoptimised_build_says_so_in_one_line() {
 
 #[test]
 fn a_node_does_not_start_in_a_directory_that_is_none() {
-    let cluster = Cluster::describe_only(1);
+    let cluster = TestCluster::describe_only(1);
     let data = cluster.data(0);
     fs::write(data, "a file").unwrap();
-    assert_says(&rejected_in_place(&cluster), &["data directory", data.to_str().unwrap()]);
+    assert_output_contains(
+        &rejected_in_place(&cluster),
+        &["data directory", data.to_str().unwrap()],
+    );
     let below = data.join("below");
     let arguments = replaced(&cluster, "--data-dir", below.to_str().unwrap());
-    assert_says(&rejected(&arguments), &["data directory", below.to_str().unwrap()]);
+    assert_output_contains(&rejected(&arguments), &["data directory", below.to_str().unwrap()]);
     assert_eq!(fs::read_to_string(data).unwrap(), "a file");
 }
 
 #[test]
 fn a_node_does_not_start_in_a_directory_of_another() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     let in_use = rejected_in_place(&cluster);
-    assert_says(&in_use, &["in use by another process"]);
+    assert_output_contains(&in_use, &["in use by another process"]);
     assert!(cluster.is_ready(0), "the node that has the directory was disturbed");
 
     // Its ports are taken as well, which only shows if the directory is free.
     let elsewhere = tempfile::tempdir().unwrap();
     let moved = replaced(&cluster, "--data-dir", elsewhere.path().to_str().unwrap());
     let port = cluster.addresses()[0].to_string();
-    assert_says(&rejected(&moved), &["cannot listen on", &port, "ddress already in use"]);
+    assert_output_contains(
+        &rejected(&moved),
+        &["cannot listen on", &port, "ddress already in use"],
+    );
 
     cluster.terminate(0);
     let another = replaced(&cluster, "--node-id", "7");
-    assert_says(&rejected(&another), &["belongs to node 1, not to node 7"]);
+    assert_output_contains(&rejected(&another), &["belongs to node 1, not to node 7"]);
     cluster.restart(&[0]);
 }
 
 #[test]
 fn a_node_does_not_start_with_files_of_a_newer_version() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     cluster.terminate(0);
     let identity = cluster.data(0).join("node.json");
     let text = fs::read_to_string(&identity).unwrap();
     let newer = text.replace("\"format\": 8", "\"format\": 9");
     // Beside a good copy, the changed file would count as damaged.
     fs::remove_file(cluster.data(0).join("node.json.copy")).unwrap();
-    changed(&cluster, &identity, newer.as_bytes(), &["node.json", "format 9"]);
+    assert_rejects_file(&cluster, &identity, newer.as_bytes(), &["node.json", "format 9"]);
 
     let log = cluster.data(0).join("wal/wal.id");
-    changed(&cluster, &log, &newer_version(&log), &["wal.id", "format version 9"]);
+    assert_rejects_file(&cluster, &log, &newer_version(&log), &["wal.id", "format version 9"]);
     let segment = first_segment(&cluster);
-    changed(&cluster, &segment, &newer_version(&segment), &[".wal", "format version 9"]);
+    assert_rejects_file(
+        &cluster,
+        &segment,
+        &newer_version(&segment),
+        &[".wal", "format version 9"],
+    );
     cluster.restart(&[0]);
 }
 
@@ -135,7 +146,7 @@ fn a_node_does_not_start_with_files_of_a_newer_version() {
 /// node must not just forget it.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_does_not_start_with_a_damaged_log() {
-    let mut cluster = Cluster::start(1);
+    let mut cluster = TestCluster::start(1);
     let client = harness::client(&cluster.endpoint(0));
     let url = super::create(&client, "damaged", 30).await;
     let sent =
@@ -148,19 +159,19 @@ async fn a_node_does_not_start_with_a_damaged_log() {
     bytes[at] ^= 1;
     let name = segment.file_name().unwrap().to_str().unwrap().to_owned();
     let _ = fs::remove_file(segment.with_extension("outline"));
-    let says = [&*name, "is damaged at offset", "--discard-damaged-log"];
-    changed(&cluster, &segment, &bytes, &says);
+    let message = [&*name, "is damaged at offset", "--discard-damaged-log"];
+    assert_rejects_file(&cluster, &segment, &bytes, &message);
 
     cluster.restart(&[0]);
     super::receive_exactly(&client, &url, &sent).await;
 }
 
 /// Starts the node with this file changed, which it rejects, and puts the file back.
-fn changed(cluster: &Cluster, file: &Path, bytes: &[u8], says: &[&str]) {
+fn assert_rejects_file(cluster: &TestCluster, file: &Path, bytes: &[u8], message: &[&str]) {
     let good = fs::read(file).unwrap();
     assert_ne!(good, bytes);
     fs::write(file, bytes).unwrap();
-    assert_says(&rejected_in_place(cluster), says);
+    assert_output_contains(&rejected_in_place(cluster), message);
     assert_eq!(fs::read(file).unwrap(), bytes, "a rejected file was changed");
     fs::write(file, good).unwrap();
 }
@@ -175,7 +186,7 @@ fn newer_version(file: &Path) -> Vec<u8> {
     bytes
 }
 
-fn first_segment(cluster: &Cluster) -> PathBuf {
+fn first_segment(cluster: &TestCluster) -> PathBuf {
     let directory = cluster.data(0).join("wal");
     let mut files: Vec<_> = fs::read_dir(directory).unwrap().map(|e| e.unwrap().path()).collect();
     files.sort();
@@ -183,14 +194,14 @@ fn first_segment(cluster: &Cluster) -> PathBuf {
 }
 
 /// The command line of the first node with another value of a flag.
-fn replaced(cluster: &Cluster, flag: &str, value: &str) -> Vec<String> {
+fn replaced(cluster: &TestCluster, flag: &str, value: &str) -> Vec<String> {
     let mut arguments = cluster.arguments(0).to_vec();
     let position = arguments.iter().position(|a| a == flag).unwrap();
     value.clone_into(&mut arguments[position + 1]);
     arguments
 }
 
-fn rejected_in_place(cluster: &Cluster) -> String {
+fn rejected_in_place(cluster: &TestCluster) -> String {
     rejected(cluster.arguments(0))
 }
 
@@ -206,7 +217,7 @@ fn rejected<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> String {
         .unwrap();
     let began = Instant::now();
     while child.try_wait().unwrap().is_none() {
-        if began.elapsed() > REJECTION_LIMIT {
+        if began.elapsed() > REJECTION_TIMEOUT {
             child.kill().unwrap();
             let out = child.wait_with_output().unwrap();
             panic!("it runs: {}", String::from_utf8_lossy(&out.stderr));
@@ -214,14 +225,14 @@ fn rejected<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> String {
         std::thread::sleep(Duration::from_millis(10));
     }
     let out = child.wait_with_output().unwrap();
-    let says = String::from_utf8_lossy(&out.stderr).into_owned();
-    assert!(out.status.code().is_some_and(|code| code != 0), "{}: {says}", out.status);
-    assert!(!says.contains("panicked"), "{says}");
-    says
+    let message = String::from_utf8_lossy(&out.stderr).into_owned();
+    assert!(out.status.code().is_some_and(|code| code != 0), "{}: {message}", out.status);
+    assert!(!message.contains("panicked"), "{message}");
+    message
 }
 
 /// The last line, which is for the operator, has all these words.
-fn assert_says(errors: &str, words: &[&str]) {
+fn assert_output_contains(errors: &str, words: &[&str]) {
     let last = errors.lines().last().unwrap_or_default();
     for word in words {
         assert!(last.starts_with("millrace: ") && last.contains(word), "no {word:?} in: {errors}");

@@ -3,29 +3,29 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, client, client_within, millrace_command, poll};
+use harness::{TestCluster, client, client_with_timeout, millrace_command, poll};
 use serde_json::Value;
 
 use super::{create, receive_exactly, send_each};
 
 /// How long a group may take until it has all its replicas again.
-const WHOLE_LIMIT: Duration = Duration::from_secs(90);
+const REPLICATION_TIMEOUT: Duration = Duration::from_secs(90);
 /// Calls that cannot succeed are not waited for long.
-const CALL_LIMIT: Duration = Duration::from_secs(8);
+const CALL_TIMEOUT: Duration = Duration::from_secs(8);
 
 fn bodies(name: &str) -> impl Iterator<Item = String> {
     let name = name.to_owned();
     (0..20).map(move |n| format!("{name}-{n:02}"))
 }
 
-pub(super) fn group(cluster: &Cluster, asked: usize, queue: &str) -> Value {
-    let status = cluster.operate(asked, &["status"]).unwrap_or_default();
+pub(super) fn group(cluster: &TestCluster, via_node: usize, queue: &str) -> Value {
+    let status = cluster.operate(via_node, &["status"]).unwrap_or_default();
     let mut groups = status["groups"].as_array().into_iter().flatten();
-    let is_ours = |group: &&Value| {
+    let is_match = |group: &&Value| {
         let full = group["queue"].as_str();
         full.and_then(|full| full.rsplit('/').next()) == Some(queue)
     };
-    groups.find(is_ours).cloned().unwrap_or_default()
+    groups.find(is_match).cloned().unwrap_or_default()
 }
 
 pub(super) fn replicas(group: &Value) -> Vec<usize> {
@@ -34,20 +34,20 @@ pub(super) fn replicas(group: &Value) -> Vec<usize> {
 }
 
 /// Waits until a queue has three replicas that answer, a leader, and nothing on its way.
-fn await_whole(cluster: &Cluster, asked: usize, queue: &str) {
-    poll::until(WHOLE_LIMIT, &format!("{queue} to have three replicas"), || {
-        let group = group(cluster, asked, queue);
+fn await_fully_replicated(cluster: &TestCluster, via_node: usize, queue: &str) {
+    poll::until(REPLICATION_TIMEOUT, &format!("{queue} to have three replicas"), || {
+        let group = group(cluster, via_node, queue);
         let lag = group["lag"].as_object().map_or(0, serde_json::Map::len);
         let is_settled = group["moving"].as_array().is_none_or(Vec::is_empty);
         (replicas(&group).len() == 3 && lag == 3 && is_settled && group["leader"].is_u64())
             .then_some(())
     })
-    .unwrap_or_else(|reason| panic!("{reason}: {:#}", group(cluster, asked, queue)));
+    .unwrap_or_else(|reason| panic!("{reason}: {:#}", group(cluster, via_node, queue)));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
-    let mut cluster = Cluster::start(5);
+    let mut cluster = TestCluster::start(5);
     let url = create(&client(&cluster.endpoint(0)), "bereft", 30).await;
     let sent = send_each(&client(&cluster.endpoint(0)), &url, bodies("before")).await;
     cluster.await_caught_up();
@@ -59,7 +59,7 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
     cluster.kill(had[0]);
     cluster.kill(had[1]);
     let other = (0..5).find(|node| !had.contains(node)).unwrap();
-    let here = client_within(&cluster.endpoint(other), CALL_LIMIT, CALL_LIMIT);
+    let here = client_with_timeout(&cluster.endpoint(other), CALL_TIMEOUT, CALL_TIMEOUT);
     let stuck = here.send_message().queue_url(&url).message_body("lost").send().await;
     assert!(stuck.is_err(), "two of three replicas are gone: {stuck:?}");
     let planned = cluster.operate(other, &["unsafe-recover", "bereft", "--dry-run"]);
@@ -69,7 +69,7 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
     cluster.operate(other, &["unsafe-recover", "bereft", "--yes"]).unwrap();
     let here = client(&cluster.endpoint(other));
     let more = send_each(&here, &url, bodies("after")).await;
-    await_whole(&cluster, other, "bereft");
+    await_fully_replicated(&cluster, other, "bereft");
     let now = replicas(&group(&cluster, other, "bereft"));
     assert!(now.contains(&survivor), "{now:?}");
 
@@ -77,34 +77,34 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
     cluster.restart(&had[..2]);
     let all = sent.into_iter().chain(more).collect();
     receive_exactly(&client(&cluster.endpoint(had[0])), &url, &all).await;
-    await_whole(&cluster, other, "bereft");
+    await_fully_replicated(&cluster, other, "bereft");
 }
 
 /// Says whether `unsafe-recover catalog` of a stopped node went well, and what it said.
-pub(super) fn recover_catalog(cluster: &Cluster, node: usize, flag: &str) -> (bool, String) {
+pub(super) fn recover_catalog(cluster: &TestCluster, node: usize, flag: &str) -> (bool, String) {
     let data = cluster.data(node).display().to_string();
     let mut command = millrace_command();
     command.args(["cluster", "unsafe-recover", "catalog", "--data-dir", &data, flag]);
     let out = command.output().unwrap();
-    let said = String::from_utf8_lossy(&out.stderr).into_owned();
-    (out.status.success(), said)
+    let output = String::from_utf8_lossy(&out.stderr).into_owned();
+    (out.status.success(), output)
 }
 
 /// The lost nodes are a majority of the old catalog, and no members of the new one: nobody speaks
 /// to them. They speak to the survivor, and learn from its rejections that they are to give up.
 #[tokio::test(flavor = "multi_thread")]
 async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "left-behind", 30).await;
     let sent = send_each(&client(&cluster.endpoint(0)), &url, bodies("before")).await;
     cluster.await_caught_up();
     (0..3).for_each(|node| cluster.kill(node));
-    let (done, said) = recover_catalog(&cluster, 0, "--yes");
-    assert!(done, "{said}");
+    let (done, output) = recover_catalog(&cluster, 0, "--yes");
+    assert!(done, "{output}");
     cluster.restart(&[0]);
     recover_all(&cluster, 0);
     for lost in ["2", "3"] {
-        poll::until(WHOLE_LIMIT, "a lost node to be taken out", || {
+        poll::until(REPLICATION_TIMEOUT, "a lost node to be taken out", || {
             cluster.operate(0, &["remove", lost, "--lost"]).ok()
         })
         .unwrap();
@@ -114,10 +114,10 @@ async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
     cluster.launch(2);
     for node in [1, 2] {
         let ended = || {
-            let is_told = cluster.log(node).contains("was removed from the cluster");
-            (is_told && !cluster.is_ready(node)).then_some(())
+            let is_reported = cluster.log(node).contains("was removed from the cluster");
+            (is_reported && !cluster.is_ready(node)).then_some(())
         };
-        poll::until(WHOLE_LIMIT, "a node to know that it was taken out", ended)
+        poll::until(REPLICATION_TIMEOUT, "a node to know that it was taken out", ended)
             .unwrap_or_else(|reason| panic!("{reason}: {}", cluster.log(node)));
     }
     receive_exactly(&client(&cluster.endpoint(0)), &url, &sent).await;
@@ -125,44 +125,44 @@ async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
 
 /// The catalog first takes all groups for unsettled: an order that was decided on before that is
 /// rejected.
-pub(super) fn recover_all(cluster: &Cluster, asked: usize) {
-    let recoveries = || cluster.log(asked).matches("was recovered in a new epoch").count();
+pub(super) fn recover_all(cluster: &TestCluster, via_node: usize) {
+    let recoveries = || cluster.log(via_node).matches("was recovered in a new epoch").count();
     let before = recoveries();
     let recover = || {
-        let Err(said) = cluster.operate(asked, &["unsafe-recover", "all", "--yes"]) else {
+        let Err(output) = cluster.operate(via_node, &["unsafe-recover", "all", "--yes"]) else {
             return Some(());
         };
-        eprintln!("{said}");
+        eprintln!("{output}");
         // A command can fail after its order took effect. Then a repeat finds nothing to do.
         let is_done = ["nothing to recover from", "every group has a majority"]
             .iter()
-            .any(|text| said.contains(text))
-            && !said.contains("was not recovered");
+            .any(|text| output.contains(text))
+            && !output.contains("was not recovered");
         (is_done && recoveries() > before).then_some(())
     };
-    poll::until(WHOLE_LIMIT, "the queue to be recovered", recover).unwrap();
+    poll::until(REPLICATION_TIMEOUT, "the queue to be recovered", recover).unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "all-alone", 30).await;
     let unused = create(&client(&cluster.endpoint(0)), "never-used", 30).await;
     let sent = send_each(&client(&cluster.endpoint(0)), &url, bodies("before")).await;
     cluster.await_caught_up();
     (0..3).for_each(|node| cluster.kill(node));
 
-    let (planned, said) = recover_catalog(&cluster, 0, "--dry-run");
-    assert!(planned && said.contains("epoch 0"), "{said}");
-    let (done, said) = recover_catalog(&cluster, 0, "--yes");
-    assert!(done && said.contains("in epoch 1. Start the node"), "{said}");
+    let (planned, output) = recover_catalog(&cluster, 0, "--dry-run");
+    assert!(planned && output.contains("epoch 0"), "{output}");
+    let (done, output) = recover_catalog(&cluster, 0, "--yes");
+    assert!(done && output.contains("in epoch 1. Start the node"), "{output}");
     cluster.restart(&[0]);
-    let (running, said) = recover_catalog(&cluster, 0, "--yes");
-    assert!(!running && said.contains("is the node stopped?"), "{said}");
+    let (running, output) = recover_catalog(&cluster, 0, "--yes");
+    assert!(!running && output.contains("is the node stopped?"), "{output}");
     recover_all(&cluster, 0);
     let rejected = cluster.operate(0, &["unsafe-recover", "never-used", "--yes"]);
     assert!(
-        rejected.as_ref().is_err_and(|said| said.contains("nothing to recover from")),
+        rejected.as_ref().is_err_and(|output| output.contains("nothing to recover from")),
         "{rejected:?}"
     );
     cluster.operate(0, &["unsafe-recover", "all", "--empty", "--yes"]).unwrap();
@@ -178,12 +178,12 @@ async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
     // The lost ones come back and are a majority of the old catalog. They give that up, and join.
     cluster.restart(&[1, 2]);
     for queue in ["all-alone", "never-used", "new-epoch"] {
-        await_whole(&cluster, 0, queue);
+        await_fully_replicated(&cluster, 0, queue);
     }
     cluster.await_caught_up();
     cluster.kill(0);
-    let there = client(&cluster.endpoint(1));
-    receive_exactly(&there, &url, &all).await;
-    receive_exactly(&there, &unused, &of_unused).await;
+    let other_client = client(&cluster.endpoint(1));
+    receive_exactly(&other_client, &url, &all).await;
+    receive_exactly(&other_client, &unused, &of_unused).await;
     receive_exactly(&client(&cluster.endpoint(2)), &new, &of_new).await;
 }

@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use bytes::Bytes;
-use harness::{Cluster, client};
+use harness::{TestCluster, client};
 use raft::env::Env;
-use raft::machine::{Delta, Row};
-use raft::store::{FileStore, FileStoreOptions, Store};
+use raft::machine::{Delta, StateRow};
+use raft::store::{CheckpointStore, FileStore, FileStoreOptions};
 use raft::types::GroupId;
 
 use super::{SMALL_CHECKPOINTS, create, send_each};
@@ -18,7 +18,7 @@ const BODY: usize = 1_000;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_replica_with_another_state_is_named() {
-    let mut cluster = Cluster::start_with(3, &SMALL_CHECKPOINTS);
+    let mut cluster = TestCluster::start_with(3, &SMALL_CHECKPOINTS);
     let any = client(&cluster.endpoint(0));
     let url = create(&any, "compared.fifo", 30).await;
     let body = |n: usize| format!("{n:05} {}", "z".repeat(BODY));
@@ -26,14 +26,14 @@ async fn a_replica_with_another_state_is_named() {
     for i in 0..3 {
         cluster.await_purge(i, "compared.fifo", PURGED_MIN);
     }
-    let told = cluster.operate(1, &["verify"]).unwrap();
-    assert!(told["groups"].as_u64() >= Some(2), "{told}");
+    let reported = cluster.operate(1, &["verify"]).unwrap();
+    assert!(reported["groups"].as_u64() >= Some(2), "{reported}");
 
     let odd = (cluster.leader_of("compared.fifo") + 1) % 3;
     let replica = cluster.replica(odd, "compared.fifo").unwrap();
     cluster.kill(odd);
     let directory = cluster.data(odd).join("checkpoints");
-    spoil(&directory, GroupId(replica["group"].as_u64().unwrap()));
+    corrupt(&directory, GroupId(replica["group"].as_u64().unwrap()));
     cluster.restart(&[odd]);
     cluster.await_caught_up();
 
@@ -50,7 +50,7 @@ async fn a_replica_with_another_state_is_named() {
 }
 
 /// Another letter in the body of a message, in a checkpoint whose checksums are right.
-fn spoil(directory: &Path, group: GroupId) {
+fn corrupt(directory: &Path, group: GroupId) {
     let env = Env::real().unwrap();
     let options = FileStoreOptions::default();
     let store = FileStore::open(env.disk, env.random, directory, options).unwrap();
@@ -59,9 +59,9 @@ fn spoil(directory: &Path, group: GroupId) {
     let body_at = |value: &[u8]| value.windows(8).position(|window| window == [b'z'; 8]);
     let message = rows.iter_mut().find(|(_, value)| body_at(value).is_some());
     let (_, value) = message.expect("a message is in the checkpoint");
-    let mut spoilt = value.to_vec();
-    spoilt[body_at(value).unwrap()] = b'y';
-    *value = Bytes::from(spoilt);
-    let rows = rows.into_iter().map(Row::from).collect();
+    let mut corrupted = value.to_vec();
+    corrupted[body_at(value).unwrap()] = b'y';
+    *value = Bytes::from(corrupted);
+    let rows = rows.into_iter().map(StateRow::from).collect();
     store.write(group, checkpoint.header, Delta::whole(rows)).unwrap();
 }

@@ -8,7 +8,7 @@ use std::io::Write;
 use std::net::SocketAddr;
 use std::thread;
 
-use harness::{Cluster, Load, poll, raw};
+use harness::{TestCluster, TestLoad, poll, raw};
 use serde_json::Value;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
@@ -70,7 +70,7 @@ fn a_function_answers_a_call_and_consumes_a_queue() {
 #[test]
 fn waiting_calls_move_to_the_next_coordinator() {
     const CALLS: usize = 9;
-    Load::Idle.reserve();
+    TestLoad::Idle.reserve();
     let mut cluster = start("");
     let nodes = cluster.addresses();
     let calls = Vec::from_iter((0..CALLS).map(|number| {
@@ -89,8 +89,8 @@ fn waiting_calls_move_to_the_next_coordinator() {
 }
 
 /// A cluster with the function `work`, and further resources.
-fn start(resources: &str) -> Cluster {
-    let cluster = Cluster::start(3);
+fn start(resources: &str) -> TestCluster {
+    let cluster = TestCluster::start(3);
     let directory = cluster.directory();
     let mut zip = ZipWriter::new(File::create(directory.join("work.zip")).unwrap());
     zip.start_file("bootstrap", SimpleFileOptions::default().unix_permissions(0o755)).unwrap();

@@ -14,7 +14,7 @@ use std::path::Path;
 use std::process::{Child, Command};
 use std::time::Duration;
 
-use harness::{Cluster, Dev, Ports, millrace_command, poll, raw, root, run};
+use harness::{Dev, PortBlock, TestCluster, millrace_command, poll, raw, root, run};
 use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
@@ -58,12 +58,12 @@ struct WithStore {
     _dev: Dev,
     nodes: [SocketAddr; 3],
     _directory: TempDir,
-    _ports: Ports,
+    _ports: PortBlock,
 }
 
 impl WithStore {
     fn start(resources: &str) -> WithStore {
-        let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+        let (ports, directory) = (PortBlock::reserve().unwrap(), tempfile::tempdir().unwrap());
         let nodes = [0, 10, 20].map(|offset| ports.address(offset));
         let (dev, _) = Dev::start(directory.path(), nodes[0].port(), &[]);
         apply(nodes[0], directory.path(), resources);
@@ -76,7 +76,7 @@ struct Background(Child);
 
 impl Background {
     /// Its log goes to the cluster's directory, which a failed test keeps.
-    fn start(cluster: &Cluster, command: &mut Command) -> Background {
+    fn start(cluster: &TestCluster, command: &mut Command) -> Background {
         let log = fs::File::create(cluster.directory().join("command.log")).unwrap();
         Background(command.stderr(log).spawn().unwrap())
     }

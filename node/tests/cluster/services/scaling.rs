@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use harness::root::query;
-use harness::{Cluster, Load, poll, raw};
+use harness::{TestCluster, TestLoad, poll, raw};
 use serde_json::{Value, json};
 
 use super::{Background, LIMIT, command, millrace};
@@ -16,8 +16,8 @@ const PACE: Duration = Duration::from_millis(500);
 
 #[test]
 fn an_alarm_starts_workers() {
-    Load::Idle.reserve();
-    let cluster = Cluster::start_with(3, &["--scaling-template=workers=processes"]);
+    TestLoad::Idle.reserve();
+    let cluster = TestCluster::start_with(3, &["--scaling-template=workers=processes"]);
     let nodes = cluster.addresses();
     let alarm = json!({
         "AlarmName": "busy",

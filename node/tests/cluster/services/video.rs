@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use harness::Cluster;
-use node_media::write::{self, Block, Track, TrackKind};
+use harness::TestCluster;
+use node_media::write::{self, ClusterBlock, HeaderTrack, TrackKind};
 
 use super::millrace;
 
@@ -12,7 +12,7 @@ const FRAMES: u64 = 5;
 
 #[test]
 fn a_clip_has_all_frames_after_the_node_of_the_camera_dies() {
-    let mut cluster = Cluster::start(3);
+    let mut cluster = TestCluster::start(3);
     let nodes = cluster.addresses();
     let [recording, clip] = ["door.mkv", "door.mp4"].map(|name| cluster.directory().join(name));
     fs::write(&recording, matroska()).unwrap();
@@ -29,14 +29,14 @@ fn a_clip_has_all_frames_after_the_node_of_the_camera_dies() {
 
 /// H.264 in fragments of one second.
 fn matroska() -> Vec<u8> {
-    let mut file = write::header(&[Track {
+    let mut file = write::header(&[HeaderTrack {
         codec_id: "V_MPEG4/ISO/AVC",
         codec_private: b"\0\0\0\x01\x67\x42\0\x1e\0\0\x01\x68\xce".to_vec(),
         kind: TrackKind::Video { width: 2, height: 2 },
     }]);
     for fragment in 0..FRAGMENTS {
         let frames = Vec::from_iter((0..FRAMES).map(|index| frame(fragment * FRAMES + index)));
-        let blocks = (0..).zip(&frames).map(|(index, data)| Block {
+        let blocks = (0..).zip(&frames).map(|(index, data)| ClusterBlock {
             track: 1,
             offset: 200 * index,
             is_key: index == 0,

@@ -1,14 +1,14 @@
 //! The largest record. It is longer than a segment of the log on a small disk.
 
 use harness::streams::{STREAM, call, until_active};
-use harness::{Cluster, Load};
+use harness::{TestCluster, TestLoad};
 use serde_json::json;
 
 #[test]
 fn a_record_that_exceeds_a_segment_outlasts_all_nodes() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let flags = ["--segment-bytes=4194304", "--unlimited-shards"];
-    let mut cluster = Cluster::start_with(3, &flags);
+    let mut cluster = TestCluster::start_with(3, &flags);
     let node = cluster.addresses()[0];
     let stream = json!({"StreamName": STREAM, "ShardCount": 1, "MaxRecordSizeInKiB": 10_240});
     call(node, "CreateStream", &stream);

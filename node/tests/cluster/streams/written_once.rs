@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use harness::streams::{STREAM, call, create_stream};
-use harness::{Cluster, Load};
+use harness::{TestCluster, TestLoad};
 use serde_json::{Value, json};
 
 /// The bytes of all files in and below a directory.
@@ -25,9 +25,9 @@ fn data(number: usize) -> String {
 
 #[test]
 fn records_in_linked_segments_outlast_all_nodes() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let flags = ["--segment-bytes=4194304", "--checkpoint-bytes=8388608", "--unlimited-shards"];
-    let mut cluster = Cluster::start_with(3, &flags);
+    let mut cluster = TestCluster::start_with(3, &flags);
     let node = cluster.addresses()[0];
     create_stream(node, 1);
     let count = 10_000;

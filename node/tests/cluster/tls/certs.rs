@@ -12,14 +12,14 @@ fn keys_are_secret_and_nothing_is_overwritten() {
     let dir = directory.path().join("made");
     let early = certs(&dir, &["node", "host"]).unwrap_err();
     assert!(early.contains("millrace certs ca"), "{early}");
-    let said = certs(&dir, &["ca", NAME]).unwrap();
-    assert!(said.contains("millrace certs node"), "{said}");
-    let said = certs(&dir, &["node", "host", "10.0.0.1"]).unwrap();
-    assert!(said.contains("--peer-tls-dir"), "{said}");
-    let said = certs(&dir, &["api", "*.example.com"]).unwrap();
-    assert!(said.contains("--api-tls-dir"), "{said}");
-    let said = certs(&dir, &["operator", "view"]).unwrap();
-    assert!(said.contains("--tls-dir"), "{said}");
+    let output = certs(&dir, &["ca", NAME]).unwrap();
+    assert!(output.contains("millrace certs node"), "{output}");
+    let output = certs(&dir, &["node", "host", "10.0.0.1"]).unwrap();
+    assert!(output.contains("--peer-tls-dir"), "{output}");
+    let output = certs(&dir, &["api", "*.example.com"]).unwrap();
+    assert!(output.contains("--api-tls-dir"), "{output}");
+    let output = certs(&dir, &["operator", "view"]).unwrap();
+    assert!(output.contains("--tls-dir"), "{output}");
     for key in ["ca.key", "host/tls.key", "api-_.example.com/tls.key", "view/tls.key"] {
         let mode = std::fs::metadata(dir.join(key)).unwrap().permissions().mode();
         assert_eq!(mode & 0o777, 0o600, "{key}");

@@ -3,15 +3,15 @@
 use std::path::Path;
 use std::time::Duration;
 
-use harness::{Authority, Cluster, INSECURE, poll};
-use raft::env::{Env, Net, Stream};
+use harness::{Authority, INSECURE, TestCluster, poll};
+use raft::env::{Env, Net, NetStream};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use super::stranger::Stranger;
 use super::{Secure, smoke};
 
 /// New files take effect within seconds.
-const RELOAD_LIMIT: Duration = Duration::from_secs(30);
+const RELOAD_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// From nodes without certificates to nodes that ask for them, one after the other.
 #[test]
@@ -19,7 +19,7 @@ fn a_running_cluster_changes_over_to_certificates() {
     let Secure { mut cluster, authority, operator } = Secure::describe();
     cluster.restart(&[0, 1, 2]);
     smoke(&cluster, 0);
-    let directories: Vec<_> = (0..3).map(|i| authority.node(&Cluster::host(i))).collect();
+    let directories: Vec<_> = (0..3).map(|i| authority.node(&TestCluster::host(i))).collect();
     // The first round allows both TLS and plain connections, the second one TLS only.
     for variables in [&[INSECURE][..], &[]] {
         cluster.set_environment(variables);
@@ -33,7 +33,7 @@ fn a_running_cluster_changes_over_to_certificates() {
     let secure = Secure { cluster, authority, operator };
     let status = secure.status(0);
     assert_eq!(status["nodes"].as_array().map(Vec::len), Some(3));
-    assert_eq!(secure.cluster.admin_says(0, "/status").0, 403);
+    assert_eq!(secure.cluster.admin_get(0, "/status").0, 403);
 }
 
 /// An authority is replaced: nodes that go on must take the new one for good, too.
@@ -42,7 +42,7 @@ async fn new_certificates_take_effect_without_a_restart() {
     let Secure { mut cluster, authority: _authority, operator } = Secure::start();
     let expiry = expiry(&cluster, &operator).await;
     let next = Authority::new(&cluster.directory().join("next"), super::NAME);
-    let new = next.node(&Cluster::host(2));
+    let new = next.node(&TestCluster::host(2));
     let certificates = cluster.directory().join("certificates");
     let both = [certificates.join("ca.crt"), next.directory().join("ca.crt")]
         .map(|path| std::fs::read_to_string(path).unwrap())
@@ -59,25 +59,25 @@ async fn new_certificates_take_effect_without_a_restart() {
         let since = log.get(logged..).unwrap_or_default();
         since.contains("no connection to node").then_some(())
     };
-    poll::until(RELOAD_LIMIT, "the node to be rejected", rejected).unwrap();
+    poll::until(RELOAD_TIMEOUT, "the node to be rejected", rejected).unwrap();
     assert!(!cluster.is_ready(2));
     for i in 0..2 {
-        std::fs::write(certificates.join(Cluster::host(i)).join("ca.crt"), &both).unwrap();
+        std::fs::write(certificates.join(TestCluster::host(i)).join("ca.crt"), &both).unwrap();
     }
     cluster.await_launched(2);
     smoke(&cluster, 2);
 
     // What does not fit together is not used, and that is said.
-    let first = certificates.join(Cluster::host(0));
+    let first = certificates.join(TestCluster::host(0));
     std::fs::write(first.join("tls.key"), "no key").unwrap();
-    let told = || cluster.log(0).contains("the old ones stay in use").then_some(());
-    poll::until(RELOAD_LIMIT, "the node to reject the files", told).unwrap();
+    let is_logged = || cluster.log(0).contains("the old ones stay in use").then_some(());
+    poll::until(RELOAD_TIMEOUT, "the node to reject the files", is_logged).unwrap();
     assert_eq!(self::expiry(&cluster, &operator).await, expiry);
 }
 
 /// When the first node's certificate expires, by its own metrics.
-async fn expiry(cluster: &Cluster, operator: &Path) -> f64 {
-    let net = Stranger::showing(operator);
+async fn expiry(cluster: &TestCluster, operator: &Path) -> f64 {
+    let net = Stranger::with_certificate(operator);
     let admin = cluster.admin(0).to_string();
     let page = get(&*net, &admin, "/metrics").await.unwrap();
     let value =
@@ -90,7 +90,7 @@ async fn expiry(cluster: &Cluster, operator: &Path) -> f64 {
 
 /// The whole answer to a GET, as text.
 pub(super) async fn get(net: &dyn Net, address: &str, path: &str) -> std::io::Result<String> {
-    let mut stream: Box<dyn Stream> = net.connect_node(address).await?;
+    let mut stream: Box<dyn NetStream> = net.connect_node(address).await?;
     let request = format!("GET {path} HTTP/1.1\r\nhost: {address}\r\nconnection: close\r\n\r\n");
     stream.write_all(request.as_bytes()).await?;
     let mut answer = String::new();

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use prost::Message;
-use raft::env::{Net, Stream};
+use raft::env::{Net, NetStream};
 use raft::peers::pb::{Frame, Frames, Open, Opened};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
@@ -32,7 +32,7 @@ pub(super) async fn call(net: &dyn Net, server: &str, open: &Open, frame: Frame)
     tokio::time::timeout(TIMEOUT, asking).await.expect("an answer in time")
 }
 
-async fn connect(net: &dyn Net, server: &str, open: &Open) -> Option<(Box<dyn Stream>, Opened)> {
+async fn connect(net: &dyn Net, server: &str, open: &Open) -> Option<(Box<dyn NetStream>, Opened)> {
     let mut stream = net.connect_node(server).await.ok()?;
     stream.write_all(PREFACE).await.ok()?;
     write(&mut stream, open).await?;
@@ -43,13 +43,13 @@ async fn connect(net: &dyn Net, server: &str, open: &Open) -> Option<(Box<dyn St
     Some((stream, opened))
 }
 
-async fn write(stream: &mut Box<dyn Stream>, message: &impl Message) -> Option<()> {
+async fn write(stream: &mut Box<dyn NetStream>, message: &impl Message) -> Option<()> {
     stream.write_u32(message.encoded_len() as u32).await.ok()?;
     stream.write_all(&message.encode_to_vec()).await.ok()?;
     stream.flush().await.ok()
 }
 
-async fn read<M: Message + Default>(stream: &mut Box<dyn Stream>) -> Option<M> {
+async fn read<M: Message + Default>(stream: &mut Box<dyn NetStream>) -> Option<M> {
     let mut message = vec![0; stream.read_u32().await.ok()? as usize];
     stream.read_exact(&mut message).await.unwrap();
     Some(M::decode(&message[..]).unwrap())

@@ -28,7 +28,7 @@ struct Third {
 impl Third {
     async fn start() -> Third {
         let secure = Secure::start();
-        let net = Stranger::showing(&secure.node_directory(2));
+        let net = Stranger::with_certificate(&secure.node_directory(2));
         let server = secure.cluster.peer(0).to_string();
         let identity = std::fs::read(secure.cluster.data(1).join("node.json")).unwrap();
         let identity: serde_json::Value = serde_json::from_slice(&identity).unwrap();
@@ -45,7 +45,7 @@ impl Third {
 
     /// Opens a stream with this node id and address. Returns the rejection, or an empty string.
     async fn open(&self, number: &str, address: &str) -> String {
-        let net = Stranger::showing(&self.secure.node_directory(2));
+        let net = Stranger::with_certificate(&self.secure.node_directory(2));
         let server = self.secure.cluster.peer(0).to_string();
         let open = self.opening(number, address);
         direct::open(&*net, &server, &open).await.unwrap().rejection
@@ -53,7 +53,7 @@ impl Third {
 
     /// Whether a call about a group that does not exist is answered, on the node's own stream.
     async fn is_answered(&self, body: Body) -> bool {
-        let net = Stranger::showing(&self.secure.node_directory(2));
+        let net = Stranger::with_certificate(&self.secure.node_directory(2));
         let server = self.secure.cluster.peer(0).to_string();
         let frame = Frame { call: 1, group: 77, body: Some(body) };
         let open = self.opening("3", &self.third);

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use harness::{Authority, Cluster, millrace_command, poll, run};
+use harness::{Authority, TestCluster, millrace_command, poll, run};
 
 mod certs;
 mod change;
@@ -19,7 +19,7 @@ const LIMIT: Duration = Duration::from_secs(60);
 
 /// Three nodes with certificates, an authority, and the directory of an operator's certificate.
 struct Secure {
-    cluster: Cluster,
+    cluster: TestCluster,
     authority: Authority,
     operator: PathBuf,
 }
@@ -28,7 +28,7 @@ impl Secure {
     fn start() -> Secure {
         let mut secure = Secure::describe();
         for i in 0..3 {
-            let directory = secure.authority.node(&Cluster::host(i));
+            let directory = secure.authority.node(&TestCluster::host(i));
             secure.cluster.certify(i, &directory);
         }
         secure.cluster.restart(&[0, 1, 2]);
@@ -37,7 +37,7 @@ impl Secure {
 
     /// The nodes have no certificates yet, and do not run.
     fn describe() -> Secure {
-        let cluster = Cluster::describe_apart(3);
+        let cluster = TestCluster::describe_on_separate_hosts(3);
         let authority = Authority::new(&cluster.directory().join("certificates"), NAME);
         let operator = authority.operator("operate");
         Secure { cluster, authority, operator }
@@ -45,17 +45,17 @@ impl Secure {
 
     /// The directory of node `i`'s certificate.
     fn node_directory(&self, i: usize) -> PathBuf {
-        self.authority.directory().join(Cluster::host(i))
+        self.authority.directory().join(TestCluster::host(i))
     }
 
     /// `millrace status` of node `i`, as JSON.
     fn status(&self, i: usize) -> serde_json::Value {
         let server = self.cluster.peer(i).to_string();
-        let said = millrace(
+        let output = millrace(
             &["status", "--wait", "--output", "json", "--server", &server],
             &self.operator,
         );
-        serde_json::from_str(&said.unwrap()).unwrap()
+        serde_json::from_str(&output.unwrap()).unwrap()
     }
 }
 
@@ -66,7 +66,7 @@ fn millrace(arguments: &[&str], certificate: &Path) -> Result<String, String> {
 }
 
 /// A message through the cluster.
-fn smoke(cluster: &Cluster, i: usize) {
+fn smoke(cluster: &TestCluster, i: usize) {
     let endpoint = cluster.endpoint(i);
     run(millrace_command().args(["smoke", "--endpoint", &endpoint])).unwrap();
 }
@@ -89,8 +89,8 @@ fn a_cluster_with_certificates_works_and_obeys_operators() {
         poll::until(LIMIT, "the catalog's leader to change", moved).unwrap();
     }
     let retry = ["cluster", "--server", &server, "retry", "catalog"];
-    let said = millrace(&retry, &secure.operator).unwrap_err();
-    assert!(said.contains("no replica of catalog was quarantined"), "{said}");
+    let output = millrace(&retry, &secure.operator).unwrap_err();
+    assert!(output.contains("no replica of catalog was quarantined"), "{output}");
     millrace(&["cluster", "--server", &server, "verify"], &secure.operator).unwrap();
     let admin = secure.cluster.admin(1).to_string();
     millrace(&["status", "--admin", &admin], &secure.operator).unwrap();

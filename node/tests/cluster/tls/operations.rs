@@ -80,29 +80,32 @@ async fn without_a_certificate_of_the_cluster_nothing_is_learned() {
     let strangers = [
         ("plain HTTP", Stranger::plain()),
         ("no certificate", Stranger::anonymous()),
-        ("a foreign node", Stranger::showing(&foreign.node("127.0.0.1"))),
-        ("a foreign operator", Stranger::showing(&foreign.operator("backup"))),
-        ("an expired certificate", Stranger::showing(expired(&secure.authority).path())),
+        ("a foreign node", Stranger::with_certificate(&foreign.node("127.0.0.1"))),
+        ("a foreign operator", Stranger::with_certificate(&foreign.operator("backup"))),
+        ("an expired certificate", Stranger::with_certificate(expired(&secure.authority).path())),
     ];
     let (peer, admin) = (secure.cluster.peer(0).to_string(), secure.cluster.admin(0).to_string());
     let pages: Vec<&str> =
         PAGES.split(" (\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
     assert!(pages.contains(&"/status"), "{pages:?}");
-    for (who, net) in strangers {
-        assert_eq!(direct::open(&*net, &peer, &Open::default()).await, None, "{who}");
+    for (caller, net) in strangers {
+        assert_eq!(direct::open(&*net, &peer, &Open::default()).await, None, "{caller}");
         for path in [PEERS, ADMIN, BACKUP].into_iter().flat_map(operations) {
             let rejected = call(net.clone(), &peer, &path).await.unwrap_err();
             // The connection ends: there is no answer of the service, not even a rejection.
-            assert!(std::error::Error::source(&rejected).is_some(), "{who}, {path}: {rejected:?}");
-            assert!(!format!("{rejected:?}").contains(&id), "{who}, {path}: {rejected:?}");
+            assert!(
+                std::error::Error::source(&rejected).is_some(),
+                "{caller}, {path}: {rejected:?}"
+            );
+            assert!(!format!("{rejected:?}").contains(&id), "{caller}, {path}: {rejected:?}");
         }
         for page in &pages {
             let answer = get(&*net, &admin, page).await;
             let text = answer.unwrap_or_default();
-            assert!(!text.contains(&id) && !text.contains("127.0.0.2"), "{who}, {page}: {text}");
-            let is_told = text.starts_with("HTTP/1.1 200");
-            let is_health = page.starts_with("/health/") && who == "plain HTTP";
-            assert_eq!(is_told, is_health, "{who}, {page}: {text}");
+            assert!(!text.contains(&id) && !text.contains("127.0.0.2"), "{caller}, {page}: {text}");
+            let is_served = text.starts_with("HTTP/1.1 200");
+            let is_health = page.starts_with("/health/") && caller == "plain HTTP";
+            assert_eq!(is_served, is_health, "{caller}, {page}: {text}");
         }
     }
 }
@@ -124,14 +127,14 @@ fn role_of(path: &str) -> &'static str {
 async fn each_operation_needs_its_role() {
     let secure = Secure::start();
     let server = secure.cluster.peer(0).to_string();
-    let refusal = |role: &str| format!("this call needs a certificate with the role {role}");
+    let rejection = |role: &str| format!("this call needs a certificate with the role {role}");
     for (role, directory) in [
         ("view", secure.authority.operator("view")),
         ("operate", secure.operator.clone()),
         ("backup", secure.authority.operator("backup")),
         ("node", secure.node_directory(1)),
     ] {
-        let net = Stranger::showing(&directory);
+        let net = Stranger::with_certificate(&directory);
         for path in [PEERS, ADMIN, BACKUP].into_iter().flat_map(operations) {
             let needed = role_of(&path);
             // An empty transfer is one of the catalog, which nodes forward.
@@ -141,17 +144,17 @@ async fn each_operation_needs_its_role() {
             let denied = denied.filter(|status| status.code() == Code::PermissionDenied);
             let message = denied.map(|status| status.message().to_owned());
             if !is_allowed {
-                assert_eq!(message, Some(refusal(needed)), "{role}, {path}");
+                assert_eq!(message, Some(rejection(needed)), "{role}, {path}");
             } else if needed == "node" {
                 // An empty message names no cluster, which is denied too.
-                assert_ne!(message, Some(refusal(needed)), "{role}, {path}");
+                assert_ne!(message, Some(rejection(needed)), "{role}, {path}");
             } else {
                 assert_eq!(message, None, "{role}, {path}");
             }
         }
         if role != "node" {
             let opened = direct::open(&*net, &server, &Open::default()).await;
-            assert_eq!(opened.unwrap().rejection, refusal("node"));
+            assert_eq!(opened.unwrap().rejection, rejection("node"));
         }
     }
 }
@@ -160,7 +163,7 @@ async fn each_operation_needs_its_role() {
 async fn a_node_may_ask_only_for_what_nodes_pass_on() {
     let secure = Secure::start();
     let server = secure.cluster.peer(0).to_string();
-    let net = Stranger::showing(&secure.node_directory(1));
+    let net = Stranger::with_certificate(&secure.node_directory(1));
     let mut admin = AdminClient::new(raft::peers::connect(net, &server).await.unwrap());
     let is_denied = |rejected: Status| rejected.code() == Code::PermissionDenied;
     let of_a_queue = TransferRequest { group: 77, node: 2 };

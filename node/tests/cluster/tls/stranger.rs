@@ -4,7 +4,7 @@ use std::io;
 use std::path::Path;
 use std::sync::Arc;
 
-use raft::env::{BoxFuture, Env, Listener, Net, Stream};
+use raft::env::{BoxFuture, Env, Listener, Net, NetStream};
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::client::danger::{
     HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
@@ -33,7 +33,7 @@ impl Stranger {
     }
 
     /// Shows the certificate in a directory, whatever it is worth.
-    pub(super) fn showing(directory: &Path) -> Arc<Stranger> {
+    pub(super) fn with_certificate(directory: &Path) -> Arc<Stranger> {
         let read = |name| std::fs::read(directory.join(name)).unwrap();
         let chain = CertificateDer::pem_slice_iter(&read("tls.crt")).collect::<Result<_, _>>();
         let key = PrivateKeyDer::from_pem_slice(&read("tls.key")).unwrap();
@@ -60,7 +60,7 @@ impl Stranger {
 }
 
 impl Net for Stranger {
-    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn NetStream>>> {
         self.net.connect(address)
     }
 
@@ -68,7 +68,10 @@ impl Net for Stranger {
         self.net.bind(address)
     }
 
-    fn connect_node<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+    fn connect_node<'a>(
+        &'a self,
+        address: &'a str,
+    ) -> BoxFuture<'a, io::Result<Box<dyn NetStream>>> {
         Box::pin(async move {
             let stream = self.net.connect(address).await?;
             let Some(tls) = &self.tls else {
@@ -76,7 +79,7 @@ impl Net for Stranger {
             };
             let name = ServerName::try_from("localhost").unwrap();
             let stream = TlsConnector::from(tls.clone()).connect(name, stream).await?;
-            Ok(Box::new(stream) as Box<dyn Stream>)
+            Ok(Box::new(stream) as Box<dyn NetStream>)
         })
     }
 }

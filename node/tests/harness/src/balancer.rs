@@ -33,11 +33,15 @@ struct Shared {
 impl Balancer {
     /// Balances between `nodes`, connection by connection.
     pub async fn start(listen: SocketAddr, nodes: Vec<SocketAddr>) -> Self {
-        Self::losing(listen, nodes, 0).await
+        Self::start_lossy(listen, nodes, 0).await
     }
 
     /// As [`Balancer::start`], and of every `lose_every` replies one never arrives.
-    pub async fn losing(listen: SocketAddr, nodes: Vec<SocketAddr>, lose_every: usize) -> Self {
+    pub async fn start_lossy(
+        listen: SocketAddr,
+        nodes: Vec<SocketAddr>,
+        lose_every: usize,
+    ) -> Self {
         let listener = TcpListener::bind(listen).await.expect("the port is reserved");
         let counter = AtomicUsize::default;
         let shared = Arc::new(Shared {
@@ -70,11 +74,11 @@ impl Drop for Balancer {
 
 async fn accept(listener: TcpListener, shared: Arc<Shared>) {
     while let Ok((client, _)) = listener.accept().await {
-        tokio::spawn(carry(client, shared.clone()));
+        tokio::spawn(relay(client, shared.clone()));
     }
 }
 
-async fn carry(client: TcpStream, shared: Arc<Shared>) {
+async fn relay(client: TcpStream, shared: Arc<Shared>) {
     let Some(node) = shared.connect().await else {
         return;
     };

@@ -4,7 +4,7 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::cluster::Cluster;
+use super::cluster::TestCluster;
 use super::process::millrace_command;
 
 /// The authority of a cluster, as `millrace certs` makes it.
@@ -61,23 +61,23 @@ pub fn run(command: &mut Command) -> Result<String, String> {
     }
 }
 
-impl Cluster {
-    /// The host of node `i` in [`Cluster::describe_apart`].
+impl TestCluster {
+    /// The host of node `i` in [`TestCluster::describe_on_separate_hosts`].
     pub fn host(i: usize) -> String {
         format!("127.0.0.{}", i + 1)
     }
 
     /// Nodes that do not run yet, each on a host of its own.
-    pub fn describe_apart(size: usize) -> Self {
+    pub fn describe_on_separate_hosts(size: usize) -> Self {
         let mut cluster = Self::describe_only(size);
         for (i, node) in cluster.nodes.iter_mut().enumerate() {
             let last = u8::try_from(i + 1).expect("a small number");
             let host = IpAddr::from(Ipv4Addr::new(127, 0, 0, last));
-            let there = |address: SocketAddr| SocketAddr::new(host, address.port());
-            node.move_to([there(node.api), there(node.peer), there(node.admin)]);
+            let on_host = |address: SocketAddr| SocketAddr::new(host, address.port());
+            node.move_to([on_host(node.api), on_host(node.peer), on_host(node.admin)]);
             node.set_flag("--advertise", Some(&Self::host(i)));
         }
-        cluster.tell_seeds();
+        cluster.update_seeds();
         cluster
     }
 

@@ -8,17 +8,17 @@ use aws_sdk_sqs::config::timeout::TimeoutConfig;
 use aws_sdk_sqs::config::{BehaviorVersion, Credentials, Region};
 use aws_sdk_sqs::{Client, Config};
 
-const CONNECT_LIMIT: Duration = Duration::from_secs(3);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// A client of `endpoint` with time for any long poll.
 pub fn client(endpoint: &str) -> Client {
-    client_within(endpoint, Duration::from_secs(30), Duration::from_secs(60))
+    client_with_timeout(endpoint, Duration::from_secs(30), Duration::from_secs(60))
 }
 
 /// A client that gives an attempt and a whole call, with its retries, so much time.
-pub fn client_within(endpoint: &str, attempt: Duration, call: Duration) -> Client {
+pub fn client_with_timeout(endpoint: &str, attempt: Duration, call: Duration) -> Client {
     let limits = TimeoutConfig::builder()
-        .connect_timeout(CONNECT_LIMIT)
+        .connect_timeout(CONNECT_TIMEOUT)
         .operation_attempt_timeout(attempt)
         .operation_timeout(call)
         .build();

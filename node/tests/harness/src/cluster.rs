@@ -6,15 +6,15 @@ use std::time::Duration;
 
 use tempfile::TempDir;
 
-use super::ports::Ports;
-use super::process::{Process, Release};
-use super::status::{self, Leader};
-use super::{Load, poll, target};
+use super::ports::PortBlock;
+use super::process::{NodeProcess, Release};
+use super::status::{self, QueueLeader};
+use super::{TestLoad, poll, target};
 
 /// How long a cluster may take to be born, or a restarted node to catch up.
-const READY_LIMIT: Duration = Duration::from_secs(60);
+const READY_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a group may be without a leader.
-const LEADER_LIMIT: Duration = Duration::from_secs(30);
+const LEADER_TIMEOUT: Duration = Duration::from_secs(30);
 /// Clusters to try when a stranger takes one of our ports before we do.
 const ATTEMPTS: usize = 3;
 const LOG_LINES: usize = 60;
@@ -22,31 +22,31 @@ const PORTS_PER_NODE: usize = 3;
 
 /// A cluster of real processes. Dropping it kills them; if the test is failing, it prints the ends
 /// of their logs and leaves their directory in place.
-pub struct Cluster {
-    pub(super) nodes: Vec<Process>,
+pub struct TestCluster {
+    pub(super) nodes: Vec<NodeProcess>,
     /// The peer listeners of those that founded it.
     pub(super) founders: Vec<SocketAddr>,
     directory: Option<TempDir>,
-    ports: Ports,
+    ports: PortBlock,
 }
 
-impl Cluster {
+impl TestCluster {
     /// Starts `size` nodes and waits until all are ready.
     pub fn start(size: usize) -> Self {
         Self::start_with(size, &[])
     }
 
-    /// As [`Cluster::start`], each node with further flags.
+    /// As [`TestCluster::start`], each node with further flags.
     pub fn start_with(size: usize, flags: &[&str]) -> Self {
         Self::start_as(Release::Current, size, flags)
     }
 
-    /// As [`Cluster::start_with`], in `enforce` mode with the credentials of [`crate::root`].
+    /// As [`TestCluster::start_with`], in `enforce` mode with the credentials of [`crate::root`].
     pub fn start_enforcing(size: usize, flags: &[&str]) -> Self {
         Self::start_with(size, &[&["--auth", "enforce"], flags].concat())
     }
 
-    /// As [`Cluster::start_with`], with a version of Millrace.
+    /// As [`TestCluster::start_with`], with a version of Millrace.
     pub fn start_as(release: Release, size: usize, flags: &[&str]) -> Self {
         for attempt in 1.. {
             let mut cluster = Self::describe(size, flags);
@@ -62,7 +62,7 @@ impl Cluster {
         unreachable!("the last attempt returns or panics")
     }
 
-    /// As [`Cluster::start_with`], each node on a disk of its own of so many bytes.
+    /// As [`TestCluster::start_with`], each node on a disk of its own of so many bytes.
     pub fn start_on_disks(size: usize, bytes: u64, flags: &[&str]) -> Self {
         let mut cluster = Self::describe(size, flags);
         let nodes = std::mem::take(&mut cluster.nodes).into_iter();
@@ -77,8 +77,8 @@ impl Cluster {
     }
 
     fn describe(size: usize, flags: &[&str]) -> Self {
-        Load::Light.reserve();
-        let ports = Ports::reserve().expect("loopback has free ports");
+        TestLoad::Light.reserve();
+        let ports = PortBlock::reserve().expect("loopback has free ports");
         let directory = tempfile::Builder::new()
             .prefix("cluster-")
             .tempdir_in(target::tmp())
@@ -90,7 +90,7 @@ impl Cluster {
         let nodes = (0..size)
             .map(|i| {
                 let addresses = [address(i, 0), address(i, 1), address(i, 2)];
-                Process::new(i + 1, directory.path(), addresses, &peers).with(flags)
+                NodeProcess::new(i + 1, directory.path(), addresses, &peers).with(flags)
             })
             .collect();
         Self { nodes, founders: peers, directory: Some(directory), ports }
@@ -108,7 +108,7 @@ impl Cluster {
         let i = self.nodes.len();
         let addresses = self.addresses_of(i, 0);
         let directory = self.directory.as_ref().expect("it goes last").path();
-        self.nodes.push(Process::new(i + 1, directory, addresses, &self.founders).with(flags));
+        self.nodes.push(NodeProcess::new(i + 1, directory, addresses, &self.founders).with(flags));
         i
     }
 
@@ -120,12 +120,12 @@ impl Cluster {
 
     pub(super) fn await_ready(&mut self, i: usize) -> Result<(), String> {
         let node = &mut self.nodes[i];
-        let what = format!("node {} to be ready", i + 1);
-        poll::until(READY_LIMIT, &what, || {
+        let description = format!("node {} to be ready", i + 1);
+        poll::until(READY_TIMEOUT, &description, || {
             if node.is_ready() {
                 return Some(Ok(()));
             }
-            (!node.runs()).then(|| Err(format!("node {} ended", i + 1)))
+            (!node.is_running()).then(|| Err(format!("node {} ended", i + 1)))
         })?
     }
 
@@ -176,19 +176,19 @@ impl Cluster {
     /// has no leader until somebody gives it something to do, which this does.
     pub fn leader_of(&mut self, queue: &str) -> usize {
         let nodes = &mut self.nodes;
-        poll::until(LEADER_LIMIT, &format!("a leader of {queue}"), || {
-            let running: Vec<bool> = nodes.iter_mut().map(Process::runs).collect();
-            let asked = nodes.iter().zip(&running).filter(|(_, runs)| **runs);
+        poll::until(LEADER_TIMEOUT, &format!("a leader of {queue}"), || {
+            let running: Vec<bool> = nodes.iter_mut().map(NodeProcess::is_running).collect();
+            let running_nodes = nodes.iter().zip(&running).filter(|(_, runs)| **runs);
             let mut is_parked = true;
-            for (node, _) in asked.clone() {
+            for (node, _) in running_nodes.clone() {
                 match status::leader_of(node.admin, queue) {
-                    Some(Leader::Node(id)) if running.get(id - 1) == Some(&true) => {
+                    Some(QueueLeader::Node(id)) if running.get(id - 1) == Some(&true) => {
                         return Some(id - 1);
                     }
-                    told => is_parked &= told == Some(Leader::Parked),
+                    reported => is_parked &= reported == Some(QueueLeader::Parked),
                 }
             }
-            if let Some((node, _)) = asked.clone().next().filter(|_| is_parked) {
+            if let Some((node, _)) = running_nodes.clone().next().filter(|_| is_parked) {
                 status::purge(node.api, queue);
             }
             None
@@ -198,7 +198,7 @@ impl Cluster {
 
     /// Kills node `i` with SIGKILL.
     pub fn kill(&mut self, i: usize) {
-        assert!(self.nodes[i].runs(), "node {} ended by itself", i + 1);
+        assert!(self.nodes[i].is_running(), "node {} ended by itself", i + 1);
         self.nodes[i].kill().expect("our own child can be killed");
     }
 
@@ -219,7 +219,7 @@ impl Cluster {
     }
 }
 
-impl Drop for Cluster {
+impl Drop for TestCluster {
     fn drop(&mut self) {
         for node in &mut self.nodes {
             // A node that cannot be killed is reported by its own drop.

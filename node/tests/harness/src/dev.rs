@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use rustix::process::{Pid, Signal, kill_process};
 
-use crate::{Load, millrace_command, poll};
+use crate::{TestLoad, millrace_command, poll};
 
 const LIMIT: Duration = Duration::from_secs(60);
 
@@ -20,7 +20,7 @@ pub struct Dev {
 impl Dev {
     /// Starts it on a port, its output in `directory`, and waits until it says that it is ready.
     pub fn start(directory: &Path, port: u16, arguments: &[&str]) -> (Dev, String) {
-        Load::Light.reserve();
+        TestLoad::Light.reserve();
         let printed = directory.join("printed");
         let log = File::options().create(true).append(true).open(directory.join("log"));
         let child = millrace_command()

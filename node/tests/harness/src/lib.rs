@@ -1,6 +1,6 @@
 //! Clusters of real processes, for the tests in `node/tests`.
 //!
-//! [`Cluster`] starts, kills and restarts nodes. [`Balancer`] stands in front of them as a load
+//! [`TestCluster`] starts, kills and restarts nodes. [`Balancer`] stands in front of them as a load
 //! balancer would. [`client()`] makes SDK clients, and [`raw()`] sends what no SDK would.
 //! [`traffic`] keeps a queue busy and checks what its clients saw.
 
@@ -12,8 +12,8 @@ mod certificates;
 mod client;
 mod cluster;
 mod dev;
-mod hands;
 mod load;
+mod node_control;
 pub mod poll;
 mod ports;
 mod process;
@@ -28,12 +28,12 @@ pub mod traffic;
 
 pub use balancer::Balancer;
 pub use certificates::{Authority, certs, run};
-pub use client::{client, client_within};
-pub use cluster::Cluster;
+pub use client::{client, client_with_timeout};
+pub use cluster::TestCluster;
 pub use dev::Dev;
-pub use load::Load;
-pub use ports::Ports;
+pub use load::TestLoad;
+pub use ports::PortBlock;
 pub use process::{FAILOVER, INSECURE, Release, millrace_command};
-pub use raw::{Answer, raw, send_raw};
+pub use raw::{RawResponse, raw, send_raw};
 pub use shared::SharedCluster;
 pub use tls_proxy::TlsProxy;

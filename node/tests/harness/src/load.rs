@@ -23,7 +23,7 @@ thread_local! {
 
 /// How much CPU time a test needs.
 #[derive(Clone, Copy, Debug)]
-pub enum Load {
+pub enum TestLoad {
     /// It waits for a timer nearly all the time.
     Idle = 1,
     /// It starts a few nodes and makes calls one at a time. This is the default.
@@ -34,7 +34,7 @@ pub enum Load {
     Heavy = 8,
 }
 
-impl Load {
+impl TestLoad {
     /// Waits until the machine has room for this test. Call it before starting a cluster: only a
     /// test's first call counts.
     pub fn reserve(self) {

@@ -11,20 +11,20 @@ const INTERVAL_MAX: Duration = Duration::from_millis(250);
 /// After `limit`, a sentence with `what` was waited for.
 pub fn until<T>(
     limit: Duration,
-    what: &str,
-    mut ask: impl FnMut() -> Option<T>,
+    description: &str,
+    mut check: impl FnMut() -> Option<T>,
 ) -> Result<T, String> {
     let began = Instant::now();
     loop {
-        let asked = Instant::now();
-        if let Some(answer) = ask() {
+        let polled_at = Instant::now();
+        if let Some(answer) = check() {
             return Ok(answer);
         }
         if began.elapsed() >= limit {
-            return Err(format!("waited {limit:?} in vain for {what}"));
+            return Err(format!("waited {limit:?} in vain for {description}"));
         }
         // An expensive question must not take the CPU from the nodes that are to answer it.
-        std::thread::sleep(asked.elapsed().clamp(INTERVAL_MIN, INTERVAL_MAX));
+        std::thread::sleep(polled_at.elapsed().clamp(INTERVAL_MIN, INTERVAL_MAX));
     }
 }
 

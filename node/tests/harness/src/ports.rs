@@ -20,12 +20,12 @@ const EPHEMERAL_DEFAULT: u16 = 32_768;
 static SEARCHES: AtomicU32 = AtomicU32::new(0);
 
 /// A block of ports; free for others once dropped.
-pub struct Ports {
+pub struct PortBlock {
     first: u16,
     _lock: File,
 }
 
-impl Ports {
+impl PortBlock {
     /// Takes a block in which nobody listens.
     pub fn reserve() -> std::io::Result<Self> {
         let directory = std::env::temp_dir().join("millrace-test-ports");
@@ -68,7 +68,7 @@ fn ephemeral_start() -> u16 {
 
 #[test]
 fn blocks_do_not_overlap() {
-    let (a, b) = (Ports::reserve().unwrap(), Ports::reserve().unwrap());
+    let (a, b) = (PortBlock::reserve().unwrap(), PortBlock::reserve().unwrap());
     assert!(a.first.abs_diff(b.first) >= BLOCK);
     assert_eq!(a.address(3).port(), a.first + 3);
 }

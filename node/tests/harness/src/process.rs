@@ -58,17 +58,17 @@ impl Release {
     }
 }
 
-/// A file that reaches the limit of [`Process::limit_files`] is to be an error, as a full disk is,
+/// A file that reaches the limit of [`NodeProcess::limit_files`] is to be an error, as a full disk is,
 /// and not the end by a signal. What a shell ignores, the program that takes its place ignores as
 /// well.
 const IGNORING_FILE_LIMIT: &str = r#"trap '' XFSZ; exec "$0" "$@""#;
 
 /// How long a node may take to stop when asked politely.
-const STOP_LIMIT: Duration = Duration::from_secs(20);
-const PROBE_LIMIT: Duration = Duration::from_secs(2);
+const STOP_TIMEOUT: Duration = Duration::from_secs(20);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// One node of a cluster, running or not.
-pub(crate) struct Process {
+pub(crate) struct NodeProcess {
     pub(crate) api: SocketAddr,
     pub(crate) peer: SocketAddr,
     pub(crate) admin: SocketAddr,
@@ -85,7 +85,7 @@ pub(crate) struct Process {
     child: Option<Child>,
 }
 
-impl Process {
+impl NodeProcess {
     /// Describes a node; it does not run yet.
     pub(crate) fn new(
         id: usize,
@@ -281,7 +281,7 @@ impl Process {
     }
 
     /// Waits until it ends by itself.
-    pub(crate) fn await_end(&mut self, limit: Duration) -> Result<ExitStatus, String> {
+    pub(crate) fn await_exit(&mut self, limit: Duration) -> Result<ExitStatus, String> {
         let child = self.child.as_mut().ok_or("the node does not run")?;
         let status = poll::until(limit, "a node to end", || child.try_wait().ok().flatten())?;
         self.child = None;
@@ -300,17 +300,17 @@ impl Process {
     /// Asks it to stop with SIGTERM and waits until it has.
     pub(crate) fn terminate(&mut self) -> Result<ExitStatus, String> {
         self.signal(Signal::TERM)?;
-        self.await_end(STOP_LIMIT)
+        self.await_exit(STOP_TIMEOUT)
     }
 
     /// Whether it was started and has not ended.
-    pub(crate) fn runs(&mut self) -> bool {
+    pub(crate) fn is_running(&mut self) -> bool {
         self.child.as_mut().is_some_and(|child| matches!(child.try_wait(), Ok(None)))
     }
 
     /// Whether it says that it takes requests.
     pub(crate) fn is_ready(&self) -> bool {
-        ask(self.admin, "/health/ready").is_ok_and(|answer| answer.starts_with("200 "))
+        admin_get(self.admin, "/health/ready").is_ok_and(|answer| answer.starts_with("200 "))
     }
 
     /// Its log of all its lives.
@@ -326,7 +326,7 @@ impl Process {
     }
 }
 
-impl Drop for Process {
+impl Drop for NodeProcess {
     fn drop(&mut self) {
         if let Err(error) = self.kill() {
             eprintln!("could not kill a node: {error}");
@@ -335,9 +335,9 @@ impl Drop for Process {
 }
 
 /// A GET to an admin port; the answer begins with its status code.
-fn ask(admin: SocketAddr, path: &str) -> io::Result<String> {
-    let mut stream = TcpStream::connect_timeout(&admin, PROBE_LIMIT)?;
-    stream.set_read_timeout(Some(PROBE_LIMIT))?;
+fn admin_get(admin: SocketAddr, path: &str) -> io::Result<String> {
+    let mut stream = TcpStream::connect_timeout(&admin, PROBE_TIMEOUT)?;
+    stream.set_read_timeout(Some(PROBE_TIMEOUT))?;
     write!(stream, "GET {path} HTTP/1.1\r\nhost: {admin}\r\nconnection: close\r\n\r\n")?;
     let mut answer = String::new();
     stream.read_to_string(&mut answer)?;

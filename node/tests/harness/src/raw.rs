@@ -5,11 +5,11 @@ use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
 /// Longer than a node's patience.
-const ANSWER_LIMIT: Duration = Duration::from_secs(30);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A whole HTTP/1.1 response.
 #[derive(Debug)]
-pub struct Answer {
+pub struct RawResponse {
     /// The status code.
     pub status: u16,
     /// Status line and headers, in lower case.
@@ -18,7 +18,7 @@ pub struct Answer {
     pub body: String,
 }
 
-impl Answer {
+impl RawResponse {
     fn parse(bytes: &[u8]) -> io::Result<Self> {
         let text = String::from_utf8_lossy(bytes);
         let (head, body) = text.split_once("\r\n\r\n").ok_or(io::ErrorKind::InvalidData)?;
@@ -38,20 +38,20 @@ pub fn raw(
     path: &str,
     headers: &[(&str, &str)],
     body: &[u8],
-) -> io::Result<Answer> {
+) -> io::Result<RawResponse> {
     let mut request = format!("{method} {path} HTTP/1.1\r\nhost: {to}\r\nconnection: close\r\n");
     request += &format!("content-length: {}\r\n", body.len());
     for (name, value) in headers {
         request += &format!("{name}: {value}\r\n");
     }
     request += "\r\n";
-    Answer::parse(&send_raw(to, &[request.as_bytes(), body].concat())?)
+    RawResponse::parse(&send_raw(to, &[request.as_bytes(), body].concat())?)
 }
 
 /// Sends these bytes, whatever they are, and returns all that comes back.
 pub fn send_raw(to: SocketAddr, bytes: &[u8]) -> io::Result<Vec<u8>> {
-    let mut stream = TcpStream::connect_timeout(&to, ANSWER_LIMIT)?;
-    stream.set_read_timeout(Some(ANSWER_LIMIT))?;
+    let mut stream = TcpStream::connect_timeout(&to, RESPONSE_TIMEOUT)?;
+    stream.set_read_timeout(Some(RESPONSE_TIMEOUT))?;
     // A server may answer and close before it has read everything.
     let written = stream.write_all(bytes);
     let mut answer = Vec::new();
@@ -65,8 +65,8 @@ pub fn send_raw(to: SocketAddr, bytes: &[u8]) -> io::Result<Vec<u8>> {
 
 #[test]
 fn answers_are_taken_apart() {
-    let answer = Answer::parse(b"HTTP/1.1 503 Unavailable\r\nX-A: B\r\n\r\nbody").unwrap();
+    let answer = RawResponse::parse(b"HTTP/1.1 503 Unavailable\r\nX-A: B\r\n\r\nbody").unwrap();
     assert_eq!((answer.status, answer.body.as_str()), (503, "body"));
     assert!(answer.head.contains("x-a: b"));
-    assert!(Answer::parse(b"SSH-2.0").is_err());
+    assert!(RawResponse::parse(b"SSH-2.0").is_err());
 }

@@ -10,7 +10,7 @@ use aws_sigv4::sign::v4::SigningParams;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
-use crate::{Answer, raw};
+use crate::{RawResponse, raw};
 
 /// The root user's access key id.
 pub const ACCESS_KEY_ID: &str = "MILLRACETESTROOTKEY1";
@@ -31,10 +31,10 @@ pub fn sign_in(client: &mut Command) -> &mut Command {
 }
 
 /// Credentials, as the environment variables that clients read.
-pub type Keys = [(&'static str, String); 3];
+pub type TestCredentials = [(&'static str, String); 3];
 
 /// The credentials in a result of IAM or STS.
-pub fn keys(issued: &Value) -> Keys {
+pub fn keys(issued: &Value) -> TestCredentials {
     let text = |member: &str| issued[member].as_str().unwrap_or_default().to_owned();
     [
         ("AWS_ACCESS_KEY_ID", text("AccessKeyId")),
@@ -44,7 +44,7 @@ pub fn keys(issued: &Value) -> Keys {
 }
 
 /// Creates a user whose inline policy `rights` has these statements.
-pub fn create_user(node: SocketAddr, name: &str, statements: &Value) -> Keys {
+pub fn create_user(node: SocketAddr, name: &str, statements: &Value) -> TestCredentials {
     let user = ("UserName", name);
     let policy = json!({ "Version": "2012-10-17", "Statement": statements }).to_string();
     query(node, "iam", "CreateUser", &[user]);
@@ -73,7 +73,7 @@ pub(crate) fn post(
     service: &str,
     headers: &[(&str, &str)],
     body: &str,
-) -> Answer {
+) -> RawResponse {
     let identity = Credentials::new(ACCESS_KEY_ID, SECRET, None, None, "tests").into();
     let params = SigningParams::builder()
         .identity(&identity)

@@ -5,30 +5,30 @@ use std::sync::{Arc, Weak};
 
 use parking_lot::Mutex;
 
-use crate::{Cluster, Load};
+use crate::{TestCluster, TestLoad};
 
 /// The reference is weak because statics are never dropped: the nodes would outlive the tests.
-static RUNNING: Mutex<Weak<Cluster>> = Mutex::new(Weak::new());
+static RUNNING: Mutex<Weak<TestCluster>> = Mutex::new(Weak::new());
 
 /// Three nodes with default settings, which other tests use too. A test must give its resources
 /// names of their own, and must not stop or disturb a node.
-pub struct SharedCluster(Arc<Cluster>);
+pub struct SharedCluster(Arc<TestCluster>);
 
 impl SharedCluster {
     /// Joins the tests that use the cluster, or starts it. The last one to leave stops it.
     pub fn join() -> Self {
-        Load::Light.reserve();
+        TestLoad::Light.reserve();
         let mut running = RUNNING.lock();
-        let cluster = running.upgrade().unwrap_or_else(|| Arc::new(Cluster::start(3)));
+        let cluster = running.upgrade().unwrap_or_else(|| Arc::new(TestCluster::start(3)));
         *running = Arc::downgrade(&cluster);
         Self(cluster)
     }
 }
 
 impl Deref for SharedCluster {
-    type Target = Cluster;
+    type Target = TestCluster;
 
-    fn deref(&self) -> &Cluster {
+    fn deref(&self) -> &TestCluster {
         &self.0
     }
 }

@@ -9,7 +9,7 @@ use super::raw;
 
 /// Who leads a queue's group.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Leader {
+pub(crate) enum QueueLeader {
     /// The node with this number.
     Node(usize),
     /// Nobody, because nobody uses the queue.
@@ -17,7 +17,7 @@ pub(crate) enum Leader {
 }
 
 /// Who leads `queue`'s group, as the node behind `admin` sees it; none if nobody is known to.
-pub(crate) fn leader_of(admin: SocketAddr, queue: &str) -> Option<Leader> {
+pub(crate) fn leader_of(admin: SocketAddr, queue: &str) -> Option<QueueLeader> {
     let out = millrace_command()
         .args(["status", "--output", "json", "--admin", &admin.to_string()])
         .output()
@@ -25,16 +25,16 @@ pub(crate) fn leader_of(admin: SocketAddr, queue: &str) -> Option<Leader> {
     leader_in(&serde_json::from_slice(&out.stdout).ok()?, queue)
 }
 
-fn leader_in(status: &Value, queue: &str) -> Option<Leader> {
-    let ours = |group: &&Value| {
+fn leader_in(status: &Value, queue: &str) -> Option<QueueLeader> {
+    let is_match = |group: &&Value| {
         group["queue"].as_str().and_then(|full| full.rsplit('/').next()) == Some(queue)
     };
-    let group = status["groups"].as_array()?.iter().find(ours)?;
+    let group = status["groups"].as_array()?.iter().find(is_match)?;
     if group["parked"] == true {
-        return Some(Leader::Parked);
+        return Some(QueueLeader::Parked);
     }
     let leader = usize::try_from(group["leader"].as_u64()?).ok();
-    leader.filter(|id| *id > 0).map(Leader::Node)
+    leader.filter(|id| *id > 0).map(QueueLeader::Node)
 }
 
 /// Purges a queue that has no messages, so that it gets a leader.
@@ -55,8 +55,8 @@ fn finds_the_group_of_a_queue() {
         {"id": 3, "kind": "queue", "queue": "000000000000/us-east-1/headless", "leader": null},
         {"id": 4, "kind": "queue", "queue": "000000000000/us-east-1/unused", "parked": true},
     ]});
-    assert_eq!(leader_in(&status, "orders"), Some(Leader::Node(2)));
-    assert_eq!(leader_in(&status, "unused"), Some(Leader::Parked));
+    assert_eq!(leader_in(&status, "orders"), Some(QueueLeader::Node(2)));
+    assert_eq!(leader_in(&status, "unused"), Some(QueueLeader::Parked));
     assert_eq!(leader_in(&status, "headless"), None);
     assert_eq!(leader_in(&status, "absent"), None);
 }

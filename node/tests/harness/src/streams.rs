@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::{Answer, poll, root};
+use crate::{RawResponse, poll, root};
 
 /// The name of the stream.
 pub const STREAM: &str = "orders";
-const ACTIVE_LIMIT: Duration = Duration::from_secs(60);
+const ACTIVE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Creates [`STREAM`] and waits until it is active.
 pub fn create_stream(node: SocketAddr, shards: usize) {
@@ -24,7 +24,7 @@ pub fn until_active(node: SocketAddr) {
         let status = &summary["StreamDescriptionSummary"]["StreamStatus"];
         (status == "ACTIVE").then_some(())
     };
-    poll::until(ACTIVE_LIMIT, "the stream to be active", is_active).unwrap();
+    poll::until(ACTIVE_TIMEOUT, "the stream to be active", is_active).unwrap();
 }
 
 /// Calls Kinesis.
@@ -36,7 +36,7 @@ pub fn call(node: SocketAddr, operation: &str, input: &Value) -> Value {
 }
 
 /// Calls an operation of a JSON protocol as the root user. It may fail.
-pub fn post(node: SocketAddr, protocol: &str, target: &str, input: &Value) -> Answer {
+pub fn post(node: SocketAddr, protocol: &str, target: &str, input: &Value) -> RawResponse {
     let headers = [("content-type", protocol), ("x-amz-target", target)];
     let (service, _) = target.split_once('_').unwrap();
     root::post(node, &service.to_lowercase(), &headers, &input.to_string())

@@ -39,14 +39,14 @@ impl TlsProxy {
         let tls = TlsAcceptor::from(Arc::new(config));
         let accepting = tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                tokio::spawn(carry(tls.clone(), stream, node));
+                tokio::spawn(relay(tls.clone(), stream, node));
             }
         });
         Self { endpoint: format!("https://{listen}"), authority: path, accepting }
     }
 
     /// A client that is to use this proxy alone.
-    pub fn told_to(&self, mut client: Command) -> Command {
+    pub fn configure_client(&self, mut client: Command) -> Command {
         client
             .arg(&self.endpoint)
             .env("AWS_CA_BUNDLE", &self.authority)
@@ -67,7 +67,7 @@ impl Drop for TlsProxy {
     }
 }
 
-async fn carry(tls: TlsAcceptor, stream: TcpStream, node: SocketAddr) {
+async fn relay(tls: TlsAcceptor, stream: TcpStream, node: SocketAddr) {
     // A client that breaks off is its own business.
     let Ok(stream) = tls.accept(stream).await else {
         return;

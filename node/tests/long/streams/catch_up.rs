@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use harness::streams::{STREAM, call, create_stream};
-use harness::{Cluster, Load, poll, raw};
+use harness::{TestCluster, TestLoad, poll, raw};
 use serde_json::json;
 
 const MIB: u64 = 1 << 20;
@@ -11,9 +11,10 @@ const LIMIT: Duration = Duration::from_secs(120);
 
 #[test]
 fn a_follower_receives_only_what_it_missed() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let (all_mib, missed_mib) = (24, 8);
-    let mut cluster = Cluster::start_with(3, &["--unlimited-shards", "--checkpoint-bytes=524288"]);
+    let mut cluster =
+        TestCluster::start_with(3, &["--unlimited-shards", "--checkpoint-bytes=524288"]);
     create_stream(cluster.addresses()[0], 1);
     put(&cluster, all_mib - missed_mib);
     cluster.await_caught_up();
@@ -24,10 +25,10 @@ fn a_follower_receives_only_what_it_missed() {
     put(&cluster, missed_mib);
     (0..2).for_each(|node| cluster.await_purge(node, STREAM, last + 2));
 
-    let sent = |cluster: &Cluster| {
+    let sent = |cluster: &TestCluster| {
         [0, 1].map(|node| cluster.metric(node, "millrace_snapshot_sent_bytes_total"))
     };
-    let (before, begun) = (sent(&cluster), Instant::now());
+    let (before, started) = (sent(&cluster), Instant::now());
     cluster.restart(&[2]);
     cluster.await_purge(2, STREAM, last + 2);
     cluster.await_caught_up();
@@ -37,7 +38,7 @@ fn a_follower_receives_only_what_it_missed() {
         "missed {missed_mib} of {all_mib} MiB; received {} + {} KiB in {:.1?}",
         first >> 10,
         second >> 10,
-        begun.elapsed()
+        started.elapsed()
     );
     assert!((missed_mib * MIB * 9 / 10..missed_mib * MIB * 3 / 2).contains(&(first + second)));
     cluster.kill(2);
@@ -53,7 +54,7 @@ fn data() -> String {
 }
 
 /// Checks and counts the records, through the third node.
-fn read_all(cluster: &Cluster) -> u64 {
+fn read_all(cluster: &TestCluster) -> u64 {
     let (node, data, mut count) = (cluster.addresses()[2], data(), 0);
     let start = json!({
         "StreamName": STREAM,
@@ -74,7 +75,7 @@ fn read_all(cluster: &Cluster) -> u64 {
 }
 
 /// Writes through the first node, which may have to wait for a new leader.
-fn put(cluster: &Cluster, mib: u64) {
+fn put(cluster: &TestCluster, mib: u64) {
     let record = json!({"PartitionKey": "k", "Data": data()});
     let body = json!({"StreamName": STREAM, "Records": vec![record; 64]}).to_string();
     let headers = [

@@ -7,7 +7,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use harness::streams::{STREAM, call};
-use harness::{Cluster, Load, millrace_command, poll, run};
+use harness::{TestCluster, TestLoad, millrace_command, poll, run};
 use serde_json::{Value, json};
 
 const LIMIT: Duration = Duration::from_secs(120);
@@ -21,10 +21,10 @@ const PAUSE: Duration = Duration::from_millis(500);
 
 #[test]
 fn shards_follow_the_load() {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     // Merges of the quiet shards would offset the splits, so they are switched on later.
     let flags = ["--split-after-seconds", "1", "--merge-after-seconds", "3600"];
-    let mut cluster = Cluster::start_with(3, &flags);
+    let mut cluster = TestCluster::start_with(3, &flags);
     let nodes = cluster.addresses();
     call(nodes[0], "CreateStream", &json!({ "StreamName": STREAM }));
     poll::until(LIMIT, "the first shards", || (open(nodes[1]) == AT_FIRST).then_some(())).unwrap();

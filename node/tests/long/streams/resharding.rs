@@ -5,14 +5,14 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use harness::streams::{STREAM, call, create_stream, until_active};
-use harness::{Cluster, Load};
+use harness::{TestCluster, TestLoad};
 use serde_json::{Value, json};
 
 #[test]
 fn a_stream_doubles_and_halves_without_a_failed_put() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let counts = [100, 200, 100, 75];
-    let mut cluster = Cluster::start_with(3, &["--unlimited-shards"]);
+    let mut cluster = TestCluster::start_with(3, &["--unlimited-shards"]);
     let node = cluster.addresses()[0];
     create_stream(node, counts[0]);
     for count in &counts[1..] {

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use harness::{Cluster, Load, millrace_command, run};
+use harness::{TestCluster, TestLoad, millrace_command, run};
 use serde_json::Value;
 
 /// Records of 1 KiB. A shard writes a checkpoint after at most 32 MiB, so this makes several.
@@ -12,8 +12,8 @@ const UNCOUNTED_MAX: u64 = 4 * 500;
 
 #[test]
 fn three_nodes_write_little_more_than_three_copies() {
-    Load::Heavy.reserve();
-    let cluster = Cluster::start_with(3, &["--unlimited-shards"]);
+    TestLoad::Heavy.reserve();
+    let cluster = TestCluster::start_with(3, &["--unlimited-shards"]);
     let before = written_bytes(&cluster);
     let mut bench = millrace_command();
     bench.args("bench kinesis-put --batch 500 --seconds 10 --output json --endpoint".split(' '));
@@ -29,7 +29,7 @@ fn three_nodes_write_little_more_than_three_copies() {
     assert!((3_072 * records..3_800 * (records + uncounted)).contains(&written));
 }
 
-fn written_bytes(cluster: &Cluster) -> u64 {
+fn written_bytes(cluster: &TestCluster) -> u64 {
     let of_node = |node| {
         let io = fs::read_to_string(format!("/proc/{}/io", cluster.pid(node))).unwrap();
         let bytes = io.lines().find_map(|line| line.strip_prefix("write_bytes: "));

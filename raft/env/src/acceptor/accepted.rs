@@ -16,21 +16,21 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::sync::OwnedSemaphorePermit;
 
 use super::EvictionSignal;
-use super::connection::{Connection, Metered};
+use super::connection::{ConnectionMeter, MeteredStream};
 use crate::tls::ServerTls;
-use crate::{BoxFuture, Caller, Net, Stream};
+use crate::{BoxFuture, ConnectionCaller, Net, NetStream};
 
 /// An accepted connection. It holds a connection slot until it is dropped.
-pub struct Accepted {
-    stream: Box<dyn Stream>,
+pub struct AcceptedConnection {
+    stream: Box<dyn NetStream>,
     address: Option<IpAddr>,
-    caller: Caller,
-    connection: Connection,
-    crowd: EvictionSignal,
+    caller: ConnectionCaller,
+    connection: ConnectionMeter,
+    eviction_signal: EvictionSignal,
     preface: Option<Preface>,
     /// A byte that was peeked, and is returned by the next read.
     first: Option<u8>,
-    _place: OwnedSemaphorePermit,
+    _slot: OwnedSemaphorePermit,
 }
 
 /// The bytes that a client must still send before its connection counts as active.
@@ -39,33 +39,33 @@ struct Preface {
     overdue: BoxFuture<'static, ()>,
 }
 
-impl Accepted {
+impl AcceptedConnection {
     pub(super) fn new(
-        stream: Box<dyn Stream>,
+        stream: Box<dyn NetStream>,
         address: Option<IpAddr>,
-        connection: Connection,
-        crowd: EvictionSignal,
-        place: OwnedSemaphorePermit,
-    ) -> Accepted {
-        Accepted {
-            stream: Box::new(Metered::new(stream, connection.clone())),
+        connection: ConnectionMeter,
+        eviction_signal: EvictionSignal,
+        slot: OwnedSemaphorePermit,
+    ) -> AcceptedConnection {
+        AcceptedConnection {
+            stream: Box::new(MeteredStream::new(stream, connection.clone())),
             address,
             connection,
-            caller: Caller::Unauthenticated,
-            crowd,
+            caller: ConnectionCaller::Unauthenticated,
+            eviction_signal,
             preface: None,
             first: None,
-            _place: place,
+            _slot: slot,
         }
     }
 
     /// Signals when this connection's slot is needed.
     pub fn eviction_signal(&self) -> EvictionSignal {
-        self.crowd.clone()
+        self.eviction_signal.clone()
     }
 
     /// The accounting of this connection's memory.
-    pub fn connection(&self) -> &Connection {
+    pub fn connection(&self) -> &ConnectionMeter {
         &self.connection
     }
 
@@ -75,7 +75,7 @@ impl Accepted {
     }
 
     /// The caller's identity; unauthenticated before [`AcceptedConnection::identified`].
-    pub fn caller(&self) -> &Caller {
+    pub fn caller(&self) -> &ConnectionCaller {
         &self.caller
     }
 
@@ -99,9 +99,13 @@ impl Accepted {
     ///
     /// # Errors
     /// If the handshake fails.
-    pub async fn identified(self, net: &dyn Net, limit: Duration) -> io::Result<Accepted> {
+    pub async fn identified(
+        self,
+        net: &dyn Net,
+        limit: Duration,
+    ) -> io::Result<AcceptedConnection> {
         let accepted = self.with_handshake(limit, |stream, _| net.identify(stream)).await?;
-        if !matches!(accepted.caller, Caller::Unauthenticated) {
+        if !matches!(accepted.caller, ConnectionCaller::Unauthenticated) {
             accepted.connection.exempt();
         }
         Ok(accepted)
@@ -112,10 +116,14 @@ impl Accepted {
     ///
     /// # Errors
     /// If the handshake fails.
-    pub async fn encrypted(self, tls: &ServerTls, limit: Duration) -> io::Result<Accepted> {
+    pub async fn encrypted(
+        self,
+        tls: &ServerTls,
+        limit: Duration,
+    ) -> io::Result<AcceptedConnection> {
         let handshake = |stream, first| async move {
             let stream = tls.accept(stream, first).await?;
-            Ok((stream, Caller::Unrestricted))
+            Ok((stream, ConnectionCaller::Unrestricted))
         };
         self.with_handshake(limit, handshake).await
     }
@@ -124,48 +132,48 @@ impl Accepted {
     async fn with_handshake<F>(
         self,
         limit: Duration,
-        handshake: impl FnOnce(Box<dyn Stream>, Option<u8>) -> F,
-    ) -> io::Result<Accepted>
+        handshake: impl FnOnce(Box<dyn NetStream>, Option<u8>) -> F,
+    ) -> io::Result<AcceptedConnection>
     where
-        F: Future<Output = io::Result<(Box<dyn Stream>, Caller)>>,
+        F: Future<Output = io::Result<(Box<dyn NetStream>, ConnectionCaller)>>,
     {
-        let crowd = self.eviction_signal();
+        let eviction_signal = self.eviction_signal();
         let (stream, caller) = tokio::select! {
             // A completed handshake wins over an eviction.
             biased;
             with_handshake = handshake(self.stream, self.first) => with_handshake?,
             () = self.connection.eviction().cancelled() => return Err(ErrorKind::TimedOut.into()),
-            _ = tokio::time::timeout(limit, crowd.evicted()) => {
+            _ = tokio::time::timeout(limit, eviction_signal.evicted()) => {
                 return Err(ErrorKind::TimedOut.into());
             }
         };
-        Ok(Accepted {
+        Ok(AcceptedConnection {
             stream,
             address: self.address,
             caller,
             connection: self.connection,
-            crowd,
+            eviction_signal,
             preface: self.preface,
             first: None,
-            _place: self._place,
+            _slot: self._slot,
         })
     }
 
     /// Makes reads fail unless the client sends `bytes` within `limit`, and before its slot is
     /// needed.
     #[must_use]
-    pub fn expect_preface(mut self, bytes: usize, limit: Duration) -> Accepted {
-        let crowd = self.eviction_signal();
+    pub fn expect_preface(mut self, bytes: usize, limit: Duration) -> AcceptedConnection {
+        let eviction_signal = self.eviction_signal();
         let overdue = async move {
             // The timeout and an eviction both end the wait.
-            let _ = tokio::time::timeout(limit, crowd.evicted()).await;
+            let _ = tokio::time::timeout(limit, eviction_signal.evicted()).await;
         };
         self.preface = Some(Preface { bytes, overdue: overdue.boxed() });
         self
     }
 }
 
-impl AsyncRead for Accepted {
+impl AsyncRead for AcceptedConnection {
     fn poll_read(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
@@ -194,7 +202,7 @@ impl AsyncRead for Accepted {
     }
 }
 
-impl AsyncWrite for Accepted {
+impl AsyncWrite for AcceptedConnection {
     fn poll_write(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,

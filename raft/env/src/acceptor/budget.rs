@@ -14,7 +14,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
-use super::lobby::{Lobby, Ticket};
+use super::unverified::{PoolTicket, UnverifiedPool};
 
 /// The limit of a small share. A larger one must leave more of the budget free, and is evicted
 /// first.
@@ -24,7 +24,7 @@ pub const BUFFER_BYTES_MAX: usize = 128 << 10;
 /// The smallest budget fits a few of the largest bodies.
 const BYTES_MIN: usize = 64 << 20;
 const BYTES_MAX: usize = 1 << 30;
-const STRANGERS_BYTES_MIN: usize = 16 << 20;
+const ANONYMOUS_BYTES_MIN: usize = 16 << 20;
 /// The pause of a share that waits for evicted ones to be dropped.
 pub(super) const RETRY_PAUSE: Duration = Duration::from_millis(5);
 
@@ -36,68 +36,68 @@ pub(super) const SMALL_FACTOR: usize = 15;
 pub(super) const CONNECTION_FACTOR: usize = 31;
 
 /// The memory and the connections of one port.
-pub struct Budget {
+pub struct PortBudget {
     bytes_max: usize,
     pub(super) connections_max: usize,
-    pub(super) strangers: Lobby,
-    pub(super) claimants: Lobby,
+    pub(super) anonymous: UnverifiedPool,
+    pub(super) claimants: UnverifiedPool,
     /// The bytes that all accounts hold together. `connections` is the same sum for connections.
     bytes: AtomicUsize,
     connections: AtomicUsize,
-    accounts: Mutex<BTreeMap<String, Weak<Account>>>,
+    accounts: Mutex<BTreeMap<String, Weak<AccountBudget>>>,
 }
 
 /// What one account holds. It exists while the account has a connection.
-pub(super) struct Account {
+pub(super) struct AccountBudget {
     pub(super) id: String,
-    budget: Arc<Budget>,
+    budget: Arc<PortBudget>,
     bytes: AtomicUsize,
     connections: AtomicUsize,
     /// Asks the account's longest idle connection to close.
-    pub(super) crowded: Notify,
+    pub(super) over_limit: Notify,
 }
 
 /// A part of a [`PortBudget`], released on drop. The default belongs to no budget.
 #[derive(Default)]
-pub struct Share {
-    pub(super) payer: Payer,
+pub struct MemoryShare {
+    pub(super) owner: ShareOwner,
     bytes: usize,
 }
 
 #[derive(Default)]
-pub(super) enum Payer {
+pub(super) enum ShareOwner {
     #[default]
     Nobody,
-    Stranger(Arc<Budget>, Ticket),
-    Claimant(Arc<Budget>, Ticket),
-    Account(Arc<Account>),
+    Anonymous(Arc<PortBudget>, PoolTicket),
+    Claimant(Arc<PortBudget>, PoolTicket),
+    Account(Arc<AccountBudget>),
 }
 
-impl Budget {
+impl PortBudget {
     /// A budget of a quarter of the node's memory, from 64 MiB to 1 GiB.
-    pub fn new(connections_max: usize, memory_limit_bytes: Option<u64>) -> Arc<Budget> {
+    pub fn new(connections_max: usize, memory_limit_bytes: Option<u64>) -> Arc<PortBudget> {
         let quarter = memory_limit_bytes.and_then(|bytes| usize::try_from(bytes / 4).ok());
         let bytes_max = quarter.unwrap_or(BYTES_MAX).clamp(BYTES_MIN, BYTES_MAX);
-        Arc::new(Budget {
+        Arc::new(PortBudget {
             bytes_max,
             connections_max,
-            strangers: Lobby::new(STRANGERS_BYTES_MIN.max(bytes_max / 8)),
-            claimants: Lobby::new(bytes_max / 8 * 3),
+            anonymous: UnverifiedPool::new(ANONYMOUS_BYTES_MIN.max(bytes_max / 8)),
+            claimants: UnverifiedPool::new(bytes_max / 8 * 3),
             bytes: AtomicUsize::new(0),
             connections: AtomicUsize::new(0),
             accounts: Mutex::default(),
         })
     }
 
-    pub(super) fn account(self: &Arc<Self>, id: &str) -> Arc<Account> {
+    pub(super) fn account(self: &Arc<Self>, id: &str) -> Arc<AccountBudget> {
         let mut accounts = self.accounts.lock();
         accounts.get(id).and_then(Weak::upgrade).unwrap_or_else(|| {
-            let account = Arc::new(Account {
+            let account = Arc::new(AccountBudget {
                 id: id.to_owned(),
                 budget: self.clone(),
                 bytes: AtomicUsize::new(0),
                 connections: AtomicUsize::new(0),
-                crowded: Notify::new(),
+                over_limit: Notify::new(),
             });
             accounts.insert(id.to_owned(), Arc::downgrade(&account));
             account
@@ -108,11 +108,11 @@ impl Budget {
     /// can connect.
     fn free_bytes(&self) -> usize {
         let taken = self.bytes.load(Ordering::Relaxed) + self.claimants.bytes();
-        (self.bytes_max - self.strangers.bytes_max).saturating_sub(taken)
+        (self.bytes_max - self.anonymous.bytes_max).saturating_sub(taken)
     }
 }
 
-impl Account {
+impl AccountBudget {
     /// Whether the account may take `more` bytes. If not, one of its idle connections is asked to
     /// close.
     fn has_room(&self, more: usize, factor: usize) -> bool {
@@ -129,7 +129,7 @@ impl Account {
 
     fn is_within(&self, wanted: usize, limit: usize) -> bool {
         if wanted > limit {
-            self.crowded.notify_one();
+            self.over_limit.notify_one();
         }
         wanted <= limit
     }
@@ -140,7 +140,7 @@ impl Account {
     }
 }
 
-impl Drop for Account {
+impl Drop for AccountBudget {
     fn drop(&mut self) {
         let mut accounts = self.budget.accounts.lock();
         if accounts.get(&self.id).is_some_and(|account| account.strong_count() == 0) {
@@ -149,9 +149,9 @@ impl Drop for Account {
     }
 }
 
-impl Share {
-    pub(super) fn new(payer: Payer) -> Share {
-        Share { payer, bytes: 0 }
+impl MemoryShare {
+    pub(super) fn new(owner: ShareOwner) -> MemoryShare {
+        MemoryShare { owner, bytes: 0 }
     }
 
     /// The size of the share.
@@ -161,8 +161,8 @@ impl Share {
 
     /// The size beyond which the share can never grow.
     pub fn bytes_max(&self) -> usize {
-        let fits = |(lobby, _): (&Lobby, _)| lobby.bodies_bytes_max() - 2 * BUFFER_BYTES_MAX;
-        self.lobby().map_or(usize::MAX, fits)
+        let fits = |(pool, _): (&UnverifiedPool, _)| pool.bodies_bytes_max() - 2 * BUFFER_BYTES_MAX;
+        self.pool().map_or(usize::MAX, fits)
     }
 
     /// Grows the share, if the budget has room.
@@ -172,9 +172,9 @@ impl Share {
     }
 
     /// Like [`MemoryShare::grow`], but an unverified share waits for evictions. It has no timeout.
-    pub async fn grow_soon(&mut self, bytes: usize) -> bool {
+    pub async fn grow_or_wait(&mut self, bytes: usize) -> bool {
         while !self.grow(bytes) {
-            if self.lobby().is_none() || !self.make_room(bytes) {
+            if self.pool().is_none() || !self.make_room(bytes) {
                 return false;
             }
             Box::pin(tokio::time::sleep(RETRY_PAUSE)).await;
@@ -183,8 +183,8 @@ impl Share {
     }
 
     fn make_room(&self, more: usize) -> bool {
-        let large = self.lobby().filter(|_| self.bytes + more > SMALL_BYTES);
-        large.is_none_or(|(lobby, ticket)| lobby.make_room(ticket, more))
+        let large = self.pool().filter(|_| self.bytes + more > SMALL_BYTES);
+        large.is_none_or(|(pool, ticket)| pool.make_room(ticket, more))
     }
 
     /// Releases all bytes.
@@ -192,17 +192,17 @@ impl Share {
         self.resize(0, 0);
     }
 
-    pub(super) fn lobby(&self) -> Option<(&Lobby, &Ticket)> {
-        match &self.payer {
-            Payer::Stranger(budget, ticket) => Some((&budget.strangers, ticket)),
-            Payer::Claimant(budget, ticket) => Some((&budget.claimants, ticket)),
-            Payer::Nobody | Payer::Account(_) => None,
+    pub(super) fn pool(&self) -> Option<(&UnverifiedPool, &PoolTicket)> {
+        match &self.owner {
+            ShareOwner::Anonymous(budget, ticket) => Some((&budget.anonymous, ticket)),
+            ShareOwner::Claimant(budget, ticket) => Some((&budget.claimants, ticket)),
+            ShareOwner::Nobody | ShareOwner::Account(_) => None,
         }
     }
 
-    pub(super) fn account(&self) -> Option<&Arc<Account>> {
-        match &self.payer {
-            Payer::Account(account) => Some(account),
+    pub(super) fn account(&self) -> Option<&Arc<AccountBudget>> {
+        match &self.owner {
+            ShareOwner::Account(account) => Some(account),
             _ => None,
         }
     }
@@ -218,7 +218,7 @@ impl Share {
                 return false;
             }
             change([&account.bytes, &account.budget.bytes], from, to);
-        } else if self.lobby().is_some_and(|(lobby, ticket)| !lobby.resize(ticket, from, to)) {
+        } else if self.pool().is_some_and(|(pool, ticket)| !pool.resize(ticket, from, to)) {
             return false;
         }
         self.bytes = to;
@@ -226,7 +226,7 @@ impl Share {
     }
 }
 
-impl Drop for Share {
+impl Drop for MemoryShare {
     fn drop(&mut self) {
         self.release();
     }

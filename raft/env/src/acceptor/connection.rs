@@ -15,10 +15,11 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio_util::sync::CancellationToken;
 
 use super::budget::{
-    BUFFER_BYTES_MAX, Budget, CONNECTION_FACTOR, Payer, SMALL_BYTES, SMALL_FACTOR, Share, factor,
+    BUFFER_BYTES_MAX, CONNECTION_FACTOR, MemoryShare, PortBudget, SMALL_BYTES, SMALL_FACTOR,
+    ShareOwner, factor,
 };
-use super::lobby::Source;
-use crate::Stream;
+use super::unverified::ClientAddress;
+use crate::NetStream;
 
 /// The fixed charge for the task, the state of TLS and of HTTP, and one request in progress.
 const BASE_BYTES: usize = 32 << 10;
@@ -34,18 +35,18 @@ const ACKNOWLEDGEMENT_BYTES: usize = 256 << 10;
 
 /// Counts the memory of one connection. Clones share it.
 #[derive(Clone)]
-pub struct Connection(Arc<Shared>);
+pub struct ConnectionMeter(Arc<MeterShared>);
 
-struct Shared {
-    budget: Arc<Budget>,
-    source: Source,
+struct MeterShared {
+    budget: Arc<PortBudget>,
+    source: ClientAddress,
     evicted: CancellationToken,
-    state: Mutex<State>,
+    state: Mutex<MeterState>,
 }
 
 #[derive(Default)]
-struct State {
-    share: Share,
+struct MeterState {
+    share: MemoryShare,
     /// The bytes read since the last request ended.
     read_bytes: usize,
     /// The highest value of `read_bytes` so far, because buffers do not shrink.
@@ -56,25 +57,28 @@ struct State {
 }
 
 /// Bytes that count towards a connection until this is dropped.
-pub struct Charge {
-    connection: Connection,
+pub struct MemoryCharge {
+    connection: ConnectionMeter,
     bytes: usize,
 }
 
-impl Connection {
+impl ConnectionMeter {
     /// Opens an anonymous connection, if that pool has room. Its share covers a small first
     /// request.
-    pub(super) fn open(budget: &Arc<Budget>, address: Option<IpAddr>) -> Option<Connection> {
+    pub(super) fn open(
+        budget: &Arc<PortBudget>,
+        address: Option<IpAddr>,
+    ) -> Option<ConnectionMeter> {
         let source = address.map(|address| match address {
             IpAddr::V4(_) => address,
             IpAddr::V6(whole) => Ipv6Addr::from_bits(whole.to_bits() >> 64 << 64).into(),
         });
         let (budget, evicted) = (budget.clone(), CancellationToken::new());
-        let connection = Shared { budget, source, evicted, state: Mutex::default() };
-        let mut share = connection.stranger();
+        let connection = MeterShared { budget, source, evicted, state: Mutex::default() };
+        let mut share = connection.anonymous_share();
         share.grow(SMALL_BYTES).then(|| {
             connection.state.lock().share = share;
-            Connection(Arc::new(connection))
+            ConnectionMeter(Arc::new(connection))
         })
     }
 
@@ -84,68 +88,69 @@ impl Connection {
     }
 
     /// Completes when the connection's account needs an idle connection to close.
-    pub async fn crowded(&self) {
+    pub async fn account_over_limit(&self) {
         let account = self.0.state.lock().share.account().cloned();
         match account {
-            Some(account) => account.crowded.notified().await,
+            Some(account) => account.over_limit.notified().await,
             None => std::future::pending().await,
         }
     }
 
     /// Whether a caller on this connection has proved who it is.
     pub fn is_verified(&self) -> bool {
-        self.0.state.lock().share.lobby().is_none()
+        self.0.state.lock().share.pool().is_none()
     }
 
     /// Stops counting the connection. Nodes and operators are exempt from the budget.
     pub(super) fn exempt(&self) {
-        self.0.state.lock().replace(Share::default());
+        self.0.state.lock().replace(MemoryShare::default());
     }
 
     /// Returns an empty share in the same pool or account as the connection.
-    pub fn share(&self) -> Share {
-        match &self.0.state.lock().share.payer {
-            Payer::Nobody => Share::default(),
-            Payer::Stranger(..) => self.0.stranger(),
-            Payer::Claimant(..) => self.0.claimant(),
-            Payer::Account(account) => Share::new(Payer::Account(account.clone())),
+    pub fn share(&self) -> MemoryShare {
+        match &self.0.state.lock().share.owner {
+            ShareOwner::Nobody => MemoryShare::default(),
+            ShareOwner::Anonymous(..) => self.0.anonymous_share(),
+            ShareOwner::Claimant(..) => self.0.claimant_share(),
+            ShareOwner::Account(account) => MemoryShare::new(ShareOwner::Account(account.clone())),
         }
     }
 
     /// An empty share for a request that is not verified yet. `account` owns the key that it names.
-    pub fn share_for(&self, account: Option<&str>) -> Share {
+    pub fn share_for(&self, account: Option<&str>) -> MemoryShare {
         let Some(id) = account else {
-            return self.0.stranger();
+            return self.0.anonymous_share();
         };
         let mut state = self.0.state.lock();
         if let Some(account) = state.share.account().filter(|account| account.id == id) {
-            return Share::new(Payer::Account(account.clone()));
+            return MemoryShare::new(ShareOwner::Account(account.clone()));
         }
-        if matches!(state.share.payer, Payer::Stranger(..)) {
-            let mut share = self.0.claimant();
+        if matches!(state.share.owner, ShareOwner::Anonymous(..)) {
+            let mut share = self.0.claimant_share();
             if share.resize(state.share.bytes(), 0) {
                 state.replace(share);
             }
         }
-        self.0.claimant()
+        self.0.claimant_share()
     }
 
     /// Moves the connection and a request's body to the caller's account. Returns whether the
     /// account has room for them.
-    pub fn verify(&self, id: &str, body: &mut Share) -> bool {
-        let is_paid = |share: &Share| share.account().is_some_and(|account| account.id == id);
+    pub fn verify(&self, id: &str, body: &mut MemoryShare) -> bool {
+        let is_owned =
+            |share: &MemoryShare| share.account().is_some_and(|account| account.id == id);
         let mut state = self.0.state.lock();
-        if !is_paid(&state.share) {
+        if !is_owned(&state.share) {
             let account = self.0.budget.account(id);
-            let mut share = Share::new(Payer::Account(account.clone()));
+            let mut share = MemoryShare::new(ShareOwner::Account(account.clone()));
             if !account.may_connect() || !share.resize(state.verified_bytes(), SMALL_FACTOR) {
                 return false;
             }
             state.replace(share);
         }
         drop(state);
-        if !is_paid(body) {
-            let mut share = Share::new(Payer::Account(self.0.budget.account(id)));
+        if !is_owned(body) {
+            let mut share = MemoryShare::new(ShareOwner::Account(self.0.budget.account(id)));
             if !share.grow(body.bytes()) {
                 return false;
             }
@@ -155,7 +160,7 @@ impl Connection {
     }
 
     /// Counts the state of a stream, if there is room.
-    pub fn charge(&self, bytes: usize) -> Option<Charge> {
+    pub fn charge(&self, bytes: usize) -> Option<MemoryCharge> {
         self.charge_within(bytes, CONNECTION_FACTOR)
     }
 
@@ -165,7 +170,7 @@ impl Connection {
     }
 
     /// Counts a reply, if there is room. If a small reply does not fit, the connection is evicted.
-    pub fn charge_reply(&self, bytes: usize) -> Option<Charge> {
+    pub fn charge_reply(&self, bytes: usize) -> Option<MemoryCharge> {
         if bytes > ACKNOWLEDGEMENT_BYTES {
             return self.charge_within(bytes, factor(bytes));
         }
@@ -176,14 +181,14 @@ impl Connection {
         charge
     }
 
-    fn charge_within(&self, bytes: usize, factor: usize) -> Option<Charge> {
+    fn charge_within(&self, bytes: usize, factor: usize) -> Option<MemoryCharge> {
         let mut state = self.0.state.lock();
         state.charged_bytes += bytes;
-        if !state.settle(factor) {
+        if !state.update_share(factor) {
             state.charged_bytes -= bytes;
             return None;
         }
-        Some(Charge { connection: self.clone(), bytes })
+        Some(MemoryCharge { connection: self.clone(), bytes })
     }
 
     /// Records that only a body follows until [`ConnectionMeter::end_request`], as in HTTP/1.
@@ -199,7 +204,7 @@ impl Connection {
 
     fn takes_turns(&self) -> bool {
         let state = self.0.state.lock();
-        state.share.lobby().is_some() && !state.is_in_body
+        state.share.pool().is_some() && !state.is_in_body
     }
 
     fn note_read(&self, bytes: usize) -> bool {
@@ -207,31 +212,31 @@ impl Connection {
         state.read_bytes = state.read_bytes.saturating_add(bytes);
         let bytes_max = if state.is_in_body { BUFFER_BYTES_MAX } else { WINDOW_BYTES };
         state.buffer_bytes = state.buffer_bytes.max(state.read_bytes.min(bytes_max));
-        state.settle(CONNECTION_FACTOR)
+        state.update_share(CONNECTION_FACTOR)
     }
 }
 
-impl Shared {
-    fn stranger(&self) -> Share {
-        let ticket = self.budget.strangers.ticket(self.source, self.evicted.clone());
-        Share::new(Payer::Stranger(self.budget.clone(), ticket))
+impl MeterShared {
+    fn anonymous_share(&self) -> MemoryShare {
+        let ticket = self.budget.anonymous.ticket(self.source, self.evicted.clone());
+        MemoryShare::new(ShareOwner::Anonymous(self.budget.clone(), ticket))
     }
 
-    fn claimant(&self) -> Share {
+    fn claimant_share(&self) -> MemoryShare {
         let ticket = self.budget.claimants.ticket(self.source, self.evicted.clone());
-        Share::new(Payer::Claimant(self.budget.clone(), ticket))
+        MemoryShare::new(ShareOwner::Claimant(self.budget.clone(), ticket))
     }
 }
 
-impl State {
+impl MeterState {
     fn verified_bytes(&self) -> usize {
         BASE_BYTES + self.buffer_bytes.min(BUFFER_BYTES_MAX) + self.charged_bytes
     }
 
     /// Resizes the share to the current use. An unverified share never shrinks, because HTTP/2's
     /// tables do not.
-    fn settle(&mut self, factor: usize) -> bool {
-        let bytes = match self.share.lobby() {
+    fn update_share(&mut self, factor: usize) -> bool {
+        let bytes = match self.share.pool() {
             None => self.verified_bytes(),
             Some(_) => {
                 let bytes = BASE_BYTES + self.buffer_bytes + self.charged_bytes;
@@ -241,40 +246,40 @@ impl State {
         self.share.resize(bytes, factor)
     }
 
-    fn replace(&mut self, share: Share) {
+    fn replace(&mut self, share: MemoryShare) {
         share.account().inspect(|account| account.count(0, 1));
         self.share.account().inspect(|account| account.count(1, 0));
         self.share = share;
     }
 }
 
-impl Drop for State {
+impl Drop for MeterState {
     fn drop(&mut self) {
-        self.replace(Share::default());
+        self.replace(MemoryShare::default());
     }
 }
 
-impl Drop for Charge {
+impl Drop for MemoryCharge {
     fn drop(&mut self) {
         let mut state = self.connection.0.state.lock();
         state.charged_bytes -= self.bytes;
-        state.settle(0);
+        state.update_share(0);
     }
 }
 
 /// A socket whose reads count towards its connection. A read that does not fit evicts the
 /// connection, and writes fail after an eviction.
-pub(super) struct Metered {
-    stream: Box<dyn Stream>,
-    connection: Connection,
+pub(super) struct MeteredStream {
+    stream: Box<dyn NetStream>,
+    connection: ConnectionMeter,
 }
 
-impl Metered {
-    pub(super) fn new(stream: Box<dyn Stream>, connection: Connection) -> Metered {
-        Metered { stream, connection }
+impl MeteredStream {
+    pub(super) fn new(stream: Box<dyn NetStream>, connection: ConnectionMeter) -> MeteredStream {
+        MeteredStream { stream, connection }
     }
 
-    fn writer(&mut self) -> io::Result<Pin<&mut Box<dyn Stream>>> {
+    fn writer(&mut self) -> io::Result<Pin<&mut Box<dyn NetStream>>> {
         if self.connection.eviction().is_cancelled() {
             return Err(io::ErrorKind::OutOfMemory.into());
         }
@@ -282,7 +287,7 @@ impl Metered {
     }
 }
 
-impl AsyncRead for Metered {
+impl AsyncRead for MeteredStream {
     fn poll_read(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
@@ -322,7 +327,7 @@ fn end_turn(cx: &mut Context<'_>) {
     }
 }
 
-impl AsyncWrite for Metered {
+impl AsyncWrite for MeteredStream {
     fn poll_write(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,

@@ -13,17 +13,17 @@ use std::time::Duration;
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::time::{sleep, timeout};
 
-use super::{Listener, Stream};
+use super::{Listener, NetStream};
 
 mod accepted;
 mod budget;
 mod connection;
-mod lobby;
+mod unverified;
 
-pub use accepted::Accepted;
+pub use accepted::AcceptedConnection;
 use budget::RETRY_PAUSE;
-pub use budget::{BUFFER_BYTES_MAX, Budget, Share};
-pub use connection::{Charge, Connection};
+pub use budget::{BUFFER_BYTES_MAX, MemoryShare, PortBudget};
+pub use connection::{ConnectionMeter, MemoryCharge};
 
 /// The pause after `accept` failed for lack of a resource, such as file descriptors.
 const PAUSE: Duration = Duration::from_millis(50);
@@ -33,9 +33,9 @@ const FAILURES_PER_LINE: usize = 200;
 /// A listener with a bound on its connections.
 pub struct Acceptor {
     listener: Box<dyn Listener>,
-    places: Arc<Semaphore>,
-    budget: Arc<Budget>,
-    crowd: EvictionSignal,
+    slots: Arc<Semaphore>,
+    budget: Arc<PortBudget>,
+    eviction_signal: EvictionSignal,
 }
 
 /// Tells a port's idle connections that a new one needs a slot.
@@ -48,56 +48,62 @@ impl EvictionSignal {
         self.0.notified().await;
     }
 
-    fn press(&self) {
+    fn evict_one(&self) {
         self.0.notify_one();
     }
 }
 
 impl Acceptor {
     /// Accepts the connections that `budget` has room for.
-    pub fn new(listener: Box<dyn Listener>, budget: Arc<Budget>) -> Acceptor {
-        let places = Arc::new(Semaphore::new(budget.connections_max));
-        Acceptor { listener, places, budget, crowd: EvictionSignal::default() }
+    pub fn new(listener: Box<dyn Listener>, budget: Arc<PortBudget>) -> Acceptor {
+        let slots = Arc::new(Semaphore::new(budget.connections_max));
+        Acceptor { listener, slots, budget, eviction_signal: EvictionSignal::default() }
     }
 
     /// Accepts the next connection, once there is room for it.
-    pub async fn accept(&self) -> Accepted {
+    pub async fn accept(&self) -> AcceptedConnection {
         let (stream, peer) = self.accept_stream().await;
         let address = peer.parse().ok().map(|peer: SocketAddr| peer.ip().to_canonical());
-        let place = self.place().await;
+        let slot = self.slot().await;
         loop {
-            if let Some(connection) = Connection::open(&self.budget, address) {
-                return Accepted::new(stream, address, connection, self.crowd.clone(), place);
+            if let Some(connection) = ConnectionMeter::open(&self.budget, address) {
+                return AcceptedConnection::new(
+                    stream,
+                    address,
+                    connection,
+                    self.eviction_signal.clone(),
+                    slot,
+                );
             }
             sleep(RETRY_PAUSE).await;
         }
     }
 
-    async fn place(&self) -> OwnedSemaphorePermit {
-        if let Ok(place) = self.places.clone().try_acquire_owned() {
-            return place;
+    async fn slot(&self) -> OwnedSemaphorePermit {
+        if let Ok(slot) = self.slots.clone().try_acquire_owned() {
+            return slot;
         }
-        let mut place = std::pin::pin!(self.places.clone().acquire_owned());
-        let place = loop {
-            if !self.budget.strangers.evict() && !self.budget.claimants.evict() {
-                self.crowd.press();
-                break place.await;
+        let mut slot = std::pin::pin!(self.slots.clone().acquire_owned());
+        let slot = loop {
+            if !self.budget.anonymous.evict() && !self.budget.claimants.evict() {
+                self.eviction_signal.evict_one();
+                break slot.await;
             }
-            if let Ok(place) = timeout(RETRY_PAUSE, place.as_mut()).await {
-                break place;
+            if let Ok(slot) = timeout(RETRY_PAUSE, slot.as_mut()).await {
+                break slot;
             }
         };
-        place.expect("nobody closes this semaphore")
+        slot.expect("nobody closes this semaphore")
     }
 
-    async fn accept_stream(&self) -> (Box<dyn Stream>, String) {
+    async fn accept_stream(&self) -> (Box<dyn NetStream>, String) {
         let mut failures = 0;
         loop {
             let error = match self.listener.accept().await {
                 Ok(accepted) => return accepted,
                 Err(error) => error,
             };
-            if is_of_client(&error) {
+            if is_client_disconnect(&error) {
                 continue;
             }
             if failures % FAILURES_PER_LINE == 0 {
@@ -105,14 +111,14 @@ impl Acceptor {
             }
             failures += 1;
             // Closing an idle connection may free the missing resource.
-            self.crowd.press();
+            self.eviction_signal.evict_one();
             sleep(PAUSE).await;
         }
     }
 }
 
 /// Whether the client disconnected before it was accepted.
-fn is_of_client(error: &io::Error) -> bool {
+fn is_client_disconnect(error: &io::Error) -> bool {
     matches!(error.kind(), ErrorKind::ConnectionAborted | ErrorKind::ConnectionReset)
 }
 

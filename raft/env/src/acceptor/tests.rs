@@ -13,10 +13,10 @@ use super::*;
 use crate::BoxFuture;
 
 /// A listener that returns scripted results in order, and then waits forever.
-struct Scripted(Mutex<VecDeque<io::Result<Box<dyn Stream>>>>);
+struct ScriptedListener(Mutex<VecDeque<io::Result<Box<dyn NetStream>>>>);
 
-impl Listener for Scripted {
-    fn accept<'a>(&'a self) -> BoxFuture<'a, io::Result<(Box<dyn Stream>, String)>> {
+impl Listener for ScriptedListener {
+    fn accept<'a>(&'a self) -> BoxFuture<'a, io::Result<(Box<dyn NetStream>, String)>> {
         let next = self.0.lock().pop_front();
         async {
             match next {
@@ -32,40 +32,43 @@ impl Listener for Scripted {
     }
 }
 
-fn acceptor(max: usize, script: impl IntoIterator<Item = io::Result<Box<dyn Stream>>>) -> Acceptor {
+fn acceptor(
+    max: usize,
+    script: impl IntoIterator<Item = io::Result<Box<dyn NetStream>>>,
+) -> Acceptor {
     let script = script.into_iter().collect();
-    Acceptor::new(Box::new(Scripted(Mutex::new(script))), Budget::new(max, None))
+    Acceptor::new(Box::new(ScriptedListener(Mutex::new(script))), PortBudget::new(max, None))
 }
 
-fn connection() -> (DuplexStream, io::Result<Box<dyn Stream>>) {
+fn connection() -> (DuplexStream, io::Result<Box<dyn NetStream>>) {
     let (near, far) = tokio::io::duplex(64);
     (near, Ok(Box::new(far)))
 }
 
 #[tokio::test(start_paused = true)]
-async fn failures_end_nothing() {
+async fn failed_accepts_are_retried() {
     let (mut client, stream) = connection();
     let too_many_files = io::Error::from_raw_os_error(24);
     let script = [Err(ErrorKind::ConnectionAborted.into()), Err(too_many_files), stream];
     let mut accepted = acceptor(1, script).accept().await;
     client.write_all(b"hello").await.unwrap();
-    let mut heard = [0; 5];
-    accepted.read_exact(&mut heard).await.unwrap();
-    assert_eq!(&heard, b"hello");
+    let mut received = [0; 5];
+    accepted.read_exact(&mut received).await.unwrap();
+    assert_eq!(&received, b"hello");
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_one_that_was_idle_for_longest_leaves() {
+async fn the_longest_idle_connection_is_evicted() {
     let (clients, streams): (Vec<_>, Vec<_>) = (0..3).map(|_| connection()).unzip();
     let acceptor = acceptor(2, streams);
     let (first, second) = (acceptor.accept().await, acceptor.accept().await);
     first.connection().exempt();
     second.connection().exempt();
-    let (crowd_of_first, crowd_of_second) = (first.eviction_signal(), second.eviction_signal());
+    let (first_signal, second_signal) = (first.eviction_signal(), second.eviction_signal());
     // The second connection becomes idle first.
-    let mut second_leaves = Box::pin(crowd_of_second.evicted());
+    let mut second_leaves = Box::pin(second_signal.evicted());
     assert!(futures::poll!(&mut second_leaves).is_pending());
-    let mut first_leaves = Box::pin(crowd_of_first.evicted());
+    let mut first_leaves = Box::pin(first_signal.evicted());
     assert!(futures::poll!(&mut first_leaves).is_pending());
     let mut third = Box::pin(acceptor.accept());
     assert!(futures::poll!(&mut third).is_pending());
@@ -77,7 +80,7 @@ async fn the_one_that_was_idle_for_longest_leaves() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_does_not_greet_is_cut_off() {
+async fn a_client_without_a_preface_times_out() {
     let ((mut polite, one), (mut silent, other)) = (connection(), connection());
     let acceptor = acceptor(2, [one, other]);
     let limit = Duration::from_secs(10);
@@ -85,9 +88,9 @@ async fn who_does_not_greet_is_cut_off() {
     let mut waiting = acceptor.accept().await.expect_preface(2, limit);
     polite.write_all(b"hi").await.unwrap();
     silent.write_all(b"h").await.unwrap();
-    let mut heard = [0; 2];
-    greeted.read_exact(&mut heard).await.unwrap();
-    let error = waiting.read_exact(&mut heard).await.unwrap_err();
+    let mut received = [0; 2];
+    greeted.read_exact(&mut received).await.unwrap();
+    let error = waiting.read_exact(&mut received).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::TimedOut);
     // A client may stay silent once it has sent its preface.
     let more = tokio::time::timeout(2 * limit, greeted.read_u8()).await;
@@ -102,33 +105,33 @@ async fn the_first_byte_is_read_again() {
     let mut accepted = acceptor.accept().await;
     assert_eq!(accepted.first_byte().await.unwrap(), Some(b'h'));
     assert_eq!(accepted.read(&mut []).await.unwrap(), 0);
-    let mut heard = [0; 5];
-    accepted.read_exact(&mut heard).await.unwrap();
-    assert_eq!(&heard, b"hello");
+    let mut received = [0; 5];
+    accepted.read_exact(&mut received).await.unwrap();
+    assert_eq!(&received, b"hello");
     let mut accepted = acceptor.accept().await;
     drop(silent);
     assert_eq!(accepted.first_byte().await.unwrap(), None);
 }
 
 /// Returns the smallest budget: 16 MiB for anonymous callers, and 48 MiB for the others.
-fn smallest() -> Arc<Budget> {
-    Budget::new(20_000, Some(0))
+fn smallest() -> Arc<PortBudget> {
+    PortBudget::new(20_000, Some(0))
 }
 
-fn from(budget: &Arc<Budget>, host: u8) -> Option<Connection> {
-    Connection::open(budget, Some([10, 0, 0, host].into()))
+fn from(budget: &Arc<PortBudget>, host: u8) -> Option<ConnectionMeter> {
+    ConnectionMeter::open(budget, Some([10, 0, 0, host].into()))
 }
 
-fn of_account(budget: &Arc<Budget>, id: &str) -> Option<Connection> {
-    from(budget, 1).filter(|connection| connection.verify(id, &mut Share::default()))
+fn of_account(budget: &Arc<PortBudget>, id: &str) -> Option<ConnectionMeter> {
+    from(budget, 1).filter(|connection| connection.verify(id, &mut MemoryShare::default()))
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_busy_stranger_gives_its_slot_to_a_new_connection() {
+async fn an_anonymous_connection_gives_its_slot_to_a_new_one() {
     let (_clients, streams): (Vec<_>, Vec<_>) = (0..3).map(|_| connection()).unzip();
     let acceptor = acceptor(2, streams);
     let (known, stranger) = (acceptor.accept().await, acceptor.accept().await);
-    assert!(known.connection().verify("a", &mut Share::default()));
+    assert!(known.connection().verify("a", &mut MemoryShare::default()));
     let closes = async move {
         stranger.connection().eviction().cancelled().await;
         drop(stranger);
@@ -139,7 +142,7 @@ async fn a_busy_stranger_gives_its_slot_to_a_new_connection() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_full_lobby_evicts_from_the_address_that_holds_the_most() {
+async fn a_full_pool_evicts_from_the_address_that_holds_the_most() {
     let budget = smallest();
     let oldest = from(&budget, 1).unwrap();
     let flood = Vec::from_iter(std::iter::from_fn(|| from(&budget, 2)).take(1_000));
@@ -169,10 +172,10 @@ async fn a_large_body_is_throttled_unless_an_older_one_is_slow() {
     let (first, second) = (from(&budget, 1).unwrap(), from(&budget, 1).unwrap());
     let (mut slow, mut body) = (first.share_for(Some("a")), second.share_for(Some("a")));
     assert!(slow.grow(slow.bytes_max()));
-    assert!(!body.grow_soon(1 << 20).await);
+    assert!(!body.grow_or_wait(1 << 20).await);
     assert!(!first.eviction().is_cancelled());
     sleep(Duration::from_secs(1)).await;
-    assert!(body.grow_soon(1 << 20).await);
+    assert!(body.grow_or_wait(1 << 20).await);
     assert!(first.eviction().is_cancelled() && !second.eviction().is_cancelled());
 }
 
@@ -194,7 +197,7 @@ async fn an_account_leaves_room_for_others() {
     assert!(greedy.charge_reply(2 << 20).is_none());
     let more = Vec::from_iter(std::iter::from_fn(|| of_account(&budget, "greedy")).take(1_000));
     assert!((100..1_000).contains(&more.len()), "{}", more.len());
-    assert!(greedy.crowded().now_or_never().is_some());
+    assert!(greedy.account_over_limit().now_or_never().is_some());
     assert!(greedy.charge_reply(100 << 10).is_some(), "acknowledgements have further room");
     let other = of_account(&budget, "other").unwrap();
     assert!(other.share().grow(1 << 20));
@@ -212,13 +215,13 @@ async fn a_named_key_spends_nothing_of_its_account() {
 }
 
 #[tokio::test]
-async fn a_stranger_reads_little_in_one_turn() {
+async fn an_anonymous_connection_reads_little_in_one_turn() {
     let (mut client, stream) = tokio::io::duplex(1 << 20);
     client.write_all(&[0; 20 << 10]).await.unwrap();
-    let mut accepted = acceptor(1, [Ok(Box::new(stream) as Box<dyn Stream>)]).accept().await;
-    let mut heard = [0; 20 << 10];
-    assert_eq!(accepted.read(&mut heard).await.unwrap(), 4 << 10);
-    assert!((0..3).all(|_| accepted.read(&mut heard).now_or_never().is_none()));
+    let mut accepted = acceptor(1, [Ok(Box::new(stream) as Box<dyn NetStream>)]).accept().await;
+    let mut received = [0; 20 << 10];
+    assert_eq!(accepted.read(&mut received).await.unwrap(), 4 << 10);
+    assert!((0..3).all(|_| accepted.read(&mut received).now_or_never().is_none()));
     accepted.connection().begin_body();
-    assert_eq!(accepted.read(&mut heard).await.unwrap(), 16 << 10);
+    assert_eq!(accepted.read(&mut received).await.unwrap(), 16 << 10);
 }

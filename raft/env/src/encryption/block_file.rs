@@ -7,7 +7,7 @@ use std::io;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::{Cipher, Context, OVERHEAD_BYTES, Purpose};
+use super::{Cipher, CipherContext, CipherPurpose, OVERHEAD_BYTES};
 use crate::DiskFile;
 
 /// A block on disk. Larger ones would waste more on padding and on reads of small messages.
@@ -40,8 +40,8 @@ struct BlockFile {
 }
 
 impl BlockFile {
-    fn context(&self, block: u64) -> Context {
-        Context(Purpose::Payload, [self.id[0], self.id[1], block, 0])
+    fn context(&self, block: u64) -> CipherContext {
+        CipherContext(CipherPurpose::Payload, [self.id[0], self.id[1], block, 0])
     }
 }
 

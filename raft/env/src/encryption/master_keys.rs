@@ -13,19 +13,19 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 
-use super::{Cipher, Context, KEY_BYTES, Purpose, draw};
-use crate::Random;
+use super::{Cipher, CipherContext, CipherPurpose, KEY_BYTES, random_bytes};
+use crate::RandomSource;
 
 const FILE_BYTES_MAX: usize = 64 << 10;
 const ID_BYTES: usize = 8;
-const WRAPPING: Context = Context(Purpose::DataKey, [0; 4]);
+const WRAPPING: CipherContext = CipherContext(CipherPurpose::DataKey, [0; 4]);
 
 /// One or more master keys. The first is current; the others only unwrap.
 #[derive(Clone)]
 pub struct MasterKeys {
     keys: Vec<[u8; KEY_BYTES]>,
     /// The source of data keys and salts.
-    random: Arc<dyn Random>,
+    random: Arc<dyn RandomSource>,
 }
 
 /// A data key, encrypted with a master key.
@@ -92,7 +92,7 @@ impl MasterKeys {
     ///
     /// # Panics
     /// If there is no key.
-    pub fn for_tests(keys: &[u8], random: Arc<dyn Random>) -> MasterKeys {
+    pub fn for_tests(keys: &[u8], random: Arc<dyn RandomSource>) -> MasterKeys {
         assert!(!keys.is_empty(), "there must be a current key");
         let keys = keys.iter().map(|byte| [*byte; KEY_BYTES]).collect();
         MasterKeys { keys, random }
@@ -100,7 +100,7 @@ impl MasterKeys {
 
     /// Generates a data key, wrapped by the current key.
     pub fn generate(&self) -> WrappedKey {
-        self.wrap(draw(&*self.random))
+        self.wrap(random_bytes(&*self.random))
     }
 
     /// Returns the cipher of a data key.
@@ -157,7 +157,7 @@ fn id(key: &[u8; KEY_BYTES]) -> String {
 /// Asks the operating system for every number, so no copy of a secret stays in a buffer.
 struct SecureRandom;
 
-impl Random for SecureRandom {
+impl RandomSource for SecureRandom {
     fn next_u64(&self) -> u64 {
         getrandom::u64().expect("the operating system provided randomness at startup")
     }

@@ -20,7 +20,7 @@ use parking_lot::Mutex;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce};
 use ring::hkdf::{HKDF_SHA256, Prk};
 
-use crate::Random;
+use crate::RandomSource;
 
 mod block_file;
 mod master_keys;
@@ -41,16 +41,16 @@ const SUBKEY_BLOCKS_MAX: u64 = 1 << 30;
 /// Encrypts and decrypts the records of one data directory. Clones share it. The default has no
 /// key, and leaves all bytes as they are.
 #[derive(Clone, Default)]
-pub struct Cipher(Option<Arc<Keys>>);
+pub struct Cipher(Option<Arc<CipherKeys>>);
 
 /// Where a record belongs: its kind of file, and numbers that the file's format chooses. A record
 /// can only be decrypted in the context in which it was encrypted.
 #[derive(Clone, Copy, Debug)]
-pub struct Context(pub Purpose, pub [u64; 4]);
+pub struct CipherContext(pub CipherPurpose, pub [u64; 4]);
 
 /// What a record is part of. The numbers are authenticated and never reused.
 #[derive(Clone, Copy, Debug)]
-pub enum Purpose {
+pub enum CipherPurpose {
     /// A data key under a master key.
     DataKey = 1,
     /// The write-ahead log.
@@ -83,10 +83,10 @@ impl From<DecryptError> for io::Error {
 }
 
 impl Cipher {
-    fn new(key: &[u8; KEY_BYTES], random: Arc<dyn Random>) -> Cipher {
+    fn new(key: &[u8; KEY_BYTES], random: Arc<dyn RandomSource>) -> Cipher {
         let root = Prk::new_less_safe(HKDF_SHA256, key);
-        let first = Subkey::derive(&root, draw(&*random));
-        Cipher(Some(Arc::new(Keys {
+        let first = Subkey::derive(&root, random_bytes(&*random));
+        Cipher(Some(Arc::new(CipherKeys {
             root,
             random,
             writing: Mutex::new((first.clone(), 0)),
@@ -96,13 +96,13 @@ impl Cipher {
 
     /// Creates a cipher for data that nodes share. `random` provides the salts, which are not
     /// secret.
-    pub fn of_key(key: Option<[u8; KEY_BYTES]>, random: Arc<dyn Random>) -> Cipher {
+    pub fn of_key(key: Option<[u8; KEY_BYTES]>, random: Arc<dyn RandomSource>) -> Cipher {
         key.map(|key| Cipher::new(&key, random)).unwrap_or_default()
     }
 
     /// Generates a key for [`Cipher::of_key`], if this cipher encrypts.
     pub fn new_key(&self) -> Option<[u8; KEY_BYTES]> {
-        self.0.as_ref().map(|keys| draw(&*keys.random))
+        self.0.as_ref().map(|keys| random_bytes(&*keys.random))
     }
 
     /// Whether it has a key.
@@ -126,7 +126,7 @@ impl Cipher {
 
     /// Encrypts `buffer[start..]` in place, and appends the overhead.
     #[inline]
-    pub fn encrypt(&self, context: Context, buffer: &mut Vec<u8>, start: usize) {
+    pub fn encrypt(&self, context: CipherContext, buffer: &mut Vec<u8>, start: usize) {
         if let Some(keys) = &self.0 {
             keys.encrypt(context, buffer, start);
         }
@@ -139,7 +139,7 @@ impl Cipher {
     #[inline]
     pub fn decrypt<'a>(
         &self,
-        context: Context,
+        context: CipherContext,
         record: &'a mut [u8],
     ) -> Result<&'a [u8], DecryptError> {
         match &self.0 {
@@ -149,17 +149,17 @@ impl Cipher {
     }
 }
 
-struct Keys {
+struct CipherKeys {
     root: Prk,
-    random: Arc<dyn Random>,
+    random: Arc<dyn RandomSource>,
     /// The subkey for new records, and the AES blocks that it has encrypted.
     writing: Mutex<(Arc<Subkey>, u64)>,
     /// Neighbouring records mostly share a subkey, so this saves most derivations.
     last_read: Mutex<Arc<Subkey>>,
 }
 
-impl Keys {
-    fn encrypt(&self, context: Context, buffer: &mut Vec<u8>, start: usize) {
+impl CipherKeys {
+    fn encrypt(&self, context: CipherContext, buffer: &mut Vec<u8>, start: usize) {
         let plaintext = &mut buffer[start..];
         let (subkey, counter) = self.reserve(plaintext.len());
         let tag = subkey.key.seal_in_place_separate_tag(nonce(counter), context.aad(), plaintext);
@@ -175,14 +175,14 @@ impl Keys {
         let blocks = bytes.div_ceil(AES_BLOCK_BYTES) as u64 + 1;
         let (subkey, used) = &mut *self.writing.lock();
         if *used + blocks > SUBKEY_BLOCKS_MAX {
-            (*subkey, *used) = (Subkey::derive(&self.root, draw(&*self.random)), 0);
+            (*subkey, *used) = (Subkey::derive(&self.root, random_bytes(&*self.random)), 0);
         }
         let counter = u32::try_from(*used).expect("a subkey's limit fits into the counter");
         *used += blocks;
         (subkey.clone(), counter.to_le_bytes())
     }
 
-    fn decrypt<'a>(&self, context: Context, record: &'a mut [u8]) -> Option<&'a [u8]> {
+    fn decrypt<'a>(&self, context: CipherContext, record: &'a mut [u8]) -> Option<&'a [u8]> {
         let (rest, counter) = record.split_last_chunk_mut::<COUNTER_BYTES>()?;
         let (sealed, salt) = rest.split_last_chunk_mut::<SALT_BYTES>()?;
         let mut subkey = self.last_read.lock().clone();
@@ -209,9 +209,9 @@ impl Subkey {
     }
 }
 
-impl Context {
+impl CipherContext {
     fn aad(self) -> Aad<[u8; 33]> {
-        let Context(purpose, numbers) = self;
+        let CipherContext(purpose, numbers) = self;
         let mut bytes = [purpose as u8; 33];
         bytes[1..].copy_from_slice(numbers.map(u64::to_le_bytes).as_flattened());
         Aad::from(bytes)
@@ -224,7 +224,7 @@ fn nonce(counter: [u8; COUNTER_BYTES]) -> Nonce {
     Nonce::assume_unique_for_key(bytes)
 }
 
-fn draw<const N: usize>(random: &dyn Random) -> [u8; N] {
+fn random_bytes<const N: usize>(random: &dyn RandomSource) -> [u8; N] {
     let mut bytes = [0; N];
     for part in bytes.chunks_mut(8) {
         part.copy_from_slice(&random.next_u64().to_le_bytes()[..part.len()]);

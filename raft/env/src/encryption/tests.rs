@@ -10,7 +10,7 @@ use super::*;
 use crate::Disk;
 use crate::real::{OsRandom, StdDisk};
 
-const HERE: Context = Context(Purpose::Log, [1, 2, 3, 4]);
+const HERE: CipherContext = CipherContext(CipherPurpose::Log, [1, 2, 3, 4]);
 const ZEROS: &str = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=";
 const ONES: &str = "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE=";
 
@@ -37,7 +37,9 @@ fn a_record_needs_its_key_its_context_and_every_byte() {
     let record = hex::decode(record).unwrap();
     assert_eq!(cipher(1).decrypt(HERE, &mut record.clone()).unwrap(), b"hello");
     assert!(cipher(2).decrypt(HERE, &mut record.clone()).is_err());
-    for other in [Context(Purpose::Journal, HERE.1), Context(HERE.0, [1, 2, 3, 5])] {
+    for other in
+        [CipherContext(CipherPurpose::Journal, HERE.1), CipherContext(HERE.0, [1, 2, 3, 5])]
+    {
         assert!(cipher(1).decrypt(other, &mut record.clone()).is_err());
     }
     for at in 0..record.len() {

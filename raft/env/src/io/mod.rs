@@ -17,24 +17,24 @@ use crate::histogram::{Histogram, HistogramSnapshot};
 pub const READS_MAX: usize = 64;
 
 /// A job that may block.
-pub type Job = Box<dyn FnOnce() + Send>;
+pub type BlockingJob = Box<dyn FnOnce() + Send>;
 
 /// Runs blocking jobs: on threads in production, on a task in simulation.
-pub trait Blocking: Send + Sync {
+pub trait BlockingPool: Send + Sync {
     /// Runs a job soon, even if earlier ones panic. [`IoPool`] submits at most [`READS_MAX`] at a
     /// time.
     ///
     /// # Errors
     /// If no thread can run it.
-    fn run(&self, job: Job) -> io::Result<()>;
+    fn run(&self, job: BlockingJob) -> io::Result<()>;
 }
 
 /// A handle to the read pool; clones share it.
 #[derive(Clone)]
-pub struct Io(Arc<Shared>);
+pub struct IoPool(Arc<IoPoolShared>);
 
-struct Shared {
-    pool: Box<dyn Blocking>,
+struct IoPoolShared {
+    pool: Box<dyn BlockingPool>,
     slots: Arc<Semaphore>,
     waiting: AtomicUsize,
     read_ns: ReadTimes,
@@ -52,10 +52,10 @@ pub struct ReadStats {
     pub waiting: usize,
 }
 
-impl Io {
+impl IoPool {
     /// Limits `pool` to [`READS_MAX`] jobs at a time.
-    pub fn new(pool: impl Blocking + 'static) -> Io {
-        Io(Arc::new(Shared {
+    pub fn new(pool: impl BlockingPool + 'static) -> IoPool {
+        IoPool(Arc::new(IoPoolShared {
             pool: Box::new(pool),
             slots: Arc::new(Semaphore::new(READS_MAX)),
             waiting: AtomicUsize::new(0),
@@ -71,7 +71,7 @@ impl Io {
         &self,
         read: impl FnOnce() -> T + Send + 'static,
     ) -> io::Result<T> {
-        let _waiting = Waiting::begin(&self.0);
+        let _waiting = WaitingGuard::begin(&self.0);
         let shared = self.0.clone();
         let timed = move || {
             let begun = Instant::now();
@@ -109,7 +109,7 @@ impl Io {
     /// The metrics so far.
     pub fn stats(&self) -> ReadStats {
         ReadStats {
-            read_ns: self.0.read_ns.counted(),
+            read_ns: self.0.read_ns.snapshot(),
             waiting: self.0.waiting.load(Ordering::Relaxed),
         }
     }
@@ -121,16 +121,16 @@ impl Io {
 }
 
 /// A guard that counts a caller as waiting until it is dropped.
-struct Waiting<'a>(&'a Shared);
+struct WaitingGuard<'a>(&'a IoPoolShared);
 
-impl Waiting<'_> {
-    fn begin(shared: &Shared) -> Waiting<'_> {
+impl WaitingGuard<'_> {
+    fn begin(shared: &IoPoolShared) -> WaitingGuard<'_> {
         shared.waiting.fetch_add(1, Ordering::Relaxed);
-        Waiting(shared)
+        WaitingGuard(shared)
     }
 }
 
-impl Drop for Waiting<'_> {
+impl Drop for WaitingGuard<'_> {
     fn drop(&mut self) {
         self.0.waiting.fetch_sub(1, Ordering::Relaxed);
     }

@@ -16,23 +16,23 @@ use crate::real::ThreadReaders;
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Creates reads that signal their start, and then block until the test releases them.
-struct Slow {
+struct BlockingReads {
     begun: (Sender<()>, Receiver<()>),
     release: Sender<()>,
-    go_on: Arc<Mutex<Receiver<()>>>,
+    released: Arc<Mutex<Receiver<()>>>,
 }
 
-impl Slow {
-    fn new() -> Slow {
-        let (release, go_on) = channel();
-        Slow { begun: channel(), release, go_on: Arc::new(Mutex::new(go_on)) }
+impl BlockingReads {
+    fn new() -> BlockingReads {
+        let (release, released) = channel();
+        BlockingReads { begun: channel(), release, released: Arc::new(Mutex::new(released)) }
     }
 
     fn read(&self) -> impl FnOnce() + Send + use<> {
-        let (begun, go_on) = (self.begun.0.clone(), self.go_on.clone());
+        let (begun, released) = (self.begun.0.clone(), self.released.clone());
         move || {
             begun.send(()).unwrap();
-            go_on.lock().recv().unwrap();
+            released.lock().recv().unwrap();
         }
     }
 
@@ -56,7 +56,7 @@ async fn settle() {
 
 #[tokio::test]
 async fn reads_are_answered_while_others_block() {
-    let (io, slow) = (Io::new(ThreadReaders::default()), Slow::new());
+    let (io, slow) = (IoPool::new(ThreadReaders::default()), BlockingReads::new());
     let (reader, read) = (io.clone(), slow.read());
     let reading = tokio::spawn(async move { reader.run(read).await });
     settle().await;
@@ -73,8 +73,8 @@ async fn reads_are_answered_while_others_block() {
 }
 
 #[tokio::test]
-async fn callers_beyond_the_bound_wait_and_those_who_leave_give_their_place_back() {
-    let (io, slow) = (Io::new(ThreadReaders::default()), Slow::new());
+async fn excess_callers_wait_and_cancelled_ones_return_their_slots() {
+    let (io, slow) = (IoPool::new(ThreadReaders::default()), BlockingReads::new());
     let spawn = || {
         let (reader, read) = (io.clone(), slow.read());
         tokio::spawn(async move { reader.run(read).await })
@@ -104,8 +104,8 @@ async fn callers_beyond_the_bound_wait_and_those_who_leave_give_their_place_back
 }
 
 #[tokio::test]
-async fn a_read_that_panics_is_an_error_and_takes_no_thread_along() {
-    let io = Io::new(ThreadReaders::default());
+async fn a_panicking_read_is_an_error_and_its_thread_survives() {
+    let io = IoPool::new(ThreadReaders::default());
     for _ in 0..8 {
         let outcome: io::Result<()> = in_time(io.run(|| panic!("the test wants it"))).await;
         assert!(outcome.unwrap_err().to_string().contains("panicked"));

@@ -12,7 +12,7 @@ use std::time::Duration;
 use rustix::process::{Resource, getrlimit};
 
 use super::Watchdog;
-use crate::{Host, ProcessUsage, Space, StallStats};
+use crate::{DiskSpace, HostResources, ProcessUsage, StallStats};
 
 /// The unit of `st_blocks`, which is independent of the file system's block size.
 const BLOCK_BYTES: u64 = 512;
@@ -27,9 +27,9 @@ pub struct LinuxHost {
     pub watchdog: Option<Arc<Watchdog>>,
 }
 
-impl Host for LinuxHost {
+impl HostResources for LinuxHost {
     fn process(&self) -> Option<ProcessUsage> {
-        let stat = Stat::of(&fs::read_to_string("/proc/self/stat").ok()?)?;
+        let stat = ProcStat::of(&fs::read_to_string("/proc/self/stat").ok()?)?;
         let limit = getrlimit(Resource::Nofile).current;
         // The count includes the descriptor that reads this directory.
         let descriptors = fs::read_dir("/proc/self/fd").ok()?.count() as u64;
@@ -44,11 +44,11 @@ impl Host for LinuxHost {
         })
     }
 
-    fn space(&self, path: &Path) -> Option<Space> {
-        let told = rustix::fs::statvfs(path).ok()?;
-        Some(Space {
-            total_bytes: told.f_blocks.saturating_mul(told.f_frsize),
-            free_bytes: told.f_bavail.saturating_mul(told.f_frsize),
+    fn space(&self, path: &Path) -> Option<DiskSpace> {
+        let stats = rustix::fs::statvfs(path).ok()?;
+        Some(DiskSpace {
+            total_bytes: stats.f_blocks.saturating_mul(stats.f_frsize),
+            free_bytes: stats.f_bavail.saturating_mul(stats.f_frsize),
         })
     }
 
@@ -77,7 +77,7 @@ impl Host for LinuxHost {
         Some(bytes)
     }
 
-    fn standstills(&self) -> Option<StallStats> {
+    fn stalls(&self) -> Option<StallStats> {
         self.watchdog.as_ref().map(|watchdog| watchdog.stats())
     }
 }
@@ -128,7 +128,7 @@ fn booted(text: &str) -> Option<Duration> {
 
 /// The fields of `/proc/self/stat` that matter here (proc(5)).
 #[derive(Debug, PartialEq, Eq)]
-struct Stat {
+struct ProcStat {
     cpu_ticks: u64,
     threads: u64,
     start_ticks: u64,
@@ -136,13 +136,13 @@ struct Stat {
     resident_pages: u64,
 }
 
-impl Stat {
-    fn of(text: &str) -> Option<Stat> {
+impl ProcStat {
+    fn of(text: &str) -> Option<ProcStat> {
         // Field 2 is a name in parentheses, which may contain anything. Field 3 follows it.
         let (_, fields) = text.rsplit_once(')')?;
         let fields: Vec<&str> = fields.split_whitespace().collect();
         let field = |number: usize| fields.get(number - 3)?.parse::<u64>().ok();
-        Some(Stat {
+        Some(ProcStat {
             cpu_ticks: field(14)? + field(15)?,
             threads: field(20)?,
             start_ticks: field(22)?,
@@ -159,17 +159,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_with_brackets_and_spaces_confuses_nobody() {
+    fn a_process_name_may_have_parentheses_and_spaces() {
         let text = "7 (a) b (c) S 1 2 3 0 -1 4194560 10 11 12 13 140 15 0 0 20 0 9 0 2200 4096000 24 18446744073709551615";
-        let expected = Stat {
+        let expected = ProcStat {
             cpu_ticks: 155,
             threads: 9,
             start_ticks: 2200,
             virtual_bytes: 4_096_000,
             resident_pages: 24,
         };
-        assert_eq!(Stat::of(text), Some(expected));
-        assert_eq!(Stat::of("7 (a) S 1"), None);
+        assert_eq!(ProcStat::of(text), Some(expected));
+        assert_eq!(ProcStat::of("7 (a) S 1"), None);
         assert_eq!(
             booted("cpu 1 2\nbtime 1700000000\nprocesses 3\n"),
             Some(Duration::from_secs(1_700_000_000))

@@ -8,10 +8,10 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use parking_lot::Mutex;
 use raft_types::Millis;
-use raft_types::feature_level::Level;
+use raft_types::feature_level::FeatureLevel;
 
 use super::encryption::Cipher;
-use super::{Clock, Env, Io, Random, Uptime};
+use super::{Clock, Env, IoPool, RandomSource, Uptime};
 
 mod disk;
 mod host;
@@ -26,14 +26,14 @@ pub use disk::StdDisk;
 pub use host::LinuxHost;
 pub(crate) use net::TokioNet;
 pub(crate) use readers::ThreadReaders;
-pub use watchdog::{Stall, Watchdog};
+pub use watchdog::{ThreadStall, Watchdog};
 pub(crate) use workers::ThreadWorkers;
 
 impl Env {
     /// The production environment. Fails if the operating system provides no randomness.
     pub fn real() -> std::io::Result<Env> {
         Ok(Env {
-            level: Level::of_process(),
+            level: FeatureLevel::of_process(),
             clock: Arc::new(SystemClock),
             uptime: Arc::new(BootClock),
             random: Arc::new(OsRandom::new()?),
@@ -41,7 +41,7 @@ impl Env {
             cipher: Cipher::default(),
             net: Arc::new(TokioNet),
             workers: Arc::new(ThreadWorkers),
-            io: Io::new(ThreadReaders::default()),
+            io: IoPool::new(ThreadReaders::default()),
             host: Arc::new(LinuxHost::default()),
             probe: None,
         })
@@ -91,7 +91,7 @@ impl OsRandom {
     }
 }
 
-impl Random for OsRandom {
+impl RandomSource for OsRandom {
     fn next_u64(&self) -> u64 {
         let mut unused = self.unused.lock();
         if unused.is_empty() {

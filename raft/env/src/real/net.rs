@@ -7,13 +7,13 @@ use std::net::SocketAddr;
 
 use tokio::net::{TcpListener, TcpStream, lookup_host};
 
-use crate::{BoxFuture, Listener, Net, Stream};
+use crate::{BoxFuture, Listener, Net, NetStream};
 
 /// The network of the operating system.
 pub(crate) struct TokioNet;
 
 impl Net for TokioNet {
-    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn NetStream>>> {
         Box::pin(async move { without_delay(TcpStream::connect(address).await?) })
     }
 
@@ -33,7 +33,7 @@ impl Net for TokioNet {
 struct TokioListener(TcpListener);
 
 impl Listener for TokioListener {
-    fn accept<'a>(&'a self) -> BoxFuture<'a, io::Result<(Box<dyn Stream>, String)>> {
+    fn accept<'a>(&'a self) -> BoxFuture<'a, io::Result<(Box<dyn NetStream>, String)>> {
         Box::pin(async move {
             let (stream, peer) = self.0.accept().await?;
             Ok((without_delay(stream)?, peer.to_string()))
@@ -46,7 +46,7 @@ impl Listener for TokioListener {
 }
 
 /// Disables Nagle's algorithm, which only adds latency to small requests and Raft frames.
-fn without_delay(stream: TcpStream) -> io::Result<Box<dyn Stream>> {
+fn without_delay(stream: TcpStream) -> io::Result<Box<dyn NetStream>> {
     stream.set_nodelay(true)?;
     Ok(Box::new(stream))
 }

@@ -11,31 +11,31 @@ use std::{io, thread};
 
 use parking_lot::{Condvar, Mutex, MutexGuard};
 
-use crate::{Blocking, Job};
+use crate::{BlockingJob, BlockingPool};
 
 /// The limit on threads. A hanging read blocks one of them, and no runtime thread.
 const THREADS_MAX: usize = 4;
 
 /// Runs jobs on a few threads of its own.
 #[derive(Default)]
-pub(crate) struct ThreadReaders(Arc<Pool>);
+pub(crate) struct ThreadReaders(Arc<ReaderPool>);
 
 #[derive(Default)]
-struct Pool {
-    state: Mutex<State>,
+struct ReaderPool {
+    state: Mutex<ReaderPoolState>,
 }
 
 #[derive(Default)]
-struct State {
-    jobs: VecDeque<Job>,
+struct ReaderPoolState {
+    jobs: VecDeque<BlockingJob>,
     threads: usize,
     /// The condition variables of the idle threads, in the order in which they became idle.
     idle: Vec<Arc<Condvar>>,
-    over: bool,
+    is_closed: bool,
 }
 
-impl Blocking for ThreadReaders {
-    fn run(&self, job: Job) -> io::Result<()> {
+impl BlockingPool for ThreadReaders {
+    fn run(&self, job: BlockingJob) -> io::Result<()> {
         let mut state = self.0.state.lock();
         state.jobs.push_back(job);
         let idle = state.idle.pop();
@@ -63,20 +63,20 @@ impl Blocking for ThreadReaders {
 impl Drop for ThreadReaders {
     fn drop(&mut self) {
         let mut state = self.0.state.lock();
-        state.over = true;
+        state.is_closed = true;
         for idle in &state.idle {
             idle.notify_one();
         }
     }
 }
 
-fn start(pool: &Arc<Pool>) -> io::Result<()> {
+fn start(pool: &Arc<ReaderPool>) -> io::Result<()> {
     let pool = pool.clone();
     let thread = thread::Builder::new().name("reader".to_owned());
     thread.spawn(move || pool.work()).map(drop)
 }
 
-impl Pool {
+impl ReaderPool {
     fn work(&self) {
         let wake = Arc::new(Condvar::new());
         let mut state = self.state.lock();
@@ -86,7 +86,7 @@ impl Pool {
                     // After a panic the caller sees its job dropped, and the thread continues.
                     let _ = catch_unwind(AssertUnwindSafe(job));
                 });
-            } else if state.over {
+            } else if state.is_closed {
                 return;
             } else {
                 state.idle.push(wake.clone());

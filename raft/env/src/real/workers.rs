@@ -8,24 +8,24 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{self, Thread};
 
-use crate::{Waker, Workers};
+use crate::{WorkerWaker, Workers};
 
 /// Runs workers as threads.
 pub(crate) struct ThreadWorkers;
 
 impl Workers for ThreadWorkers {
-    fn run(&self, name: &str, mut step: Box<dyn FnMut() + Send>) -> Waker {
-        let signal = Arc::new(Signal::default());
+    fn run(&self, name: &str, mut step: Box<dyn FnMut() + Send>) -> WorkerWaker {
+        let signal = Arc::new(WakeSignal::default());
         let seen = signal.clone();
         let thread = thread::Builder::new()
             .name(name.to_owned())
             .spawn(move || {
                 loop {
                     // Read this first, so that a wake-up before the last waker's drop still runs.
-                    let over = seen.over.load(Ordering::Acquire);
+                    let is_closed = seen.is_closed.load(Ordering::Acquire);
                     if seen.woken.swap(false, Ordering::AcqRel) {
                         step();
-                    } else if over {
+                    } else if is_closed {
                         break;
                     } else {
                         thread::park();
@@ -35,26 +35,26 @@ impl Workers for ThreadWorkers {
             .expect("the operating system gives a thread to each of a node's few workers")
             .thread()
             .clone();
-        let last = Last { signal, thread };
-        Waker(Arc::new(move || last.wake()))
+        let last = WakerGuard { signal, thread };
+        WorkerWaker(Arc::new(move || last.wake()))
     }
 }
 
 #[derive(Default)]
-struct Signal {
+struct WakeSignal {
     /// Set by wakers and cleared before each step, so that several wake-ups cause one step.
     woken: AtomicBool,
     /// No waker is left.
-    over: AtomicBool,
+    is_closed: AtomicBool,
 }
 
 /// Owned by the wakers' closure; its drop means that no waker is left.
-struct Last {
-    signal: Arc<Signal>,
+struct WakerGuard {
+    signal: Arc<WakeSignal>,
     thread: Thread,
 }
 
-impl Last {
+impl WakerGuard {
     fn wake(&self) {
         if !self.signal.woken.swap(true, Ordering::AcqRel) {
             self.thread.unpark();
@@ -62,9 +62,9 @@ impl Last {
     }
 }
 
-impl Drop for Last {
+impl Drop for WakerGuard {
     fn drop(&mut self) {
-        self.signal.over.store(true, Ordering::Release);
+        self.signal.is_closed.store(true, Ordering::Release);
         self.thread.unpark();
     }
 }

@@ -18,17 +18,17 @@ const DOMAIN: &str = "millrace";
 
 /// A certificate that names a cluster and its owner's roles.
 #[derive(Debug)]
-pub struct Certificate {
+pub struct ClusterCertificate {
     der: CertificateDer<'static>,
     cluster: String,
     /// The granted roles. There is at least one.
-    roles: Vec<Role>,
+    roles: Vec<CertificateRole>,
     expiry: Millis,
 }
 
 /// What a certificate allows. `node/cluster/src/admin/roles.rs` has the role of each call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum CertificateRole {
     /// Votes, and reads and writes everything.
     Node,
     /// Reads status, events and metrics. Every other role includes this one.
@@ -39,16 +39,21 @@ pub enum Role {
     Backup,
 }
 
-impl Role {
-    const ALL: [Role; 4] = [Role::Node, Role::View, Role::Operate, Role::Backup];
+impl CertificateRole {
+    const ALL: [CertificateRole; 4] = [
+        CertificateRole::Node,
+        CertificateRole::View,
+        CertificateRole::Operate,
+        CertificateRole::Backup,
+    ];
 
     /// The first label of the DNS name that gives this role.
     pub fn name(self) -> &'static str {
         match self {
-            Role::Node => "node",
-            Role::View => "view",
-            Role::Operate => "operate",
-            Role::Backup => "backup",
+            CertificateRole::Node => "node",
+            CertificateRole::View => "view",
+            CertificateRole::Operate => "operate",
+            CertificateRole::Backup => "backup",
         }
     }
 }
@@ -58,12 +63,12 @@ pub fn role_name(role: &str, cluster: &str) -> String {
     format!("{role}.{cluster}.{DOMAIN}")
 }
 
-impl Certificate {
+impl ClusterCertificate {
     /// Reads a certificate. This does not check who has signed it.
     ///
     /// # Errors
     /// If it gives no role, or roles in several clusters.
-    pub fn read(der: &CertificateDer<'_>) -> Result<Certificate, CredentialsError> {
+    pub fn read(der: &CertificateDer<'_>) -> Result<ClusterCertificate, CredentialsError> {
         let parsed = parse(der)?;
         let names = parsed
             .subject_alternative_name()
@@ -83,7 +88,7 @@ impl Certificate {
             }
             cluster = Some(of);
         }
-        Ok(Certificate {
+        Ok(ClusterCertificate {
             cluster: cluster.ok_or(CredentialsError::NoRole)?.to_owned(),
             roles,
             expiry: expiry_in(&parsed),
@@ -96,8 +101,8 @@ impl Certificate {
         &self.cluster
     }
 
-    pub(crate) fn has(&self, role: Role) -> bool {
-        role == Role::View || self.roles.contains(&role)
+    pub(crate) fn has(&self, role: CertificateRole) -> bool {
+        role == CertificateRole::View || self.roles.contains(&role)
     }
 
     /// The end of the certificate's validity.
@@ -132,9 +137,9 @@ fn expiry_in(parsed: &X509Certificate<'_>) -> Millis {
 }
 
 /// The role and the cluster in a name such as `node.orders.millrace`.
-fn role_in(name: &str) -> Option<(Role, &str)> {
+fn role_in(name: &str) -> Option<(CertificateRole, &str)> {
     let (label, cluster) = name.strip_suffix(DOMAIN)?.strip_suffix('.')?.split_once('.')?;
-    Some((Role::ALL.into_iter().find(|role| role.name() == label)?, cluster))
+    Some((CertificateRole::ALL.into_iter().find(|role| role.name() == label)?, cluster))
 }
 
 /// The host of `host:port`, without the brackets of an IPv6 address.

@@ -17,8 +17,8 @@ use tokio_rustls::rustls::version::TLS13;
 use tokio_rustls::rustls::{CipherSuite, ClientConfig, Error, RootCertStore, ServerConfig};
 
 use super::certificate::expiry_of;
-use super::verify::{Clients, Nodes};
-use super::{Certificate, Role, Side};
+use super::verify::{ClientVerifier, NodeVerifier};
+use super::{CertificateRole, ClusterCertificate, TlsSide};
 
 /// The CA's certificate, this process's certificate, and its key.
 pub const FILES: [&str; 3] = [AUTHORITY, CERTIFICATE, KEY];
@@ -56,18 +56,21 @@ pub enum CredentialsError {
 }
 
 /// A process's certificate and key, and the CA that it trusts.
-pub(super) struct Credentials {
-    pub(super) own: Certificate,
+pub(super) struct TlsCredentials {
+    pub(super) own: ClusterCertificate,
     pub(super) client: Arc<ClientConfig>,
     pub(super) server: Arc<ServerConfig>,
 }
 
-impl Credentials {
+impl TlsCredentials {
     /// Builds the client and server configurations.
     ///
     /// # Errors
     /// If the files are invalid, or if peers would reject the certificate.
-    pub(super) fn new(files: &Files, side: &Side) -> Result<Credentials, CredentialsError> {
+    pub(super) fn new(
+        files: &PemFiles,
+        side: &TlsSide,
+    ) -> Result<TlsCredentials, CredentialsError> {
         let provider = Arc::new(provider());
         let mut roots = RootCertStore::empty();
         for certificate in certificates(&files.authority)? {
@@ -75,24 +78,24 @@ impl Credentials {
         }
         let (roots, chain, key) = (Arc::new(roots), files.chain()?, files.key()?);
         let first = &chain[0];
-        let own = Certificate::read(first)?;
-        let clients = Clients::new(roots.clone(), provider.clone(), own.cluster())?;
+        let own = ClusterCertificate::read(first)?;
+        let clients = ClientVerifier::new(roots.clone(), provider.clone(), own.cluster())?;
         clients.verify_client_cert(first, &chain[1..], UnixTime::now())?;
-        if let Side::Node { host, .. } = side {
-            if !own.has(Role::Node) {
+        if let TlsSide::Node { host, .. } = side {
+            if !own.has(CertificateRole::Node) {
                 return Err(CredentialsError::NoNode(own.cluster().to_owned()));
             }
             if !own.is_for(host) {
                 return Err(CredentialsError::OtherHost(host.clone()));
             }
         }
-        let nodes = Nodes {
+        let nodes = NodeVerifier {
             roots,
             provider: provider.clone(),
             cluster: own.cluster().to_owned(),
-            any_host: matches!(side, Side::Operator),
+            any_host: matches!(side, TlsSide::Operator),
         };
-        Ok(Credentials {
+        Ok(TlsCredentials {
             client: client(&provider, nodes, &chain, &key)?,
             server: server(&provider, clients, &chain, &key)?,
             own,
@@ -111,7 +114,7 @@ fn provider() -> CryptoProvider {
 /// Neither side resumes sessions: connections last long, and each must be verified in full.
 fn client(
     provider: &Arc<CryptoProvider>,
-    nodes: Nodes,
+    nodes: NodeVerifier,
     chain: &[CertificateDer<'static>],
     key: &PrivateKeyDer<'static>,
 ) -> Result<Arc<ClientConfig>, Error> {
@@ -126,7 +129,7 @@ fn client(
 
 fn server(
     provider: &Arc<CryptoProvider>,
-    clients: Clients,
+    clients: ClientVerifier,
     chain: &[CertificateDer<'static>],
     key: &PrivateKeyDer<'static>,
 ) -> Result<Arc<ServerConfig>, Error> {
@@ -140,22 +143,22 @@ fn server(
 
 /// The contents of the files, as PEM.
 #[derive(Clone, PartialEq, Eq)]
-pub(super) struct Files {
+pub(super) struct PemFiles {
     /// Empty if peers are not asked for certificates.
     pub(super) authority: Vec<u8>,
     pub(super) certificate: Vec<u8>,
     pub(super) key: Vec<u8>,
 }
 
-impl Files {
+impl PemFiles {
     /// Reads all three files.
-    pub(super) fn read(directory: &Path) -> Result<Files, CredentialsError> {
-        Ok(Files { authority: read(directory, AUTHORITY)?, ..Files::read_own(directory)? })
+    pub(super) fn read(directory: &Path) -> Result<PemFiles, CredentialsError> {
+        Ok(PemFiles { authority: read(directory, AUTHORITY)?, ..PemFiles::read_own(directory)? })
     }
 
     /// The certificate and its key.
-    pub(super) fn read_own(directory: &Path) -> Result<Files, CredentialsError> {
-        Ok(Files {
+    pub(super) fn read_own(directory: &Path) -> Result<PemFiles, CredentialsError> {
+        Ok(PemFiles {
             authority: Vec::new(),
             certificate: read(directory, CERTIFICATE)?,
             key: read(directory, KEY)?,

@@ -16,9 +16,9 @@ mod server;
 mod tests;
 mod verify;
 
-pub use certificate::{Certificate, Role, role_name};
+pub use certificate::{CertificateRole, ClusterCertificate, role_name};
 pub use credentials::{CredentialsError, FILES};
-pub use net::{SecureNet, Side};
+pub use net::{SecureNet, TlsSide};
 pub use server::ServerTls;
 
 /// The first byte of a TLS handshake record. HTTP begins with a letter.

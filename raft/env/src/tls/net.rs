@@ -16,23 +16,23 @@ use tokio_rustls::rustls::{self};
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 
 use super::certificate::host_of;
-use super::credentials::{Credentials, Files};
-use super::reload::Current;
-use super::{Certificate, CredentialsError, HANDSHAKE};
-use crate::{BoxFuture, Caller, Io, Listener, Net, Stream};
+use super::credentials::{PemFiles, TlsCredentials};
+use super::reload::ReloadableConfig;
+use super::{ClusterCertificate, CredentialsError, HANDSHAKE};
+use crate::{BoxFuture, ConnectionCaller, IoPool, Listener, Net, NetStream};
 
 /// The TLS library reads 4 KiB at a time. This buffer saves most of those system calls.
 const READ_BYTES: usize = 32 << 10;
 
 /// The role in which a process uses the network.
 #[derive(Clone, Debug)]
-pub enum Side {
+pub enum TlsSide {
     /// A node of the cluster, which both connects and accepts.
     Node {
         /// The host by which others reach it.
         host: String,
         /// Whether it also accepts plaintext peers, while a cluster migrates to TLS.
-        or_plain: bool,
+        allows_plaintext: bool,
     },
     /// An operator's command. It accepts any node of the cluster under any host name, because it
     /// may connect through a forwarded port.
@@ -43,8 +43,8 @@ pub enum Side {
 pub struct SecureNet {
     net: Arc<dyn Net>,
     directory: PathBuf,
-    side: Side,
-    current: Arc<Current<Credentials>>,
+    side: TlsSide,
+    current: Arc<ReloadableConfig<TlsCredentials>>,
 }
 
 impl SecureNet {
@@ -55,36 +55,37 @@ impl SecureNet {
     pub fn open(
         net: Arc<dyn Net>,
         directory: PathBuf,
-        side: Side,
+        side: TlsSide,
     ) -> Result<SecureNet, CredentialsError> {
-        let files = Files::read(&directory)?;
+        let files = PemFiles::read(&directory)?;
         let own_side = side.clone();
-        let current = Current::new(files, move |files| Credentials::new(files, &own_side))?;
+        let current =
+            ReloadableConfig::new(files, move |files| TlsCredentials::new(files, &own_side))?;
         Ok(SecureNet { net, directory, side, current: Arc::new(current) })
     }
 
     /// Reloads the certificate files whenever they change and are valid. Open connections keep the
     /// old certificate. Never returns.
-    pub async fn follow_files(self: Arc<Self>, io: Io) {
+    pub async fn follow_files(self: Arc<Self>, io: IoPool) {
         let (current, directory) = (self.current.clone(), self.directory.clone());
-        current.follow(directory, Files::read, io).await;
+        current.follow(directory, PemFiles::read, io).await;
     }
 
     /// Checks the files once.
     #[cfg(test)]
-    pub(super) fn look(&self) -> Result<(), String> {
-        self.current.look(&self.directory, Files::read)
+    pub(super) fn reload(&self) -> Result<(), String> {
+        self.current.reload(&self.directory, PemFiles::read)
     }
 
-    fn credentials(&self) -> Arc<Credentials> {
+    fn credentials(&self) -> Arc<TlsCredentials> {
         self.current.get()
     }
 
-    fn talks_plainly(&self) -> bool {
-        matches!(self.side, Side::Node { or_plain: true, .. })
+    fn allows_plaintext(&self) -> bool {
+        matches!(self.side, TlsSide::Node { allows_plaintext: true, .. })
     }
 
-    async fn connect_by_tls(&self, address: &str) -> io::Result<Box<dyn Stream>> {
+    async fn connect_by_tls(&self, address: &str) -> io::Result<Box<dyn NetStream>> {
         let name = ServerName::try_from(host_of(address).to_owned());
         let name = name.map_err(|error: pki_types::InvalidDnsNameError| io::Error::other(error))?;
         let stream = BufReader::with_capacity(READ_BYTES, self.net.connect(address).await?);
@@ -94,7 +95,7 @@ impl SecureNet {
 }
 
 impl Net for SecureNet {
-    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn NetStream>>> {
         self.net.connect(address)
     }
 
@@ -106,10 +107,13 @@ impl Net for SecureNet {
         self.net.bind(address)
     }
 
-    fn connect_node<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+    fn connect_node<'a>(
+        &'a self,
+        address: &'a str,
+    ) -> BoxFuture<'a, io::Result<Box<dyn NetStream>>> {
         Box::pin(async move {
             match self.connect_by_tls(address).await {
-                Err(error) if self.talks_plainly() && knows_no_tls(&error) => {
+                Err(error) if self.allows_plaintext() && is_plaintext_peer(&error) => {
                     self.net.connect(address).await
                 }
                 connected => connected,
@@ -119,26 +123,26 @@ impl Net for SecureNet {
 
     fn identify<'a>(
         &'a self,
-        stream: Box<dyn Stream>,
-    ) -> BoxFuture<'a, io::Result<(Box<dyn Stream>, Caller)>> {
+        stream: Box<dyn NetStream>,
+    ) -> BoxFuture<'a, io::Result<(Box<dyn NetStream>, ConnectionCaller)>> {
         Box::pin(async move {
             let mut stream = BufReader::with_capacity(READ_BYTES, stream);
             if stream.fill_buf().await?.first() != Some(&HANDSHAKE) {
-                let caller = match self.talks_plainly() {
-                    true => Caller::Unrestricted,
-                    false => Caller::Unauthenticated,
+                let caller = match self.allows_plaintext() {
+                    true => ConnectionCaller::Unrestricted,
+                    false => ConnectionCaller::Unauthenticated,
                 };
-                return Ok((Box::new(stream) as Box<dyn Stream>, caller));
+                return Ok((Box::new(stream) as Box<dyn NetStream>, caller));
             }
             let acceptor = TlsAcceptor::from(self.credentials().server.clone());
             let stream = acceptor.accept(stream).await?;
             let shown = stream.get_ref().1.peer_certificates();
-            let certificate = shown.and_then(|shown| Certificate::read(shown.first()?).ok());
+            let certificate = shown.and_then(|shown| ClusterCertificate::read(shown.first()?).ok());
             // The handshake fails without a certificate of this cluster.
-            let caller = certificate.map_or(Caller::Unauthenticated, |certificate| {
-                Caller::Certified(Arc::new(certificate))
+            let caller = certificate.map_or(ConnectionCaller::Unauthenticated, |certificate| {
+                ConnectionCaller::Certified(Arc::new(certificate))
             });
-            Ok((Box::new(stream) as Box<dyn Stream>, caller))
+            Ok((Box::new(stream) as Box<dyn NetStream>, caller))
         })
     }
 
@@ -148,7 +152,7 @@ impl Net for SecureNet {
 }
 
 /// Whether the peer answered with something other than TLS, or hung up.
-fn knows_no_tls(error: &io::Error) -> bool {
+fn is_plaintext_peer(error: &io::Error) -> bool {
     let cause = error.get_ref().and_then(|cause| cause.downcast_ref());
     match cause {
         Some(rustls::Error::InvalidMessage(_)) => true,

@@ -11,8 +11,8 @@ use parking_lot::RwLock;
 use raft_types::Millis;
 
 use super::CredentialsError;
-use super::credentials::Files;
-use crate::Io;
+use super::credentials::PemFiles;
+use crate::IoPool;
 
 /// How often the files are read. Kubernetes replaces a link to their directory, which tools that
 /// watch files do not notice everywhere.
@@ -20,21 +20,21 @@ const INTERVAL: Duration = Duration::from_secs(5);
 
 type Result<T> = std::result::Result<T, CredentialsError>;
 
-type Make<T> = Box<dyn Fn(&Files) -> Result<T> + Send + Sync>;
+type ConfigBuilder<T> = Box<dyn Fn(&PemFiles) -> Result<T> + Send + Sync>;
 
 /// The configuration for new connections, and the files that it came from.
-pub(super) struct Current<T> {
-    made: RwLock<(Files, Arc<T>)>,
-    make: Make<T>,
+pub(super) struct ReloadableConfig<T> {
+    made: RwLock<(PemFiles, Arc<T>)>,
+    make: ConfigBuilder<T>,
 }
 
-impl<T: Send + Sync + 'static> Current<T> {
+impl<T: Send + Sync + 'static> ReloadableConfig<T> {
     pub(super) fn new(
-        files: Files,
-        make: impl Fn(&Files) -> Result<T> + Send + Sync + 'static,
-    ) -> Result<Current<T>> {
+        files: PemFiles,
+        make: impl Fn(&PemFiles) -> Result<T> + Send + Sync + 'static,
+    ) -> Result<ReloadableConfig<T>> {
         let first = Arc::new(make(&files)?);
-        Ok(Current { made: RwLock::new((files, first)), make: Box::new(make) })
+        Ok(ReloadableConfig { made: RwLock::new((files, first)), make: Box::new(make) })
     }
 
     pub(super) fn get(&self) -> Arc<T> {
@@ -51,16 +51,16 @@ impl<T: Send + Sync + 'static> Current<T> {
     pub(super) async fn follow(
         self: Arc<Self>,
         directory: PathBuf,
-        read: fn(&Path) -> Result<Files>,
-        io: Io,
+        read: fn(&Path) -> Result<PemFiles>,
+        io: IoPool,
     ) {
         // The same error is logged only once in a row.
         let mut rejected: Option<String> = None;
         loop {
             tokio::time::sleep(INTERVAL).await;
             let (current, from) = (self.clone(), directory.clone());
-            let looked = io.run(move || current.look(&from, read)).await;
-            let outcome = looked.unwrap_or_else(|error| Err(error.to_string()));
+            let reloaded = io.run(move || current.reload(&from, read)).await;
+            let outcome = reloaded.unwrap_or_else(|error| Err(error.to_string()));
             if let Err(reason) = &outcome
                 && rejected.as_ref() != Some(reason)
             {
@@ -74,10 +74,10 @@ impl<T: Send + Sync + 'static> Current<T> {
     }
 
     /// Checks the files once.
-    pub(super) fn look(
+    pub(super) fn reload(
         &self,
         directory: &Path,
-        read: fn(&Path) -> Result<Files>,
+        read: fn(&Path) -> Result<PemFiles>,
     ) -> std::result::Result<(), String> {
         let files = read(directory).map_err(|error| error.to_string())?;
         if self.made.read().0 == files {

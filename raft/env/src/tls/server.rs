@@ -18,9 +18,9 @@ use tokio_rustls::rustls::server::Acceptor;
 use tokio_rustls::rustls::version::{TLS12, TLS13};
 
 use super::CredentialsError;
-use super::credentials::Files;
-use super::reload::Current;
-use crate::{Io, Stream};
+use super::credentials::PemFiles;
+use super::reload::ReloadableConfig;
+use crate::{IoPool, NetStream};
 
 /// The protocols of HTTP that clients may choose, the best one first.
 const PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
@@ -33,7 +33,7 @@ const READ_BYTES: usize = 8 << 10;
 
 /// The API's server certificate, and the handshakes that use it.
 pub struct ServerTls {
-    current: Arc<Current<ServerConfig>>,
+    current: Arc<ReloadableConfig<ServerConfig>>,
     signatures: Semaphore,
 }
 
@@ -43,7 +43,7 @@ impl ServerTls {
     /// # Errors
     /// If they cannot be read, or do not fit together.
     pub fn open(directory: &Path) -> Result<ServerTls, CredentialsError> {
-        ServerTls::of(Files::read_own(directory)?)
+        ServerTls::of(PemFiles::read_own(directory)?)
     }
 
     /// Uses a certificate and its key, both as PEM.
@@ -51,25 +51,25 @@ impl ServerTls {
     /// # Errors
     /// If they cannot be read, or do not fit together.
     pub fn new(certificate: &str, key: &str) -> Result<ServerTls, CredentialsError> {
-        ServerTls::of(Files {
+        ServerTls::of(PemFiles {
             authority: Vec::new(),
             certificate: certificate.into(),
             key: key.into(),
         })
     }
 
-    fn of(files: Files) -> Result<ServerTls, CredentialsError> {
+    fn of(files: PemFiles) -> Result<ServerTls, CredentialsError> {
         Ok(ServerTls {
-            current: Arc::new(Current::new(files, config)?),
+            current: Arc::new(ReloadableConfig::new(files, config)?),
             signatures: Semaphore::new(SIGNATURES_MAX),
         })
     }
 
     /// Reloads the certificate files whenever they change and are valid. Open connections keep the
     /// old certificate. Never returns.
-    pub async fn follow_files(self: Arc<Self>, directory: PathBuf, io: Io) {
+    pub async fn follow_files(self: Arc<Self>, directory: PathBuf, io: IoPool) {
         let current = self.current.clone();
-        current.follow(directory, Files::read_own, io).await;
+        current.follow(directory, PemFiles::read_own, io).await;
     }
 
     /// When the certificate expires.
@@ -81,9 +81,9 @@ impl ServerTls {
     /// already read from the stream.
     pub(crate) async fn accept(
         &self,
-        stream: Box<dyn Stream>,
+        stream: Box<dyn NetStream>,
         first: Option<u8>,
-    ) -> io::Result<Box<dyn Stream>> {
+    ) -> io::Result<Box<dyn NetStream>> {
         let mut hello = Acceptor::default();
         if let Some(first) = first {
             hello.read_tls(&mut &[first][..])?;
@@ -106,7 +106,7 @@ impl fmt::Debug for ServerTls {
 }
 
 /// Builds the server's configuration. It includes TLS 1.2, which older SDKs need.
-fn config(files: &Files) -> Result<ServerConfig, CredentialsError> {
+fn config(files: &PemFiles) -> Result<ServerConfig, CredentialsError> {
     let provider = Arc::new(ring::default_provider());
     let mut config = ServerConfig::builder_with_provider(provider)
         .with_protocol_versions(&[&TLS13, &TLS12])?
@@ -133,7 +133,7 @@ mod tests {
     }
 
     /// Connects a client that trusts `trusted`, and returns the negotiated protocol.
-    async fn meet(
+    async fn handshake(
         tls: &ServerTls,
         trusted: &str,
         protocols: &[&[u8]],
@@ -162,9 +162,9 @@ mod tests {
             let first = far.read_u8().await?;
             tls.accept(Box::new(far), Some(first)).await?.read_u8().await
         };
-        let (heard, connected) = tokio::join!(accepting, connecting);
+        let (received, connected) = tokio::join!(accepting, connecting);
         let (agreed, _stream) = connected.map_err(|error| error.to_string())?;
-        assert_eq!(heard.unwrap(), b'a');
+        assert_eq!(received.unwrap(), b'a');
         Ok(agreed)
     }
 
@@ -178,36 +178,36 @@ mod tests {
                 (&[b"http/1.1"], Some(b"http/1.1".to_vec())),
                 (&[], None),
             ] {
-                let agreed = meet(&tls, &certificate, offered, version).await;
+                let agreed = handshake(&tls, &certificate, offered, version).await;
                 assert_eq!(agreed.unwrap(), chosen);
             }
         }
         let (other, other_key) = self::certificate();
-        meet(&tls, &other, &[], &TLS13).await.unwrap_err();
+        handshake(&tls, &other, &[], &TLS13).await.unwrap_err();
         assert!(ServerTls::new(&certificate, &other_key).is_err());
         assert!(ServerTls::new("", &key).is_err());
     }
 
     #[tokio::test]
-    async fn new_files_are_shown_once_they_fit_together() {
+    async fn new_files_are_used_once_they_match() {
         let directory = tempfile::tempdir().unwrap();
         let write = |name, text: &str| std::fs::write(directory.path().join(name), text).unwrap();
         let (before, after) = (certificate(), certificate());
         write("tls.crt", &before.0);
         write("tls.key", &before.1);
         let tls = ServerTls::open(directory.path()).unwrap();
-        let look = || tls.current.look(directory.path(), Files::read_own);
+        let reload = || tls.current.reload(directory.path(), PemFiles::read_own);
         write("tls.crt", &after.0);
-        look().unwrap_err();
-        meet(&tls, &before.0, &[], &TLS13).await.unwrap();
+        reload().unwrap_err();
+        handshake(&tls, &before.0, &[], &TLS13).await.unwrap();
         write("tls.key", &after.1);
-        look().unwrap();
-        meet(&tls, &after.0, &[], &TLS13).await.unwrap();
-        meet(&tls, &before.0, &[], &TLS13).await.unwrap_err();
+        reload().unwrap();
+        handshake(&tls, &after.0, &[], &TLS13).await.unwrap();
+        handshake(&tls, &before.0, &[], &TLS13).await.unwrap_err();
     }
 
     #[tokio::test]
-    async fn who_cannot_greet_gets_an_alert() {
+    async fn an_invalid_hello_gets_an_alert() {
         let (certificate, key) = certificate();
         let tls = ServerTls::new(&certificate, &key).unwrap();
         let (mut near, far) = tokio::io::duplex(1 << 10);

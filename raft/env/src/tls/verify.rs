@@ -20,32 +20,32 @@ use tokio_rustls::rustls::{
     SignatureScheme,
 };
 
-use super::{Certificate, CredentialsError, Role};
+use super::{CertificateRole, ClusterCertificate, CredentialsError};
 
 /// Verifies client certificates: signed by the CA, valid now, and for this cluster. Permissions are
 /// checked elsewhere.
 #[derive(Debug)]
-pub(super) struct Clients {
+pub(super) struct ClientVerifier {
     authority: Arc<dyn ClientCertVerifier>,
     cluster: String,
 }
 
-impl Clients {
+impl ClientVerifier {
     pub(super) fn new(
         roots: Arc<RootCertStore>,
         provider: Arc<CryptoProvider>,
         cluster: &str,
-    ) -> Result<Clients, CredentialsError> {
+    ) -> Result<ClientVerifier, CredentialsError> {
         let authority = WebPkiClientVerifier::builder_with_provider(roots, provider)
             // An unauthenticated client need not learn which CA is expected.
             .clear_root_hint_subjects()
             .build()
             .map_err(|error| CredentialsError::Unreadable(error.to_string()))?;
-        Ok(Clients { authority, cluster: cluster.to_owned() })
+        Ok(ClientVerifier { authority, cluster: cluster.to_owned() })
     }
 }
 
-impl ClientCertVerifier for Clients {
+impl ClientCertVerifier for ClientVerifier {
     fn root_hint_subjects(&self) -> &[DistinguishedName] {
         self.authority.root_hint_subjects()
     }
@@ -57,7 +57,7 @@ impl ClientCertVerifier for Clients {
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
         let verified = self.authority.verify_client_cert(end_entity, intermediates, now)?;
-        ensure_of(&self.cluster, end_entity)?;
+        check_cluster(&self.cluster, end_entity)?;
         Ok(verified)
     }
 
@@ -86,7 +86,7 @@ impl ClientCertVerifier for Clients {
 
 /// Checks the certificates of nodes that this process connects to.
 #[derive(Debug)]
-pub(super) struct Nodes {
+pub(super) struct NodeVerifier {
     pub(super) roots: Arc<RootCertStore>,
     pub(super) provider: Arc<CryptoProvider>,
     pub(super) cluster: String,
@@ -94,7 +94,7 @@ pub(super) struct Nodes {
     pub(super) any_host: bool,
 }
 
-impl ServerCertVerifier for Nodes {
+impl ServerCertVerifier for NodeVerifier {
     fn verify_server_cert(
         &self,
         end_entity: &CertificateDer<'_>,
@@ -115,7 +115,7 @@ impl ServerCertVerifier for Nodes {
         if !self.any_host {
             verify_server_name(&parsed, server_name)?;
         }
-        match ensure_of(&self.cluster, end_entity)?.has(Role::Node) {
+        match check_cluster(&self.cluster, end_entity)?.has(CertificateRole::Node) {
             true => Ok(ServerCertVerified::assertion()),
             false => Err(CertificateError::ApplicationVerificationFailure.into()),
         }
@@ -147,8 +147,11 @@ impl ServerCertVerifier for Nodes {
 }
 
 /// One CA may sign for several clusters, whose nodes must not connect to each other.
-fn ensure_of(cluster: &str, certificate: &CertificateDer<'_>) -> Result<Certificate, Error> {
-    let certificate = Certificate::read(certificate).ok();
+fn check_cluster(
+    cluster: &str,
+    certificate: &CertificateDer<'_>,
+) -> Result<ClusterCertificate, Error> {
+    let certificate = ClusterCertificate::read(certificate).ok();
     certificate
         .filter(|certificate| certificate.cluster() == cluster)
         .ok_or_else(|| CertificateError::ApplicationVerificationFailure.into())

@@ -15,12 +15,12 @@ use std::sync::Arc;
 use bytes::Bytes;
 use raft_types::Millis;
 
-use super::chunk::Chunk;
+use super::chunk::PayloadChunk;
 use super::message_row::MessageRow;
-use super::payload::{Payload, Stored};
+use super::payload::{MessagePayload, StoredPayload};
 use super::ring::NUMBERS_END;
-use super::row::{Delta, LoadError, Row, RowValue, number_in_key, numbered_key};
-use super::run::Run;
+use super::row::{Delta, LoadError, RowValue, StateRow, number_in_key, numbered_key};
+use super::run::BlockRun;
 use super::tier::RemoteRead;
 use crate::scan::ScanCursor;
 use crate::tables;
@@ -33,10 +33,10 @@ const SLICED_BYTES: usize = 512 << 10;
 
 /// Blocks by number, from 0.
 #[derive(Default)]
-pub(crate) struct Blocks {
+pub(crate) struct BlockLog {
     /// Keyed by the number of their last block. A block is in the first slot at or after its
     /// number.
-    places: BTreeMap<u64, Place>,
+    slots: BTreeMap<u64, BlockSlot>,
     numbers: Range<u64>,
     /// The block numbers that existed at the last delta.
     saved: Range<u64>,
@@ -44,22 +44,22 @@ pub(crate) struct Blocks {
     memory_bytes: u64,
 }
 
-enum Place {
-    One(Payload),
-    Run(Arc<Run>),
+enum BlockSlot {
+    One(MessagePayload),
+    Run(Arc<BlockRun>),
 }
 
 /// A block that can be read without its machine, even after it was dropped.
 #[derive(Clone)]
-pub(crate) enum Block {
-    Local(Payload),
+pub(crate) enum BlockHandle {
+    Local(MessagePayload),
     Remote(Box<RemoteRead>),
 }
 
-impl Block {
-    /// Whether [`Block::read`] returns at once.
+impl BlockHandle {
+    /// Whether [`BlockHandle::read`] returns at once.
     pub(crate) fn is_in_memory(&self) -> bool {
-        matches!(self, Block::Local(Payload::InMemory(_)))
+        matches!(self, BlockHandle::Local(MessagePayload::InMemory(_)))
     }
 
     /// Returns the block's bytes. Blocks on the disk if they are in a file.
@@ -68,30 +68,30 @@ impl Block {
     /// If the file is unreadable or corrupt.
     pub(crate) fn read(&self) -> io::Result<Bytes> {
         let [_, body, _] = match self {
-            Block::Local(payload) => payload.fetch()?.shared(),
-            Block::Remote(remote) => remote.blocks()?[0].1.shared(),
+            BlockHandle::Local(payload) => payload.fetch()?.shared(),
+            BlockHandle::Remote(remote) => remote.blocks()?[0].1.shared(),
         };
         Ok(body)
     }
 }
 
-impl Blocks {
+impl BlockLog {
     /// Adds a block that consists of `parts`, and returns its number.
     pub(crate) fn push(&mut self, parts: &[&[u8]]) -> u64 {
         let number = self.numbers.end;
         self.numbers.end += 1;
-        self.insert(number, Place::One(Payload::of_parts(Millis(0), parts)));
+        self.insert(number, BlockSlot::One(MessagePayload::of_parts(Millis(0), parts)));
         number
     }
 
     /// The block with a number, if it is still there.
-    pub(crate) fn get(&self, number: u64) -> Option<Payload> {
+    pub(crate) fn get(&self, number: u64) -> Option<MessagePayload> {
         if !self.numbers.contains(&number) {
             return None;
         }
-        Some(match self.places.range(number..).next()?.1 {
-            Place::One(payload) => payload.clone(),
-            Place::Run(run) => Payload::OnDisk(run.block(number)),
+        Some(match self.slots.range(number..).next()?.1 {
+            BlockSlot::One(payload) => payload.clone(),
+            BlockSlot::Run(run) => MessagePayload::OnDisk(run.block(number)),
         })
     }
 
@@ -102,29 +102,29 @@ impl Blocks {
     }
 
     /// Evicts blocks that are now in files. `stored` must be sorted by block number.
-    pub(crate) fn release(&mut self, stored: Vec<(u64, Stored)>) {
+    pub(crate) fn evict_payloads(&mut self, stored: Vec<(u64, StoredPayload)>) {
         for (number, stored) in stored {
             if let Some(run) = stored.run().filter(|_| self.numbers.contains(&number)) {
                 self.remove(run.numbers.clone());
-                self.insert(run.numbers.end - 1, Place::Run(run.clone()));
+                self.insert(run.numbers.end - 1, BlockSlot::Run(run.clone()));
             }
         }
     }
 
-    fn insert(&mut self, last: u64, place: Place) {
-        let (bytes, memory_bytes) = place.sizes();
+    fn insert(&mut self, last: u64, slot: BlockSlot) {
+        let (bytes, memory_bytes) = slot.sizes();
         self.bytes += bytes;
         self.memory_bytes += memory_bytes;
-        self.places.insert(last, place);
+        self.slots.insert(last, slot);
     }
 
     /// Removes the slots whose last block has one of these numbers.
     fn remove(&mut self, numbers: Range<u64>) {
-        while let Some((&last, place)) = self.places.range(numbers.clone()).next() {
-            let (bytes, memory_bytes) = place.sizes();
+        while let Some((&last, slot)) = self.slots.range(numbers.clone()).next() {
+            let (bytes, memory_bytes) = slot.sizes();
             self.bytes -= bytes;
             self.memory_bytes -= memory_bytes;
-            self.places.remove(&last);
+            self.slots.remove(&last);
         }
     }
 
@@ -153,17 +153,17 @@ impl Blocks {
     }
 
     /// Adds the rows of all blocks.
-    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(crate) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.rows_in(self.numbers()).map(|(_, row)| row));
     }
 
-    fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+    fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, StateRow)> {
         let numbers = numbers.start.max(self.numbers.start)..numbers.end.min(self.numbers.end);
         numbers.map(|number| {
             let payload = self.get(number).expect("every block has a place");
             let key = numbered_key(tables::MESSAGES, number);
             let value = RowValue::Message(MessageRow::block_of_run(payload));
-            (number, Row { key, value })
+            (number, StateRow { key, value })
         })
     }
 
@@ -171,7 +171,7 @@ impl Blocks {
     pub(crate) fn scan(
         &self,
         cursor: &mut ScanCursor,
-        rows: &mut Vec<Row>,
+        rows: &mut Vec<StateRow>,
         bytes: &mut usize,
         bytes_max: usize,
     ) {
@@ -198,34 +198,34 @@ impl Blocks {
     /// If they are not consecutive.
     pub(crate) fn load(
         rows: Vec<(Bytes, Bytes)>,
-        chunks: Vec<Chunk>,
+        chunks: Vec<PayloadChunk>,
         end: u64,
-    ) -> Result<Blocks, LoadError> {
+    ) -> Result<BlockLog, LoadError> {
         let damaged = || LoadError::Damaged(format!("the blocks before {end} are not complete"));
-        let mut places = Vec::new();
+        let mut slots = Vec::new();
         for (key, value) in rows {
             let number = number_in_key(&key)?;
             let payload = MessageRow::from_encoded(value)?.into_payload();
-            places.push((number..number.saturating_add(1), Place::One(payload)));
+            slots.push((number..number.saturating_add(1), BlockSlot::One(payload)));
         }
-        for Chunk { run, live, .. } in chunks {
+        for PayloadChunk { run, live, .. } in chunks {
             let run = run.ok_or_else(damaged)?;
             let length = run.numbers.end - run.numbers.start;
             let dropped = live.iter().next().ok_or_else(damaged)?;
             if !live.iter().eq(dropped..length) {
                 return Err(damaged());
             }
-            places.push((run.numbers.start + dropped..run.numbers.end, Place::Run(run)));
+            slots.push((run.numbers.start + dropped..run.numbers.end, BlockSlot::Run(run)));
         }
-        places.sort_by_key(|(numbers, _)| numbers.start);
-        let first = places.first().map_or(end, |(numbers, _)| numbers.start);
-        let (mut blocks, mut next) = (Blocks::default(), first);
-        for (numbers, place) in places {
+        slots.sort_by_key(|(numbers, _)| numbers.start);
+        let first = slots.first().map_or(end, |(numbers, _)| numbers.start);
+        let (mut blocks, mut next) = (BlockLog::default(), first);
+        for (numbers, slot) in slots {
             if numbers.start != next {
                 return Err(damaged());
             }
             next = numbers.end;
-            blocks.insert(next - 1, place);
+            blocks.insert(next - 1, slot);
         }
         if next != end || end >= NUMBERS_END {
             return Err(damaged());
@@ -235,12 +235,12 @@ impl Blocks {
     }
 }
 
-impl Place {
+impl BlockSlot {
     /// Returns the approximate stored bytes, and the approximate memory.
     fn sizes(&self) -> (u64, u64) {
         match self {
-            Place::One(payload) => (payload.approximate_bytes(), payload.memory_bytes()),
-            Place::Run(run) => (run.bytes, RUN_MEMORY_BYTES),
+            BlockSlot::One(payload) => (payload.approximate_bytes(), payload.memory_bytes()),
+            BlockSlot::Run(run) => (run.bytes, RUN_MEMORY_BYTES),
         }
     }
 }

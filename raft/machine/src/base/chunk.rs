@@ -14,10 +14,10 @@ use bytes::{Buf, Bytes};
 use raft_types::{DiskFile, Millis};
 
 use super::row::LoadError;
-use crate::base::message::Message;
+use crate::base::message::QueuedMessage;
 use crate::base::message_row::MessageRow;
-use crate::base::payload::{Label, Payload, Stored};
-use crate::base::run::Run;
+use crate::base::payload::{MessagePayload, PayloadLabel, StoredPayload};
+use crate::base::run::BlockRun;
 use crate::base::summary::ChunkSummary;
 
 /// The size of a list entry, without its group name.
@@ -28,7 +28,7 @@ pub(super) const ENTRY_BYTES: usize = 8 + 8 + 4 + 4 + 2;
 pub struct ChunkWriter {
     records: Vec<u8>,
     list: Vec<u8>,
-    placed: Vec<(u64, Stored)>,
+    locations: Vec<(u64, StoredPayload)>,
 }
 
 impl ChunkWriter {
@@ -71,7 +71,7 @@ impl ChunkWriter {
     ) -> std::io::Result<()> {
         let packed = message.payload().fetch()?;
         let (checksum, payload) = packed.record();
-        let at = Stored::RECIPE + start + position(self.records.len());
+        let at = StoredPayload::RECIPE + start + position(self.records.len());
         write(&checksum, payload, &mut self.records);
         self.list(sequence, message, file, at, position(checksum.len() + payload.len()));
         Ok(())
@@ -93,13 +93,19 @@ impl ChunkWriter {
         let name = u16::try_from(group.len()).expect("a group's name is short");
         self.list.extend_from_slice(&name.to_le_bytes());
         self.list.extend_from_slice(group.as_bytes());
-        let stored = Stored { file: file.clone(), at, length, sent, label: Label::of_group(group) };
-        self.placed.push((sequence, stored));
+        let stored = StoredPayload {
+            file: file.clone(),
+            at,
+            length,
+            sent,
+            label: PayloadLabel::of_group(group),
+        };
+        self.locations.push((sequence, stored));
     }
 
     /// Returns the records, the list, and each payload's location once both are written.
-    pub fn finish(self) -> (Vec<u8>, Vec<u8>, Vec<(u64, Stored)>) {
-        (self.records, self.list, self.placed)
+    pub fn finish(self) -> (Vec<u8>, Vec<u8>, Vec<(u64, StoredPayload)>) {
+        (self.records, self.list, self.locations)
     }
 }
 
@@ -108,25 +114,27 @@ fn position(offset: usize) -> u32 {
 }
 
 /// A chunk in a file, as the store passes it to a machine that is loading.
-pub struct Chunk {
+pub struct PayloadChunk {
     pub file: Arc<dyn DiskFile>,
     /// The encoded list of payloads.
     pub list: Bytes,
     /// Set if the chunk is a run. The list is then empty here.
-    pub run: Option<Arc<Run>>,
+    pub run: Option<Arc<BlockRun>>,
     /// If set, this summary replaces the list.
     pub summary: Option<ChunkSummary>,
     /// The lowest sequence that the chunk may have. The bits of `live` count from here.
     pub first: u64,
     /// One bit for each sequence, set if the message has not been deleted.
-    pub live: Bits,
+    pub live: BitSet,
     /// The encoded delivery histories of the messages that have one.
     pub histories: BTreeMap<u64, Bytes>,
 }
 
-impl Chunk {
+impl PayloadChunk {
     /// Yields the live messages with their sequences.
-    pub(crate) fn messages(mut self) -> impl Iterator<Item = Result<(u64, Message), LoadError>> {
+    pub(crate) fn messages(
+        mut self,
+    ) -> impl Iterator<Item = Result<(u64, QueuedMessage), LoadError>> {
         let summary = (self.summary.take()).map_or_else(|| ChunkSummary::of_list(&self.list), Ok);
         let count = summary.as_ref().map_or(1, ChunkSummary::count);
         (0..count).filter_map(move |index| match &summary {
@@ -146,13 +154,13 @@ impl Chunk {
         &mut self,
         summary: &ChunkSummary,
         index: u64,
-    ) -> Option<Result<(u64, Message), LoadError>> {
+    ) -> Option<Result<(u64, QueuedMessage), LoadError>> {
         let sequence = summary.sequence(index);
-        self.live.has(sequence.wrapping_sub(self.first)).then(|| {
-            if !Stored::may_have(summary.length(index)) {
+        self.live.contains(sequence.wrapping_sub(self.first)).then(|| {
+            if !StoredPayload::is_valid_length(summary.length(index)) {
                 return Err(damaged());
             }
-            let payload = Payload::OnDisk(summary.stored(index, &self.file));
+            let payload = MessagePayload::OnDisk(summary.stored(index, &self.file));
             let history = self.histories.remove(&sequence);
             Ok((sequence, MessageRow::restore(payload, history)?))
         })
@@ -160,14 +168,16 @@ impl Chunk {
 }
 
 /// Decodes the next list entry: sequence, send time, offset, length, and length of the group name.
-pub(super) fn entry(list: &mut Bytes) -> Result<(u64, Millis, u32, u32, usize), LoadError> {
+pub(super) fn read_list_entry(
+    list: &mut Bytes,
+) -> Result<(u64, Millis, u32, u32, usize), LoadError> {
     if list.len() < ENTRY_BYTES {
         return Err(damaged());
     }
     let (sequence, sent) = (list.get_u64_le(), Millis(list.get_u64_le()));
     let (at, length) = (list.get_u32_le(), list.get_u32_le());
     let group = usize::from(list.get_u16_le());
-    if list.len() < group || !Stored::may_have(length) {
+    if list.len() < group || !StoredPayload::is_valid_length(length) {
         return Err(damaged());
     }
     Ok((sequence, sent, at, length, group))
@@ -179,32 +189,32 @@ pub(super) fn damaged() -> LoadError {
 
 /// A set of small numbers, stored as one bit each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Bits(Vec<u8>);
+pub struct BitSet(Vec<u8>);
 
-impl Bits {
-    /// Restores a set from the result of [`Bits::as_bytes`].
-    pub fn from_bytes(bytes: &[u8]) -> Bits {
-        Bits(bytes.to_vec())
+impl BitSet {
+    /// Restores a set from the result of [`BitSet::as_bytes`].
+    pub fn from_bytes(bytes: &[u8]) -> BitSet {
+        BitSet(bytes.to_vec())
     }
 
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }
 
-    pub fn has(&self, number: u64) -> bool {
+    pub fn contains(&self, number: u64) -> bool {
         let byte = usize::try_from(number / 8).ok().and_then(|at| self.0.get(at));
         byte.is_some_and(|byte| byte & 1 << (number % 8) != 0)
     }
 
     /// Inserts or removes a number.
-    pub fn put(&mut self, number: u64, is_in: bool) {
+    pub fn set(&mut self, number: u64, is_member: bool) {
         let at = usize::try_from(number / 8).expect("a small number");
-        if is_in && self.0.len() <= at {
+        if is_member && self.0.len() <= at {
             self.0.resize(at + 1, 0);
         }
         let bit = 1 << (number % 8);
         match self.0.get_mut(at) {
-            Some(byte) if is_in => *byte |= bit,
+            Some(byte) if is_member => *byte |= bit,
             Some(byte) => *byte &= !bit,
             None => {}
         }
@@ -216,11 +226,11 @@ impl Bits {
 
     /// Whether the set has exactly the numbers below `end`.
     pub(crate) fn is_all_below(&self, end: u64) -> bool {
-        self.count() == end && !(end..self.0.len() as u64 * 8).any(|number| self.has(number))
+        self.count() == end && !(end..self.0.len() as u64 * 8).any(|number| self.contains(number))
     }
 
     /// Yields the members in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = u64> {
-        (0..self.0.len() as u64 * 8).filter(|number| self.has(*number))
+        (0..self.0.len() as u64 * 8).filter(|number| self.contains(*number))
     }
 }

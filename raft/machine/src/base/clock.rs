@@ -8,13 +8,13 @@ use raft_types::Millis;
 
 /// The latest time that any batch carried.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Clock {
+pub(crate) struct MachineClock {
     now: Millis,
 }
 
-impl Clock {
-    pub(crate) fn at(now: Millis) -> Clock {
-        Clock { now }
+impl MachineClock {
+    pub(crate) fn at(now: Millis) -> MachineClock {
+        MachineClock { now }
     }
 
     /// Advances to a batch's time, and returns the machine's time.

@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 
 use super::message_id::MessageId;
 use super::row::LoadError;
-use crate::base::window::{Key, Limits, Remember, Window};
+use crate::base::window::{ExpiringWindow, LookupKey, WindowLimits, WindowValue};
 use crate::command::queue::SentEntry;
 use crate::tables;
 
@@ -21,25 +21,25 @@ use crate::tables;
 const INTERVAL: Millis = Millis(5 * 60 * 1000);
 
 /// How long the ids are remembered.
-pub(crate) const LIMITS: Limits = Limits::of_time(INTERVAL, tables::DEDUPLICATION);
+pub(crate) const LIMITS: WindowLimits = WindowLimits::of_time(INTERVAL, tables::DEDUPLICATION);
 
 /// The deduplication ids of the last five minutes.
-pub(crate) type Deduplication = Window<Original>;
+pub(crate) type Deduplication = ExpiringWindow<OriginalMessage>;
 
 /// The first message that was sent with a deduplication id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Original {
+pub(crate) struct OriginalMessage {
     pub(crate) id: MessageId,
     pub(crate) sequence: u64,
 }
 
-impl Original {
+impl OriginalMessage {
     /// The encoded size.
     pub(crate) const BYTES: usize = size_of::<MessageId>() + size_of::<u64>();
 }
 
-impl From<&Original> for SentEntry {
-    fn from(original: &Original) -> SentEntry {
+impl From<&OriginalMessage> for SentEntry {
+    fn from(original: &OriginalMessage) -> SentEntry {
         SentEntry {
             message_id: Bytes::copy_from_slice(&original.id),
             sequence: original.sequence,
@@ -50,7 +50,7 @@ impl From<&Original> for SentEntry {
 
 impl Deduplication {
     pub(crate) fn empty() -> Deduplication {
-        Window::new(LIMITS)
+        ExpiringWindow::new(LIMITS)
     }
 
     /// Looks an id up under the deduplication scope that applied before the last change. `within`
@@ -59,14 +59,14 @@ impl Deduplication {
         &self,
         deduplication_id: &str,
         within: Option<&str>,
-    ) -> Option<Original> {
+    ) -> Option<OriginalMessage> {
         self.get(&key(deduplication_id, within))
     }
 }
 
 /// The key of a deduplication id, within a group or the whole queue. A digest keeps entries small,
 /// and clients cannot force collisions.
-pub(crate) fn key(deduplication_id: &str, within: Option<&str>) -> Key {
+pub(crate) fn key(deduplication_id: &str, within: Option<&str>) -> LookupKey {
     let mut digest = Sha256::new();
     match within {
         None => digest.update([0]),
@@ -80,31 +80,31 @@ pub(crate) fn key(deduplication_id: &str, within: Option<&str>) -> Key {
 }
 
 /// The key of a partition's claim on a deduplication id. It differs from all keys of messages.
-pub(crate) fn claim_key(deduplication_id: &str) -> Key {
+pub(crate) fn claim_key(deduplication_id: &str) -> LookupKey {
     finish(Sha256::new_with_prefix([2]), deduplication_id)
 }
 
-fn finish(mut digest: Sha256, deduplication_id: &str) -> Key {
+fn finish(mut digest: Sha256, deduplication_id: &str) -> LookupKey {
     digest.update(deduplication_id);
     let digest: [u8; 32] = digest.finalize().into();
-    let mut key = Key::default();
-    key.copy_from_slice(&digest[..size_of::<Key>()]);
+    let mut key = LookupKey::default();
+    key.copy_from_slice(&digest[..size_of::<LookupKey>()]);
     key
 }
 
 /// The encoding is the big-endian sequence, then the id.
-impl Remember for Original {
+impl WindowValue for OriginalMessage {
     fn write(&self, bytes: &mut Vec<u8>) {
         bytes.put_u64(self.sequence);
         bytes.put_slice(&self.id);
     }
 
-    fn read(mut bytes: &[u8]) -> Result<Original, LoadError> {
-        if bytes.len() != Original::BYTES {
+    fn read(mut bytes: &[u8]) -> Result<OriginalMessage, LoadError> {
+        if bytes.len() != OriginalMessage::BYTES {
             return Err(LoadError::Damaged(format!("a message's id of {} bytes", bytes.len())));
         }
         let (sequence, mut id) = (bytes.get_u64(), MessageId::default());
         id.copy_from_slice(bytes);
-        Ok(Original { id, sequence })
+        Ok(OriginalMessage { id, sequence })
     }
 }

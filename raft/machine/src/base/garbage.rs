@@ -5,11 +5,11 @@
 
 /// Removed data that is slow to drop.
 #[derive(Default)]
-pub struct Garbage(Vec<Box<dyn Send + Sync>>);
+pub struct RemovedData(Vec<Box<dyn Send + Sync>>);
 
-impl Garbage {
-    pub(crate) fn add(&mut self, thing: impl Send + Sync + 'static) {
-        self.0.push(Box::new(thing));
+impl RemovedData {
+    pub(crate) fn add(&mut self, data: impl Send + Sync + 'static) {
+        self.0.push(Box::new(data));
     }
 
     pub(crate) fn is_empty(&self) -> bool {

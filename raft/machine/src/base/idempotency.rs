@@ -38,23 +38,23 @@
 
 use raft_types::Millis;
 
-use super::window::{Key, Limits};
+use super::window::{LookupKey, WindowLimits};
 use crate::tables;
 
 /// How long a reply is cached after the call's last attempt.
-const SPAN: Millis = Millis(5 * 60 * 1000);
+const REPLY_LIFETIME: Millis = Millis(5 * 60 * 1000);
 
 /// A retry renews only entries older than this, so that constant retries cannot fill the window.
 pub(crate) const RENEWED_AFTER: Millis = Millis(15 * 1000);
 
 /// The limits of a resource's window.
-pub(crate) const LIMITS: Limits = Limits::of_time(SPAN, tables::INVOCATIONS);
+pub(crate) const LIMITS: WindowLimits = WindowLimits::of_time(REPLY_LIFETIME, tables::INVOCATIONS);
 
 /// The catalog's limits. Its answers contain whole records. It evicts early instead of throttling,
 /// because all accounts and the operator share it.
-pub(crate) const CATALOG: Limits = Limits { bytes: 16 << 20, ..LIMITS };
+pub(crate) const CATALOG: WindowLimits = WindowLimits { bytes: 16 << 20, ..LIMITS };
 
 /// Parses a command's idempotency key. Returns `None` if it is empty or does not have 16 bytes.
-pub(crate) fn key(invocation: &[u8]) -> Option<Key> {
-    Key::try_from(invocation).ok()
+pub(crate) fn key(invocation: &[u8]) -> Option<LookupKey> {
+    LookupKey::try_from(invocation).ok()
 }

@@ -14,9 +14,9 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use prost::Message as _;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::row::{Delta, LoadError, Row, number_in_key, numbered_key};
+use super::row::{Delta, LoadError, StateRow, number_in_key, numbered_key};
 use crate::tables;
 
 /// The progress of each origin. Groups are kept forever, so that a late duplicate is always
@@ -40,7 +40,7 @@ struct InboxRecord {
 
 impl Inbox {
     /// Records an entry's arrival, and returns whether it is new.
-    pub(crate) fn arrives(&mut self, origin: u64, number: u64) -> bool {
+    pub(crate) fn record_arrival(&mut self, origin: u64, number: u64) -> bool {
         let is_new = match self.origins.get(&origin) {
             Some(known) => number > known.last,
             None => !self.has_ended(origin),
@@ -49,7 +49,7 @@ impl Inbox {
             self.origins.entry(origin).or_default().last = number;
             self.touched.insert(origin);
         }
-        is_new || planted(Bug::ArrivalForgotten)
+        is_new || planted(PlantedBug::ArrivalForgotten)
     }
 
     /// The number of the last entry that arrived from an origin, or 0.
@@ -94,12 +94,12 @@ impl Inbox {
         next.is_some_and(|(next, record)| record.ended(*next).contains(&origin))
     }
 
-    fn row(&self, origin: u64) -> Option<Row> {
+    fn row(&self, origin: u64) -> Option<StateRow> {
         let record = self.origins.get(&origin)?;
-        Some(Row::encoded(numbered_key(tables::INBOX, origin), record))
+        Some(StateRow::encoded(numbered_key(tables::INBOX, origin), record))
     }
 
-    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(crate) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.origins.keys().filter_map(|origin| self.row(*origin)));
     }
 
@@ -140,28 +140,32 @@ mod tests {
     fn origins_that_have_ended_are_forgotten_and_send_nothing_more() {
         let mut inbox = Inbox::default();
         for origin in [10, 11, 12, 14] {
-            assert!(inbox.arrives(origin, 1));
+            assert!(inbox.record_arrival(origin, 1));
         }
         // 12 and 13 have ended; 13 has never sent anything.
         inbox.end_before(14, 2);
         assert_eq!(origins(&inbox), [10, 11, 14]);
-        assert!([12, 13].iter().all(|ended| !inbox.arrives(*ended, 9)));
-        assert!(inbox.arrives(11, 2) && !inbox.arrives(11, 2));
+        assert!([12, 13].iter().all(|ended| !inbox.record_arrival(*ended, 9)));
+        assert!(inbox.record_arrival(11, 2) && !inbox.record_arrival(11, 2));
         // Now 14 has ended too. The inbox still knows that 12 and 13 have.
         inbox.end_before(15, 1);
         assert_eq!(origins(&inbox), [10, 11, 15]);
-        assert!((12..15).all(|ended| !inbox.arrives(ended, 9)));
+        assert!((12..15).all(|ended| !inbox.record_arrival(ended, 9)));
         // Reports from an ended origin, and outdated reports, have no effect.
         inbox.end_before(14, 14);
         inbox.end_before(15, 2);
         assert_eq!(origins(&inbox), [10, 11, 15]);
-        assert!(inbox.arrives(11, 3) && inbox.arrives(15, 1) && inbox.arrives(16, 1));
+        assert!(
+            inbox.record_arrival(11, 3)
+                && inbox.record_arrival(15, 1)
+                && inbox.record_arrival(16, 1)
+        );
     }
 
     #[test]
-    fn rows_tell_what_has_ended() {
+    fn ended_origins_survive_a_reload() {
         let (mut inbox, mut delta) = (Inbox::default(), Delta::default());
-        inbox.arrives(1, 1);
+        inbox.record_arrival(1, 1);
         inbox.take_delta(&mut delta);
         inbox.end_before(2, 1);
         let mut delta = Delta::default();
@@ -171,6 +175,6 @@ mod tests {
         for row in delta.puts {
             loaded.load(&row.key, row.value.encode()).unwrap();
         }
-        assert!(!loaded.arrives(1, 2) && loaded.arrives(2, 1));
+        assert!(!loaded.record_arrival(1, 2) && loaded.record_arrival(2, 1));
     }
 }

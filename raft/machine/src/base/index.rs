@@ -14,7 +14,7 @@ use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
 
 /// A 16-byte key of an index or a window.
-pub(crate) type Key = [u8; 16];
+pub(crate) type LookupKey = [u8; 16];
 
 /// The number of maps in a large index.
 const PARTS: usize = 256;
@@ -22,24 +22,24 @@ const PARTS: usize = 256;
 const UNDIVIDED_MAX: usize = 4_096;
 
 /// Maps keys to numbers. It is derived from the state, and has no rows of its own.
-pub(crate) struct Index {
+pub(crate) struct KeyIndex {
     hash: RandomState,
     /// One map, or [`PARTS`] of them.
-    parts: Vec<HashMap<Key, u64, RandomState>>,
+    parts: Vec<HashMap<LookupKey, u64, RandomState>>,
     len: usize,
 }
 
-impl Index {
-    pub(crate) fn new() -> Index {
+impl KeyIndex {
+    pub(crate) fn new() -> KeyIndex {
         let hash = RandomState::new();
-        Index { parts: vec![HashMap::with_hasher(hash.clone())], hash, len: 0 }
+        KeyIndex { parts: vec![HashMap::with_hasher(hash.clone())], hash, len: 0 }
     }
 
-    pub(crate) fn get(&self, key: &Key) -> Option<u64> {
+    pub(crate) fn get(&self, key: &LookupKey) -> Option<u64> {
         self.parts[self.part(key)].get(key).copied()
     }
 
-    pub(crate) fn insert(&mut self, key: Key, number: u64) {
+    pub(crate) fn insert(&mut self, key: LookupKey, number: u64) {
         if self.len >= UNDIVIDED_MAX && self.parts.len() == 1 {
             self.divide();
         }
@@ -50,7 +50,7 @@ impl Index {
     }
 
     /// Removes a key if it maps to `number`. Returns whether it did.
-    pub(crate) fn remove(&mut self, key: &Key, number: u64) -> bool {
+    pub(crate) fn remove(&mut self, key: &LookupKey, number: u64) -> bool {
         let part = self.part(key);
         let part = &mut self.parts[part];
         if part.get(key) != Some(&number) {
@@ -60,7 +60,7 @@ impl Index {
         self.len -= 1;
         // A burst must not hold its memory forever.
         if self.len == 0 {
-            *self = Index::new();
+            *self = KeyIndex::new();
         } else if part.len() * 4 < part.capacity() && part.capacity() > 64 {
             part.shrink_to(part.len() * 2);
         }
@@ -77,7 +77,7 @@ impl Index {
     }
 
     /// Uses hash bits that the inner maps use neither for buckets nor for tags.
-    fn part(&self, key: &Key) -> usize {
+    fn part(&self, key: &LookupKey) -> usize {
         match self.parts.len() {
             1 => 0,
             parts => (self.hash.hash_one(key) >> 40) as usize % parts,
@@ -89,13 +89,13 @@ impl Index {
 mod tests {
     use super::*;
 
-    fn key(number: u64) -> Key {
+    fn key(number: u64) -> LookupKey {
         u128::from(number).to_be_bytes()
     }
 
     #[test]
-    fn a_divided_index_finds_what_an_undivided_one_does() {
-        let mut index = Index::new();
+    fn an_index_keeps_its_keys_when_it_is_divided() {
+        let mut index = KeyIndex::new();
         for number in 0..20_000 {
             index.insert(key(number), number);
             index.insert(key(number / 2), number);
@@ -120,8 +120,8 @@ mod tests {
     }
 
     #[test]
-    fn two_indexes_hash_by_keys_of_their_own() {
-        let (one, other) = (Index::new(), Index::new());
+    fn each_index_has_its_own_hash_seed() {
+        let (one, other) = (KeyIndex::new(), KeyIndex::new());
         let differ = (0..8).any(|n| one.hash.hash_one(key(n)) != other.hash.hash_one(key(n)));
         assert!(differ);
     }

@@ -3,7 +3,7 @@
 //! A backlog may hold millions of messages, so the delivery state is packed tightly.
 //! `message_row.rs` encodes a message for checkpoints.
 //!
-//! A [`Turn`] decides which message group of a FIFO queue is served next. A group has the turn of
+//! A [`DeliveryTurn`] decides which message group of a FIFO queue is served next. A group has the turn of
 //! its first message. New messages take turns in send order. A message that becomes visible again
 //! gets a turn behind all others. So groups rotate while consumers fail, and are served by age
 //! while consumers delete.
@@ -16,8 +16,8 @@
 
 use raft_types::Millis;
 
-use crate::base::payload::{Packed, Payload, Stored};
-use crate::command::queue::{Delivered, Receipt};
+use crate::base::payload::{MessagePayload, PackedPayload, StoredPayload};
+use crate::command::queue::{DeliveredMessage, DeliveryReceipt};
 
 /// Where a message is in its delivery cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,7 +62,7 @@ impl MessageState {
 
 /// A message's delivery history.
 #[derive(Clone, Copy)]
-pub(crate) struct History {
+pub(crate) struct DeliveryHistory {
     pub(crate) state: MessageState,
     pub(crate) first_received: Millis,
     pub(crate) last_received: Millis,
@@ -70,14 +70,14 @@ pub(crate) struct History {
     /// Whether the visibility timeout was changed since the last receive.
     pub(crate) changed: bool,
     /// The turn that the message got when it became ready again.
-    pub(crate) turn: Turn,
+    pub(crate) turn: DeliveryTurn,
 }
 
-/// A message in the backlog. It holds its [`History`] in a form that is a third smaller.
+/// A message in the backlog. It holds its [`DeliveryHistory`] in a form that is a third smaller.
 #[derive(Clone)]
-pub(crate) struct Message {
-    payload: Payload,
-    /// The end of the message's timer or, if the message is ready, its [`Turn`].
+pub(crate) struct QueuedMessage {
+    payload: MessagePayload,
+    /// The end of the message's timer or, if the message is ready, its [`DeliveryTurn`].
     until: u64,
     first_received: Millis,
     last_received: Millis,
@@ -102,31 +102,31 @@ enum StateKind {
 
 /// A message's position in the age index.
 #[derive(Clone, Copy)]
-pub(crate) struct At {
+pub(crate) struct AgePosition {
     pub(crate) sent: Millis,
     pub(crate) sequence: u64,
     /// Whether the message arrived after newer ones (`queue/ages.rs`).
     pub(crate) is_late: bool,
 }
 
-impl Message {
+impl QueuedMessage {
     /// A message that was just sent, or has arrived from another queue.
-    pub(crate) fn new(payload: Payload, state: MessageState) -> Message {
+    pub(crate) fn new(payload: MessagePayload, state: MessageState) -> QueuedMessage {
         let never = Millis(0);
-        let history = History {
+        let history = DeliveryHistory {
             state,
             first_received: never,
             last_received: never,
             receive_count: 0,
             changed: false,
-            turn: Turn::default(),
+            turn: DeliveryTurn::default(),
         };
-        Message::with_history(payload, history)
+        QueuedMessage::with_history(payload, history)
     }
 
     /// A message that may have been received before.
-    pub(crate) fn with_history(payload: Payload, history: History) -> Message {
-        let mut message = Message {
+    pub(crate) fn with_history(payload: MessagePayload, history: DeliveryHistory) -> QueuedMessage {
+        let mut message = QueuedMessage {
             payload,
             until: 0,
             first_received: history.first_received,
@@ -137,12 +137,12 @@ impl Message {
             touched: false,
             is_late: false,
         };
-        message.put(history.state);
-        message.take_turn(history.turn);
+        message.set_state(history.state);
+        message.set_turn(history.turn);
         message
     }
 
-    pub(crate) fn payload(&self) -> &Payload {
+    pub(crate) fn payload(&self) -> &MessagePayload {
         &self.payload
     }
 
@@ -150,7 +150,7 @@ impl Message {
     pub(crate) fn is_pristine(&self) -> bool {
         matches!(
             self,
-            Message {
+            QueuedMessage {
                 payload: _,
                 until: 0,
                 first_received: Millis(0),
@@ -165,12 +165,12 @@ impl Message {
     }
 
     /// The message's position in the age index.
-    pub(crate) fn at(&self, sequence: u64) -> At {
-        At { sent: self.payload.sent(), sequence, is_late: self.is_late }
+    pub(crate) fn age_position(&self, sequence: u64) -> AgePosition {
+        AgePosition { sent: self.payload.sent(), sequence, is_late: self.is_late }
     }
 
-    pub(crate) fn history(&self) -> History {
-        History {
+    pub(crate) fn history(&self) -> DeliveryHistory {
+        DeliveryHistory {
             state: self.state(),
             first_received: self.first_received,
             last_received: self.last_received,
@@ -181,15 +181,17 @@ impl Message {
     }
 
     /// The turn that the message got when it became ready again, or the default.
-    pub(crate) fn turn(&self) -> Turn {
+    pub(crate) fn turn(&self) -> DeliveryTurn {
         match self.kind {
-            StateKind::Ready => Turn(self.until),
-            StateKind::Delayed | StateKind::InFlight | StateKind::Leaving => Turn::default(),
+            StateKind::Ready => DeliveryTurn(self.until),
+            StateKind::Delayed | StateKind::InFlight | StateKind::Leaving => {
+                DeliveryTurn::default()
+            }
         }
     }
 
     /// Sets the turn. This has no effect unless the message is ready.
-    pub(crate) fn take_turn(&mut self, turn: Turn) {
+    pub(crate) fn set_turn(&mut self, turn: DeliveryTurn) {
         if matches!(self.kind, StateKind::Ready) {
             self.until = turn.0;
         }
@@ -205,7 +207,7 @@ impl Message {
     }
 
     /// Changes the state, and resets the turn.
-    pub(crate) fn put(&mut self, state: MessageState) {
+    pub(crate) fn set_state(&mut self, state: MessageState) {
         self.until = state.until().unwrap_or_default().0;
         self.kind = match state {
             MessageState::Ready => StateKind::Ready,
@@ -216,7 +218,7 @@ impl Message {
     }
 
     /// Counts a delivery and returns it.
-    pub(crate) fn deliver(&mut self, sequence: u64, now: Millis) -> Delivered {
+    pub(crate) fn deliver(&mut self, sequence: u64, now: Millis) -> DeliveredMessage {
         if self.first_received == Millis(0) {
             self.first_received = now;
         }
@@ -236,31 +238,31 @@ impl Message {
     }
 
     /// Describes the latest delivery for a reply. The payload is left out if it is in a file.
-    pub(crate) fn delivered(&self, sequence: u64) -> Delivered {
-        let delivered = Delivered {
-            receipt: Some(Receipt { sequence, delivery: self.receive_count }),
+    pub(crate) fn delivered(&self, sequence: u64) -> DeliveredMessage {
+        let delivered = DeliveredMessage {
+            receipt: Some(DeliveryReceipt { sequence, delivery: self.receive_count }),
             first_received_ms: self.first_received.0,
             receive_count: self.receive_count,
-            ..Delivered::default()
+            ..DeliveredMessage::default()
         };
         match &self.payload {
-            Payload::InMemory(packed) => packed.complete(delivered),
-            Payload::OnDisk(_) => delivered,
+            MessagePayload::InMemory(packed) => packed.complete(delivered),
+            MessagePayload::OnDisk(_) => delivered,
         }
     }
 
     /// Evicts the payload, which is now in a file.
-    pub(crate) fn release(&mut self, stored: Stored) {
-        self.payload = Payload::OnDisk(stored);
+    pub(crate) fn evict_payload(&mut self, stored: StoredPayload) {
+        self.payload = MessagePayload::OnDisk(stored);
     }
 }
 
-impl Packed {
+impl PackedPayload {
     /// Adds the payload to a delivery.
-    pub(crate) fn complete(&self, delivered: Delivered) -> Delivered {
+    pub(crate) fn complete(&self, delivered: DeliveredMessage) -> DeliveredMessage {
         let fields = self.fields();
         let [message_id, body, attributes] = self.shared();
-        Delivered {
+        DeliveredMessage {
             message_id,
             body,
             attributes,
@@ -273,30 +275,30 @@ impl Packed {
 }
 
 /// A position in the delivery order; the lowest goes first. A message that never became visible
-/// again stores [`Turn::default`], which keeps its row small. It is ordered by
-/// [`Turn::of_sequence`].
+/// again stores [`DeliveryTurn::default`], which keeps its row small. It is ordered by
+/// [`DeliveryTurn::of_sequence`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Turn(pub(crate) u64);
+pub(crate) struct DeliveryTurn(pub(crate) u64);
 
 /// Consecutive sequences are 2^16 turns apart. If more messages become visible again between two
 /// sends, later sends overtake some of them. The other 48 bits last 800 years at 10,000 sends a
 /// second.
-const TURNS_PER_SEQUENCE: u32 = 16;
+const TURN_BITS: u32 = 16;
 
-impl Turn {
+impl DeliveryTurn {
     /// The turn of a message that never became visible again.
-    pub(crate) fn of_sequence(sequence: u64) -> Turn {
-        Turn(sequence << TURNS_PER_SEQUENCE)
+    pub(crate) fn of_sequence(sequence: u64) -> DeliveryTurn {
+        DeliveryTurn(sequence << TURN_BITS)
     }
 
-    pub(crate) fn next(self) -> Turn {
-        Turn(self.0 + 1)
+    pub(crate) fn next(self) -> DeliveryTurn {
+        DeliveryTurn(self.0 + 1)
     }
 
     /// Returns this turn or, if it is the default, the turn of `sequence`.
-    pub(crate) fn or_of(self, sequence: u64) -> Turn {
+    pub(crate) fn or_of_sequence(self, sequence: u64) -> DeliveryTurn {
         match self {
-            Turn(0) => Turn::of_sequence(sequence),
+            DeliveryTurn(0) => DeliveryTurn::of_sequence(sequence),
             given => given,
         }
     }

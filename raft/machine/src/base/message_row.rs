@@ -11,24 +11,24 @@ use std::sync::Arc;
 use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::message::Turn;
-use super::origin::{Origin, Origins};
+use super::message::DeliveryTurn;
+use super::origin::{BlockOrigin, BlockOrigins};
 use super::row::LoadError;
-use crate::base::message::{History, Message, MessageState};
+use crate::base::message::{DeliveryHistory, MessageState, QueuedMessage};
 use crate::base::message_id::MessageId;
-use crate::base::payload::{Payload, PayloadFields, Stored};
+use crate::base::payload::{MessagePayload, PayloadFields, StoredPayload};
 use crate::tables;
 
 /// A message as a row value, not yet encoded. It shares the machine's payload.
 #[derive(Clone)]
 pub struct MessageRow {
-    payload: Payload,
-    history: History,
+    payload: MessagePayload,
+    history: DeliveryHistory,
     is_block: bool,
     joins_run: bool,
-    origins: Option<Arc<Origins>>,
+    origins: Option<Arc<BlockOrigins>>,
 }
 
 /// The protobuf encoding of a message's row.
@@ -77,10 +77,10 @@ impl MessageRecord {
             .map_err(|error| LoadError::undecodable(tables::MESSAGES, error))
     }
 
-    fn message(&self) -> Result<Message, LoadError> {
+    fn message(&self) -> Result<QueuedMessage, LoadError> {
         let id = MessageId::try_from(self.id.as_ref())
             .map_err(|_| LoadError::Damaged(format!("a message id of {} bytes", self.id.len())))?;
-        let payload = Payload::new(&PayloadFields {
+        let payload = MessagePayload::new(&PayloadFields {
             id,
             sent: Millis(self.sent_ms),
             group: &self.group,
@@ -88,7 +88,7 @@ impl MessageRecord {
             body: &self.body,
             attributes: &self.attributes,
         });
-        Ok(Message::with_history(payload, self.history()?))
+        Ok(QueuedMessage::with_history(payload, self.history()?))
     }
 
     fn state(&self) -> Result<MessageState, LoadError> {
@@ -96,27 +96,27 @@ impl MessageRecord {
             (None, None) if self.leaving => MessageState::Leaving,
             (None, None) => MessageState::Ready,
             (Some(until), None) => MessageState::Delayed(Millis(until)),
-            (None, Some(_)) if planted(Bug::InFlightForgotten) => MessageState::Ready,
+            (None, Some(_)) if planted(PlantedBug::InFlightForgotten) => MessageState::Ready,
             (None, Some(until)) => MessageState::InFlight(Millis(until)),
             (Some(_), Some(_)) => return Err(LoadError::Damaged("a message in two states".into())),
         })
     }
 
-    fn history(&self) -> Result<History, LoadError> {
-        Ok(History {
+    fn history(&self) -> Result<DeliveryHistory, LoadError> {
+        Ok(DeliveryHistory {
             state: self.state()?,
             first_received: Millis(self.first_received_ms),
             last_received: Millis(self.last_received_ms),
             receive_count: self.receive_count,
             changed: self.changed,
-            turn: Turn(self.turn),
+            turn: DeliveryTurn(self.turn),
         })
     }
 }
 
 impl MessageRow {
     /// The row of a message in its current state.
-    pub(crate) fn new(message: &Message) -> MessageRow {
+    pub(crate) fn new(message: &QueuedMessage) -> MessageRow {
         MessageRow {
             payload: message.payload().clone(),
             history: message.history(),
@@ -127,23 +127,23 @@ impl MessageRow {
     }
 
     /// The row of a shard's block.
-    pub(crate) fn block(payload: Payload) -> MessageRow {
+    pub(crate) fn block(payload: MessagePayload) -> MessageRow {
         MessageRow { is_block: true, ..MessageRow::unreceived(payload) }
     }
 
     /// The row of a block without a summary (`blocks.rs`).
-    pub(crate) fn block_of_run(payload: Payload) -> MessageRow {
+    pub(crate) fn block_of_run(payload: MessagePayload) -> MessageRow {
         MessageRow { joins_run: true, ..MessageRow::block(payload) }
     }
 
     /// Adds the origins of a block.
-    pub(crate) fn with_origins(self, origins: Option<Origins>) -> MessageRow {
+    pub(crate) fn with_origins(self, origins: Option<BlockOrigins>) -> MessageRow {
         let origins = origins.map(Arc::new);
         MessageRow { origins, ..self }
     }
 
     /// The log entries that contain parts of this block. Only a new block in a delta has them.
-    pub fn origins(&self) -> &[Origin] {
+    pub fn origins(&self) -> &[BlockOrigin] {
         self.origins.as_ref().map_or(&[], |origins| &origins.0)
     }
 
@@ -159,12 +159,12 @@ impl MessageRow {
     }
 
     /// The row of a message that was never received.
-    pub(crate) fn unreceived(payload: Payload) -> MessageRow {
-        let message = Message::new(payload, MessageState::Ready);
+    pub(crate) fn unreceived(payload: MessagePayload) -> MessageRow {
+        let message = QueuedMessage::new(payload, MessageState::Ready);
         MessageRow::new(&message)
     }
 
-    pub(crate) fn into_payload(self) -> Payload {
+    pub(crate) fn into_payload(self) -> MessagePayload {
         self.payload
     }
 
@@ -231,8 +231,8 @@ impl MessageRow {
     }
 
     /// Evicts the payload, which is now in a file.
-    pub fn release(&mut self, stored: Stored) {
-        self.payload = Payload::OnDisk(stored);
+    pub fn evict_payload(&mut self, stored: StoredPayload) {
+        self.payload = MessagePayload::OnDisk(stored);
     }
 
     /// The approximate size. For a block in a run, it is the size of the run's largest block.
@@ -242,7 +242,7 @@ impl MessageRow {
 
     /// The approximate size, for use in sums. A block in a run counts as the run's mean.
     pub fn mean_bytes(&self) -> u64 {
-        if let Payload::OnDisk(stored) = &self.payload
+        if let MessagePayload::OnDisk(stored) = &self.payload
             && let Some(run) = stored.run()
         {
             return run.bytes / (run.numbers.end - run.numbers.start);
@@ -259,14 +259,17 @@ impl MessageRow {
         Ok(MessageRow { history, ..self })
     }
 
-    pub(crate) fn payload(&self) -> &Payload {
+    pub(crate) fn payload(&self) -> &MessagePayload {
         &self.payload
     }
 
     /// Restores a message from its payload in a chunk and its history.
-    pub(crate) fn restore(payload: Payload, history: Option<Bytes>) -> Result<Message, LoadError> {
+    pub(crate) fn restore(
+        payload: MessagePayload,
+        history: Option<Bytes>,
+    ) -> Result<QueuedMessage, LoadError> {
         let record = MessageRecord::of(history.unwrap_or_default())?;
-        Ok(Message::with_history(payload, record.history()?))
+        Ok(QueuedMessage::with_history(payload, record.history()?))
     }
 
     /// Decodes a row value.
@@ -283,7 +286,7 @@ impl MessageRow {
     }
 
     /// Decodes a row value into a message for a backlog.
-    pub(crate) fn decode(value: Bytes) -> Result<Message, LoadError> {
+    pub(crate) fn decode(value: Bytes) -> Result<QueuedMessage, LoadError> {
         MessageRecord::of(value)?.message()
     }
 }

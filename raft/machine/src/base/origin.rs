@@ -13,23 +13,23 @@ use raft_types::LogIndex;
 const PIECE_BYTES_MIN: usize = 128;
 
 /// A log entry, byte for byte as the log has it.
-pub struct LogEntry {
+pub struct TracedEntry {
     pub index: LogIndex,
     /// The encoded entry. Data is traced to the entry only if it is a slice of this buffer.
     pub bytes: Bytes,
 }
 
 /// The parts of a block that came from one entry.
-pub struct Origin {
+pub struct BlockOrigin {
     pub index: LogIndex,
     pub entry_bytes: usize,
     /// Never empty. They have the same order in the block and in the entry, and do not overlap.
-    pub pieces: Vec<Piece>,
+    pub pieces: Vec<OriginPiece>,
 }
 
 /// Bytes that are in both a block and an entry.
 #[derive(Clone, Copy)]
-pub struct Piece {
+pub struct OriginPiece {
     /// The offset in the block's file record.
     pub in_record: u32,
     /// The offset in the log entry.
@@ -38,7 +38,7 @@ pub struct Piece {
     pub bytes: u32,
 }
 
-impl Origin {
+impl BlockOrigin {
     /// The range of the entry from the first piece to the last.
     pub fn span(&self) -> Range<u32> {
         let (first, last) = (self.pieces[0], self.pieces[self.pieces.len() - 1]);
@@ -48,18 +48,18 @@ impl Origin {
 
 /// The origins of a block, in the order of its bytes.
 #[derive(Default)]
-pub(crate) struct Origins(pub(crate) Vec<Origin>);
+pub(crate) struct BlockOrigins(pub(crate) Vec<BlockOrigin>);
 
-impl Origins {
+impl BlockOrigins {
     /// Records that `data` was copied to offset `in_body` of the block, if it is a slice of
     /// `entry`.
-    pub(crate) fn note(&mut self, entry: &LogEntry, data: &[u8], in_body: usize) {
+    pub(crate) fn record_copy(&mut self, entry: &TracedEntry, data: &[u8], in_body: usize) {
         let (all, part) = (entry.bytes.as_ptr_range(), data.as_ptr_range());
         if data.len() < PIECE_BYTES_MIN || part.start < all.start || part.end > all.end {
             return;
         }
         let short = |bytes| u32::try_from(bytes).expect("entries and blocks are below 4 GiB");
-        let piece = Piece {
+        let piece = OriginPiece {
             in_record: short(super::payload::BLOCK_BODY_AT + in_body),
             in_entry: short(part.start.addr() - all.start.addr()),
             bytes: short(data.len()),
@@ -68,7 +68,7 @@ impl Origins {
             Some(last) if last.index == entry.index && last.span().end <= piece.in_entry => {
                 last.pieces.push(piece);
             }
-            _ => self.0.push(Origin {
+            _ => self.0.push(BlockOrigin {
                 index: entry.index,
                 entry_bytes: entry.bytes.len(),
                 pieces: vec![piece],

@@ -11,11 +11,11 @@ use std::ops::Range;
 use bytes::Bytes;
 use raft_types::GroupId;
 
-use super::row::{Delta, LoadError, Row, number_in_key, numbered_key};
+use super::row::{Delta, LoadError, StateRow, number_in_key, numbered_key};
 use crate::tables;
 
 /// An outbox entry that names its target.
-pub(crate) trait Outgoing: prost::Message + Default + Clone {
+pub(crate) trait TargetedEntry: prost::Message + Default + Clone {
     /// The group that must receive the entry.
     fn target(&self) -> GroupId;
 }
@@ -29,7 +29,7 @@ pub(crate) struct Outbox<E, const TABLE: u8 = { tables::OUTBOX }> {
     /// Entries up to this number existed at the last delta.
     saved: u64,
     /// The numbers of saved entries that were removed since the last delta.
-    gone: Vec<u64>,
+    removed: Vec<u64>,
     /// The numbers of saved entries that changed since the last delta.
     touched: Vec<u64>,
 }
@@ -65,7 +65,7 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
     /// Removes the oldest entry.
     pub(crate) fn pop(&mut self) -> Option<E> {
         let (number, entry) = self.entries.pop_first()?;
-        self.gone.extend((number <= self.saved).then_some(number));
+        self.removed.extend((number <= self.saved).then_some(number));
         Some(entry)
     }
 
@@ -98,14 +98,14 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
     /// Removes an entry that has arrived or was cancelled.
     pub(crate) fn remove(&mut self, number: u64) {
         if self.entries.remove(&number).is_some() && number <= self.saved {
-            self.gone.push(number);
+            self.removed.push(number);
         }
     }
 
     /// The entries for a target, up to the number that it acknowledged.
     pub(crate) fn sent_to(&self, target: GroupId, up_to: u64) -> impl Iterator<Item = (u64, &E)>
     where
-        E: Outgoing,
+        E: TargetedEntry,
     {
         let until = self.entries.range(..=up_to);
         until
@@ -113,7 +113,7 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
             .filter(move |(_, entry)| entry.target() == target)
     }
 
-    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(crate) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.iter().map(Self::row));
     }
 
@@ -123,16 +123,16 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
     }
 
     /// Rows of the entries with numbers in a range.
-    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
-        let there = self.entries.range(numbers);
-        there.map(|(number, entry)| (*number, Self::row((*number, entry))))
+    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, StateRow)> {
+        let entries = self.entries.range(numbers);
+        entries.map(|(number, entry)| (*number, Self::row((*number, entry))))
     }
 
     /// Adds the rows that changed since the last call.
     pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
-        let gone = std::mem::take(&mut self.gone).into_iter();
-        let gone = gone.map(|number| numbered_key(TABLE, number));
-        delta.deletes.extend(gone);
+        let removed = std::mem::take(&mut self.removed).into_iter();
+        let removed = removed.map(|number| numbered_key(TABLE, number));
+        delta.deletes.extend(removed);
         let mut touched = std::mem::take(&mut self.touched);
         touched.sort_unstable();
         touched.dedup();
@@ -155,8 +155,8 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
         Ok(number)
     }
 
-    fn row((number, entry): (u64, &E)) -> Row {
-        Row::encoded(numbered_key(TABLE, number), entry)
+    fn row((number, entry): (u64, &E)) -> StateRow {
+        StateRow::encoded(numbered_key(TABLE, number), entry)
     }
 }
 
@@ -171,7 +171,7 @@ mod tests {
         to: u64,
     }
 
-    impl Outgoing for Note {
+    impl TargetedEntry for Note {
         fn target(&self) -> GroupId {
             GroupId(self.to)
         }
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn one_entry_for_each_of_many_targets_arrives_there_once_and_none_waits_for_another() {
+    fn each_target_gets_its_entries_once_and_delays_no_other() {
         let mut outbox = Outbox::<Note>::default();
         let mut inboxes: Vec<Inbox> = (0..5).map(|_| Inbox::default()).collect();
         let mut arrived = [0; 5];
@@ -197,7 +197,7 @@ mod tests {
         // lost.
         for to in 0..4 {
             for number in [numbers(&outbox, to), numbers(&outbox, to)].concat() {
-                arrived[to as usize] += u32::from(inboxes[to as usize].arrives(1, number));
+                arrived[to as usize] += u32::from(inboxes[to as usize].record_arrival(1, number));
             }
             numbers(&outbox, to).into_iter().for_each(|number| outbox.remove(number));
         }
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn deltas_tell_what_rows_do() {
+    fn deltas_add_up_to_the_rows() {
         let mut outbox = Outbox::<Note>::default();
         for to in 0..6 {
             outbox.push(Note { to });

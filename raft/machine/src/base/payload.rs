@@ -16,7 +16,7 @@ use bytes::Bytes;
 use raft_types::{DiskFile, Millis};
 
 use super::message_id::MessageId;
-use super::run::Run;
+use super::run::BlockRun;
 
 /// The estimated memory of a message, excluding its payload.
 pub(crate) const OVERHEAD_BYTES: u64 = 150;
@@ -33,14 +33,14 @@ pub(crate) struct PayloadFields<'a> {
 
 /// A message's immutable part. Clones share it.
 #[derive(Clone)]
-pub(crate) enum Payload {
-    InMemory(Packed),
-    OnDisk(Stored),
+pub(crate) enum MessagePayload {
+    InMemory(PackedPayload),
+    OnDisk(StoredPayload),
 }
 
 /// A payload in memory, packed into one allocation.
 #[derive(Clone)]
-pub(crate) struct Packed {
+pub(crate) struct PackedPayload {
     /// The header has the id (16 bytes), the time (8), and the lengths of the group, deduplication
     /// id and body (4 each). Those three and the attributes follow. Numbers are little-endian.
     /// Payload files use this layout too, but rows do not.
@@ -49,32 +49,32 @@ pub(crate) struct Packed {
 
 /// A payload in a file, and the fields that stay in memory.
 #[derive(Clone)]
-pub struct Stored {
+pub struct StoredPayload {
     pub(crate) file: Arc<dyn DiskFile>,
     /// The record's offset in the file. For a block in a run (`run.rs`), its index in the list.
     pub(crate) at: u32,
     /// The length of the record: a checksum and the packed payload. In a run, an upper bound.
     pub(crate) length: u32,
     pub(crate) sent: Millis,
-    pub(crate) label: Label,
+    pub(crate) label: PayloadLabel,
 }
 
 /// A payload has a message group or a run, never both. A third variant for neither would cost
 /// every message 8 bytes.
 #[derive(Clone)]
-pub(crate) enum Label {
+pub(crate) enum PayloadLabel {
     Group(Arc<str>),
-    Run(Option<Arc<Run>>),
+    Run(Option<Arc<BlockRun>>),
 }
 
-const _: () = assert!(size_of::<Payload>() <= 48);
+const _: () = assert!(size_of::<MessagePayload>() <= 48);
 
-impl Label {
+impl PayloadLabel {
     /// The label of a message group; the empty name means none.
-    pub(crate) fn of_group(name: &str) -> Label {
+    pub(crate) fn of_group(name: &str) -> PayloadLabel {
         match name.is_empty() {
-            true => Label::Run(None),
-            false => Label::Group(name.into()),
+            true => PayloadLabel::Run(None),
+            false => PayloadLabel::Group(name.into()),
         }
     }
 }
@@ -85,21 +85,21 @@ const LENGTHS: [Range<usize>; 3] = [24..28, 28..32, 32..36];
 const HEADER: usize = 36;
 /// The size of the CRC-32C that precedes each packed payload in a file.
 const CHECKSUM: usize = 4;
-/// Where the body of [`Payload::of_parts`] begins in its file record.
+/// Where the body of [`MessagePayload::of_parts`] begins in its file record.
 pub(super) const BLOCK_BODY_AT: usize = CHECKSUM + HEADER;
 
-impl Payload {
-    pub(crate) fn new(fields: &PayloadFields) -> Payload {
+impl MessagePayload {
+    pub(crate) fn new(fields: &PayloadFields) -> MessagePayload {
         let texts = [fields.group.as_bytes(), fields.deduplication_id.as_bytes(), fields.body];
         let parts = texts.into_iter().chain([fields.attributes]);
-        Payload::pack(fields.id, fields.sent, texts.map(<[u8]>::len), parts)
+        MessagePayload::pack(fields.id, fields.sent, texts.map(<[u8]>::len), parts)
     }
 
     /// A payload that consists only of a body, given in parts.
-    pub(crate) fn of_parts(sent: Millis, body: &[&[u8]]) -> Payload {
+    pub(crate) fn of_parts(sent: Millis, body: &[&[u8]]) -> MessagePayload {
         let parts = body.iter().copied();
         let length = parts.clone().map(<[u8]>::len).sum();
-        Payload::pack(MessageId::default(), sent, [0, 0, length], parts)
+        MessagePayload::pack(MessageId::default(), sent, [0, 0, length], parts)
     }
 
     /// Copies parts into one allocation. `lengths` are those of the group, deduplication id and
@@ -109,7 +109,7 @@ impl Payload {
         sent: Millis,
         lengths: [usize; 3],
         parts: impl Iterator<Item = &'a [u8]> + Clone,
-    ) -> Payload {
+    ) -> MessagePayload {
         let length = HEADER + parts.clone().map(<[u8]>::len).sum::<usize>();
         let mut bytes = Vec::with_capacity(length);
         bytes.extend_from_slice(&id);
@@ -120,23 +120,23 @@ impl Payload {
         }
         parts.for_each(|part| bytes.extend_from_slice(part));
         let bytes = Bytes::from(bytes);
-        Payload::InMemory(Packed { bytes })
+        MessagePayload::InMemory(PackedPayload { bytes })
     }
 
     pub(crate) fn sent(&self) -> Millis {
         match self {
-            Payload::InMemory(packed) => packed.sent(),
-            Payload::OnDisk(stored) => stored.sent,
+            MessagePayload::InMemory(packed) => packed.sent(),
+            MessagePayload::OnDisk(stored) => stored.sent,
         }
     }
 
     /// The message group, or an empty string.
     pub(crate) fn group(&self) -> &str {
         match self {
-            Payload::InMemory(packed) => packed.group(),
-            Payload::OnDisk(stored) => match &stored.label {
-                Label::Group(name) => name,
-                Label::Run(_) => "",
+            MessagePayload::InMemory(packed) => packed.group(),
+            MessagePayload::OnDisk(stored) => match &stored.label {
+                PayloadLabel::Group(name) => name,
+                PayloadLabel::Run(_) => "",
             },
         }
     }
@@ -144,8 +144,8 @@ impl Payload {
     /// The approximate memory of the payload and its message.
     pub(crate) fn memory_bytes(&self) -> u64 {
         let held = match self {
-            Payload::InMemory(packed) => packed.bytes.len() as u64,
-            Payload::OnDisk(_) => 0,
+            MessagePayload::InMemory(packed) => packed.bytes.len() as u64,
+            MessagePayload::OnDisk(_) => 0,
         };
         held + OVERHEAD_BYTES
     }
@@ -153,8 +153,8 @@ impl Payload {
     /// The approximate size of the message, in memory or in a file.
     pub(crate) fn approximate_bytes(&self) -> u64 {
         let payload = match self {
-            Payload::InMemory(packed) => packed.bytes.len(),
-            Payload::OnDisk(stored) => stored.length as usize - CHECKSUM,
+            MessagePayload::InMemory(packed) => packed.bytes.len(),
+            MessagePayload::OnDisk(stored) => stored.length as usize - CHECKSUM,
         };
         payload as u64 + OVERHEAD_BYTES
     }
@@ -163,44 +163,44 @@ impl Payload {
     ///
     /// # Errors
     /// If the file is unreadable or corrupt.
-    pub(crate) fn fetch(&self) -> io::Result<Packed> {
+    pub(crate) fn fetch(&self) -> io::Result<PackedPayload> {
         match self {
-            Payload::InMemory(packed) => Ok(packed.clone()),
-            Payload::OnDisk(stored) => stored.read(),
+            MessagePayload::InMemory(packed) => Ok(packed.clone()),
+            MessagePayload::OnDisk(stored) => stored.read(),
         }
     }
 }
 
-impl Stored {
+impl StoredPayload {
     /// A flag in the offset of a record that is stored as a *recipe*: references to bytes in the
     /// log. The file's handle assembles such a record, which must be read alone and from its start.
     pub const RECIPE: u32 = 1 << 31;
 
     /// Whether `length` is a valid record length.
-    pub(crate) fn may_have(length: u32) -> bool {
+    pub(crate) fn is_valid_length(length: u32) -> bool {
         length as usize >= CHECKSUM + HEADER
     }
 
     /// The run that contains this block, if any.
-    pub(crate) fn run(&self) -> Option<&Arc<Run>> {
+    pub(crate) fn run(&self) -> Option<&Arc<BlockRun>> {
         match &self.label {
-            Label::Run(run) => run.as_ref(),
-            Label::Group(_) => None,
+            PayloadLabel::Run(run) => run.as_ref(),
+            PayloadLabel::Group(_) => None,
         }
     }
 
     /// Reads several payloads that have no [`Run`], in order. Neighbours in a file share one read.
-    pub(crate) fn read_all(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
-        Stored::read_in_place(payloads).or_else(|_| {
+    pub(crate) fn read_all(payloads: &[StoredPayload]) -> io::Result<Vec<PackedPayload>> {
+        StoredPayload::read_in_place(payloads).or_else(|_| {
             // Every payload is read, so that all damage is reported at once.
-            let each: Vec<_> = payloads.iter().map(Stored::read).collect();
+            let each: Vec<_> = payloads.iter().map(StoredPayload::read).collect();
             each.into_iter().collect()
         })
     }
 
-    fn read_in_place(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
+    fn read_in_place(payloads: &[StoredPayload]) -> io::Result<Vec<PackedPayload>> {
         let mut packed = Vec::with_capacity(payloads.len());
-        for run in payloads.chunk_by(Stored::is_followed_by) {
+        for run in payloads.chunk_by(StoredPayload::is_followed_by) {
             let bytes = run.iter().map(|payload| payload.length as usize).sum();
             let mut records = vec![0; bytes];
             run[0].file.read_exact_at(&mut records, u64::from(run[0].at))?;
@@ -216,10 +216,10 @@ impl Stored {
 
     /// For each stretch of payloads in one file, returns the file and the range that covers them.
     pub fn spans<'a>(
-        payloads: impl Iterator<Item = &'a Stored>,
+        payloads: impl Iterator<Item = &'a StoredPayload>,
     ) -> Vec<(Arc<dyn DiskFile>, Range<u64>)> {
         let mut spans: Vec<(Arc<dyn DiskFile>, Range<u64>)> = Vec::new();
-        for payload in payloads.filter(|payload| payload.at < Stored::RECIPE) {
+        for payload in payloads.filter(|payload| payload.at < StoredPayload::RECIPE) {
             let at = u64::from(payload.at);
             let (start, end) = match payload.run() {
                 // The next checkpoint reads the list again.
@@ -251,13 +251,13 @@ impl Stored {
         Ok(body)
     }
 
-    fn is_followed_by(&self, next: &Stored) -> bool {
+    fn is_followed_by(&self, next: &StoredPayload) -> bool {
         Arc::ptr_eq(&self.file, &next.file)
-            && next.at < Stored::RECIPE
+            && next.at < StoredPayload::RECIPE
             && self.at.checked_add(self.length) == Some(next.at)
     }
 
-    fn read(&self) -> io::Result<Packed> {
+    fn read(&self) -> io::Result<PackedPayload> {
         if let Some(run) = self.run() {
             return run.locate(self.at)?.read();
         }
@@ -267,20 +267,22 @@ impl Stored {
     }
 
     /// Verifies and decodes a record.
-    pub(super) fn unpack(&self, record: &[u8]) -> io::Result<Packed> {
-        Packed::from_record(record).ok_or_else(|| {
-            let what = format!("the payload at byte {} has a wrong checksum", self.at);
-            io::Error::new(io::ErrorKind::InvalidData, what)
+    pub(super) fn unpack(&self, record: &[u8]) -> io::Result<PackedPayload> {
+        PackedPayload::from_record(record).ok_or_else(|| {
+            let reason = format!("the payload at byte {} has a wrong checksum", self.at);
+            io::Error::new(io::ErrorKind::InvalidData, reason)
         })
     }
 }
 
-impl Packed {
+impl PackedPayload {
     /// Decodes a file record, unless it is damaged.
-    pub(crate) fn from_record(record: &[u8]) -> Option<Packed> {
+    pub(crate) fn from_record(record: &[u8]) -> Option<PackedPayload> {
         let (checksum, bytes) = record.split_first_chunk::<CHECKSUM>()?;
         let is_intact = u32::from_le_bytes(*checksum) == crc32c::crc32c(bytes);
-        is_intact.then(|| Packed { bytes: Bytes::copy_from_slice(bytes) }).filter(Packed::is_sound)
+        is_intact
+            .then(|| PackedPayload { bytes: Bytes::copy_from_slice(bytes) })
+            .filter(PackedPayload::is_well_formed)
     }
 
     /// Appends the file record, a checksum and the payload, to `to`.
@@ -323,7 +325,7 @@ impl Packed {
     }
 
     /// Whether the lengths fit the buffer, and the strings are UTF-8.
-    fn is_sound(&self) -> bool {
+    fn is_well_formed(&self) -> bool {
         self.bytes.len() >= HEADER
             && self.ranges()[2].end <= self.bytes.len()
             && self.ranges()[..2]

@@ -10,16 +10,16 @@ use std::io;
 use std::ops::Range;
 
 use raft_types::Millis;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 use super::message_id::MessageId;
 use super::message_row::MessageRow;
-use super::payload::{BLOCK_BODY_AT, Packed, Payload, PayloadFields, Stored};
+use super::payload::{BLOCK_BODY_AT, MessagePayload, PackedPayload, PayloadFields, StoredPayload};
 
 /// The id of a placeholder. No message has this id, because it is not a version 4 UUID.
 const LOST: MessageId = [0xff; 16];
 
-impl Stored {
+impl StoredPayload {
     /// The byte range of the record in its file. The payload must not be in a run.
     pub fn range(&self) -> Range<u64> {
         u64::from(self.at)..u64::from(self.at) + u64::from(self.length)
@@ -29,17 +29,18 @@ impl Stored {
     ///
     /// # Errors
     /// If one is damaged.
-    pub fn check(payloads: &[Stored]) -> io::Result<()> {
-        Stored::read_all(payloads).map(drop)
+    pub fn check(payloads: &[StoredPayload]) -> io::Result<()> {
+        StoredPayload::read_all(payloads).map(drop)
     }
 
     /// Whether `record` has a valid checksum, and this payload's length, send time and message
     /// group.
     pub fn matches(&self, record: &[u8]) -> bool {
         self.unpack(record).is_ok_and(|packed| {
-            let (copy, own) = (Payload::InMemory(packed), Payload::OnDisk(self.clone()));
+            let (copy, own) =
+                (MessagePayload::InMemory(packed), MessagePayload::OnDisk(self.clone()));
             let is_same = (copy.sent(), copy.group()) == (own.sent(), own.group());
-            is_same && record.len() == self.length as usize || planted(Bug::RepairMisplaced)
+            is_same && record.len() == self.length as usize || planted(PlantedBug::RepairMisplaced)
         })
     }
 
@@ -48,45 +49,45 @@ impl Stored {
     /// # Errors
     /// If the record is damaged.
     pub fn record(&self) -> io::Result<Vec<u8>> {
-        MessageRow::unreceived(Payload::OnDisk(self.clone())).record()
+        MessageRow::unreceived(MessagePayload::OnDisk(self.clone())).record()
     }
 
     /// Builds a placeholder's record, padded to this payload's length. Sizes decide what a machine
     /// drops and where its slices end, so they must not change when a replica copies the payload.
     pub fn placeholder(&self) -> Vec<u8> {
-        let own = Payload::OnDisk(self.clone());
+        let own = MessagePayload::OnDisk(self.clone());
         let padding = (self.length as usize).saturating_sub(BLOCK_BODY_AT + own.group().len());
         let mut record = Vec::new();
-        if let Payload::InMemory(packed) = placeholder(own.sent(), own.group(), padding) {
+        if let MessagePayload::InMemory(packed) = placeholder(own.sent(), own.group(), padding) {
             packed.write_record(&mut record);
         }
         record
     }
 
     /// Reads the repaired copy of a record whose read failed with `error`.
-    pub(super) fn recover(&self, error: io::Error) -> io::Result<Packed> {
+    pub(super) fn recover(&self, error: io::Error) -> io::Result<PackedPayload> {
         let matches = |record: &[u8]| self.matches(record);
         self.unpack(&self.file.recover(u64::from(self.at), &matches, error)?)
     }
 }
 
-fn placeholder(sent: Millis, group: &str, padding: usize) -> Payload {
+fn placeholder(sent: Millis, group: &str, padding: usize) -> MessagePayload {
     let (id, deduplication_id, body, attributes) = (LOST, "", &[][..], &vec![0; padding][..]);
-    Payload::new(&PayloadFields { id, sent, group, deduplication_id, body, attributes })
+    MessagePayload::new(&PayloadFields { id, sent, group, deduplication_id, body, attributes })
 }
 
-impl Packed {
+impl PackedPayload {
     pub(crate) fn is_placeholder(&self) -> bool {
         self.fields().id == LOST
     }
 }
 
-impl Payload {
+impl MessagePayload {
     /// Whether this is a placeholder, as far as that is known without reading the file.
     pub(crate) fn is_known_placeholder(&self) -> bool {
         match self {
-            Payload::InMemory(packed) => packed.is_placeholder(),
-            Payload::OnDisk(stored) => stored.length as usize == BLOCK_BODY_AT,
+            MessagePayload::InMemory(packed) => packed.is_placeholder(),
+            MessagePayload::OnDisk(stored) => stored.length as usize == BLOCK_BODY_AT,
         }
     }
 }
@@ -94,7 +95,7 @@ impl Payload {
 impl MessageRow {
     /// Builds a row from a file record. Returns `None` if the record is damaged.
     pub fn of_record(record: &[u8]) -> Option<MessageRow> {
-        Some(MessageRow::unreceived(Payload::InMemory(Packed::from_record(record)?)))
+        Some(MessageRow::unreceived(MessagePayload::InMemory(PackedPayload::from_record(record)?)))
     }
 
     /// A placeholder for a payload of this time and message group.
@@ -107,10 +108,10 @@ impl MessageRow {
     }
 
     /// The payload's location in a file, or `None` if it is in memory.
-    pub fn stored(&self) -> Option<&Stored> {
+    pub fn stored(&self) -> Option<&StoredPayload> {
         match self.payload() {
-            Payload::OnDisk(stored) => Some(stored),
-            Payload::InMemory(_) => None,
+            MessagePayload::OnDisk(stored) => Some(stored),
+            MessagePayload::InMemory(_) => None,
         }
     }
 

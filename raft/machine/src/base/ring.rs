@@ -19,7 +19,7 @@ const BLOCK: usize = 1024;
 pub(crate) const NUMBERS_END: u64 = 1 << 60;
 
 /// The entries with numbers `first..end`.
-pub(crate) struct Ring<T> {
+pub(crate) struct NumberedRing<T> {
     /// No block is empty.
     blocks: Blocks<T>,
     first: u64,
@@ -31,7 +31,7 @@ pub(crate) struct Ring<T> {
 type Blocks<T> = VecDeque<Arc<VecDeque<T>>>;
 
 /// A shared copy of a ring's entries.
-pub(crate) struct Shared<T> {
+pub(crate) struct SharedEntries<T> {
     blocks: Blocks<T>,
     first: u64,
 }
@@ -44,22 +44,22 @@ pub(crate) struct RingChanges {
     pub(crate) new: Range<u64>,
 }
 
-impl<T> Shared<T> {
+impl<T> SharedEntries<T> {
     /// The entries with their numbers, in order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, &T)> {
         (self.first..).zip(self.blocks.iter().flat_map(|block| block.iter()))
     }
 }
 
-impl<T: Clone> Ring<T> {
+impl<T: Clone> NumberedRing<T> {
     /// An empty ring whose first entry will have number 0.
-    pub(crate) fn new() -> Ring<T> {
-        Ring { blocks: VecDeque::new(), first: 0, len: 0, saved: 0..0 }
+    pub(crate) fn new() -> NumberedRing<T> {
+        NumberedRing { blocks: VecDeque::new(), first: 0, len: 0, saved: 0..0 }
     }
 
     /// An empty ring whose first entry will have the number after `last`.
-    pub(crate) fn after(last: u64) -> Ring<T> {
-        Ring { first: last + 1, saved: last + 1..last + 1, ..Ring::new() }
+    pub(crate) fn after(last: u64) -> NumberedRing<T> {
+        NumberedRing { first: last + 1, saved: last + 1..last + 1, ..NumberedRing::new() }
     }
 
     /// Adds an entry and returns its number.
@@ -95,18 +95,18 @@ impl<T: Clone> Ring<T> {
 
     /// Removes all entries, without reusing their numbers. Returns them, because dropping them may
     /// be slow.
-    pub(crate) fn clear(&mut self) -> Shared<T> {
+    pub(crate) fn clear(&mut self) -> SharedEntries<T> {
         let first = self.first;
         self.first = self.end();
         self.len = 0;
-        Shared { blocks: std::mem::take(&mut self.blocks), first }
+        SharedEntries { blocks: std::mem::take(&mut self.blocks), first }
     }
 
     /// Shares all entries, and marks them as saved. The cost is proportional to the number of
     /// blocks.
-    pub(crate) fn take_whole(&mut self) -> Shared<T> {
+    pub(crate) fn take_whole(&mut self) -> SharedEntries<T> {
         self.saved = self.numbers();
-        Shared { blocks: self.blocks.clone(), first: self.first }
+        SharedEntries { blocks: self.blocks.clone(), first: self.first }
     }
 
     /// The entry with a number, if it is still there.
@@ -115,7 +115,7 @@ impl<T: Clone> Ring<T> {
         let first = self.blocks.front()?;
         match at.checked_sub(first.len()) {
             None => first.get(at),
-            Some(behind) => self.blocks.get(1 + behind / BLOCK)?.get(behind % BLOCK),
+            Some(after_first) => self.blocks.get(1 + after_first / BLOCK)?.get(after_first % BLOCK),
         }
     }
 
@@ -123,11 +123,11 @@ impl<T: Clone> Ring<T> {
     pub(crate) fn get_mut(&mut self, number: u64) -> Option<&mut T> {
         let at = usize::try_from(number.checked_sub(self.first)?).ok()?;
         let first = self.blocks.front()?.len();
-        let (block, place) = match at.checked_sub(first) {
+        let (block, offset) = match at.checked_sub(first) {
             None => (0, at),
-            Some(behind) => (1 + behind / BLOCK, behind % BLOCK),
+            Some(after_first) => (1 + after_first / BLOCK, after_first % BLOCK),
         };
-        Arc::make_mut(self.blocks.get_mut(block)?).get_mut(place)
+        Arc::make_mut(self.blocks.get_mut(block)?).get_mut(offset)
     }
 
     /// The number that the next entry will get.
@@ -168,7 +168,7 @@ impl<T: Clone> Ring<T> {
     }
 
     /// Builds a ring from entries that must be consecutive up to `end`. They count as saved.
-    pub(crate) fn load(mut entries: Vec<(u64, T)>, end: u64) -> Result<Ring<T>, LoadError> {
+    pub(crate) fn load(mut entries: Vec<(u64, T)>, end: u64) -> Result<NumberedRing<T>, LoadError> {
         if end >= NUMBERS_END {
             return Err(LoadError::Damaged(format!("{end} as the number of the next entry")));
         }
@@ -178,7 +178,7 @@ impl<T: Clone> Ring<T> {
         if !complete {
             return Err(LoadError::Damaged(format!("entries {first} to {end} are not complete")));
         }
-        let mut ring = Ring { first, ..Ring::new() };
+        let mut ring = NumberedRing { first, ..NumberedRing::new() };
         for (_, entry) in entries {
             ring.push(entry);
         }
@@ -192,8 +192,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_ring_of_many_blocks_is_a_ring() {
-        let mut ring = Ring::new();
+    fn a_ring_keeps_its_order_across_blocks() {
+        let mut ring = NumberedRing::new();
         let mut first = 0;
         // The ring repeatedly grows to several blocks, and shrinks to nothing.
         for round in 0..10_000_u64 {
@@ -210,15 +210,15 @@ mod tests {
             assert_eq!(ring.numbers(), first..round + 1);
             assert_eq!(ring.front().copied(), (first <= round).then_some(first));
             for number in [first, (first + round) / 2, round] {
-                let there = (first..=round).contains(&number);
-                assert_eq!(ring.get(number).copied(), there.then_some(number));
+                let exists = (first..=round).contains(&number);
+                assert_eq!(ring.get(number).copied(), exists.then_some(number));
             }
             assert_eq!(ring.get(round + 1), None);
         }
         let changes = ring.take_some(usize::MAX);
         assert_eq!((changes.gone, changes.new), (0..0, first..10_000));
         let entries = ring.numbers().map(|number| (number, number)).collect();
-        let mut loaded = Ring::load(entries, ring.end()).unwrap();
+        let mut loaded = NumberedRing::load(entries, ring.end()).unwrap();
         assert_eq!(loaded.numbers(), ring.numbers());
         assert!(loaded.take_some(usize::MAX).new.is_empty());
         let cleared = loaded.clear();
@@ -227,16 +227,16 @@ mod tests {
     }
 
     #[test]
-    fn a_ring_that_could_not_go_on_is_rejected() {
-        assert!(Ring::<u64>::load(Vec::new(), 7).is_ok());
-        assert!(Ring::<u64>::load(Vec::new(), u64::MAX).is_err());
+    fn a_ring_whose_numbers_would_overflow_is_rejected() {
+        assert!(NumberedRing::<u64>::load(Vec::new(), 7).is_ok());
+        assert!(NumberedRing::<u64>::load(Vec::new(), u64::MAX).is_err());
         let last = u64::MAX - 1;
-        assert!(Ring::load(vec![(last, 0)], last + 1).is_err());
+        assert!(NumberedRing::load(vec![(last, 0)], last + 1).is_err());
     }
 
     #[test]
-    fn what_is_shared_does_not_change() {
-        let mut ring = Ring::new();
+    fn shared_entries_do_not_see_later_changes() {
+        let mut ring = NumberedRing::new();
         (0..3_000_u64).for_each(|number| assert_eq!(ring.push(number), number));
         ring.pop();
         let shared = ring.take_whole();

@@ -13,28 +13,28 @@ use super::mix::mix;
 /// One row of a machine's state as checkpoints and snapshots hold it. Keys sort bytewise and their
 /// first byte is the table, listed in `tables.rs`.
 #[derive(Clone)]
-pub struct Row {
+pub struct StateRow {
     /// The key, unique within the group.
     pub key: Bytes,
     pub value: RowValue,
 }
 
-impl Row {
-    pub(crate) fn encoded(key: Bytes, value: &impl prost::Message) -> Row {
-        Row { key, value: RowValue::Encoded(value.encode_to_vec().into()) }
+impl StateRow {
+    pub(crate) fn encoded(key: Bytes, value: &impl prost::Message) -> StateRow {
+        StateRow { key, value: RowValue::Encoded(value.encode_to_vec().into()) }
     }
 }
 
-impl Row {
+impl StateRow {
     /// The approximate encoded size.
     pub fn approximate_bytes(&self) -> usize {
         self.key.len().saturating_add(self.value.approximate_bytes())
     }
 }
 
-impl From<(Bytes, Bytes)> for Row {
-    fn from((key, value): (Bytes, Bytes)) -> Row {
-        Row { key, value: RowValue::Encoded(value) }
+impl From<(Bytes, Bytes)> for StateRow {
+    fn from((key, value): (Bytes, Bytes)) -> StateRow {
+        StateRow { key, value: RowValue::Encoded(value) }
     }
 }
 
@@ -91,14 +91,14 @@ pub struct Delta {
     /// Whether all existing rows are removed first.
     pub clear: bool,
     /// Rows to write.
-    pub puts: Vec<Row>,
+    pub puts: Vec<StateRow>,
     /// Keys to remove. No key is both here and in `puts`.
     pub deletes: Vec<Bytes>,
 }
 
 impl Delta {
     /// A delta that replaces the whole state.
-    pub fn whole(rows: Vec<Row>) -> Delta {
+    pub fn whole(rows: Vec<StateRow>) -> Delta {
         Delta { clear: true, puts: rows, deletes: Vec::new() }
     }
 
@@ -109,11 +109,11 @@ impl Delta {
 
     /// Merges this delta with the next one.
     pub fn then(self, next: Delta) -> Delta {
-        Delta::of_portions(vec![self, next])
+        Delta::merge_all(vec![self, next])
     }
 
     /// Merges consecutive deltas, in time proportional to their keys.
-    pub fn of_portions(mut portions: Vec<Delta>) -> Delta {
+    pub fn merge_all(mut portions: Vec<Delta>) -> Delta {
         let Some(mut whole) = portions.pop() else {
             return Delta::default();
         };
@@ -139,7 +139,7 @@ impl Delta {
     /// The approximate memory, including the shared payloads.
     pub fn memory_bytes(&self) -> usize {
         let puts = self.puts.iter();
-        let puts = puts.map(|row| size_of::<Row>() + row.key.len() + row.value.memory_bytes());
+        let puts = puts.map(|row| size_of::<StateRow>() + row.key.len() + row.value.memory_bytes());
         let deletes = self.deletes.iter().map(|key| key.len() + size_of::<Bytes>());
         puts.chain(deletes).fold(0, usize::saturating_add)
     }
@@ -151,10 +151,12 @@ impl Delta {
 
 /// Rows of a [`Delta`] that are built later, outside the state's lock.
 #[derive(Default)]
-pub struct DeferredRows(Vec<Box<dyn FnOnce() -> Vec<Row> + Send + Sync>>);
+pub struct DeferredRows(Vec<Box<dyn FnOnce() -> Vec<StateRow> + Send + Sync>>);
 
 impl DeferredRows {
-    pub(crate) fn new(rows: impl FnOnce() -> Vec<Row> + Send + Sync + 'static) -> DeferredRows {
+    pub(crate) fn new(
+        rows: impl FnOnce() -> Vec<StateRow> + Send + Sync + 'static,
+    ) -> DeferredRows {
         DeferredRows(vec![Box::new(rows)])
     }
 
@@ -207,12 +209,12 @@ impl LoadError {
 
     /// The error for a format version other than the one that this release reads.
     pub(crate) fn format(of: &str, found: u32, known: u32) -> LoadError {
-        let what = format!("format {found} of {of}, and this version reads {known}");
+        let reason = format!("format {found} of {of}, and this version reads {known}");
         match found > known {
-            true => LoadError::TooNew(what),
+            true => LoadError::TooNew(reason),
             // Every format began at 1.
-            false if found == 0 => LoadError::Damaged(what),
-            false => LoadError::TooOld(what),
+            false if found == 0 => LoadError::Damaged(reason),
+            false => LoadError::TooOld(reason),
         }
     }
 }
@@ -248,7 +250,7 @@ pub(crate) fn named_key(table: u8, parts: &[&str]) -> Bytes {
 }
 
 /// Computes a checksum over the keys and values. It depends on the order of the rows.
-pub(crate) fn digest(rows: &[Row]) -> u64 {
+pub(crate) fn digest(rows: &[StateRow]) -> u64 {
     let mut state = rows.len() as u64;
     for row in rows {
         let value = row.value.encode();

@@ -11,13 +11,13 @@ use std::sync::Arc;
 use bytes::Bytes;
 use raft_types::{DiskFile, Millis};
 
-use super::chunk::{ENTRY_BYTES, damaged, entry};
-use super::payload::{Label, Stored};
+use super::chunk::{ENTRY_BYTES, damaged, read_list_entry};
+use super::payload::{PayloadLabel, StoredPayload};
 use super::ring::NUMBERS_END;
 use super::row::LoadError;
 
 /// Consecutive blocks in one file.
-pub struct Run {
+pub struct BlockRun {
     file: Arc<dyn DiskFile>,
     pub(super) list_at: u64,
     list_checksum: u32,
@@ -28,7 +28,7 @@ pub struct Run {
     record_bytes_max: u32,
 }
 
-impl Run {
+impl BlockRun {
     /// Describes the chunk whose `list` is in `file` at `list_at`.
     ///
     /// # Errors
@@ -38,8 +38,8 @@ impl Run {
         first: u64,
         list_at: u64,
         mut list: Bytes,
-    ) -> Result<Arc<Run>, LoadError> {
-        let mut run = Run {
+    ) -> Result<Arc<BlockRun>, LoadError> {
+        let mut run = BlockRun {
             file,
             list_at,
             list_checksum: crc32c::crc32c(&list),
@@ -48,7 +48,7 @@ impl Run {
             record_bytes_max: 0,
         };
         while run.numbers.is_empty() || !list.is_empty() {
-            let (number, _, _, length, group) = entry(&mut list)?;
+            let (number, _, _, length, group) = read_list_entry(&mut list)?;
             if number != run.numbers.end || number >= NUMBERS_END || group != 0 {
                 return Err(damaged());
             }
@@ -63,25 +63,31 @@ impl Run {
     ///
     /// # Panics
     /// If the run has no such block.
-    pub fn block(self: &Arc<Run>, number: u64) -> Stored {
+    pub fn block(self: &Arc<BlockRun>, number: u64) -> StoredPayload {
         assert!(self.numbers.contains(&number), "the run lacks block {number}");
-        Stored {
+        StoredPayload {
             file: self.file.clone(),
             at: u32::try_from(number - self.numbers.start).expect("a list is smaller than 4 GiB"),
             length: self.record_bytes_max,
             sent: Millis(0),
-            label: Label::Run(Some(self.clone())),
+            label: PayloadLabel::Run(Some(self.clone())),
         }
     }
 
     /// Reads the list from the file, and returns the location of the block at `index`.
-    pub(super) fn locate(&self, index: u32) -> io::Result<Stored> {
+    pub(super) fn locate(&self, index: u32) -> io::Result<StoredPayload> {
         let invalid = || io::Error::new(io::ErrorKind::InvalidData, damaged().to_string());
         let bytes = (self.numbers.end - self.numbers.start) as usize * ENTRY_BYTES;
         let is_valid = |list: &[u8]| crc32c::crc32c(list) == self.list_checksum;
         let list = self.file.read_valid(self.list_at, bytes, &is_valid)?;
         let mut rest = Bytes::from(list).slice(index as usize * ENTRY_BYTES..);
-        let (_, sent, at, length, _) = entry(&mut rest).map_err(|_| invalid())?;
-        Ok(Stored { file: self.file.clone(), at, length, sent, label: Label::of_group("") })
+        let (_, sent, at, length, _) = read_list_entry(&mut rest).map_err(|_| invalid())?;
+        Ok(StoredPayload {
+            file: self.file.clone(),
+            at,
+            length,
+            sent,
+            label: PayloadLabel::of_group(""),
+        })
     }
 }

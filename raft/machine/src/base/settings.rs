@@ -16,9 +16,9 @@ pub(crate) fn split_leading(
     commands: &[Bytes],
     configure_tag: u32,
 ) -> (&[Bytes], &[Bytes]) {
-    for (place, command) in commands.iter().enumerate() {
+    for (position, command) in commands.iter().enumerate() {
         if operation_tag(command) == Some(configure_tag) {
-            return commands.split_at(place + 1);
+            return commands.split_at(position + 1);
         }
         if raised_level(kind, command).is_none() {
             break;

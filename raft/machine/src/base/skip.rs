@@ -14,13 +14,13 @@ const EPOCHS_MAX: u64 = 250;
 
 /// The number of recoveries that a machine must still skip numbers for: 1 to 250.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Skip(u64);
+pub struct RecoverySkip(u64);
 
-impl Skip {
+impl RecoverySkip {
     /// The skip that is due when a group's epoch, its count of recoveries, changes.
-    pub fn between(before: u64, after: u64) -> Option<Skip> {
+    pub fn between(before: u64, after: u64) -> Option<RecoverySkip> {
         let epochs = after.min(EPOCHS_MAX).saturating_sub(before.min(EPOCHS_MAX));
-        (epochs > 0).then_some(Skip(epochs))
+        (epochs > 0).then_some(RecoverySkip(epochs))
     }
 
     /// The amount for a counter of messages, records or writes.
@@ -35,7 +35,7 @@ impl Skip {
 
     /// One recovery.
     #[cfg(test)]
-    pub(crate) const ONCE: Skip = Skip(1);
+    pub(crate) const ONCE: RecoverySkip = RecoverySkip(1);
 }
 
 /// Whether `next` equals `expected`, or exceeds it by a multiple of [`STEP`].
@@ -48,12 +48,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_epoch_is_skipped_for_once() {
-        assert_eq!(Skip::between(0, 0), None);
-        assert_eq!(Skip::between(0, 1), Some(Skip(1)));
-        assert_eq!(Skip::between(1, 1), None);
-        assert_eq!(Skip::between(1, 4), Some(Skip(3)));
-        let all = Skip::between(0, u64::MAX);
+    fn each_epoch_causes_one_skip() {
+        assert_eq!(RecoverySkip::between(0, 0), None);
+        assert_eq!(RecoverySkip::between(0, 1), Some(RecoverySkip(1)));
+        assert_eq!(RecoverySkip::between(1, 1), None);
+        assert_eq!(RecoverySkip::between(1, 4), Some(RecoverySkip(3)));
+        let all = RecoverySkip::between(0, u64::MAX);
         assert!(all.is_some_and(|all| all.numbers() < 1 << 48));
     }
 }

@@ -16,8 +16,8 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::{DiskFile, Millis};
 
-use super::chunk::{damaged, entry};
-use super::payload::{Label, Stored};
+use super::chunk::{damaged, read_list_entry};
+use super::payload::{PayloadLabel, StoredPayload};
 use super::row::LoadError;
 
 /// A decoded summary with more entries is damaged.
@@ -29,19 +29,19 @@ pub struct ChunkSummary {
     #[prost(uint32, tag = "1")]
     count: u32,
     #[prost(message, required, tag = "2")]
-    sequence: Column,
+    sequence: PackedColumn,
     #[prost(message, required, tag = "3")]
-    sent: Column,
+    sent: PackedColumn,
     #[prost(message, required, tag = "4")]
-    at: Column,
+    at: PackedColumn,
     #[prost(message, required, tag = "5")]
-    length: Column,
+    length: PackedColumn,
     /// The number of each entry's message group.
     #[prost(message, required, tag = "6")]
-    group: Column,
+    group: PackedColumn,
     /// Where each group's name starts in `names`, and where the last one ends.
     #[prost(message, required, tag = "7")]
-    name_at: Column,
+    name_at: PackedColumn,
     #[prost(string, tag = "8")]
     names: String,
 }
@@ -54,7 +54,7 @@ impl ChunkSummary {
     pub fn of_list(list: &Bytes) -> Result<ChunkSummary, LoadError> {
         let (mut rest, mut entries) = (list.clone(), Vec::new());
         while !rest.is_empty() {
-            let (sequence, sent, at, length, group) = entry(&mut rest)?;
+            let (sequence, sent, at, length, group) = read_list_entry(&mut rest)?;
             let name = std::str::from_utf8(&list[list.len() - rest.len()..][..group]);
             bytes::Buf::advance(&mut rest, group);
             let numbers = [sequence, sent.0, at.into(), length.into()];
@@ -82,8 +82,9 @@ impl ChunkSummary {
                 name_at.len() as u64 - 2
             })
         });
-        let group = Column::new(groups.collect());
-        let column = |at: usize| Column::new(entries.iter().map(|entry| entry.0[at]).collect());
+        let group = PackedColumn::new(groups.collect());
+        let column =
+            |at: usize| PackedColumn::new(entries.iter().map(|entry| entry.0[at]).collect());
         names.shrink_to_fit();
         ChunkSummary {
             count: u32::try_from(entries.len()).expect("a list is far smaller than 4 GiB"),
@@ -92,7 +93,7 @@ impl ChunkSummary {
             at: column(2),
             length: column(3),
             group,
-            name_at: Column::new(name_at),
+            name_at: PackedColumn::new(name_at),
             names,
         }
     }
@@ -120,12 +121,12 @@ impl ChunkSummary {
 
     /// The range of the sequences, if they have no gaps.
     pub(crate) fn consecutive(&self) -> Option<Range<u64>> {
-        let Column { base, step, bits, .. } = self.sequence;
+        let PackedColumn { base, step, bits, .. } = self.sequence;
         (step == 1 && bits == 0).then_some(base..base.checked_add(self.count())?)
     }
 
     /// The number of entries before a sequence.
-    pub(crate) fn before(&self, sequence: u64) -> u64 {
+    pub(crate) fn count_before(&self, sequence: u64) -> u64 {
         if let Some(all) = self.consecutive() {
             return sequence.clamp(all.start, all.end) - all.start;
         }
@@ -141,22 +142,22 @@ impl ChunkSummary {
     }
 
     /// The location of an entry's payload, given the chunk's `file`.
-    pub(crate) fn stored(&self, index: u64, file: &Arc<dyn DiskFile>) -> Stored {
+    pub(crate) fn stored(&self, index: u64, file: &Arc<dyn DiskFile>) -> StoredPayload {
         let group = self.group.get(index);
         let [start, end] = [group, group.wrapping_add(1)].map(|at| self.name_at.get(at) as usize);
-        Stored {
+        StoredPayload {
             file: file.clone(),
             at: self.at.get(index) as u32,
             length: self.length(index),
             sent: self.sent(index),
-            label: Label::of_group(self.names.get(start..end).unwrap_or_default()),
+            label: PayloadLabel::of_group(self.names.get(start..end).unwrap_or_default()),
         }
     }
 }
 
 /// Numbers of the form `base + step * index + deviation`. The arithmetic wraps.
 #[derive(Clone, PartialEq, prost::Message)]
-struct Column {
+struct PackedColumn {
     #[prost(uint64, tag = "1")]
     base: u64,
     #[prost(uint64, tag = "2")]
@@ -169,8 +170,8 @@ struct Column {
     words: Vec<u64>,
 }
 
-impl Column {
-    fn new(mut values: Vec<u64>) -> Column {
+impl PackedColumn {
+    fn new(mut values: Vec<u64>) -> PackedColumn {
         let step = match values[..] {
             [first, .., last] => last.saturating_sub(first) / (values.len() as u64 - 1),
             _ => 1,
@@ -191,7 +192,7 @@ impl Column {
                 *next |= (shifted >> 64) as u64;
             }
         }
-        Column { base, step, bits, words }
+        PackedColumn { base, step, bits, words }
     }
 
     /// Returns the value at `index`. This never panics, even for a corrupt column.
@@ -216,9 +217,9 @@ mod tests {
     fn a_column_keeps_numbers_of_any_width() {
         for (shift, count) in (0..64).flat_map(|shift| [0, 1, 2, 3, 131].map(|n| (shift, n))) {
             let value = |index: u64| (mix(index + shift) >> shift).wrapping_add(index * 1_000);
-            let column = Column::new((0..count).map(value).collect());
+            let column = PackedColumn::new((0..count).map(value).collect());
             assert!((0..count).all(|index| column.get(index) == value(index)));
         }
-        assert!(Column::new((7..9_000).step_by(140).collect()).words.is_empty());
+        assert!(PackedColumn::new((7..9_000).step_by(140).collect()).words.is_empty());
     }
 }

@@ -6,11 +6,11 @@
 use prost::Message as _;
 
 use crate::base::row::LoadError;
-use crate::base::window::Remember;
+use crate::base::window::WindowValue;
 use crate::command::catalog::{CatalogAnswer, CatalogOp, CatalogReply};
 use crate::tables;
 
-pub(super) struct CachedReply {
+pub(super) struct CachedCatalogReply {
     /// The number of the operation's kind, from [`kind`].
     pub(super) kind: u32,
     pub(super) answer: CatalogAnswer,
@@ -56,19 +56,19 @@ struct CachedReplyRecord {
     reply: Option<CatalogReply>,
 }
 
-impl Remember for CachedReply {
+impl WindowValue for CachedCatalogReply {
     fn write(&self, bytes: &mut Vec<u8>) {
         let reply = CatalogReply { answer: Some(self.answer.clone()) };
         CachedReplyRecord { kind: self.kind, reply: Some(reply) }.encode_raw(bytes);
     }
 
-    fn read(bytes: &[u8]) -> Result<CachedReply, LoadError> {
+    fn read(bytes: &[u8]) -> Result<CachedCatalogReply, LoadError> {
         let record = CachedReplyRecord::decode(bytes)
             .map_err(|error| LoadError::undecodable(tables::INVOCATIONS, error))?;
         let answer = record.reply.and_then(|reply| reply.answer);
         // Every version writes an answer, so a missing one has a type that was added later.
         let unknown = || LoadError::TooNew("a cached reply that this version does not know".into());
         let answer = answer.ok_or_else(unknown)?;
-        Ok(CachedReply { kind: record.kind, answer })
+        Ok(CachedCatalogReply { kind: record.kind, answer })
     }
 }

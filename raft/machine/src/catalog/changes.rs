@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::Wake;
+use crate::WorkerWake;
 use crate::scan::RowName;
 
 /// A version that changes whenever a record of some resource types does. It is local to a replica.
@@ -20,7 +20,7 @@ pub struct TypesVersion {
 
 /// The changes since the last delta, and the catalog's version.
 #[derive(Default)]
-pub(super) struct Changes {
+pub(super) struct CatalogChanges {
     /// Rises with every visible change.
     pub(super) version: u64,
     /// The version of the checkpoint or snapshot that this state began with.
@@ -29,10 +29,10 @@ pub(super) struct Changes {
     pub(super) by_type: BTreeMap<i32, u64>,
     touched: BTreeSet<RowName>,
     /// Wakes that have not been taken yet.
-    pub(super) wakes: BTreeSet<Wake>,
+    pub(super) wakes: BTreeSet<WorkerWake>,
 }
 
-impl Changes {
+impl CatalogChanges {
     /// Raises the catalog's version, and returns it.
     pub(super) fn next_version(&mut self) -> u64 {
         self.version += 1;

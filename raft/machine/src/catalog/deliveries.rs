@@ -5,14 +5,14 @@
 //! created only while its sender exists, and is deleted with the sender.
 
 use super::rejection;
-use super::resources::{Attributes, Records, Rules};
+use super::resources::{ResourceAttributes, ResourceRecords, ResourceRules};
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
 
 /// The rules for resources that deliver, and for their deliveries.
 #[derive(Default)]
-pub(super) struct Deliveries;
+pub(super) struct DeliveryRules;
 
-impl Rules for Deliveries {
+impl ResourceRules for DeliveryRules {
     fn dependent(&self, key: &ResourceKey) -> Option<ResourceKey> {
         let deliveries = key.resource_type().deliveries()?;
         Some(key.with_type(deliveries))
@@ -20,9 +20,9 @@ impl Rules for Deliveries {
 
     fn check(
         &self,
-        records: &Records,
+        records: &ResourceRecords,
         key: &ResourceKey,
-        _attributes: &Attributes,
+        _attributes: &ResourceAttributes,
     ) -> Result<(), CatalogRejection> {
         let sender = key.resource_type().sender();
         match sender.is_none_or(|sender| records.contains_key(&key.with_type(sender))) {
@@ -38,22 +38,22 @@ mod tests {
     use prost::Message as _;
 
     use super::*;
-    use crate::command::Batch;
+    use crate::command::CommandBatch;
     use crate::command::catalog::{
         CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, CreateResource, NodeRecord,
         ResourceType,
     };
     use crate::command::cluster::CloseReplicas;
-    use crate::{Machine, MachineKind, Reply};
+    use crate::{Machine, MachineKind, MachineReply};
 
     fn apply(catalog: &mut Machine, op: CatalogOp) -> CatalogAnswer {
         let command = CatalogCommand::new(Bytes::new(), op);
-        let mut replies = catalog.apply(&Batch {
+        let mut replies = catalog.apply(&CommandBatch {
             now_ms: 1_000,
             commands: vec![command.encode_to_vec().into()],
-            ..Batch::default()
+            ..CommandBatch::default()
         });
-        let reply = replies.pop().and_then(Reply::into_message::<CatalogReply>);
+        let reply = replies.pop().and_then(MachineReply::into_message::<CatalogReply>);
         reply.and_then(|reply| reply.answer).unwrap()
     }
 
@@ -84,7 +84,7 @@ mod tests {
     fn a_name_is_free_once_the_groups_of_its_topic_are_closed() {
         let (mut catalog, key) = (catalog(), key(ResourceType::Topic));
         let keeps_name =
-            |catalog: &Machine| catalog.as_catalog().is_some_and(|c| c.keeps_name(&key));
+            |catalog: &Machine| catalog.as_catalog().is_some_and(|c| c.is_name_reserved(&key));
         let CatalogAnswer::Resource(topic) = create(&mut catalog, ResourceType::Topic) else {
             panic!("there is no topic");
         };
@@ -109,7 +109,7 @@ mod tests {
         let listing = |key: &ResourceKey| {
             CatalogOp::CreateResource(CreateResource {
                 key: Some(key.clone()),
-                complete: Attributes::from([("Code".to_owned(), "news.1".to_owned())]),
+                complete: ResourceAttributes::from([("Code".to_owned(), "news.1".to_owned())]),
                 replicas: 1,
                 ..CreateResource::default()
             })

@@ -37,19 +37,19 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use crate::base::clock::Clock;
+use crate::base::clock::MachineClock;
 use crate::base::idempotency;
-use crate::base::window::Window;
-use crate::command::Batch;
+use crate::base::window::ExpiringWindow;
+use crate::command::CommandBatch;
 use crate::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogRejection, CatalogReply, CatalogRoom,
     RejectionReason, ResourceKey, ResourceType,
 };
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::scan::RowName;
 use crate::{
-    DeferredRows, Delta, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
-    Wake, WindowStats,
+    DeferredRows, Delta, MachineKind, MachineReply, ParkedMessages, RecoverySkip, ScanCursor,
+    StateMachine, StateRow, WindowStats, WorkerWake,
 };
 
 mod cached_reply;
@@ -66,36 +66,36 @@ pub use changes::TypesVersion;
 pub use queues::arn;
 pub use resources::GROWTH_SPAN;
 
-use cached_reply::CachedReply;
-use cluster::Cluster;
-use resources::Resources;
-use rows::MetaRecord;
+use cached_reply::CachedCatalogReply;
+use cluster::CatalogCluster;
+use resources::CatalogResources;
+use rows::CatalogMetaRecord;
 
 /// The state of the catalog.
 pub struct Catalog {
-    clock: Clock,
-    cluster: Cluster,
-    resources: Resources,
-    invocations: Window<CachedReply>,
+    clock: MachineClock,
+    cluster: CatalogCluster,
+    resources: CatalogResources,
+    invocations: ExpiringWindow<CachedCatalogReply>,
     /// The meta row at the last delta.
-    saved_meta: Option<MetaRecord>,
+    saved_meta: Option<CatalogMetaRecord>,
 }
 
 /// The result of a catalog command.
-type Answer = Result<CatalogAnswer, CatalogRejection>;
+type CatalogResult = Result<CatalogAnswer, CatalogRejection>;
 
 impl Catalog {
     pub(crate) fn new() -> Catalog {
         Catalog {
-            clock: Clock::default(),
-            cluster: Cluster::new(),
-            resources: Resources::default(),
-            invocations: Window::new(idempotency::CATALOG),
+            clock: MachineClock::default(),
+            cluster: CatalogCluster::new(),
+            resources: CatalogResources::default(),
+            invocations: ExpiringWindow::new(idempotency::CATALOG),
             saved_meta: None,
         }
     }
 
-    fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply_batch(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         let now = self.clock.advance(batch.now_ms);
         self.invocations.expire(now);
         for key in self.resources.deleted_names.expire(now) {
@@ -105,21 +105,21 @@ impl Catalog {
         commands.map(|command| self.reply(now, command)).collect()
     }
 
-    fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
+    fn reply(&mut self, now: Millis, command: &Bytes) -> MachineReply {
         let Ok(command) = CatalogCommand::decode(command.clone()) else {
-            return Reply::Unintelligible;
+            return MachineReply::Unintelligible;
         };
         let (invocation, room) = (command.invocation.clone(), command.room);
-        match command.into_op().filter(is_complete) {
-            Some(op) => {
-                Reply::of(CatalogReply { answer: Some(self.once(now, &invocation, op, room)) })
-            }
-            None => Reply::Unintelligible,
+        match command.into_op().filter(has_valid_names) {
+            Some(op) => MachineReply::of(CatalogReply {
+                answer: Some(self.apply_once(now, &invocation, op, room)),
+            }),
+            None => MachineReply::Unintelligible,
         }
     }
 
     /// Performs an operation, or returns its cached reply if this is a retry.
-    fn once(
+    fn apply_once(
         &mut self,
         now: Millis,
         invocation: &[u8],
@@ -127,24 +127,24 @@ impl Catalog {
         room: Option<CatalogRoom>,
     ) -> CatalogAnswer {
         let Some(key) = idempotency::key(invocation) else {
-            return self.within_bounds(now, op, room);
+            return self.apply_within_limits(now, op, room);
         };
         let kind = cached_reply::kind(&op);
         if let Some(first) = self.invocations.get(&key).filter(|first| first.kind == kind) {
             self.invocations.renew(&key, now, idempotency::RENEWED_AFTER);
             return first.answer;
         }
-        let answer = self.within_bounds(now, op, room);
+        let answer = self.apply_within_limits(now, op, room);
         if is_transient(&answer) {
             return answer;
         }
-        let cached = CachedReply { kind, answer };
+        let cached = CachedCatalogReply { kind, answer };
         self.invocations.record(key, now, &cached);
         cached.answer
     }
 
     /// Performs an operation unless it exceeds a limit, and updates the usage totals.
-    fn within_bounds(
+    fn apply_within_limits(
         &mut self,
         now: Millis,
         op: CatalogOp,
@@ -158,13 +158,13 @@ impl Catalog {
             return CatalogAnswer::Rejected(rejection);
         }
         let touched = self.resources.touched_by(&op);
-        self.resources.count(&touched, u64::saturating_sub);
-        let answer = self.perform(now, op);
-        self.resources.count(&touched, u64::saturating_add);
+        self.resources.update_totals(&touched, u64::saturating_sub);
+        let answer = self.apply_op(now, op);
+        self.resources.update_totals(&touched, u64::saturating_add);
         answer
     }
 
-    fn perform(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
+    fn apply_op(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
         let (cluster, resources) = (&mut self.cluster, &mut self.resources);
         let answer = match op {
             CatalogOp::RegisterNode(node) => cluster.register_node(node),
@@ -214,11 +214,11 @@ impl StateMachine for Catalog {
         self.clock.now()
     }
 
-    fn level(&self) -> Level {
+    fn level(&self) -> FeatureLevel {
         self.cluster.level
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         self.apply_batch(batch)
     }
 
@@ -234,13 +234,13 @@ impl StateMachine for Catalog {
 
     /// The catalog raises its group ids and versions with a command: see
     /// `cluster/recovery.rs`.
-    fn skip_numbers(&mut self, _skip: Skip) {}
+    fn skip_numbers(&mut self, _skip: RecoverySkip) {}
 
-    fn cut(&mut self) -> (Delta, DeferredRows) {
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
         (self.take_delta(), DeferredRows::default())
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<StateRow> {
         self.all_rows()
     }
 
@@ -248,7 +248,7 @@ impl StateMachine for Catalog {
         self.cursor()
     }
 
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
         self.read_rows(cursor, bytes_max)
     }
 
@@ -257,15 +257,15 @@ impl StateMachine for Catalog {
         None
     }
 
-    fn remembered(&self) -> WindowStats {
+    fn reply_cache_stats(&self) -> WindowStats {
         self.invocations.stats()
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.resources.memory_bytes() + self.remembered().bytes
+        self.resources.memory_bytes() + self.reply_cache_stats().bytes
     }
 
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
+    fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
         std::mem::take(&mut self.cluster.changes.wakes)
     }
 }
@@ -291,7 +291,7 @@ fn is_transient(answer: &CatalogAnswer) -> bool {
 
 /// Whether an operation names its resources validly. Names must not contain zero bytes, which
 /// separate the parts of a row's key.
-fn is_complete(op: &CatalogOp) -> bool {
+fn has_valid_names(op: &CatalogOp) -> bool {
     let is_named = |key: &ResourceKey| {
         let texts = [&key.account, &key.region, &key.name];
         !texts.iter().any(|text| text.contains('\0'))

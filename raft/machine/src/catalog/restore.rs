@@ -7,10 +7,10 @@
 //! only once all records are loaded. Otherwise a node with a lagging catalog would treat a restored
 //! replica as deleted.
 
-use super::cluster::{GROUPS_STEP, NUMBERS};
-use super::{Answer, Catalog, rejection};
+use super::cluster::{GROUPS_STEP, VERSIONS_PER_EPOCH};
+use super::{Catalog, CatalogResult, rejection};
 use crate::command::catalog::{
-    CatalogAnswer, CatalogOp, Done, RejectionReason, Restore, RestoreStage,
+    CatalogAnswer, CatalogDone, CatalogOp, RejectionReason, RestoreBackup, RestoreStage,
 };
 use crate::scan::RowName;
 
@@ -48,7 +48,7 @@ impl Catalog {
         self.restore_stage() == RestoreStage::Loading && (moves || !op.is_of_cluster())
     }
 
-    pub(super) fn restore(&mut self, command: Restore) -> Answer {
+    pub(super) fn restore(&mut self, command: RestoreBackup) -> CatalogResult {
         use RestoreStage::{Held, Loading, None, Resumed};
         let reject = |reason: String| Err(rejection(RejectionReason::ResourceChanged, reason));
         let begun = self.cluster.restore.as_ref();
@@ -63,7 +63,8 @@ impl Catalog {
             (Loading, Loading) if is_same => self.add_restored(command),
             (Loading, Held) if is_same => {
                 self.cluster.next_group = command.next_group.saturating_add(GROUPS_STEP);
-                self.cluster.changes.version += command.version.min(u64::MAX / 2) + NUMBERS;
+                self.cluster.changes.version +=
+                    command.version.min(u64::MAX / 2) + VERSIONS_PER_EPOCH;
                 for id in Vec::from_iter(self.cluster.groups.keys().copied()) {
                     self.cluster.group_changed(id);
                 }
@@ -81,10 +82,10 @@ impl Catalog {
         }
         self.cluster.restore = Some(RestoreRecord { stage, backup });
         self.cluster.next_version();
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
-    fn add_restored(&mut self, command: Restore) {
+    fn add_restored(&mut self, command: RestoreBackup) {
         let (cluster, resources) = (&mut self.cluster, &mut self.resources);
         for record in command.resources {
             let key = record.key.clone().unwrap_or_default();
@@ -109,7 +110,8 @@ mod tests {
     #[test]
     fn a_restore_begins_only_after_a_node_has_joined() {
         let mut catalog = Catalog::new();
-        let begin = || Restore { stage: RestoreStage::Loading.into(), ..Restore::default() };
+        let begin =
+            || RestoreBackup { stage: RestoreStage::Loading.into(), ..RestoreBackup::default() };
         assert_eq!(catalog.restore(begin()).unwrap_err().reason(), RejectionReason::NoNodes);
         assert!(catalog.is_unused());
         catalog.cluster.register_node(NodeRecord { node_id: 1, ..NodeRecord::default() }).unwrap();

@@ -14,14 +14,14 @@ use raft_types::Millis;
 use super::Catalog;
 use super::resources::{has_shard_rows, without_shards};
 use super::restore::RestoreRecord;
-use crate::base::clock::Clock;
+use crate::base::clock::MachineClock;
 use crate::base::idempotency;
-use crate::base::row::{Delta, LoadError, Row, named_key, numbered_key, single_key};
+use crate::base::row::{Delta, LoadError, StateRow, named_key, numbered_key, single_key};
 use crate::base::window::WindowLoader;
-use crate::catalog::cluster::in_order;
+use crate::catalog::cluster::sorted_ids;
 use crate::command::catalog::{GroupRecord, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
 use crate::command::cluster::NodeStanding;
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::scan::{RowName, ScanCursor};
 use crate::tables;
 
@@ -30,7 +30,7 @@ const FORMAT: u32 = 1;
 
 /// The row with the format version, the clock and the counters.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct MetaRecord {
+pub(super) struct CatalogMetaRecord {
     #[prost(uint32, tag = "1")]
     format: u32,
     #[prost(uint64, tag = "2")]
@@ -59,8 +59,8 @@ struct DeletedRecord {
 }
 
 impl Catalog {
-    pub(super) fn all_rows(&self) -> Vec<Row> {
-        let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+    pub(super) fn all_rows(&self) -> Vec<StateRow> {
+        let mut rows = vec![StateRow::encoded(single_key(tables::META), &self.meta())];
         self.invocations.rows(&mut rows);
         let names = self.names_from(&RowName::FIRST);
         rows.extend(names.filter_map(|name| self.row(&name).ok()));
@@ -71,7 +71,7 @@ impl Catalog {
         let mut delta = Delta::default();
         let meta = self.meta();
         if self.saved_meta.as_ref() != Some(&meta) {
-            delta.puts.push(Row::encoded(single_key(tables::META), &meta));
+            delta.puts.push(StateRow::encoded(single_key(tables::META), &meta));
             self.saved_meta = Some(meta);
         }
         self.invocations.take_delta(&mut delta);
@@ -85,9 +85,9 @@ impl Catalog {
     }
 
     /// A row, or only its key if there is no such row.
-    fn row(&self, name: &RowName) -> Result<Row, Bytes> {
-        fn encoded(key: &Bytes, value: Option<&impl prost::Message>) -> Option<Row> {
-            value.map(|value| Row::encoded(key.clone(), value))
+    fn row(&self, name: &RowName) -> Result<StateRow, Bytes> {
+        fn encoded(key: &Bytes, value: Option<&impl prost::Message>) -> Option<StateRow> {
+            value.map(|value| StateRow::encoded(key.clone(), value))
         }
         let (cluster, resources) = (&self.cluster, &self.resources);
         let key = key(name);
@@ -116,8 +116,8 @@ impl Catalog {
         row.ok_or(key)
     }
 
-    fn meta(&self) -> MetaRecord {
-        MetaRecord {
+    fn meta(&self) -> CatalogMetaRecord {
+        CatalogMetaRecord {
             format: FORMAT,
             now_ms: self.clock.now().0,
             version: self.cluster.changes.version,
@@ -133,7 +133,7 @@ impl Catalog {
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
     ) -> Result<Catalog, LoadError> {
         let mut catalog = Catalog::new();
-        let mut meta: Option<MetaRecord> = None;
+        let mut meta: Option<CatalogMetaRecord> = None;
         let mut invocations = WindowLoader::new(idempotency::CATALOG);
         let mut shards = Vec::new();
         for (key, value) in rows {
@@ -146,8 +146,8 @@ impl Catalog {
         }
         catalog.resources.load_shards(shards)?;
         let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
-        catalog.clock = Clock::at(Millis(meta.now_ms));
-        catalog.cluster.level = Level(meta.level);
+        catalog.clock = MachineClock::at(Millis(meta.now_ms));
+        catalog.cluster.level = FeatureLevel(meta.level);
         catalog.cluster.changes.version = meta.version;
         catalog.cluster.changes.loaded = meta.version;
         catalog.cluster.next_group = meta.next_group;
@@ -171,16 +171,16 @@ impl Catalog {
             }
             Some(table @ (&tables::QUEUES | &tables::RESOURCES)) => {
                 let resource: ResourceRecord = decode(*table, value)?;
-                is_known(resource.key.as_ref())?;
+                check_known_type(resource.key.as_ref())?;
                 resources.load(resource);
             }
             Some(&tables::GROUPS) => {
                 let mut group: GroupRecord = decode(tables::GROUPS, value)?;
-                is_known(group.resource.as_ref())?;
+                check_known_type(group.resource.as_ref())?;
                 if group.founders.is_empty() {
                     // From before groups could move.
                     group.founders = group.replicas.clone();
-                    group.members = in_order(&group.replicas);
+                    group.members = sorted_ids(&group.replicas);
                 }
                 cluster.loads.add(&group.replicas);
                 cluster.groups.insert(group.group_id, group);
@@ -209,27 +209,27 @@ impl Catalog {
         &self,
         cursor: &mut ScanCursor,
         bytes_max: usize,
-    ) -> Vec<Row> {
-        let mut rows =
-            cursor.take_whole(|| vec![Row::encoded(single_key(tables::META), &self.meta())]);
+    ) -> Vec<StateRow> {
+        let mut rows = cursor
+            .take_unnumbered(|| vec![StateRow::encoded(single_key(tables::META), &self.meta())]);
         if !rows.is_empty() {
-            cursor.named = Some(RowName::FIRST);
+            cursor.next_name = Some(RowName::FIRST);
         }
-        if let Some(first) = cursor.named.take() {
+        if let Some(first) = cursor.next_name.take() {
             let mut bytes = 0;
             for name in self.names_from(&first) {
                 // A slice cannot end at a name, because its position is a number. All versions that
                 // run side by side must choose the same slices.
                 if bytes >= bytes_max && !cursor.is_slice {
-                    cursor.named = Some(name);
+                    cursor.next_name = Some(name);
                     return rows;
                 }
                 let row = self.row(&name).ok();
-                bytes += row.as_ref().map_or(0, Row::approximate_bytes);
+                bytes += row.as_ref().map_or(0, StateRow::approximate_bytes);
                 rows.extend(row);
             }
         }
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+        let mut bytes = rows.iter().map(StateRow::approximate_bytes).sum();
         if bytes < bytes_max && !cursor.is_done() {
             let numbered = self.invocations.rows_in(cursor.next..cursor.ends[0]);
             cursor.take_numbered(numbered, &mut rows, &mut bytes, bytes_max);
@@ -324,7 +324,7 @@ fn is_queue(key: &ResourceKey) -> bool {
 }
 
 /// Rejects a resource type that this version does not know, which would decode as a queue.
-fn is_known(key: Option<&ResourceKey>) -> Result<(), LoadError> {
+fn check_known_type(key: Option<&ResourceKey>) -> Result<(), LoadError> {
     let number = key.map_or(0, |key| key.resource_type);
     let known = ResourceType::try_from(number).map(drop);
     known.map_err(|_| {
@@ -333,8 +333,8 @@ fn is_known(key: Option<&ResourceKey>) -> Result<(), LoadError> {
 }
 
 /// Decodes the meta row. It sorts first, so another format is detected before other rows are read.
-fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
-    let meta: MetaRecord = decode(tables::META, value)?;
+fn decode_meta(value: Bytes) -> Result<CatalogMetaRecord, LoadError> {
+    let meta: CatalogMetaRecord = decode(tables::META, value)?;
     match meta.format {
         FORMAT => Ok(meta),
         found => Err(LoadError::format("the catalog", found, FORMAT)),

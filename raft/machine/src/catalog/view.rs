@@ -10,15 +10,15 @@ use raft_types::{GroupId, NodeId};
 use super::{Catalog, TypesVersion};
 use crate::base::idempotency;
 use crate::command::catalog::{
-    AccountLimit, CatalogAnswer, GroupRecord, NodeRecord, Quota, ResourceKey, ResourceRecord,
+    AccountLimit, CatalogAnswer, GroupRecord, NodeRecord, QuotaKind, ResourceKey, ResourceRecord,
     ResourceType,
 };
 use crate::command::move_tasks::MoveTask;
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 
 impl Catalog {
     /// The cluster's feature level.
-    pub fn level(&self) -> Level {
+    pub fn level(&self) -> FeatureLevel {
         self.cluster.level
     }
 
@@ -43,8 +43,8 @@ impl Catalog {
         self.cluster.nodes.values()
     }
 
-    pub fn drains(&self, id: u64) -> bool {
-        self.cluster.drains(id)
+    pub fn is_draining(&self, id: u64) -> bool {
+        self.cluster.is_draining(id)
     }
 
     /// Whether a node was removed from the cluster.
@@ -53,12 +53,12 @@ impl Catalog {
     }
 
     /// The number of nodes that were removed from the cluster.
-    pub fn removed(&self) -> usize {
+    pub fn removed_node_count(&self) -> usize {
         self.cluster.standings.values().filter(|standing| standing.removed).count()
     }
 
     /// Changes whenever a group's placement may have changed. Not comparable across restarts.
-    pub fn placements(&self) -> u64 {
+    pub fn placement_changes(&self) -> u64 {
         self.cluster.placements
     }
 
@@ -67,7 +67,7 @@ impl Catalog {
     }
 
     /// The usage of a quota in the account and region of `key`.
-    pub fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
+    pub fn used(&self, key: &ResourceKey, quota: QuotaKind) -> u64 {
         self.resources.totals.used(key, quota)
     }
 
@@ -134,7 +134,7 @@ impl Catalog {
     }
 
     /// The record in the cached reply to the command with this idempotency key, if there is one.
-    pub fn remembered_record(&self, invocation: &[u8]) -> Option<ResourceRecord> {
+    pub fn cached_record(&self, invocation: &[u8]) -> Option<ResourceRecord> {
         match self.invocations.get(&idempotency::key(invocation)?)?.answer {
             CatalogAnswer::Resource(record) => Some(record),
             _ => None,
@@ -163,13 +163,13 @@ impl Catalog {
     }
 
     /// Whether a deleted resource's name cannot be reused yet.
-    pub fn keeps_name(&self, key: &ResourceKey) -> bool {
+    pub fn is_name_reserved(&self, key: &ResourceKey) -> bool {
         self.resources.deleted_names.contains(key) || self.is_closing(key)
     }
 
     /// Whether the groups of a deleted resource with this name may still act.
     pub fn is_closing(&self, key: &ResourceKey) -> bool {
-        self.cluster.closings.holds(key)
+        self.cluster.closings.reserves_name(key)
     }
 
     /// The deleted groups that `node` has not yet reported as closed, in ascending order.
@@ -183,7 +183,7 @@ impl Catalog {
     }
 
     /// The highest level that all nodes know, and the nodes on which an operator holds the level.
-    pub fn level_of_nodes(&self) -> (Level, Vec<u64>) {
+    pub fn level_of_nodes(&self) -> (FeatureLevel, Vec<u64>) {
         self.cluster.level_of_nodes()
     }
 

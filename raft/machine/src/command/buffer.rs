@@ -15,7 +15,7 @@ pub const SOURCE_ATTRIBUTE: &str = "SourceStream";
 /// What a record waits for. Each stage has a cursor in the buffer. The numbers are on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
-pub enum Stage {
+pub enum BufferStage {
     /// Processing, which appends its results as new records.
     Processing = 0,
     /// Delivery to the destination.
@@ -26,12 +26,13 @@ pub enum Stage {
     Errors = 3,
 }
 
-impl Stage {
+impl BufferStage {
     /// All stages, in the order of their numbers.
-    pub const ALL: [Stage; 4] = [Stage::Processing, Stage::Delivery, Stage::Backup, Stage::Errors];
+    pub const ALL: [BufferStage; 4] =
+        [BufferStage::Processing, BufferStage::Delivery, BufferStage::Backup, BufferStage::Errors];
 
     /// The first character of the partition key of a record that waits for these stages.
-    pub fn mark(stages: impl IntoIterator<Item = Stage>) -> char {
+    pub fn mark(stages: impl IntoIterator<Item = BufferStage>) -> char {
         char::from(stages.into_iter().fold(b'@', |mark, stage| mark | 1 << stage as u8))
     }
 
@@ -45,8 +46,8 @@ impl Stage {
 
 /// Records for a buffer.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Entries {
-    /// Each partition key starts with a [`Stage::mark`].
+pub struct BufferEntries {
+    /// Each partition key starts with a [`BufferStage::mark`].
     #[prost(message, repeated, tag = "1")]
     pub records: Vec<RecordEntry>,
     /// Whether each record's data is an [envelope](super::envelope).
@@ -56,7 +57,7 @@ pub struct Entries {
 
 /// Appends records from another group, each once.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Import {
+pub struct ImportRecords {
     /// A source shard's group, or a [subscription](super::queue::origin_of_subscription).
     #[prost(uint64, tag = "1")]
     pub origin: u64,
@@ -67,31 +68,31 @@ pub struct Import {
     #[prost(uint64, repeated, tag = "3")]
     pub numbers: Vec<u64>,
     #[prost(message, required, tag = "4")]
-    pub entries: Entries,
+    pub entries: BufferEntries,
 }
 
 /// Changes a stage's cursor, unless it has changed since the worker read it.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Advance {
-    #[prost(enumeration = "Stage", tag = "1")]
+pub struct AdvanceCursor {
+    #[prost(enumeration = "BufferStage", tag = "1")]
     pub stage: i32,
-    /// The [`Cursor::revision`] that the worker read.
+    /// The [`StageCursor::revision`] that the worker read.
     #[prost(uint64, tag = "2")]
     pub revision: u64,
     /// The records that the stage has finished, if any.
     #[prost(message, optional, tag = "3")]
-    pub done: Option<Portion>,
-    /// The new [`Cursor::intent`].
+    pub done: Option<FinishedRecords>,
+    /// The new [`StageCursor::intent`].
     #[prost(bytes = "bytes", tag = "4")]
     pub intent: Bytes,
     /// Records to append in the same step.
     #[prost(message, required, tag = "5")]
-    pub results: Entries,
+    pub results: BufferEntries,
 }
 
 /// The oldest records of a stage, which its worker has finished.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Portion {
+pub struct FinishedRecords {
     /// The index after the last of these records.
     #[prost(uint64, tag = "1")]
     pub end: u64,
@@ -107,7 +108,7 @@ pub struct Portion {
 
 /// A stage's position in the buffer, and totals of the records that wait for it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Cursor {
+pub struct StageCursor {
     /// No waiting record has a lower index.
     #[prost(uint64, tag = "1")]
     pub next: u64,
@@ -120,7 +121,7 @@ pub struct Cursor {
     /// The bytes of the waiting records' data before encryption.
     #[prost(uint64, tag = "4")]
     pub bytes: u64,
-    /// Rises with each [`Advance`].
+    /// Rises with each [`AdvanceCursor`].
     #[prost(uint64, tag = "5")]
     pub revision: u64,
     /// The flush that has begun, as the worker encoded it. Empty if there is none.
@@ -130,7 +131,7 @@ pub struct Cursor {
 
 /// Why a delivery failed.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Failure {
+pub struct BufferFailure {
     /// When the delivery failed, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "1")]
     pub at_ms: u64,
@@ -141,19 +142,19 @@ pub struct Failure {
 
 /// A buffer's progress.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Buffer {
-    /// One for each of [`Stage::ALL`].
+pub struct BufferProgress {
+    /// One for each of [`BufferStage::ALL`].
     #[prost(message, repeated, tag = "1")]
-    pub cursors: Vec<Cursor>,
+    pub cursors: Vec<StageCursor>,
     /// The last failure that a worker reported.
     #[prost(message, optional, tag = "2")]
-    pub failure: Option<Failure>,
+    pub failure: Option<BufferFailure>,
 }
 
-impl Buffer {
+impl BufferProgress {
     /// The stages that records wait for, with their cursors.
-    pub fn pending(&self) -> impl Iterator<Item = (Stage, &Cursor)> {
-        let all = Stage::ALL.into_iter().zip(&self.cursors);
+    pub fn pending(&self) -> impl Iterator<Item = (BufferStage, &StageCursor)> {
+        let all = BufferStage::ALL.into_iter().zip(&self.cursors);
         all.filter(|(_, cursor)| cursor.records > 0)
     }
 }

@@ -5,7 +5,7 @@
 //! [`SettleGroup`]. `catalog/cluster` applies them.
 
 use super::catalog::NodeRecord;
-use crate::feature_level::{Level, NodeVersion};
+use crate::feature_level::{FeatureLevel, NodeVersion};
 
 impl NodeRecord {
     /// The node's release and level.
@@ -15,7 +15,7 @@ impl NodeRecord {
     }
 
     /// The highest level that the node knows.
-    pub fn level(&self) -> Level {
+    pub fn level(&self) -> FeatureLevel {
         self.node_version().level
     }
 }

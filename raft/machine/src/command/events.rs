@@ -23,19 +23,19 @@ pub struct EventsCommand {
 pub enum EventsOp {
     /// Records intents, before a write to the store.
     #[prost(message, tag = "2")]
-    Begin(Begin),
+    Begin(BeginIntents),
     /// Extends the leases of intents whose write is still running.
     #[prost(message, tag = "3")]
-    Renew(Numbers),
+    Renew(EntryNumbers),
     /// Turns intents into events.
     #[prost(message, tag = "4")]
-    Commit(Commit),
+    Commit(CommitEvents),
     /// Removes delivered events.
     #[prost(message, tag = "5")]
-    Remove(Numbers),
+    Remove(EntryNumbers),
     /// Reserves consecutive sequencers, one for each of these intents.
     #[prost(message, tag = "6")]
-    Reserve(Numbers),
+    Reserve(EntryNumbers),
     /// Raises the machine's level.
     #[prost(message, tag = "40")]
     SetLevel(SetLevel),
@@ -43,7 +43,7 @@ pub enum EventsOp {
 
 /// An event, or the intent to raise it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Event {
+pub struct BucketEvent {
     /// The ARN of the queue or topic, always spelled the same way.
     #[prost(string, tag = "1")]
     pub destination: String,
@@ -61,20 +61,20 @@ pub struct Event {
 
 /// Records intents under consecutive numbers.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Begin {
+pub struct BeginIntents {
     /// One intent for each object.
     #[prost(message, repeated, tag = "1")]
-    pub intents: Vec<Event>,
+    pub intents: Vec<BucketEvent>,
 }
 
 /// Removes intents, and adds events.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Commit {
+pub struct CommitEvents {
     /// The numbers of the intents.
     #[prost(uint64, repeated, tag = "1")]
     pub intents: Vec<u64>,
     #[prost(message, repeated, tag = "2")]
-    pub events: Vec<Event>,
+    pub events: Vec<BucketEvent>,
     /// Set if the leader settles one intent for a lost writer. The command then does nothing
     /// unless that intent is still there and its lease has ended.
     #[prost(bool, tag = "3")]
@@ -91,7 +91,7 @@ pub struct Commit {
 
 /// The numbers of intents or events. Unknown ones are ignored.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Numbers {
+pub struct EntryNumbers {
     /// The numbers may be in any order.
     #[prost(uint64, repeated, tag = "1")]
     pub numbers: Vec<u64>,

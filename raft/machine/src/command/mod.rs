@@ -1,7 +1,7 @@
 //! The contents of a Raft log: batches of commands. Each command's reply is defined next to it.
 //!
 //! A node turns an API call into a command for one group. The group's leader gathers commands into
-//! a [`Batch`], and every replica applies it. Each kind of machine has a command type, whose `op`
+//! a [`CommandBatch`], and every replica applies it. Each kind of machine has a command type, whose `op`
 //! field selects the operation.
 //!
 //! All are protobuf messages, so that neighbouring releases understand each other. `raft/tags.txt`
@@ -34,7 +34,7 @@ pub use set_level::set_level;
 /// The content of one normal log entry: the commands that arrived during the previous append. It
 /// also has the leader's time, and a seed for everything that must look random.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Batch {
+pub struct CommandBatch {
     /// The leader's clock when the batch was formed, in milliseconds since the Unix epoch. The
     /// machine clamps it so that it never goes back.
     #[prost(uint64, tag = "1")]

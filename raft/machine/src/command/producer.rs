@@ -5,7 +5,7 @@
 
 use bytes::Bytes;
 
-use super::shard::{Placed, RecordEntry};
+use super::shard::{PlacedRecords, RecordEntry};
 
 /// A shard remembers at most this many producers.
 pub const PRODUCERS_MAX: usize = 10_000;
@@ -13,7 +13,7 @@ pub const PRODUCERS_MAX: usize = 10_000;
 /// Appends those records of a producer's call that the shard does not have yet, up to the first one
 /// over the throughput limit. Replies `Produced` or `Rejected`.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Produce {
+pub struct ProduceRecords {
     /// A hash of the producer's account and id, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub producer: Bytes,
@@ -36,7 +36,7 @@ pub struct Produce {
 
 /// The part of a producer's call that a shard has stored. It is a reply and a row.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Produced {
+pub struct ProducedCall {
     /// The call's sequence number.
     #[prost(uint64, tag = "1")]
     pub sequence: u64,
@@ -45,15 +45,15 @@ pub struct Produced {
     pub digest: u64,
     /// The attempts that stored records, oldest first. Only a throttled call has several.
     #[prost(message, repeated, tag = "3")]
-    pub attempts: Vec<Attempt>,
+    pub attempts: Vec<ProduceAttempt>,
     /// In a reply, whether this command added the last attempt.
     #[prost(bool, tag = "4")]
     pub has_grown: bool,
 }
 
-/// A compact form of [`Placed`].
+/// A compact form of [`PlacedRecords`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Attempt {
+pub struct ProduceAttempt {
     /// The index of the first record.
     #[prost(uint64, tag = "1")]
     pub first: u64,
@@ -65,35 +65,35 @@ pub struct Attempt {
     pub numbers: Vec<u8>,
 }
 
-impl Produced {
+impl ProducedCall {
     /// Whether the record at this position of the call is stored.
     pub fn contains(&self, number: u32) -> bool {
         self.attempts.iter().any(|attempt| attempt.contains(number))
     }
 }
 
-impl Attempt {
+impl ProduceAttempt {
     fn contains(&self, number: u32) -> bool {
         let byte = self.numbers.get(number as usize / 8);
         byte.is_some_and(|byte| byte & (1 << (number % 8)) != 0)
     }
 }
 
-impl From<&Placed> for Attempt {
-    fn from(placed: &Placed) -> Attempt {
+impl From<&PlacedRecords> for ProduceAttempt {
+    fn from(placed: &PlacedRecords) -> ProduceAttempt {
         let last = placed.numbers.iter().max();
         let mut numbers = vec![0; last.map_or(0, |last| *last as usize / 8 + 1)];
         for number in &placed.numbers {
             numbers[*number as usize / 8] |= 1 << (number % 8);
         }
-        Attempt { first: placed.first, arrived_ms: placed.arrived_ms, numbers }
+        ProduceAttempt { first: placed.first, arrived_ms: placed.arrived_ms, numbers }
     }
 }
 
-impl From<&Attempt> for Placed {
-    fn from(attempt: &Attempt) -> Placed {
+impl From<&ProduceAttempt> for PlacedRecords {
+    fn from(attempt: &ProduceAttempt) -> PlacedRecords {
         let numbers = 0..attempt.numbers.len() as u32 * 8;
-        Placed {
+        PlacedRecords {
             first: attempt.first,
             arrived_ms: attempt.arrived_ms,
             numbers: numbers.filter(|number| attempt.contains(*number)).collect(),

@@ -8,11 +8,11 @@ use bytes::{Buf, Bytes};
 use prost::Message;
 use raft_types::planted;
 
-use super::Batch;
+use super::CommandBatch;
 use super::cluster::RaiseLevel;
 use super::set_level::SetLevel;
 use crate::MachineKind;
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 
 /// The tag of the invocation, which every command has beside its operation.
 const INVOCATION: u64 = 1;
@@ -22,21 +22,25 @@ const RAISE_LEVEL: u32 = 19;
 const SET_LEVEL: u32 = 40;
 
 /// The level that a command raises its machine to. `None` for all other commands.
-pub fn raised_level(kind: MachineKind, command: &[u8]) -> Option<Level> {
+pub fn raised_level(kind: MachineKind, command: &[u8]) -> Option<FeatureLevel> {
     let to = match (kind, operation(command)?) {
         (MachineKind::Catalog, (RAISE_LEVEL, value)) => RaiseLevel::decode(value).ok()?.to,
         (MachineKind::Catalog, _) => return None,
         (_, (SET_LEVEL, value)) => SetLevel::decode(value).ok()?.to,
         _ => return None,
     };
-    Some(Level(to))
+    Some(FeatureLevel(to))
 }
 
 /// Blanks the commands that set a level above `known`, in builds with planted bugs.
 ///
 /// They stand in for the operations of the next release, which this one could not decode. So a
-/// replica diverges in the simulation if it fails to stop before an entry of [`Level::NEXT`].
-pub fn without_newer(kind: MachineKind, mut batch: Batch, known: Level) -> Batch {
+/// replica diverges in the simulation if it fails to stop before an entry of [`FeatureLevel::NEXT`].
+pub fn without_newer(
+    kind: MachineKind,
+    mut batch: CommandBatch,
+    known: FeatureLevel,
+) -> CommandBatch {
     if planted::AVAILABLE {
         for command in &mut batch.commands {
             if raised_level(kind, command).is_some_and(|to| to > known) {
@@ -87,7 +91,7 @@ fn varint(bytes: &mut &[u8]) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::command::catalog::{CatalogCommand, CatalogOp};
-    use crate::command::queue::{Fence, QueueCommand, QueueOp};
+    use crate::command::queue::{FenceSend, QueueCommand, QueueOp};
 
     const INVOKED: &[u8] = b"0123456789abcdef";
 
@@ -100,9 +104,12 @@ mod tests {
         let set = bytes(QueueOp::SetLevel(SetLevel { to: 2 }));
         let raise =
             CatalogCommand::new(INVOKED.into(), CatalogOp::RaiseLevel(RaiseLevel { to: 3 }));
-        assert_eq!(raised_level(MachineKind::Queue, &set), Some(Level(2)));
-        assert_eq!(raised_level(MachineKind::Catalog, &raise.encode_to_vec()), Some(Level(3)));
-        let fence = bytes(QueueOp::Fence(Fence {}));
+        assert_eq!(raised_level(MachineKind::Queue, &set), Some(FeatureLevel(2)));
+        assert_eq!(
+            raised_level(MachineKind::Catalog, &raise.encode_to_vec()),
+            Some(FeatureLevel(3))
+        );
+        let fence = bytes(QueueOp::Fence(FenceSend {}));
         for other in [&fence[..], b"", &[0xff], &[0x0a, 200], &[0x08, 1]] {
             assert_eq!(raised_level(MachineKind::Queue, other), None, "{other:?}");
         }

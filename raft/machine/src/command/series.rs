@@ -25,13 +25,13 @@ pub struct SeriesCommand {
 pub enum SeriesOp {
     /// Adds samples or sets gauges.
     #[prost(message, tag = "2")]
-    Write(Write),
+    Write(WriteSeries),
     /// Reads points.
     #[prost(message, tag = "3")]
-    Read(Read),
+    Read(ReadSeries),
     /// Lists names.
     #[prost(message, tag = "4")]
-    List(List),
+    List(ListSeries),
     /// Raises the machine's level.
     #[prost(message, tag = "40")]
     SetLevel(SetLevel),
@@ -39,13 +39,13 @@ pub enum SeriesOp {
 
 /// Writes to series. It first drops expired data, even if it has no updates.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Write {
+pub struct WriteSeries {
     /// The samples to add, or with a `tick` the gauges that changed.
     #[prost(message, repeated, tag = "1")]
-    pub updates: Vec<Update>,
+    pub updates: Vec<SeriesUpdate>,
     /// Present for gauges.
     #[prost(message, optional, tag = "2")]
-    pub tick: Option<Tick>,
+    pub tick: Option<GaugeTick>,
     /// The partition's limit on series. A series counts once for each 256 bytes of its name.
     #[prost(uint64, tag = "3")]
     pub series_max: u64,
@@ -59,7 +59,7 @@ pub struct Write {
 
 /// A write to one series.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Update {
+pub struct SeriesUpdate {
     /// The series' id. Ids must be evenly distributed, and less than `u64::MAX`.
     #[prost(fixed64, tag = "1")]
     pub id: u64,
@@ -67,7 +67,7 @@ pub struct Update {
     pub name: Bytes,
     /// The sample. A gauge uses only the unit and the sum, and ends if the count is 0.
     #[prost(message, required, tag = "3")]
-    pub point: Point,
+    pub point: SeriesPoint,
     /// Whether a gauge grows by one each second, as an age does.
     #[prost(bool, tag = "4")]
     pub is_rising: bool,
@@ -75,7 +75,7 @@ pub struct Update {
 
 /// A publisher's heartbeat: the gauges of its session still have their values.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Tick {
+pub struct GaugeTick {
     /// The session's random id, which is never 0.
     #[prost(fixed64, tag = "1")]
     pub session: u64,
@@ -89,7 +89,7 @@ pub struct Tick {
 
 /// The samples of one unit in one period.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Point {
+pub struct SeriesPoint {
     /// The start of the period.
     #[prost(uint64, tag = "1")]
     pub time_s: u64,
@@ -97,12 +97,12 @@ pub struct Point {
     #[prost(uint32, tag = "2")]
     pub unit: u32,
     #[prost(message, required, tag = "3")]
-    pub summary: Summary,
+    pub summary: SampleSummary,
 }
 
 /// The statistics of some samples, and a histogram for percentiles.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Summary {
+pub struct SampleSummary {
     /// The number of samples, which may be fractional.
     #[prost(double, tag = "1")]
     pub count: f64,
@@ -114,7 +114,7 @@ pub struct Summary {
     pub max: f64,
     /// The histogram, in ascending order. Empty if all samples are equal, or some are unknown.
     #[prost(message, repeated, tag = "5")]
-    pub(crate) bins: Vec<Bin>,
+    pub(crate) bins: Vec<HistogramBin>,
     /// How often the width of the bins was doubled.
     #[prost(uint32, tag = "6")]
     pub(crate) shift: u32,
@@ -122,7 +122,7 @@ pub struct Summary {
 
 /// A bin of a histogram.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(crate) struct Bin {
+pub(crate) struct HistogramBin {
     #[prost(sint32, tag = "1")]
     pub(crate) key: i32,
     #[prost(double, tag = "2")]
@@ -131,7 +131,7 @@ pub(crate) struct Bin {
 
 /// Reads several series. The reply covers a prefix of the ranges, at least one.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Read {
+pub struct ReadSeries {
     /// Neighbouring ids share reads of the disk, so sort them.
     #[prost(message, repeated, tag = "1")]
     pub ranges: Vec<TimeRange>,
@@ -159,7 +159,7 @@ pub struct TimeRange {
 
 /// Lists names in the order of their ids. A page may be empty although more names follow.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct List {
+pub struct ListSeries {
     /// The first id to look at.
     #[prost(fixed64, tag = "1")]
     pub from: u64,
@@ -191,7 +191,7 @@ pub struct SeriesReply {
     pub is_out_of_session: bool,
     /// `Read`: the result of each range.
     #[prost(message, repeated, tag = "4")]
-    pub ranges: Vec<Points>,
+    pub ranges: Vec<RangePoints>,
     /// `List`: the names.
     #[prost(string, repeated, tag = "5")]
     pub names: Vec<String>,
@@ -202,10 +202,10 @@ pub struct SeriesReply {
 
 /// The result of one range.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Points {
+pub struct RangePoints {
     /// Ordered by time and unit.
     #[prost(message, repeated, tag = "1")]
-    pub points: Vec<Point>,
+    pub points: Vec<SeriesPoint>,
     /// Whether the range has too much data. It then has no points.
     #[prost(bool, tag = "2")]
     pub is_too_large: bool,

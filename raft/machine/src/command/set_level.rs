@@ -7,7 +7,7 @@
 use bytes::Bytes;
 use prost::Message as _;
 
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 
 /// Raises the machine's feature level. A lower level than the current one is ignored.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
@@ -24,7 +24,7 @@ struct SetLevelCommand {
 }
 
 /// Encodes the command that raises the level of any machine but the catalog.
-pub fn set_level(to: Level) -> Bytes {
+pub fn set_level(to: FeatureLevel) -> Bytes {
     let op = Some(SetLevel { to: to.0 });
     SetLevelCommand { op }.encode_to_vec().into()
 }

@@ -7,9 +7,9 @@
 use bytes::Bytes;
 use prost::Message as _;
 
-use super::buffer::{Advance, Buffer, Entries, Failure, Import};
+use super::buffer::{AdvanceCursor, BufferEntries, BufferFailure, BufferProgress, ImportRecords};
 use super::log_streams::{ListStreams, LogStreams, PutEvents, StreamName};
-use super::producer::{Produce, Produced};
+use super::producer::{ProduceRecords, ProducedCall};
 use super::set_level::SetLevel;
 
 /// One command to a shard.
@@ -30,7 +30,7 @@ impl ShardCommand {
     pub(crate) const CONFIGURE: u32 = 6;
 
     /// Encodes a command without an idempotency key, for a node's own work.
-    pub fn own(op: ShardOp) -> Bytes {
+    pub fn encoded(op: ShardOp) -> Bytes {
         let command = ShardCommand { invocation: Bytes::new(), op: Some(op) };
         command.encode_to_vec().into()
     }
@@ -45,18 +45,18 @@ pub enum ShardOp {
     /// Returns what this invocation has put here, for a retry whose records now map to other
     /// shards. Replies `Placed`, which may be empty.
     #[prost(message, tag = "3")]
-    Recall(Recall),
+    Recall(RecallRecords),
     /// Closes the shard permanently. Replies `Span`.
     #[prost(message, tag = "4")]
     Close(CloseShard),
     /// Drops expired records. Every batch does that, so only an idle shard needs this. Replies
     /// `Done`.
     #[prost(message, tag = "5")]
-    Expire(Expire),
+    Expire(ExpireRecords),
     /// Adopts the stream's settings. Proposed by the group's leader whenever the catalog's are
     /// newer. Replies `Done`.
     #[prost(message, tag = "6")]
-    Configure(Configure),
+    Configure(ConfigureShard),
     /// Reads records. Never in the log: the leader answers it from its state. Replies `Records`.
     #[prost(message, tag = "7")]
     Read(ReadRecords),
@@ -67,19 +67,19 @@ pub enum ShardOp {
     /// Appends a call's records to a [buffer](super::buffer). Replies `Placed`, with at most one
     /// number. Every attempt gets the first reply, so an empty append fences off a late attempt.
     #[prost(message, tag = "9")]
-    Append(Entries),
+    Append(BufferEntries),
     /// Appends another group's records to a buffer. Replies `Done`.
     #[prost(message, tag = "10")]
-    Import(Import),
+    Import(ImportRecords),
     /// Records the progress of a buffer's worker. Replies `Done` or `Rejected`.
     #[prost(message, tag = "11")]
-    Advance(Advance),
+    Advance(AdvanceCursor),
     /// Records a failure of a buffer's worker. Replies `Done`.
     #[prost(message, tag = "12")]
-    Report(Failure),
+    Report(BufferFailure),
     /// Adds the records of an idempotent producer.
     #[prost(message, tag = "13")]
-    Produce(Produce),
+    Produce(ProduceRecords),
     /// Creates a stream of a [log group](super::log_streams). Replies `Done` or `Rejected`.
     #[prost(message, tag = "14")]
     CreateStream(StreamName),
@@ -97,12 +97,12 @@ pub enum ShardOp {
     SetLevel(SetLevel),
     /// Replaces the oldest local data with an object in a bucket.
     #[prost(message, tag = "41")]
-    Tier(super::tier::Tier),
+    Tier(super::tier::TierBlocks),
 }
 
 /// See [`ShardOp::Recall`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Recall {}
+pub struct RecallRecords {}
 
 /// See [`ShardOp::Close`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
@@ -110,11 +110,11 @@ pub struct CloseShard {}
 
 /// See [`ShardOp::Expire`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Expire {}
+pub struct ExpireRecords {}
 
 /// Copies the settings that a shard's machine needs from the catalog.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Configure {
+pub struct ConfigureShard {
     /// The version of the catalog's record.
     #[prost(uint64, tag = "1")]
     pub version: u64,
@@ -162,7 +162,7 @@ pub struct RecordEntry {
 
 /// A record of a shard.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Record {
+pub struct StoredRecord {
     /// The record's position in the shard, counting from 0.
     #[prost(uint64, tag = "1")]
     pub index: u64,
@@ -179,7 +179,7 @@ pub struct Record {
     pub is_envelope: bool,
 }
 
-impl Record {
+impl StoredRecord {
     /// The partition key as a string. Empty if a peer has sent one that is not UTF-8.
     pub fn key(&self) -> &str {
         std::str::from_utf8(&self.partition_key).unwrap_or_default()
@@ -203,7 +203,7 @@ pub struct ReadRecords {
     pub bytes_max: u64,
     /// The subscription that makes this read, if any.
     #[prost(message, optional, tag = "5")]
-    pub subscription: Option<Subscription>,
+    pub subscription: Option<ShardSubscription>,
     /// Whether this counts towards the shard's shared read limit.
     #[prost(bool, tag = "6")]
     pub is_limited: bool,
@@ -211,7 +211,7 @@ pub struct ReadRecords {
 
 /// A consumer's subscription to a shard. A later one replaces an earlier one.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Subscription {
+pub struct ShardSubscription {
     /// Identifies the consumer within the shard.
     #[prost(uint64, tag = "1")]
     pub consumer: u64,
@@ -227,29 +227,29 @@ pub struct Subscription {
 
 /// The result of a read.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Records {
+pub struct RecordsPage {
     #[prost(message, repeated, tag = "1")]
-    pub records: Vec<Record>,
+    pub records: Vec<StoredRecord>,
     /// The index at which to resume.
     #[prost(uint64, tag = "2")]
     pub next: u64,
     /// The shard's range.
     #[prost(message, optional, tag = "3")]
-    pub span: Option<Span>,
+    pub span: Option<ShardSpan>,
     /// When the record at `next` arrived; 0 if there is none yet.
     #[prost(uint64, tag = "4")]
     pub next_arrived_ms: u64,
     /// The shard's recent load, if only that was requested.
     #[prost(message, optional, tag = "5")]
-    pub load: Option<Load>,
+    pub load: Option<ShardLoad>,
     /// A buffer's progress, if no records were requested.
     #[prost(message, optional, boxed, tag = "6")]
-    pub buffer: Option<Box<Buffer>>,
+    pub buffer: Option<Box<BufferProgress>>,
 }
 
 /// The records that arrived in a period.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Load {
+pub struct ShardLoad {
     /// The number of records.
     #[prost(uint64, tag = "1")]
     pub records: u64,
@@ -260,7 +260,7 @@ pub struct Load {
 
 /// The range of a shard's records.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Span {
+pub struct ShardSpan {
     /// The index of the oldest record that is kept, or `end` if there is none.
     #[prost(uint64, tag = "1")]
     pub first: u64,
@@ -290,21 +290,21 @@ pub struct ShardReply {
 pub enum ShardAnswer {
     /// Success, without a result.
     #[prost(message, tag = "1")]
-    Done(Done),
+    Done(ShardDone),
     /// Where records were put.
     #[prost(message, tag = "2")]
-    Placed(Placed),
+    Placed(PlacedRecords),
     #[prost(enumeration = "ShardRejection", tag = "3")]
     Rejected(i32),
     /// The shard's range.
     #[prost(message, tag = "4")]
-    Span(Span),
+    Span(ShardSpan),
     /// The result of a read.
     #[prost(message, tag = "5")]
-    Records(Records),
+    Records(RecordsPage),
     /// The stored records of a producer's call. Missing records were throttled.
     #[prost(message, tag = "6")]
-    Produced(Produced),
+    Produced(ProducedCall),
     /// The streams of a log group.
     #[prost(message, tag = "7")]
     LogStreams(LogStreams),
@@ -312,11 +312,11 @@ pub enum ShardAnswer {
 
 /// Success, without a result.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Done {}
+pub struct ShardDone {}
 
 /// The records of one command. Their indexes are consecutive.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Placed {
+pub struct PlacedRecords {
     /// The index of the first record.
     #[prost(uint64, tag = "1")]
     pub first: u64,

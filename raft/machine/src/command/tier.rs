@@ -9,10 +9,10 @@ use prost::Message as _;
 
 /// Ends an upload: the oldest local blocks are now in an object. Or declares an object lost.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Tier {
+pub struct TierBlocks {
     /// An object without blocks only consumes its sequence, which cancels unfinished uploads.
     #[prost(message, required, tag = "1")]
-    pub(crate) object: Object,
+    pub(crate) object: TierObject,
     /// The group's key, if this is its first encrypted object.
     #[prost(bytes = "vec", tag = "2")]
     pub(crate) key: Vec<u8>,
@@ -20,14 +20,14 @@ pub struct Tier {
 
 /// A replica's record of one object.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(crate) struct Object {
+pub(crate) struct TierObject {
     #[prost(uint64, tag = "1")]
     pub(crate) sequence: u64,
     #[prost(fixed64, tag = "2")]
     pub(crate) nonce: u64,
     /// The live part of the object, which may begin with blocks that have been dropped.
     #[prost(message, required, tag = "3")]
-    pub(crate) extent: Extent,
+    pub(crate) extent: TierExtent,
     #[prost(uint32, tag = "4")]
     pub(crate) index_at: u32,
     #[prost(uint32, tag = "5")]
@@ -43,7 +43,7 @@ pub(crate) struct Object {
 
 /// Consecutive numbers and their times: a shard's records, a topic's messages or video's blocks.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(crate) struct Extent {
+pub(crate) struct TierExtent {
     #[prost(uint64, tag = "1")]
     pub(crate) first: u64,
     #[prost(uint64, tag = "2")]
@@ -58,29 +58,29 @@ pub(crate) struct Extent {
 #[derive(Clone, PartialEq, prost::Message)]
 struct TierCommand {
     #[prost(message, required, tag = "41")]
-    op: Tier,
+    op: TierBlocks,
 }
 
-impl Tier {
+impl TierBlocks {
     pub(crate) fn into_command(self) -> Bytes {
         TierCommand { op: self }.encode_to_vec().into()
     }
 }
 
-impl Object {
+impl TierObject {
     pub(crate) fn bytes(&self) -> u64 {
         u64::from(self.index_at) + u64::from(self.index_bytes)
     }
 }
 
-impl Extent {
-    pub(crate) fn of_one(number: u64, time_ms: u64) -> Extent {
-        Extent { first: number, end: number + 1, oldest_ms: time_ms, newest_ms: time_ms }
+impl TierExtent {
+    pub(crate) fn of_one(number: u64, time_ms: u64) -> TierExtent {
+        TierExtent { first: number, end: number + 1, oldest_ms: time_ms, newest_ms: time_ms }
     }
 
     /// Extends this extent to the end of a later one.
-    pub(crate) fn with(self, later: Extent) -> Extent {
-        Extent { end: later.end, newest_ms: later.newest_ms, ..self }
+    pub(crate) fn with(self, later: TierExtent) -> TierExtent {
+        TierExtent { end: later.end, newest_ms: later.newest_ms, ..self }
     }
 
     /// Whether a reader that starts at this number and time can skip the whole extent.

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use super::set_level::SetLevel;
-use super::shard::Configure;
+use super::shard::ConfigureShard;
 
 /// One command to a video stream. Each is safe to retry without an idempotency key.
 #[derive(Clone, PartialEq, prost::Message)]
@@ -38,10 +38,10 @@ pub enum VideoOp {
     Begin(()),
     /// Stores a part. Nothing refers to it until its fragment is closed.
     #[prost(message, tag = "3")]
-    Append(Append),
+    Append(AppendPart),
     /// Makes a fragment visible, and reserves a number for the next one.
     #[prost(message, tag = "4")]
-    Close(Box<Close>),
+    Close(Box<CloseFragment>),
     /// Records that this [connection](Close::connection) has ended cleanly.
     #[prost(message, tag = "5")]
     End(u64),
@@ -50,13 +50,13 @@ pub enum VideoOp {
     Notified(u64),
     /// Sets the retention. The limits on throughput are ignored.
     #[prost(message, tag = "7")]
-    Configure(Configure),
+    Configure(ConfigureShard),
     /// Does nothing, but its batch drops expired data.
     #[prost(message, tag = "8")]
     Expire(()),
     /// Reads the index. It never enters the log.
     #[prost(message, tag = "9")]
-    List(List),
+    List(ListFragments),
     /// Reads a part. It never enters the log.
     #[prost(message, tag = "10")]
     Read(ReadPart),
@@ -65,12 +65,12 @@ pub enum VideoOp {
     SetLevel(SetLevel),
     /// Replaces the oldest local data with an object in a bucket.
     #[prost(message, tag = "41")]
-    Tier(super::tier::Tier),
+    Tier(super::tier::TierBlocks),
 }
 
 /// A part of a fragment.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Append {
+pub struct AppendPart {
     /// The number that was reserved for the fragment.
     #[prost(uint64, tag = "1")]
     pub reserved: u64,
@@ -81,10 +81,10 @@ pub struct Append {
 
 /// The end of a fragment.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Close {
+pub struct CloseFragment {
     /// The fragment's row. The machine sets the number, the position and the running totals.
     #[prost(message, required, tag = "1")]
-    pub fragment: Fragment,
+    pub fragment: FragmentRow,
     /// The fragment's last part.
     #[prost(bytes = "bytes", tag = "2")]
     pub data: Bytes,
@@ -94,7 +94,7 @@ pub struct Close {
     /// The SHA-256 of the fragment's Matroska cluster, by which a resend is recognised.
     #[prost(bytes = "vec", tag = "4")]
     pub digest: Vec<u8>,
-    /// The details of a [`Notification`], if one is wanted.
+    /// The details of a [`FragmentNotification`], if one is wanted.
     #[prost(bytes = "bytes", optional, tag = "5")]
     pub notification: Option<Bytes>,
     /// When the connection arrived, by its node's clock.
@@ -104,7 +104,7 @@ pub struct Close {
 
 /// A fragment's row in the index.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Fragment {
+pub struct FragmentRow {
     /// The number of fragments that were stored before this one.
     #[prost(uint64, tag = "1")]
     pub position: u64,
@@ -154,7 +154,7 @@ pub struct Fragment {
     pub has_leading_frames: bool,
 }
 
-impl Fragment {
+impl FragmentRow {
     /// Whether all frames can be decoded without the previous fragment.
     pub fn is_independent(&self) -> bool {
         self.starts_with_key && !self.has_leading_frames
@@ -167,9 +167,9 @@ impl Fragment {
 
 /// A stored fragment that is still to be announced.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Notification {
+pub struct FragmentNotification {
     #[prost(message, required, tag = "1")]
-    pub fragment: Fragment,
+    pub fragment: FragmentRow,
     /// Opaque bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub details: Bytes,
@@ -177,10 +177,10 @@ pub struct Notification {
 
 /// Lists fragments from one page of the index: the first or the last page that may match.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct List {
+pub struct ListFragments {
     /// The wanted fragments.
     #[prost(message, required, tag = "1")]
-    pub select: Select,
+    pub select: FragmentFilter,
     /// The limit on fragments.
     #[prost(uint64, tag = "2")]
     pub limit: u64,
@@ -195,7 +195,7 @@ pub struct List {
 /// Names a stored part.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct ReadPart {
-    /// The [`Fragment::reserved`] of the part's fragment.
+    /// The [`FragmentRow::reserved`] of the part's fragment.
     #[prost(uint64, tag = "1")]
     pub reserved: u64,
     /// The number of the part's block.
@@ -220,7 +220,7 @@ pub struct VideoReply {
     pub is_resend: bool,
     /// The listed fragments.
     #[prost(message, repeated, tag = "5")]
-    pub fragments: Vec<Fragment>,
+    pub fragments: Vec<FragmentRow>,
     /// The position at which to resume, if another page may have wanted fragments.
     #[prost(uint64, optional, tag = "6")]
     pub resume: Option<u64>,
@@ -231,93 +231,96 @@ pub struct VideoReply {
 
 /// A filter for the fragments whose fields all lie in given ranges.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Select {
+pub struct FragmentFilter {
     #[prost(message, required, tag = "1")]
-    pub(crate) positions: Interval,
+    pub(crate) positions: InclusiveRange,
     #[prost(message, required, tag = "2")]
-    numbers: Interval,
+    numbers: InclusiveRange,
     #[prost(message, required, tag = "3")]
-    server_ms: Interval,
+    server_ms: InclusiveRange,
     #[prost(message, required, tag = "4")]
-    producer_ms: Interval,
+    producer_ms: InclusiveRange,
     #[prost(message, required, tag = "5")]
-    elapsed_ms: Interval,
+    elapsed_ms: InclusiveRange,
 }
 
 /// An inclusive range.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub(crate) struct Interval {
+pub(crate) struct InclusiveRange {
     #[prost(uint64, tag = "1")]
     pub(crate) min: u64,
     #[prost(uint64, tag = "2")]
     pub(crate) max: u64,
 }
 
-impl Select {
+impl FragmentFilter {
     /// Every fragment.
-    pub const ALL: Select = Select::of([Interval { min: 0, max: u64::MAX }; 5]);
+    pub const ALL: FragmentFilter =
+        FragmentFilter::of([InclusiveRange { min: 0, max: u64::MAX }; 5]);
 
     /// Narrows the filter by position.
-    pub fn positions(mut self, range: impl RangeBounds<u64>) -> Select {
+    pub fn positions(mut self, range: impl RangeBounds<u64>) -> FragmentFilter {
         self.positions.narrow(range);
         self
     }
 
     /// Narrows the filter by fragment number.
-    pub fn numbers(mut self, range: impl RangeBounds<u64>) -> Select {
+    pub fn numbers(mut self, range: impl RangeBounds<u64>) -> FragmentFilter {
         self.numbers.narrow(range);
         self
     }
 
     /// Narrows the filter by server time.
-    pub fn server_ms(mut self, range: impl RangeBounds<u64>) -> Select {
+    pub fn server_ms(mut self, range: impl RangeBounds<u64>) -> FragmentFilter {
         self.server_ms.narrow(range);
         self
     }
 
     /// Narrows the filter by producer time.
-    pub fn producer_ms(mut self, range: impl RangeBounds<u64>) -> Select {
+    pub fn producer_ms(mut self, range: impl RangeBounds<u64>) -> FragmentFilter {
         self.producer_ms.narrow(range);
         self
     }
 
-    /// Narrows the filter by [`Fragment::elapsed_ms`].
-    pub fn elapsed_ms(mut self, range: impl RangeBounds<u64>) -> Select {
+    /// Narrows the filter by [`FragmentRow::elapsed_ms`].
+    pub fn elapsed_ms(mut self, range: impl RangeBounds<u64>) -> FragmentFilter {
         self.elapsed_ms.narrow(range);
         self
     }
 
     /// The narrowest filter that matches this row.
-    pub(crate) fn only(row: &Fragment) -> Select {
+    pub(crate) fn only(row: &FragmentRow) -> FragmentFilter {
         let keys = [row.position, row.number, row.server_ms, row.producer_ms, row.elapsed_ms];
-        Select::of(keys.map(|key| Interval { min: key, max: key }))
+        FragmentFilter::of(keys.map(|key| InclusiveRange { min: key, max: key }))
     }
 
     /// The narrowest filter that includes both.
-    pub(crate) fn with(&self, other: &Select) -> Select {
+    pub(crate) fn with(&self, other: &FragmentFilter) -> FragmentFilter {
         let mut all = self.intervals();
         for (own, other) in all.iter_mut().zip(other.intervals()) {
             (own.min, own.max) = (own.min.min(other.min), own.max.max(other.max));
         }
-        Select::of(all)
+        FragmentFilter::of(all)
     }
 
     /// Whether a fragment could match both filters.
-    pub(crate) fn overlaps(&self, other: &Select) -> bool {
+    pub(crate) fn overlaps(&self, other: &FragmentFilter) -> bool {
         let mut pairs = self.intervals().into_iter().zip(other.intervals());
         pairs.all(|(own, other)| own.min.max(other.min) <= own.max.min(other.max))
     }
 
-    const fn of([positions, numbers, server_ms, producer_ms, elapsed_ms]: [Interval; 5]) -> Select {
-        Select { positions, numbers, server_ms, producer_ms, elapsed_ms }
+    const fn of(
+        [positions, numbers, server_ms, producer_ms, elapsed_ms]: [InclusiveRange; 5],
+    ) -> FragmentFilter {
+        FragmentFilter { positions, numbers, server_ms, producer_ms, elapsed_ms }
     }
 
-    fn intervals(&self) -> [Interval; 5] {
+    fn intervals(&self) -> [InclusiveRange; 5] {
         [self.positions, self.numbers, self.server_ms, self.producer_ms, self.elapsed_ms]
     }
 }
 
-impl Interval {
+impl InclusiveRange {
     fn narrow(&mut self, range: impl RangeBounds<u64>) {
         let inclusive = |bound: Bound<&u64>, step, widest| match bound {
             Bound::Included(bound) => Some(*bound),

@@ -10,23 +10,23 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use super::Events;
-use crate::base::clock::Clock;
+use super::EventsMachine;
+use crate::base::clock::MachineClock;
 use crate::base::idempotency;
 use crate::base::outbox::Outbox;
 use crate::base::row::{LoadError, single_key};
-use crate::base::window::{Remember, WindowLoader};
-use crate::command::Batch;
+use crate::base::window::{WindowLoader, WindowValue};
+use crate::command::CommandBatch;
 use crate::command::events::{EventsCommand, EventsOp, EventsReply};
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::{
-    DeferredRows, Delta, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
-    Wake, WindowStats, tables,
+    DeferredRows, Delta, MachineKind, MachineReply, ParkedMessages, RecoverySkip, ScanCursor,
+    StateMachine, StateRow, WindowStats, WorkerWake, tables,
 };
 
 /// The clock and the counters.
 #[derive(Clone, PartialEq, prost::Message)]
-struct MetaRecord {
+struct EventsMetaRecord {
     #[prost(uint64, tag = "1")]
     now_ms: u64,
     #[prost(uint32, tag = "2")]
@@ -37,28 +37,28 @@ struct MetaRecord {
     last_entry: u64,
 }
 
-impl Events {
+impl EventsMachine {
     pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
-    ) -> Result<Events, LoadError> {
-        let (mut meta, mut answers, mut entries) =
+    ) -> Result<EventsMachine, LoadError> {
+        let (mut meta, mut invocations, mut entries) =
             (None, WindowLoader::new(idempotency::LIMITS), Vec::new());
         for (key, value) in rows {
             match key.first() {
-                Some(&tables::META) => meta = Some(MetaRecord::decode(value)),
-                Some(&tables::INVOCATIONS) => answers.add(&key, value)?,
+                Some(&tables::META) => meta = Some(EventsMetaRecord::decode(value)),
+                Some(&tables::INVOCATIONS) => invocations.add(&key, value)?,
                 Some(&tables::OUTBOX) => entries.push((key, value)),
                 table => return Err(LoadError::unknown_table(table, "a group of events")),
             }
         }
         let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
         let meta = meta.map_err(|error| LoadError::undecodable(tables::META, error))?;
-        let mut events = Events {
-            clock: Clock::at(Millis(meta.now_ms)),
-            level: Level(meta.level),
+        let mut events = EventsMachine {
+            clock: MachineClock::at(Millis(meta.now_ms)),
+            level: FeatureLevel(meta.level),
             entries: Outbox::after(meta.last_entry),
-            answers: answers.finish(meta.answers_end, Millis(meta.now_ms))?,
-            ..Events::new()
+            invocations: invocations.finish(meta.answers_end, Millis(meta.now_ms))?,
+            ..EventsMachine::new()
         };
         for (key, value) in entries {
             let number = events.entries.load(&key, value)?;
@@ -67,18 +67,18 @@ impl Events {
         Ok(events)
     }
 
-    fn meta(&self) -> Row {
-        let record = MetaRecord {
+    fn meta(&self) -> StateRow {
+        let record = EventsMetaRecord {
             now_ms: self.clock.now().0,
             level: self.level.0,
-            answers_end: self.answers.end(),
+            answers_end: self.invocations.end(),
             last_entry: self.entries.count(),
         };
-        Row::encoded(single_key(tables::META), &record)
+        StateRow::encoded(single_key(tables::META), &record)
     }
 }
 
-impl StateMachine for Events {
+impl StateMachine for EventsMachine {
     fn kind(&self) -> MachineKind {
         MachineKind::Events
     }
@@ -87,13 +87,13 @@ impl StateMachine for Events {
         self.clock.now()
     }
 
-    fn level(&self) -> Level {
+    fn level(&self) -> FeatureLevel {
         self.level
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         let now = self.clock.advance(batch.now_ms);
-        self.answers.expire(now);
+        self.invocations.expire(now);
         let commands = batch.commands.iter();
         commands.map(|command| self.reply(now, command)).collect()
     }
@@ -115,37 +115,37 @@ impl StateMachine for Events {
         self.bytes as u64
     }
 
-    fn skip_numbers(&mut self, skip: Skip) {
+    fn skip_numbers(&mut self, skip: RecoverySkip) {
         self.entries.skip(skip.numbers());
     }
 
-    fn cut(&mut self) -> (Delta, DeferredRows) {
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
         let mut delta = Delta::default();
         delta.puts.push(self.meta());
-        self.answers.take_delta(&mut delta);
+        self.invocations.take_delta(&mut delta);
         self.entries.take_delta(&mut delta);
         (delta, DeferredRows::default())
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<StateRow> {
         let mut rows = vec![self.meta()];
-        self.answers.rows(&mut rows);
+        self.invocations.rows(&mut rows);
         self.entries.rows(&mut rows);
         rows
     }
 
     fn scan(&self) -> ScanCursor {
-        ScanCursor::of(vec![self.answers.saved_end(), self.entries.saved_end()])
+        ScanCursor::of(vec![self.invocations.saved_end(), self.entries.saved_end()])
     }
 
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
-        let mut rows = cursor.take_whole(|| vec![self.meta()]);
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
+        let mut rows = cursor.take_unnumbered(|| vec![self.meta()]);
+        let mut bytes = rows.iter().map(StateRow::approximate_bytes).sum();
         while bytes < bytes_max && !cursor.is_done() {
             let range = cursor.next..cursor.ends[cursor.table - 1];
             let (rows, bytes) = (&mut rows, &mut bytes);
             match cursor.table {
-                1 => cursor.take_numbered(self.answers.rows_in(range), rows, bytes, bytes_max),
+                1 => cursor.take_numbered(self.invocations.rows_in(range), rows, bytes, bytes_max),
                 _ => cursor.take_numbered(self.entries.rows_in(range), rows, bytes, bytes_max),
             }
         }
@@ -156,20 +156,20 @@ impl StateMachine for Events {
         (self.backlog() == 0).then(ParkedMessages::default)
     }
 
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
-        (self.backlog() > 0).then_some(Wake::Outbox).into_iter().collect()
+    fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
+        (self.backlog() > 0).then_some(WorkerWake::Outbox).into_iter().collect()
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.stored_bytes() + self.remembered().bytes
+        self.stored_bytes() + self.reply_cache_stats().bytes
     }
 
-    fn remembered(&self) -> WindowStats {
-        self.answers.stats()
+    fn reply_cache_stats(&self) -> WindowStats {
+        self.invocations.stats()
     }
 }
 
-impl Remember for EventsReply {
+impl WindowValue for EventsReply {
     fn write(&self, bytes: &mut Vec<u8>) {
         self.encode_raw(bytes);
     }

@@ -18,13 +18,13 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use crate::Reply;
-use crate::base::clock::Clock;
+use crate::MachineReply;
+use crate::base::clock::MachineClock;
 use crate::base::idempotency;
 use crate::base::outbox::Outbox;
-use crate::base::window::Window;
-use crate::command::events::{Commit, Event, EventsCommand, EventsOp, EventsReply};
-use crate::feature_level::Level;
+use crate::base::window::ExpiringWindow;
+use crate::command::events::{BucketEvent, CommitEvents, EventsCommand, EventsOp, EventsReply};
+use crate::feature_level::FeatureLevel;
 
 mod machine;
 
@@ -39,11 +39,11 @@ const BACKLOG_MAX: usize = 100_000;
 const ENTRY_BYTES: usize = 300;
 
 /// The intents and undelivered events of an account in a region.
-pub struct Events {
-    clock: Clock,
-    level: Level,
-    entries: Outbox<Entry>,
-    answers: Window<EventsReply>,
+pub struct EventsMachine {
+    clock: MachineClock,
+    level: FeatureLevel,
+    entries: Outbox<EventEntry>,
+    invocations: ExpiringWindow<EventsReply>,
     /// The numbers of events, by destination.
     waiting: BTreeMap<String, BTreeSet<u64>>,
     /// The numbers of intents, by object.
@@ -55,9 +55,9 @@ pub struct Events {
 
 /// An intent or an event, as its row holds it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Entry {
+pub struct EventEntry {
     #[prost(message, required, tag = "1")]
-    pub event: Event,
+    pub event: BucketEvent,
     /// Orders the events of one object. 0 for an intent.
     #[prost(uint64, tag = "2")]
     pub sequencer: u64,
@@ -72,13 +72,13 @@ pub struct Entry {
     pub looks: u32,
 }
 
-impl Events {
-    pub(crate) fn new() -> Events {
-        Events {
-            clock: Clock::default(),
-            level: Level::FIRST,
+impl EventsMachine {
+    pub(crate) fn new() -> EventsMachine {
+        EventsMachine {
+            clock: MachineClock::default(),
+            level: FeatureLevel::FIRST,
             entries: Outbox::default(),
-            answers: Window::new(idempotency::LIMITS),
+            invocations: ExpiringWindow::new(idempotency::LIMITS),
             waiting: BTreeMap::new(),
             intents: BTreeMap::new(),
             leases: BTreeSet::new(),
@@ -97,7 +97,7 @@ impl Events {
     }
 
     /// A destination's events, by rising number.
-    pub fn waiting_for(&self, destination: &str) -> impl Iterator<Item = (u64, &Entry)> {
+    pub fn waiting_for(&self, destination: &str) -> impl Iterator<Item = (u64, &EventEntry)> {
         let numbers = self.waiting.get(destination).into_iter().flatten();
         numbers.filter_map(|number| Some((*number, self.entries.get(*number)?)))
     }
@@ -108,19 +108,19 @@ impl Events {
     }
 
     /// The intents whose lease has ended at `now`, with their numbers.
-    pub fn abandoned(&self, now: Millis) -> impl Iterator<Item = (u64, &Entry)> {
+    pub fn abandoned(&self, now: Millis) -> impl Iterator<Item = (u64, &EventEntry)> {
         let ended = self.leases.range(..=(now.0, u64::MAX));
         ended.filter_map(|(_, number)| Some((*number, self.entries.get(*number)?)))
     }
 
-    fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
+    fn reply(&mut self, now: Millis, command: &Bytes) -> MachineReply {
         let Ok(EventsCommand { invocation, op: Some(op) }) = EventsCommand::decode(command.clone())
         else {
-            return Reply::Unintelligible;
+            return MachineReply::Unintelligible;
         };
         let key = idempotency::key(&invocation);
-        if let Some(first) = key.and_then(|key| self.answers.get(&key)) {
-            return Reply::of(first);
+        if let Some(first) = key.and_then(|key| self.invocations.get(&key)) {
+            return MachineReply::of(first);
         }
         let mut reply = EventsReply::default();
         match op {
@@ -133,15 +133,15 @@ impl Events {
             EventsOp::Commit(commit) if self.is_in_doubt(&commit) => reply.is_in_doubt = true,
             EventsOp::Commit(commit) => self.commit(now, commit),
             EventsOp::Remove(remove) => remove.numbers.iter().for_each(|n| self.remove(*n)),
-            EventsOp::SetLevel(set) => self.level = self.level.max(Level(set.to)),
+            EventsOp::SetLevel(set) => self.level = self.level.max(FeatureLevel(set.to)),
         }
         if let Some(key) = key {
-            self.answers.record(key, now, &reply);
+            self.invocations.record(key, now, &reply);
         }
-        Reply::of(reply)
+        MachineReply::of(reply)
     }
 
-    fn begin(&mut self, now: Millis, intents: Vec<Event>) -> u64 {
+    fn begin(&mut self, now: Millis, intents: Vec<BucketEvent>) -> u64 {
         let mut backlogs = intents.iter().filter_map(|i| self.waiting.get(&i.destination));
         if self.leases.len() >= BACKLOG_MAX || backlogs.any(|all| all.len() >= BACKLOG_MAX) {
             return 0;
@@ -154,7 +154,7 @@ impl Events {
                 self.change(other, |intent| intent.overlaps = true);
             }
             let lease_end_ms = now.after(LEASE).0;
-            let number = self.entries.push(Entry {
+            let number = self.entries.push(EventEntry {
                 event,
                 sequencer: 0,
                 overlaps: other.is_some(),
@@ -174,12 +174,12 @@ impl Events {
         }
     }
 
-    fn is_in_doubt(&self, commit: &Commit) -> bool {
+    fn is_in_doubt(&self, commit: &CommitEvents) -> bool {
         let may_overlap = |number: &u64| self.intent(*number).is_none_or(|intent| intent.overlaps);
         commit.sequencers.len() < commit.events.len() && commit.intents.iter().any(may_overlap)
     }
 
-    fn commit(&mut self, now: Millis, mut commit: Commit) {
+    fn commit(&mut self, now: Millis, mut commit: CommitEvents) {
         let settled = commit.intents.first().copied().filter(|_| commit.settles);
         if let Some(number) = settled {
             let Some(intent) = self.intent(number).filter(|i| i.lease_end_ms <= now.0) else {
@@ -206,16 +206,17 @@ impl Events {
                 });
             }
             let sequencer = sequencers.next().unwrap_or(self.entries.count() + 1);
-            let number = self.entries.push(Entry { event, sequencer, ..Entry::default() });
+            let number =
+                self.entries.push(EventEntry { event, sequencer, ..EventEntry::default() });
             self.index(number);
         }
     }
 
-    fn intent(&self, number: u64) -> Option<&Entry> {
+    fn intent(&self, number: u64) -> Option<&EventEntry> {
         self.entries.get(number).filter(|entry| entry.sequencer == 0)
     }
 
-    fn change(&mut self, number: u64, change: impl FnOnce(&mut Entry)) {
+    fn change(&mut self, number: u64, change: impl FnOnce(&mut EventEntry)) {
         self.unindex(number);
         self.entries.change(number, change);
         self.index(number);

@@ -5,9 +5,9 @@
 
 use super::*;
 use crate::MachineKind;
-use crate::command::Batch;
-use crate::command::events::{Begin, Numbers};
-use crate::{Machine, Skip};
+use crate::command::CommandBatch;
+use crate::command::events::{BeginIntents, EntryNumbers};
+use crate::{Machine, RecoverySkip};
 
 /// A machine that restarts from its deltas after every command.
 struct Restarting {
@@ -23,7 +23,8 @@ impl Restarting {
     fn apply(&mut self, now_ms: u64, invocation: &'static [u8], op: EventsOp) -> u64 {
         let command = EventsCommand { invocation: invocation.into(), op: Some(op) };
         let commands = vec![command.encode_to_vec().into()];
-        let mut replies = self.machine.apply(&Batch { now_ms, commands, ..Batch::default() });
+        let mut replies =
+            self.machine.apply(&CommandBatch { now_ms, commands, ..CommandBatch::default() });
         let delta = self.machine.take_delta();
         self.saved.retain(|key, _| !delta.deletes.contains(key));
         self.saved.extend(delta.puts.iter().map(|row| (row.key.clone(), row.value.encode())));
@@ -42,8 +43,8 @@ impl Restarting {
     }
 }
 
-fn event(state: &str) -> Event {
-    Event {
+fn event(state: &str) -> BucketEvent {
+    BucketEvent {
         destination: "queue".into(),
         object: "bucket/key".into(),
         state: state.into(),
@@ -52,24 +53,24 @@ fn event(state: &str) -> Event {
 }
 
 fn begin() -> EventsOp {
-    EventsOp::Begin(Begin { intents: vec![event("")] })
+    EventsOp::Begin(BeginIntents { intents: vec![event("")] })
 }
 
 fn commit(intent: u64, state: &str, sequencers: &[u64]) -> EventsOp {
-    EventsOp::Commit(Commit {
+    EventsOp::Commit(CommitEvents {
         intents: vec![intent],
         events: vec![event(state)],
         sequencers: sequencers.to_vec(),
-        ..Commit::default()
+        ..CommitEvents::default()
     })
 }
 
 fn settle(intent: u64, state: &str) -> EventsOp {
-    look(intent, state, false)
+    check_store(intent, state, false)
 }
 
-fn look(intent: u64, state: &str, looks_again: bool) -> EventsOp {
-    EventsOp::Commit(Commit {
+fn check_store(intent: u64, state: &str, looks_again: bool) -> EventsOp {
+    EventsOp::Commit(CommitEvents {
         intents: vec![intent],
         events: vec![event(state)],
         settles: true,
@@ -87,9 +88,9 @@ fn retried_commands_raise_one_event_and_only_an_empty_group_is_parked() {
         group.apply(1, &[2; 16], commit(1, "a", &[]));
     }
     assert_eq!(group.waiting(), [("a", 2)]);
-    group.apply(1, b"", EventsOp::Remove(Numbers { numbers: vec![2] }));
+    group.apply(1, b"", EventsOp::Remove(EntryNumbers { numbers: vec![2] }));
     assert!(group.machine.parked_messages(Millis(1)).is_some());
-    group.machine.skip_numbers(Skip::ONCE);
+    group.machine.skip_numbers(RecoverySkip::ONCE);
     assert!(group.apply(1, b"", begin()) > 1 << 40);
 }
 
@@ -97,7 +98,7 @@ fn retried_commands_raise_one_event_and_only_an_empty_group_is_parked() {
 fn an_intent_is_settled_once_and_only_after_its_lease() {
     let mut group = Restarting::new();
     group.apply(1, b"", begin());
-    group.apply(9, b"", EventsOp::Renew(Numbers { numbers: vec![1] }));
+    group.apply(9, b"", EventsOp::Renew(EntryNumbers { numbers: vec![1] }));
     group.apply(8 + LEASE.0, b"", settle(1, "early"));
     group.apply(9 + LEASE.0, b"", settle(1, "a"));
     group.apply(9 + LEASE.0, b"", settle(1, "again"));
@@ -108,7 +109,7 @@ fn an_intent_is_settled_once_and_only_after_its_lease() {
 }
 
 #[test]
-fn looks_come_ever_later_and_report_each_state_once() {
+fn checks_back_off_and_report_each_state_once() {
     let mut group = Restarting::new();
     group.apply(0, b"", begin());
     for (leases, state) in [(1, "old"), (2, "old"), (4, "late"), (8, "late")] {
@@ -116,7 +117,7 @@ fn looks_come_ever_later_and_report_each_state_once() {
         assert_eq!(group.machine.as_events().unwrap().next_lease_end(), Some(due));
         // The second command is a retry.
         for _ in 0..2 {
-            group.apply(due.0, b"", look(1, state, leases < 8));
+            group.apply(due.0, b"", check_store(1, state, leases < 8));
         }
     }
     assert_eq!(group.waiting(), [("old", 1), ("late", 1)]);
@@ -135,10 +136,13 @@ fn a_lost_writer_does_not_repeat_the_event_of_its_retry() {
 
 #[test]
 fn a_full_backlog_throttles_only_its_destination() {
-    let mut events = Events::new();
-    events.commit(Millis(1), Commit { events: vec![event("a"); BACKLOG_MAX], ..Commit::default() });
+    let mut events = EventsMachine::new();
+    events.commit(
+        Millis(1),
+        CommitEvents { events: vec![event("a"); BACKLOG_MAX], ..CommitEvents::default() },
+    );
     assert_eq!(events.begin(Millis(1), vec![event("")]), 0);
-    assert_ne!(events.begin(Millis(1), vec![Event::default()]), 0);
+    assert_ne!(events.begin(Millis(1), vec![BucketEvent::default()]), 0);
 }
 
 #[test]
@@ -146,7 +150,7 @@ fn overlapping_writes_commit_only_with_sequencers() {
     let mut group = Restarting::new();
     let [early, late] = [(); 2].map(|()| group.apply(1, b"", begin()));
     group.apply(1, b"", commit(late, "in doubt", &[]));
-    let reserved = group.apply(1, b"", EventsOp::Reserve(Numbers { numbers: vec![late] }));
+    let reserved = group.apply(1, b"", EventsOp::Reserve(EntryNumbers { numbers: vec![late] }));
     group.apply(1, b"", commit(late, "current", &[reserved]));
     group.apply(1, b"", commit(early, "in doubt", &[]));
     group.apply(1, b"", commit(early, "replaced", &[early]));

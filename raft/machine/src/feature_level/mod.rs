@@ -6,5 +6,5 @@
 
 mod version;
 
-pub use raft_types::feature_level::{Level, LevelError};
+pub use raft_types::feature_level::{FeatureLevel, LevelError};
 pub use version::NodeVersion;

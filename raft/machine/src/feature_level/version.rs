@@ -12,7 +12,7 @@ use std::convert::Infallible;
 use std::fmt;
 use std::str::FromStr;
 
-use super::Level;
+use super::FeatureLevel;
 
 /// A node's version as it registers it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub struct NodeVersion {
     /// The release, such as `0.2.0`.
     pub release: String,
     /// The highest level that the node knows.
-    pub level: Level,
+    pub level: FeatureLevel,
     /// Whether the cluster's level must not rise as long as this node is a member.
     pub held: bool,
 }
@@ -28,7 +28,7 @@ pub struct NodeVersion {
 impl FromStr for NodeVersion {
     type Err = Infallible;
 
-    /// Any string is a version. One that names no level has [`Level::FIRST`].
+    /// Any string is a version. One that names no level has [`FeatureLevel::FIRST`].
     fn from_str(text: &str) -> Result<NodeVersion, Infallible> {
         let (release, metadata) = text.split_once('+').unwrap_or((text, ""));
         let mut parts = metadata.split('.');
@@ -38,7 +38,7 @@ impl FromStr for NodeVersion {
         };
         Ok(NodeVersion {
             release: release.to_owned(),
-            level: level.map_or(Level::FIRST, Level),
+            level: level.map_or(FeatureLevel::FIRST, FeatureLevel),
             held: level.is_some() && parts.next() == Some("held"),
         })
     }
@@ -56,21 +56,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn versions_come_back() {
+    fn versions_round_trip() {
         let read = |text: &str| {
             let Ok(version) = text.parse::<NodeVersion>();
             (version.release.clone(), version.level, version.held, version.to_string())
         };
-        for (text, level, held) in
-            [("0.2.0+level.2", Level(2), false), ("0.2.0+level.12.held", Level(12), true)]
-        {
+        for (text, level, held) in [
+            ("0.2.0+level.2", FeatureLevel(2), false),
+            ("0.2.0+level.12.held", FeatureLevel(12), true),
+        ] {
             let release = text.split('+').next().unwrap_or_default().to_owned();
             assert_eq!(read(text), (release, level, held, text.to_owned()));
         }
         for foreign in
             ["", "0.1.0", "0.1.0+build.7", "0.1.0+level", "0.1.0+level.x.held", "0.1.0+held"]
         {
-            assert_eq!(read(foreign).1, Level::FIRST, "{foreign}");
+            assert_eq!(read(foreign).1, FeatureLevel::FIRST, "{foreign}");
             assert!(!read(foreign).2, "{foreign}");
         }
     }

@@ -16,20 +16,21 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use super::base::clock::Clock;
+use super::base::clock::MachineClock;
 use super::base::idempotency;
-use super::base::index::{Index, Key};
+use super::base::index::{KeyIndex, LookupKey};
 use super::base::outbox::Outbox;
-use super::base::window::{Limits, Window};
-use super::{MachineKind, Reply};
-use crate::command::Batch;
+use super::base::window::{ExpiringWindow, WindowLimits};
+use super::{MachineKind, MachineReply};
+use crate::command::CommandBatch;
 use crate::command::items::{
-    Announce, Conflict, Done, EventCause, Item, ItemEvent, ItemsAnswer, ItemsCommand, ItemsOp,
-    ItemsReply, PutItem, WORK_PREFIX,
+    AnnounceEvent, EventCause, ItemConflict, ItemEvent, ItemsAnswer, ItemsCommand, ItemsDone,
+    ItemsOp, ItemsReply, PutItem, StoredItem, WORK_PREFIX,
 };
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::{
-    DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, Wake, WindowStats,
+    DeferredRows, Delta, ParkedMessages, RecoverySkip, ScanCursor, StateMachine, StateRow,
+    WindowStats, WorkerWake,
 };
 
 mod ops;
@@ -37,8 +38,8 @@ mod rows;
 #[cfg(test)]
 mod tests;
 
-use ops::Parameters;
-use rows::MetaRecord;
+use ops::ParameterDigest;
+use rows::ItemsMetaRecord;
 
 /// The approximate overhead of an item.
 const ITEM_BYTES: u64 = 256;
@@ -48,15 +49,15 @@ const EVENT_BYTES: u64 = 1_024;
 const EVENTS_MAX: usize = 10_000;
 
 /// The reply cache's limits. DynamoDB honours a `ClientRequestToken` for 10 minutes.
-const LIMITS: Limits = Limits { span: Millis(10 * 60 * 1000), ..idempotency::LIMITS };
+const LIMITS: WindowLimits = WindowLimits { span: Millis(10 * 60 * 1000), ..idempotency::LIMITS };
 
 /// Items by number, by key and by alias.
-pub struct Items {
-    clock: Clock,
-    level: Level,
-    by_number: BTreeMap<u64, Item>,
-    keys: Index,
-    aliases: Index,
+pub struct ItemsMachine {
+    clock: MachineClock,
+    level: FeatureLevel,
+    by_number: BTreeMap<u64, StoredItem>,
+    keys: KeyIndex,
+    aliases: KeyIndex,
     /// The highest item number that was issued.
     last: u64,
     /// The version of the last write.
@@ -66,7 +67,7 @@ pub struct Items {
     work_items: u64,
     has_new_work: bool,
     /// Completed multi-item writes.
-    invocations: Window<Parameters>,
+    invocations: ExpiringWindow<ParameterDigest>,
     events: Outbox<ItemEvent>,
     has_new_events: bool,
     /// The numbers of the items that were written or removed since the last delta.
@@ -74,23 +75,23 @@ pub struct Items {
     /// The highest item number that any delta, or part of one, has covered.
     saved_last: u64,
     /// The meta row at the last delta.
-    saved_meta: Option<MetaRecord>,
+    saved_meta: Option<ItemsMetaRecord>,
 }
 
-impl Items {
-    pub(crate) fn new() -> Items {
-        Items {
-            clock: Clock::default(),
-            level: Level::FIRST,
+impl ItemsMachine {
+    pub(crate) fn new() -> ItemsMachine {
+        ItemsMachine {
+            clock: MachineClock::default(),
+            level: FeatureLevel::FIRST,
             by_number: BTreeMap::new(),
-            keys: Index::new(),
-            aliases: Index::new(),
+            keys: KeyIndex::new(),
+            aliases: KeyIndex::new(),
             last: 0,
             version: 0,
             value_bytes: 0,
             work_items: 0,
             has_new_work: false,
-            invocations: Window::new(LIMITS),
+            invocations: ExpiringWindow::new(LIMITS),
             events: Outbox::default(),
             has_new_events: false,
             touched: BTreeSet::new(),
@@ -99,12 +100,12 @@ impl Items {
         }
     }
 
-    pub fn get(&self, key: &[u8; 16]) -> Option<&Item> {
+    pub fn get(&self, key: &[u8; 16]) -> Option<&StoredItem> {
         self.by_number.get(&self.keys.get(key)?)
     }
 
     /// The items whose keys start with `prefix`, oldest first. This scans all items.
-    pub fn with_prefix(&self, prefix: &[u8]) -> Vec<Item> {
+    pub fn with_prefix(&self, prefix: &[u8]) -> Vec<StoredItem> {
         let all = self.by_number.values();
         all.filter(|item| item.key.starts_with(prefix)).cloned().collect()
     }
@@ -114,28 +115,28 @@ impl Items {
         self.events.iter()
     }
 
-    fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply_batch(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         let now = self.clock.advance(batch.now_ms);
         self.invocations.expire(now);
         let commands = batch.commands.iter();
         commands.map(|command| self.reply(command)).collect()
     }
 
-    fn reply(&mut self, command: &Bytes) -> Reply {
+    fn reply(&mut self, command: &Bytes) -> MachineReply {
         let command = ItemsCommand::decode(command.clone()).ok();
-        let answer = command.and_then(|command| self.perform(command.op?));
-        answer.map_or(Reply::Unintelligible, reply)
+        let answer = command.and_then(|command| self.apply_op(command.op?));
+        answer.map_or(MachineReply::Unintelligible, reply)
     }
 
     /// Returns `None` if a key is malformed.
-    fn perform(&mut self, op: ItemsOp) -> Option<ItemsAnswer> {
+    fn apply_op(&mut self, op: ItemsOp) -> Option<ItemsAnswer> {
         Some(match op {
             ItemsOp::Put(put) => self.put(put)?,
             ItemsOp::Remove(remove) => {
                 if let Some(number) = self.keys.get(&key(&remove.key)?) {
-                    self.take(number);
+                    self.remove(number);
                 }
-                ItemsAnswer::Done(Done {})
+                ItemsAnswer::Done(ItemsDone {})
             }
             ItemsOp::Write(write) => self.write_once(write)?,
             ItemsOp::Announce(announce) => self.announce(announce)?,
@@ -143,49 +144,49 @@ impl Items {
                 while self.events.first().is_some_and(|(number, _)| number <= up_to) {
                     self.events.pop();
                 }
-                ItemsAnswer::Done(Done {})
+                ItemsAnswer::Done(ItemsDone {})
             }
-            ItemsOp::Read(_) | ItemsOp::List(_) => self.found(&op)?,
+            ItemsOp::Read(_) | ItemsOp::List(_) => self.read_op(&op)?,
             ItemsOp::SetLevel(set) => {
-                self.level = self.level.max(Level(set.to));
-                ItemsAnswer::Done(Done {})
+                self.level = self.level.max(FeatureLevel(set.to));
+                ItemsAnswer::Done(ItemsDone {})
             }
         })
     }
 
     fn put(&mut self, put: PutItem) -> Option<ItemsAnswer> {
         let alias = optional_key(&put.alias)?;
-        let own = self.keys.get(&key(&put.key)?);
-        let before = own.and_then(|number| self.by_number.get(&number));
+        let existing = self.keys.get(&key(&put.key)?);
+        let before = existing.and_then(|number| self.by_number.get(&number));
         if before.map_or(0, |item| item.version) != put.version {
             return Some(conflict(before));
         }
         let other = alias.and_then(|alias| self.aliases.get(&alias));
-        if let Some(other) = other.filter(|other| Some(*other) != own) {
+        if let Some(other) = other.filter(|other| Some(*other) != existing) {
             return Some(conflict(self.by_number.get(&other)));
         }
-        let written = self.replace(own, put.key, put.alias, put.value)?;
+        let written = self.replace(existing, put.key, put.alias, put.value)?;
         Some(ItemsAnswer::Written(written))
     }
 
     /// Writes an item, replacing the one with the given number, if any. The alias must be free.
     fn replace(
         &mut self,
-        own: Option<u64>,
+        existing: Option<u64>,
         key: Bytes,
         alias: Bytes,
         value: Bytes,
-    ) -> Option<Item> {
-        let number = own.unwrap_or(self.last + 1);
-        self.take(number);
+    ) -> Option<StoredItem> {
+        let number = existing.unwrap_or(self.last + 1);
+        self.remove(number);
         self.version += 1;
-        let item = Item { key, alias, value, version: self.version, number };
+        let item = StoredItem { key, alias, value, version: self.version, number };
         self.add(item.clone())?;
         Some(item)
     }
 
     /// Adds an item whose number, key and alias are free. `None` if a key is malformed.
-    fn add(&mut self, item: Item) -> Option<()> {
+    fn add(&mut self, item: StoredItem) -> Option<()> {
         let (key, alias) = (key(&item.key)?, optional_key(&item.alias)?);
         self.last = self.last.max(item.number);
         self.touched.insert(item.number);
@@ -202,7 +203,7 @@ impl Items {
         Some(())
     }
 
-    fn take(&mut self, number: u64) {
+    fn remove(&mut self, number: u64) {
         let Some(item) = self.by_number.remove(&number) else {
             return;
         };
@@ -210,34 +211,34 @@ impl Items {
         self.value_bytes -= item.value.len() as u64;
         self.work_items -= u64::from(item.key.starts_with(WORK_PREFIX));
         for (index, key) in [(&mut self.keys, &item.key), (&mut self.aliases, &item.alias)] {
-            if let Ok(key) = Key::try_from(&key[..]) {
+            if let Ok(key) = LookupKey::try_from(&key[..]) {
                 index.remove(&key, number);
             }
         }
     }
 }
 
-fn reply(answer: ItemsAnswer) -> Reply {
-    Reply::of(ItemsReply { answer: Some(answer) })
+fn reply(answer: ItemsAnswer) -> MachineReply {
+    MachineReply::of(ItemsReply { answer: Some(answer) })
 }
 
-fn conflict(item: Option<&Item>) -> ItemsAnswer {
-    ItemsAnswer::Conflict(Conflict { item: item.cloned() })
+fn conflict(item: Option<&StoredItem>) -> ItemsAnswer {
+    ItemsAnswer::Conflict(ItemConflict { item: item.cloned() })
 }
 
-fn key(bytes: &Bytes) -> Option<Key> {
-    Key::try_from(&bytes[..]).ok()
+fn key(bytes: &Bytes) -> Option<LookupKey> {
+    LookupKey::try_from(&bytes[..]).ok()
 }
 
 /// Parses a key that may be empty. The outer `None` means that it is malformed.
-fn optional_key(bytes: &Bytes) -> Option<Option<Key>> {
+fn optional_key(bytes: &Bytes) -> Option<Option<LookupKey>> {
     match bytes.is_empty() {
         true => Some(None),
         false => key(bytes).map(Some),
     }
 }
 
-impl StateMachine for Items {
+impl StateMachine for ItemsMachine {
     fn kind(&self) -> MachineKind {
         MachineKind::Items
     }
@@ -246,11 +247,11 @@ impl StateMachine for Items {
         self.clock.now()
     }
 
-    fn level(&self) -> Level {
+    fn level(&self) -> FeatureLevel {
         self.level
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         self.apply_batch(batch)
     }
 
@@ -259,7 +260,7 @@ impl StateMachine for Items {
         op.is_some_and(|op| match op {
             // A put with another version is a conflict or a retry, and stores nothing.
             ItemsOp::Put(put)
-            | ItemsOp::Announce(Announce { cause: Some(EventCause::Put(put)), .. }) => {
+            | ItemsOp::Announce(AnnounceEvent { cause: Some(EventCause::Put(put)), .. }) => {
                 let item = key(&put.key).and_then(|key| self.get(&key));
                 item.map_or(0, |item| item.version) == put.version
             }
@@ -291,17 +292,17 @@ impl StateMachine for Items {
     }
 
     /// Clients remember versions and item numbers, and topics remember the numbers of events.
-    fn skip_numbers(&mut self, skip: Skip) {
+    fn skip_numbers(&mut self, skip: RecoverySkip) {
         self.version += skip.numbers();
         self.last += skip.numbers();
         self.events.skip(skip.numbers());
     }
 
-    fn cut(&mut self) -> (Delta, DeferredRows) {
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
         (self.take_changes(), DeferredRows::default())
     }
 
-    fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
+    fn take_partial_delta(&mut self, rows_max: usize) -> Option<Delta> {
         if self.invocations.changed_rows() > rows_max {
             let mut delta = Delta::default();
             self.invocations.take_some(rows_max, &mut delta);
@@ -310,7 +311,7 @@ impl StateMachine for Items {
         (self.touched.len() > rows_max).then(|| self.take_some(rows_max))
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<StateRow> {
         self.all_rows()
     }
 
@@ -318,18 +319,18 @@ impl StateMachine for Items {
         self.cursor()
     }
 
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
         self.read_rows(cursor, bytes_max)
     }
 
-    fn remembered(&self) -> WindowStats {
+    fn reply_cache_stats(&self) -> WindowStats {
         self.invocations.stats()
     }
 
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
+    fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
         let has_new_work = std::mem::take(&mut self.has_new_work);
-        let outbox = std::mem::take(&mut self.has_new_events).then_some(Wake::Outbox);
-        has_new_work.then_some(Wake::WorkItem).into_iter().chain(outbox).collect()
+        let outbox = std::mem::take(&mut self.has_new_events).then_some(WorkerWake::Outbox);
+        has_new_work.then_some(WorkerWake::WorkItem).into_iter().chain(outbox).collect()
     }
 
     fn parked_messages(&self, _now: Millis) -> Option<ParkedMessages> {
@@ -337,6 +338,6 @@ impl StateMachine for Items {
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.stored_bytes() + self.remembered().bytes
+        self.stored_bytes() + self.reply_cache_stats().bytes
     }
 }

@@ -6,16 +6,16 @@
 
 use bytes::Bytes;
 use prost::Message as _;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::{EVENTS_MAX, Items, conflict, key, optional_key, reply};
-use crate::Reply;
+use super::{EVENTS_MAX, ItemsMachine, conflict, key, optional_key, reply};
+use crate::MachineReply;
 use crate::base::idempotency;
 use crate::base::row::LoadError;
-use crate::base::window::Remember;
+use crate::base::window::WindowValue;
 use crate::command::items::{
-    Announce, Done, EventCause, Found, Full, Item, ItemEvent, ItemWrite, ItemsAnswer, ItemsCommand,
-    ItemsOp, ListItems, ReadItems, WriteItems,
+    AnnounceEvent, EventCause, FoundItems, ItemEvent, ItemWrite, ItemsAnswer, ItemsCommand,
+    ItemsDone, ItemsFull, ItemsOp, ListItems, ReadItems, StoredItem, WriteItems,
 };
 
 /// The most items that one read returns.
@@ -23,16 +23,16 @@ const READ_MAX: u32 = 1_000;
 /// The approximate limit on the values of one listing. It always has at least one item.
 const LIST_BYTES: usize = 1 << 20;
 
-impl Items {
+impl ItemsMachine {
     /// Applies a write, unless it is a retry. A node repeats a write whose reply was lost in a
     /// failover. Without the cache, that retry would conflict, and the node would redo the change.
     pub(super) fn write_once(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
         let invocation = idempotency::key(&write.invocation);
-        let parameters = Parameters(write.parameters);
+        let parameters = ParameterDigest(write.parameters);
         if let Some(first) = invocation.and_then(|key| self.invocations.get(&key)) {
             return Some(match first.0 == 0 || first == parameters {
-                true => ItemsAnswer::Done(Done {}),
-                false => ItemsAnswer::Mismatch(Done {}),
+                true => ItemsAnswer::Done(ItemsDone {}),
+                false => ItemsAnswer::Mismatch(ItemsDone {}),
             });
         }
         let answer = self.write(write)?;
@@ -52,18 +52,18 @@ impl Items {
         }
         for write in &write.writes {
             let item = self.get(&key(&write.key)?);
-            let is_another = item.map_or(0, |item| item.version) != write.version;
-            if is_another && !planted(Bug::VersionUnchecked) {
+            let has_other_version = item.map_or(0, |item| item.version) != write.version;
+            if has_other_version && !planted(PlantedBug::VersionUnchecked) {
                 return Some(conflict(item));
             }
         }
         if !self.has_room(&write) {
-            return Some(ItemsAnswer::Full(Full {}));
+            return Some(ItemsAnswer::Full(ItemsFull {}));
         }
         for write in write.writes.into_iter().filter(|write| !write.stays) {
             self.write_one(write)?;
         }
-        Some(ItemsAnswer::Done(Done {}))
+        Some(ItemsAnswer::Done(ItemsDone {}))
     }
 
     /// Whether a write stays within its limits. A write that adds no items or bytes always does.
@@ -81,14 +81,14 @@ impl Items {
     }
 
     fn write_one(&mut self, write: ItemWrite) -> Option<()> {
-        let own = self.keys.get(&key(&write.key)?);
+        let existing = self.keys.get(&key(&write.key)?);
         match write.value {
             Some(value) => {
-                self.replace(own, write.key, Default::default(), value)?;
+                self.replace(existing, write.key, Default::default(), value)?;
             }
             None => {
-                if let Some(number) = own {
-                    self.take(number);
+                if let Some(number) = existing {
+                    self.remove(number);
                 }
             }
         }
@@ -96,9 +96,9 @@ impl Items {
     }
 
     /// Returns `None` if the cause is missing or malformed.
-    pub(super) fn announce(&mut self, announce: Announce) -> Option<ItemsAnswer> {
+    pub(super) fn announce(&mut self, announce: AnnounceEvent) -> Option<ItemsAnswer> {
         if self.events().len() >= EVENTS_MAX {
-            return Some(ItemsAnswer::Full(Full {}));
+            return Some(ItemsAnswer::Full(ItemsFull {}));
         }
         let (is_new, answer) = match announce.cause? {
             EventCause::Put(put) => {
@@ -107,15 +107,15 @@ impl Items {
             }
             EventCause::Remove(remove) => {
                 let exists = self.get(&key(&remove.key)?).is_some();
-                (exists, self.perform(ItemsOp::Remove(remove))?)
+                (exists, self.apply_op(ItemsOp::Remove(remove))?)
             }
             EventCause::Outside(invocation) => {
                 let invocation = idempotency::key(&invocation)?;
                 let is_new = self.invocations.get(&invocation).is_none();
                 if is_new {
-                    self.invocations.record(invocation, self.clock.now(), &Parameters(0));
+                    self.invocations.record(invocation, self.clock.now(), &ParameterDigest(0));
                 }
-                (is_new, ItemsAnswer::Done(Done {}))
+                (is_new, ItemsAnswer::Done(ItemsDone {}))
             }
         };
         if is_new {
@@ -128,47 +128,48 @@ impl Items {
     }
 
     /// Answers a read-only command; `None` for any other.
-    pub fn look(&self, command: &Bytes) -> Option<Reply> {
+    pub fn query(&self, command: &Bytes) -> Option<MachineReply> {
         let command = ItemsCommand::decode(command.clone()).ok()?;
-        self.found(&command.op?).map(reply)
+        self.read_op(&command.op?).map(reply)
     }
 
     /// Returns `None` for a write or a malformed key.
-    pub(super) fn found(&self, op: &ItemsOp) -> Option<ItemsAnswer> {
+    pub(super) fn read_op(&self, op: &ItemsOp) -> Option<ItemsAnswer> {
         let found = match op {
-            ItemsOp::Read(read) => Found { items: self.read(read)?, ..Found::default() },
+            ItemsOp::Read(read) => FoundItems { items: self.read(read)?, ..FoundItems::default() },
             ItemsOp::List(list) => self.list(list)?,
             _ => return None,
         };
         Some(ItemsAnswer::Found(found))
     }
 
-    fn read(&self, read: &ReadItems) -> Option<Vec<Item>> {
+    fn read(&self, read: &ReadItems) -> Option<Vec<StoredItem>> {
         if let Some(key) = optional_key(&read.key)? {
             return Some(self.get(&key).cloned().into_iter().collect());
         }
-        let behind = self.by_number.range(read.after.saturating_add(1)..);
-        let behind = behind.take(read.max.min(READ_MAX) as usize);
-        Some(behind.map(|(_, item)| item.clone()).collect())
+        let later = self.by_number.range(read.after.saturating_add(1)..);
+        let later = later.take(read.max.min(READ_MAX) as usize);
+        Some(later.map(|(_, item)| item.clone()).collect())
     }
 
     /// Scans all items, so callers use this only for groups of bounded size.
-    fn list(&self, list: &ListItems) -> Option<Found> {
+    fn list(&self, list: &ListItems) -> Option<FoundItems> {
         let (first, last) = (key(&list.first)?, key(&list.last)?);
-        let asked = self.by_number.values();
-        let asked = asked.filter(|item| item.key[..] >= first[..] && item.key[..] <= last[..]);
-        let mut asked: Vec<&Item> = asked.collect();
-        asked.sort_unstable_by(|left, right| left.key.cmp(&right.key));
+        let in_range = self.by_number.values();
+        let in_range =
+            in_range.filter(|item| item.key[..] >= first[..] && item.key[..] <= last[..]);
+        let mut in_range: Vec<&StoredItem> = in_range.collect();
+        in_range.sort_unstable_by(|left, right| left.key.cmp(&right.key));
         let mut bytes = 0;
-        let fitting = asked.iter().take(list.max.min(READ_MAX) as usize);
+        let fitting = in_range.iter().take(list.max.min(READ_MAX) as usize);
         let fitting = fitting.take_while(|item| {
             let fits = bytes < LIST_BYTES;
             bytes += item.value.len();
             fits
         });
-        let items: Vec<Item> = fitting.map(|item| (*item).clone()).collect();
-        Some(Found {
-            more: items.len() < asked.len(),
+        let items: Vec<StoredItem> = fitting.map(|item| (*item).clone()).collect();
+        Some(FoundItems {
+            more: items.len() < in_range.len(),
             items,
             count: self.by_number.len() as u64,
             bytes: self.value_bytes,
@@ -178,21 +179,21 @@ impl Items {
 
 /// The cached reply to a write: the digest of its parameters, or 0 if that is unknown.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Parameters(u64);
+pub(super) struct ParameterDigest(u64);
 
-impl Remember for Parameters {
+impl WindowValue for ParameterDigest {
     fn write(&self, bytes: &mut Vec<u8>) {
         if self.0 != 0 {
             bytes.extend_from_slice(&self.0.to_le_bytes());
         }
     }
 
-    fn read(bytes: &[u8]) -> Result<Parameters, LoadError> {
+    fn read(bytes: &[u8]) -> Result<ParameterDigest, LoadError> {
         if bytes.is_empty() {
-            return Ok(Parameters(0));
+            return Ok(ParameterDigest(0));
         }
         let digest = bytes.try_into().map(u64::from_le_bytes).ok();
         let damaged = || LoadError::Damaged("a cached write has no valid digest".into());
-        digest.filter(|digest| *digest != 0).map(Parameters).ok_or_else(damaged)
+        digest.filter(|digest| *digest != 0).map(ParameterDigest).ok_or_else(damaged)
     }
 }

@@ -10,14 +10,14 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use super::{Items, LIMITS};
-use crate::base::clock::Clock;
-use crate::base::index::Index;
+use super::{ItemsMachine, LIMITS};
+use crate::base::clock::MachineClock;
+use crate::base::index::KeyIndex;
 use crate::base::outbox::Outbox;
-use crate::base::row::{Delta, LoadError, Row, numbered_key, single_key};
+use crate::base::row::{Delta, LoadError, StateRow, numbered_key, single_key};
 use crate::base::window::WindowLoader;
-use crate::command::items::Item;
-use crate::feature_level::Level;
+use crate::command::items::StoredItem;
+use crate::feature_level::FeatureLevel;
 use crate::scan::ScanCursor;
 use crate::tables;
 
@@ -26,7 +26,7 @@ const FORMAT: u32 = 1;
 
 /// The row with the format version, the clock and the counters.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct MetaRecord {
+pub(super) struct ItemsMetaRecord {
     #[prost(uint32, tag = "1")]
     format: u32,
     #[prost(uint64, tag = "2")]
@@ -43,9 +43,9 @@ pub(super) struct MetaRecord {
     events: u64,
 }
 
-impl Items {
-    fn meta(&self) -> MetaRecord {
-        MetaRecord {
+impl ItemsMachine {
+    fn meta(&self) -> ItemsMetaRecord {
+        ItemsMetaRecord {
             format: FORMAT,
             now_ms: self.clock.now().0,
             level: self.level.0,
@@ -56,11 +56,11 @@ impl Items {
         }
     }
 
-    fn meta_row(&self) -> Row {
-        Row::encoded(single_key(tables::META), &self.meta())
+    fn meta_row(&self) -> StateRow {
+        StateRow::encoded(single_key(tables::META), &self.meta())
     }
 
-    pub(super) fn all_rows(&self) -> Vec<Row> {
+    pub(super) fn all_rows(&self) -> Vec<StateRow> {
         let mut rows = vec![self.meta_row()];
         self.invocations.rows(&mut rows);
         self.events.rows(&mut rows);
@@ -77,9 +77,9 @@ impl Items {
         ])
     }
 
-    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
-        let mut rows = cursor.take_whole(|| vec![self.meta_row()]);
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
+        let mut rows = cursor.take_unnumbered(|| vec![self.meta_row()]);
+        let mut bytes = rows.iter().map(StateRow::approximate_bytes).sum();
         while bytes < bytes_max && !cursor.is_done() {
             let range = cursor.next..cursor.ends[cursor.table - 1].max(cursor.next);
             let (rows, bytes) = (&mut rows, &mut bytes);
@@ -92,7 +92,7 @@ impl Items {
         rows
     }
 
-    fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+    fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, StateRow)> {
         self.by_number.range(numbers).map(|(number, item)| (*number, row(item)))
     }
 
@@ -124,8 +124,10 @@ impl Items {
         delta
     }
 
-    pub(crate) fn load(rows: impl IntoIterator<Item = (Bytes, Bytes)>) -> Result<Items, LoadError> {
-        let (mut items, mut meta) = (Items::new(), None);
+    pub(crate) fn load(
+        rows: impl IntoIterator<Item = (Bytes, Bytes)>,
+    ) -> Result<ItemsMachine, LoadError> {
+        let (mut items, mut meta) = (ItemsMachine::new(), None);
         let mut invocations = WindowLoader::new(LIMITS);
         let mut events = Vec::new();
         for (key, value) in rows {
@@ -146,8 +148,8 @@ impl Items {
         for (key, value) in events {
             items.events.load(&key, value)?;
         }
-        items.clock = Clock::at(Millis(meta.now_ms));
-        items.level = Level(meta.level);
+        items.clock = MachineClock::at(Millis(meta.now_ms));
+        items.level = FeatureLevel(meta.level);
         (items.last, items.version) = (meta.last, meta.version);
         items.touched.clear();
         items.saved_last = meta.last;
@@ -156,9 +158,9 @@ impl Items {
     }
 
     fn load_item(&mut self, at: &Bytes, value: Bytes) -> Result<(), LoadError> {
-        let item =
-            Item::decode(value).map_err(|error| LoadError::undecodable(tables::ITEMS, error))?;
-        let found = |index: &Index, name| super::key(name).and_then(|name| index.get(&name));
+        let item = StoredItem::decode(value)
+            .map_err(|error| LoadError::undecodable(tables::ITEMS, error))?;
+        let found = |index: &KeyIndex, name| super::key(name).and_then(|name| index.get(&name));
         let is_new =
             found(&self.keys, &item.key).is_none() && found(&self.aliases, &item.alias).is_none();
         let is_own = *at == key(item.number) && !self.by_number.contains_key(&item.number);
@@ -171,13 +173,13 @@ fn key(number: u64) -> Bytes {
     numbered_key(tables::ITEMS, number)
 }
 
-fn row(item: &Item) -> Row {
-    Row::encoded(key(item.number), item)
+fn row(item: &StoredItem) -> StateRow {
+    StateRow::encoded(key(item.number), item)
 }
 
-fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
-    let meta =
-        MetaRecord::decode(value).map_err(|error| LoadError::undecodable(tables::META, error))?;
+fn decode_meta(value: Bytes) -> Result<ItemsMetaRecord, LoadError> {
+    let meta = ItemsMetaRecord::decode(value)
+        .map_err(|error| LoadError::undecodable(tables::META, error))?;
     match meta.format {
         FORMAT => Ok(meta),
         found => Err(LoadError::format("items", found, FORMAT)),

@@ -6,17 +6,17 @@
 
 use super::*;
 use crate::Machine;
-use crate::command::items::{Full, ItemWrite, ListItems, ReadItems, RemoveItem, WriteItems};
+use crate::command::items::{ItemWrite, ItemsFull, ListItems, ReadItems, RemoveItem, WriteItems};
 
 type Rows = Vec<(Bytes, Bytes)>;
 
 fn apply(items: &mut Machine, op: ItemsOp) -> ItemsAnswer {
-    let mut replies = items.apply(&Batch {
+    let mut replies = items.apply(&CommandBatch {
         now_ms: 1_000,
         commands: vec![ItemsCommand::encoded(op)],
-        ..Batch::default()
+        ..CommandBatch::default()
     });
-    let reply = replies.pop().and_then(Reply::into_message::<ItemsReply>);
+    let reply = replies.pop().and_then(MachineReply::into_message::<ItemsReply>);
     reply.and_then(|reply| reply.answer).unwrap()
 }
 
@@ -72,7 +72,7 @@ fn a_write_replaces_the_version_that_it_names() {
 }
 
 #[test]
-fn items_are_read_by_key_or_in_the_order_in_which_they_came() {
+fn items_are_read_by_key_or_in_creation_order() {
     let mut items = Machine::new(MachineKind::Items);
     for key in [3, 1, 2] {
         put(&mut items, key, key, 0).unwrap();
@@ -92,8 +92,8 @@ fn a_key_has_16_bytes() {
     for key in [&b""[..], b"short"] {
         let put = PutItem { key: Bytes::from_static(key), ..PutItem::default() };
         let commands = vec![ItemsCommand::encoded(ItemsOp::Put(put))];
-        let replies = items.apply(&Batch { commands, ..Batch::default() });
-        assert!(matches!(replies[0], Reply::Unintelligible), "{replies:?}");
+        let replies = items.apply(&CommandBatch { commands, ..CommandBatch::default() });
+        assert!(matches!(replies[0], MachineReply::Unintelligible), "{replies:?}");
     }
 }
 
@@ -145,7 +145,7 @@ fn key_of_conflict(answer: &ItemsAnswer) -> Option<u8> {
 #[test]
 fn several_items_are_written_or_none() {
     let mut items = Machine::new(MachineKind::Items);
-    let done = ItemsAnswer::Done(Done {});
+    let done = ItemsAnswer::Done(ItemsDone {});
     assert_eq!(write(&mut items, &[(2, 0, Some(1)), (1, 0, Some(1))], 9), done);
     // The second item already exists.
     let answer = write(&mut items, &[(3, 0, Some(1)), (1, 0, Some(2))], 9);
@@ -166,9 +166,9 @@ fn several_items_are_written_or_none() {
 }
 
 #[test]
-fn there_is_room_for_what_takes_none() {
+fn limits_reject_only_growth() {
     let mut items = Machine::new(MachineKind::Items);
-    let (done, full) = (ItemsAnswer::Done(Done {}), ItemsAnswer::Full(Full {}));
+    let (done, full) = (ItemsAnswer::Done(ItemsDone {}), ItemsAnswer::Full(ItemsFull {}));
     assert_eq!(write(&mut items, &[(1, 0, Some(1)), (2, 0, Some(1))], 2), done);
     assert_eq!(write(&mut items, &[(3, 0, Some(1))], 2), full);
     assert_eq!(write(&mut items, &[(3, 0, Some(1)), (1, 1, None)], 2), done);
@@ -184,29 +184,29 @@ fn items_are_listed_in_the_order_of_their_keys() {
         put(&mut items, key, key, 0).unwrap();
     }
     let list = |first, last, max| ListItems { first: name(first), last: name(last), max };
-    for (asked, keys, more) in [
+    for (request, keys, more) in [
         (list(0, 255, 9), vec![1, 3, 5, 7], false),
         (list(0, 255, 2), vec![1, 3], true),
         (list(3, 5, 9), vec![3, 5], false),
         (list(8, 9, 9), vec![], false),
     ] {
-        let op = ItemsOp::List(asked);
-        let looked = items.as_items().unwrap().look(&ItemsCommand::encoded(op.clone()));
-        let looked: ItemsReply = looked.unwrap().into_message().unwrap();
+        let op = ItemsOp::List(request);
+        let queried = items.as_items().unwrap().query(&ItemsCommand::encoded(op.clone()));
+        let queried: ItemsReply = queried.unwrap().into_message().unwrap();
         let ItemsAnswer::Found(found) = apply(&mut items, op) else {
             panic!("items are found");
         };
         assert_eq!(found.items.iter().map(|item| item.key[0]).collect::<Vec<_>>(), keys);
         assert_eq!(found.more, more);
-        assert_eq!(looked.answer, Some(ItemsAnswer::Found(found)));
+        assert_eq!(queried.answer, Some(ItemsAnswer::Found(found)));
     }
     let remove = ItemsOp::Remove(RemoveItem { key: name(1) });
-    assert!(items.as_items().unwrap().look(&ItemsCommand::encoded(remove)).is_none());
+    assert!(items.as_items().unwrap().query(&ItemsCommand::encoded(remove)).is_none());
 }
 
 /// Creates and removes an item, and retries the creation after a pause. Returns whether the item
 /// exists again.
-fn comes_back(pause_ms: u64) -> bool {
+fn is_recreated(pause_ms: u64) -> bool {
     let create = ItemsOp::Write(WriteItems {
         writes: vec![ItemWrite { key: name(1), value: Some(Bytes::new()), ..ItemWrite::default() }],
         items_max: 1,
@@ -214,10 +214,10 @@ fn comes_back(pause_ms: u64) -> bool {
         invocation: name(9),
         parameters: 7,
     });
-    let batch = |now_ms, op| Batch {
+    let batch = |now_ms, op| CommandBatch {
         now_ms,
         commands: vec![ItemsCommand::encoded(op)],
-        ..Batch::default()
+        ..CommandBatch::default()
     };
     let mut items = Machine::new(MachineKind::Items);
     items.apply(&batch(1_000, create.clone()));
@@ -225,15 +225,15 @@ fn comes_back(pause_ms: u64) -> bool {
     let rows = items.rows().into_iter().map(|row| (row.key, row.value.encode()));
     let mut items = Machine::load(MachineKind::Items, rows.collect::<Rows>()).unwrap();
     let reply = items.apply(&batch(1_000 + pause_ms, create)).pop();
-    let answer = reply.and_then(Reply::into_message::<ItemsReply>).unwrap().answer;
-    assert_eq!(answer, Some(ItemsAnswer::Done(Done {})));
+    let answer = reply.and_then(MachineReply::into_message::<ItemsReply>).unwrap().answer;
+    assert_eq!(answer, Some(ItemsAnswer::Done(ItemsDone {})));
     !read(&mut items, all()).is_empty()
 }
 
 #[test]
 fn a_repeated_write_takes_effect_once_although_its_item_has_changed() {
-    assert!(!comes_back(599_999));
-    assert!(comes_back(600_000));
+    assert!(!is_recreated(599_999));
+    assert!(is_recreated(600_000));
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn work_wakes_the_leader_and_prevents_parking() {
     for version in [0, 2] {
         let put = PutItem { key: key.clone(), version, ..PutItem::default() };
         apply(&mut items, ItemsOp::Put(put));
-        assert_eq!(items.take_wakes(), [Wake::WorkItem].into());
+        assert_eq!(items.take_wakes(), [WorkerWake::WorkItem].into());
     }
     let rows = items.rows().into_iter().map(|row| (row.key, row.value.encode()));
     let loaded = Machine::load(MachineKind::Items, rows.collect::<Rows>()).unwrap();
@@ -258,8 +258,9 @@ fn work_wakes_the_leader_and_prevents_parking() {
 #[test]
 fn an_event_is_stored_with_its_cause_and_only_once() {
     let mut items = Machine::new(MachineKind::Items);
-    let announce =
-        |cause| ItemsOp::Announce(Announce { event: ItemEvent::default(), cause: Some(cause) });
+    let announce = |cause| {
+        ItemsOp::Announce(AnnounceEvent { event: ItemEvent::default(), cause: Some(cause) })
+    };
     let numbers = |items: &Machine| -> Vec<u64> {
         items.as_items().unwrap().events().map(|(number, _)| number).collect()
     };
@@ -268,7 +269,7 @@ fn an_event_is_stored_with_its_cause_and_only_once() {
     for cause in [put.clone(), remove, EventCause::Outside(name(2))] {
         for is_first in [true, false] {
             apply(&mut items, announce(cause.clone()));
-            assert_eq!(items.take_wakes().contains(&Wake::Outbox), is_first);
+            assert_eq!(items.take_wakes().contains(&WorkerWake::Outbox), is_first);
         }
     }
     apply(&mut items, ItemsOp::Announced(1));

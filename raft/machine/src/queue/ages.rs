@@ -14,7 +14,7 @@ use std::ops::Range;
 use raft_types::Millis;
 
 use super::sequences::split;
-use crate::base::message::{At, MessageState};
+use crate::base::message::{AgePosition, MessageState};
 
 /// The number of consecutive sequences that share a block.
 const BLOCK: u64 = 256;
@@ -23,10 +23,10 @@ const LATE_BLOCK_MS: u64 = 1_024;
 
 /// The age index of all messages except those in the outbox.
 #[derive(Default)]
-pub(super) struct Ages {
+pub(super) struct AgeIndex {
     newest: Millis,
     /// Counts of the messages that are not late, keyed by `sequence / BLOCK`.
-    blocks: BTreeMap<u64, Block>,
+    blocks: BTreeMap<u64, AgeBlock>,
     /// The send time and sequence of each late message.
     late: BTreeSet<(Millis, u64)>,
     /// Counts of late messages, keyed by `sent / LATE_BLOCK_MS`.
@@ -35,7 +35,7 @@ pub(super) struct Ages {
 
 /// The counts for one range of sequences.
 #[derive(Default)]
-struct Block {
+struct AgeBlock {
     /// Send time of this block's newest message.
     newest: Millis,
     states: StateCounts,
@@ -49,9 +49,9 @@ pub(super) struct StateCounts {
     pub(super) in_flight: usize,
 }
 
-impl Ages {
+impl AgeIndex {
     /// Records the send time of a new message, and returns whether the message is late.
-    pub(super) fn arrives(&mut self, sent: Millis) -> bool {
+    pub(super) fn record_arrival(&mut self, sent: Millis) -> bool {
         let is_late = sent < self.newest;
         self.newest = self.newest.max(sent);
         is_late
@@ -63,7 +63,7 @@ impl Ages {
     }
 
     /// Adds and counts ready messages with the highest sequences so far. None may be late.
-    pub(super) fn put_ready(&mut self, sequences: Range<u64>, sent: impl Fn(u64) -> Millis) {
+    pub(super) fn insert_ready(&mut self, sequences: Range<u64>, sent: impl Fn(u64) -> Millis) {
         for part in split(sequences, BLOCK) {
             self.newest = sent(part.end - 1);
             let block = self.blocks.entry(part.start / BLOCK).or_default();
@@ -73,7 +73,7 @@ impl Ages {
     }
 
     /// Counts a message in this state.
-    pub(super) fn put(&mut self, at: At, state: MessageState) {
+    pub(super) fn insert(&mut self, at: AgePosition, state: MessageState) {
         if state == MessageState::Leaving {
             return;
         }
@@ -89,7 +89,7 @@ impl Ages {
     }
 
     /// Stops counting a message in this state.
-    pub(super) fn take(&mut self, at: At, state: MessageState) {
+    pub(super) fn remove(&mut self, at: AgePosition, state: MessageState) {
         if state == MessageState::Leaving {
             return;
         }
@@ -107,10 +107,10 @@ impl Ages {
     }
 
     /// Counts a change of state.
-    pub(super) fn moved(&mut self, at: At, from: MessageState, to: MessageState) {
+    pub(super) fn change_state(&mut self, at: AgePosition, from: MessageState, to: MessageState) {
         if from == MessageState::Leaving || to == MessageState::Leaving {
-            self.take(at, from);
-            self.put(at, to);
+            self.remove(at, from);
+            self.insert(at, to);
         } else if let Some(states) = self.states(at) {
             states.change(from, -1);
             states.change(to, 1);
@@ -118,7 +118,7 @@ impl Ages {
     }
 
     /// Returns the counts of the block that contains a message.
-    fn states(&mut self, at: At) -> Option<&mut StateCounts> {
+    fn states(&mut self, at: AgePosition) -> Option<&mut StateCounts> {
         match at.is_late {
             true => self.late_blocks.get_mut(&(at.sent.0 / LATE_BLOCK_MS)),
             false => Some(&mut self.blocks.get_mut(&(at.sequence / BLOCK))?.states),
@@ -129,7 +129,7 @@ impl Ages {
     ///
     /// For those, `messages` lists a range of sequences in order, and `late` looks up a late
     /// message.
-    pub(super) fn count<I: Iterator<Item = (At, MessageState)>>(
+    pub(super) fn count<I: Iterator<Item = (AgePosition, MessageState)>>(
         &self,
         until: Millis,
         messages: impl Fn(Range<u64>) -> I,

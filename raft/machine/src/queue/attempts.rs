@@ -11,32 +11,36 @@
 //! SDK retries share an invocation id instead; see `cached_reply.rs`.
 
 use raft_types::Millis;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 use super::receive::MAX_VISIBILITY;
 use super::{ApplyContext, Queue, dedup};
 use crate::base::message::MessageState;
 use crate::base::row::LoadError;
-use crate::base::window::{Key, Limits, Remember, Window};
-use crate::command::queue::{Outcome, QueueAnswer, Receipt, Receive, Received, UndoReceive};
+use crate::base::window::{ExpiringWindow, LookupKey, WindowLimits, WindowValue};
+use crate::command::queue::{
+    DeliveryReceipt, QueueAnswer, QueueOutcome, ReceiveMessages, ReceivedMessages, UndoReceive,
+};
 use crate::tables;
 
 /// Attempts are kept for five minutes. Beyond 8 MiB, or over 65,536 attempts, the oldest are
 /// dropped early. At 1,000 receives a second with an id, the last minute remains.
-pub(super) const LIMITS: Limits =
-    Limits { bytes: 8 << 20, ..Limits::of_time(Millis(5 * 60 * 1000), tables::ATTEMPTS) };
+pub(super) const LIMITS: WindowLimits = WindowLimits {
+    bytes: 8 << 20,
+    ..WindowLimits::of_time(Millis(5 * 60 * 1000), tables::ATTEMPTS)
+};
 
 /// The attempts of the last five minutes. An empty receive is not recorded.
-pub(super) type Attempts = Window<Attempt>;
+pub(super) type ReceiveAttempts = ExpiringWindow<ReceiveAttempt>;
 
 /// The deliveries of a receive with an attempt id.
-pub(super) struct Attempt {
-    receipts: Vec<Receipt>,
+pub(super) struct ReceiveAttempt {
+    receipts: Vec<DeliveryReceipt>,
 }
 
-impl Attempts {
-    pub(super) fn empty() -> Attempts {
-        Window::new(LIMITS)
+impl ReceiveAttempts {
+    pub(super) fn empty() -> ReceiveAttempts {
+        ExpiringWindow::new(LIMITS)
     }
 }
 
@@ -53,16 +57,16 @@ impl Queue {
     }
 
     /// Returns the window key of a receive's attempt id. Like SQS, a standard queue ignores the id.
-    pub(super) fn attempt_key(&self, command: &Receive) -> Option<Key> {
+    pub(super) fn attempt_key(&self, command: &ReceiveMessages) -> Option<LookupKey> {
         let has_one = self.settings.fifo && !command.attempt.is_empty();
         has_one.then(|| dedup::key(&command.attempt, None))
     }
 
     /// Answers a repeated attempt, and restarts its timeouts. Returns `None` for a new attempt.
-    pub(super) fn attempt_again(
+    pub(super) fn repeat_attempt(
         &mut self,
         context: ApplyContext,
-        key: &Key,
+        key: &LookupKey,
         visibility: Millis,
     ) -> Option<QueueAnswer> {
         let receipts = self.attempts.get(key)?.receipts;
@@ -70,13 +74,13 @@ impl Queue {
             return None;
         }
         receipts.iter().for_each(|receipt| self.end_timer(receipt.sequence));
-        if !receipts.iter().all(|receipt| self.is_untouched(receipt, &receipts)) {
-            return Some(QueueAnswer::Rejected(Outcome::AttemptNotRetryable.into()));
+        if !receipts.iter().all(|receipt| self.is_repeatable(receipt, &receipts)) {
+            return Some(QueueAnswer::Rejected(QueueOutcome::AttemptNotRetryable.into()));
         }
         let visible = receipts.iter().filter(|receipt| !self.is_held_by(receipt));
         let visible = visible.count();
-        if visibility > Millis(0) && self.exceeds(visible) {
-            return Some(QueueAnswer::Rejected(Outcome::TooManyInFlight.into()));
+        if visibility > Millis(0) && self.exceeds_in_flight_limit(visible) {
+            return Some(QueueAnswer::Rejected(QueueOutcome::TooManyInFlight.into()));
         }
         let messages = receipts.iter().filter_map(|receipt| {
             let message = self.backlog.get(receipt.sequence)?;
@@ -89,23 +93,23 @@ impl Queue {
             } else {
                 MessageState::Ready
             };
-            self.backlog.put(receipt.sequence, state);
+            self.backlog.set_state(receipt.sequence, state);
             Some(delivered)
         });
-        Some(QueueAnswer::Received(Received { messages: messages.collect() }))
+        Some(QueueAnswer::Received(ReceivedMessages { messages: messages.collect() }))
     }
 
     /// Caches the deliveries of a new attempt.
-    pub(super) fn remember_attempt(
+    pub(super) fn record_attempt(
         &mut self,
         context: ApplyContext,
-        key: Key,
-        received: &Received,
+        key: LookupKey,
+        received: &ReceivedMessages,
     ) {
         let receipts = received.messages.iter().filter_map(|message| message.receipt);
-        let receipts: Vec<Receipt> = receipts.collect();
-        if !receipts.is_empty() && !planted(Bug::AttemptForgotten) {
-            self.attempts.record(key, context.now, &Attempt { receipts });
+        let receipts: Vec<DeliveryReceipt> = receipts.collect();
+        if !receipts.is_empty() && !planted(PlantedBug::AttemptForgotten) {
+            self.attempts.record(key, context.now, &ReceiveAttempt { receipts });
         }
     }
 
@@ -115,35 +119,36 @@ impl Queue {
         let Some(attempt) = self.attempts.get(&key) else {
             return;
         };
-        let stays = |receipt: &Receipt| command.entries.iter().all(|e| e.receipt != Some(*receipt));
+        let stays =
+            |receipt: &DeliveryReceipt| command.entries.iter().all(|e| e.receipt != Some(*receipt));
         let receipts = attempt.receipts.iter().copied().filter(stays).collect();
-        self.attempts.record(key, context.now, &Attempt { receipts });
+        self.attempts.record(key, context.now, &ReceiveAttempt { receipts });
     }
 
     /// Returns whether the delivery `receipt`, which is part of `attempt`, can be repeated. The
     /// message must be unchanged since then, and still in flight or next in its group.
-    fn is_untouched(&self, receipt: &Receipt, attempt: &[Receipt]) -> bool {
-        let Some(message) = self.within_reach(receipt.sequence) else {
+    fn is_repeatable(&self, receipt: &DeliveryReceipt, attempt: &[DeliveryReceipt]) -> bool {
+        let Some(message) = self.get_unexpired(receipt.sequence) else {
             return false;
         };
         let history = message.history();
         let same = history.receive_count == receipt.delivery && !history.changed;
         same && match history.state {
             MessageState::InFlight(_) => true,
-            MessageState::Ready => self.backlog.is_first(receipt.sequence, |other| {
-                attempt.iter().any(|a| a.sequence == other) || self.within_reach(other).is_none()
+            MessageState::Ready => self.backlog.is_next_in_group(receipt.sequence, |other| {
+                attempt.iter().any(|a| a.sequence == other) || self.get_unexpired(other).is_none()
             }),
             MessageState::Delayed(_) | MessageState::Leaving => false,
         }
     }
 }
 
-impl Remember for Attempt {
+impl WindowValue for ReceiveAttempt {
     fn write(&self, bytes: &mut Vec<u8>) {
         self.receipts.write(bytes);
     }
 
-    fn read(bytes: &[u8]) -> Result<Attempt, LoadError> {
-        Remember::read(bytes).map(|receipts| Attempt { receipts })
+    fn read(bytes: &[u8]) -> Result<ReceiveAttempt, LoadError> {
+        WindowValue::read(bytes).map(|receipts| ReceiveAttempt { receipts })
     }
 }

@@ -15,22 +15,23 @@ use prost::encoding::{decode_varint, encode_varint};
 use super::{ApplyContext, send};
 use crate::base::row::LoadError;
 use crate::base::sent_ids::SentIds;
-use crate::base::window::Remember;
+use crate::base::window::WindowValue;
 use crate::command::queue::{
-    Delivered, Outcome, Outcomes, QueueAnswer, QueueOp, Receipt, Received, Selected,
+    DeliveredMessage, DeliveryReceipt, QueueAnswer, QueueOp, QueueOutcome, QueueOutcomes,
+    ReceivedMessages, SelectedMessages,
 };
 use crate::tables;
 
 /// The part of a reply that is needed to answer a retry.
 pub(super) enum CachedReply {
     Sent(SentIds),
-    Received(Vec<Receipt>),
+    Received(Vec<DeliveryReceipt>),
     /// The reply to any other operation.
-    Outcomes(Outcomes),
+    Outcomes(QueueOutcomes),
     /// The send with this invocation id was fenced (`send.rs`), and must never take effect.
     Fenced,
     /// The reply to an operator's `Select`.
-    Selected(Selected),
+    Selected(SelectedMessages),
 }
 
 impl CachedReply {
@@ -61,21 +62,22 @@ impl CachedReply {
 
     /// Rebuilds the first reply, if it belongs to this kind of operation. `in_flight_delivery`
     /// looks up a receipt's delivery, if that is still in flight.
-    pub(super) fn again(
+    pub(super) fn replay(
         self,
         op: &QueueOp,
-        held: impl Fn(&Receipt) -> Option<Delivered>,
+        in_flight_delivery: impl Fn(&DeliveryReceipt) -> Option<DeliveredMessage>,
     ) -> Option<QueueAnswer> {
         match (self, op) {
             (CachedReply::Sent(ids), QueueOp::Send(_) | QueueOp::Fence(_)) => {
                 Some(QueueAnswer::Sent(ids.reply()))
             }
             (CachedReply::Fenced, QueueOp::Send(_) | QueueOp::Fence(_)) => {
-                Some(QueueAnswer::Rejected(Outcome::Fenced.into()))
+                Some(QueueAnswer::Rejected(QueueOutcome::Fenced.into()))
             }
             (CachedReply::Received(receipts), QueueOp::Receive(_)) => {
-                let messages: Vec<_> = receipts.iter().filter_map(held).collect();
-                (!messages.is_empty()).then_some(QueueAnswer::Received(Received { messages }))
+                let messages: Vec<_> = receipts.iter().filter_map(in_flight_delivery).collect();
+                (!messages.is_empty())
+                    .then_some(QueueAnswer::Received(ReceivedMessages { messages }))
             }
             (
                 CachedReply::Outcomes(outcomes),
@@ -94,7 +96,7 @@ impl CachedReply {
 }
 
 /// The first byte is the kind.
-impl Remember for CachedReply {
+impl WindowValue for CachedReply {
     fn write(&self, bytes: &mut Vec<u8>) {
         match self {
             CachedReply::Sent(ids) => {
@@ -121,13 +123,13 @@ impl Remember for CachedReply {
         let undecodable = |error| LoadError::undecodable(tables::INVOCATIONS, error);
         match bytes {
             [1, rest @ ..] => SentIds::read(rest).map(CachedReply::Sent),
-            [2, rest @ ..] => Remember::read(rest).map(CachedReply::Received),
+            [2, rest @ ..] => WindowValue::read(rest).map(CachedReply::Received),
             [3, rest @ ..] => {
-                Outcomes::decode(rest).map(CachedReply::Outcomes).map_err(undecodable)
+                QueueOutcomes::decode(rest).map(CachedReply::Outcomes).map_err(undecodable)
             }
             [4, ..] => Ok(CachedReply::Fenced),
             [5, rest @ ..] => {
-                Selected::decode(rest).map(CachedReply::Selected).map_err(undecodable)
+                SelectedMessages::decode(rest).map(CachedReply::Selected).map_err(undecodable)
             }
             [] | [0, ..] => Err(LoadError::Damaged("a cached reply has no kind".into())),
             [kind, ..] => Err(LoadError::TooNew(format!(
@@ -138,7 +140,7 @@ impl Remember for CachedReply {
 }
 
 /// A receipt is two varints: its sequence XOR the previous sequence, and its delivery number.
-impl Remember for Vec<Receipt> {
+impl WindowValue for Vec<DeliveryReceipt> {
     fn write(&self, bytes: &mut Vec<u8>) {
         let mut previous = 0;
         for receipt in self {
@@ -148,13 +150,13 @@ impl Remember for Vec<Receipt> {
         }
     }
 
-    fn read(mut bytes: &[u8]) -> Result<Vec<Receipt>, LoadError> {
+    fn read(mut bytes: &[u8]) -> Result<Vec<DeliveryReceipt>, LoadError> {
         let damaged = |_| LoadError::Damaged("a cached receipt is incomplete".into());
         let (mut receipts, mut sequence) = (Vec::new(), 0);
         while !bytes.is_empty() {
             sequence ^= decode_varint(&mut bytes).map_err(damaged)?;
             let delivery = decode_varint(&mut bytes).map_err(damaged)? as u32;
-            receipts.push(Receipt { sequence, delivery });
+            receipts.push(DeliveryReceipt { sequence, delivery });
         }
         Ok(receipts)
     }
@@ -165,18 +167,22 @@ mod tests {
     use bytes::Bytes;
 
     use super::*;
-    use crate::command::Batch;
-    use crate::command::queue::{QueueCommand, Receive, Send, SendEntry};
+    use crate::command::CommandBatch;
+    use crate::command::queue::{QueueCommand, ReceiveMessages, SendEntry, SendMessages};
     use crate::{Machine, MachineKind};
 
     const CALLS: u64 = 6_400;
 
     fn send(messages: usize) -> QueueOp {
-        QueueOp::Send(Send { entries: vec![SendEntry::default(); messages] })
+        QueueOp::Send(SendMessages { entries: vec![SendEntry::default(); messages] })
     }
 
     fn receive(max: u32) -> QueueOp {
-        QueueOp::Receive(Receive { max, visibility_ms: 600_000, ..Receive::default() })
+        QueueOp::Receive(ReceiveMessages {
+            max,
+            visibility_ms: 600_000,
+            ..ReceiveMessages::default()
+        })
     }
 
     /// Measures the memory and row bytes that one call leaves in the window. Calls cycle through
@@ -191,13 +197,13 @@ mod tests {
         for batch in 0..CALLS / batch_calls {
             let commands = (batch * batch_calls..(batch + 1) * batch_calls).map(command).collect();
             let seed = crate::base::mix::mix(batch);
-            machine.apply(&Batch { now_ms: 1_800_000_000_000 + batch, seed, commands });
+            machine.apply(&CommandBatch { now_ms: 1_800_000_000_000 + batch, seed, commands });
         }
         let queue = machine.as_queue().unwrap();
         assert!((0..CALLS).all(|call| queue.knows_invocation(&u128::from(call).to_be_bytes())));
         let rows = machine.rows().into_iter().filter(|row| row.key[0] == tables::INVOCATIONS);
         let row_bytes: usize = rows.map(|row| row.approximate_bytes()).sum();
-        (machine.remembered().bytes.div_ceil(CALLS), (row_bytes as u64).div_ceil(CALLS))
+        (machine.reply_cache_stats().bytes.div_ceil(CALLS), (row_bytes as u64).div_ceil(CALLS))
     }
 
     /// `deploy/docs/guarantees.md` and `raft/README.md` state these figures.

@@ -4,10 +4,10 @@
 //! each message group (`message_groups.rs`). This enum hides the difference from the backlog, which
 //! reports every change of a message here.
 
-use super::fair::Ready;
+use super::fair::FairOrder;
 use super::message_groups::MessageGroups;
-use crate::base::message::{MessageState, Turn};
-use crate::base::payload::Payload;
+use crate::base::message::{DeliveryTurn, MessageState};
+use crate::base::payload::MessagePayload;
 
 /// The estimated memory of a message group, without its messages.
 const GROUP_BYTES: u64 = 300;
@@ -15,7 +15,7 @@ const GROUP_BYTES: u64 = 300;
 /// The index that orders deliveries, for either kind of queue.
 pub(super) enum DeliveryOrder {
     /// Indexes only the ready messages.
-    Standard(Ready),
+    Standard(FairOrder),
     /// Indexes all messages, because a hidden one blocks its group.
     Fifo(MessageGroups),
 }
@@ -25,7 +25,7 @@ impl DeliveryOrder {
         if fifo {
             DeliveryOrder::Fifo(MessageGroups::default())
         } else {
-            DeliveryOrder::Standard(Ready::default())
+            DeliveryOrder::Standard(FairOrder::default())
         }
     }
 
@@ -44,51 +44,51 @@ impl DeliveryOrder {
     }
 
     /// Adds a message that is new, or back from the outbox. `turn` looks up a ready message's turn.
-    pub(super) fn arrived(
+    pub(super) fn insert(
         &mut self,
-        payload: &Payload,
+        payload: &MessagePayload,
         sequence: u64,
         state: MessageState,
-        turn: impl Fn(u64) -> Option<Turn>,
+        turn: impl Fn(u64) -> Option<DeliveryTurn>,
     ) {
         match self {
-            DeliveryOrder::Standard(ready) => ready.arrived(payload, sequence, state),
-            DeliveryOrder::Fifo(groups) => groups.arrived(payload.group(), sequence, state, turn),
+            DeliveryOrder::Standard(ready) => ready.insert(payload, sequence, state),
+            DeliveryOrder::Fifo(groups) => groups.insert(payload.group(), sequence, state, turn),
         }
     }
 
     /// Removes a message that was deleted or has entered the outbox.
-    pub(super) fn left(
+    pub(super) fn remove(
         &mut self,
-        payload: &Payload,
+        payload: &MessagePayload,
         sequence: u64,
         state: MessageState,
-        turn: impl Fn(u64) -> Option<Turn>,
+        turn: impl Fn(u64) -> Option<DeliveryTurn>,
     ) {
         match self {
-            DeliveryOrder::Standard(ready) => ready.left(payload, sequence, state),
-            DeliveryOrder::Fifo(groups) => groups.left(payload.group(), sequence, state, turn),
+            DeliveryOrder::Standard(ready) => ready.remove(payload, sequence, state),
+            DeliveryOrder::Fifo(groups) => groups.remove(payload.group(), sequence, state, turn),
         }
     }
 
-    pub(super) fn moved(
+    pub(super) fn change_state(
         &mut self,
-        payload: &Payload,
+        payload: &MessagePayload,
         sequence: u64,
         from: MessageState,
         to: MessageState,
-        turn: impl Fn(u64) -> Option<Turn>,
+        turn: impl Fn(u64) -> Option<DeliveryTurn>,
     ) {
         match self {
-            DeliveryOrder::Standard(ready) => ready.moved(payload, sequence, from, to),
-            DeliveryOrder::Fifo(groups) => groups.moved(payload.group(), from, to, turn),
+            DeliveryOrder::Standard(ready) => ready.change_state(payload, sequence, from, to),
+            DeliveryOrder::Fifo(groups) => groups.change_state(payload.group(), from, to, turn),
         }
     }
 
     /// Records a delivery that hides its message, for the fairness between tenants.
-    pub(super) fn delivered(&mut self, payload: &Payload) {
+    pub(super) fn record_delivery(&mut self, payload: &MessagePayload) {
         if let DeliveryOrder::Standard(ready) = self {
-            ready.delivered(payload);
+            ready.record_delivery(payload);
         }
     }
 
@@ -96,13 +96,13 @@ impl DeliveryOrder {
     /// that consumers hold.
     pub(super) fn pick(
         &self,
-        passed_over: &[String],
+        skipped_groups: &[String],
         max: usize,
         in_flight: usize,
         is_ready: impl Fn(u64) -> bool,
     ) -> Vec<u64> {
         match self {
-            DeliveryOrder::Standard(ready) => ready.pick(passed_over, max, in_flight),
+            DeliveryOrder::Standard(ready) => ready.pick(skipped_groups, max, in_flight),
             DeliveryOrder::Fifo(groups) => groups.pick(max, is_ready),
         }
     }

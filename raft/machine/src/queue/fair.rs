@@ -19,32 +19,32 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 use std::sync::Arc;
 
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::sequences::{self, Sequences};
+use super::sequences::{self, SequenceSet};
 use super::view::MessageCounts;
 use crate::base::message::MessageState;
-use crate::base::payload::Payload;
+use crate::base::payload::MessagePayload;
 
 /// A tenant is noisy if its share exceeds one divided by this number.
-const SHARE: usize = 10;
+const NOISY_SHARE_DIVISOR: usize = 10;
 /// Fewer messages in flight than this never make a tenant noisy.
 const IN_FLIGHT_MIN: usize = 2;
 /// The number of recent deliveries that count towards a tenant's share.
-const DELIVERIES: usize = 100;
+const RECENT_DELIVERIES: usize = 100;
 
 /// The ready messages of a standard queue.
 #[derive(Default)]
-pub(super) struct Ready {
+pub(super) struct FairOrder {
     /// The ready messages that have no message group.
-    alone: Sequences,
+    ungrouped: SequenceSet,
     /// The messages that have a group. The first such message allocates this.
     tenants: Option<Box<Tenants>>,
 }
 
-impl Ready {
+impl FairOrder {
     pub(super) fn len(&self) -> usize {
-        self.alone.len() + self.tenants.as_ref().map_or(0, |tenants| tenants.ready())
+        self.ungrouped.len() + self.tenants.as_ref().map_or(0, |tenants| tenants.ready())
     }
 
     /// Counts the tenants that have messages.
@@ -53,34 +53,34 @@ impl Ready {
     }
 
     /// Adds a message that is new, or back from the outbox.
-    pub(super) fn arrived(&mut self, payload: &Payload, sequence: u64, state: MessageState) {
+    pub(super) fn insert(&mut self, payload: &MessagePayload, sequence: u64, state: MessageState) {
         if !payload.group().is_empty() {
             let tenants = self.tenants.get_or_insert_default();
-            tenants.arrived(payload.group(), sequence, state);
+            tenants.insert(payload.group(), sequence, state);
         } else if state == MessageState::Ready {
-            self.alone.insert(sequence);
+            self.ungrouped.insert(sequence);
         }
     }
 
     /// Adds a range of ready messages that have no group.
-    pub(super) fn arrived_alone(&mut self, sequences: Range<u64>) {
-        self.alone.insert_all(sequences);
+    pub(super) fn insert_ungrouped(&mut self, sequences: Range<u64>) {
+        self.ungrouped.insert_all(sequences);
     }
 
-    pub(super) fn left(&mut self, payload: &Payload, sequence: u64, state: MessageState) {
+    pub(super) fn remove(&mut self, payload: &MessagePayload, sequence: u64, state: MessageState) {
         match &mut self.tenants {
             Some(tenants) if !payload.group().is_empty() => {
-                tenants.left(payload.group(), sequence, state)
+                tenants.remove(payload.group(), sequence, state)
             }
             _ => {
-                self.alone.remove(sequence);
+                self.ungrouped.remove(sequence);
             }
         }
     }
 
-    pub(super) fn moved(
+    pub(super) fn change_state(
         &mut self,
-        payload: &Payload,
+        payload: &MessagePayload,
         sequence: u64,
         from: MessageState,
         to: MessageState,
@@ -88,39 +88,39 @@ impl Ready {
         if let Some(tenants) = &mut self.tenants
             && !payload.group().is_empty()
         {
-            tenants.moved(payload.group(), sequence, from, to);
+            tenants.change_state(payload.group(), sequence, from, to);
             return;
         }
         if to == MessageState::Ready {
-            self.alone.insert(sequence);
+            self.ungrouped.insert(sequence);
         } else {
-            self.alone.remove(sequence);
+            self.ungrouped.remove(sequence);
         }
     }
 
     /// Counts a delivery towards its tenant's recent share.
-    pub(super) fn delivered(&mut self, payload: &Payload) {
+    pub(super) fn record_delivery(&mut self, payload: &MessagePayload) {
         if let Some(tenants) = &mut self.tenants {
             tenants.recent.push(payload.group());
         }
     }
 
     /// Returns whether any message is ready outside the tenants in `skipped_groups`.
-    pub(super) fn has_except(&self, passed_over: &[String]) -> bool {
+    pub(super) fn has_except(&self, skipped_groups: &[String]) -> bool {
         let tenants = self.tenants.as_ref();
-        !self.alone.is_empty()
-            || tenants.is_some_and(|tenants| tenants.by_age(passed_over).next().is_some())
+        !self.ungrouped.is_empty()
+            || tenants.is_some_and(|tenants| tenants.by_age(skipped_groups).next().is_some())
     }
 
     /// Returns the messages that a receive would get now, in order, except those of
     /// `skipped_groups`. `in_flight` counts the messages that consumers hold.
-    pub(super) fn pick(&self, passed_over: &[String], max: usize, in_flight: usize) -> Vec<u64> {
+    pub(super) fn pick(&self, skipped_groups: &[String], max: usize, in_flight: usize) -> Vec<u64> {
         let Some(tenants) = &self.tenants else {
-            return self.alone.iter().take(max).collect();
+            return self.ungrouped.iter().take(max).collect();
         };
-        let mut contenders = vec![Contender::new(&self.alone, None)];
+        let mut contenders = vec![Contender::new(&self.ungrouped, None)];
         let mut quiet = 0;
-        for (ready, usage) in tenants.by_age(passed_over) {
+        for (ready, usage) in tenants.by_age(skipped_groups) {
             // No later tenant can win. At each of the `max` choices, one of these quiet tenants
             // still has its older first message.
             if quiet == max {
@@ -132,7 +132,7 @@ impl Ready {
         let chosen = (in_flight..in_flight + max).map_while(|in_flight| {
             let with_messages = contenders.iter_mut().filter(|contender| contender.next.is_some());
             let first = with_messages.min_by_key(|contender| contender.rank(in_flight));
-            first.and_then(Contender::give)
+            first.and_then(Contender::take_next)
         });
         chosen.collect()
     }
@@ -151,7 +151,7 @@ impl Ready {
             let Some(tenant) = tenants.by_name.get(name) else {
                 continue;
             };
-            let usage = Usage { in_flight: tenant.in_flight, recent: *recent };
+            let usage = TenantUsage { in_flight: tenant.in_flight, recent: *recent };
             if usage.is_noisy(in_flight) {
                 names.push(name.to_string());
                 counts.visible += tenant.ready.len() as u64;
@@ -163,12 +163,12 @@ impl Ready {
     }
 
     /// Returns the tenants of the last deliveries, to be saved in the meta row.
-    pub(super) fn recent(&self) -> Vec<String> {
+    pub(super) fn recent_tenants(&self) -> Vec<String> {
         self.tenants.as_ref().map_or_else(Vec::new, |tenants| tenants.recent.names())
     }
 
     /// Restores the result of `recent_tenants`.
-    pub(super) fn load_recent(&mut self, names: &[String]) {
+    pub(super) fn load_recent_tenants(&mut self, names: &[String]) {
         if !names.is_empty() {
             let recent = &mut self.tenants.get_or_insert_default().recent;
             names.iter().for_each(|name| recent.push(name));
@@ -181,11 +181,11 @@ impl Ready {
 struct Contender<'a> {
     next: Option<u64>,
     later: sequences::Iter<'a>,
-    usage: Option<Usage>,
+    usage: Option<TenantUsage>,
 }
 
 impl<'a> Contender<'a> {
-    fn new(ready: &'a Sequences, usage: Option<Usage>) -> Contender<'a> {
+    fn new(ready: &'a SequenceSet, usage: Option<TenantUsage>) -> Contender<'a> {
         let mut later = ready.iter();
         Contender { next: later.next(), later, usage }
     }
@@ -201,7 +201,7 @@ impl<'a> Contender<'a> {
     }
 
     /// Takes the next message, and counts it as delivered for the rest of this receive.
-    fn give(&mut self) -> Option<u64> {
+    fn take_next(&mut self) -> Option<u64> {
         if let Some(usage) = &mut self.usage {
             usage.in_flight += 1;
             usage.recent += 1;
@@ -218,30 +218,31 @@ pub(super) struct Tenants {
     heads: BTreeMap<u64, Arc<str>>,
     /// The number of ready messages of all tenants.
     ready: usize,
-    pub(super) recent: Recent,
+    pub(super) recent: RecentDeliveries,
 }
 
 #[derive(Default)]
 struct Tenant {
-    ready: Sequences,
+    ready: SequenceSet,
     in_flight: usize,
     delayed: usize,
 }
 
 /// How much of the consumers' capacity a tenant uses.
 #[derive(Clone, Copy)]
-pub(super) struct Usage {
+pub(super) struct TenantUsage {
     pub(super) in_flight: usize,
     /// The tenant's number of recent deliveries.
     pub(super) recent: usize,
 }
 
-impl Usage {
+impl TenantUsage {
     /// Returns whether the tenant is noisy. `in_flight` counts the messages of all tenants.
     fn is_noisy(self, in_flight: usize) -> bool {
-        let holds_much = self.in_flight >= IN_FLIGHT_MIN && self.in_flight * SHARE > in_flight;
-        let got_much = self.recent * SHARE > DELIVERIES;
-        self.recent > 0 && (holds_much || got_much) && !planted(Bug::NoiseUnheard)
+        let holds_much =
+            self.in_flight >= IN_FLIGHT_MIN && self.in_flight * NOISY_SHARE_DIVISOR > in_flight;
+        let got_much = self.recent * NOISY_SHARE_DIVISOR > RECENT_DELIVERIES;
+        self.recent > 0 && (holds_much || got_much) && !planted(PlantedBug::NoiseUnheard)
     }
 }
 
@@ -254,26 +255,27 @@ impl Tenants {
     /// in `skipped_groups` are left out.
     pub(super) fn by_age(
         &self,
-        passed_over: &[String],
-    ) -> impl Iterator<Item = (&Sequences, Usage)> {
+        skipped_groups: &[String],
+    ) -> impl Iterator<Item = (&SequenceSet, TenantUsage)> {
         let names = self.heads.values();
-        let names = names.filter(|name| !passed_over.iter().any(|passed| **passed == ***name));
+        let names = names.filter(|name| !skipped_groups.iter().any(|passed| **passed == ***name));
         names.map(|name| {
             let tenant = self.by_name.get(name).expect("a tenant at the head has messages");
-            let usage = Usage { in_flight: tenant.in_flight, recent: self.recent.count(name) };
+            let usage =
+                TenantUsage { in_flight: tenant.in_flight, recent: self.recent.count(name) };
             (&tenant.ready, usage)
         })
     }
 
-    pub(super) fn arrived(&mut self, name: &str, sequence: u64, state: MessageState) {
+    pub(super) fn insert(&mut self, name: &str, sequence: u64, state: MessageState) {
         self.change(name, |tenant| tenant.put(sequence, state));
     }
 
-    pub(super) fn left(&mut self, name: &str, sequence: u64, state: MessageState) {
+    pub(super) fn remove(&mut self, name: &str, sequence: u64, state: MessageState) {
         self.change(name, |tenant| tenant.take(sequence, state));
     }
 
-    pub(super) fn moved(
+    pub(super) fn change_state(
         &mut self,
         name: &str,
         sequence: u64,
@@ -337,14 +339,14 @@ impl Tenant {
 
 /// The tenants of the last deliveries.
 #[derive(Default)]
-pub(super) struct Recent {
+pub(super) struct RecentDeliveries {
     /// Oldest first; `None` for a message without a group. Leading `None`s are dropped, so equal
     /// states give equal, small rows.
     deliveries: VecDeque<Option<Arc<str>>>,
     counts: BTreeMap<Arc<str>, usize>,
 }
 
-impl Recent {
+impl RecentDeliveries {
     /// Counts a tenant's recent deliveries.
     pub(super) fn count(&self, name: &str) -> usize {
         self.counts.get(name).copied().unwrap_or_default()
@@ -360,7 +362,7 @@ impl Recent {
             *self.counts.entry(name.clone()).or_default() += 1;
         }
         self.deliveries.push_back(delivery);
-        if self.deliveries.len() > DELIVERIES {
+        if self.deliveries.len() > RECENT_DELIVERIES {
             self.forget_oldest();
         }
         while self.deliveries.front().is_some_and(Option::is_none) {

@@ -8,14 +8,14 @@ use raft_types::Millis;
 use super::Queue;
 use super::delivery_order::DeliveryOrder;
 use super::view::MessageCounts;
-use crate::base::message::{Message, MessageState};
+use crate::base::message::{MessageState, QueuedMessage};
 
 /// The most messages that one search examines. Beyond it the statistics are approximate.
 const EXAMINED_MAX: usize = 1_000;
 
 /// A partition's statistics about its message groups.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct GroupStats {
+pub struct MessageGroupStats {
     /// The number of FIFO groups with messages in flight, or of a standard queue's noisy groups.
     pub busy: u64,
     /// The messages of noisy groups.
@@ -34,8 +34,8 @@ impl Queue {
     }
 
     /// Returns the statistics at `now`, or `None` for a standard queue that has seen no groups.
-    pub fn group_stats(&self, now: Millis) -> Option<GroupStats> {
-        let (now, mut stats) = (self.clock.clamp(now), GroupStats::default());
+    pub fn group_stats(&self, now: Millis) -> Option<MessageGroupStats> {
+        let (now, mut stats) = (self.clock.clamp(now), MessageGroupStats::default());
         let ready = match &self.backlog.order {
             DeliveryOrder::Standard(ready) => ready,
             DeliveryOrder::Fifo(groups) => {
@@ -44,7 +44,7 @@ impl Queue {
             }
         };
         let (names, mut noisy) = ready.noisy(self.backlog.in_flight())?;
-        let is_noisy = |m: &Message| names.iter().any(|name| name == m.payload().group());
+        let is_noisy = |m: &QueuedMessage| names.iter().any(|name| name == m.payload().group());
         for (_, message) in self.due(now).take(EXAMINED_MAX).filter(|(_, m)| is_noisy(m)) {
             match message.state() {
                 MessageState::InFlight(_) => noisy.in_flight -= 1,

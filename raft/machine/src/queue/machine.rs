@@ -11,14 +11,14 @@ use prost::Message as _;
 use raft_types::Millis;
 
 use super::Queue;
-use crate::base::garbage::Garbage;
-use crate::base::payload::Stored;
-use crate::command::Batch;
+use crate::base::garbage::RemovedData;
+use crate::base::payload::StoredPayload;
+use crate::command::CommandBatch;
 use crate::command::queue::{QueueCommand, QueueOp};
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::{
-    DeferredRows, Delta, LogPolicy, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip,
-    StateMachine, Wake, WindowStats,
+    DeferredRows, Delta, LogPolicy, MachineKind, MachineReply, ParkedMessages, RecoverySkip,
+    ScanCursor, StateMachine, StateRow, WindowStats, WorkerWake,
 };
 
 impl StateMachine for Queue {
@@ -38,15 +38,15 @@ impl StateMachine for Queue {
         }
     }
 
-    fn level(&self) -> Level {
+    fn level(&self) -> FeatureLevel {
         self.level
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         let left_before = self.outbox_count();
         let replies = self.apply_batch(batch);
         if self.outbox_count() > left_before {
-            self.wakes.insert(Wake::Outbox);
+            self.wakes.insert(WorkerWake::Outbox);
         }
         replies
     }
@@ -97,7 +97,7 @@ impl StateMachine for Queue {
     ///
     /// A damaged survivor has placeholders for the lost messages that other rows refer to. They
     /// are removed here, before the new epoch can deliver them.
-    fn skip_numbers(&mut self, skip: Skip) {
+    fn skip_numbers(&mut self, skip: RecoverySkip) {
         self.next_sequence += skip.numbers();
         self.backlog.outbox.skip(skip.numbers());
         let lost = self.backlog.iter().filter(|(_, it)| it.payload().is_known_placeholder());
@@ -106,11 +106,11 @@ impl StateMachine for Queue {
         }
     }
 
-    fn cut(&mut self) -> (Delta, DeferredRows) {
-        self.cut_rest()
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
+        self.take_final_delta()
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<StateRow> {
         self.all_rows()
     }
 
@@ -118,11 +118,11 @@ impl StateMachine for Queue {
         self.cursor()
     }
 
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
         self.read_rows(cursor, bytes_max)
     }
 
-    fn remembered(&self) -> WindowStats {
+    fn reply_cache_stats(&self) -> WindowStats {
         self.invocations.stats()
     }
 
@@ -130,19 +130,19 @@ impl StateMachine for Queue {
         self.messages_to_park(now)
     }
 
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
+    fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
         std::mem::take(&mut self.wakes)
     }
 
-    fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
-        self.cut_portion(rows_max)
+    fn take_partial_delta(&mut self, rows_max: usize) -> Option<Delta> {
+        self.take_delta_portion(rows_max)
     }
 
-    fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
-        self.release_payloads(stored, front);
+    fn evict_payloads(&mut self, stored: Vec<(u64, StoredPayload)>, front: u64) {
+        self.evict_payloads(stored, front);
     }
 
-    fn take_garbage(&mut self) -> Option<Garbage> {
+    fn take_garbage(&mut self) -> Option<RemovedData> {
         let garbage = std::mem::take(&mut self.garbage);
         (!garbage.is_empty()).then_some(garbage)
     }
@@ -161,7 +161,7 @@ mod tests {
     use super::super::testing::{apply, queue, receive, send};
     use super::*;
     use crate::base::skip::STEP;
-    use crate::command::queue::{Delete, QueueOp};
+    use crate::command::queue::{DeleteMessages, QueueOp};
     use raft_types::GroupId;
 
     #[test]
@@ -169,13 +169,13 @@ mod tests {
         let [mut lost, mut survivor] = [(); 2].map(|()| queue(60_000));
         send(&mut lost, 1_000, 1);
         let receipts = Vec::from_iter(receive(&mut lost, 1_000, 1, 0)[0].receipt);
-        survivor.skip_numbers(Skip::ONCE);
+        survivor.skip_numbers(RecoverySkip::ONCE);
         send(&mut survivor, 1_000, 1);
         receive(&mut survivor, 1_000, 1, 0);
-        apply(&mut survivor, 1_000, QueueOp::Delete(Delete { receipts }));
+        apply(&mut survivor, 1_000, QueueOp::Delete(DeleteMessages { receipts }));
         assert_eq!(survivor.backlog.len(), 1, "an old receipt deleted a new message");
         assert!(survivor.messages_to_park(survivor.now()).is_some());
-        survivor.backlog.depart(STEP + 1, GroupId(2), 0);
+        survivor.backlog.move_to_outbox(STEP + 1, GroupId(2), 0);
         assert!(survivor.messages_to_park(survivor.now()).is_none());
         assert_eq!(survivor.outbox(1, 1).0[0].number, STEP + 1);
     }

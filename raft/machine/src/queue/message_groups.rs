@@ -8,16 +8,16 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use crate::base::message::{MessageState, Turn};
+use crate::base::message::{DeliveryTurn, MessageState};
 
 /// All message groups that have messages.
 #[derive(Default)]
 pub(super) struct MessageGroups {
     by_name: BTreeMap<Arc<str>, MessageGroup>,
     /// The open groups, keyed by the turn and sequence of their first message.
-    ready: BTreeMap<(Turn, u64), Arc<str>>,
+    ready: BTreeMap<(DeliveryTurn, u64), Arc<str>>,
     /// The number of groups that have a message in flight.
     pub(super) in_flight: usize,
 }
@@ -28,7 +28,7 @@ pub(super) struct MessageGroup {
     members: VecDeque<u64>,
     in_flight: usize,
     /// The group's key in `MessageGroups::ready`, while the group is open.
-    ready: Option<(Turn, u64)>,
+    ready: Option<(DeliveryTurn, u64)>,
 }
 
 impl MessageGroup {
@@ -62,12 +62,12 @@ impl MessageGroups {
     }
 
     /// Adds a message that is new, or back from the outbox. `turn` looks up a ready message's turn.
-    pub(super) fn arrived(
+    pub(super) fn insert(
         &mut self,
         name: &str,
         sequence: u64,
         state: MessageState,
-        turn: impl Fn(u64) -> Option<Turn>,
+        turn: impl Fn(u64) -> Option<DeliveryTurn>,
     ) {
         if !self.by_name.contains_key(name) {
             self.by_name.insert(name.into(), MessageGroup::default());
@@ -80,12 +80,12 @@ impl MessageGroups {
     }
 
     /// Removes a message. `turn` looks up a ready message's turn.
-    pub(super) fn left(
+    pub(super) fn remove(
         &mut self,
         name: &str,
         sequence: u64,
         state: MessageState,
-        turn: impl Fn(u64) -> Option<Turn>,
+        turn: impl Fn(u64) -> Option<DeliveryTurn>,
     ) {
         self.change(name, turn, |group| {
             if let Ok(position) = group.members.binary_search(&sequence) {
@@ -96,12 +96,12 @@ impl MessageGroups {
     }
 
     /// Records that a message changed its state or turn. `turn` looks up a ready message's turn.
-    pub(super) fn moved(
+    pub(super) fn change_state(
         &mut self,
         name: &str,
         from: MessageState,
         to: MessageState,
-        turn: impl Fn(u64) -> Option<Turn>,
+        turn: impl Fn(u64) -> Option<DeliveryTurn>,
     ) {
         self.change(name, turn, |group| {
             group.in_flight += usize::from(matches!(to, MessageState::InFlight(_)));
@@ -119,9 +119,10 @@ impl MessageGroups {
             }
             let group = self.by_name.get(name).expect("a ready group has messages");
 
-            let within_reach = |sequence: &u64| is_ready(*sequence) || planted(Bug::GroupUnlocked);
-            let reach = group.members().take_while(within_reach);
-            let ready = reach.filter(|sequence| is_ready(*sequence));
+            let is_unblocked =
+                |sequence: &u64| is_ready(*sequence) || planted(PlantedBug::GroupUnlocked);
+            let unblocked = group.members().take_while(is_unblocked);
+            let ready = unblocked.filter(|sequence| is_ready(*sequence));
             picked.extend(ready.take(max - picked.len()));
         }
         picked
@@ -131,7 +132,7 @@ impl MessageGroups {
     fn change(
         &mut self,
         name: &str,
-        turn: impl Fn(u64) -> Option<Turn>,
+        turn: impl Fn(u64) -> Option<DeliveryTurn>,
         change: impl FnOnce(&mut MessageGroup),
     ) {
         let group = self.by_name.get_mut(name).expect("the group of a message is known");
@@ -139,8 +140,8 @@ impl MessageGroups {
         self.in_flight -= usize::from(group.in_flight > 0);
         change(group);
         self.in_flight += usize::from(group.in_flight > 0);
-        let key = |sequence: u64| Some((turn(sequence)?.or_of(sequence), sequence));
-        group.ready = match planted(Bug::GroupUnlocked) {
+        let key = |sequence: u64| Some((turn(sequence)?.or_of_sequence(sequence), sequence));
+        group.ready = match planted(PlantedBug::GroupUnlocked) {
             true => group.members().find_map(key),
             false => group.members().next().and_then(key),
         };
@@ -164,7 +165,7 @@ impl MessageGroups {
 ///
 /// The hash must never change, because one partition holds a group's order, lock and deduplication
 /// ids.
-pub fn share(group: &str, partitions: usize) -> usize {
+pub fn partition_of_group(group: &str, partitions: usize) -> usize {
     let hash = crc32c::crc32c(group.as_bytes()) as usize;
     hash.checked_rem(partitions).unwrap_or_default()
 }
@@ -178,7 +179,7 @@ mod tests {
         for partitions in [2, 3, 4, 7, 16] {
             let mut counts = vec![0; partitions];
             for number in 0..10_000 {
-                counts[share(&format!("customer-{number}"), partitions)] += 1;
+                counts[partition_of_group(&format!("customer-{number}"), partitions)] += 1;
             }
             let even = 10_000 / partitions;
             let near = |count: &usize| (even * 9 / 10..=even * 11 / 10).contains(count);

@@ -12,10 +12,10 @@ use std::sync::Arc;
 use prost::Message as _;
 use raft_types::DiskFile;
 
-use super::pages::Pages;
-use crate::base::chunk::Bits;
-use crate::base::message::{Message, MessageState};
-use crate::base::payload::Payload;
+use super::pages::PagedMap;
+use crate::base::chunk::BitSet;
+use crate::base::message::{MessageState, QueuedMessage};
+use crate::base::payload::MessagePayload;
 use crate::base::summary::ChunkSummary;
 
 /// The most messages that are summarised together.
@@ -26,8 +26,8 @@ const INDEXED_BYTES: u64 = 1;
 const GROUPED_BYTES: u64 = 16;
 
 /// A map from sequences to messages, each of which is hot or cold.
-pub(super) struct Messages {
-    hot: Pages<Message>,
+pub(super) struct MessageMap {
+    hot: PagedMap<QueuedMessage>,
     /// Chunks by their last sequence. They do not overlap, and each has at least one cold message.
     cold: BTreeMap<u64, Box<ColdChunk>>,
     cold_len: usize,
@@ -39,13 +39,13 @@ struct ColdChunk {
     file: Arc<dyn DiskFile>,
     summary: ChunkSummary,
     /// The indexes of the cold entries, and their number.
-    cold: Bits,
+    cold: BitSet,
     len: usize,
 }
 
-impl Messages {
-    pub(super) fn new() -> Messages {
-        Messages { hot: Pages::new(), cold: BTreeMap::new(), cold_len: 0, cold_bytes: 0 }
+impl MessageMap {
+    pub(super) fn new() -> MessageMap {
+        MessageMap { hot: PagedMap::new(), cold: BTreeMap::new(), cold_len: 0, cold_bytes: 0 }
     }
 
     pub(super) fn len(&self) -> usize {
@@ -58,21 +58,21 @@ impl Messages {
     }
 
     #[inline]
-    pub(super) fn get(&self, sequence: u64) -> Option<Cow<'_, Message>> {
+    pub(super) fn get(&self, sequence: u64) -> Option<Cow<'_, QueuedMessage>> {
         match self.hot.get(sequence) {
             Some(message) => Some(Cow::Borrowed(message)),
             None => self.get_cold(sequence).map(Cow::Owned),
         }
     }
 
-    fn get_cold(&self, sequence: u64) -> Option<Message> {
+    fn get_cold(&self, sequence: u64) -> Option<QueuedMessage> {
         let (_, chunk) = self.cold.range(sequence..).next()?;
         let index = chunk.index(sequence)?;
-        chunk.cold.has(index).then(|| chunk.message(index))
+        chunk.cold.contains(index).then(|| chunk.message(index))
     }
 
     /// Makes the message hot, so that the caller can change it.
-    pub(super) fn get_mut(&mut self, sequence: u64) -> Option<&mut Message> {
+    pub(super) fn get_mut(&mut self, sequence: u64) -> Option<&mut QueuedMessage> {
         if self.cold_len > 0
             && let Some(message) = self.remove_cold(sequence)
         {
@@ -82,7 +82,7 @@ impl Messages {
     }
 
     /// Adds a message. Its sequence must be higher than all earlier ones.
-    pub(super) fn insert(&mut self, sequence: u64, message: Message) {
+    pub(super) fn insert(&mut self, sequence: u64, message: QueuedMessage) {
         self.hot.insert(sequence, message);
     }
 
@@ -92,7 +92,7 @@ impl Messages {
         &mut self,
         file: Arc<dyn DiskFile>,
         summary: ChunkSummary,
-        cold: Bits,
+        cold: BitSet,
     ) {
         let chunk = ColdChunk { file, summary, len: cold.count() as usize, cold };
         self.cold_len += chunk.len;
@@ -101,15 +101,15 @@ impl Messages {
         assert!(before.is_none(), "two summaries overlap");
     }
 
-    pub(super) fn remove(&mut self, sequence: u64) -> Option<Message> {
+    pub(super) fn remove(&mut self, sequence: u64) -> Option<QueuedMessage> {
         self.hot.remove(sequence).or_else(|| self.remove_cold(sequence))
     }
 
-    fn remove_cold(&mut self, sequence: u64) -> Option<Message> {
+    fn remove_cold(&mut self, sequence: u64) -> Option<QueuedMessage> {
         let (&last, chunk) = self.cold.range_mut(sequence..).next()?;
-        let index = chunk.index(sequence).filter(|index| chunk.cold.has(*index))?;
+        let index = chunk.index(sequence).filter(|index| chunk.cold.contains(*index))?;
         let message = chunk.message(index);
-        chunk.cold.put(index, false);
+        chunk.cold.set(index, false);
         chunk.len -= 1;
         self.cold_len -= 1;
         if chunk.len == 0 {
@@ -120,9 +120,9 @@ impl Messages {
     }
 
     /// Makes a message cold if it qualifies. If that needs a new summary, later messages join it.
-    pub(super) fn freeze(&mut self, sequence: u64) {
+    pub(super) fn make_cold(&mut self, sequence: u64) {
         let message = self.hot.get(sequence).filter(|message| message.is_pristine());
-        let Some(Payload::OnDisk(stored)) = message.map(Message::payload) else {
+        let Some(MessagePayload::OnDisk(stored)) = message.map(QueuedMessage::payload) else {
             return;
         };
         let chunk = match self.cold.range_mut(sequence..).next() {
@@ -136,7 +136,7 @@ impl Messages {
             && Arc::ptr_eq(&chunk.file, &stored.file)
             && chunk.summary.stored(index, &chunk.file).at == stored.at
         {
-            chunk.cold.put(index, true);
+            chunk.cold.set(index, true);
             chunk.len += 1;
             self.cold_len += 1;
             self.hot.remove(sequence);
@@ -149,21 +149,21 @@ impl Messages {
         for sequence in &all {
             self.get_mut(*sequence);
         }
-        all.into_iter().for_each(|sequence| self.freeze(sequence));
+        all.into_iter().for_each(|sequence| self.make_cold(sequence));
     }
 
     /// Summarises messages from `first` on, while they are in `file` and before `end`. Delayed ones
     /// get an entry too, so that they can become cold later.
     fn summarise(&mut self, file: Arc<dyn DiskFile>, first: u64, end: u64) {
-        let (mut entries, mut cold) = (Vec::new(), Bits::default());
+        let (mut entries, mut cold) = (Vec::new(), BitSet::default());
         for (sequence, message) in self.hot.iter_from(first).take(CHUNK_MAX) {
-            let Payload::OnDisk(stored) = message.payload() else {
+            let MessagePayload::OnDisk(stored) = message.payload() else {
                 break;
             };
             if sequence >= end || !Arc::ptr_eq(&stored.file, &file) {
                 break;
             }
-            cold.put(entries.len() as u64, message.is_pristine());
+            cold.set(entries.len() as u64, message.is_pristine());
             let numbers = [sequence, stored.sent.0, stored.at.into(), stored.length.into()];
             entries.push((numbers, message.payload().group()));
         }
@@ -175,10 +175,13 @@ impl Messages {
     }
 
     /// Merges the hot and cold messages from `first` on, in sequence order.
-    pub(super) fn iter_from(&self, first: u64) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
+    pub(super) fn iter_from(
+        &self,
+        first: u64,
+    ) -> impl Iterator<Item = (u64, Cow<'_, QueuedMessage>)> {
         let cold = self.cold.range(first..).flat_map(move |(_, chunk)| {
-            let indexes = chunk.summary.before(first)..chunk.summary.count();
-            let indexes = indexes.filter(|index| chunk.cold.has(*index));
+            let indexes = chunk.summary.count_before(first)..chunk.summary.count();
+            let indexes = indexes.filter(|index| chunk.cold.contains(*index));
             indexes.map(move |index| (chunk.summary.sequence(index), chunk, index))
         });
         let (mut hot, mut cold) = (self.hot.iter_from(first).peekable(), cold.peekable());
@@ -200,13 +203,13 @@ impl ColdChunk {
 
     /// Finds a sequence's index in the summary. The sequence must not exceed the last one.
     fn index(&self, sequence: u64) -> Option<u64> {
-        let index = self.summary.before(sequence);
+        let index = self.summary.count_before(sequence);
         (self.summary.sequence(index) == sequence).then_some(index)
     }
 
-    fn message(&self, index: u64) -> Message {
+    fn message(&self, index: u64) -> QueuedMessage {
         let stored = self.summary.stored(index, &self.file);
-        Message::new(Payload::OnDisk(stored), MessageState::Ready)
+        QueuedMessage::new(MessagePayload::OnDisk(stored), MessageState::Ready)
     }
 
     fn memory_bytes(&self) -> u64 {

@@ -57,19 +57,19 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use crate::base::clock::Clock;
+use crate::base::clock::MachineClock;
 use crate::base::dedup::{self, Deduplication};
-use crate::base::garbage::Garbage;
+use crate::base::garbage::RemovedData;
 use crate::base::idempotency;
 use crate::base::inbox::Inbox;
-use crate::base::window::Window;
-use crate::command::Batch;
+use crate::base::window::ExpiringWindow;
+use crate::command::CommandBatch;
 use crate::command::queue::{
-    Configure, Delivered, Fence, Outcomes, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
-    SetLevel,
+    ConfigureQueue, DeliveredMessage, DeliveryReceipt, FenceSend, QueueAnswer, QueueCommand,
+    QueueOp, QueueOutcomes, QueueReply, SetLevel,
 };
-use crate::feature_level::Level;
-use crate::{Reply, Wake};
+use crate::feature_level::FeatureLevel;
+use crate::{MachineReply, WorkerWake};
 
 mod ages;
 mod attempts;
@@ -100,50 +100,50 @@ mod testing;
 mod timers;
 mod view;
 
-pub use group_stats::GroupStats;
-pub use message_groups::share;
-pub use moves::Progress;
-pub use outbox::{OutboxEntry, Redriven};
-pub use peek::{GroupLock, Listed};
-pub use receive::{LEAVING_MAX, Unread};
+pub use group_stats::MessageGroupStats;
+pub use message_groups::partition_of_group;
+pub use moves::MoveProgress;
+pub use outbox::{OutboxEntry, RedriveChanges};
+pub use peek::{GroupLock, ListedMessage};
+pub use receive::{LEAVING_MAX, PendingDeliveries};
 pub use retention::EXPIRED_MAX;
 pub use timers::DUE_MAX;
-pub use view::{MessageCounts, QueueStats, Totals};
+pub use view::{MessageCounts, QueueReplicaTotals, QueueStats};
 
-use attempts::Attempts;
+use attempts::ReceiveAttempts;
 use backlog::Backlog;
 use cached_reply::CachedReply;
-use moves::Moves;
+use moves::MoveState;
 use redelay::Redelay;
 
 /// The state of a queue partition.
 pub struct Queue {
-    clock: Clock,
-    level: Level,
-    settings: Settings,
+    clock: MachineClock,
+    level: FeatureLevel,
+    settings: QueueMachineSettings,
     next_sequence: u64,
     last_purge: Option<Millis>,
     /// Messages sent by this time expired under an earlier retention, and stay expired.
-    gone_until: Option<Millis>,
+    saved_cutoff: Option<Millis>,
     /// When expiry last ran under the current settings. It is not saved, because each batch sets it
     /// before use.
-    judged_at: Millis,
+    expiry_checked_at: Millis,
     /// A change of the queue's delay that has not yet reached all delayed messages.
     redelay: Option<Redelay>,
     backlog: Backlog,
     deduplication: Deduplication,
-    attempts: Attempts,
-    invocations: Window<CachedReply>,
+    attempts: ReceiveAttempts,
+    invocations: ExpiringWindow<CachedReply>,
     inbox: Inbox,
-    moves: Moves,
-    since_cut: rows::SinceCut,
-    totals: Totals,
+    moves: MoveState,
+    since_delta: rows::SinceDelta,
+    totals: QueueReplicaTotals,
     /// Counts timer work since this replica opened. It is not part of the replicated state.
     timers_handled: u64,
     /// Purged data that waits for `take_garbage`, because freeing it here would delay the batch.
-    garbage: Garbage,
+    garbage: RemovedData,
     /// The background workers to wake, until `take_wakes` collects them.
-    wakes: BTreeSet<Wake>,
+    wakes: BTreeSet<WorkerWake>,
 }
 
 /// The time and random seed of a batch. All its commands share them, on every replica.
@@ -157,94 +157,94 @@ impl Queue {
     /// Creates an empty partition. It is a standard queue until it is configured.
     pub(crate) fn new() -> Queue {
         Queue {
-            clock: Clock::default(),
-            level: Level::FIRST,
-            settings: Settings::default(),
+            clock: MachineClock::default(),
+            level: FeatureLevel::FIRST,
+            settings: QueueMachineSettings::default(),
             next_sequence: 1,
             last_purge: None,
-            gone_until: None,
-            judged_at: Millis::default(),
+            saved_cutoff: None,
+            expiry_checked_at: Millis::default(),
             redelay: None,
             backlog: Backlog::new(false),
             deduplication: Deduplication::empty(),
-            attempts: Attempts::empty(),
-            invocations: Window::new(idempotency::LIMITS),
+            attempts: ReceiveAttempts::empty(),
+            invocations: ExpiringWindow::new(idempotency::LIMITS),
             inbox: Inbox::default(),
-            moves: Moves::default(),
-            since_cut: rows::SinceCut::default(),
-            totals: Totals::default(),
+            moves: MoveState::default(),
+            since_delta: rows::SinceDelta::default(),
+            totals: QueueReplicaTotals::default(),
             timers_handled: 0,
-            garbage: Garbage::default(),
+            garbage: RemovedData::default(),
             wakes: BTreeSet::new(),
         }
     }
 
-    fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
-        self.judged_at = self.clock.now();
+    fn apply_batch(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
+        self.expiry_checked_at = self.clock.now();
         let now = self.clock.advance(batch.now_ms);
         self.timers_handled += u64::from(self.windows_expire_at().is_some_and(|at| at <= now));
         self.invocations.expire(now);
         self.deduplication.expire(now);
         self.attempts.expire(now);
         self.end_timers(now);
-        self.redelay_more(now);
+        self.continue_redelay(now);
         if !self.begins_with_newer_settings(now, batch) {
             self.drop_expired(now);
-            self.judged_at = now;
+            self.expiry_checked_at = now;
         }
         let context = ApplyContext { now, seed: batch.seed };
         let commands = batch.commands.iter();
         commands.map(|command| self.reply(context, command)).collect()
     }
 
-    fn reply(&mut self, context: ApplyContext, command: &Bytes) -> Reply {
+    fn reply(&mut self, context: ApplyContext, command: &Bytes) -> MachineReply {
         match QueueCommand::decode(command.clone()) {
             Ok(QueueCommand { op: Some(QueueOp::Describe(describe)), .. }) => {
                 self.describe(&describe)
             }
             Ok(QueueCommand { invocation, op: Some(op) }) => {
-                let answer = self.once(context, &invocation, op);
+                let answer = self.apply_once(context, &invocation, op);
                 match self.complete(answer) {
-                    Ok(answer) => Reply::of(QueueReply { answer: Some(answer) }),
-                    Err(unread) => Reply::Pending(Box::new(unread)),
+                    Ok(answer) => MachineReply::of(QueueReply { answer: Some(answer) }),
+                    Err(unread) => MachineReply::Pending(Box::new(unread)),
                 }
             }
-            Ok(QueueCommand { op: None, .. }) | Err(_) => Reply::Unintelligible,
+            Ok(QueueCommand { op: None, .. }) | Err(_) => MachineReply::Unintelligible,
         }
     }
 
     /// Applies an operation. An SDK's retry has the same invocation id, and gets the cached reply.
-    fn once(&mut self, context: ApplyContext, invocation: &[u8], op: QueueOp) -> QueueAnswer {
+    fn apply_once(&mut self, context: ApplyContext, invocation: &[u8], op: QueueOp) -> QueueAnswer {
         let Some(key) = idempotency::key(invocation) else {
-            return self.perform(context, op);
+            return self.apply_op(context, op);
         };
-        let remembered = self.invocations.get(&key);
+        let cached = self.invocations.get(&key);
         if let Some(first) =
-            remembered.and_then(|first| first.again(&op, |receipt| self.held(receipt)))
+            cached.and_then(|first| first.replay(&op, |receipt| self.in_flight_delivery(receipt)))
         {
             self.invocations.renew(&key, context.now, idempotency::RENEWED_AFTER);
             return first;
         }
         // These operations are idempotent, so their replies need no room in the window.
-        let worth_remembering =
+        let should_cache =
             !matches!(op, QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_));
         let first = self.next_sequence;
-        let answer = self.perform(context, op);
+        let answer = self.apply_op(context, op);
         let added = first..self.next_sequence;
-        if worth_remembering && let Some(remembered) = CachedReply::of(&answer, context, added) {
-            self.invocations.record(key, context.now, &remembered);
+        if should_cache && let Some(cached) = CachedReply::of(&answer, context, added) {
+            self.invocations.record(key, context.now, &cached);
         }
         answer
     }
 
     /// Returns a receipt's delivery, if the message is still in flight under that receipt.
-    fn held(&self, receipt: &Receipt) -> Option<Delivered> {
-        let message = self.within_reach(receipt.sequence)?;
+    fn in_flight_delivery(&self, receipt: &DeliveryReceipt) -> Option<DeliveredMessage> {
+        let message = self.get_unexpired(receipt.sequence)?;
         let is_held = self.is_held_by(receipt);
         is_held.then(|| message.delivered(receipt.sequence))
     }
 
-    fn perform(&mut self, context: ApplyContext, op: QueueOp) -> QueueAnswer {
+    fn apply_op(&mut self, context: ApplyContext, op: QueueOp) -> QueueAnswer {
         match op {
             QueueOp::Send(send) => self.send(context, send),
             QueueOp::Receive(receive) => self.receive(context, receive),
@@ -258,7 +258,7 @@ impl Queue {
             QueueOp::Move(command) => self.move_messages(command),
             QueueOp::Select(select) => self.select(context, select),
             QueueOp::Describe(_) => unreachable!("`reply` answers it"),
-            QueueOp::Fence(Fence {}) => self.fence(),
+            QueueOp::Fence(FenceSend {}) => self.fence(),
             QueueOp::Claim(claim) => self.claim(context, &claim),
             QueueOp::SetLevel(set) => self.set_level(set),
             QueueOp::Expire(_) => self.expire(context),
@@ -274,45 +274,45 @@ impl Queue {
     }
 
     fn set_level(&mut self, command: SetLevel) -> QueueAnswer {
-        self.level = self.level.max(Level(command.to));
-        QueueAnswer::Outcomes(Outcomes::default())
+        self.level = self.level.max(FeatureLevel(command.to));
+        QueueAnswer::Outcomes(QueueOutcomes::default())
     }
 
     /// Returns the feature level that all replicas of this partition have agreed on.
-    pub fn level(&self) -> Level {
+    pub fn level(&self) -> FeatureLevel {
         self.level
     }
 
-    fn configure(&mut self, context: ApplyContext, command: Configure) -> QueueAnswer {
+    fn configure(&mut self, context: ApplyContext, command: ConfigureQueue) -> QueueAnswer {
         if command.version > self.settings.version {
             let was_fifo = self.settings.fifo;
-            self.leave_gone();
-            self.settings = Settings {
+            self.save_cutoff();
+            self.settings = QueueMachineSettings {
                 version: command.version,
                 fifo: command.fifo,
                 retention: Millis(command.retention_ms),
                 deduplicate_by_group: command.deduplicate_by_group,
                 partitions: command.partitions,
             };
-            self.wakes.insert(Wake::Settings);
+            self.wakes.insert(WorkerWake::Settings);
             if was_fifo != command.fifo {
                 let empty = Backlog::new(command.fifo);
                 let backlog = std::mem::replace(&mut self.backlog, empty);
                 self.backlog = backlog.into_kind(command.fifo);
             }
             self.drop_expired(context.now);
-            self.judged_at = context.now;
+            self.expiry_checked_at = context.now;
             if let Some(delay_ms) = command.delay_ms.filter(|_| command.fifo) {
                 self.redelay(context.now, Millis(delay_ms));
             }
         }
-        QueueAnswer::Outcomes(Outcomes::default())
+        QueueAnswer::Outcomes(QueueOutcomes::default())
     }
 }
 
 /// The queue attributes that the machine needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Settings {
+struct QueueMachineSettings {
     /// The version of the catalog's record, or 0 before the first `Configure`.
     version: u64,
     fifo: bool,
@@ -322,10 +322,10 @@ struct Settings {
     partitions: u32,
 }
 
-impl Default for Settings {
+impl Default for QueueMachineSettings {
     /// SQS's own defaults.
-    fn default() -> Settings {
-        Settings {
+    fn default() -> QueueMachineSettings {
+        QueueMachineSettings {
             version: 0,
             fifo: false,
             retention: Millis(4 * 24 * 60 * 60 * 1000),

@@ -10,15 +10,15 @@ use prost::Message as _;
 use raft_types::GroupId;
 
 use super::delivery_order::DeliveryOrder;
-use super::{Queue, Unread};
+use super::{PendingDeliveries, Queue};
 use crate::base::message::MessageState;
-use crate::base::row::{Delta, LoadError, Row, single_key};
-use crate::command::queue::{Move, Outcome, Outcomes, QueueAnswer};
+use crate::base::row::{Delta, LoadError, StateRow, single_key};
+use crate::command::queue::{MoveMessages, QueueAnswer, QueueOutcome, QueueOutcomes};
 use crate::tables;
 
 /// The progress of the latest move task.
 #[derive(Default)]
-pub(super) struct Moves {
+pub(super) struct MoveState {
     latest: MovesRecord,
     changed: bool,
 }
@@ -41,35 +41,35 @@ struct MovesRecord {
 
 /// A partition's progress in a move task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Progress {
+pub struct MoveProgress {
     /// The number of ready messages at the task's start.
     pub to_move: u64,
     /// The number of messages that their targets have acknowledged.
     pub moved: u64,
     /// The number of the task's messages in the outbox.
-    pub under_way: usize,
+    pub in_transit: usize,
     /// Whether any ready message is left for the task.
-    pub some_left: bool,
+    pub has_remaining: bool,
     /// Whether the task has stopped adding messages to the outbox. Once none is in transit either,
     /// the counts are final, even on a follower.
     pub closed: bool,
 }
 
-impl Moves {
+impl MoveState {
     /// Counts an acknowledged message. `task` is 0 if no move task sent it.
-    pub(super) fn arrived(&mut self, task: u64) {
+    pub(super) fn record_arrival(&mut self, task: u64) {
         if task != 0 && task == self.latest.task {
             self.latest.moved += 1;
             self.changed = true;
         }
     }
 
-    fn row(&self) -> Option<Row> {
+    fn row(&self) -> Option<StateRow> {
         let began = self.latest.task != 0;
-        began.then(|| Row::encoded(single_key(tables::MOVES), &self.latest))
+        began.then(|| StateRow::encoded(single_key(tables::MOVES), &self.latest))
     }
 
-    pub(super) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(super) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.row());
     }
 
@@ -79,20 +79,20 @@ impl Moves {
         }
     }
 
-    pub(super) fn load(value: Bytes) -> Result<Moves, LoadError> {
+    pub(super) fn load(value: Bytes) -> Result<MoveState, LoadError> {
         let latest = MovesRecord::decode(value)
             .map_err(|error| LoadError::undecodable(tables::MOVES, error))?;
-        Ok(Moves { latest, changed: false })
+        Ok(MoveState { latest, changed: false })
     }
 }
 
 impl Queue {
-    pub(super) fn move_messages(&mut self, command: Move) -> QueueAnswer {
+    pub(super) fn move_messages(&mut self, command: MoveMessages) -> QueueAnswer {
         if command.task > self.moves.latest.task {
             self.moves.latest = MovesRecord {
                 task: command.task,
                 end: self.next_sequence,
-                to_move: (self.backlog.ready() - self.stale_places().ready) as u64,
+                to_move: (self.backlog.ready() - self.stale_counts().ready) as u64,
                 moved: 0,
                 closed: false,
             };
@@ -100,20 +100,24 @@ impl Queue {
         }
         if command.task == self.moves.latest.task && !self.moves.latest.closed {
             for moved in command.messages {
-                if moved.sequence < self.moves.latest.end && self.is_next(moved.sequence) {
-                    self.backlog.depart(moved.sequence, GroupId(moved.target), command.task);
+                if moved.sequence < self.moves.latest.end && self.may_move(moved.sequence) {
+                    self.backlog.move_to_outbox(
+                        moved.sequence,
+                        GroupId(moved.target),
+                        command.task,
+                    );
                 }
             }
             self.moves.latest.closed = command.close;
             self.moves.changed |= command.close;
         }
-        QueueAnswer::Outcomes(Outcomes { outcomes: vec![Outcome::Done.into()] })
+        QueueAnswer::Outcomes(QueueOutcomes { outcomes: vec![QueueOutcome::Done.into()] })
     }
 
     /// Returns whether a message may move now without breaking the order. It must be ready, and on
     /// a FIFO queue it must be the first of its group.
-    fn is_next(&self, sequence: u64) -> bool {
-        self.within_reach(sequence).is_some_and(|message| match &self.backlog.order {
+    fn may_move(&self, sequence: u64) -> bool {
+        self.get_unexpired(sequence).is_some_and(|message| match &self.backlog.order {
             DeliveryOrder::Standard(_) => message.state() == MessageState::Ready,
             DeliveryOrder::Fifo(groups) => {
                 let group = groups.get(message.payload().group());
@@ -125,13 +129,13 @@ impl Queue {
     }
 
     /// Returns a task's progress, or `None` unless it is the latest task on this partition.
-    pub fn move_progress(&self, task: u64) -> Option<Progress> {
+    pub fn move_progress(&self, task: u64) -> Option<MoveProgress> {
         let latest = &self.moves.latest;
-        (latest.task == task).then(|| Progress {
+        (latest.task == task).then(|| MoveProgress {
             to_move: latest.to_move,
             moved: latest.moved,
-            under_way: self.backlog.outbox.of_task(task),
-            some_left: self.left_to_move().next().is_some(),
+            in_transit: self.backlog.outbox.in_transit_for_task(task),
+            has_remaining: self.left_to_move().next().is_some(),
             closed: latest.closed,
         })
     }
@@ -142,13 +146,13 @@ impl Queue {
     }
 
     /// Returns the first `max` messages that the latest task could move now, in order.
-    pub fn movable(&self, max: usize) -> Unread {
+    pub fn movable(&self, max: usize) -> PendingDeliveries {
         let next: Vec<u64> = match &self.backlog.order {
             DeliveryOrder::Standard(_) => self.left_to_move().take(max).collect(),
             DeliveryOrder::Fifo(groups) => {
                 let end = self.moves.latest.end;
                 let is_ready = |sequence: u64| {
-                    let message = self.within_reach(sequence);
+                    let message = self.get_unexpired(sequence);
                     sequence < end
                         && message.is_some_and(|message| message.state() == MessageState::Ready)
                 };
@@ -158,7 +162,7 @@ impl Queue {
         let next = next.into_iter();
         let next =
             next.filter_map(|sequence| Some(self.backlog.get(sequence)?.delivered(sequence)));
-        self.unread(next.collect())
+        self.pending_deliveries(next.collect())
     }
 
     /// Returns the ready messages that were sent before the latest task began.

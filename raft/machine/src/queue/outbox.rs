@@ -11,11 +11,13 @@ use std::ops::Range;
 use bytes::Bytes;
 use raft_types::GroupId;
 
-use super::{Queue, Unread};
+use super::{PendingDeliveries, Queue};
 use crate::base::message::MessageState;
 use crate::base::outbox as base;
-use crate::base::row::{Delta, LoadError, Row};
-use crate::command::queue::{Acknowledge, Edit, Outcome, Outcomes, QueueAnswer};
+use crate::base::row::{Delta, LoadError, StateRow};
+use crate::command::queue::{
+    AcknowledgeOutbox, BodyEdit, QueueAnswer, QueueOutcome, QueueOutcomes,
+};
 
 /// A message in transit.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,23 +33,23 @@ pub struct OutboxEntry {
     /// Whether the message was deleted in transit. It may still arrive, but is never returned.
     pub deleted: bool,
     /// Set if an operator redrove the message. An entry without this or a task is a dead letter.
-    pub redriven: Option<Box<Redriven>>,
+    pub redriven: Option<Box<RedriveChanges>>,
 }
 
 /// How a redriven message differs at its destination. If it returns, it is unchanged.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Redriven {
+pub struct RedriveChanges {
     /// The new message id, of 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub message_id: Bytes,
     /// The operator's replacement for the body, if any.
     #[prost(message, optional, tag = "2")]
-    pub edit: Option<Edit>,
+    pub edit: Option<BodyEdit>,
 }
 
 /// The messages in transit.
 #[derive(Default)]
-pub(super) struct Outbox {
+pub(super) struct QueueOutbox {
     entries: base::Outbox<OutboxRecord>,
     by_sequence: BTreeMap<u64, u64>,
     /// The size of all edited bodies.
@@ -65,7 +67,7 @@ struct OutboxRecord {
     #[prost(bool, tag = "4")]
     deleted: bool,
     #[prost(message, optional, boxed, tag = "5")]
-    redriven: Option<Box<Redriven>>,
+    redriven: Option<Box<RedriveChanges>>,
 }
 
 impl OutboxRecord {
@@ -75,25 +77,25 @@ impl OutboxRecord {
     }
 }
 
-impl base::Outgoing for OutboxRecord {
+impl base::TargetedEntry for OutboxRecord {
     fn target(&self) -> GroupId {
         GroupId(self.target)
     }
 }
 
-impl Outbox {
+impl QueueOutbox {
     /// Creates an empty outbox whose last entry had the number `count`.
-    pub(super) fn after(count: u64) -> Outbox {
-        Outbox { entries: base::Outbox::after(count), ..Outbox::default() }
+    pub(super) fn after(count: u64) -> QueueOutbox {
+        QueueOutbox { entries: base::Outbox::after(count), ..QueueOutbox::default() }
     }
 
     /// Returns the entries that survive a purge: the redriven ones, now marked as deleted.
-    pub(super) fn redriven(&self) -> Outbox {
+    pub(super) fn after_purge(&self) -> QueueOutbox {
         let entries = self.entries.filtered(|entry| {
             entry.redriven.is_some().then(|| OutboxRecord { deleted: true, ..entry.clone() })
         });
         let by_sequence = entries.iter().map(|(number, entry)| (entry.sequence, number)).collect();
-        Outbox { entries, by_sequence, edited_bytes: self.edited_bytes }
+        QueueOutbox { entries, by_sequence, edited_bytes: self.edited_bytes }
     }
 
     /// Returns the sequences of the messages in transit, in ascending order.
@@ -111,16 +113,16 @@ impl Outbox {
         self.entries.skip(numbers);
     }
 
-    pub(super) fn under_way(&self) -> usize {
+    pub(super) fn in_transit(&self) -> usize {
         self.by_sequence.len()
     }
 
-    pub(super) fn begin(
+    pub(super) fn insert(
         &mut self,
         sequence: u64,
         target: GroupId,
         task: u64,
-        redriven: Option<Redriven>,
+        redriven: Option<RedriveChanges>,
     ) {
         let entry = OutboxRecord {
             sequence,
@@ -135,7 +137,7 @@ impl Outbox {
     }
 
     /// Removes a message's entry, because the message arrived, was returned, or was discarded.
-    pub(super) fn end(&mut self, sequence: u64) {
+    pub(super) fn remove(&mut self, sequence: u64) {
         if let Some(number) = self.by_sequence.remove(&sequence) {
             self.edited_bytes -= self.entries.get(number).map_or(0, OutboxRecord::edited_bytes);
             self.entries.remove(number);
@@ -143,7 +145,7 @@ impl Outbox {
     }
 
     /// Marks a message in transit as deleted. Returns false if the message is not in transit.
-    pub(super) fn delete(&mut self, sequence: u64) -> bool {
+    pub(super) fn mark_deleted(&mut self, sequence: u64) -> bool {
         let Some(number) = self.by_sequence.get(&sequence) else {
             return false;
         };
@@ -153,19 +155,19 @@ impl Outbox {
         true
     }
 
-    fn acknowledged_by(&self, acknowledged: &Acknowledge) -> Vec<OutboxRecord> {
+    fn acknowledged_by(&self, acknowledged: &AcknowledgeOutbox) -> Vec<OutboxRecord> {
         let target = GroupId(acknowledged.target);
         let entries = self.entries.sent_to(target, acknowledged.up_to);
         entries.map(|(_, entry)| entry.clone()).collect()
     }
 
     /// Counts a move task's messages in transit.
-    pub(super) fn of_task(&self, task: u64) -> usize {
+    pub(super) fn in_transit_for_task(&self, task: u64) -> usize {
         let entries = self.entries.iter();
         entries.filter(|(_, entry)| entry.task == task).count()
     }
 
-    pub(super) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(super) fn rows(&self, rows: &mut Vec<StateRow>) {
         self.entries.rows(rows);
     }
 
@@ -174,7 +176,7 @@ impl Outbox {
         self.entries.saved_end()
     }
 
-    pub(super) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+    pub(super) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, StateRow)> {
         self.entries.rows_in(numbers)
     }
 
@@ -193,18 +195,18 @@ impl Outbox {
 }
 
 impl Queue {
-    pub(super) fn acknowledge(&mut self, acknowledged: &Acknowledge) -> QueueAnswer {
+    pub(super) fn acknowledge(&mut self, acknowledged: &AcknowledgeOutbox) -> QueueAnswer {
         for entry in self.backlog.outbox.acknowledged_by(acknowledged) {
             if acknowledged.returned && !entry.deleted {
-                self.backlog.put(entry.sequence, MessageState::Ready);
+                self.backlog.set_state(entry.sequence, MessageState::Ready);
                 continue;
             }
             self.backlog.remove(entry.sequence);
             if !acknowledged.returned {
-                self.moves.arrived(entry.task);
+                self.moves.record_arrival(entry.task);
             }
         }
-        QueueAnswer::Outcomes(Outcomes { outcomes: vec![Outcome::Done.into()] })
+        QueueAnswer::Outcomes(QueueOutcomes { outcomes: vec![QueueOutcome::Done.into()] })
     }
 
     /// Returns the number of the last entry that this partition accepted from each origin.
@@ -214,7 +216,7 @@ impl Queue {
 
     /// Returns whether any message is in transit to another partition.
     pub fn has_outgoing(&self) -> bool {
-        self.backlog.outbox.under_way() > 0
+        self.backlog.outbox.in_transit() > 0
     }
 
     /// Returns the number of the latest outbox entry.
@@ -224,7 +226,7 @@ impl Queue {
 
     /// Returns the first entries and their messages. It stops at `max` entries, or once `bytes_max`
     /// is reached.
-    pub fn outbox(&self, max: usize, bytes_max: usize) -> (Vec<OutboxEntry>, Unread) {
+    pub fn outbox(&self, max: usize, bytes_max: usize) -> (Vec<OutboxEntry>, PendingDeliveries) {
         let mut bytes = 0;
         let all = self.backlog.outbox.entries.iter().take(max);
         let first = all.map_while(|(number, entry)| {
@@ -236,7 +238,7 @@ impl Queue {
             Some((entry_of(number, entry), message.delivered(entry.sequence)))
         });
         let (entries, delivered) = first.unzip();
-        (entries, self.unread(delivered))
+        (entries, self.pending_deliveries(delivered))
     }
 }
 

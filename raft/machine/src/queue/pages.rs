@@ -10,19 +10,19 @@ use std::collections::BTreeMap;
 const SLOTS: usize = 16;
 
 /// Values by sequence.
-pub(super) struct Pages<T> {
+pub(super) struct PagedMap<T> {
     /// Pages keyed by `sequence / SLOTS`. No page is empty.
-    pages: BTreeMap<u64, Box<Page<T>>>,
+    pages: BTreeMap<u64, Box<SlotPage<T>>>,
     len: usize,
 }
 
-struct Page<T> {
+struct SlotPage<T> {
     slots: [Option<T>; SLOTS],
 }
 
-impl<T> Pages<T> {
-    pub(super) fn new() -> Pages<T> {
-        Pages { pages: BTreeMap::new(), len: 0 }
+impl<T> PagedMap<T> {
+    pub(super) fn new() -> PagedMap<T> {
+        PagedMap { pages: BTreeMap::new(), len: 0 }
     }
 
     pub(super) fn len(&self) -> usize {
@@ -42,7 +42,7 @@ impl<T> Pages<T> {
     /// Adds a value. Panics if the sequence already has one.
     pub(super) fn insert(&mut self, sequence: u64, value: T) {
         let (page, slot) = locate(sequence);
-        let empty = || Box::new(Page { slots: std::array::from_fn(|_| None) });
+        let empty = || Box::new(SlotPage { slots: std::array::from_fn(|_| None) });
         let page = self.pages.entry(page).or_insert_with(empty);
         let before = page.slots[slot].replace(value);
         assert!(before.is_none(), "sequence {sequence} was already taken");

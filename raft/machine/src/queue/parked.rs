@@ -22,7 +22,7 @@ impl Queue {
         if self.backlog.len() == 0 {
             return Some(ParkedMessages::default());
         }
-        if self.has_expired(now) || self.has_many_due(now) {
+        if self.has_expired(now) || self.timers_need_tick(now) {
             return None;
         }
         let counts = self.counts(now);

@@ -12,12 +12,12 @@ use bytes::Bytes;
 use raft_types::Millis;
 
 use super::delivery_order::DeliveryOrder;
-use super::{Queue, Unread};
-use crate::base::message::{Message, MessageState};
+use super::{PendingDeliveries, Queue};
+use crate::base::message::{MessageState, QueuedMessage};
 
 /// The metadata of a message, which is available without reading its payload.
 #[derive(Clone, Debug)]
-pub struct Listed {
+pub struct ListedMessage {
     /// The message's sequence in the partition.
     pub sequence: u64,
     /// When the message was sent.
@@ -62,11 +62,11 @@ pub struct GroupLock {
 
 impl Queue {
     /// Lists the messages from the sequence `from` on, as a batch at `now` would find them.
-    pub fn list(&self, from: u64, now: Millis) -> impl Iterator<Item = Listed> {
+    pub fn list(&self, from: u64, now: Millis) -> impl Iterator<Item = ListedMessage> {
         let now = self.clock.clamp(now);
         self.backlog.iter_from(from).map(move |(sequence, message)| {
             let (payload, state) = (message.payload(), message.state());
-            Listed {
+            ListedMessage {
                 sequence,
                 sent: payload.sent(),
                 group: payload.group().to_owned(),
@@ -79,9 +79,9 @@ impl Queue {
     }
 
     /// Returns the messages with these sequences, in the form of their last delivery.
-    pub fn peek(&self, sequences: impl Iterator<Item = u64>) -> Unread {
+    pub fn peek(&self, sequences: impl Iterator<Item = u64>) -> PendingDeliveries {
         let found = sequences.filter_map(|s| Some(self.backlog.get(s)?.delivered(s)));
-        self.unread(found.collect())
+        self.pending_deliveries(found.collect())
     }
 
     /// Returns up to `max` locks, oldest first. Only the first and last `timers_max` running timers
@@ -95,7 +95,7 @@ impl Queue {
         let timers = || self.backlog.timers.within(running, Bound::Unbounded);
         let ends = timers().take(timers_max).chain(timers().rev().take(timers_max));
         let ends: BTreeSet<(Millis, u64)> = ends.collect();
-        let holds = |m: &Message| m.state().is_in_flight_at(now) && !self.is_expired(m, now);
+        let holds = |m: &QueuedMessage| m.state().is_in_flight_at(now) && !self.is_expired(m, now);
         let lock = |(until, sequence): (Millis, u64)| {
             let message = self.backlog.get(sequence).filter(|message| holds(message))?;
             let name = message.payload().group();

@@ -8,21 +8,21 @@ use raft_types::Millis;
 
 use super::backlog::Backlog;
 use super::{ApplyContext, Queue};
-use crate::command::queue::{Outcome, Outcomes, Purge, QueueAnswer};
+use crate::command::queue::{PurgeMessages, QueueAnswer, QueueOutcome, QueueOutcomes};
 
 /// SQS allows only one purge in this interval.
 const INTERVAL: Millis = Millis(60 * 1000);
 
 impl Queue {
-    pub(super) fn purge(&mut self, context: ApplyContext, command: &Purge) -> QueueAnswer {
+    pub(super) fn purge(&mut self, context: ApplyContext, command: &PurgeMessages) -> QueueAnswer {
         let too_soon = self.last_purge.is_some_and(|last| last.after(INTERVAL) > context.now);
         let outcome = if too_soon && !command.forced {
-            Outcome::PurgeInProgress
+            QueueOutcome::PurgeInProgress
         } else {
             self.last_purge = Some(context.now);
             let mut empty = Backlog::new(self.settings.fifo);
             empty.last_turn = self.backlog.last_turn;
-            empty.outbox = self.backlog.outbox.redriven();
+            empty.outbox = self.backlog.outbox.after_purge();
             for sequence in empty.outbox.sequences() {
                 if let Some(message) = self.backlog.get(sequence) {
                     let mut message = message.into_owned();
@@ -35,10 +35,10 @@ impl Queue {
             self.garbage.add(purged);
             self.garbage.add(self.deduplication.clear());
             self.garbage.add(self.attempts.clear());
-            self.since_cut.clear = true;
-            (self.gone_until, self.redelay) = (None, None);
-            Outcome::Done
+            self.since_delta.clear = true;
+            (self.saved_cutoff, self.redelay) = (None, None);
+            QueueOutcome::Done
         };
-        QueueAnswer::Outcomes(Outcomes { outcomes: vec![outcome.into()] })
+        QueueAnswer::Outcomes(QueueOutcomes { outcomes: vec![outcome.into()] })
     }
 }

@@ -9,40 +9,41 @@
 //! its timeout.
 
 use raft_types::Millis;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 use super::receive::MAX_VISIBILITY;
 use super::{ApplyContext, Queue};
 use crate::base::message::MessageState;
 use crate::command::queue::{
-    ChangeVisibility, Delete, Outcome, Outcomes, QueueAnswer, Receipt, UndoReceive, VisibilityEntry,
+    ChangeVisibility, DeleteMessages, DeliveryReceipt, QueueAnswer, QueueOutcome, QueueOutcomes,
+    UndoReceive, VisibilityEntry,
 };
 
 impl Queue {
-    pub(super) fn delete(&mut self, command: Delete) -> QueueAnswer {
+    pub(super) fn delete(&mut self, command: DeleteMessages) -> QueueAnswer {
         let outcomes = command.receipts.iter().map(|receipt| self.delete_one(receipt).into());
-        QueueAnswer::Outcomes(Outcomes { outcomes: outcomes.collect() })
+        QueueAnswer::Outcomes(QueueOutcomes { outcomes: outcomes.collect() })
     }
 
-    fn delete_one(&mut self, receipt: &Receipt) -> Outcome {
+    fn delete_one(&mut self, receipt: &DeliveryReceipt) -> QueueOutcome {
         if !self.was_issued(receipt) {
-            return Outcome::NoSuchMessage;
+            return QueueOutcome::NoSuchMessage;
         }
         // On a standard queue the receipt of an earlier delivery is as good as the latest one.
-        let present = self.within_reach(receipt.sequence).is_some();
+        let present = self.get_unexpired(receipt.sequence).is_some();
         if present && self.settings.fifo && !self.is_held_by(receipt) {
-            return Outcome::ReceiptExpired;
+            return QueueOutcome::ReceiptExpired;
         }
         self.totals.deleted += u64::from(present);
-        if !self.backlog.outbox.delete(receipt.sequence) {
+        if !self.backlog.outbox.mark_deleted(receipt.sequence) {
             self.backlog.remove(receipt.sequence);
         }
-        Outcome::Done
+        QueueOutcome::Done
     }
 
     /// Returns whether this partition could have issued the receipt.
-    fn was_issued(&self, receipt: &Receipt) -> bool {
-        let message = self.within_reach(receipt.sequence);
+    fn was_issued(&self, receipt: &DeliveryReceipt) -> bool {
+        let message = self.get_unexpired(receipt.sequence);
         let last = message.map_or(u32::MAX, |message| message.history().receive_count);
         (1..self.next_sequence).contains(&receipt.sequence)
             && (1..=last).contains(&receipt.delivery)
@@ -55,23 +56,23 @@ impl Queue {
     ) -> QueueAnswer {
         let entries = command.entries.iter();
         let outcomes = entries.map(|entry| self.change_one(context, entry).into()).collect();
-        QueueAnswer::Outcomes(Outcomes { outcomes })
+        QueueAnswer::Outcomes(QueueOutcomes { outcomes })
     }
 
-    fn change_one(&mut self, context: ApplyContext, entry: &VisibilityEntry) -> Outcome {
+    fn change_one(&mut self, context: ApplyContext, entry: &VisibilityEntry) -> QueueOutcome {
         let receipt = entry.receipt.unwrap_or_default();
         let until = context.now.after(Millis(entry.visibility_ms));
-        match self.check(&receipt, until) {
+        match self.check_visibility_change(&receipt, until) {
             Ok(()) if until > context.now => {
-                if planted(Bug::ExtensionIgnored) {
-                    return Outcome::Done;
+                if planted(PlantedBug::ExtensionIgnored) {
+                    return QueueOutcome::Done;
                 }
-                self.backlog.change(receipt.sequence, MessageState::InFlight(until));
-                Outcome::Done
+                self.backlog.set_state_by_request(receipt.sequence, MessageState::InFlight(until));
+                QueueOutcome::Done
             }
             Ok(()) => {
-                self.backlog.change(receipt.sequence, MessageState::Ready);
-                Outcome::Done
+                self.backlog.set_state_by_request(receipt.sequence, MessageState::Ready);
+                QueueOutcome::Done
             }
             Err(outcome) => outcome,
         }
@@ -85,8 +86,8 @@ impl Queue {
         command: &UndoReceive,
     ) -> QueueAnswer {
         for entry in &command.entries {
-            let Receipt { sequence, delivery } = entry.receipt.unwrap_or_default();
-            let is_latest = self.within_reach(sequence).is_some_and(|message| {
+            let DeliveryReceipt { sequence, delivery } = entry.receipt.unwrap_or_default();
+            let is_latest = self.get_unexpired(sequence).is_some_and(|message| {
                 message.history().receive_count == delivery
                     && message.state() != MessageState::Leaving
             });
@@ -99,30 +100,34 @@ impl Queue {
             }
         }
         self.undo_attempt(context, command);
-        QueueAnswer::Outcomes(Outcomes::default())
+        QueueAnswer::Outcomes(QueueOutcomes::default())
     }
 
     /// Checks that this receipt may hide its message until `until`.
-    fn check(&self, receipt: &Receipt, until: Millis) -> Result<(), Outcome> {
-        let message = self.within_reach(receipt.sequence).ok_or(Outcome::NoSuchMessage)?;
+    fn check_visibility_change(
+        &self,
+        receipt: &DeliveryReceipt,
+        until: Millis,
+    ) -> Result<(), QueueOutcome> {
+        let message = self.get_unexpired(receipt.sequence).ok_or(QueueOutcome::NoSuchMessage)?;
         if !self.was_issued(receipt) {
-            return Err(Outcome::NoSuchMessage);
+            return Err(QueueOutcome::NoSuchMessage);
         }
-        let takes_any = !self.settings.fifo;
-        if takes_any && message.state() == MessageState::Leaving {
-            return Err(Outcome::NoSuchMessage);
+        let accepts_any_receipt = !self.settings.fifo;
+        if accepts_any_receipt && message.state() == MessageState::Leaving {
+            return Err(QueueOutcome::NoSuchMessage);
         }
-        if takes_any || self.is_held_by(receipt) {
+        if accepts_any_receipt || self.is_held_by(receipt) {
             let latest = message.history().last_received.after(MAX_VISIBILITY);
             return match until > latest {
-                true => Err(Outcome::BeyondTwelveHours),
+                true => Err(QueueOutcome::BeyondTwelveHours),
                 false => Ok(()),
             };
         }
         let superseded = message.state().is_in_flight_at(self.clock.now()) && self.settings.fifo;
         Err(match superseded {
-            true => Outcome::ReceiptExpired,
-            false => Outcome::NotInFlight,
+            true => QueueOutcome::ReceiptExpired,
+            false => QueueOutcome::NotInFlight,
         })
     }
 }

@@ -10,26 +10,26 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 use super::Queue;
 use super::redelay::Redelay;
-use crate::base::chunk::Chunk;
-use crate::base::clock::Clock;
-use crate::base::garbage::Garbage;
+use crate::base::chunk::PayloadChunk;
+use crate::base::clock::MachineClock;
+use crate::base::garbage::RemovedData;
 use crate::base::idempotency;
 use crate::base::inbox::Inbox;
-use crate::base::message::{Message, Turn};
+use crate::base::message::{DeliveryTurn, QueuedMessage};
 use crate::base::message_row::MessageRow;
 use crate::base::row::{
-    DeferredRows, Delta, LoadError, Row, RowValue, number_in_key, numbered_key, single_key,
+    DeferredRows, Delta, LoadError, RowValue, StateRow, number_in_key, numbered_key, single_key,
 };
 use crate::base::window::WindowLoader;
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::queue::backlog::Backlog;
-use crate::queue::moves::Moves;
-use crate::queue::outbox::Outbox;
-use crate::queue::{Settings, Totals, attempts, dedup};
+use crate::queue::moves::MoveState;
+use crate::queue::outbox::QueueOutbox;
+use crate::queue::{QueueMachineSettings, QueueReplicaTotals, attempts, dedup};
 use crate::scan::ScanCursor;
 use crate::tables;
 
@@ -38,23 +38,23 @@ const FORMAT: u32 = 1;
 
 /// A backlog with more messages than this is long. It wants a checkpoint after this many changes of
 /// one kind.
-const LONG: usize = 65_536;
+const LONG_BACKLOG: usize = 65_536;
 /// Messages of this mean size are large. They cost more to write than to replay, so the engine
 /// decides by their bytes when to write them.
 const LARGE_BYTES: u64 = 512;
 
 /// The changes since the last delta that no other part of the queue tracks.
 #[derive(Default)]
-pub(super) struct SinceCut {
+pub(super) struct SinceDelta {
     /// Whether a purge has removed all messages, so that the next delta replaces all rows.
     pub(super) clear: bool,
     /// The last saved meta row. A delta omits the row if it is unchanged.
-    meta: Option<MetaRecord>,
+    meta: Option<QueueMetaRecord>,
 }
 
 /// The meta row, which holds the partition's settings and counters.
 #[derive(Clone, PartialEq, prost::Message)]
-struct MetaRecord {
+struct QueueMetaRecord {
     #[prost(uint32, tag = "1")]
     format: u32,
     #[prost(uint64, tag = "2")]
@@ -96,8 +96,8 @@ struct MetaRecord {
 }
 
 impl Queue {
-    pub(super) fn all_rows(&self) -> Vec<Row> {
-        let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+    pub(super) fn all_rows(&self) -> Vec<StateRow> {
+        let mut rows = vec![StateRow::encoded(single_key(tables::META), &self.meta())];
         self.invocations.rows(&mut rows);
         self.deduplication.rows(&mut rows);
         rows.extend(self.backlog.iter().map(message_row));
@@ -120,14 +120,14 @@ impl Queue {
         ])
     }
 
-    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
-        let mut rows = cursor.take_whole(|| {
-            let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
+        let mut rows = cursor.take_unnumbered(|| {
+            let mut rows = vec![StateRow::encoded(single_key(tables::META), &self.meta())];
             self.inbox.rows(&mut rows);
             self.moves.rows(&mut rows);
             rows
         });
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+        let mut bytes = rows.iter().map(StateRow::approximate_bytes).sum();
         while bytes < bytes_max && !cursor.is_done() {
             let range = cursor.next..cursor.ends[cursor.table - 1];
             let (rows, bytes) = (&mut rows, &mut bytes);
@@ -154,19 +154,19 @@ impl Queue {
 
     /// Takes the remaining changes. After a purge, the cached replies are deferred, because they
     /// may be many.
-    pub(super) fn cut_rest(&mut self) -> (Delta, DeferredRows) {
-        match std::mem::take(&mut self.since_cut.clear) {
-            true => self.cut_whole(),
-            false => (self.cut_changes(), DeferredRows::default()),
+    pub(super) fn take_final_delta(&mut self) -> (Delta, DeferredRows) {
+        match std::mem::take(&mut self.since_delta.clear) {
+            true => self.take_whole_delta(),
+            false => (self.take_changes(), DeferredRows::default()),
         }
     }
 
-    fn cut_changes(&mut self) -> Delta {
+    fn take_changes(&mut self) -> Delta {
         let mut delta = Delta::default();
         let meta = self.meta();
-        if self.since_cut.meta.as_ref() != Some(&meta) {
-            delta.puts.push(Row::encoded(single_key(tables::META), &meta));
-            self.since_cut.meta = Some(meta);
+        if self.since_delta.meta.as_ref() != Some(&meta) {
+            delta.puts.push(StateRow::encoded(single_key(tables::META), &meta));
+            self.since_delta.meta = Some(meta);
         }
         self.invocations.take_delta(&mut delta);
         self.deduplication.take_delta(&mut delta);
@@ -179,27 +179,27 @@ impl Queue {
     }
 
     /// Takes a delta that replaces all rows. After a purge, all remaining messages count as new.
-    fn cut_whole(&mut self) -> (Delta, DeferredRows) {
-        let mut later = self.invocations.take_whole();
-        later.append(self.deduplication.take_whole());
-        later.append(self.attempts.take_whole());
+    fn take_whole_delta(&mut self) -> (Delta, DeferredRows) {
+        let mut deferred = self.invocations.take_whole();
+        deferred.append(self.deduplication.take_whole());
+        deferred.append(self.attempts.take_whole());
         // All remaining messages and outbox entries are in the changes. Inbox and move rows may be
         // older than the purge, so they are added in full.
-        let changes = self.cut_changes();
-        let of_messages = |row: &Row| {
+        let changes = self.take_changes();
+        let of_messages = |row: &StateRow| {
             let table = row.key.first();
             table == Some(&tables::MESSAGES) || table == Some(&tables::OUTBOX)
         };
-        let mut puts: Vec<Row> = changes.puts.into_iter().filter(of_messages).collect();
-        puts.push(Row::encoded(single_key(tables::META), &self.meta()));
+        let mut puts: Vec<StateRow> = changes.puts.into_iter().filter(of_messages).collect();
+        puts.push(StateRow::encoded(single_key(tables::META), &self.meta()));
         self.inbox.rows(&mut puts);
         self.moves.rows(&mut puts);
         let delta = Delta { clear: true, puts, deletes: Vec::new() };
-        (delta, later)
+        (delta, deferred)
     }
 
     fn take_messages(&mut self, delta: &mut Delta) {
-        let gone = std::mem::take(&mut self.backlog.changes.gone);
+        let gone = std::mem::take(&mut self.backlog.changes.removed);
         let gone = gone.into_iter().map(|sequence| numbered_key(tables::MESSAGES, sequence));
         delta.deletes.extend(gone);
         let touched = self.backlog.take_touched(usize::MAX).into_iter();
@@ -207,8 +207,8 @@ impl Queue {
         self.take_new(usize::MAX, delta);
     }
 
-    fn meta(&self) -> MetaRecord {
-        MetaRecord {
+    fn meta(&self) -> QueueMetaRecord {
+        QueueMetaRecord {
             format: FORMAT,
             now_ms: self.clock.now().0,
             next_sequence: self.next_sequence,
@@ -221,10 +221,10 @@ impl Queue {
             deduplication_end: self.deduplication.end(),
             outbox: self.backlog.outbox.count(),
             attempts_end: self.attempts.end(),
-            recent: self.backlog.recent(),
+            recent: self.backlog.recent_tenants(),
             partitions: self.settings.partitions,
             level: self.level.0,
-            gone_until_ms: self.gone_until.map(|time| time.0),
+            gone_until_ms: self.saved_cutoff.map(|time| time.0),
             redelay: self.redelay,
             last_turn: self.backlog.last_turn.0,
         }
@@ -232,7 +232,7 @@ impl Queue {
 
     pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
-        chunks: Vec<Chunk>,
+        chunks: Vec<PayloadChunk>,
     ) -> Result<Queue, LoadError> {
         let mut meta = None;
         let mut invocations = WindowLoader::new(idempotency::LIMITS);
@@ -241,26 +241,26 @@ impl Queue {
         let mut messages = Vec::new();
         let mut outbox = Vec::new();
         let mut inbox = Inbox::default();
-        let mut moves = Moves::default();
+        let mut moves = MoveState::default();
         for (key, value) in rows {
             match key.first() {
-                Some(&tables::INVOCATIONS) if planted(Bug::WindowForgotten) => {}
+                Some(&tables::INVOCATIONS) if planted(PlantedBug::WindowForgotten) => {}
                 Some(&tables::META) => meta = Some(decode_meta(value)?),
                 Some(&tables::INVOCATIONS) => invocations.add(&key, value)?,
                 Some(&tables::DEDUPLICATION) => deduplication.add(&key, value)?,
                 Some(&tables::MESSAGES) => messages.push(decode_message(&key, value)?),
                 Some(&tables::OUTBOX) => outbox.push((key, value)),
                 Some(&tables::INBOX) => inbox.load(&key, value)?,
-                Some(&tables::MOVES) => moves = Moves::load(value)?,
+                Some(&tables::MOVES) => moves = MoveState::load(value)?,
                 Some(&tables::ATTEMPTS) => attempts.add(&key, value)?,
                 table => return Err(LoadError::unknown_table(table, "a queue")),
             }
         }
         let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
         Ok(Queue {
-            clock: Clock::at(Millis(meta.now_ms)),
-            level: Level(meta.level),
-            settings: Settings {
+            clock: MachineClock::at(Millis(meta.now_ms)),
+            level: FeatureLevel(meta.level),
+            settings: QueueMachineSettings {
                 version: meta.version,
                 fifo: meta.fifo,
                 retention: Millis(meta.retention_ms),
@@ -269,8 +269,8 @@ impl Queue {
             },
             next_sequence: meta.next_sequence,
             last_purge: meta.last_purge_ms.map(Millis),
-            gone_until: meta.gone_until_ms.map(Millis),
-            judged_at: Millis::default(),
+            saved_cutoff: meta.gone_until_ms.map(Millis),
+            expiry_checked_at: Millis::default(),
             redelay: meta.redelay,
             backlog: load_backlog(&meta, messages, chunks, outbox)?,
             deduplication: deduplication.finish(meta.deduplication_end, Millis(meta.now_ms))?,
@@ -278,17 +278,17 @@ impl Queue {
             invocations: invocations.finish(meta.invocations_end, Millis(meta.now_ms))?,
             inbox,
             moves,
-            totals: Totals::default(),
+            totals: QueueReplicaTotals::default(),
             timers_handled: 0,
-            garbage: Garbage::default(),
+            garbage: RemovedData::default(),
             wakes: BTreeSet::new(),
-            since_cut: SinceCut { clear: false, meta: Some(meta) },
+            since_delta: SinceDelta { clear: false, meta: Some(meta) },
         })
     }
 
     /// Takes about `rows_max` changed rows. Returns `None` when it is time for the final portion.
-    pub(super) fn cut_portion(&mut self, rows_max: usize) -> Option<Delta> {
-        if self.since_cut.clear || self.changed_rows() <= rows_max {
+    pub(super) fn take_delta_portion(&mut self, rows_max: usize) -> Option<Delta> {
+        if self.since_delta.clear || self.changed_rows() <= rows_max {
             return None;
         }
         let mut delta = Delta::default();
@@ -297,8 +297,8 @@ impl Queue {
         self.deduplication.take_some(room(&delta), &mut delta);
         self.attempts.take_some(room(&delta), &mut delta);
         let changes = &mut self.backlog.changes;
-        let kept = changes.gone.len().saturating_sub(room(&delta));
-        let gone = changes.gone.split_off(kept).into_iter();
+        let kept = changes.removed.len().saturating_sub(room(&delta));
+        let gone = changes.removed.split_off(kept).into_iter();
         let gone = gone.map(|sequence| numbered_key(tables::MESSAGES, sequence));
         delta.deletes.extend(gone);
         let touched = self.backlog.take_touched(room(&delta)).into_iter();
@@ -331,10 +331,11 @@ impl Queue {
         let are_large = self.backlog.bytes() > self.backlog.len() as u64 * LARGE_BYTES;
         let counts = [
             if are_large { 0 } else { new },
-            changes.touched.len().max(changes.gone.len()),
+            changes.touched.len().max(changes.removed.len()),
             self.invocations.gone_entries().max(self.deduplication.gone_entries()),
         ];
-        self.backlog.len() + changes.gone.len() > LONG && counts.iter().any(|count| *count > LONG)
+        self.backlog.len() + changes.removed.len() > LONG_BACKLOG
+            && counts.iter().any(|count| *count > LONG_BACKLOG)
     }
 
     fn changed_rows(&self) -> usize {
@@ -345,13 +346,13 @@ impl Queue {
             self.deduplication.changed_rows(),
             self.attempts.changed_rows(),
         ];
-        let of_messages = changes.touched.len() + changes.gone.len();
+        let of_messages = changes.touched.len() + changes.removed.len();
         of_windows.iter().sum::<usize>() + of_messages + usize::try_from(new).unwrap_or(usize::MAX)
     }
 }
 
-pub(super) fn message_row((sequence, message): (u64, Cow<'_, Message>)) -> Row {
-    Row {
+pub(super) fn message_row((sequence, message): (u64, Cow<'_, QueuedMessage>)) -> StateRow {
+    StateRow {
         key: numbered_key(tables::MESSAGES, sequence),
         value: RowValue::Message(MessageRow::new(&message)),
     }
@@ -359,31 +360,31 @@ pub(super) fn message_row((sequence, message): (u64, Cow<'_, Message>)) -> Row {
 
 /// Decodes the meta row. It is the first row, so an unknown format is reported before any other row
 /// is read.
-fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
-    let meta =
-        MetaRecord::decode(value).map_err(|error| LoadError::undecodable(tables::META, error))?;
+fn decode_meta(value: Bytes) -> Result<QueueMetaRecord, LoadError> {
+    let meta = QueueMetaRecord::decode(value)
+        .map_err(|error| LoadError::undecodable(tables::META, error))?;
     match meta.format {
         FORMAT => Ok(meta),
         found => Err(LoadError::format("a queue", found, FORMAT)),
     }
 }
 
-fn decode_message(key: &[u8], value: Bytes) -> Result<(u64, Message), LoadError> {
+fn decode_message(key: &[u8], value: Bytes) -> Result<(u64, QueuedMessage), LoadError> {
     Ok((number_in_key(key)?, MessageRow::decode(value)?))
 }
 
 fn load_backlog(
-    meta: &MetaRecord,
-    messages: Vec<(u64, Message)>,
-    chunks: Vec<Chunk>,
+    meta: &QueueMetaRecord,
+    messages: Vec<(u64, QueuedMessage)>,
+    chunks: Vec<PayloadChunk>,
     outbox: Vec<(Bytes, Bytes)>,
 ) -> Result<Backlog, LoadError> {
     let mut backlog = Backlog::new(meta.fifo);
     backlog.load(messages, chunks, meta.next_sequence)?;
-    backlog.last_turn = Turn(meta.last_turn);
-    backlog.load_recent(&meta.recent);
+    backlog.last_turn = DeliveryTurn(meta.last_turn);
+    backlog.load_recent_tenants(&meta.recent);
     backlog.changes.saved_end = meta.next_sequence;
-    backlog.outbox = Outbox::after(meta.outbox);
+    backlog.outbox = QueueOutbox::after(meta.outbox);
     for (key, value) in outbox {
         backlog.outbox.load(&key, value)?;
     }

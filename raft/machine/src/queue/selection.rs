@@ -10,32 +10,33 @@ use std::io;
 use bytes::Bytes;
 use prost::Message as _;
 use raft_types::GroupId;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 use super::delivery_order::DeliveryOrder;
-use super::outbox::Redriven;
+use super::outbox::RedriveChanges;
 use super::{ApplyContext, Queue};
-use crate::base::message::{Message, MessageState};
+use crate::base::message::{MessageState, QueuedMessage};
 use crate::base::message_id::message_id;
-use crate::base::payload::Payload;
+use crate::base::payload::MessagePayload;
 use crate::command::queue::{
-    Action, Attributes, Describe, Described, Description, Outcome, QueueAnswer, QueueReply, Select,
-    SelectEntry, SelectOutcome, Selected, SelectedEntry,
+    DescribeMessages, DescribedMessages, MessageDescription, QueueAnswer, QueueOutcome, QueueReply,
+    SelectAction, SelectEntry, SelectMessages, SelectOutcome, SelectedEntry, SelectedMessages,
+    StoredAttributes,
 };
-use crate::{PendingReply, Reply};
+use crate::{MachineReply, PendingReply};
 
 /// No redrive starts while the outbox has this many messages. A move task alone stays below it.
-const UNDER_WAY_MAX: usize = 4_096;
+const IN_TRANSIT_MAX: usize = 4_096;
 /// No redrive starts while the outbox has this many bytes of edited bodies.
 const EDITED_BYTES_MAX: usize = 4 << 20;
 
 impl Queue {
-    pub(super) fn select(&mut self, context: ApplyContext, command: Select) -> QueueAnswer {
+    pub(super) fn select(&mut self, context: ApplyContext, command: SelectMessages) -> QueueAnswer {
         let (action, outbox) = (command.action(), &self.backlog.outbox);
         let is_full =
-            outbox.under_way() >= UNDER_WAY_MAX || outbox.edited_bytes >= EDITED_BYTES_MAX;
-        if action == Action::Redrive && is_full && !command.dry_run {
-            return QueueAnswer::Rejected(Outcome::TooManyInFlight.into());
+            outbox.in_transit() >= IN_TRANSIT_MAX || outbox.edited_bytes >= EDITED_BYTES_MAX;
+        if action == SelectAction::Redrive && is_full && !command.dry_run {
+            return QueueAnswer::Rejected(QueueOutcome::TooManyInFlight.into());
         }
         let outcomes = self.outcomes(action, &command.entries);
         let entries = command.entries.into_iter().zip(outcomes).map(|(entry, outcome)| {
@@ -46,20 +47,22 @@ impl Queue {
             };
             if outcome == SelectOutcome::Done && !command.dry_run {
                 match action {
-                    Action::Redrive => selected.message_id = self.redrive(context, entry),
-                    Action::Delete | Action::Discard => self.backlog.remove(entry.sequence),
-                    Action::Release => self.end_visibility_timeout(entry.sequence),
+                    SelectAction::Redrive => selected.message_id = self.redrive(context, entry),
+                    SelectAction::Delete | SelectAction::Discard => {
+                        self.backlog.remove(entry.sequence)
+                    }
+                    SelectAction::Release => self.end_visibility_timeout(entry.sequence),
                 }
             }
             selected
         });
-        QueueAnswer::Selected(Selected { entries: entries.collect() })
+        QueueAnswer::Selected(SelectedMessages { entries: entries.collect() })
     }
 
-    fn outcomes(&self, action: Action, entries: &[SelectEntry]) -> Vec<SelectOutcome> {
+    fn outcomes(&self, action: SelectAction, entries: &[SelectEntry]) -> Vec<SelectOutcome> {
         let (mut last, mut stopped_groups) = (0, BTreeSet::new());
         let outcomes = entries.iter().map(|entry| {
-            let message = self.within_reach(entry.sequence).filter(|_| entry.sequence > last);
+            let message = self.get_unexpired(entry.sequence).filter(|_| entry.sequence > last);
             last = last.max(entry.sequence);
             let Some(message) = message else {
                 return SelectOutcome::Gone;
@@ -77,35 +80,42 @@ impl Queue {
         outcomes.collect()
     }
 
-    fn outcome(&self, action: Action, entry: &SelectEntry, message: &Message) -> SelectOutcome {
+    fn outcome(
+        &self,
+        action: SelectAction,
+        entry: &SelectEntry,
+        message: &QueuedMessage,
+    ) -> SelectOutcome {
         let (state, now) = (message.state(), self.clock.now());
-        let is_leaving = state == MessageState::Leaving && !planted(Bug::RedriveRepeated);
-        if is_leaving && action != Action::Discard {
+        let is_leaving = state == MessageState::Leaving && !planted(PlantedBug::RedriveRepeated);
+        if is_leaving && action != SelectAction::Discard {
             return SelectOutcome::Leaving;
         }
-        let overtakes = || self.in_flight_with(entry.sequence).any(|held| held < entry.sequence);
+        let overtakes =
+            || self.in_flight_in_group(entry.sequence).any(|held| held < entry.sequence);
         match action {
-            Action::Redrive if state.is_in_flight_at(now) => SelectOutcome::InFlight,
-            Action::Redrive if entry.target.is_none() => SelectOutcome::NoTarget,
-            Action::Redrive if overtakes() => SelectOutcome::Overtakes,
-            Action::Release if state.is_ready_at(now) => SelectOutcome::Visible,
-            Action::Release if !state.is_in_flight_at(now) => SelectOutcome::Delayed,
-            Action::Redrive | Action::Delete | Action::Release | Action::Discard => {
-                SelectOutcome::Done
-            }
+            SelectAction::Redrive if state.is_in_flight_at(now) => SelectOutcome::InFlight,
+            SelectAction::Redrive if entry.target.is_none() => SelectOutcome::NoTarget,
+            SelectAction::Redrive if overtakes() => SelectOutcome::Overtakes,
+            SelectAction::Release if state.is_ready_at(now) => SelectOutcome::Visible,
+            SelectAction::Release if !state.is_in_flight_at(now) => SelectOutcome::Delayed,
+            SelectAction::Redrive
+            | SelectAction::Delete
+            | SelectAction::Release
+            | SelectAction::Discard => SelectOutcome::Done,
         }
     }
 
     /// Moves a message to the outbox, and returns its new id.
     fn redrive(&mut self, context: ApplyContext, entry: SelectEntry) -> Bytes {
-        if planted(Bug::RedriveRepeated) {
-            self.backlog.put(entry.sequence, MessageState::Ready);
+        if planted(PlantedBug::RedriveRepeated) {
+            self.backlog.set_state(entry.sequence, MessageState::Ready);
         }
         let id = Bytes::copy_from_slice(&message_id(!context.seed, context.now, entry.sequence));
-        let redriven = Redriven { message_id: id.clone(), edit: entry.edit };
+        let redriven = RedriveChanges { message_id: id.clone(), edit: entry.edit };
         let target = GroupId(entry.target.unwrap_or_default());
-        self.backlog.put(entry.sequence, MessageState::Leaving);
-        self.backlog.outbox.begin(entry.sequence, target, 0, Some(redriven));
+        self.backlog.set_state(entry.sequence, MessageState::Leaving);
+        self.backlog.outbox.insert(entry.sequence, target, 0, Some(redriven));
         id
     }
 
@@ -113,16 +123,16 @@ impl Queue {
     /// because they would still block the group.
     fn end_visibility_timeout(&mut self, sequence: u64) {
         let held = match self.settings.fifo {
-            true => self.in_flight_with(sequence).collect(),
+            true => self.in_flight_in_group(sequence).collect(),
             false => vec![sequence],
         };
         for sequence in held {
-            self.backlog.change(sequence, MessageState::Ready);
+            self.backlog.set_state_by_request(sequence, MessageState::Ready);
         }
     }
 
     /// Returns the in-flight messages of a message's FIFO group, in order.
-    fn in_flight_with(&self, sequence: u64) -> impl Iterator<Item = u64> {
+    fn in_flight_in_group(&self, sequence: u64) -> impl Iterator<Item = u64> {
         let group = match (&self.backlog.order, self.backlog.get(sequence)) {
             (DeliveryOrder::Fifo(groups), Some(message)) => groups.get(message.payload().group()),
             _ => None,
@@ -136,37 +146,39 @@ impl Queue {
         })
     }
 
-    pub(super) fn describe(&self, command: &Describe) -> Reply {
+    pub(super) fn describe(&self, command: &DescribeMessages) -> MachineReply {
         let payloads = command.sequences.iter().filter_map(|&sequence| {
-            Some((sequence, self.within_reach(sequence)?.payload().clone()))
+            Some((sequence, self.get_unexpired(sequence)?.payload().clone()))
         });
-        Reply::Pending(Box::new(Undescribed(payloads.collect())))
+        MachineReply::Pending(Box::new(PendingDescription(payloads.collect())))
     }
 }
 
 /// The payloads that a `Describe` must read. It reads one at a time, because each can be 1 MiB.
-struct Undescribed(Vec<(u64, Payload)>);
+struct PendingDescription(Vec<(u64, MessagePayload)>);
 
-impl PendingReply for Undescribed {
-    fn read(&self) -> io::Result<Reply> {
+impl PendingReply for PendingDescription {
+    fn read(&self) -> io::Result<MachineReply> {
         let mut messages = Vec::new();
         for (sequence, payload) in self.0.iter().cloned() {
             let [_, _, attributes] = payload.fetch()?.shared();
-            let attributes = Attributes::decode(attributes).unwrap_or_default();
+            let attributes = StoredAttributes::decode(attributes).unwrap_or_default();
             let sizes = attributes.message.iter();
             let sizes = sizes.map(|a| (a.name.len() + a.data_type.len() + a.value.len()) as u64);
-            messages.push(Description {
+            messages.push(MessageDescription {
                 sequence,
                 group: payload.group().to_owned(),
                 source: attributes.source().to_owned(),
                 attribute_bytes: sizes.sum(),
             });
         }
-        Ok(Reply::of(QueueReply { answer: Some(QueueAnswer::Described(Described { messages })) }))
+        Ok(MachineReply::of(QueueReply {
+            answer: Some(QueueAnswer::Described(DescribedMessages { messages })),
+        }))
     }
 }
 
-impl std::fmt::Debug for Undescribed {
+impl std::fmt::Debug for PendingDescription {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{} messages to be described", self.0.len())
     }

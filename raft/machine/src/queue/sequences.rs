@@ -7,13 +7,13 @@ use std::collections::btree_map::{self, BTreeMap, Entry};
 use std::ops::Range;
 
 #[derive(Default)]
-pub(super) struct Sequences {
+pub(super) struct SequenceSet {
     /// One bit for each sequence, in words keyed by `sequence / 64`. No word is zero.
     words: BTreeMap<u64, u64>,
     len: usize,
 }
 
-impl Sequences {
+impl SequenceSet {
     pub(super) fn len(&self) -> usize {
         self.len
     }

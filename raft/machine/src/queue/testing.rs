@@ -6,9 +6,10 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use super::Queue;
-use crate::command::Batch;
+use crate::command::CommandBatch;
 use crate::command::queue::{
-    Configure, Delivered, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send, SendEntry,
+    ConfigureQueue, DeliveredMessage, QueueAnswer, QueueCommand, QueueOp, QueueReply,
+    ReceiveMessages, SendEntry, SendMessages,
 };
 
 /// Creates a standard queue with this retention, whose clock is at 1 s.
@@ -20,11 +21,11 @@ pub(super) fn queue(retention_ms: u64) -> Queue {
 
 /// Changes the queue's retention.
 pub(super) fn configure(queue: &mut Queue, now_ms: u64, retention_ms: u64) {
-    let configure = Configure {
+    let configure = ConfigureQueue {
         version: queue.config_version() + 1,
         fifo: queue.is_fifo(),
         retention_ms,
-        ..Configure::default()
+        ..ConfigureQueue::default()
     };
     apply(queue, now_ms, QueueOp::Configure(configure));
 }
@@ -32,7 +33,7 @@ pub(super) fn configure(queue: &mut Queue, now_ms: u64, retention_ms: u64) {
 /// Applies a batch of one command, and returns its answer.
 pub(super) fn apply(queue: &mut Queue, now_ms: u64, op: QueueOp) -> QueueAnswer {
     let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
-    let mut replies = queue.apply_batch(&Batch {
+    let mut replies = queue.apply_batch(&CommandBatch {
         now_ms,
         seed: now_ms,
         commands: vec![command.encode_to_vec().into()],
@@ -46,7 +47,7 @@ pub(super) fn apply(queue: &mut Queue, now_ms: u64, op: QueueOp) -> QueueAnswer 
 pub(super) fn send(queue: &mut Queue, now_ms: u64, messages: usize) {
     let entry = SendEntry { body: "m".into(), ..SendEntry::default() };
     let entries = vec![entry; messages];
-    apply(queue, now_ms, QueueOp::Send(Send { entries }));
+    apply(queue, now_ms, QueueOp::Send(SendMessages { entries }));
 }
 
 pub(super) fn receive(
@@ -54,8 +55,8 @@ pub(super) fn receive(
     now_ms: u64,
     max: u32,
     visibility_ms: u64,
-) -> Vec<Delivered> {
-    let receive = Receive { max, visibility_ms, ..Receive::default() };
+) -> Vec<DeliveredMessage> {
+    let receive = ReceiveMessages { max, visibility_ms, ..ReceiveMessages::default() };
     match apply(queue, now_ms, QueueOp::Receive(receive)) {
         QueueAnswer::Received(received) => received.messages,
         other => panic!("{other:?}"),

@@ -16,8 +16,8 @@ use super::message_groups::MessageGroup;
 use super::receive::MAX_IN_FLIGHT;
 use super::retention::EXPIRED_MAX;
 use crate::base::idempotency;
-use crate::base::message::{Message, MessageState};
-use crate::command::queue::Receipt;
+use crate::base::message::{MessageState, QueuedMessage};
+use crate::command::queue::DeliveryReceipt;
 
 /// The limit on expired messages that a query examines to find the FIFO groups that they unlock.
 const EXPIRED_SEEN_MAX: usize = 2 * EXPIRED_MAX;
@@ -41,19 +41,20 @@ impl Queue {
         };
         let now = self.clock.clamp(now);
         let mut due = self.due(now);
-        ready.len() > self.expired_places(now).ready
+        ready.len() > self.expired_counts(now).ready
             || due.any(|(_, message)| !self.is_expired(&message, now))
     }
 
     /// Like `has_visible`, but skips these message groups of a standard queue. Expired messages
     /// count until they are dropped.
-    pub fn has_visible_except(&self, passed_over: &[String], now: Millis) -> bool {
+    pub fn has_visible_except(&self, skipped_groups: &[String], now: Millis) -> bool {
         let DeliveryOrder::Standard(ready) = &self.backlog.order else {
             return self.has_visible(now);
         };
-        let is_taken = |group: &str| !passed_over.iter().any(|passed| passed == group);
+        let is_taken = |group: &str| !skipped_groups.iter().any(|passed| passed == group);
         let mut due = self.due(self.clock.clamp(now));
-        ready.has_except(passed_over) || due.any(|(_, message)| is_taken(message.payload().group()))
+        ready.has_except(skipped_groups)
+            || due.any(|(_, message)| is_taken(message.payload().group()))
     }
 
     /// Returns the queue's number of partitions, according to this partition's settings.
@@ -62,7 +63,7 @@ impl Queue {
     }
 
     /// Returns how many more deliveries the in-flight limit allows at `now`. It may underestimate.
-    pub fn room(&self, now: Millis) -> u64 {
+    pub fn in_flight_capacity(&self, now: Millis) -> u64 {
         let in_flight = if self.backlog.in_flight() < MAX_IN_FLIGHT {
             // Timers can only lower this count, so it is a safe and cheap bound.
             self.backlog.in_flight() as u64
@@ -74,7 +75,7 @@ impl Queue {
 
     /// Returns whether the in-flight limit is reached at `now`.
     pub fn is_full(&self, now: Millis) -> bool {
-        self.room(now) == 0
+        self.in_flight_capacity(now) == 0
     }
 
     /// Counts the single-message receives that would succeed at `now`: visible messages, or open
@@ -87,7 +88,7 @@ impl Queue {
         let due = self.due(now).filter(|(_, message)| !self.is_expired(message, now));
         let count = match &self.backlog.order {
             DeliveryOrder::Standard(ready) => {
-                ready.len() - self.expired_places(now).ready + due.count()
+                ready.len() - self.expired_counts(now).ready + due.count()
             }
             DeliveryOrder::Fifo(groups) => {
                 let expired = self.expired(now).take(EXPIRED_SEEN_MAX);
@@ -97,7 +98,7 @@ impl Queue {
                 let changed: Vec<&MessageGroup> =
                     changed.into_iter().filter_map(|name| groups.get(name)).collect();
                 let before = changed.iter().filter(|group| group.is_open()).count();
-                let after = changed.iter().filter(|group| self.opens(group, now)).count();
+                let after = changed.iter().filter(|group| self.is_open_at(group, now)).count();
                 groups.open_count() - before + after
             }
         };
@@ -129,7 +130,7 @@ impl Queue {
         let mut total = self.backlog.len() as u64;
         let mut in_flight = self.backlog.in_flight() as u64;
         let mut delayed = self.backlog.delayed() as u64;
-        let expired = self.expired_places(now);
+        let expired = self.expired_counts(now);
         total -= expired.total() as u64;
         in_flight -= expired.in_flight as u64;
         delayed -= expired.delayed as u64;
@@ -167,7 +168,7 @@ impl Queue {
 
     /// Counts the messages that exist only in a chunk summary (`messages.rs`).
     pub fn cold_count(&self) -> u64 {
-        self.backlog.cold()
+        self.backlog.cold_count()
     }
 
     /// Returns whether a reply is cached for this invocation id. The leader proposes such a receive
@@ -177,13 +178,13 @@ impl Queue {
     }
 
     /// Returns the messages whose deadlines have passed, but which no batch has made ready yet.
-    pub(super) fn due(&self, now: Millis) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
+    pub(super) fn due(&self, now: Millis) -> impl Iterator<Item = (u64, Cow<'_, QueuedMessage>)> {
         let due = self.backlog.timers.due(now);
         due.filter_map(|sequence| Some((sequence, self.backlog.get(sequence)?)))
     }
 
     /// Returns whether a batch at `now` would find the group's first unexpired message ready.
-    fn opens(&self, group: &MessageGroup, now: Millis) -> bool {
+    fn is_open_at(&self, group: &MessageGroup, now: Millis) -> bool {
         let members = group.members().filter_map(|sequence| self.backlog.get(sequence));
         let mut remaining = members.filter(|message| !self.is_expired(message, now));
         remaining.next().is_some_and(|first| first.state().is_ready_at(now))
@@ -196,14 +197,14 @@ impl Queue {
         QueueStats {
             counts: self.counts_within(now, changes_max),
             oldest_sent: self.oldest_at(now),
-            expired: self.expired_places(now).total() as u64,
+            expired: self.expired_counts(now).total() as u64,
             totals: self.totals,
         }
     }
 
     /// Returns the receipts whose visibility timeouts end `within` this time and were never
     /// changed.
-    pub fn unanswered(&self, now: Millis, within: Millis) -> Vec<Receipt> {
+    pub fn unanswered(&self, now: Millis, within: Millis) -> Vec<DeliveryReceipt> {
         let now = self.clock.clamp(now);
         let first = Bound::Excluded((now, u64::MAX));
         let last = Bound::Included((now.after(within), u64::MAX));
@@ -212,7 +213,7 @@ impl Queue {
             let history = self.backlog.get(sequence)?.history();
             let is_in_flight = matches!(history.state, MessageState::InFlight(_));
             (is_in_flight && !history.changed)
-                .then_some(Receipt { sequence, delivery: history.receive_count })
+                .then_some(DeliveryReceipt { sequence, delivery: history.receive_count })
         });
         unanswered.collect()
     }
@@ -221,7 +222,7 @@ impl Queue {
 /// Counters for metrics. They are not replicated, and start at zero when a replica opens or
 /// installs a snapshot.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Totals {
+pub struct QueueReplicaTotals {
     /// Messages sent, excluding duplicates and arrivals from other queues.
     pub sent: u64,
     /// Deliveries to consumers, including repeated ones of the same message.
@@ -242,33 +243,35 @@ pub struct QueueStats {
     /// Expired messages that are not yet dropped. No other figure includes them.
     pub expired: u64,
     /// Totals since the replica opened.
-    pub totals: Totals,
+    pub totals: QueueReplicaTotals,
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::command::queue::{ChangeVisibility, Delete, QueueOp, Receipt, VisibilityEntry};
+    use crate::command::queue::{
+        ChangeVisibility, DeleteMessages, DeliveryReceipt, QueueOp, VisibilityEntry,
+    };
     use crate::queue::testing::{apply, queue, receive, send};
 
     #[test]
-    fn what_came_and_went_is_counted() {
+    fn sends_receives_and_deletes_are_counted() {
         let mut queue = queue(10_000);
         assert_eq!(queue.stats(Millis(1_000), 10), QueueStats::default());
         send(&mut queue, 2_000, 3);
         send(&mut queue, 3_000, 1);
         receive(&mut queue, 4_000, 2, 1_000);
-        let receipts = vec![Receipt { sequence: 1, delivery: 1 }; 2];
-        apply(&mut queue, 4_500, QueueOp::Delete(Delete { receipts }));
+        let receipts = vec![DeliveryReceipt { sequence: 1, delivery: 1 }; 2];
+        apply(&mut queue, 4_500, QueueOp::Delete(DeleteMessages { receipts }));
         let stats = queue.stats(Millis(4_500), 10);
-        let totals = Totals { sent: 4, received: 2, deleted: 1, expired: 0 };
+        let totals = QueueReplicaTotals { sent: 4, received: 2, deleted: 1, expired: 0 };
         assert_eq!(stats.totals, totals);
         assert_eq!(stats.oldest_sent, Some(Millis(2_000)));
         assert_eq!((stats.counts.visible, stats.counts.in_flight, stats.counts.delayed), (2, 1, 0));
     }
 
     #[test]
-    fn what_time_has_brought_counts() {
+    fn statistics_include_timers_and_expiry_since_the_last_batch() {
         let mut queue = queue(10_000);
         send(&mut queue, 2_000, 6);
         send(&mut queue, 8_000, 2);
@@ -296,7 +299,7 @@ mod tests {
         let mut next = || taken.next().and_then(|message| message.receipt).unwrap();
         let (deleted, paused, first, second) = (next(), next(), next(), next());
         let receipts = vec![deleted];
-        apply(&mut queue, 2_000, QueueOp::Delete(Delete { receipts }));
+        apply(&mut queue, 2_000, QueueOp::Delete(DeleteMessages { receipts }));
         let entries = vec![VisibilityEntry { receipt: Some(paused), visibility_ms: 20_000 }];
         let change = QueueOp::ChangeVisibility(ChangeVisibility { entries });
         apply(&mut queue, 2_000, change);

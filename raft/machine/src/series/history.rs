@@ -13,26 +13,26 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::{Buf, BufMut};
 use raft_types::Millis;
 
-use super::run::{Record, Run, Span};
-use super::table::Table;
-use crate::base::payload::{Payload, Stored};
-use crate::command::series::Point;
+use super::run::{GaugeSpan, RunRecord, SeriesRun};
+use super::table::TrackedMap;
+use crate::base::payload::{MessagePayload, StoredPayload};
+use crate::command::series::SeriesPoint;
 
 pub(super) const DAY_S: u64 = 86_400;
 
 /// A resolution, and how long it is kept.
 #[derive(Clone, Copy)]
-pub(super) struct Tier {
+pub(super) struct ResolutionTier {
     pub(super) resolution_s: u64,
     pub(super) retention_s: u64,
 }
 
 /// The figures are from "Metrics retention" in the CloudWatch User Guide.
-pub(super) const TIERS: [Tier; 4] = [
-    Tier { resolution_s: 1, retention_s: 3 * 3_600 },
-    Tier { resolution_s: 60, retention_s: 15 * DAY_S },
-    Tier { resolution_s: 300, retention_s: 63 * DAY_S },
-    Tier { resolution_s: 3_600, retention_s: 455 * DAY_S },
+pub(super) const TIERS: [ResolutionTier; 4] = [
+    ResolutionTier { resolution_s: 1, retention_s: 3 * 3_600 },
+    ResolutionTier { resolution_s: 60, retention_s: 15 * DAY_S },
+    ResolutionTier { resolution_s: 300, retention_s: 63 * DAY_S },
+    ResolutionTier { resolution_s: 3_600, retention_s: 455 * DAY_S },
 ];
 
 const BUCKETS: u64 = 64;
@@ -48,7 +48,7 @@ pub(super) fn lane_of(tier: usize, id: u64) -> u64 {
 
 /// A block's lane, and the times of its records.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(super) struct Extent {
+pub(super) struct BlockTimeRange {
     #[prost(uint64, tag = "1")]
     lane: u64,
     #[prost(uint64, tag = "2")]
@@ -59,11 +59,11 @@ pub(super) struct Extent {
 
 /// A lane's newest records, by series. They are sealed when the block is large or old enough.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct OpenBlock {
+pub(super) struct OpenLaneBlock {
     #[prost(message, required, tag = "1")]
-    extent: Extent,
+    extent: BlockTimeRange,
     #[prost(btree_map = "fixed64, message", tag = "2")]
-    pub(super) runs: BTreeMap<u64, Run>,
+    pub(super) runs: BTreeMap<u64, SeriesRun>,
     /// The block's approximate memory.
     #[prost(uint64, tag = "3")]
     bytes: u64,
@@ -73,11 +73,11 @@ pub(super) struct OpenBlock {
 
 /// The open and the sealed blocks.
 #[derive(Default)]
-pub(super) struct History {
+pub(super) struct SeriesCommandGenerator {
     /// The open blocks, by lane.
-    pub(super) open: Table<OpenBlock>,
+    pub(super) open: TrackedMap<OpenLaneBlock>,
     /// The sealed blocks, by a number that rises with each.
-    pub(super) sealed: Table<(Extent, Payload)>,
+    pub(super) sealed: TrackedMap<(BlockTimeRange, MessagePayload)>,
     pub(super) sealed_end: u64,
     /// The lane, newest time and number of each sealed block.
     index: BTreeSet<(u64, u64, u64)>,
@@ -85,47 +85,47 @@ pub(super) struct History {
     pub(super) memory_bytes: u64,
 }
 
-impl History {
+impl SeriesCommandGenerator {
     /// Adds a sample to each tier whose retention covers its time.
-    pub(super) fn add(&mut self, now_s: u64, id: u64, point: &Point) {
-        for (tier, Tier { resolution_s, .. }) in TIERS.into_iter().enumerate() {
+    pub(super) fn add(&mut self, now_s: u64, id: u64, point: &SeriesPoint) {
+        for (tier, ResolutionTier { resolution_s, .. }) in TIERS.into_iter().enumerate() {
             let time_s = point.time_s - point.time_s % resolution_s;
-            self.push(now_s, tier, id, Record::Point(Point { time_s, ..point.clone() }));
+            self.push(now_s, tier, id, RunRecord::Point(SeriesPoint { time_s, ..point.clone() }));
         }
     }
 
     /// Adds a gauge's past values. The gauge's next value starts at `next_s`, and supplies the
     /// sample of that minute.
-    pub(super) fn add_span(&mut self, now_s: u64, id: u64, mut span: Span, next_s: u64) {
-        for (tier, Tier { resolution_s, .. }) in TIERS.into_iter().enumerate() {
+    pub(super) fn add_span(&mut self, now_s: u64, id: u64, mut span: GaugeSpan, next_s: u64) {
+        for (tier, ResolutionTier { resolution_s, .. }) in TIERS.into_iter().enumerate() {
             if span.last_s < span.first_s {
                 return;
             }
             let time_s = span.first_s - span.first_s % resolution_s;
             if tier > 0 && span.last_s - time_s < resolution_s {
-                let mut point = Point { time_s, unit: span.unit, ..Point::default() };
+                let mut point = SeriesPoint { time_s, unit: span.unit, ..SeriesPoint::default() };
                 span.samples(60, 0).for_each(|sample| point.summary.merge(&sample.summary));
-                self.push(now_s, tier, id, Record::Point(point));
+                self.push(now_s, tier, id, RunRecord::Point(point));
             } else {
-                self.push(now_s, tier, id, Record::Span(span));
+                self.push(now_s, tier, id, RunRecord::Span(span));
             }
             span.last_s = span.last_s.min((next_s - next_s % 60).saturating_sub(1));
         }
     }
 
-    fn push(&mut self, now_s: u64, tier: usize, id: u64, record: Record) {
+    fn push(&mut self, now_s: u64, tier: usize, id: u64, record: RunRecord) {
         let (oldest_s, newest_s) = match &record {
-            Record::Point(point) => (point.time_s, point.time_s),
-            Record::Span(span) => (span.first_s - span.first_s % 60, span.last_s),
+            RunRecord::Point(point) => (point.time_s, point.time_s),
+            RunRecord::Span(span) => (span.first_s - span.first_s % 60, span.last_s),
         };
         if now_s.saturating_sub(newest_s) > TIERS[tier].retention_s {
             return;
         }
         let lane = lane_of(tier, id);
-        let block = self.open.edit(lane, || OpenBlock {
-            extent: Extent { lane, oldest_s, newest_s },
+        let block = self.open.edit(lane, || OpenLaneBlock {
+            extent: BlockTimeRange { lane, oldest_s, newest_s },
             opened_s: now_s,
-            ..OpenBlock::default()
+            ..OpenLaneBlock::default()
         });
         block.extent.oldest_s = block.extent.oldest_s.min(oldest_s);
         block.extent.newest_s = block.extent.newest_s.max(newest_s);
@@ -153,20 +153,25 @@ impl History {
             body.put_u32_le(run.bytes.len() as u32);
             body.put_slice(&run.bytes);
         }
-        let (number, payload) = (self.sealed_end, Payload::of_parts(Millis(0), &[&body]));
+        let (number, payload) = (self.sealed_end, MessagePayload::of_parts(Millis(0), &[&body]));
         self.sealed_end += 1;
         self.count_sealed(number, block.extent, &payload);
         self.sealed.edit(number, || (block.extent, payload));
     }
 
     /// Indexes a sealed block, and counts its bytes.
-    pub(super) fn count_sealed(&mut self, number: u64, extent: Extent, payload: &Payload) {
+    pub(super) fn count_sealed(
+        &mut self,
+        number: u64,
+        extent: BlockTimeRange,
+        payload: &MessagePayload,
+    ) {
         self.index.insert((extent.lane, extent.newest_s, number));
         self.bytes += payload.approximate_bytes();
         self.memory_bytes += payload.memory_bytes();
     }
 
-    pub(super) fn load_open(&mut self, lane: u64, mut block: OpenBlock) {
+    pub(super) fn load_open(&mut self, lane: u64, mut block: OpenLaneBlock) {
         block.bytes = block.runs.values().map(bytes_of).sum();
         self.bytes += block.bytes;
         self.memory_bytes += block.bytes;
@@ -177,7 +182,8 @@ impl History {
     pub(super) fn expire(&mut self, now_s: u64) {
         for lane in 0..TIERS.len() as u64 * BUCKETS {
             let retention_s = TIERS[(lane / BUCKETS) as usize].retention_s;
-            let is_old = |block: &OpenBlock| now_s.saturating_sub(block.opened_s) > retention_s / 8;
+            let is_old =
+                |block: &OpenLaneBlock| now_s.saturating_sub(block.opened_s) > retention_s / 8;
             if self.open.values.get(&lane).is_some_and(is_old) {
                 self.seal(lane);
             }
@@ -210,16 +216,21 @@ impl History {
     }
 
     /// Evicts a block that is now in a file.
-    pub(super) fn release(&mut self, number: u64, stored: Stored) {
+    pub(super) fn release(&mut self, number: u64, stored: StoredPayload) {
         if let Some((_, payload)) = self.sealed.values.get_mut(&number) {
             self.memory_bytes -= payload.memory_bytes();
-            *payload = Payload::OnDisk(stored);
+            *payload = MessagePayload::OnDisk(stored);
             self.memory_bytes += payload.memory_bytes();
         }
     }
 
     /// Returns a lane's sealed blocks that overlap a time range, by number.
-    pub(super) fn blocks(&self, lane: u64, start_s: u64, end_s: u64) -> BTreeMap<u64, Payload> {
+    pub(super) fn blocks(
+        &self,
+        lane: u64,
+        start_s: u64,
+        end_s: u64,
+    ) -> BTreeMap<u64, MessagePayload> {
         let newer = self.index.range((lane, start_s, 0)..(lane + 1, 0, 0));
         let blocks = newer.filter_map(|(_, _, number)| {
             let (extent, payload) = self.sealed.values.get(number)?;
@@ -229,7 +240,7 @@ impl History {
     }
 }
 
-fn bytes_of(run: &Run) -> u64 {
+fn bytes_of(run: &SeriesRun) -> u64 {
     RUN_BYTES + run.bytes.len() as u64
 }
 

@@ -10,22 +10,23 @@ use bytes::Bytes;
 use prost::Message;
 use raft_types::Millis;
 
-use super::history::Extent;
-use super::table::Table;
-use super::{Entry, NAME_BYTES, Series, Session};
-use crate::base::clock::Clock;
+use super::history::BlockTimeRange;
+use super::table::TrackedMap;
+use super::{GaugeSession, NAME_BYTES, SeriesEntry, SeriesMachine};
+use crate::base::clock::MachineClock;
 use crate::base::idempotency;
-use crate::base::payload::Payload;
+use crate::base::payload::MessagePayload;
 use crate::base::ring::NUMBERS_END;
 use crate::base::row::{LoadError, number_in_key, numbered_key, single_key};
-use crate::base::window::{Remember, WindowLoader};
-use crate::command::Batch;
+use crate::base::window::{WindowLoader, WindowValue};
+use crate::command::CommandBatch;
 use crate::command::series::{SeriesCommand, SeriesOp, SeriesReply};
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::tables::{INVOCATIONS, MESSAGES, META, OPEN_POINTS, POINT_BLOCKS, SERIES};
 use crate::{
-    Chunk, DeferredRows, Delta, LogPolicy, MachineKind, MessageRow, ParkedMessages, Position,
-    Reply, Row, RowValue, ScanCursor, Skip, StateMachine, Stored, WindowStats,
+    DeferredRows, Delta, LogPolicy, MachineKind, MachineReply, MessageRow, ParkedMessages,
+    PayloadChunk, RecoverySkip, RowValue, ScanCursor, SlicePosition, StateMachine, StateRow,
+    StoredPayload, WindowStats,
 };
 
 /// The number of open blocks in one portion of a delta, which is about 8 MiB at most.
@@ -40,7 +41,7 @@ const LARGE_IDLE_S: u64 = 900;
 
 /// The meta row, which holds the clock, the counters and the sessions.
 #[derive(Clone, PartialEq, prost::Message)]
-struct MetaRecord {
+struct SeriesMetaRecord {
     #[prost(uint64, tag = "1")]
     now_ms: u64,
     #[prost(uint32, tag = "2")]
@@ -54,24 +55,24 @@ struct MetaRecord {
     #[prost(fixed64, tag = "6")]
     sweep_from: u64,
     #[prost(btree_map = "fixed64, message", tag = "7")]
-    sessions: BTreeMap<u64, Session>,
+    sessions: BTreeMap<u64, GaugeSession>,
 }
 
-impl Series {
+impl SeriesMachine {
     pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
-        chunks: Vec<Chunk>,
-    ) -> Result<Series, LoadError> {
-        let (mut series, mut meta, mut answers) =
-            (Series::new(), None, WindowLoader::new(idempotency::LIMITS));
-        let mut extents: BTreeMap<u64, Extent> = BTreeMap::new();
-        let payloads = chunks.into_iter().flat_map(Chunk::rows);
+        chunks: Vec<PayloadChunk>,
+    ) -> Result<SeriesMachine, LoadError> {
+        let (mut series, mut meta, mut invocations) =
+            (SeriesMachine::new(), None, WindowLoader::new(idempotency::LIMITS));
+        let mut extents: BTreeMap<u64, BlockTimeRange> = BTreeMap::new();
+        let payloads = chunks.into_iter().flat_map(PayloadChunk::rows);
         let mut payloads = payloads.collect::<Result<BTreeMap<_, _>, _>>()?;
         for (key, value) in rows {
             let number = || number_in_key(&key);
             match key.first() {
-                Some(&META) => meta = Some(decode::<MetaRecord>(META, value)?),
-                Some(&INVOCATIONS) => answers.add(&key, value)?,
+                Some(&META) => meta = Some(decode::<SeriesMetaRecord>(META, value)?),
+                Some(&INVOCATIONS) => invocations.add(&key, value)?,
                 Some(&MESSAGES) => _ = payloads.insert(number()?, MessageRow::from_encoded(value)?),
                 Some(&POINT_BLOCKS) => _ = extents.insert(number()?, decode(POINT_BLOCKS, value)?),
                 Some(&OPEN_POINTS) => {
@@ -96,11 +97,11 @@ impl Series {
             series.history.sealed.values.insert(number, (extent, payload));
         }
         series.history.sealed_end = meta.sealed_end;
-        Ok(Series {
-            clock: Clock::at(Millis(meta.now_ms)),
-            level: Level(meta.level),
-            answers: answers.finish(meta.answers_end, Millis(meta.now_ms))?,
-            count: series.entries.values.values().map(Entry::weight).sum(),
+        Ok(SeriesMachine {
+            clock: MachineClock::at(Millis(meta.now_ms)),
+            level: FeatureLevel(meta.level),
+            invocations: invocations.finish(meta.answers_end, Millis(meta.now_ms))?,
+            count: series.entries.values.values().map(SeriesEntry::weight).sum(),
             sessions: meta.sessions,
             swept_s: meta.swept_s,
             sweep_from: meta.sweep_from,
@@ -108,21 +109,21 @@ impl Series {
         })
     }
 
-    fn meta(&self) -> Row {
-        let record = MetaRecord {
+    fn meta(&self) -> StateRow {
+        let record = SeriesMetaRecord {
             now_ms: self.clock.now().0,
             level: self.level.0,
-            answers_end: self.answers.end(),
+            answers_end: self.invocations.end(),
             sealed_end: self.history.sealed_end,
             swept_s: self.swept_s,
             sweep_from: self.sweep_from,
             sessions: self.sessions.clone(),
         };
-        Row::encoded(single_key(META), &record)
+        StateRow::encoded(single_key(META), &record)
     }
 }
 
-impl StateMachine for Series {
+impl StateMachine for SeriesMachine {
     fn kind(&self) -> MachineKind {
         MachineKind::Series
     }
@@ -136,21 +137,21 @@ impl StateMachine for Series {
         LogPolicy { checkpoint_bytes_max: Some(16 << 20), ..LogPolicy::default() }
     }
 
-    fn level(&self) -> Level {
+    fn level(&self) -> FeatureLevel {
         self.level
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         let now = self.clock.advance(batch.now_ms);
-        self.answers.expire(now);
+        self.invocations.expire(now);
         let replies = batch.commands.iter().map(|command| self.reply(now, command));
-        replies.map(|reply| reply.unwrap_or(Reply::Unintelligible)).collect()
+        replies.map(|reply| reply.unwrap_or(MachineReply::Unintelligible)).collect()
     }
 
     fn adds_bytes(&self, command: &Bytes) -> bool {
         let command = SeriesCommand::decode(command.clone()).unwrap_or_default();
         let key = idempotency::key(&command.invocation);
-        let is_retry = key.is_some_and(|key| self.answers.get(&key).is_some());
+        let is_retry = key.is_some_and(|key| self.invocations.get(&key).is_some());
         command.op.is_some_and(|op| match op {
             SeriesOp::Write(write) => !is_retry && !write.updates.is_empty(),
             SeriesOp::Read(_) | SeriesOp::List(_) | SeriesOp::SetLevel(_) => false,
@@ -166,9 +167,9 @@ impl StateMachine for Series {
     }
 
     /// Skips nothing, because no client or other group knows this machine's counters.
-    fn skip_numbers(&mut self, _skip: Skip) {}
+    fn skip_numbers(&mut self, _skip: RecoverySkip) {}
 
-    fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
+    fn take_partial_delta(&mut self, rows_max: usize) -> Option<Delta> {
         let (open, mut delta) = (&mut self.history.open, Delta::default());
         let is_large = self.entries.changes() > rows_max || open.changes() > OPEN_BLOCKS_AT_ONCE;
         if !is_large || self.portions >= PORTIONS_MAX {
@@ -180,11 +181,11 @@ impl StateMachine for Series {
         Some(delta)
     }
 
-    fn cut(&mut self) -> (Delta, DeferredRows) {
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
         self.portions = 0;
         let mut delta = Delta::default();
         delta.puts.push(self.meta());
-        self.answers.take_delta(&mut delta);
+        self.invocations.take_delta(&mut delta);
         take_changes(&mut self.entries, SERIES, usize::MAX, &mut delta);
         take_changes(&mut self.history.open, OPEN_POINTS, usize::MAX, &mut delta);
         for (at, block) in self.history.sealed.take_changes() {
@@ -198,23 +199,23 @@ impl StateMachine for Series {
         (delta, DeferredRows::default())
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<StateRow> {
         let mut cursor = self.scan();
-        cursor.go_to(Position::default());
+        cursor.seek(SlicePosition::default());
         self.next_rows(&mut cursor, usize::MAX)
     }
 
     fn scan(&self) -> ScanCursor {
-        ScanCursor::of(vec![self.answers.saved_end(), u64::MAX, u64::MAX, u64::MAX, u64::MAX])
+        ScanCursor::of(vec![self.invocations.saved_end(), u64::MAX, u64::MAX, u64::MAX, u64::MAX])
     }
 
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
-        let mut rows = cursor.take_whole(|| vec![self.meta()]);
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
+        let mut rows = cursor.take_unnumbered(|| vec![self.meta()]);
+        let mut bytes = rows.iter().map(StateRow::approximate_bytes).sum();
         while bytes < bytes_max && !cursor.is_done() {
             let (sealed, open) = (self.history.sealed.scan(cursor), self.history.open.scan(cursor));
-            let numbered: Box<dyn Iterator<Item = (u64, Row)>> = match cursor.table {
-                1 => Box::new(self.answers.rows_in(cursor.next..cursor.ends[0])),
+            let numbered: Box<dyn Iterator<Item = (u64, StateRow)>> = match cursor.table {
+                1 => Box::new(self.invocations.rows_in(cursor.next..cursor.ends[0])),
                 2 => Box::new(sealed.map(|(at, (_, payload))| (at, payload_row(at, payload)))),
                 3 => Box::new(sealed.map(|(at, (extent, _))| (at, row(POINT_BLOCKS, at, extent)))),
                 4 => Box::new(open.map(|(at, block)| (at, row(OPEN_POINTS, at, block)))),
@@ -225,7 +226,7 @@ impl StateMachine for Series {
         rows
     }
 
-    fn release(&mut self, stored: Vec<(u64, Stored)>, _front: u64) {
+    fn evict_payloads(&mut self, stored: Vec<(u64, StoredPayload)>, _front: u64) {
         for (number, stored) in stored {
             self.history.release(number, stored);
         }
@@ -238,15 +239,15 @@ impl StateMachine for Series {
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.history.memory_bytes + self.count * NAME_BYTES as u64 + self.remembered().bytes
+        self.history.memory_bytes + self.count * NAME_BYTES as u64 + self.reply_cache_stats().bytes
     }
 
-    fn remembered(&self) -> WindowStats {
-        self.answers.stats()
+    fn reply_cache_stats(&self) -> WindowStats {
+        self.invocations.stats()
     }
 }
 
-impl Remember for SeriesReply {
+impl WindowValue for SeriesReply {
     fn write(&self, bytes: &mut Vec<u8>) {
         self.encode_raw(bytes);
     }
@@ -256,7 +257,7 @@ impl Remember for SeriesReply {
     }
 }
 
-fn take_changes(values: &mut Table<impl Message>, table: u8, max: usize, delta: &mut Delta) {
+fn take_changes(values: &mut TrackedMap<impl Message>, table: u8, max: usize, delta: &mut Delta) {
     for (number, value) in values.take_changes().take(max) {
         match value {
             Some(value) => delta.puts.push(row(table, number, value)),
@@ -265,13 +266,13 @@ fn take_changes(values: &mut Table<impl Message>, table: u8, max: usize, delta: 
     }
 }
 
-fn row(table: u8, number: u64, value: &impl Message) -> Row {
-    Row::encoded(numbered_key(table, number), value)
+fn row(table: u8, number: u64, value: &impl Message) -> StateRow {
+    StateRow::encoded(numbered_key(table, number), value)
 }
 
-fn payload_row(number: u64, payload: &Payload) -> Row {
+fn payload_row(number: u64, payload: &MessagePayload) -> StateRow {
     let value = RowValue::Message(MessageRow::block(payload.clone()));
-    Row { key: numbered_key(MESSAGES, number), value }
+    StateRow { key: numbered_key(MESSAGES, number), value }
 }
 
 fn decode<M: Message + Default>(table: u8, value: Bytes) -> Result<M, LoadError> {

@@ -14,12 +14,14 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use crate::Reply;
-use crate::base::clock::Clock;
+use crate::MachineReply;
+use crate::base::clock::MachineClock;
 use crate::base::idempotency;
-use crate::base::window::Window;
-use crate::command::series::{SeriesCommand, SeriesOp, SeriesReply, Tick, Update, Write};
-use crate::feature_level::Level;
+use crate::base::window::ExpiringWindow;
+use crate::command::series::{
+    GaugeTick, SeriesCommand, SeriesOp, SeriesReply, SeriesUpdate, WriteSeries,
+};
+use crate::feature_level::FeatureLevel;
 
 mod history;
 mod machine;
@@ -28,11 +30,11 @@ mod run;
 mod summary;
 mod table;
 
-pub use crate::command::series::Summary;
-use history::{DAY_S, History};
-pub use read::{Found, is_query};
-use run::{Span, TICK_S};
-use table::Table;
+pub use crate::command::series::SampleSummary;
+use history::{DAY_S, SeriesCommandGenerator};
+pub use read::{PendingSeriesReply, is_query};
+use run::{GaugeSpan, TICK_S};
+use table::TrackedMap;
 
 /// A name is listed for this long after its last write, as in AWS's `ListMetrics`.
 const LISTED_S: u64 = 14 * DAY_S;
@@ -50,16 +52,16 @@ const TICK_SKEW_S_MAX: u64 = 120;
 const SETTLED_S: u64 = TICK_SKEW_S_MAX + 60;
 
 /// The replicated state of one partition of time series.
-pub struct Series {
-    clock: Clock,
-    level: Level,
-    answers: Window<SeriesReply>,
+pub struct SeriesMachine {
+    clock: MachineClock,
+    level: FeatureLevel,
+    invocations: ExpiringWindow<SeriesReply>,
     /// The active series, by id.
-    entries: Table<Entry>,
+    entries: TrackedMap<SeriesEntry>,
     /// The number of entries, weighted by the length of their names.
     count: u64,
-    sessions: BTreeMap<u64, Session>,
-    history: History,
+    sessions: BTreeMap<u64, GaugeSession>,
+    history: SeriesCommandGenerator,
     /// The time of the last sweep.
     swept_s: u64,
     /// The id at which the next sweep starts.
@@ -70,21 +72,21 @@ pub struct Series {
 
 /// The name and gauge value of a series that was written recently.
 #[derive(Clone, PartialEq, prost::Message)]
-struct Entry {
+struct SeriesEntry {
     #[prost(string, tag = "1")]
     name: String,
     #[prost(uint64, tag = "2")]
     written_s: u64,
     /// A gauge's latest value, which is not in the history yet.
     #[prost(message, optional, tag = "3")]
-    gauge: Option<Span>,
+    gauge: Option<GaugeSpan>,
     /// The session that extends the gauge, or 0 for none.
     #[prost(fixed64, tag = "4")]
     session: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-struct Session {
+struct GaugeSession {
     #[prost(uint64, tag = "1")]
     tick_s: u64,
     /// The number of entries that refer to this session.
@@ -96,49 +98,49 @@ struct Session {
     is_displaced: bool,
 }
 
-impl Series {
-    pub(crate) fn new() -> Series {
-        Series {
-            clock: Clock::default(),
-            level: Level::FIRST,
-            answers: Window::new(idempotency::LIMITS),
-            entries: Table::default(),
+impl SeriesMachine {
+    pub(crate) fn new() -> SeriesMachine {
+        SeriesMachine {
+            clock: MachineClock::default(),
+            level: FeatureLevel::FIRST,
+            invocations: ExpiringWindow::new(idempotency::LIMITS),
+            entries: TrackedMap::default(),
             count: 0,
             sessions: BTreeMap::new(),
-            history: History::default(),
+            history: SeriesCommandGenerator::default(),
             swept_s: 0,
             sweep_from: 0,
             portions: 0,
         }
     }
 
-    /// Returns the number of series, as [`Write::series_max`] counts them.
+    /// Returns the number of series, as [`WriteSeries::series_max`] counts them.
     pub fn count(&self) -> u64 {
         self.count
     }
 
-    fn reply(&mut self, now: Millis, command: &Bytes) -> Option<Reply> {
+    fn reply(&mut self, now: Millis, command: &Bytes) -> Option<MachineReply> {
         let command = SeriesCommand::decode(command.clone()).ok()?;
         let key = idempotency::key(&command.invocation);
         if let Some(key) = key
-            && let Some(reply) = self.answers.get(&key)
+            && let Some(reply) = self.invocations.get(&key)
         {
-            self.answers.renew(&key, now, idempotency::RENEWED_AFTER);
-            return Some(Reply::of(reply));
+            self.invocations.renew(&key, now, idempotency::RENEWED_AFTER);
+            return Some(MachineReply::of(reply));
         }
         let mut reply = SeriesReply::default();
         match command.op? {
             SeriesOp::Write(write) => reply = self.write(now.0 / 1_000, &write),
-            SeriesOp::SetLevel(set) => self.level = self.level.max(Level(set.to)),
+            SeriesOp::SetLevel(set) => self.level = self.level.max(FeatureLevel(set.to)),
             SeriesOp::Read(_) | SeriesOp::List(_) => return None,
         }
         if let Some(key) = key {
-            self.answers.record(key, now, &reply);
+            self.invocations.record(key, now, &reply);
         }
-        Some(Reply::of(reply))
+        Some(MachineReply::of(reply))
     }
 
-    fn write(&mut self, now_s: u64, write: &Write) -> SeriesReply {
+    fn write(&mut self, now_s: u64, write: &WriteSeries) -> SeriesReply {
         if self.swept_s < now_s {
             self.swept_s = now_s;
             self.sweep(now_s, write.series_max);
@@ -154,7 +156,7 @@ impl Series {
             return reply;
         }
         for update in write.updates.iter().filter(|update| update.id < u64::MAX) {
-            match (update.point.summary.is_sound(), write.tick) {
+            match (update.point.summary.is_valid(), write.tick) {
                 (false, None) => {}
                 (false, Some(tick)) => self.end_gauge(update.id, tick),
                 (true, _) if !self.admit(now_s, update, write.series_max) => reply.dropped += 1,
@@ -166,8 +168,8 @@ impl Series {
     }
 
     /// Records a write to a series. Returns false if the series is new and exceeds the limit.
-    fn admit(&mut self, now_s: u64, update: &Update, series_max: u64) -> bool {
-        let mut new = Entry::default();
+    fn admit(&mut self, now_s: u64, update: &SeriesUpdate, series_max: u64) -> bool {
+        let mut new = SeriesEntry::default();
         if !self.entries.values.contains_key(&update.id) {
             new.name = String::from_utf8_lossy(&update.name).into_owned();
             if self.count + new.weight() > series_max {
@@ -180,7 +182,7 @@ impl Series {
     }
 
     /// Opens or extends a session. Returns false if the tick can do neither.
-    fn tick(&mut self, now_s: u64, tick: Tick) -> bool {
+    fn tick(&mut self, now_s: u64, tick: GaugeTick) -> bool {
         if tick.session == 0 || tick.time_s.abs_diff(now_s) > TICK_SKEW_S_MAX {
             return false;
         }
@@ -194,7 +196,7 @@ impl Series {
         is_valid
     }
 
-    fn set_gauge(&mut self, now_s: u64, update: &Update, tick: Tick) {
+    fn set_gauge(&mut self, now_s: u64, update: &SeriesUpdate, tick: GaugeTick) {
         let mut first_s = tick.time_s;
         if let Some(old) = self.take_gauge(update.id, tick) {
             // Earlier ticks are in the history already.
@@ -202,9 +204,9 @@ impl Series {
             self.history.add_span(now_s, update.id, old, first_s);
         }
         self.sessions.entry(tick.session).or_default().gauges += 1;
-        let entry = self.entries.edit(update.id, Entry::default);
+        let entry = self.entries.edit(update.id, SeriesEntry::default);
         entry.session = tick.session;
-        entry.gauge = Some(Span {
+        entry.gauge = Some(GaugeSpan {
             first_s,
             last_s: first_s,
             unit: update.point.unit,
@@ -215,35 +217,35 @@ impl Series {
 
     /// Stops extending a gauge. The value stays in its entry, because the gauge may return within
     /// the same minute.
-    fn end_gauge(&mut self, id: u64, tick: Tick) {
+    fn end_gauge(&mut self, id: u64, tick: GaugeTick) {
         if self.entries.values.get(&id).is_some_and(|entry| entry.session == tick.session) {
             let ended = self.take_gauge(id, tick);
-            self.entries.edit(id, Entry::default).gauge = ended;
+            self.entries.edit(id, SeriesEntry::default).gauge = ended;
         }
     }
 
     /// Detaches a gauge from its session, and returns its values before `tick`.
-    fn take_gauge(&mut self, id: u64, tick: Tick) -> Option<Span> {
+    fn take_gauge(&mut self, id: u64, tick: GaugeTick) -> Option<GaugeSpan> {
         let span = self.gauge_of(self.entries.values.get(&id)?)?;
-        let entry = self.entries.edit(id, Entry::default);
+        let entry = self.entries.edit(id, SeriesEntry::default);
         if let Some(session) = self.sessions.get_mut(&entry.session) {
             session.gauges = session.gauges.saturating_sub(1);
             session.is_displaced |= entry.session != tick.session;
         }
         (entry.gauge, entry.session, entry.written_s) = (None, 0, span.last_s);
         let last_s = span.last_s.min(tick.time_s.saturating_sub(TICK_S));
-        Some(Span { last_s, ..span })
+        Some(GaugeSpan { last_s, ..span })
     }
 
     /// Returns a gauge's latest value, extended to its session's last tick.
-    fn gauge_of(&self, entry: &Entry) -> Option<Span> {
+    fn gauge_of(&self, entry: &SeriesEntry) -> Option<GaugeSpan> {
         let span = entry.gauge?;
         let tick_s = self.sessions.get(&entry.session).map_or(0, |session| session.tick_s);
-        Some(Span { last_s: span.last_s.max(tick_s), ..span })
+        Some(GaugeSpan { last_s: span.last_s.max(tick_s), ..span })
     }
 
     /// Returns the seconds since a series was last written or extended.
-    fn idle_s(&self, now_s: u64, entry: &Entry) -> u64 {
+    fn idle_s(&self, now_s: u64, entry: &SeriesEntry) -> u64 {
         now_s.saturating_sub(self.gauge_of(entry).map_or(entry.written_s, |span| span.last_s))
     }
 
@@ -258,7 +260,7 @@ impl Series {
         let due: Vec<u64> = due.map(|(id, _)| *id).collect();
         self.sweep_from = entries.next().map_or(0, |(id, _)| *id);
         for id in due {
-            match self.take_gauge(id, Tick { time_s: now_s, ..Tick::default() }) {
+            match self.take_gauge(id, GaugeTick { time_s: now_s, ..GaugeTick::default() }) {
                 Some(span) => self.history.add_span(now_s, id, span, now_s),
                 None => self.count -= self.entries.remove(id).map_or(0, |entry| entry.weight()),
             }
@@ -269,7 +271,7 @@ impl Series {
     }
 }
 
-impl Entry {
+impl SeriesEntry {
     fn weight(&self) -> u64 {
         self.name.len().div_ceil(NAME_BYTES).max(1) as u64
     }

@@ -11,12 +11,14 @@ use bytes::Bytes;
 use raft_types::Millis;
 
 use super::history::{TIERS, lane_of, run_in};
-use super::run::{Record, Span, TICK_S};
-use super::{LISTED_S, RECENT_S, Series};
+use super::run::{GaugeSpan, RunRecord, TICK_S};
+use super::{LISTED_S, RECENT_S, SeriesMachine};
 use crate::FromFiles;
-use crate::base::payload::{Packed, Payload};
+use crate::base::payload::{MessagePayload, PackedPayload};
 use crate::command::operation_tag;
-use crate::command::series::{List, Point, Points, SeriesOp, SeriesReply, Summary, TimeRange};
+use crate::command::series::{
+    ListSeries, RangePoints, SampleSummary, SeriesOp, SeriesPoint, SeriesReply, TimeRange,
+};
 
 /// A read takes no further range once it has this many blocks, open or sealed.
 const BLOCKS_MAX: usize = 1_024;
@@ -40,36 +42,36 @@ pub fn is_query(command: &Bytes) -> bool {
 
 /// A reply whose points are still encoded, and may be in files.
 #[derive(Clone, Default)]
-pub struct Found {
+pub struct PendingSeriesReply {
     reply: SeriesReply,
-    ranges: Vec<Source>,
+    ranges: Vec<RangeBlocks>,
 }
 
 /// The records of one range, oldest first.
 #[derive(Clone)]
-struct Source {
-    periods: Periods,
-    sealed: BTreeMap<u64, Payload>,
+struct RangeBlocks {
+    periods: PeriodMerger,
+    sealed: BTreeMap<u64, MessagePayload>,
     open: Vec<u8>,
-    gauge: Option<Span>,
+    gauge: Option<GaugeSpan>,
 }
 
 /// Merges records into the periods of a range.
 #[derive(Clone, Default)]
-struct Periods {
+struct PeriodMerger {
     range: TimeRange,
     /// Records before this time have expired or were not requested.
     from_s: u64,
     /// The merged samples, by the start of their period and their unit.
-    points: BTreeMap<(u64, u32), Summary>,
+    points: BTreeMap<(u64, u32), SampleSummary>,
     bytes: usize,
     samples: usize,
 }
 
-impl Series {
+impl SeriesMachine {
     /// Answers a `Read` or a `List`. Returns `None` for other operations.
-    pub fn query(&self, op: &SeriesOp, now: Millis) -> Option<Found> {
-        let (now_s, mut found, mut blocks) = (now.0 / 1_000, Found::default(), 0);
+    pub fn query(&self, op: &SeriesOp, now: Millis) -> Option<PendingSeriesReply> {
+        let (now_s, mut found, mut blocks) = (now.0 / 1_000, PendingSeriesReply::default(), 0);
         match op {
             SeriesOp::List(list) => found.reply = self.list(now_s, list),
             SeriesOp::Read(read) => {
@@ -87,7 +89,7 @@ impl Series {
         Some(found)
     }
 
-    fn source(&self, now_s: u64, mut range: TimeRange) -> Source {
+    fn source(&self, now_s: u64, mut range: TimeRange) -> RangeBlocks {
         range.period_s = range.period_s.max(1);
         if range.period_s >= 60 {
             range.start_s -= range.start_s % 60;
@@ -96,15 +98,15 @@ impl Series {
         let from_s = range.start_s.max(now_s.saturating_sub(TIERS[tier].retention_s));
         let lane = lane_of(tier, range.id);
         let open = self.history.open.values.get(&lane).and_then(|block| block.runs.get(&range.id));
-        Source {
-            periods: Periods { range, from_s, ..Periods::default() },
+        RangeBlocks {
+            periods: PeriodMerger { range, from_s, ..PeriodMerger::default() },
             sealed: self.history.blocks(lane, from_s, range.end_s),
             open: open.map(|run| run.bytes.clone()).unwrap_or_default(),
             gauge: self.entries.values.get(&range.id).and_then(|entry| self.gauge_of(entry)),
         }
     }
 
-    fn list(&self, now_s: u64, list: &List) -> SeriesReply {
+    fn list(&self, now_s: u64, list: &ListSeries) -> SeriesReply {
         let idle_s_max = if list.is_recent { RECENT_S } else { LISTED_S };
         let (mut reply, mut seen, mut bytes) = (SeriesReply::default(), 0, 0);
         for (id, entry) in self.entries.values.range(list.from..) {
@@ -137,11 +139,11 @@ fn tier_of(now_s: u64, range: &TimeRange) -> usize {
     (2..TIERS.len()).rfind(fits).unwrap_or(usize::from(range.period_s >= 60))
 }
 
-impl FromFiles for Found {
+impl FromFiles for PendingSeriesReply {
     type Output = SeriesReply;
 
     /// Merging is too slow for a runtime thread, even if no block is in a file.
-    fn has_all(&self) -> bool {
+    fn has_all_data(&self) -> bool {
         self.ranges.is_empty()
     }
 
@@ -159,9 +161,9 @@ impl FromFiles for Found {
     }
 }
 
-impl Source {
-    fn read(&mut self, cache: &mut BTreeMap<u64, Packed>) -> io::Result<Points> {
-        let too_large = Points { points: Vec::new(), is_too_large: true };
+impl RangeBlocks {
+    fn read(&mut self, cache: &mut BTreeMap<u64, PackedPayload>) -> io::Result<RangePoints> {
+        let too_large = RangePoints { points: Vec::new(), is_too_large: true };
         if self.sealed.len() > RANGE_BLOCKS_MAX {
             return Ok(too_large);
         }
@@ -184,17 +186,17 @@ impl Source {
             return Ok(too_large);
         }
         let points = std::mem::take(&mut periods.points).into_iter();
-        let points = points.map(|((time_s, unit), summary)| Point { time_s, unit, summary });
-        Ok(Points { points: points.collect(), is_too_large: false })
+        let points = points.map(|((time_s, unit), summary)| SeriesPoint { time_s, unit, summary });
+        Ok(RangePoints { points: points.collect(), is_too_large: false })
     }
 }
 
-impl Periods {
+impl PeriodMerger {
     fn add_run(&mut self, mut run: &[u8]) -> Option<()> {
         while !run.is_empty() {
-            match Record::decode(&mut run)? {
-                Record::Point(point) => self.add(point, Summary::merge),
-                Record::Span(span) => self.add_span(span),
+            match RunRecord::decode(&mut run)? {
+                RunRecord::Point(point) => self.add(point, SampleSummary::merge),
+                RunRecord::Span(span) => self.add_span(span),
             }
         }
         Some(())
@@ -202,18 +204,19 @@ impl Periods {
 
     /// A gauge has one sample a minute, or one in each shorter period. So the sum of a period of up
     /// to a minute is its value.
-    fn add_span(&mut self, span: Span) {
-        let (step_s, combine): (_, fn(&mut Summary, &Summary)) = match self.range.period_s {
-            ..60 => (TICK_S, Summary::clone_from),
-            _ => (60, Summary::merge),
-        };
+    fn add_span(&mut self, span: GaugeSpan) {
+        let (step_s, combine): (_, fn(&mut SampleSummary, &SampleSummary)) =
+            match self.range.period_s {
+                ..60 => (TICK_S, SampleSummary::clone_from),
+                _ => (60, SampleSummary::merge),
+            };
         let end_s = self.range.end_s;
         for point in span.samples(step_s, self.from_s).take_while(|point| point.time_s < end_s) {
             self.add(point, combine);
         }
     }
 
-    fn add(&mut self, point: Point, combine: fn(&mut Summary, &Summary)) {
+    fn add(&mut self, point: SeriesPoint, combine: fn(&mut SampleSummary, &SampleSummary)) {
         self.samples += 1;
         if !(self.from_s..self.range.end_s).contains(&point.time_s) || self.bytes > RANGE_BYTES_MAX
         {
@@ -221,8 +224,8 @@ impl Periods {
         }
         let time_s = point.time_s - (point.time_s - self.range.start_s) % self.range.period_s;
         let summary = self.points.entry((time_s, point.unit)).or_insert_with(|| {
-            self.bytes += size_of::<Summary>();
-            Summary::default()
+            self.bytes += size_of::<SampleSummary>();
+            SampleSummary::default()
         });
         self.bytes -= summary.memory_bytes();
         combine(summary, &point.summary);

@@ -9,7 +9,7 @@
 use prost::encoding::{decode_varint, encode_varint};
 
 use super::summary::SHIFT_MAX;
-use crate::command::series::{Bin, Point, Summary};
+use crate::command::series::{HistogramBin, SampleSummary, SeriesPoint};
 
 /// The forms of records. These numbers are stored on disk, and must not change.
 const ONE_SAMPLE: u64 = 0;
@@ -22,7 +22,7 @@ pub(super) const TICK_S: u64 = 10;
 
 /// The encoded records of one series.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct Run {
+pub(super) struct SeriesRun {
     #[prost(bytes = "vec", tag = "1")]
     pub(super) bytes: Vec<u8>,
     /// The offset of the last record.
@@ -31,14 +31,14 @@ pub(super) struct Run {
 }
 
 /// An element of a run.
-pub(super) enum Record {
-    Point(Point),
-    Span(Span),
+pub(super) enum RunRecord {
+    Point(SeriesPoint),
+    Span(GaugeSpan),
 }
 
 /// A gauge's values at consecutive ticks. It is empty if `last_s` is before `first_s`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(super) struct Span {
+pub(super) struct GaugeSpan {
     #[prost(uint64, tag = "1")]
     pub(super) first_s: u64,
     #[prost(uint64, tag = "2")]
@@ -52,28 +52,28 @@ pub(super) struct Span {
     pub(super) is_rising: bool,
 }
 
-impl Span {
+impl GaugeSpan {
     /// Expands the span to one point for each step that starts at `from_s` or later. The point has
     /// the step's last value.
-    pub(super) fn samples(self, step_s: u64, from_s: u64) -> impl Iterator<Item = Point> {
+    pub(super) fn samples(self, step_s: u64, from_s: u64) -> impl Iterator<Item = SeriesPoint> {
         let steps = (self.first_s / step_s).max(from_s.div_ceil(step_s))..=self.last_s / step_s;
         steps.map_while(move |step| {
             let time_s = step * step_s;
             let tick_s = time_s.saturating_add(step_s - TICK_S).min(self.last_s);
             let rise = tick_s.checked_sub(self.first_s)? * u64::from(self.is_rising);
-            let summary = Summary::of(self.value + rise as f64, 1.0);
-            Some(Point { time_s, unit: self.unit, summary })
+            let summary = SampleSummary::of(self.value + rise as f64, 1.0);
+            Some(SeriesPoint { time_s, unit: self.unit, summary })
         })
     }
 }
 
-impl Run {
+impl SeriesRun {
     /// Appends a record. A point is merged into the last record if that has its time and unit.
     /// Readers merge the others.
-    pub(super) fn push(&mut self, mut record: Record) {
-        if let Record::Point(point) = &mut record
+    pub(super) fn push(&mut self, mut record: RunRecord) {
+        if let RunRecord::Point(point) = &mut record
             && let Some(mut last) = self.bytes.get(self.last as usize..)
-            && let Some(Record::Point(last)) = Record::decode(&mut last)
+            && let Some(RunRecord::Point(last)) = RunRecord::decode(&mut last)
             && (last.time_s, last.unit) == (point.time_s, point.unit)
         {
             point.summary.merge(&last.summary);
@@ -84,21 +84,23 @@ impl Run {
     }
 }
 
-impl Record {
+impl RunRecord {
     fn encode(&self, to: &mut Vec<u8>) {
         let mut put = |numbers: &[u64]| numbers.iter().for_each(|n| encode_varint(*n, to));
         let float = |number: f64| number.to_bits().swap_bytes();
         let head = |unit: u32, form: u64| u64::from(unit) << 2 | form;
         match self {
-            Record::Span(span) => {
+            RunRecord::Span(span) => {
                 let form = if span.is_rising { RISING_SPAN } else { CONSTANT_SPAN };
                 put(&[span.first_s, head(span.unit, form)]);
                 put(&[span.last_s - span.first_s, float(span.value)]);
             }
-            Record::Point(point) if point.summary == Summary::of(point.summary.sum, 1.0) => {
+            RunRecord::Point(point)
+                if point.summary == SampleSummary::of(point.summary.sum, 1.0) =>
+            {
                 put(&[point.time_s, head(point.unit, ONE_SAMPLE), float(point.summary.sum)]);
             }
-            Record::Point(Point { time_s, unit, summary }) => {
+            RunRecord::Point(SeriesPoint { time_s, unit, summary }) => {
                 put(&[*time_s, head(*unit, SUMMARY)]);
                 put(&[summary.count, summary.sum, summary.min, summary.max].map(float));
                 put(&[summary.shift.into(), summary.bins.len() as u64]);
@@ -112,28 +114,28 @@ impl Record {
     }
 
     /// Decodes the next record and advances `from`. Returns `None` if the bytes are invalid.
-    pub(super) fn decode(from: &mut &[u8]) -> Option<Record> {
+    pub(super) fn decode(from: &mut &[u8]) -> Option<RunRecord> {
         let mut next = || decode_varint(from).ok();
         let float = |number: u64| f64::from_bits(number.swap_bytes());
         let (time_s, head) = (next()?, next()?);
         let unit = (head >> 2) as u32;
         let summary = match head & 3 {
-            ONE_SAMPLE => Summary::of(float(next()?), 1.0),
+            ONE_SAMPLE => SampleSummary::of(float(next()?), 1.0),
             SUMMARY => {
                 let [count, sum, min, max] = [next()?, next()?, next()?, next()?].map(float);
-                let mut summary = Summary::of_statistics(count, sum, min, max);
+                let mut summary = SampleSummary::of_statistics(count, sum, min, max);
                 summary.shift = next()?.min(SHIFT_MAX.into()) as u32;
                 let mut key = 0_i32;
                 for _ in 0..next()? {
                     key = key.wrapping_add(next()? as i32);
-                    summary.bins.push(Bin { key, count: float(next()?) });
+                    summary.bins.push(HistogramBin { key, count: float(next()?) });
                 }
                 summary
             }
             form => {
                 let (last_s, value) = (time_s.checked_add(next()?)?, float(next()?));
                 let is_rising = form == RISING_SPAN;
-                return Some(Record::Span(Span {
+                return Some(RunRecord::Span(GaugeSpan {
                     first_s: time_s,
                     last_s,
                     unit,
@@ -142,6 +144,6 @@ impl Record {
                 }));
             }
         };
-        Some(Record::Point(Point { time_s, unit, summary }))
+        Some(RunRecord::Point(SeriesPoint { time_s, unit, summary }))
     }
 }

@@ -4,7 +4,7 @@
 //! is the exponent and the first mantissa bits of its values. That needs no logarithm, so replicas
 //! on every platform compute the same bins. Bins are widened when there are too many.
 
-use crate::command::series::{Bin, Summary};
+use crate::command::series::{HistogramBin, SampleSummary};
 
 /// The most bins in a histogram.
 pub(super) const BINS_MAX: usize = 256;
@@ -13,19 +13,19 @@ const OMITTED_BITS: u32 = 45;
 /// After this shift only the sign remains.
 pub(super) const SHIFT_MAX: u32 = 63 - OMITTED_BITS;
 
-impl Summary {
+impl SampleSummary {
     /// Summarises `count` samples of one value.
-    pub fn of(value: f64, count: f64) -> Summary {
-        Summary::of_statistics(count, value * count, value, value)
+    pub fn of(value: f64, count: f64) -> SampleSummary {
+        SampleSummary::of_statistics(count, value * count, value, value)
     }
 
     /// Summarises samples of unknown values. They have percentiles only if `min` equals `max`.
-    pub fn of_statistics(count: f64, sum: f64, min: f64, max: f64) -> Summary {
-        Summary { count, sum, min, max, bins: Vec::new(), shift: 0 }
+    pub fn of_statistics(count: f64, sum: f64, min: f64, max: f64) -> SampleSummary {
+        SampleSummary { count, sum, min, max, bins: Vec::new(), shift: 0 }
     }
 
     /// Adds the samples of `other`.
-    pub fn merge(&mut self, other: &Summary) {
+    pub fn merge(&mut self, other: &SampleSummary) {
         if other.count == 0.0 {
             return;
         }
@@ -47,7 +47,7 @@ impl Summary {
         }
         let (count, sum) = (self.count + other.count, self.sum + other.sum);
         // Platforms differ in which of 0 and -0 is the minimum. Adding 0 turns both into 0.
-        *self = Summary { count, sum, min: min + 0.0, max: max + 0.0, bins, shift };
+        *self = SampleSummary { count, sum, min: min + 0.0, max: max + 0.0, bins, shift };
     }
 
     /// Returns the nearest-rank percentile for `percent` from 0 to 100, or `None` if the values are
@@ -77,11 +77,11 @@ impl Summary {
 
     /// Estimates the memory of the summary and its bins.
     pub fn memory_bytes(&self) -> usize {
-        size_of::<Summary>() + size_of_val(&self.bins[..])
+        size_of::<SampleSummary>() + size_of_val(&self.bins[..])
     }
 
     /// Returns whether the summary has samples, finite statistics and valid bins.
-    pub(super) fn is_sound(&self) -> bool {
+    pub(super) fn is_valid(&self) -> bool {
         let numbers = [self.count, self.sum, self.min, self.max];
         let is_key = |key: i32| matches!(key >> (SHIFT_MAX - self.shift), -1 | 0);
         numbers.iter().all(|number| number.is_finite())
@@ -95,14 +95,15 @@ impl Summary {
         self.count > 0.0 && (self.min == self.max || !self.bins.is_empty())
     }
 
-    fn bins_at(&self, shift: u32) -> impl Iterator<Item = Bin> {
-        let only = Bin { key: key_of(self.min) >> shift, count: self.count };
-        let widened = move |bin: &Bin| Bin { key: bin.key >> (shift - self.shift), ..*bin };
+    fn bins_at(&self, shift: u32) -> impl Iterator<Item = HistogramBin> {
+        let only = HistogramBin { key: key_of(self.min) >> shift, count: self.count };
+        let widened =
+            move |bin: &HistogramBin| HistogramBin { key: bin.key >> (shift - self.shift), ..*bin };
         self.bins.iter().map(widened).chain(self.bins.is_empty().then_some(only))
     }
 }
 
-fn join_equal(bins: &mut Vec<Bin>) {
+fn join_equal(bins: &mut Vec<HistogramBin>) {
     bins.dedup_by(|next, kept| {
         if next.key == kept.key {
             kept.count += next.count;

@@ -9,20 +9,20 @@ use std::collections::BTreeMap;
 use crate::ScanCursor;
 
 /// A map that tracks its changes.
-pub(super) struct Table<V> {
+pub(super) struct TrackedMap<V> {
     /// The entries. A direct change to this field is not tracked.
     pub(super) values: BTreeMap<u64, V>,
     /// The changed keys, each with whether an earlier delta saved it.
     changed: BTreeMap<u64, bool>,
 }
 
-impl<V> Default for Table<V> {
-    fn default() -> Table<V> {
-        Table { values: BTreeMap::new(), changed: BTreeMap::new() }
+impl<V> Default for TrackedMap<V> {
+    fn default() -> TrackedMap<V> {
+        TrackedMap { values: BTreeMap::new(), changed: BTreeMap::new() }
     }
 }
 
-impl<V> Table<V> {
+impl<V> TrackedMap<V> {
     /// Marks a value as changed and returns it. `new` creates the value if it is absent.
     pub(super) fn edit(&mut self, number: u64, new: impl FnOnce() -> V) -> &mut V {
         self.changed.entry(number).or_insert_with(|| self.values.contains_key(&number));

@@ -6,8 +6,8 @@
 
 use super::*;
 use crate::MachineKind;
-use crate::command::Batch;
-use crate::command::series::{List, Point, Read, TimeRange};
+use crate::command::CommandBatch;
+use crate::command::series::{ListSeries, ReadSeries, SeriesPoint, TimeRange};
 use crate::{FromFiles, Machine};
 
 /// The start time of every test. It is a midnight, so all resolutions are aligned.
@@ -17,7 +17,7 @@ struct Partition {
     machine: Machine,
     saved: BTreeMap<Bytes, Bytes>,
     now_s: u64,
-    limits: Write,
+    limits: WriteSeries,
     invocation: Bytes,
 }
 
@@ -27,21 +27,27 @@ impl Partition {
             machine: Machine::new(MachineKind::Series),
             saved: BTreeMap::new(),
             now_s: START,
-            limits: Write { series_max: 1_000, bytes_max: u64::MAX, ..Write::default() },
+            limits: WriteSeries {
+                series_max: 1_000,
+                bytes_max: u64::MAX,
+                ..WriteSeries::default()
+            },
             invocation: Bytes::new(),
         }
     }
 
     /// Applies a write, and then replaces the machine by one that is loaded from the saved deltas.
-    fn write(&mut self, tick: Option<Tick>, updates: Vec<Update>) -> SeriesReply {
-        let op = Some(SeriesOp::Write(Write { tick, updates, ..self.limits.clone() }));
+    fn write(&mut self, tick: Option<GaugeTick>, updates: Vec<SeriesUpdate>) -> SeriesReply {
+        let op = Some(SeriesOp::Write(WriteSeries { tick, updates, ..self.limits.clone() }));
         let command = SeriesCommand { invocation: self.invocation.clone(), op };
         let commands = vec![command.encode_to_vec().into()];
-        let batch = Batch { now_ms: self.now_s * 1_000, commands, ..Batch::default() };
+        let batch =
+            CommandBatch { now_ms: self.now_s * 1_000, commands, ..CommandBatch::default() };
         let reply = self.machine.apply(&batch).remove(0);
         let scanned = self.machine.next_rows(&mut self.machine.scan(), usize::MAX);
         assert!(scanned[1..].iter().all(|row| self.saved.contains_key(&row.key)));
-        let mut deltas: Vec<_> = std::iter::from_fn(|| self.machine.cut_some(2)).collect();
+        let mut deltas: Vec<_> =
+            std::iter::from_fn(|| self.machine.take_partial_delta(2)).collect();
         deltas.push(self.machine.take_delta());
         for delta in deltas {
             assert!(delta.deletes.iter().all(|key| self.saved.remove(key).is_some()));
@@ -60,9 +66,9 @@ impl Partition {
     }
 
     /// Returns whether the tick was accepted.
-    fn tick(&mut self, session: u64, after_s: u64, update: Option<Update>) -> bool {
+    fn tick(&mut self, session: u64, after_s: u64, update: Option<SeriesUpdate>) -> bool {
         self.now_s = self.now_s.max(START + after_s);
-        let tick = Tick { session, is_first: update.is_some(), time_s: START + after_s };
+        let tick = GaugeTick { session, is_first: update.is_some(), time_s: START + after_s };
         !self.write(Some(tick), update.into_iter().collect()).is_out_of_session
     }
 
@@ -75,16 +81,17 @@ impl Partition {
     fn sums(&self, period_s: u64) -> Vec<(u64, f64)> {
         let (start_s, end_s) = (START, START + DAY_S);
         let ranges = vec![TimeRange { id: 1, start_s, end_s, period_s, wants_percentiles: true }];
-        let points = self.query(SeriesOp::Read(Read { ranges })).ranges.remove(0).points;
+        let points = self.query(SeriesOp::Read(ReadSeries { ranges })).ranges.remove(0).points;
         points.iter().map(|point| (point.time_s - START, point.summary.sum)).collect()
     }
 
     fn names(&self, is_recent: bool) -> Vec<String> {
-        self.query(SeriesOp::List(List { is_recent, names_max: 9, ..List::default() })).names
+        self.query(SeriesOp::List(ListSeries { is_recent, names_max: 9, ..ListSeries::default() }))
+            .names
     }
 
     /// Adds enough samples, out of order, to seal blocks. Returns those of series 1.
-    fn fill(&mut self) -> Vec<Update> {
+    fn fill(&mut self) -> Vec<SeriesUpdate> {
         let samples = (0..4_000).map(|n| sample(n % 2, START + n * 61 % 7_200, n as f64 + 0.1));
         self.write(None, samples.clone().collect());
         assert!(self.machine.as_series().unwrap().history.sealed_end > 0);
@@ -92,12 +99,12 @@ impl Partition {
     }
 }
 
-fn sample(id: u64, time_s: u64, value: f64) -> Update {
-    let point = Point { time_s, unit: 0, summary: Summary::of(value, 1.0) };
-    Update { id, name: id.to_string().into(), point, is_rising: false }
+fn sample(id: u64, time_s: u64, value: f64) -> SeriesUpdate {
+    let point = SeriesPoint { time_s, unit: 0, summary: SampleSummary::of(value, 1.0) };
+    SeriesUpdate { id, name: id.to_string().into(), point, is_rising: false }
 }
 
-fn gauge(value: f64) -> Option<Update> {
+fn gauge(value: f64) -> Option<SeriesUpdate> {
     Some(sample(1, 0, value))
 }
 
@@ -109,7 +116,7 @@ fn every_resolution_has_all_samples_until_it_expires() {
         [(5, 10_800), (120, 15 * DAY_S), (300, 63 * DAY_S), (3_600, 455 * DAY_S)]
     {
         let mut expected: BTreeMap<u64, f64> = BTreeMap::new();
-        for Update { point, .. } in &samples {
+        for SeriesUpdate { point, .. } in &samples {
             let after_s = (point.time_s - START) / period_s * period_s;
             *expected.entry(after_s).or_default() += point.summary.sum;
         }
@@ -136,7 +143,7 @@ fn a_retry_counts_once() {
 }
 
 #[test]
-fn a_stale_series_gives_up_its_place_and_stays_readable() {
+fn a_stale_series_gives_up_its_name_and_stays_readable() {
     let mut partition = Partition::new();
     partition.limits.series_max = 2;
     assert_eq!([1, 2, 3, 2].map(|id| partition.add(id, 1.0).dropped), [0, 0, 1, 0]);
@@ -171,7 +178,7 @@ fn a_gauge_has_one_sample_a_minute_and_heartbeats_store_nothing() {
     let bytes = partition.machine.stored_bytes();
     assert!((3..13).all(|tick| partition.tick(7, tick * 10, None)));
     assert_eq!(partition.machine.stored_bytes(), bytes);
-    partition.tick(7, 130, Some(Update { is_rising: true, ..sample(1, 0, 100.0) }));
+    partition.tick(7, 130, Some(SeriesUpdate { is_rising: true, ..sample(1, 0, 100.0) }));
     assert!([160, 190].into_iter().all(|at| partition.tick(7, at, None)));
     // The second round reads the last value from the history.
     for _ in 0..2 {
@@ -188,7 +195,7 @@ fn a_gauge_has_one_sample_a_minute_and_heartbeats_store_nothing() {
 fn silence_gives_no_point_and_two_publishers_give_one() {
     let mut partition = Partition::new();
     partition.tick(7, 0, gauge(1.0));
-    partition.tick(7, 10, Some(Update { id: 1, ..Update::default() }));
+    partition.tick(7, 10, Some(SeriesUpdate { id: 1, ..SeriesUpdate::default() }));
     partition.tick(7, 30, gauge(2.0));
     partition.tick(7, 40, None);
     assert!(partition.tick(8, 40, gauge(3.0)));
@@ -203,20 +210,21 @@ fn silence_gives_no_point_and_two_publishers_give_one() {
 #[test]
 fn percentiles_keep_their_error_bounds() {
     for (first, count, error) in [(-100, 200, 0.004), (1, 10_000, 0.032)] {
-        let mut all = Summary::default();
+        let mut all = SampleSummary::default();
         for hundred in (first..first + count).step_by(100) {
-            let mut part = Summary::default();
-            (hundred..hundred + 100).for_each(|value| part.merge(&Summary::of(value.into(), 2.0)));
+            let mut part = SampleSummary::default();
+            (hundred..hundred + 100)
+                .for_each(|value| part.merge(&SampleSummary::of(value.into(), 2.0)));
             all.merge(&part);
         }
-        assert!(all.is_sound());
+        assert!(all.is_valid());
         for percent in 1..=100 {
             let exact = f64::from(first + count * percent / 100 - 1);
             let found = all.percentile(percent.into()).unwrap();
             assert!((found - exact).abs() <= exact.abs() * error, "{found} for {exact}");
         }
-        all.merge(&Summary::of_statistics(2.0, 3.0, 1.0, 2.0));
-        all.merge(&Summary::of(1.0, 1.0));
+        all.merge(&SampleSummary::of_statistics(2.0, 3.0, 1.0, 2.0));
+        all.merge(&SampleSummary::of(1.0, 1.0));
         assert_eq!(all.percentile(50.0), None);
     }
 }

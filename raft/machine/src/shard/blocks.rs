@@ -9,12 +9,12 @@ use std::ops::Range;
 
 use raft_types::Millis;
 
-use super::records::Summary;
+use super::records::BlockSummary;
 use crate::base::message_row::MessageRow;
-use crate::base::origin::Origins;
-use crate::base::payload::{Payload, Stored};
-use crate::base::ring::Ring;
-use crate::base::row::{Delta, LoadError, Row, RowValue, numbered_key};
+use crate::base::origin::BlockOrigins;
+use crate::base::payload::{MessagePayload, StoredPayload};
+use crate::base::ring::NumberedRing;
+use crate::base::row::{Delta, LoadError, RowValue, StateRow, numbered_key};
 use crate::tables;
 
 /// The bytes of the newest blocks that stay in memory: two seconds at AWS's shard limit.
@@ -22,33 +22,33 @@ const TAIL_BYTES: u64 = 2 << 20;
 
 /// A full block of encoded records (`records.rs`), which never changes again.
 #[derive(Clone)]
-pub(super) struct Block {
-    pub(super) summary: Summary,
-    pub(super) payload: Payload,
+pub(super) struct SealedBlock {
+    pub(super) summary: BlockSummary,
+    pub(super) payload: MessagePayload,
 }
 
 /// The sealed blocks, under consecutive numbers.
-pub(super) struct Blocks {
-    ring: Ring<Block>,
+pub(super) struct SealedBlocks {
+    ring: NumberedRing<SealedBlock>,
     /// The number of the first block of the tail.
     tail: u64,
     /// The approximate size of the tail.
     tail_bytes: u64,
     /// The file locations of tail blocks, for evicting them when they leave the tail.
-    stored: BTreeMap<u64, Stored>,
+    stored: BTreeMap<u64, StoredPayload>,
     /// For each unsaved block, which of its parts were copied from which log entries.
-    origins: BTreeMap<u64, Origins>,
+    origins: BTreeMap<u64, BlockOrigins>,
     bytes: u64,
     memory_bytes: u64,
 }
 
-impl Blocks {
-    pub(super) fn new() -> Blocks {
-        Blocks::of(Ring::new())
+impl SealedBlocks {
+    pub(super) fn new() -> SealedBlocks {
+        SealedBlocks::of(NumberedRing::new())
     }
 
-    fn of(ring: Ring<Block>) -> Blocks {
-        Blocks {
+    fn of(ring: NumberedRing<SealedBlock>) -> SealedBlocks {
+        SealedBlocks {
             tail: ring.end(),
             ring,
             tail_bytes: 0,
@@ -63,29 +63,37 @@ impl Blocks {
     ///
     /// # Errors
     /// Fails if a block is missing.
-    pub(super) fn load(blocks: Vec<(u64, Block)>, end: u64) -> Result<Blocks, LoadError> {
-        let mut loaded = Blocks::of(Ring::load(blocks, end)?);
+    pub(super) fn load(
+        blocks: Vec<(u64, SealedBlock)>,
+        end: u64,
+    ) -> Result<SealedBlocks, LoadError> {
+        let mut loaded = SealedBlocks::of(NumberedRing::load(blocks, end)?);
         let payloads = || loaded.from(0).map(|block| &block.payload);
-        let bytes = payloads().map(Payload::approximate_bytes).sum();
-        let memory_bytes = payloads().map(Payload::memory_bytes).sum();
+        let bytes = payloads().map(MessagePayload::approximate_bytes).sum();
+        let memory_bytes = payloads().map(MessagePayload::memory_bytes).sum();
         (loaded.bytes, loaded.memory_bytes) = (bytes, memory_bytes);
         Ok(loaded)
     }
 
     /// Appends a block. This may evict older blocks.
-    pub(super) fn push(&mut self, summary: Summary, payload: Payload, origins: Origins) {
+    pub(super) fn push(
+        &mut self,
+        summary: BlockSummary,
+        payload: MessagePayload,
+        origins: BlockOrigins,
+    ) {
         self.origins.insert(self.ring.end(), origins);
         self.bytes += payload.approximate_bytes();
         self.memory_bytes += payload.memory_bytes();
         self.tail_bytes += payload.approximate_bytes();
-        self.ring.push(Block { summary, payload });
+        self.ring.push(SealedBlock { summary, payload });
         while self.tail_bytes > TAIL_BYTES {
             self.shorten_tail();
         }
     }
 
     /// Allows all current blocks to be evicted.
-    pub(super) fn give_up_tail(&mut self) {
+    pub(super) fn release_tail(&mut self) {
         while self.tail < self.ring.end() {
             self.shorten_tail();
         }
@@ -98,24 +106,24 @@ impl Blocks {
         let bytes = self.ring.get(number).map(|block| block.payload.approximate_bytes());
         self.tail_bytes -= bytes.unwrap_or(0);
         if let Some(stored) = self.stored.remove(&number) {
-            self.put_away(number, stored);
+            self.evict(number, stored);
         }
     }
 
-    fn put_away(&mut self, number: u64, stored: Stored) {
+    fn evict(&mut self, number: u64, stored: StoredPayload) {
         if let Some(block) = self.ring.get_mut(number) {
             self.memory_bytes -= block.payload.memory_bytes();
-            block.payload = Payload::OnDisk(stored);
+            block.payload = MessagePayload::OnDisk(stored);
             self.memory_bytes += block.payload.memory_bytes();
         }
     }
 
     /// Evicts payloads that are now in files, except those of the newest blocks.
-    pub(super) fn release(&mut self, stored: Vec<(u64, Stored)>) {
+    pub(super) fn release(&mut self, stored: Vec<(u64, StoredPayload)>) {
         for (number, stored) in stored {
             match number >= self.tail && self.ring.get(number).is_some() {
                 true => drop(self.stored.insert(number, stored)),
-                false => self.put_away(number, stored),
+                false => self.evict(number, stored),
             }
         }
     }
@@ -131,12 +139,12 @@ impl Blocks {
         }
     }
 
-    pub(super) fn get(&self, number: u64) -> Option<&Block> {
+    pub(super) fn get(&self, number: u64) -> Option<&SealedBlock> {
         self.ring.get(number)
     }
 
     /// Returns the summary of the oldest block.
-    pub(super) fn front(&self) -> Option<&Summary> {
+    pub(super) fn front(&self) -> Option<&BlockSummary> {
         self.ring.front().map(|block| &block.summary)
     }
 
@@ -146,8 +154,9 @@ impl Blocks {
         let Range { mut start, mut end } = self.ring.numbers();
         while start < end {
             let middle = start + (end - start) / 2;
-            let is_before =
-                |block: &Block| block.summary.end() <= index || block.summary.newest() < since;
+            let is_before = |block: &SealedBlock| {
+                block.summary.end() <= index || block.summary.newest() < since
+            };
             match self.ring.get(middle).is_some_and(is_before) {
                 true => start = middle + 1,
                 false => end = middle,
@@ -157,13 +166,13 @@ impl Blocks {
     }
 
     /// Returns the blocks from `number` on.
-    pub(super) fn from(&self, number: u64) -> impl Iterator<Item = &Block> {
+    pub(super) fn from(&self, number: u64) -> impl Iterator<Item = &SealedBlock> {
         self.within(number..u64::MAX).map(|(_, block)| block)
     }
 
-    fn within(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, &Block)> {
-        let there = self.ring.numbers();
-        let numbers = numbers.start.max(there.start)..numbers.end.min(there.end);
+    fn within(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, &SealedBlock)> {
+        let existing = self.ring.numbers();
+        let numbers = numbers.start.max(existing.start)..numbers.end.min(existing.end);
         numbers.filter_map(|number| Some((number, self.ring.get(number)?)))
     }
 
@@ -190,12 +199,18 @@ impl Blocks {
         self.ring.saved_end()
     }
 
-    pub(super) fn payload_rows(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+    pub(super) fn payload_rows(
+        &self,
+        numbers: Range<u64>,
+    ) -> impl Iterator<Item = (u64, StateRow)> {
         let blocks = self.within(numbers);
         blocks.map(|(number, block)| (number, payload_row(number, block, None)))
     }
 
-    pub(super) fn summary_rows(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+    pub(super) fn summary_rows(
+        &self,
+        numbers: Range<u64>,
+    ) -> impl Iterator<Item = (u64, StateRow)> {
         let blocks = self.within(numbers);
         blocks.map(|(number, block)| (number, summary_row(number, block)))
     }
@@ -216,13 +231,13 @@ impl Blocks {
     }
 }
 
-fn payload_row(number: u64, block: &Block, origins: Option<Origins>) -> Row {
-    Row {
+fn payload_row(number: u64, block: &SealedBlock, origins: Option<BlockOrigins>) -> StateRow {
+    StateRow {
         key: numbered_key(tables::MESSAGES, number),
         value: RowValue::Message(MessageRow::block(block.payload.clone()).with_origins(origins)),
     }
 }
 
-fn summary_row(number: u64, block: &Block) -> Row {
-    Row::encoded(numbered_key(tables::BLOCKS, number), &block.summary)
+fn summary_row(number: u64, block: &SealedBlock) -> StateRow {
+    StateRow::encoded(numbered_key(tables::BLOCKS, number), &block.summary)
 }

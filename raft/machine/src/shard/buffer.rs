@@ -1,23 +1,25 @@
 //! Uses a shard as the buffer of a delivery stream, which holds records until they are delivered.
 //!
 //! A shard becomes a buffer with its first buffer command, and has no retention. Each record waits
-//! for some [stages](Stage), such as processing or delivery, which its partition key encodes. Each
+//! for some [stages](BufferStage), such as processing or delivery, which its partition key encodes. Each
 //! stage has a cursor, and a block is dropped when all cursors have passed it. A cursor changes
 //! only by compare-and-set, so the command of a deposed leader has no effect.
 
 use raft_types::Millis;
 
 use super::Shard;
-use super::records::{Data, KEY_BYTES_MAX};
+use super::records::{KEY_BYTES_MAX, RecordDataKind};
 use crate::base::idempotency;
-use crate::command::buffer::{Advance, Buffer, Cursor, Entries, Import, Stage};
+use crate::command::buffer::{
+    AdvanceCursor, BufferEntries, BufferProgress, BufferStage, ImportRecords, StageCursor,
+};
 use crate::command::envelope::plain_bytes;
-use crate::command::queue::Accept;
-use crate::command::shard::{Done, Placed, PutRecords, ShardAnswer, ShardRejection};
+use crate::command::queue::AcceptMessages;
+use crate::command::shard::{PlacedRecords, PutRecords, ShardAnswer, ShardDone, ShardRejection};
 
 impl Shard {
     /// Returns the stages' progress, or `None` if the shard has never been used as a buffer.
-    pub fn buffer(&self) -> Option<&Buffer> {
+    pub fn buffer(&self) -> Option<&BufferProgress> {
         self.buffer.as_ref()
     }
 
@@ -26,9 +28,9 @@ impl Shard {
         self.inbox.last(origin)
     }
 
-    pub(super) fn buffer_mut(&mut self) -> &mut Buffer {
-        self.buffer.get_or_insert_with(|| Buffer {
-            cursors: vec![Cursor::default(); Stage::ALL.len()],
+    pub(super) fn buffer_mut(&mut self) -> &mut BufferProgress {
+        self.buffer.get_or_insert_with(|| BufferProgress {
+            cursors: vec![StageCursor::default(); BufferStage::ALL.len()],
             failure: None,
         })
     }
@@ -39,12 +41,12 @@ impl Shard {
         &mut self,
         now: Millis,
         invocation: &[u8],
-        entries: Entries,
+        entries: BufferEntries,
     ) -> Option<ShardAnswer> {
-        if let Some(first) = self.first_answer(now, invocation) {
+        if let Some(first) = self.cached_reply(now, invocation) {
             return Some(ShardAnswer::Placed(first));
         }
-        let mut placed = self.append(now, valid(entries)?);
+        let mut placed = self.append(now, validate_keys(entries)?);
         // A buffer takes all records or none, so the reply needs only one number.
         placed.numbers.truncate(1);
         if let Some(key) = idempotency::key(invocation) {
@@ -53,9 +55,9 @@ impl Shard {
         Some(ShardAnswer::Placed(placed))
     }
 
-    pub(super) fn import(&mut self, now: Millis, import: Import) -> Option<ShardAnswer> {
-        let mut entries = valid(import.entries)?;
-        let accept = Accept {
+    pub(super) fn import(&mut self, now: Millis, import: ImportRecords) -> Option<ShardAnswer> {
+        let mut entries = validate_keys(import.entries)?;
+        let accept = AcceptMessages {
             origin: import.origin,
             ended_before: import.ended_before,
             messages: Vec::new(),
@@ -64,14 +66,14 @@ impl Shard {
             self.inbox.end_before(origin, count);
         }
         let mut numbers = import.numbers.into_iter();
-        let mut is_new = |number| self.inbox.arrives(import.origin, number);
+        let mut is_new = |number| self.inbox.record_arrival(import.origin, number);
         entries.records.retain(|_| numbers.next().is_some_and(&mut is_new));
         self.append(now, entries);
-        Some(ShardAnswer::Done(Done {}))
+        Some(ShardAnswer::Done(ShardDone {}))
     }
 
-    pub(super) fn advance(&mut self, now: Millis, advance: Advance) -> Option<ShardAnswer> {
-        let results = valid(advance.results)?;
+    pub(super) fn advance(&mut self, now: Millis, advance: AdvanceCursor) -> Option<ShardAnswer> {
+        let results = validate_keys(advance.results)?;
         let cursors = &mut self.buffer.as_mut()?.cursors;
         let cursor = cursors.get_mut(usize::try_from(advance.stage).ok()?)?;
         if cursor.revision != advance.revision {
@@ -87,12 +89,12 @@ impl Shard {
         }
         self.trim();
         self.append(now, results);
-        Some(ShardAnswer::Done(Done {}))
+        Some(ShardAnswer::Done(ShardDone {}))
     }
 
-    fn append(&mut self, now: Millis, entries: Entries) -> Placed {
+    fn append(&mut self, now: Millis, entries: BufferEntries) -> PlacedRecords {
         let first = self.open.summary().end();
-        for (stage, cursor) in Stage::ALL.into_iter().zip(&mut self.buffer_mut().cursors) {
+        for (stage, cursor) in BufferStage::ALL.into_iter().zip(&mut self.buffer_mut().cursors) {
             for record in entries.records.iter().filter(|r| stage.has(&r.partition_key)) {
                 if cursor.records == 0 {
                     (cursor.next, cursor.oldest_ms) = (first, now.0);
@@ -102,8 +104,9 @@ impl Shard {
                 cursor.bytes = cursor.bytes.saturating_add(bytes as u64);
             }
         }
-        self.has_news = true;
-        let data = if entries.are_envelopes { Data::Envelopes } else { Data::Plain };
+        self.buffer_changed = true;
+        let data =
+            if entries.are_envelopes { RecordDataKind::Envelopes } else { RecordDataKind::Plain };
         self.put(now, &PutRecords { entries: entries.records }, data)
     }
 
@@ -122,7 +125,7 @@ impl Shard {
 }
 
 /// Returns the entries, or `None` if a partition key is too long to encode.
-fn valid(entries: Entries) -> Option<Entries> {
+fn validate_keys(entries: BufferEntries) -> Option<BufferEntries> {
     let mut keys = entries.records.iter().map(|record| record.partition_key.len());
     keys.all(|bytes| bytes <= KEY_BYTES_MAX).then_some(entries)
 }

@@ -7,20 +7,21 @@ use bytes::{Buf, BufMut};
 use prost::encoding::{decode_varint, encode_varint};
 
 use crate::base::row::LoadError;
-use crate::base::window::Remember;
-use crate::command::shard::Placed;
+use crate::base::window::WindowValue;
+use crate::command::shard::PlacedRecords;
 
 /// The header holds the arrival time and the first index, both big-endian.
 const HEADER_BYTES: usize = 16;
 
 /// A varint follows the header. It counts the leading records that are numbered from 0, which are
 /// usually all. Each further record is a varint: its distance from the previous one.
-impl Remember for Placed {
+impl WindowValue for PlacedRecords {
     fn write(&self, bytes: &mut Vec<u8>) {
         bytes.put_u64(self.arrived_ms);
         bytes.put_u64(self.first);
         let counted = self.numbers.iter().zip(0..u16::MAX);
-        let leading = counted.take_while(|(number, place)| **number == u32::from(*place)).count();
+        let leading =
+            counted.take_while(|(number, position)| **number == u32::from(*position)).count();
         encode_varint(leading as u64, bytes);
         let mut previous = leading as u32;
         for number in &self.numbers[leading..] {
@@ -29,7 +30,7 @@ impl Remember for Placed {
         }
     }
 
-    fn read(bytes: &[u8]) -> Result<Placed, LoadError> {
+    fn read(bytes: &[u8]) -> Result<PlacedRecords, LoadError> {
         let damaged = || LoadError::Damaged(format!("a shard's reply of {} bytes", bytes.len()));
         let (mut header, mut rest) = bytes.split_at_checked(HEADER_BYTES).ok_or_else(damaged)?;
         let (arrived_ms, first) = (header.get_u64(), header.get_u64());
@@ -41,7 +42,7 @@ impl Remember for Placed {
             previous = previous.wrapping_add(distance as u32);
             numbers.push(previous);
         }
-        Ok(Placed { first, arrived_ms, numbers })
+        Ok(PlacedRecords { first, arrived_ms, numbers })
     }
 }
 
@@ -54,10 +55,10 @@ mod tests {
         let (whole, scattered) = (Vec::from_iter(0..500), Vec::from_iter((3..500).step_by(5)));
         for (numbers, length) in [(whole, 18), (scattered, 117), (vec![0, 1, 9], 18), (vec![], 17)]
         {
-            let placed = Placed { first: 7, arrived_ms: 1_000, numbers };
+            let placed = PlacedRecords { first: 7, arrived_ms: 1_000, numbers };
             let mut bytes = Vec::new();
             placed.write(&mut bytes);
-            assert_eq!((bytes.len(), Placed::read(&bytes)), (length, Ok(placed)));
+            assert_eq!((bytes.len(), PlacedRecords::read(&bytes)), (length, Ok(placed)));
         }
     }
 }

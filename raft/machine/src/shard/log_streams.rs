@@ -15,14 +15,14 @@ use prost::Message as _;
 use raft_types::Millis;
 
 use super::Shard;
-use super::records::{self, Data};
-use crate::Reply;
+use super::records::{self, RecordDataKind};
+use crate::MachineReply;
 use crate::base::idempotency;
-use crate::base::row::{Delta, LoadError, Row};
+use crate::base::row::{Delta, LoadError, StateRow};
 use crate::command::log_streams::{LOG_STREAMS_MAX, ListStreams, LogStream, LogStreams, PutEvents};
 use crate::command::shard::{
-    Done, Placed, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp, ShardRejection,
-    ShardReply,
+    PlacedRecords, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardDone, ShardOp,
+    ShardRejection, ShardReply,
 };
 use crate::tables;
 
@@ -30,7 +30,7 @@ use crate::tables;
 const STREAM_BYTES: u64 = 256;
 
 #[derive(Default)]
-pub(super) struct StreamTable {
+pub(super) struct LogStreamTable {
     by_name: BTreeMap<String, LogStream>,
     touched: BTreeSet<String>,
     memory_bytes: u64,
@@ -85,7 +85,7 @@ impl Shard {
         invocation: &[u8],
         put: PutEvents,
     ) -> Option<ShardAnswer> {
-        if let Some(first) = self.first_answer(now, invocation) {
+        if let Some(first) = self.cached_reply(now, invocation) {
             return Some(ShardAnswer::Placed(first));
         }
         let Some(mut stream) = self.log_streams.existing(&put.stream).cloned() else {
@@ -94,7 +94,8 @@ impl Shard {
         let entry =
             |(data, number)| RecordEntry { number, partition_key: put.stream.clone(), data };
         let entries = put.records.into_iter().zip(0..).map(entry).collect();
-        let answer = self.put_once(now, invocation, &PutRecords { entries }, Data::Plain)?;
+        let answer =
+            self.put_once(now, invocation, &PutRecords { entries }, RecordDataKind::Plain)?;
         if let ShardAnswer::Placed(placed) = &answer
             && !placed.numbers.is_empty()
         {
@@ -112,11 +113,11 @@ impl Shard {
     }
 
     /// Answers a [`ListStreams`] without a log entry. Returns `None` for any other command.
-    pub fn look(&self, command: &Bytes) -> Option<Reply> {
+    pub fn query_log_streams(&self, command: &Bytes) -> Option<MachineReply> {
         let ShardOp::ListStreams(list) = ShardCommand::decode(command.clone()).ok()?.op? else {
             return None;
         };
-        Some(Reply::of(ShardReply { answer: Some(self.list_streams(&list)) }))
+        Some(MachineReply::of(ShardReply { answer: Some(self.list_streams(&list)) }))
     }
 
     pub(super) fn list_streams(&self, list: &ListStreams) -> ShardAnswer {
@@ -135,21 +136,21 @@ impl Shard {
         &mut self,
         now: Millis,
         invocation: &[u8],
-        change: impl FnOnce(&mut StreamTable) -> Result<(), ShardRejection>,
+        change: impl FnOnce(&mut LogStreamTable) -> Result<(), ShardRejection>,
     ) -> ShardAnswer {
-        if self.first_answer(now, invocation).is_none() {
+        if self.cached_reply(now, invocation).is_none() {
             if let Err(rejection) = change(&mut self.log_streams) {
                 return ShardAnswer::Rejected(rejection.into());
             }
             if let Some(key) = idempotency::key(invocation) {
-                self.invocations.record(key, now, &Placed::default());
+                self.invocations.record(key, now, &PlacedRecords::default());
             }
         }
-        ShardAnswer::Done(Done {})
+        ShardAnswer::Done(ShardDone {})
     }
 }
 
-impl StreamTable {
+impl LogStreamTable {
     fn existing(&self, name: &str) -> Option<&LogStream> {
         self.by_name.get(name).filter(|stream| !stream.is_deleted)
     }
@@ -190,14 +191,14 @@ impl StreamTable {
         self.memory_bytes
     }
 
-    pub(super) fn rows(&self, rows: &mut Vec<Row>) {
-        rows.extend(self.by_name.iter().map(|(name, stream)| Row::encoded(key(name), stream)));
+    pub(super) fn rows(&self, rows: &mut Vec<StateRow>) {
+        rows.extend(self.by_name.iter().map(|(name, stream)| StateRow::encoded(key(name), stream)));
     }
 
     pub(super) fn take_delta(&mut self, delta: &mut Delta) {
         for name in std::mem::take(&mut self.touched) {
             match self.by_name.get(&name) {
-                Some(stream) => delta.puts.push(Row::encoded(key(&name), stream)),
+                Some(stream) => delta.puts.push(StateRow::encoded(key(&name), stream)),
                 None => delta.deletes.push(key(&name)),
             }
         }

@@ -48,27 +48,27 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::base::clock::Clock;
+use super::base::clock::MachineClock;
 use super::base::idempotency;
 use super::base::inbox::Inbox;
 use super::base::settings::split_leading;
-use super::base::window::Window;
-use super::{MachineKind, Reply};
-use crate::base::origin::LogEntry;
-use crate::base::payload::Stored;
-use crate::command::Batch;
-use crate::command::buffer::Buffer;
+use super::base::window::ExpiringWindow;
+use super::{MachineKind, MachineReply};
+use crate::base::origin::TracedEntry;
+use crate::base::payload::StoredPayload;
+use crate::command::CommandBatch;
+use crate::command::buffer::BufferProgress;
 use crate::command::shard::{
-    Configure, Done, Expire, Placed, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
-    ShardRejection, ShardReply,
+    ConfigureShard, ExpireRecords, PlacedRecords, PutRecords, RecordEntry, ShardAnswer,
+    ShardCommand, ShardDone, ShardOp, ShardRejection, ShardReply,
 };
-use crate::feature_level::Level;
-use crate::tier::{Objects, Tiered};
+use crate::feature_level::FeatureLevel;
+use crate::tier::{TierObjects, TieredMachine};
 use crate::{
-    DeferredRows, Delta, LogPolicy, ParkedMessages, Row, ScanCursor, Skip, StateMachine, Wake,
-    WindowStats,
+    DeferredRows, Delta, LogPolicy, ParkedMessages, RecoverySkip, ScanCursor, StateMachine,
+    StateRow, WindowStats, WorkerWake,
 };
 
 mod blocks;
@@ -89,73 +89,73 @@ mod view;
 
 pub use read::FoundRecords;
 
-use blocks::Blocks;
-use log_streams::StreamTable;
+use blocks::SealedBlocks;
+use log_streams::LogStreamTable;
 use open_block::OpenBlock;
-use producers::Producers;
-use records::Data;
-use rows::MetaRecord;
-use throughput::Throughput;
+use producers::ProducerTable;
+use records::RecordDataKind;
+use rows::ShardMetaRecord;
+use throughput::WriteUsage;
 
 /// The replicated state of a shard.
 pub struct Shard {
-    clock: Clock,
-    level: Level,
-    settings: Configure,
+    clock: MachineClock,
+    level: FeatureLevel,
+    settings: ConfigureShard,
     is_closed: bool,
-    objects: Objects,
-    blocks: Blocks,
+    objects: TierObjects,
+    blocks: SealedBlocks,
     open: OpenBlock,
     /// The log entry that is being applied, if the engine has passed it to `trace`. A checkpoint
     /// can then refer to the records in the log, and need not write them again.
-    source: Option<LogEntry>,
+    current_entry: Option<TracedEntry>,
     /// When the last record arrived, even if it has expired since.
     last_arrived: Millis,
     /// The expiry cutoff, which only rises. Earlier records are hidden until their block is
     /// dropped.
     kept_since: Millis,
-    throughput: Throughput,
-    invocations: Window<Placed>,
-    producers: Producers,
-    log_streams: StreamTable,
+    throughput: WriteUsage,
+    invocations: ExpiringWindow<PlacedRecords>,
+    producers: ProducerTable,
+    log_streams: LogStreamTable,
     /// The most by which a log event's timestamp has been ahead of its arrival time.
     lead_ms: u64,
     /// The delivery progress, if this shard is the buffer of a delivery stream.
-    buffer: Option<Buffer>,
+    buffer: Option<BufferProgress>,
     /// The last number that a buffer has imported from each origin, to ignore repeats.
     inbox: Inbox,
     /// Whether a buffer has changed since its workers were last woken.
-    has_news: bool,
+    buffer_changed: bool,
     /// The last saved meta row. A delta omits the row if it is unchanged.
-    saved_meta: Option<MetaRecord>,
+    saved_meta: Option<ShardMetaRecord>,
 }
 
 impl Shard {
     pub(crate) fn new() -> Shard {
         Shard {
-            clock: Clock::default(),
-            level: Level::FIRST,
-            settings: Configure::default(),
+            clock: MachineClock::default(),
+            level: FeatureLevel::FIRST,
+            settings: ConfigureShard::default(),
             is_closed: false,
-            objects: Objects::default(),
-            blocks: Blocks::new(),
+            objects: TierObjects::default(),
+            blocks: SealedBlocks::new(),
             open: OpenBlock::new(0),
-            source: None,
+            current_entry: None,
             last_arrived: Millis(0),
             kept_since: Millis(0),
-            throughput: Throughput::default(),
-            invocations: Window::new(idempotency::LIMITS),
-            producers: Producers::default(),
-            log_streams: StreamTable::default(),
+            throughput: WriteUsage::default(),
+            invocations: ExpiringWindow::new(idempotency::LIMITS),
+            producers: ProducerTable::default(),
+            log_streams: LogStreamTable::default(),
             lead_ms: 0,
             buffer: None,
             inbox: Inbox::default(),
-            has_news: false,
+            buffer_changed: false,
             saved_meta: None,
         }
     }
 
-    fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply_batch(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         let now = self.clock.advance(batch.now_ms);
         self.invocations.expire(now);
         let (kind, configure) = (MachineKind::Shard, ShardCommand::CONFIGURE);
@@ -164,23 +164,26 @@ impl Shard {
         replies.extend(leading.iter().map(|command| self.reply(now, command)));
         self.expire(now);
         replies.extend(others.iter().map(|command| self.reply(now, command)));
-        self.source = None;
+        self.current_entry = None;
         replies
     }
 
-    fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
+    fn reply(&mut self, now: Millis, command: &Bytes) -> MachineReply {
         let command = ShardCommand::decode(command.clone()).ok();
         let answer =
-            command.and_then(|command| self.perform(now, &command.invocation, command.op?));
-        answer
-            .map_or(Reply::Unintelligible, |answer| Reply::of(ShardReply { answer: Some(answer) }))
+            command.and_then(|command| self.apply_op(now, &command.invocation, command.op?));
+        answer.map_or(MachineReply::Unintelligible, |answer| {
+            MachineReply::of(ShardReply { answer: Some(answer) })
+        })
     }
 
     /// Returns `None` for a read-only or invalid operation.
-    fn perform(&mut self, now: Millis, invocation: &[u8], op: ShardOp) -> Option<ShardAnswer> {
+    fn apply_op(&mut self, now: Millis, invocation: &[u8], op: ShardOp) -> Option<ShardAnswer> {
         Some(match op {
-            ShardOp::Put(put) => self.put_once(now, invocation, &put, Data::Plain)?,
-            ShardOp::PutEnvelopes(put) => self.put_once(now, invocation, &put, Data::Envelopes)?,
+            ShardOp::Put(put) => self.put_once(now, invocation, &put, RecordDataKind::Plain)?,
+            ShardOp::PutEnvelopes(put) => {
+                self.put_once(now, invocation, &put, RecordDataKind::Envelopes)?
+            }
             ShardOp::Produce(produce) => self.produce(now, produce)?,
             ShardOp::CreateStream(stream) => self.create_stream(now, invocation, stream.name)?,
             ShardOp::DeleteStream(stream) => self.delete_stream(now, invocation, stream.name),
@@ -191,7 +194,7 @@ impl Shard {
             ShardOp::Advance(advance) => self.advance(now, advance)?,
             ShardOp::Report(failure) => {
                 self.buffer_mut().failure = Some(failure);
-                ShardAnswer::Done(Done {})
+                ShardAnswer::Done(ShardDone {})
             }
             ShardOp::Recall(_) => self.recall(now, invocation),
             ShardOp::Close(_) => {
@@ -199,18 +202,18 @@ impl Shard {
                 ShardAnswer::Span(self.span(now))
             }
             // Expired records were already dropped with the batch.
-            ShardOp::Expire(_) => ShardAnswer::Done(Done {}),
+            ShardOp::Expire(_) => ShardAnswer::Done(ShardDone {}),
             ShardOp::Configure(configure) => {
                 self.configure(now, configure);
-                ShardAnswer::Done(Done {})
+                ShardAnswer::Done(ShardDone {})
             }
             ShardOp::SetLevel(set) => {
-                self.level = self.level.max(Level(set.to));
-                ShardAnswer::Done(Done {})
+                self.level = self.level.max(FeatureLevel(set.to));
+                ShardAnswer::Done(ShardDone {})
             }
             ShardOp::Tier(tier) => {
                 self.tier(tier);
-                ShardAnswer::Done(Done {})
+                ShardAnswer::Done(ShardDone {})
             }
             ShardOp::Read(_) => return None,
         })
@@ -223,14 +226,14 @@ impl Shard {
         now: Millis,
         invocation: &[u8],
         command: &PutRecords,
-        data: Data,
+        data: RecordDataKind,
     ) -> Option<ShardAnswer> {
         let mut entries = command.entries.iter();
         if entries.any(|entry| entry.partition_key.len() > records::KEY_BYTES_MAX) {
             return None;
         }
-        let first = self.first_answer(now, invocation);
-        if let Some(first) = first.filter(|_| !planted(Bug::RecordsPutAgain)) {
+        let first = self.cached_reply(now, invocation);
+        if let Some(first) = first.filter(|_| !planted(PlantedBug::RecordsPutAgain)) {
             return Some(ShardAnswer::Placed(first));
         }
         if self.is_closed {
@@ -246,22 +249,22 @@ impl Shard {
 
     /// Reports which records an earlier attempt of the call has put here, without putting any.
     fn recall(&mut self, now: Millis, invocation: &[u8]) -> ShardAnswer {
-        let first = self.first_answer(now, invocation);
+        let first = self.cached_reply(now, invocation);
         ShardAnswer::Placed(first.unwrap_or_default())
     }
 
-    fn first_answer(&mut self, now: Millis, invocation: &[u8]) -> Option<Placed> {
+    fn cached_reply(&mut self, now: Millis, invocation: &[u8]) -> Option<PlacedRecords> {
         let key = idempotency::key(invocation)?;
         let placed = self.invocations.get(&key)?;
         self.invocations.renew(&key, now, idempotency::RENEWED_AFTER);
         Some(placed)
     }
 
-    fn put(&mut self, now: Millis, command: &PutRecords, data: Data) -> Placed {
+    fn put(&mut self, now: Millis, command: &PutRecords, data: RecordDataKind) -> PlacedRecords {
         let mut throughput = self.throughput.at(now, &self.settings);
         let entries = command.entries.iter();
         let taken: Vec<&RecordEntry> = entries
-            .filter(|entry| throughput.take(records::plain_size(entry, data), &self.settings))
+            .filter(|entry| throughput.admit(records::plain_size(entry, data), &self.settings))
             .collect();
         self.throughput = throughput;
         let first = self.open.summary().end();
@@ -270,13 +273,13 @@ impl Shard {
         }
         let mut rest = &taken[..];
         while !rest.is_empty() {
-            rest = &rest[self.open.take(now, rest, data, self.source.as_ref())..];
+            rest = &rest[self.open.append(now, rest, data, self.current_entry.as_ref())..];
             if self.open.is_full() {
                 let (summary, payload, origins) = self.open.seal();
                 self.blocks.push(summary, payload, origins);
             }
         }
-        Placed {
+        PlacedRecords {
             first,
             arrived_ms: now.0,
             numbers: taken.iter().map(|entry| entry.number).collect(),
@@ -312,19 +315,19 @@ impl StateMachine for Shard {
     }
 
     fn expire_command(&self) -> Option<Bytes> {
-        Some(ShardCommand::own(ShardOp::Expire(Expire {})))
+        Some(ShardCommand::encoded(ShardOp::Expire(ExpireRecords {})))
     }
 
-    fn level(&self) -> Level {
+    fn level(&self) -> FeatureLevel {
         self.level
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         self.apply_batch(batch)
     }
 
-    fn trace(&mut self, entry: LogEntry) {
-        self.source = Some(entry);
+    fn set_current_entry(&mut self, entry: TracedEntry) {
+        self.current_entry = Some(entry);
     }
 
     fn adds_bytes(&self, command: &Bytes) -> bool {
@@ -355,9 +358,9 @@ impl StateMachine for Shard {
         })
     }
 
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
-        match std::mem::take(&mut self.has_news) {
-            true => BTreeSet::from([Wake::Buffered]),
+    fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
+        match std::mem::take(&mut self.buffer_changed) {
+            true => BTreeSet::from([WorkerWake::Buffered]),
             false => BTreeSet::new(),
         }
     }
@@ -369,7 +372,7 @@ impl StateMachine for Shard {
     /// Skips record indexes, because sequence numbers, iterators and consumers' checkpoints contain
     /// them. A block has consecutive indexes, so the open one is sealed first. A closed shard
     /// cannot have missed a record.
-    fn skip_numbers(&mut self, skip: Skip) {
+    fn skip_numbers(&mut self, skip: RecoverySkip) {
         self.objects.skip(skip);
         if self.is_closed {
             return;
@@ -381,12 +384,12 @@ impl StateMachine for Shard {
         self.open.skip(skip.numbers());
     }
 
-    fn cut(&mut self) -> (Delta, DeferredRows) {
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
         (self.take_changes(), DeferredRows::default())
     }
 
     /// Takes a portion of the cached replies. No other table can be too large for one delta.
-    fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
+    fn take_partial_delta(&mut self, rows_max: usize) -> Option<Delta> {
         if self.invocations.changed_rows() <= rows_max {
             return None;
         }
@@ -395,7 +398,7 @@ impl StateMachine for Shard {
         Some(delta)
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<StateRow> {
         self.all_rows()
     }
 
@@ -403,29 +406,29 @@ impl StateMachine for Shard {
         self.cursor()
     }
 
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
         self.read_rows(cursor, bytes_max)
     }
 
-    fn remembered(&self) -> WindowStats {
+    fn reply_cache_stats(&self) -> WindowStats {
         self.invocations.stats()
     }
 
     fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
-        self.kept_records(now)
+        self.messages_to_park(now)
     }
 
     /// Evicts payloads, but keeps the newest blocks, because most readers are at the end. They are
     /// evicted too if the node has no room (`front` is 0), or for a buffer, which is read from its
     /// front.
-    fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
+    fn evict_payloads(&mut self, stored: Vec<(u64, StoredPayload)>, front: u64) {
         if front == 0 || self.buffer.is_some() {
-            self.blocks.give_up_tail();
+            self.blocks.release_tail();
         }
         self.blocks.release(stored);
     }
 
-    fn tiered(&self) -> Option<&dyn Tiered> {
+    fn tiered(&self) -> Option<&dyn TieredMachine> {
         Some(self)
     }
 
@@ -436,7 +439,7 @@ impl StateMachine for Shard {
     fn memory_bytes(&self) -> u64 {
         let records = self.blocks.memory_bytes() + self.open.memory_bytes();
         records
-            + self.remembered().bytes
+            + self.reply_cache_stats().bytes
             + self.producers.memory_bytes()
             + self.log_streams.memory_bytes()
             + self.objects.memory_bytes()

@@ -8,10 +8,10 @@ use bytes::{Bytes, BytesMut};
 use raft_types::Millis;
 use raft_types::planted::block_bytes;
 
-use super::records::{self, Damaged, Reader, Summary};
-use crate::base::origin::{LogEntry, Origins};
-use crate::base::payload::Payload;
-use crate::base::row::{Delta, LoadError, Row, numbered_key};
+use super::records::{self, BlockSummary, DamagedRecords, RecordReader};
+use crate::base::origin::{BlockOrigins, TracedEntry};
+use crate::base::payload::MessagePayload;
+use crate::base::row::{Delta, LoadError, StateRow, numbered_key};
 use crate::command::shard::RecordEntry;
 use crate::tables;
 
@@ -24,45 +24,45 @@ pub(super) const BLOCK_RECORDS: u32 = 4_096;
 const PAGE_BYTES: usize = 32 << 10;
 
 /// Encoded records that arrived in one command, or were loaded from one row.
-struct Run {
-    summary: Summary,
+struct RecordRun {
+    summary: BlockSummary,
     bytes: Bytes,
 }
 
 /// Consecutive runs that are saved as one row. A page is never empty.
 #[derive(Default)]
-struct Page {
-    runs: Vec<Run>,
+struct OpenPage {
+    runs: Vec<RecordRun>,
     bytes: usize,
 }
 
 /// The records that are not sealed yet.
 pub(super) struct OpenBlock {
-    summary: Summary,
-    pages: Vec<Page>,
+    summary: BlockSummary,
+    pages: Vec<OpenPage>,
     /// The number of leading pages that are unchanged since the last delta.
     clean: usize,
     /// The number of pages that may have rows.
     saved: usize,
     /// The spare buffer for the next runs, so that short runs share an allocation.
-    room: BytesMut,
-    origins: Origins,
+    spare: BytesMut,
+    origins: BlockOrigins,
 }
 
 impl OpenBlock {
     /// Creates an empty block whose first record will have the index `next`.
     pub(super) fn new(next: u64) -> OpenBlock {
         OpenBlock {
-            summary: Summary::before(next),
+            summary: BlockSummary::before(next),
             pages: Vec::new(),
             clean: 0,
             saved: 0,
-            room: BytesMut::new(),
-            origins: Origins::default(),
+            spare: BytesMut::new(),
+            origins: BlockOrigins::default(),
         }
     }
 
-    pub(super) fn summary(&self) -> &Summary {
+    pub(super) fn summary(&self) -> &BlockSummary {
         &self.summary
     }
 
@@ -79,86 +79,86 @@ impl OpenBlock {
     /// Estimates the block's memory. For tiny records, the runs cost more than the data.
     pub(super) fn memory_bytes(&self) -> u64 {
         let runs: usize = self.pages.iter().map(|page| page.runs.capacity()).sum();
-        self.bytes() + (runs * size_of::<Run>()) as u64
+        self.bytes() + (runs * size_of::<RecordRun>()) as u64
     }
 
     /// Adds records until the block is full, and returns how many were added.
-    pub(super) fn take(
+    pub(super) fn append(
         &mut self,
         arrived: Millis,
         entries: &[&RecordEntry],
-        data: records::Data,
-        source: Option<&LogEntry>,
+        data: records::RecordDataKind,
+        source: Option<&TracedEntry>,
     ) -> usize {
-        let mut summary = Summary::before(self.summary.end());
+        let mut summary = BlockSummary::before(self.summary.end());
         let mut taken = 0;
         for entry in entries {
-            if is_full(&self.summary.with(summary)) {
+            if is_full(&self.summary.followed_by(summary)) {
                 break;
             }
             summary.add(arrived, records::size(entry));
             if let Some(source) = source {
                 // A record ends with its data.
                 let end = (self.bytes() + records::encoded_bytes(&summary)) as usize;
-                self.origins.note(source, &entry.data, end - entry.data.len());
+                self.origins.record_copy(source, &entry.data, end - entry.data.len());
             }
             taken += 1;
         }
         if taken > 0 {
-            self.make_room(records::encoded_bytes(&summary) as usize);
-            records::encode(arrived, &entries[..taken], data, &mut self.room);
-            let bytes = self.room.split().freeze();
-            self.push(Run { summary, bytes });
+            self.reserve(records::encoded_bytes(&summary) as usize);
+            records::encode(arrived, &entries[..taken], data, &mut self.spare);
+            let bytes = self.spare.split().freeze();
+            self.push(RecordRun { summary, bytes });
         }
         taken
     }
 
     /// Allocations grow with the block, so that a shard with few records keeps little memory.
-    fn make_room(&mut self, bytes: usize) {
-        if self.room.capacity() < bytes {
+    fn reserve(&mut self, bytes: usize) {
+        if self.spare.capacity() < bytes {
             let ahead = PAGE_BYTES.min(self.bytes() as usize);
-            self.room = BytesMut::with_capacity(bytes * (ahead / bytes).max(1));
+            self.spare = BytesMut::with_capacity(bytes * (ahead / bytes).max(1));
         }
     }
 
-    fn push(&mut self, run: Run) {
+    fn push(&mut self, run: RecordRun) {
         if self.pages.last().is_none_or(|page| page.bytes >= PAGE_BYTES) {
-            self.pages.push(Page::default());
+            self.pages.push(OpenPage::default());
         }
         let last = self.pages.len() - 1;
         self.clean = self.clean.min(last);
         self.saved = self.saved.max(self.pages.len());
-        self.summary = self.summary.with(run.summary);
+        self.summary = self.summary.followed_by(run.summary);
         self.pages[last].bytes += run.bytes.len();
         self.pages[last].runs.push(run);
     }
 
     /// Empties the block, and returns its records as one payload.
-    pub(super) fn seal(&mut self) -> (Summary, Payload, Origins) {
+    pub(super) fn seal(&mut self) -> (BlockSummary, MessagePayload, BlockOrigins) {
         let runs: Vec<&[u8]> = self.runs().map(|(_, bytes)| &bytes[..]).collect();
-        let payload = Payload::of_parts(self.summary.newest(), &runs);
+        let payload = MessagePayload::of_parts(self.summary.newest(), &runs);
         let origins = std::mem::take(&mut self.origins);
         (self.clear(), payload, origins)
     }
 
     /// Drops all records.
-    pub(super) fn clear(&mut self) -> Summary {
+    pub(super) fn clear(&mut self) -> BlockSummary {
         self.pages = Vec::new();
-        self.room = BytesMut::new();
-        self.origins = Origins::default();
+        self.spare = BytesMut::new();
+        self.origins = BlockOrigins::default();
         self.clean = 0;
-        let next = Summary::before(self.summary.end());
+        let next = BlockSummary::before(self.summary.end());
         std::mem::replace(&mut self.summary, next)
     }
 
     /// Leaves the next `indexes` indexes unused. The block must be empty.
     pub(super) fn skip(&mut self, indexes: u64) {
         assert_eq!(self.summary.count, 0, "a block has consecutive indexes");
-        self.summary = Summary::before(self.summary.end() + indexes);
+        self.summary = BlockSummary::before(self.summary.end() + indexes);
     }
 
     /// Returns the runs of encoded records, oldest first.
-    pub(super) fn runs(&self) -> impl Iterator<Item = (&Summary, &Bytes)> {
+    pub(super) fn runs(&self) -> impl Iterator<Item = (&BlockSummary, &Bytes)> {
         let runs = self.pages.iter().flat_map(|page| &page.runs);
         runs.map(|run| (&run.summary, &run.bytes))
     }
@@ -169,19 +169,19 @@ impl OpenBlock {
         let Some((summary, bytes)) = runs.find(|(summary, _)| summary.newest() >= time) else {
             return self.summary.end();
         };
-        let mut reader = Reader::new(bytes.clone());
+        let mut reader = RecordReader::new(bytes.clone());
         let earlier = std::iter::from_fn(|| reader.next().ok().flatten())
-            .take_while(|place| place.arrived < time);
+            .take_while(|location| location.arrived < time);
         summary.first + earlier.count() as u64
     }
 
-    pub(super) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(super) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.rows_from(0));
     }
 
-    fn rows_from(&self, first: usize) -> impl Iterator<Item = Row> {
+    fn rows_from(&self, first: usize) -> impl Iterator<Item = StateRow> {
         let pages = self.pages.iter().enumerate().skip(first);
-        pages.map(|(number, page)| Row::from((key(number), page.to_bytes())))
+        pages.map(|(number, page)| StateRow::from((key(number), page.to_bytes())))
     }
 
     /// Adds the rows that changed since the last call.
@@ -200,15 +200,17 @@ impl OpenBlock {
         let mut open = OpenBlock::new(first);
         for (number, bytes) in rows {
             let summary = records::summarize(open.summary.end(), &bytes);
-            let summary = summary.map_err(|Damaged| damaged("a page holds invalid records"))?;
+            let summary =
+                summary.map_err(|DamagedRecords| damaged("a page holds invalid records"))?;
             let follows = number == open.pages.len() as u64
                 && summary.oldest() >= open.summary.newest()
                 && !is_full(&open.summary);
             if summary.count == 0 || !follows {
                 return Err(damaged("pages are not consecutive"));
             }
-            open.summary = open.summary.with(summary);
-            open.pages.push(Page { bytes: bytes.len(), runs: vec![Run { summary, bytes }] });
+            open.summary = open.summary.followed_by(summary);
+            open.pages
+                .push(OpenPage { bytes: bytes.len(), runs: vec![RecordRun { summary, bytes }] });
         }
         if open.is_full() {
             return Err(damaged("it is full"));
@@ -219,7 +221,7 @@ impl OpenBlock {
     }
 }
 
-impl Page {
+impl OpenPage {
     fn to_bytes(&self) -> Bytes {
         match &self.runs[..] {
             [run] => run.bytes.clone(),
@@ -232,7 +234,7 @@ impl Page {
     }
 }
 
-fn is_full(summary: &Summary) -> bool {
+fn is_full(summary: &BlockSummary) -> bool {
     summary.count >= BLOCK_RECORDS || records::encoded_bytes(summary) >= block_bytes(BLOCK_BYTES)
 }
 
@@ -240,6 +242,6 @@ fn key(number: usize) -> Bytes {
     numbered_key(tables::OPEN_RECORDS, number as u64)
 }
 
-fn damaged(what: &str) -> LoadError {
-    LoadError::Damaged(format!("the open block of a shard: {what}"))
+fn damaged(reason: &str) -> LoadError {
+    LoadError::Damaged(format!("the open block of a shard: {reason}"))
 }

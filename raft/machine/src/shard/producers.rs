@@ -15,33 +15,33 @@ use prost::Message as _;
 use raft_types::Millis;
 
 use super::Shard;
-use super::records::{self, Data};
-use crate::base::row::{Delta, LoadError, Row};
-use crate::command::producer::{Attempt, PRODUCERS_MAX, Produce, Produced};
+use super::records::{self, RecordDataKind};
+use crate::base::row::{Delta, LoadError, StateRow};
+use crate::command::producer::{PRODUCERS_MAX, ProduceAttempt, ProduceRecords, ProducedCall};
 use crate::command::shard::{PutRecords, RecordEntry, ShardAnswer, ShardRejection};
 use crate::tables;
 
 /// A full table keeps a producer for this long after its last record. This equals the shortest
 /// retention, for which a closed shard is kept.
-const REMEMBERED: Millis = Millis(24 * 60 * 60 * 1000);
+const IDLE_KEPT: Millis = Millis(24 * 60 * 60 * 1000);
 /// The most records in a call.
 const RECORDS_MAX: u32 = 500;
 /// The approximate memory of a producer.
 const PRODUCER_BYTES: u64 = 256;
 
-type Id = [u8; 16];
+type ProducerKey = [u8; 16];
 
 /// The last call of each producer that has written to this shard.
 #[derive(Default)]
-pub(super) struct Producers {
-    last_calls: BTreeMap<Id, Produced>,
-    touched: BTreeSet<Id>,
+pub(super) struct ProducerTable {
+    last_calls: BTreeMap<ProducerKey, ProducedCall>,
+    touched: BTreeSet<ProducerKey>,
 }
 
 impl Shard {
     /// Returns `None` for an invalid command.
-    pub(super) fn produce(&mut self, now: Millis, command: Produce) -> Option<ShardAnswer> {
-        let id = Id::try_from(&command.producer[..]).ok()?;
+    pub(super) fn produce(&mut self, now: Millis, command: ProduceRecords) -> Option<ShardAnswer> {
+        let id = ProducerKey::try_from(&command.producer[..]).ok()?;
         let is_valid = |entry: &RecordEntry| {
             entry.number < RECORDS_MAX && entry.partition_key.len() <= records::KEY_BYTES_MAX
         };
@@ -58,16 +58,16 @@ impl Shard {
     fn put_new(
         &mut self,
         now: Millis,
-        id: Id,
-        command: Produce,
-    ) -> Result<Produced, ShardRejection> {
-        let Produce { sequence, digest, mut entries, .. } = command;
+        id: ProducerKey,
+        command: ProduceRecords,
+    ) -> Result<ProducedCall, ShardRejection> {
+        let ProduceRecords { sequence, digest, mut entries, .. } = command;
         let last = self.producers.last_calls.get(&id);
         let mut call = match last.filter(|last| last.sequence >= sequence) {
             Some(last) if last.sequence > sequence => return Err(ShardRejection::SequencePassed),
             Some(last) if last.digest != digest => return Err(ShardRejection::SequenceReused),
             Some(last) => last.clone(),
-            None => Produced { sequence, digest, ..Produced::default() },
+            None => ProducedCall { sequence, digest, ..ProducedCall::default() },
         };
         entries.retain(|entry| !call.contains(entry.number));
         if entries.is_empty() {
@@ -83,17 +83,17 @@ impl Shard {
             self.producers.make_room(now)?;
         }
         let data = match command.are_envelopes {
-            true => Data::Envelopes,
-            false => Data::Plain,
+            true => RecordDataKind::Envelopes,
+            false => RecordDataKind::Plain,
         };
         // A small record must not overtake a throttled one.
         let mut throughput = self.throughput.at(now, &self.settings);
         let sizes = entries.iter().map(|entry| records::plain_size(entry, data));
-        let admitted = sizes.take_while(|size| throughput.take(*size, &self.settings)).count();
+        let admitted = sizes.take_while(|size| throughput.admit(*size, &self.settings)).count();
         if admitted > 0 {
             entries.truncate(admitted);
             let placed = self.put(now, &PutRecords { entries }, data);
-            call.attempts.push(Attempt::from(&placed));
+            call.attempts.push(ProduceAttempt::from(&placed));
             self.producers.last_calls.insert(id, call.clone());
             self.producers.touched.insert(id);
             call.has_grown = true;
@@ -102,15 +102,15 @@ impl Shard {
     }
 }
 
-impl Producers {
+impl ProducerTable {
     /// Forgets the producer that has been idle longest, if the table is full.
     fn make_room(&mut self, now: Millis) -> Result<(), ShardRejection> {
         if self.last_calls.len() < PRODUCERS_MAX {
             return Ok(());
         }
-        let written = |call: &Produced| call.attempts.last().map_or(0, |last| last.arrived_ms);
+        let written = |call: &ProducedCall| call.attempts.last().map_or(0, |last| last.arrived_ms);
         let oldest = self.last_calls.iter().map(|(id, call)| (written(call), *id)).min();
-        let idle = oldest.filter(|(written, _)| Millis(*written).after(REMEMBERED) <= now);
+        let idle = oldest.filter(|(written, _)| Millis(*written).after(IDLE_KEPT) <= now);
         let (_, id) = idle.ok_or(ShardRejection::TooManyProducers)?;
         self.last_calls.remove(&id);
         self.touched.insert(id);
@@ -121,29 +121,29 @@ impl Producers {
         self.last_calls.len() as u64 * PRODUCER_BYTES
     }
 
-    pub(super) fn rows(&self, rows: &mut Vec<Row>) {
-        rows.extend(self.last_calls.iter().map(|(id, call)| Row::encoded(key(id), call)));
+    pub(super) fn rows(&self, rows: &mut Vec<StateRow>) {
+        rows.extend(self.last_calls.iter().map(|(id, call)| StateRow::encoded(key(id), call)));
     }
 
     pub(super) fn take_delta(&mut self, delta: &mut Delta) {
         for id in std::mem::take(&mut self.touched) {
             match self.last_calls.get(&id) {
-                Some(call) => delta.puts.push(Row::encoded(key(&id), call)),
+                Some(call) => delta.puts.push(StateRow::encoded(key(&id), call)),
                 None => delta.deletes.push(key(&id)),
             }
         }
     }
 
     pub(super) fn load(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
-        let id = Id::try_from(&key[1..])
+        let id = ProducerKey::try_from(&key[1..])
             .map_err(|_| LoadError::Damaged("a producer's id has the wrong length".to_owned()))?;
-        let call = Produced::decode(value)
+        let call = ProducedCall::decode(value)
             .map_err(|error| LoadError::undecodable(tables::PRODUCERS, error))?;
         self.last_calls.insert(id, call);
         Ok(())
     }
 }
 
-fn key(id: &Id) -> Bytes {
+fn key(id: &ProducerKey) -> Bytes {
     [&[tables::PRODUCERS][..], id].concat().into()
 }

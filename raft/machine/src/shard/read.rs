@@ -9,10 +9,10 @@ use std::io;
 use bytes::Bytes;
 use raft_types::Millis;
 
-use super::records::{Damaged, Reader, Summary};
+use super::records::{BlockSummary, DamagedRecords, RecordReader};
 use crate::FromFiles;
-use crate::base::payload::{Packed, Payload, Stored};
-use crate::command::shard::{Records, Span};
+use crate::base::payload::{MessagePayload, PackedPayload, StoredPayload};
+use crate::command::shard::{RecordsPage, ShardSpan};
 use crate::tier::RemoteRead;
 
 /// As in AWS, the last record of a reply must not take the reply beyond this size.
@@ -21,10 +21,10 @@ const ANSWER_BYTES_MAX: u64 = 10 << 20;
 /// The blocks that a read has chosen. `read` fetches them and extracts the requested records.
 #[derive(Clone)]
 pub struct FoundRecords {
-    wanted: Wanted,
-    span: Span,
+    bounds: ReadBounds,
+    span: ShardSpan,
     /// Blocks and parts of the open block, each with the index of its first record.
-    runs: Vec<(u64, Source)>,
+    runs: Vec<(u64, RunSource)>,
     /// The number of records in `runs`. It is 0 if the records are in a bucket.
     count: u64,
     /// Replaces `runs` if the records are in a bucket.
@@ -36,7 +36,7 @@ pub struct FoundRecords {
 
 /// The bounds of a read.
 #[derive(Clone, Copy)]
-pub(super) struct Wanted {
+pub(super) struct ReadBounds {
     /// The index of the first record.
     pub(super) from: u64,
     /// Records that arrived earlier are skipped.
@@ -48,19 +48,19 @@ pub(super) struct Wanted {
 
 /// The location of consecutive records.
 #[derive(Clone)]
-pub(super) enum Source {
+pub(super) enum RunSource {
     InMemory(Bytes),
-    OnDisk(Stored),
+    OnDisk(StoredPayload),
 }
 
-impl Wanted {
+impl ReadBounds {
     /// Returns whether the read has reached its limits.
     fn is_met(&self, records: u64, bytes: u64) -> bool {
         records >= self.records_max || records > 0 && bytes >= self.bytes_max
     }
 
     /// Returns a lower bound on the records and bytes that a block contributes to the read.
-    fn least_of(&self, records: &Summary) -> (u64, u64) {
+    fn lower_bound(&self, records: &BlockSummary) -> (u64, u64) {
         if records.oldest() < self.since {
             return (0, 0);
         }
@@ -71,45 +71,45 @@ impl Wanted {
     }
 }
 
-impl From<&Payload> for Source {
-    fn from(payload: &Payload) -> Source {
+impl From<&MessagePayload> for RunSource {
+    fn from(payload: &MessagePayload) -> RunSource {
         match payload {
-            Payload::InMemory(packed) => Source::InMemory(body(packed)),
-            Payload::OnDisk(stored) => Source::OnDisk(stored.clone()),
+            MessagePayload::InMemory(packed) => RunSource::InMemory(body(packed)),
+            MessagePayload::OnDisk(stored) => RunSource::OnDisk(stored.clone()),
         }
     }
 }
 
 /// Returns the encoded records of a block's payload.
-pub(super) fn body(packed: &Packed) -> Bytes {
+pub(super) fn body(packed: &PackedPayload) -> Bytes {
     let [_, body, _] = packed.shared();
     body
 }
 
 impl FoundRecords {
     /// Creates an empty result for a shard with this range of indexes.
-    pub(super) fn new(wanted: Wanted, span: Span) -> FoundRecords {
+    pub(super) fn new(bounds: ReadBounds, span: ShardSpan) -> FoundRecords {
         FoundRecords {
-            wanted,
+            bounds,
             span,
             runs: Vec::new(),
             count: 0,
             remote: None,
-            next: wanted.from,
+            next: bounds.from,
             next_arrived: Millis(0),
         }
     }
 
     /// Takes runs until they certainly satisfy the read. `runs` must continue to the shard's end.
-    pub(super) fn fill<'a>(&mut self, runs: impl Iterator<Item = (&'a Summary, Source)>) {
+    pub(super) fn fill<'a>(&mut self, runs: impl Iterator<Item = (&'a BlockSummary, RunSource)>) {
         let (mut records, mut bytes) = (0, 0);
         for (summary, source) in runs {
-            if self.wanted.is_met(records, bytes) {
+            if self.bounds.is_met(records, bytes) {
                 self.next = summary.first;
                 self.next_arrived = summary.oldest();
                 return;
             }
-            let least = self.wanted.least_of(summary);
+            let least = self.bounds.lower_bound(summary);
             records += least.0;
             bytes += least.1;
             self.count += u64::from(summary.count);
@@ -119,7 +119,7 @@ impl FoundRecords {
     }
 
     /// Reads from an object in a bucket instead. `next` describes the records after that object.
-    pub(super) fn fill_remote(&mut self, remote: Box<RemoteRead>, next: &Summary) {
+    pub(super) fn fill_remote(&mut self, remote: Box<RemoteRead>, next: &BlockSummary) {
         (self.remote, self.next, self.next_arrived) = (Some(remote), next.first, next.oldest());
     }
 
@@ -129,7 +129,7 @@ impl FoundRecords {
             return Ok(());
         };
         for (first, block) in remote.blocks()? {
-            self.runs.push((*first, Source::InMemory(body(block))));
+            self.runs.push((*first, RunSource::InMemory(body(block))));
         }
         if let Some(rest) = remote.rest() {
             (self.next, self.next_arrived) = (rest.first, Millis(rest.oldest_ms));
@@ -138,10 +138,10 @@ impl FoundRecords {
     }
 
     /// Reads the blocks that are in files.
-    fn fetch(runs: Vec<(u64, Source)>) -> io::Result<Vec<(u64, Bytes)>> {
+    fn fetch(runs: Vec<(u64, RunSource)>) -> io::Result<Vec<(u64, Bytes)>> {
         let read = |(first, source)| match source {
-            Source::InMemory(bytes) => Ok((first, bytes)),
-            Source::OnDisk(stored) => Ok((first, stored.read_body()?)),
+            RunSource::InMemory(bytes) => Ok((first, bytes)),
+            RunSource::OnDisk(stored) => Ok((first, stored.read_body()?)),
         };
         // Every block is read before an error is returned, so that all damage is reported at once.
         let runs: Vec<_> = runs.into_iter().map(read).collect();
@@ -150,22 +150,22 @@ impl FoundRecords {
 }
 
 impl FromFiles for FoundRecords {
-    type Output = Records;
+    type Output = RecordsPage;
 
-    fn has_all(&self) -> bool {
+    fn has_all_data(&self) -> bool {
         let mut runs = self.runs.iter();
-        self.remote.is_none() && runs.all(|(_, source)| matches!(source, Source::InMemory(_)))
+        self.remote.is_none() && runs.all(|(_, source)| matches!(source, RunSource::InMemory(_)))
     }
 
     fn remote(&mut self) -> Option<&mut RemoteRead> {
         self.remote.as_deref_mut()
     }
 
-    fn read(mut self) -> io::Result<Records> {
+    fn read(mut self) -> io::Result<RecordsPage> {
         self.take_remote()?;
-        let wanted = self.wanted;
-        let mut found = Records {
-            records: Vec::with_capacity(self.count.min(wanted.records_max) as usize),
+        let bounds = self.bounds;
+        let mut found = RecordsPage {
+            records: Vec::with_capacity(self.count.min(bounds.records_max) as usize),
             next: self.next,
             span: Some(self.span),
             next_arrived_ms: self.next_arrived.0,
@@ -174,31 +174,31 @@ impl FromFiles for FoundRecords {
         };
         let mut bytes = 0;
         for (first, run) in FoundRecords::fetch(self.runs)? {
-            let mut reader = Reader::new(run);
+            let mut reader = RecordReader::new(run);
             for index in first.. {
-                let Some(place) = reader.next()? else {
+                let Some(location) = reader.next()? else {
                     break;
                 };
-                if index < wanted.from || place.arrived < wanted.since {
+                if index < bounds.from || location.arrived < bounds.since {
                     continue;
                 }
                 let is_too_long =
-                    bytes > 0 && bytes + place.bytes() > ANSWER_BYTES_MAX.max(wanted.bytes_max);
-                if is_too_long || wanted.is_met(found.records.len() as u64, bytes) {
+                    bytes > 0 && bytes + location.bytes() > ANSWER_BYTES_MAX.max(bounds.bytes_max);
+                if is_too_long || bounds.is_met(found.records.len() as u64, bytes) {
                     found.next = index;
-                    found.next_arrived_ms = place.arrived.0;
+                    found.next_arrived_ms = location.arrived.0;
                     return Ok(found);
                 }
-                bytes += place.bytes();
-                found.records.push(reader.record(index, place)?);
+                bytes += location.bytes();
+                found.records.push(reader.record(index, location)?);
             }
         }
         Ok(found)
     }
 }
 
-impl From<Damaged> for io::Error {
-    fn from(_: Damaged) -> io::Error {
+impl From<DamagedRecords> for io::Error {
+    fn from(_: DamagedRecords) -> io::Error {
         io::Error::new(io::ErrorKind::InvalidData, "a block of records is damaged")
     }
 }

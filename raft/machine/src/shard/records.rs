@@ -13,8 +13,8 @@ use bytes::{Bytes, BytesMut};
 use raft_types::Millis;
 
 use crate::command::envelope;
-use crate::command::shard::{Load, Record, RecordEntry};
-use crate::command::tier::{Extent, Object};
+use crate::command::shard::{RecordEntry, ShardLoad, StoredRecord};
+use crate::command::tier::{TierExtent, TierObject};
 
 pub(super) const HEADER_BYTES: usize = 14;
 
@@ -26,20 +26,20 @@ const ENVELOPE: u32 = 1 << 31;
 
 /// Whether the records of a command hold plain data or envelopes.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Data {
+pub(super) enum RecordDataKind {
     Plain,
     Envelopes,
 }
 
 /// A decoded header, with the byte ranges of the record's key and data.
-pub(super) struct Place {
+pub(super) struct RecordLocation {
     pub(super) arrived: Millis,
     key: Range<usize>,
     data: Range<usize>,
     is_envelope: bool,
 }
 
-impl Place {
+impl RecordLocation {
     /// Returns the size of the data and the partition key.
     pub(super) fn bytes(&self) -> u64 {
         (self.key.len() + self.data.len()) as u64
@@ -48,30 +48,30 @@ impl Place {
 
 /// The bytes are not valid records.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Damaged;
+pub(super) struct DamagedRecords;
 
 /// Decodes records in order, without copying their keys or data.
-pub(super) struct Reader {
+pub(super) struct RecordReader {
     bytes: Bytes,
     at: usize,
 }
 
-impl Reader {
-    pub(super) fn new(bytes: Bytes) -> Reader {
-        Reader { bytes, at: 0 }
+impl RecordReader {
+    pub(super) fn new(bytes: Bytes) -> RecordReader {
+        RecordReader { bytes, at: 0 }
     }
 
     /// Locates the next record. Returns `None` after the last one.
-    pub(super) fn next(&mut self) -> Result<Option<Place>, Damaged> {
+    pub(super) fn next(&mut self) -> Result<Option<RecordLocation>, DamagedRecords> {
         if self.at == self.bytes.len() {
             return Ok(None);
         }
-        let place = self.place().ok_or(Damaged)?;
-        self.at = place.data.end;
-        Ok(Some(place))
+        let location = self.location().ok_or(DamagedRecords)?;
+        self.at = location.data.end;
+        Ok(Some(location))
     }
 
-    fn place(&self) -> Option<Place> {
+    fn location(&self) -> Option<RecordLocation> {
         let (arrived, rest) = self.bytes[self.at..].split_first_chunk()?;
         let (data, rest) = rest.split_first_chunk()?;
         let (key, rest) = rest.split_first_chunk()?;
@@ -80,7 +80,7 @@ impl Reader {
         let key = usize::from(u16::from_le_bytes(*key));
         let is_whole = key.checked_add(data)? <= rest.len();
         let start = self.at + HEADER_BYTES;
-        is_whole.then(|| Place {
+        is_whole.then(|| RecordLocation {
             arrived: Millis(u64::from_le_bytes(*arrived)),
             key: start..start + key,
             data: start + key..start + key + data,
@@ -89,14 +89,18 @@ impl Reader {
     }
 
     /// Builds a record that shares the block's memory.
-    pub(super) fn record(&self, index: u64, place: Place) -> Result<Record, Damaged> {
-        std::str::from_utf8(&self.bytes[place.key.clone()]).map_err(|_| Damaged)?;
-        Ok(Record {
+    pub(super) fn record(
+        &self,
+        index: u64,
+        location: RecordLocation,
+    ) -> Result<StoredRecord, DamagedRecords> {
+        std::str::from_utf8(&self.bytes[location.key.clone()]).map_err(|_| DamagedRecords)?;
+        Ok(StoredRecord {
             index,
-            arrived_ms: place.arrived.0,
-            partition_key: self.bytes.slice(place.key),
-            data: self.bytes.slice(place.data),
-            is_envelope: place.is_envelope,
+            arrived_ms: location.arrived.0,
+            partition_key: self.bytes.slice(location.key),
+            data: self.bytes.slice(location.data),
+            is_envelope: location.is_envelope,
         })
     }
 }
@@ -107,18 +111,24 @@ pub(super) fn size(entry: &RecordEntry) -> u64 {
 }
 
 /// Like `size`, but as the client sent it.
-pub(super) fn plain_size(entry: &RecordEntry, data: Data) -> u64 {
-    (entry.partition_key.len() + envelope::plain_bytes(&entry.data, data == Data::Envelopes)) as u64
+pub(super) fn plain_size(entry: &RecordEntry, data: RecordDataKind) -> u64 {
+    (entry.partition_key.len()
+        + envelope::plain_bytes(&entry.data, data == RecordDataKind::Envelopes)) as u64
 }
 
 /// Returns the size of these records, including their headers.
-pub(super) fn encoded_bytes(records: &Summary) -> u64 {
+pub(super) fn encoded_bytes(records: &BlockSummary) -> u64 {
     records.bytes.saturating_add(u64::from(records.count) * HEADER_BYTES as u64)
 }
 
 /// Appends records that arrived together.
-pub(super) fn encode(arrived: Millis, entries: &[&RecordEntry], data: Data, bytes: &mut BytesMut) {
-    let mark = if data == Data::Envelopes { ENVELOPE } else { 0 };
+pub(super) fn encode(
+    arrived: Millis,
+    entries: &[&RecordEntry],
+    data: RecordDataKind,
+    bytes: &mut BytesMut,
+) {
+    let mark = if data == RecordDataKind::Envelopes { ENVELOPE } else { 0 };
     for entry in entries {
         let data = u32::try_from(entry.data.len()).expect("a record is far smaller than 2 GiB");
         let key = u16::try_from(entry.partition_key.len()).expect("longer keys are rejected");
@@ -131,22 +141,22 @@ pub(super) fn encode(arrived: Millis, entries: &[&RecordEntry], data: Data, byte
 }
 
 /// Summarises the records that begin at index `first`. Reads all of them.
-pub(super) fn summarize(first: u64, bytes: &Bytes) -> Result<Summary, Damaged> {
-    let mut summary = Summary::before(first);
-    let mut reader = Reader::new(bytes.clone());
-    while let Some(place) = reader.next()? {
-        let is_key = std::str::from_utf8(&bytes[place.key.clone()]).is_ok();
-        if !is_key || place.arrived < summary.newest() {
-            return Err(Damaged);
+pub(super) fn summarize(first: u64, bytes: &Bytes) -> Result<BlockSummary, DamagedRecords> {
+    let mut summary = BlockSummary::before(first);
+    let mut reader = RecordReader::new(bytes.clone());
+    while let Some(location) = reader.next()? {
+        let is_key = std::str::from_utf8(&bytes[location.key.clone()]).is_ok();
+        if !is_key || location.arrived < summary.newest() {
+            return Err(DamagedRecords);
         }
-        summary.add(place.arrived, place.bytes());
+        summary.add(location.arrived, location.bytes());
     }
     Ok(summary)
 }
 
 /// Describes consecutive records. It is also the summary row of a sealed block.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(super) struct Summary {
+pub(super) struct BlockSummary {
     /// The index of the first record, or of the next one if there are none.
     #[prost(uint64, tag = "1")]
     pub(super) first: u64,
@@ -163,16 +173,16 @@ pub(super) struct Summary {
     pub(super) bytes: u64,
 }
 
-impl Summary {
+impl BlockSummary {
     /// Creates an empty summary that starts at the index `next`.
-    pub(super) fn before(next: u64) -> Summary {
-        Summary { first: next, ..Summary::default() }
+    pub(super) fn before(next: u64) -> BlockSummary {
+        BlockSummary { first: next, ..BlockSummary::default() }
     }
 
     /// Describes the records of an object. Their bytes are an estimate.
-    pub(super) fn of_object(object: &Object) -> Summary {
+    pub(super) fn of_object(object: &TierObject) -> BlockSummary {
         let count = u32::try_from(object.extent.end - object.extent.first).unwrap_or(u32::MAX);
-        Summary {
+        BlockSummary {
             first: object.extent.first,
             count,
             oldest_ms: object.extent.oldest_ms,
@@ -181,8 +191,8 @@ impl Summary {
         }
     }
 
-    pub(super) fn extent(&self) -> Extent {
-        Extent {
+    pub(super) fn extent(&self) -> TierExtent {
+        TierExtent {
             first: self.first,
             end: self.end(),
             oldest_ms: self.oldest_ms,
@@ -205,7 +215,7 @@ impl Summary {
 
     /// Counts one more record at the end.
     pub(super) fn add(&mut self, arrived: Millis, bytes: u64) {
-        *self = self.with(Summary {
+        *self = self.followed_by(BlockSummary {
             first: self.end(),
             count: 1,
             oldest_ms: arrived.0,
@@ -215,7 +225,7 @@ impl Summary {
     }
 
     /// Adds the records that arrived from `since` on to `load`, assuming an even rate.
-    pub(super) fn add_load(&self, since: Millis, load: Load) -> Load {
+    pub(super) fn add_load(&self, since: Millis, load: ShardLoad) -> ShardLoad {
         let took = self.newest_ms - self.oldest_ms.min(self.newest_ms);
         let part = match self.newest_ms.checked_sub(since.0) {
             None => 0.0,
@@ -223,18 +233,18 @@ impl Summary {
             Some(_) => 1.0,
         };
         let part_of = |all: u64| (all as f64 * part).round() as u64;
-        Load {
+        ShardLoad {
             records: load.records.saturating_add(part_of(u64::from(self.count))),
             bytes: load.bytes.saturating_add(part_of(self.bytes)),
         }
     }
 
     /// Combines this summary with that of the records that follow.
-    pub(super) fn with(self, next: Summary) -> Summary {
+    pub(super) fn followed_by(self, next: BlockSummary) -> BlockSummary {
         match (self.count, next.count) {
             (_, 0) => self,
             (0, _) => next,
-            _ => Summary {
+            _ => BlockSummary {
                 first: self.first,
                 count: self.count.saturating_add(next.count),
                 oldest_ms: self.oldest_ms,
@@ -251,7 +261,7 @@ mod tests {
 
     fn encoded(arrived: Millis, entries: &[&RecordEntry]) -> Bytes {
         let mut bytes = BytesMut::new();
-        encode(arrived, entries, Data::Plain, &mut bytes);
+        encode(arrived, entries, RecordDataKind::Plain, &mut bytes);
         bytes.freeze()
     }
 
@@ -268,10 +278,10 @@ mod tests {
         assert_eq!((summary.oldest(), summary.newest()), (Millis(7), Millis(7)));
         assert_eq!(summary.bytes, entries.iter().map(size).sum::<u64>());
         assert_eq!(encoded_bytes(&summary), bytes.len() as u64);
-        let mut reader = Reader::new(bytes);
+        let mut reader = RecordReader::new(bytes);
         for entry in entries {
-            let place = reader.next().unwrap().unwrap();
-            let record = reader.record(1, place).unwrap();
+            let location = reader.next().unwrap().unwrap();
+            let record = reader.record(1, location).unwrap();
             let expected = (Bytes::from(entry.partition_key), entry.data, 7);
             assert_eq!((record.partition_key, record.data, record.arrived_ms), expected);
         }
@@ -280,26 +290,26 @@ mod tests {
 
     #[test]
     fn a_record_shares_the_memory_of_its_block_or_message() {
-        let is_within = |record: &Record, whole: &Bytes| {
+        let is_within = |record: &StoredRecord, whole: &Bytes| {
             let parts = [&record.partition_key, &record.data];
             parts.iter().all(|part| whole.as_ptr_range().contains(&part.as_ptr()))
         };
         let block = encoded(Millis(7), &[&entry("key", b"data")]);
-        let mut reader = Reader::new(block.clone());
-        let place = reader.next().unwrap().unwrap();
-        let record = reader.record(0, place).unwrap();
+        let mut reader = RecordReader::new(block.clone());
+        let location = reader.next().unwrap().unwrap();
+        let record = reader.record(0, location).unwrap();
         assert!(is_within(&record, &block));
         let message = Bytes::from(prost::Message::encode_to_vec(&record));
-        let forwarded = <Record as prost::Message>::decode(message.clone()).unwrap();
+        let forwarded = <StoredRecord as prost::Message>::decode(message.clone()).unwrap();
         assert!(is_within(&forwarded, &message));
     }
 
     #[test]
-    fn what_is_no_record_is_rejected() {
+    fn invalid_records_are_rejected() {
         let bytes = encoded(Millis(7), &[&entry("key", b"data"), &entry("key", b"data")]);
         let one = bytes.len() / 2;
         for end in (1..bytes.len()).filter(|end| *end != one) {
-            assert_eq!(summarize(0, &bytes.slice(..end)), Err(Damaged), "{end} bytes");
+            assert_eq!(summarize(0, &bytes.slice(..end)), Err(DamagedRecords), "{end} bytes");
         }
         let changed = |at: usize, byte: u8| {
             let mut bytes = bytes.to_vec();
@@ -307,9 +317,9 @@ mod tests {
             summarize(0, &bytes.into())
         };
         // The damage: a length beyond the end, a key that is not UTF-8, and a time that goes back.
-        assert_eq!(changed(11, 255), Err(Damaged));
-        assert_eq!(changed(HEADER_BYTES, 255), Err(Damaged));
-        assert_eq!(changed(one, 6), Err(Damaged));
+        assert_eq!(changed(11, 255), Err(DamagedRecords));
+        assert_eq!(changed(HEADER_BYTES, 255), Err(DamagedRecords));
+        assert_eq!(changed(one, 6), Err(DamagedRecords));
         assert!(changed(one, 8).is_ok());
     }
 }

@@ -7,14 +7,14 @@
 use raft_types::Millis;
 
 use super::Shard;
-use crate::command::shard::Configure;
+use crate::command::shard::ConfigureShard;
 
 /// The limit on blocks that one batch drops.
 const EXPIRED_MAX: usize = 64;
 
 impl Shard {
     /// Adopts the settings, if they are newer than the current ones.
-    pub(super) fn configure(&mut self, now: Millis, mut settings: Configure) {
+    pub(super) fn configure(&mut self, now: Millis, mut settings: ConfigureShard) {
         if settings.version <= self.settings.version {
             return;
         }

@@ -5,14 +5,14 @@
 
 use raft_types::Millis;
 
-use crate::command::shard::Configure;
+use crate::command::shard::ConfigureShard;
 
 const SECOND_MS: u64 = 1_000;
 
 /// The usage of the current second. It is part of the state, so all replicas throttle the same
 /// records.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(super) struct Throughput {
+pub(super) struct WriteUsage {
     /// When the second began.
     #[prost(uint64, tag = "1")]
     begin_ms: u64,
@@ -24,9 +24,9 @@ pub(super) struct Throughput {
     bytes: u64,
 }
 
-impl Throughput {
+impl WriteUsage {
     /// Returns the usage at `now`. Each second that has passed removes one limit's worth.
-    pub(super) fn at(self, now: Millis, limits: &Configure) -> Throughput {
+    pub(super) fn at(self, now: Millis, limits: &ConfigureShard) -> WriteUsage {
         let seconds = now.0.saturating_sub(self.begin_ms) / SECOND_MS;
         if seconds == 0 {
             return self;
@@ -41,12 +41,12 @@ impl Throughput {
             (0, 0) => now.0,
             _ => self.begin_ms + seconds * SECOND_MS,
         };
-        Throughput { begin_ms, records, bytes }
+        WriteUsage { begin_ms, records, bytes }
     }
 
     /// Admits a record of this size, if it fits. A record that exceeds the limit by itself fits
     /// into any second that is not used up.
-    pub(super) fn take(&mut self, bytes: u64, limits: &Configure) -> bool {
+    pub(super) fn admit(&mut self, bytes: u64, limits: &ConfigureShard) -> bool {
         let after = self.bytes.saturating_add(bytes);
         let is_too_much = match limits.bytes_per_second {
             0 => false,
@@ -62,7 +62,7 @@ impl Throughput {
     }
 
     /// Returns whether this second has no room for any record.
-    pub(super) fn is_full(&self, limits: &Configure) -> bool {
+    pub(super) fn is_full(&self, limits: &ConfigureShard) -> bool {
         let is_reached = |used: u64, limit: u64| limit > 0 && used >= limit;
         is_reached(self.records, u64::from(limits.records_per_second))
             || is_reached(self.bytes, limits.bytes_per_second)

@@ -6,14 +6,14 @@
 use std::ops::{Range, RangeInclusive};
 
 use raft_types::Millis;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 use super::Shard;
-use super::read::{FoundRecords, Source, Wanted};
+use super::read::{FoundRecords, ReadBounds, RunSource};
 use crate::ParkedMessages;
 use crate::base::skip::STEP;
-use crate::command::shard::{Load, ReadRecords, Span};
-use crate::tier::Limits;
+use crate::command::shard::{ReadRecords, ShardLoad, ShardSpan};
+use crate::tier::TierReadLimits;
 
 /// A shard with more blocks, about 8 GiB, stays open, because reloading would delay the next call.
 const PARKED_MAX: usize = 16_384;
@@ -31,13 +31,13 @@ impl Shard {
 
     /// Returns the shard's range of indexes at `now`. If part of the oldest block or object has
     /// expired, `first` is still its start. A read from there skips the expired records.
-    pub fn span(&self, now: Millis) -> Span {
+    pub fn span(&self, now: Millis) -> ShardSpan {
         let since = self.kept_since_at(now);
         let first = match self.sealed(0, since).next() {
             Some(sealed) => sealed.first,
             None => self.open.first_since(since),
         };
-        Span {
+        ShardSpan {
             first,
             end: self.open.summary().end(),
             last_arrived_ms: self.last_arrived.0,
@@ -60,28 +60,28 @@ impl Shard {
 
     /// Estimates the records and bytes written since a time. A block that began earlier is
     /// prorated.
-    pub fn load_since(&self, since: Millis) -> Load {
+    pub fn load_since(&self, since: Millis) -> ShardLoad {
         let all = self.sealed(0, since).chain(self.open.runs().map(|(run, _)| *run));
-        all.fold(Load::default(), |load, summary| summary.add_load(since, load))
+        all.fold(ShardLoad::default(), |load, summary| summary.add_load(since, load))
     }
 
     /// Chooses the blocks for a read, without the records that have expired at `now`. A read from
     /// an object ends with that object, so it may return less than was requested.
-    pub fn read(&self, question: &ReadRecords, now: Millis) -> FoundRecords {
+    pub fn read(&self, request: &ReadRecords, now: Millis) -> FoundRecords {
         let span = self.span(now);
-        let is_sealed = question.from > span.first && question.from < self.open.summary().first;
-        let skipped = u64::from(is_sealed && planted(Bug::SealedSkipped));
-        let wanted = Wanted {
-            from: question.from.max(span.first) + skipped,
-            since: self.kept_since_at(now).max(Millis(question.since_ms)),
-            records_max: u64::from(question.records_max),
-            bytes_max: question.bytes_max,
+        let is_sealed = request.from > span.first && request.from < self.open.summary().first;
+        let skipped = u64::from(is_sealed && planted(PlantedBug::SealedSkipped));
+        let wanted = ReadBounds {
+            from: request.from.max(span.first) + skipped,
+            since: self.kept_since_at(now).max(Millis(request.since_ms)),
+            records_max: u64::from(request.records_max),
+            bytes_max: request.bytes_max,
         };
         let mut found = FoundRecords::new(wanted, span);
-        if question.records_max == 0 {
+        if request.records_max == 0 {
             return found;
         }
-        let limits = Limits {
+        let limits = TierReadLimits {
             from: wanted.from,
             since_ms: wanted.since.0,
             count: wanted.records_max,
@@ -93,11 +93,11 @@ impl Shard {
             return found;
         }
         let blocks = self.blocks.from(self.blocks.find(wanted.from, wanted.since));
-        let blocks = blocks.map(|block| (&block.summary, Source::from(&block.payload)));
+        let blocks = blocks.map(|block| (&block.summary, RunSource::from(&block.payload)));
         let open = self.open.runs();
         let open = open
             .filter(|(run, _)| run.end() > wanted.from && run.newest() >= wanted.since)
-            .map(|(run, bytes)| (run, Source::InMemory(bytes.clone())));
+            .map(|(run, bytes)| (run, RunSource::InMemory(bytes.clone())));
         found.fill(blocks.chain(open));
         found
     }
@@ -106,7 +106,7 @@ impl Shard {
     ///
     /// The oldest time is that of the first block's newest record, because nothing can be dropped
     /// before that record expires.
-    pub(super) fn kept_records(&self, now: Millis) -> Option<ParkedMessages> {
+    pub(super) fn messages_to_park(&self, now: Millis) -> Option<ParkedMessages> {
         let open = self.open.summary();
         let Some(oldest) = self.oldest() else {
             return Some(ParkedMessages::default());

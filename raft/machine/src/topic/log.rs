@@ -10,9 +10,9 @@ use std::ops::Range;
 use raft_types::Millis;
 
 use crate::base::message_row::MessageRow;
-use crate::base::payload::{Payload, Stored};
-use crate::base::ring::{NUMBERS_END, Ring};
-use crate::base::row::{Delta, LoadError, Row, RowValue, numbered_key};
+use crate::base::payload::{MessagePayload, StoredPayload};
+use crate::base::ring::{NUMBERS_END, NumberedRing};
+use crate::base::row::{Delta, LoadError, RowValue, StateRow, numbered_key};
 use crate::base::skip;
 use crate::tables;
 
@@ -23,26 +23,34 @@ pub(super) const AGE_MAX: Millis = Millis(23 * 24 * 60 * 60 * 1000);
 const EXPIRED_MAX: usize = 1_024;
 
 /// A topic's messages. Sequences begin at 1.
-pub(super) struct Log {
+pub(super) struct TopicLog {
     /// The payloads, by position.
-    messages: Ring<Payload>,
-    gaps: Gaps,
+    messages: NumberedRing<MessagePayload>,
+    gaps: SequenceGaps,
     /// The approximate size of all payloads, in memory or in files.
     bytes: u64,
     /// The approximate memory of the payloads.
     memory_bytes: u64,
 }
 
-impl Log {
-    pub(super) fn new() -> Log {
-        Log { messages: Ring::after(0), gaps: Gaps::default(), bytes: 0, memory_bytes: 0 }
+impl TopicLog {
+    pub(super) fn new() -> TopicLog {
+        TopicLog {
+            messages: NumberedRing::after(0),
+            gaps: SequenceGaps::default(),
+            bytes: 0,
+            memory_bytes: 0,
+        }
     }
 
     /// Rebuilds the log from a checkpoint. `last` is the last sequence that was used or skipped.
     ///
     /// # Errors
     /// Fails if a message is missing, or if a sequence is out of range.
-    pub(super) fn load(mut messages: Vec<(u64, Payload)>, last: u64) -> Result<Log, LoadError> {
+    pub(super) fn load(
+        mut messages: Vec<(u64, MessagePayload)>,
+        last: u64,
+    ) -> Result<TopicLog, LoadError> {
         if messages.iter().any(|(sequence, _)| *sequence == 0) {
             return Err(LoadError::Damaged("a message before the first one".into()));
         }
@@ -50,21 +58,26 @@ impl Log {
             return Err(LoadError::Damaged("a message after the last one".into()));
         }
         messages.sort_by_key(|(sequence, _)| *sequence);
-        let mut gaps = Gaps::default();
-        let mut place = messages.first().map_or(last + 1, |(first, _)| *first);
+        let mut gaps = SequenceGaps::default();
+        let mut position = messages.first().map_or(last + 1, |(first, _)| *first);
         for (number, _) in &mut messages {
-            gaps.load(place, std::mem::replace(number, place))?;
-            place += 1;
+            gaps.load(position, std::mem::replace(number, position))?;
+            position += 1;
         }
-        gaps.load(place, last + 1)?;
+        gaps.load(position, last + 1)?;
         let payloads = || messages.iter().map(|(_, payload)| payload);
-        let bytes = payloads().map(Payload::approximate_bytes).sum();
-        let memory_bytes = payloads().map(Payload::memory_bytes).sum();
-        Ok(Log { messages: Ring::load(messages, place)?, gaps, bytes, memory_bytes })
+        let bytes = payloads().map(MessagePayload::approximate_bytes).sum();
+        let memory_bytes = payloads().map(MessagePayload::memory_bytes).sum();
+        Ok(TopicLog {
+            messages: NumberedRing::load(messages, position)?,
+            gaps,
+            bytes,
+            memory_bytes,
+        })
     }
 
     /// Appends a message, which gets the sequence that `next` returned.
-    pub(super) fn push(&mut self, payload: Payload) {
+    pub(super) fn push(&mut self, payload: MessagePayload) {
         self.bytes += payload.approximate_bytes();
         self.memory_bytes += payload.memory_bytes();
         self.messages.push(payload);
@@ -98,20 +111,20 @@ impl Log {
     }
 
     /// Returns the messages after a sequence, in order.
-    pub(super) fn after(&self, sequence: u64) -> impl Iterator<Item = (u64, &Payload)> {
-        let places = self.messages.numbers();
-        let places = places.start.max(self.gaps.place(sequence + 1))..places.end;
-        places.filter_map(|place| self.at(place))
+    pub(super) fn after(&self, sequence: u64) -> impl Iterator<Item = (u64, &MessagePayload)> {
+        let positions = self.messages.numbers();
+        let positions = positions.start.max(self.gaps.position(sequence + 1))..positions.end;
+        positions.filter_map(|position| self.at(position))
     }
 
     /// Counts the messages after a sequence.
     pub(super) fn count_after(&self, sequence: u64) -> u64 {
-        let places = self.messages.numbers();
-        places.end.saturating_sub(places.start.max(self.gaps.place(sequence + 1)))
+        let positions = self.messages.numbers();
+        positions.end.saturating_sub(positions.start.max(self.gaps.position(sequence + 1)))
     }
 
-    fn at(&self, place: u64) -> Option<(u64, &Payload)> {
-        Some((self.gaps.sequence(place), self.messages.get(place)?))
+    fn at(&self, position: u64) -> Option<(u64, &MessagePayload)> {
+        Some((self.gaps.sequence(position), self.messages.get(position)?))
     }
 
     /// Returns the first sequence published at `time` or later, or the next one if there is none.
@@ -130,7 +143,8 @@ impl Log {
 
     /// Drops the messages up to `sequence`, except those younger than the `archive` period.
     pub(super) fn remove_until(&mut self, sequence: u64, now: Millis, archive: Millis) {
-        let is_archived = |oldest: &Payload| archive.0 > 0 && oldest.sent().after(archive) > now;
+        let is_archived =
+            |oldest: &MessagePayload| archive.0 > 0 && oldest.sent().after(archive) > now;
         while self.gaps.sequence(self.messages.numbers().start) <= sequence
             && !self.messages.front().is_some_and(is_archived)
             && self.pop()
@@ -141,7 +155,7 @@ impl Log {
     pub(super) fn expire(&mut self, now: Millis, archive: Millis) {
         let age_max = AGE_MAX.max(archive);
         for _ in 0..EXPIRED_MAX {
-            let is_old = |oldest: &Payload| oldest.sent().after(age_max) <= now;
+            let is_old = |oldest: &MessagePayload| oldest.sent().after(age_max) <= now;
             if !self.messages.front().is_some_and(is_old) || !self.pop() {
                 return;
             }
@@ -159,21 +173,21 @@ impl Log {
 
     /// Evicts payloads that a checkpoint has written to files. The first `front` messages stay in
     /// memory.
-    pub(super) fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
+    pub(super) fn evict_payloads(&mut self, stored: Vec<(u64, StoredPayload)>, front: u64) {
         let first = self.messages.numbers().start;
         for (sequence, stored) in stored {
-            let place = self.gaps.place(sequence);
-            if place >= first.saturating_add(front)
-                && let Some(payload) = self.messages.get_mut(place)
+            let position = self.gaps.position(sequence);
+            if position >= first.saturating_add(front)
+                && let Some(payload) = self.messages.get_mut(position)
             {
                 self.memory_bytes -= payload.memory_bytes();
-                *payload = Payload::OnDisk(stored);
+                *payload = MessagePayload::OnDisk(stored);
                 self.memory_bytes += payload.memory_bytes();
             }
         }
     }
 
-    pub(super) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(super) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.after(0).map(row));
     }
 
@@ -182,10 +196,10 @@ impl Log {
         self.gaps.sequence(self.messages.saved_end())
     }
 
-    pub(super) fn rows_in(&self, range: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
-        let there = self.after(range.start.saturating_sub(1));
-        let there = there.take_while(move |(sequence, _)| *sequence < range.end);
-        there.map(|(sequence, payload)| (sequence, row((sequence, payload))))
+    pub(super) fn rows_in(&self, range: Range<u64>) -> impl Iterator<Item = (u64, StateRow)> {
+        let messages = self.after(range.start.saturating_sub(1));
+        let messages = messages.take_while(move |(sequence, _)| *sequence < range.end);
+        messages.map(|(sequence, payload)| (sequence, row((sequence, payload))))
     }
 
     /// Counts the messages that are not yet in any delta.
@@ -196,16 +210,17 @@ impl Log {
     /// Adds the changes since the last call, with at most `max` new messages.
     pub(super) fn take_some(&mut self, max: usize, delta: &mut Delta) {
         let changes = self.messages.take_some(max);
-        let new = changes.new.filter_map(|place| self.at(place));
+        let new = changes.new.filter_map(|position| self.at(position));
         delta.puts.extend(new.map(row));
-        let gone =
-            changes.gone.map(|place| numbered_key(tables::MESSAGES, self.gaps.sequence(place)));
+        let gone = changes
+            .gone
+            .map(|position| numbered_key(tables::MESSAGES, self.gaps.sequence(position)));
         delta.deletes.extend(gone);
     }
 }
 
-fn row((sequence, payload): (u64, &Payload)) -> Row {
-    Row {
+fn row((sequence, payload): (u64, &MessagePayload)) -> StateRow {
+    StateRow {
         key: numbered_key(tables::MESSAGES, sequence),
         value: RowValue::Message(MessageRow::unreceived(payload.clone())),
     }
@@ -213,46 +228,46 @@ fn row((sequence, payload): (u64, &Payload)) -> Row {
 
 /// The jumps in the sequences, oldest first. Without any, a position equals its sequence.
 #[derive(Default)]
-pub(super) struct Gaps(Vec<Gap>);
+pub(super) struct SequenceGaps(Vec<Gap>);
 
 /// The first position after a jump, and its sequence.
 #[derive(Clone, Copy)]
 struct Gap {
-    place: u64,
+    position: u64,
     sequence: u64,
 }
 
-impl Gaps {
-    pub(super) fn sequence(&self, place: u64) -> u64 {
-        let gap = self.0.iter().rfind(|gap| gap.place <= place);
-        gap.map_or(place, |gap| gap.sequence + (place - gap.place))
+impl SequenceGaps {
+    pub(super) fn sequence(&self, position: u64) -> u64 {
+        let gap = self.0.iter().rfind(|gap| gap.position <= position);
+        gap.map_or(position, |gap| gap.sequence + (position - gap.position))
     }
 
     /// Returns the first position whose sequence is at least `sequence`.
-    pub(super) fn place(&self, sequence: u64) -> u64 {
+    pub(super) fn position(&self, sequence: u64) -> u64 {
         let passed = self.0.partition_point(|gap| gap.sequence <= sequence);
         let gap = self.0[..passed].last();
-        let place = gap.map_or(sequence, |gap| gap.place + (sequence - gap.sequence));
-        self.0.get(passed).map_or(place, |next| place.min(next.place))
+        let position = gap.map_or(sequence, |gap| gap.position + (sequence - gap.sequence));
+        self.0.get(passed).map_or(position, |next| position.min(next.position))
     }
 
     /// Continues with `sequence` at `position`, which no message has had yet.
-    pub(super) fn jump(&mut self, place: u64, sequence: u64) {
-        self.0.push(Gap { place, sequence });
+    pub(super) fn jump(&mut self, position: u64, sequence: u64) {
+        self.0.push(Gap { position, sequence });
     }
 
     /// Records the sequence that a checkpoint has at the next position.
     ///
     /// # Errors
     /// Fails if no recovery explains a jump, because then messages are missing.
-    pub(super) fn load(&mut self, place: u64, sequence: u64) -> Result<(), LoadError> {
-        let expected = self.sequence(place);
+    pub(super) fn load(&mut self, position: u64, sequence: u64) -> Result<(), LoadError> {
+        let expected = self.sequence(position);
         if !skip::follows(expected, sequence) {
-            let what = format!("found message {sequence} where {expected} was expected");
-            return Err(LoadError::Damaged(what));
+            let reason = format!("found message {sequence} where {expected} was expected");
+            return Err(LoadError::Damaged(reason));
         }
         if sequence > expected {
-            self.jump(place, sequence);
+            self.jump(position, sequence);
         }
         Ok(())
     }

@@ -46,22 +46,24 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use super::base::clock::Clock;
+use super::base::clock::MachineClock;
 use super::base::dedup::Deduplication;
 use super::base::idempotency;
 use super::base::inbox::Inbox;
 use super::base::sent_ids::SentIds;
 use super::base::settings::split_leading;
-use super::base::window::Window;
-use super::{MachineKind, Reply, Wake};
-use crate::base::payload::Stored;
-use crate::command::Batch;
-use crate::command::topic::{Configure, Done, TopicAnswer, TopicCommand, TopicOp, TopicReply};
-use crate::feature_level::Level;
-use crate::tier::{Objects, Tiered};
+use super::base::window::ExpiringWindow;
+use super::{MachineKind, MachineReply, WorkerWake};
+use crate::base::payload::StoredPayload;
+use crate::command::CommandBatch;
+use crate::command::topic::{
+    ConfigureTopic, TopicAnswer, TopicCommand, TopicDone, TopicOp, TopicReply,
+};
+use crate::feature_level::FeatureLevel;
+use crate::tier::{TierObjects, TieredMachine};
 use crate::{
-    DeferredRows, Delta, LogPolicy, ParkedMessages, Row, ScanCursor, Skip, StateMachine,
-    WindowStats,
+    DeferredRows, Delta, LogPolicy, ParkedMessages, RecoverySkip, ScanCursor, StateMachine,
+    StateRow, WindowStats,
 };
 
 mod log;
@@ -77,32 +79,32 @@ mod tests;
 mod tier;
 mod view;
 
-pub use view::{LogMessage, Undelivered};
+pub use view::{PendingTopicMessages, TopicMessage};
 
-use log::Log;
-use progress::Progress;
-use rows::MetaRecord;
-use subscriptions::Subscriptions;
+use log::TopicLog;
+use progress::DeliveryProgress;
+use rows::TopicMetaRecord;
+use subscriptions::SubscriptionTable;
 
 /// The replicated state of a topic.
 pub struct Topic {
-    clock: Clock,
-    level: Level,
-    settings: Configure,
-    log: Log,
+    clock: MachineClock,
+    level: FeatureLevel,
+    settings: ConfigureTopic,
+    log: TopicLog,
     /// The oldest archived messages, which have moved from the log to a bucket (`tier.rs`).
-    objects: Objects,
-    subscriptions: Subscriptions,
-    progress: Progress,
+    objects: TierObjects,
+    subscriptions: SubscriptionTable,
+    progress: DeliveryProgress,
     deduplication: Deduplication,
     inbox: Inbox,
     /// Cached replies, for SDK retries. A call that created or changed a subscription leaves that
     /// subscription's id and number here.
-    invocations: Window<SentIds>,
+    invocations: ExpiringWindow<SentIds>,
     /// The last saved meta row. A delta omits the row if it is unchanged.
-    saved_meta: Option<MetaRecord>,
+    saved_meta: Option<TopicMetaRecord>,
     /// The background workers to wake, until `take_wakes` collects them.
-    wakes: BTreeSet<Wake>,
+    wakes: BTreeSet<WorkerWake>,
 }
 
 /// The time and random seed of a batch. All its commands share them, on every replica.
@@ -115,22 +117,22 @@ struct ApplyContext {
 impl Topic {
     pub(crate) fn new() -> Topic {
         Topic {
-            clock: Clock::default(),
-            level: Level::FIRST,
-            settings: Configure::default(),
-            log: Log::new(),
-            objects: Objects::default(),
-            subscriptions: Subscriptions::default(),
-            progress: Progress::default(),
+            clock: MachineClock::default(),
+            level: FeatureLevel::FIRST,
+            settings: ConfigureTopic::default(),
+            log: TopicLog::new(),
+            objects: TierObjects::default(),
+            subscriptions: SubscriptionTable::default(),
+            progress: DeliveryProgress::default(),
             deduplication: Deduplication::empty(),
             inbox: Inbox::default(),
-            invocations: Window::new(idempotency::LIMITS),
+            invocations: ExpiringWindow::new(idempotency::LIMITS),
             saved_meta: None,
             wakes: BTreeSet::new(),
         }
     }
 
-    fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply_batch(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         let now = self.clock.advance(batch.now_ms);
         self.invocations.expire(now);
         self.deduplication.expire(now);
@@ -145,23 +147,23 @@ impl Topic {
         replies.extend(others.iter().map(|command| self.reply(context, command)));
         self.trim(now);
         if self.has_undelivered() {
-            self.wakes.insert(Wake::Published);
+            self.wakes.insert(WorkerWake::Published);
         }
         replies
     }
 
-    fn reply(&mut self, context: ApplyContext, command: &Bytes) -> Reply {
+    fn reply(&mut self, context: ApplyContext, command: &Bytes) -> MachineReply {
         match TopicCommand::decode(command.clone()) {
-            Ok(TopicCommand { invocation, op: Some(op) }) => {
-                Reply::of(TopicReply { answer: Some(self.perform(context, &invocation, op)) })
-            }
-            Ok(TopicCommand { op: None, .. }) | Err(_) => Reply::Unintelligible,
+            Ok(TopicCommand { invocation, op: Some(op) }) => MachineReply::of(TopicReply {
+                answer: Some(self.apply_op(context, &invocation, op)),
+            }),
+            Ok(TopicCommand { op: None, .. }) | Err(_) => MachineReply::Unintelligible,
         }
     }
 
     /// Applies an operation. Only `Publish`, `Subscribe` and `SetSubscription` cache their replies,
     /// because the other operations are safe to repeat.
-    fn perform(&mut self, context: ApplyContext, invocation: &[u8], op: TopicOp) -> TopicAnswer {
+    fn apply_op(&mut self, context: ApplyContext, invocation: &[u8], op: TopicOp) -> TopicAnswer {
         match op {
             TopicOp::Publish(publish) => self.publish_once(context, invocation, &publish),
             TopicOp::Accept(accept) => self.accept(context, &accept),
@@ -183,15 +185,15 @@ impl Topic {
                 if configure.version > self.settings.version {
                     self.settings = configure;
                 }
-                TopicAnswer::Done(Done {})
+                TopicAnswer::Done(TopicDone {})
             }
             TopicOp::Tier(tier) => {
                 self.tier(tier);
-                TopicAnswer::Done(Done {})
+                TopicAnswer::Done(TopicDone {})
             }
             TopicOp::SetLevel(set) => {
-                self.level = self.level.max(Level(set.to));
-                TopicAnswer::Done(Done {})
+                self.level = self.level.max(FeatureLevel(set.to));
+                TopicAnswer::Done(TopicDone {})
             }
         }
     }
@@ -201,10 +203,10 @@ impl Topic {
         if !self.subscriptions.has_confirmed() {
             self.progress.advance(self.log.last());
         }
-        self.pass_gap();
+        self.advance_over_gap();
         let archive = Millis(self.settings.archive_ms);
         self.expire_objects(now);
-        self.log.remove_until(self.progress.least(), now, archive);
+        self.log.remove_until(self.progress.slowest_position(), now, archive);
     }
 }
 
@@ -221,11 +223,11 @@ impl StateMachine for Topic {
         LogPolicy { has_backlog: true, ..LogPolicy::default() }
     }
 
-    fn level(&self) -> Level {
+    fn level(&self) -> FeatureLevel {
         self.level
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         self.apply_batch(batch)
     }
 
@@ -258,16 +260,16 @@ impl StateMachine for Topic {
         self.message_bytes()
     }
 
-    fn skip_numbers(&mut self, skip: Skip) {
+    fn skip_numbers(&mut self, skip: RecoverySkip) {
         self.objects.skip(skip);
         self.recover(skip);
     }
 
-    fn cut(&mut self) -> (Delta, DeferredRows) {
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
         (self.take_changes(), DeferredRows::default())
     }
 
-    fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
+    fn take_partial_delta(&mut self, rows_max: usize) -> Option<Delta> {
         if self.log.new_messages() <= rows_max {
             return None;
         }
@@ -276,7 +278,7 @@ impl StateMachine for Topic {
         Some(delta)
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<StateRow> {
         self.all_rows()
     }
 
@@ -284,28 +286,28 @@ impl StateMachine for Topic {
         self.cursor()
     }
 
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
         self.read_rows(cursor, bytes_max)
     }
 
-    fn remembered(&self) -> WindowStats {
+    fn reply_cache_stats(&self) -> WindowStats {
         self.invocations.stats()
     }
 
     /// A topic may be parked once its subscribers have all messages.
     fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
-        self.archived_messages(now)
+        self.messages_to_park(now)
     }
 
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
+    fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
         std::mem::take(&mut self.wakes)
     }
 
-    fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
-        self.log.release(stored, front);
+    fn evict_payloads(&mut self, stored: Vec<(u64, StoredPayload)>, front: u64) {
+        self.log.evict_payloads(stored, front);
     }
 
-    fn tiered(&self) -> Option<&dyn Tiered> {
+    fn tiered(&self) -> Option<&dyn TieredMachine> {
         Some(self)
     }
 
@@ -314,7 +316,7 @@ impl StateMachine for Topic {
     }
 
     fn memory_bytes(&self) -> u64 {
-        let windows = self.remembered().bytes + self.deduplication.stats().bytes;
+        let windows = self.reply_cache_stats().bytes + self.deduplication.stats().bytes;
         self.log.memory_bytes()
             + self.objects.memory_bytes()
             + self.subscriptions.memory_bytes

@@ -14,13 +14,13 @@ use prost::Message as _;
 
 use super::Topic;
 use crate::base::ring::NUMBERS_END;
-use crate::base::row::{Delta, LoadError, Row, numbered_key};
-use crate::command::topic::{Advance, Behind, Done, TopicAnswer};
+use crate::base::row::{Delta, LoadError, StateRow, numbered_key};
+use crate::command::topic::{FinishRound, LaggingSubscriber, TopicAnswer, TopicDone};
 use crate::tables;
 
 /// The common position of all subscribers, and one for each that is behind.
 #[derive(Default)]
-pub(super) struct Progress {
+pub(super) struct DeliveryProgress {
     /// The number of rounds that have ended, which is also the number of the current round.
     pub(super) rounds: u64,
     done: u64,
@@ -28,7 +28,7 @@ pub(super) struct Progress {
     touched: BTreeSet<u64>,
 }
 
-impl Progress {
+impl DeliveryProgress {
     /// Returns the last delivered sequence of all subscribers that are not behind.
     pub(super) fn done(&self) -> u64 {
         self.done
@@ -40,7 +40,7 @@ impl Progress {
     }
 
     /// Returns the last sequence that every subscriber has.
-    pub(super) fn least(&self) -> u64 {
+    pub(super) fn slowest_position(&self) -> u64 {
         self.behind.values().copied().fold(self.done, u64::min)
     }
 
@@ -55,8 +55,8 @@ impl Progress {
     }
 
     /// Marks a subscriber as behind, or as caught up.
-    pub(super) fn put(&mut self, subscriber: Behind) {
-        let Behind { subscription, done } = subscriber;
+    pub(super) fn put(&mut self, subscriber: LaggingSubscriber) {
+        let LaggingSubscriber { subscription, done } = subscriber;
         match done < self.done {
             true => self.behind.insert(subscription, done),
             false => self.behind.remove(&subscription),
@@ -71,7 +71,7 @@ impl Progress {
     }
 
     /// Advances a lagging subscriber, at most to the common position.
-    pub(super) fn catch_up(&mut self, subscriber: Behind) {
+    pub(super) fn catch_up(&mut self, subscriber: LaggingSubscriber) {
         if let Some(done) = self.behind.get_mut(&subscriber.subscription) {
             *done = subscriber.done.min(self.done).max(*done);
             self.touched.insert(subscriber.subscription);
@@ -85,13 +85,13 @@ impl Progress {
         }
     }
 
-    pub(super) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(super) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.behind.keys().filter_map(|number| self.row(*number)));
     }
 
-    fn row(&self, subscription: u64) -> Option<Row> {
+    fn row(&self, subscription: u64) -> Option<StateRow> {
         let done = *self.behind.get(&subscription)?;
-        Some(Row::encoded(key(subscription), &Behind { subscription, done }))
+        Some(StateRow::encoded(key(subscription), &LaggingSubscriber { subscription, done }))
     }
 
     pub(super) fn take_delta(&mut self, delta: &mut Delta) {
@@ -108,12 +108,12 @@ impl Progress {
     /// # Errors
     /// Fails if the row is invalid.
     pub(super) fn load(&mut self, row: &[u8], value: Bytes) -> Result<(), LoadError> {
-        let Behind { subscription, done } = Behind::decode(value)
+        let LaggingSubscriber { subscription, done } = LaggingSubscriber::decode(value)
             .map_err(|error| LoadError::undecodable(tables::SUBSCRIBERS_BEHIND, error))?;
         if *row != key(subscription) {
-            let what =
+            let reason =
                 format!("the progress of subscription {subscription} is under the wrong key");
-            return Err(LoadError::Damaged(what));
+            return Err(LoadError::Damaged(reason));
         }
         self.behind.insert(subscription, done);
         Ok(())
@@ -124,10 +124,10 @@ impl Progress {
     /// # Errors
     /// Fails if a position lies beyond `last`.
     pub(super) fn load_done(&mut self, rounds: u64, done: u64, last: u64) -> Result<(), LoadError> {
-        let most = self.behind.values().copied().fold(done, u64::max);
-        if most > last || rounds >= NUMBERS_END {
+        let highest = self.behind.values().copied().fold(done, u64::max);
+        if highest > last || rounds >= NUMBERS_END {
             return Err(LoadError::Damaged(format!(
-                "{most} of {last} messages delivered after {rounds} rounds"
+                "{highest} of {last} messages delivered after {rounds} rounds"
             )));
         }
         (self.rounds, self.done) = (rounds, done);
@@ -140,7 +140,7 @@ fn key(subscription: u64) -> Bytes {
 }
 
 impl Topic {
-    pub(super) fn advance(&mut self, command: &Advance) -> TopicAnswer {
+    pub(super) fn advance(&mut self, command: &FinishRound) -> TopicAnswer {
         if command.round == self.progress.rounds {
             self.progress.end_round(command.to.min(self.log.last()));
             for subscriber in &command.subscribers {
@@ -151,14 +151,14 @@ impl Topic {
                 }
             }
             for grown in &command.grown {
-                self.spread(*grown);
+                self.record_spread(*grown);
             }
         }
-        TopicAnswer::Done(Done {})
+        TopicAnswer::Done(TopicDone {})
     }
 
-    pub(super) fn catch_up(&mut self, subscriber: Behind) -> TopicAnswer {
+    pub(super) fn catch_up(&mut self, subscriber: LaggingSubscriber) -> TopicAnswer {
         self.progress.catch_up(subscriber);
-        TopicAnswer::Done(Done {})
+        TopicAnswer::Done(TopicDone {})
     }
 }

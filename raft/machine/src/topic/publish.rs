@@ -4,16 +4,18 @@
 //! repeat a message, and each has its check. An SDK's retry gets the cached reply. An outbox's
 //! resend is caught by the inbox. A known deduplication id yields the original message's id.
 
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 use super::{ApplyContext, Topic};
-use crate::base::dedup::{self, Original};
+use crate::base::dedup::{self, OriginalMessage};
 use crate::base::idempotency;
 use crate::base::message_id::message_id;
-use crate::base::payload::{Payload, PayloadFields};
+use crate::base::payload::{MessagePayload, PayloadFields};
 use crate::base::sent_ids::SentIds;
-use crate::command::queue::{Sent, SentEntry};
-use crate::command::topic::{Accept, Done, Publish, PublishEntry, TopicAnswer};
+use crate::command::queue::{SentEntry, SentMessages};
+use crate::command::topic::{
+    AcceptPublished, PublishEntry, PublishMessages, TopicAnswer, TopicDone,
+};
 
 impl Topic {
     /// Publishes a call's messages. A retry has the same invocation id, and gets the cached reply.
@@ -21,13 +23,13 @@ impl Topic {
         &mut self,
         context: ApplyContext,
         invocation: &[u8],
-        command: &Publish,
+        command: &PublishMessages,
     ) -> TopicAnswer {
         let Some(key) = idempotency::key(invocation) else {
             return TopicAnswer::Published(self.publish(context, command));
         };
         if let Some(first) = self.invocations.get(&key)
-            && !planted(Bug::PublishForgotten)
+            && !planted(PlantedBug::PublishForgotten)
         {
             let interval = idempotency::RENEWED_AFTER;
             self.invocations.renew(&key, context.now, interval);
@@ -40,24 +42,28 @@ impl Topic {
         TopicAnswer::Published(sent)
     }
 
-    pub(super) fn accept(&mut self, context: ApplyContext, accept: &Accept) -> TopicAnswer {
+    pub(super) fn accept(
+        &mut self,
+        context: ApplyContext,
+        accept: &AcceptPublished,
+    ) -> TopicAnswer {
         for (number, entry) in accept.numbers.iter().zip(&accept.entries) {
-            if self.inbox.arrives(accept.origin, *number) {
+            if self.inbox.record_arrival(accept.origin, *number) {
                 self.add_once(context, entry);
             }
         }
-        TopicAnswer::Done(Done {})
+        TopicAnswer::Done(TopicDone {})
     }
 
-    fn publish(&mut self, context: ApplyContext, command: &Publish) -> Sent {
+    fn publish(&mut self, context: ApplyContext, command: &PublishMessages) -> SentMessages {
         let entries = command.entries.iter();
         let entries = entries.map(|entry| SentEntry::from(&self.add_once(context, entry)));
-        Sent { entries: entries.collect() }
+        SentMessages { entries: entries.collect() }
     }
 
     /// Adds a message, or returns the original of a duplicate. The original may be in the same
     /// command.
-    fn add_once(&mut self, context: ApplyContext, entry: &PublishEntry) -> Original {
+    fn add_once(&mut self, context: ApplyContext, entry: &PublishEntry) -> OriginalMessage {
         if entry.deduplication_id.is_empty() {
             return self.add(context, entry);
         }
@@ -67,7 +73,7 @@ impl Topic {
         let (known, id) = (&self.deduplication, &entry.deduplication_id);
         let original = known.get(&key).or_else(|| known.of_former_scope(id, former));
         if let Some(original) = original
-            && !planted(Bug::DuplicatePublished)
+            && !planted(PlantedBug::DuplicatePublished)
         {
             return original;
         }
@@ -76,10 +82,10 @@ impl Topic {
         original
     }
 
-    fn add(&mut self, context: ApplyContext, entry: &PublishEntry) -> Original {
+    fn add(&mut self, context: ApplyContext, entry: &PublishEntry) -> OriginalMessage {
         let sequence = self.log.next();
         let id = message_id(context.seed, context.now, sequence);
-        self.log.push(Payload::new(&PayloadFields {
+        self.log.push(MessagePayload::new(&PayloadFields {
             id,
             sent: context.now,
             group: &entry.group,
@@ -87,6 +93,6 @@ impl Topic {
             body: &entry.body,
             attributes: &entry.fields,
         }));
-        Original { id, sequence }
+        OriginalMessage { id, sequence }
     }
 }

@@ -7,24 +7,24 @@
 
 use super::Topic;
 use super::subscribe::NUMBER_MAX;
-use crate::Skip;
-use crate::command::topic::Subscription;
+use crate::RecoverySkip;
+use crate::command::topic::TopicSubscription;
 
 /// The subscription numbers that one recovery skips. All recoveries together use half the range.
 const SUBSCRIPTIONS_STEP: u64 = 1 << 18;
 
 impl Topic {
-    pub(super) fn recover(&mut self, skip: Skip) {
+    pub(super) fn recover(&mut self, skip: RecoverySkip) {
         self.log.skip(skip.numbers());
         // A round that began earlier names the old subscription numbers, so it must not count.
         self.progress.rounds += skip.numbers();
         self.renumber(skip.times(SUBSCRIPTIONS_STEP));
-        self.pass_gap();
+        self.advance_over_gap();
     }
 
     /// Moves the common position over skipped sequences, if no message is left to deliver. A round
     /// cannot do that, because it ends at its last message.
-    pub(super) fn pass_gap(&mut self) {
+    pub(super) fn advance_over_gap(&mut self) {
         if self.log.after(self.progress.done()).next().is_none() {
             self.progress.advance(self.log.last());
         }
@@ -41,13 +41,13 @@ impl Topic {
         self.subscriptions.replays += taken;
         for subscription in all {
             let behind = self.progress.behind().get(&subscription.number).copied();
-            self.remove(subscription.number);
+            self.remove_subscription(subscription.number);
             self.subscriptions.last += 1;
             let number = self.subscriptions.last;
             if let Some(done) = behind {
                 self.progress.begin_behind(number, done);
             }
-            self.subscriptions.put(Subscription { number, ..(*subscription).clone() });
+            self.subscriptions.put(TopicSubscription { number, ..(*subscription).clone() });
         }
     }
 }
@@ -88,11 +88,11 @@ mod tests {
         subscribe(&mut topic, "queue");
         publish(&mut topic, 1_000, &["a", "b"]);
         checkpoint(&mut topic, &mut saved);
-        topic.skip_numbers(Skip::ONCE);
+        topic.skip_numbers(RecoverySkip::ONCE);
         checkpoint(&mut topic, &mut saved);
         assert_eq!(publish(&mut topic, 1_000, &["c"]), [STEP + 3]);
-        topic.skip_numbers(Skip::ONCE);
-        topic.skip_numbers(Skip::ONCE);
+        topic.skip_numbers(RecoverySkip::ONCE);
+        topic.skip_numbers(RecoverySkip::ONCE);
         let mut topic = checkpoint(&mut topic, &mut saved);
         assert_eq!(after(&topic, 0), [1, 2, STEP + 3]);
         assert_eq!(after(&topic, 50), [STEP + 3]);
@@ -108,12 +108,12 @@ mod tests {
     }
 
     #[test]
-    fn subscriptions_get_new_numbers_and_keep_their_ids_and_places() {
+    fn subscriptions_get_new_numbers_and_keep_their_ids_and_positions() {
         let mut topic = Machine::new(MachineKind::Topic);
         let ids = ["a", "b"].map(|queue| subscribe(&mut topic, queue).id);
         publish(&mut topic, 1_000, &["x", "y", "z"]);
         end_round(&mut topic, 0, 2, &[behind(2, 1)]);
-        topic.skip_numbers(Skip::ONCE);
+        topic.skip_numbers(RecoverySkip::ONCE);
         // This round began before the recovery.
         end_round(&mut topic, 1, 3, &[behind(1, 2)]);
         let topic = checkpoint(&mut topic, &mut BTreeMap::new());

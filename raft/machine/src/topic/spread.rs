@@ -6,13 +6,13 @@
 //! a replica that has a message also has its spread.
 
 use super::Topic;
-use crate::command::topic::{Grown, Spread};
+use crate::command::topic::{GrownQueue, PartitionSpread};
 
 /// The limit on one subscription's spreads. More growth is ignored until old messages are dropped.
 const SPREADS_MAX: usize = 16;
 
 impl Topic {
-    pub(super) fn spread(&mut self, grown: Grown) {
+    pub(super) fn record_spread(&mut self, grown: GrownQueue) {
         let Some(found) = self.subscriptions.get(grown.subscription) else {
             return;
         };
@@ -23,7 +23,8 @@ impl Topic {
         }
         let mut subscription = (**found).clone();
         let spreads = &mut subscription.spreads;
-        spreads.push(Spread { after: self.log.last(), last_partition: grown.last_partition });
+        spreads
+            .push(PartitionSpread { after: self.log.last(), last_partition: grown.last_partition });
         let oldest = self.oldest().map_or(u64::MAX, |oldest| oldest.first);
         let begun = spreads.iter().filter(|spread| spread.after < oldest).count();
         spreads.drain(..begun.saturating_sub(1));
@@ -37,16 +38,16 @@ impl Topic {
 mod tests {
     use super::super::tests::{apply, end_round, publish, reloaded, subscribe};
     use super::*;
-    use crate::command::topic::{Advance, TopicOp};
+    use crate::command::topic::{FinishRound, TopicOp};
     use crate::{Machine, MachineKind};
 
     /// Reports a new last partition, reloads the topic, and returns its only subscription's
     /// spreads.
     fn grow(topic: &mut Machine, last_partition: u64) -> Vec<(u64, u64)> {
-        let advance = Advance {
+        let advance = FinishRound {
             round: topic.as_topic().unwrap().round(),
-            grown: vec![Grown { subscription: 1, last_partition }],
-            ..Advance::default()
+            grown: vec![GrownQueue { subscription: 1, last_partition }],
+            ..FinishRound::default()
         };
         apply(topic, 1_000, b"", TopicOp::Advance(advance));
         *topic = reloaded(topic);

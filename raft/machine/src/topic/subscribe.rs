@@ -12,16 +12,17 @@
 use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
 use super::{ApplyContext, Topic};
-use crate::base::dedup::Original;
+use crate::base::dedup::OriginalMessage;
 use crate::base::message_id::message_id;
 use crate::base::sent_ids::SentIds;
 use crate::base::{arn_partition, idempotency};
 use crate::command::topic::{
-    Confirm, Done, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe,
-    Subscription, TopicAnswer, TopicRejection, Unsubscribe,
+    ArchiveReplay, ConfirmSubscription, CreateSubscription, EndSubscription,
+    ListTopicSubscriptions, ListedSubscriptions, SUBSCRIPTION_BYTES_MAX, SetSubscription,
+    TopicAnswer, TopicDone, TopicRejection, TopicSubscription,
 };
 
 /// The highest subscription number. It is bounded because a queue packs it into an origin: see
@@ -34,10 +35,14 @@ const REMINDER_INTERVAL: Millis = Millis(10 * 60 * 1000);
 
 impl Topic {
     /// Creates a subscription, or returns the existing one of the same endpoint.
-    pub(super) fn subscribe(&mut self, context: ApplyContext, command: Subscribe) -> TopicAnswer {
+    pub(super) fn subscribe(
+        &mut self,
+        context: ApplyContext,
+        command: CreateSubscription,
+    ) -> TopicAnswer {
         let wanted = command.subscription.unwrap_or_default();
         let of_endpoint =
-            |endpoint: &str| self.subscriptions.of_endpoint(&wanted.protocol, endpoint);
+            |endpoint: &str| self.subscriptions.find_by_endpoint(&wanted.protocol, endpoint);
         let existing = of_endpoint(&wanted.endpoint)
             .or_else(|| of_endpoint(&arn_partition::alias(&wanted.endpoint)?));
         if let Some(existing) = existing {
@@ -66,10 +71,10 @@ impl Topic {
         } else {
             wanted.id.clone()
         };
-        let subscription = Subscription {
+        let subscription = TopicSubscription {
             number,
             id,
-            after: match planted(Bug::SubscribedTooEarly) {
+            after: match planted(PlantedBug::SubscribedTooEarly) {
                 true => 0,
                 false => self.log.last(),
             },
@@ -85,27 +90,27 @@ impl Topic {
         };
         match command.replay {
             Some(replay) => self.replay(subscription, replay),
-            None => self.put(subscription),
+            None => self.put_subscription(subscription),
         }
     }
 
     /// Confirms a pending subscription, or restores an ended one. It gets messages from now on. A
     /// second confirmation changes nothing.
-    pub(super) fn confirm(&mut self, command: &Confirm) -> TopicAnswer {
-        let Some(found) = self.subscriptions.of_token(&command.token).cloned() else {
+    pub(super) fn confirm(&mut self, command: &ConfirmSubscription) -> TopicAnswer {
+        let Some(found) = self.subscriptions.find_by_token(&command.token).cloned() else {
             return rejected(TopicRejection::NoSuchToken);
         };
         if !found.is_pending() {
             return TopicAnswer::Subscription((*found).clone());
         }
-        let of_endpoint = self.subscriptions.of_endpoint(&found.protocol, &found.endpoint);
+        let of_endpoint = self.subscriptions.find_by_endpoint(&found.protocol, &found.endpoint);
         let newer = of_endpoint.filter(|_| found.ended).cloned();
         if let Some(newer) = newer {
             // The endpoint has subscribed again in the meantime, so the ended one is obsolete.
-            self.remove(found.number);
+            self.remove_subscription(found.number);
             return TopicAnswer::Subscription((*newer).clone());
         }
-        let confirmed = Subscription {
+        let confirmed = TopicSubscription {
             token: String::new(),
             used_token: command.token.clone(),
             waits_since_ms: 0,
@@ -114,18 +119,18 @@ impl Topic {
             after: self.log.last(),
             ..(*found).clone()
         };
-        self.put(confirmed)
+        self.put_subscription(confirmed)
     }
 
     /// Drops subscriptions that were not confirmed or restored in time.
     pub(super) fn drop_unconfirmed(&mut self, now: Millis) {
         while let Some(number) = self.subscriptions.overdue(now) {
-            self.remove(number);
+            self.remove_subscription(number);
         }
     }
 
     pub(super) fn set_subscription(&mut self, command: SetSubscription) -> TopicAnswer {
-        let Some(subscription) = self.subscriptions.of_id(&command.id) else {
+        let Some(subscription) = self.subscriptions.find_by_id(&command.id) else {
             return rejected(TopicRejection::NoSuchSubscription);
         };
         let bytes_before = subscription.encoded_len();
@@ -142,9 +147,9 @@ impl Topic {
         let version = self.subscriptions.version;
         let answer = match command.replay {
             Some(replay) => self.replay(subscription, replay),
-            None => self.put(subscription),
+            None => self.put_subscription(subscription),
         };
-        if planted(Bug::FilterKept) {
+        if planted(PlantedBug::FilterKept) {
             self.subscriptions.version = version;
         }
         answer
@@ -153,15 +158,15 @@ impl Topic {
     pub(super) fn unsubscribe(
         &mut self,
         context: ApplyContext,
-        command: Unsubscribe,
+        command: EndSubscription,
     ) -> TopicAnswer {
         let version = self.subscriptions.version;
-        if let Some(found) = self.subscriptions.of_id(&command.id).cloned() {
+        if let Some(found) = self.subscriptions.find_by_id(&command.id).cloned() {
             self.progress.remove(found.number);
             match command.token.is_empty() {
                 true => self.subscriptions.remove(found.number),
                 false => {
-                    self.put(Subscription {
+                    self.put_subscription(TopicSubscription {
                         token: command.token,
                         used_token: String::new(),
                         waits_since_ms: context.now.0,
@@ -170,20 +175,20 @@ impl Topic {
                     });
                 }
             }
-            if planted(Bug::EndUnnoticed) {
+            if planted(PlantedBug::EndUnnoticed) {
                 self.subscriptions.version = version;
             }
         }
-        TopicAnswer::Done(Done {})
+        TopicAnswer::Done(TopicDone {})
     }
 
     /// Removes a subscription, so that it holds back no message.
-    pub(super) fn remove(&mut self, number: u64) {
+    pub(super) fn remove_subscription(&mut self, number: u64) {
         self.subscriptions.remove(number);
         self.progress.remove(number);
     }
 
-    pub(super) fn put(&mut self, subscription: Subscription) -> TopicAnswer {
+    pub(super) fn put_subscription(&mut self, subscription: TopicSubscription) -> TopicAnswer {
         let subscription = self.subscriptions.put(subscription);
         TopicAnswer::Subscription((*subscription).clone())
     }
@@ -194,18 +199,18 @@ impl Topic {
         &mut self,
         context: ApplyContext,
         invocation: &[u8],
-        wanted: Subscription,
+        wanted: TopicSubscription,
         change: impl FnOnce(&mut Topic) -> TopicAnswer,
     ) -> TopicAnswer {
         let Some(key) = idempotency::key(invocation) else {
             return change(self);
         };
         let first = self.invocations.get(&key).and_then(|made| made.originals().pop());
-        if let Some(Original { id, sequence }) = first {
+        if let Some(OriginalMessage { id, sequence }) = first {
             let (id, number) = (Bytes::copy_from_slice(&id), sequence);
-            return TopicAnswer::Subscription(match self.subscriptions.of_id(&id) {
+            return TopicAnswer::Subscription(match self.subscriptions.find_by_id(&id) {
                 Some(found) => (**found).clone(),
-                None => Subscription { id, number, ..wanted },
+                None => TopicSubscription { id, number, ..wanted },
             });
         }
         let answer = change(self);
@@ -213,7 +218,7 @@ impl Topic {
             && let Ok(id) = made.id[..].try_into()
         {
             let sequence = made.number;
-            let remembered = SentIds::Listed(vec![Original { id, sequence }]);
+            let remembered = SentIds::Listed(vec![OriginalMessage { id, sequence }]);
             self.invocations.record(key, context.now, &remembered);
         }
         answer
@@ -221,7 +226,7 @@ impl Topic {
 
     /// Answers a repeated `Subscribe`. For a pending subscription, it counts against the rate
     /// limit.
-    fn subscribe_again(&mut self, now: Millis, found: Subscription) -> TopicAnswer {
+    fn subscribe_again(&mut self, now: Millis, found: TopicSubscription) -> TopicAnswer {
         if !found.is_pending() {
             return TopicAnswer::Subscription(found);
         }
@@ -229,16 +234,21 @@ impl Topic {
         if found.reminders >= FREE_REMINDERS + waited_ms / REMINDER_INTERVAL.0 {
             return rejected(TopicRejection::TooManyReminders);
         }
-        self.subscriptions.put(Subscription { reminders: found.reminders + 1, ..found.clone() });
+        self.subscriptions
+            .put(TopicSubscription { reminders: found.reminders + 1, ..found.clone() });
         TopicAnswer::Subscription(found)
     }
 
     /// Starts a replay: the subscription gets a new number, and a position in the past.
-    pub(super) fn replay(&mut self, subscription: Subscription, replay: Replay) -> TopicAnswer {
+    pub(super) fn replay(
+        &mut self,
+        subscription: TopicSubscription,
+        replay: ArchiveReplay,
+    ) -> TopicAnswer {
         if self.subscriptions.last >= NUMBER_MAX {
             return rejected(TopicRejection::TooManySubscriptions);
         }
-        self.remove(subscription.number);
+        self.remove_subscription(subscription.number);
         self.subscriptions.last += 1;
         self.subscriptions.replays += u64::from(subscription.number > 0);
         let number = self.subscriptions.last;
@@ -248,7 +258,7 @@ impl Topic {
         if after < self.log.last() {
             self.progress.begin_behind(number, after);
         }
-        self.put(Subscription {
+        self.put_subscription(TopicSubscription {
             number,
             after,
             replayed_until: self.log.last(),
@@ -258,7 +268,7 @@ impl Topic {
         })
     }
 
-    pub(super) fn list(&self, command: &List) -> Listed {
+    pub(super) fn list(&self, command: &ListTopicSubscriptions) -> ListedSubscriptions {
         let mut listed = self.subscriptions.list(command);
         for subscription in &mut listed.subscriptions {
             let done = self.progress.behind().get(&subscription.number);
@@ -272,19 +282,22 @@ impl Topic {
     }
 }
 
-pub(super) fn rejected(why: TopicRejection) -> TopicAnswer {
-    TopicAnswer::Rejected(why.into())
+pub(super) fn rejected(reason: TopicRejection) -> TopicAnswer {
+    TopicAnswer::Rejected(reason.into())
 }
 
 /// Returns whether a subscription exceeds the size limit. One that has not grown is accepted.
-fn is_too_large(subscription: &Subscription, bytes_before: usize) -> bool {
+fn is_too_large(subscription: &TopicSubscription, bytes_before: usize) -> bool {
     subscription.encoded_len() > SUBSCRIPTION_BYTES_MAX.max(bytes_before)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::command::topic::{Confirm, List, SetSubscription, Subscribe, TopicOp, Unsubscribe};
+    use crate::command::topic::{
+        ConfirmSubscription, CreateSubscription, EndSubscription, ListTopicSubscriptions,
+        SetSubscription, TopicOp,
+    };
     use crate::topic::tests::{apply, subscribe};
     use crate::{Machine, MachineKind};
 
@@ -307,22 +320,22 @@ mod tests {
     #[test]
     fn the_principal_is_kept() {
         let mut topic = Topic::new();
-        let subscribe = Subscribe {
-            subscription: Some(Subscription {
+        let subscribe = CreateSubscription {
+            subscription: Some(TopicSubscription {
                 principal: "user".to_owned(),
-                ..Subscription::default()
+                ..TopicSubscription::default()
             }),
-            ..Subscribe::default()
+            ..CreateSubscription::default()
         };
         let context = ApplyContext { now: Millis(1), seed: 1 };
-        topic.perform(context, b"", TopicOp::Subscribe(subscribe));
+        topic.apply_op(context, b"", TopicOp::Subscribe(subscribe));
         assert_eq!(topic.subscriptions.get(1).unwrap().principal, "user");
     }
 
     const FIRST: &[u8] = &[1; 16];
 
-    fn all(topic: &mut Machine) -> Vec<Subscription> {
-        let list = List { max: 10, ..List::default() };
+    fn all(topic: &mut Machine) -> Vec<TopicSubscription> {
+        let list = ListTopicSubscriptions { max: 10, ..ListTopicSubscriptions::default() };
         match apply(topic, 1_000, b"", TopicOp::List(list)) {
             TopicAnswer::Listed(listed) => listed.subscriptions,
             other => panic!("{other:?}"),
@@ -332,9 +345,10 @@ mod tests {
     #[test]
     fn a_late_attempt_brings_no_subscription_back() {
         let mut topic = Machine::new(MachineKind::Topic);
-        let call = TopicOp::Subscribe(Subscribe::default());
+        let call = TopicOp::Subscribe(CreateSubscription::default());
         let answer = apply(&mut topic, 1_000, FIRST, call.clone());
-        let end = Unsubscribe { id: all(&mut topic)[0].id.clone(), ..Unsubscribe::default() };
+        let end =
+            EndSubscription { id: all(&mut topic)[0].id.clone(), ..EndSubscription::default() };
         apply(&mut topic, 1_000, b"", TopicOp::Unsubscribe(end));
         assert_eq!(apply(&mut topic, 1_000, FIRST, call), answer);
         assert_eq!(all(&mut topic), []);
@@ -357,9 +371,12 @@ mod tests {
 
     /// Calls `Subscribe` 20 times, and counts the calls that succeed.
     fn accepted(topic: &mut Machine, now_ms: u64) -> usize {
-        let subscribe = TopicOp::Subscribe(Subscribe {
-            subscription: Some(Subscription { token: "token".into(), ..Subscription::default() }),
-            ..Subscribe::default()
+        let subscribe = TopicOp::Subscribe(CreateSubscription {
+            subscription: Some(TopicSubscription {
+                token: "token".into(),
+                ..TopicSubscription::default()
+            }),
+            ..CreateSubscription::default()
         });
         let answers = (0..20).map(|_| apply(topic, now_ms, b"", subscribe.clone()));
         let too_many = rejected(TopicRejection::TooManyReminders);
@@ -372,7 +389,8 @@ mod tests {
         assert_eq!(accepted(&mut topic, 1_000), 11);
         assert_eq!(accepted(&mut topic, 600_999), 0);
         assert_eq!(accepted(&mut topic, 601_000), 1);
-        let confirm = Confirm { token: "token".into(), ..Confirm::default() };
+        let confirm =
+            ConfirmSubscription { token: "token".into(), ..ConfirmSubscription::default() };
         apply(&mut topic, 601_000, b"", TopicOp::Confirm(confirm));
         assert_eq!(accepted(&mut topic, 601_000), 20);
     }

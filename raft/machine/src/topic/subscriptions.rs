@@ -12,8 +12,8 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use crate::base::row::{Delta, LoadError, Row, numbered_key};
-use crate::command::topic::{List, Listed, Subscription};
+use crate::base::row::{Delta, LoadError, StateRow, numbered_key};
+use crate::command::topic::{ListTopicSubscriptions, ListedSubscriptions, TopicSubscription};
 use crate::tables;
 
 /// AWS deletes subscriptions that nobody has confirmed for 48 hours.
@@ -24,8 +24,8 @@ const LISTED_MAX: u32 = 1_000;
 const OVERHEAD_BYTES: u64 = 1_024;
 
 #[derive(Default)]
-pub(super) struct Subscriptions {
-    by_number: BTreeMap<u64, Arc<Subscription>>,
+pub(super) struct SubscriptionTable {
+    by_number: BTreeMap<u64, Arc<TopicSubscription>>,
     by_id: BTreeMap<Bytes, u64>,
     by_endpoint: BTreeMap<(String, String), u64>,
     /// The start time and number of each subscription that waits to be confirmed or restored. Ended
@@ -41,22 +41,26 @@ pub(super) struct Subscriptions {
     touched: BTreeSet<u64>,
 }
 
-impl Subscriptions {
-    pub(super) fn get(&self, number: u64) -> Option<&Arc<Subscription>> {
+impl SubscriptionTable {
+    pub(super) fn get(&self, number: u64) -> Option<&Arc<TopicSubscription>> {
         self.by_number.get(&number)
     }
 
-    pub(super) fn of_id(&self, id: &[u8]) -> Option<&Arc<Subscription>> {
+    pub(super) fn find_by_id(&self, id: &[u8]) -> Option<&Arc<TopicSubscription>> {
         self.get(*self.by_id.get(id)?)
     }
 
-    pub(super) fn of_endpoint(&self, protocol: &str, endpoint: &str) -> Option<&Arc<Subscription>> {
+    pub(super) fn find_by_endpoint(
+        &self,
+        protocol: &str,
+        endpoint: &str,
+    ) -> Option<&Arc<TopicSubscription>> {
         let key = (protocol.to_owned(), endpoint.to_owned());
         self.get(*self.by_endpoint.get(&key)?)
     }
 
     /// Finds the subscription that waits for this token, or was confirmed by it.
-    pub(super) fn of_token(&self, token: &str) -> Option<&Arc<Subscription>> {
+    pub(super) fn find_by_token(&self, token: &str) -> Option<&Arc<TopicSubscription>> {
         let mut all = self.by_number.values();
         all.find(|known| !token.is_empty() && (known.token == token || known.used_token == token))
     }
@@ -67,7 +71,7 @@ impl Subscriptions {
         (Millis(since).after(PENDING_MAX) <= now).then_some(number)
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = &Arc<Subscription>> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Arc<TopicSubscription>> {
         self.by_number.values()
     }
 
@@ -81,7 +85,7 @@ impl Subscriptions {
     }
 
     /// Adds a subscription, or replaces the one with the same number.
-    pub(super) fn put(&mut self, subscription: Subscription) -> Arc<Subscription> {
+    pub(super) fn put(&mut self, subscription: TopicSubscription) -> Arc<TopicSubscription> {
         let subscription = Arc::new(subscription);
         let (number, id) = (subscription.number, subscription.id.clone());
         let endpoint = (subscription.protocol.clone(), subscription.endpoint.clone());
@@ -113,7 +117,7 @@ impl Subscriptions {
         }
     }
 
-    pub(super) fn list(&self, command: &List) -> Listed {
+    pub(super) fn list(&self, command: &ListTopicSubscriptions) -> ListedSubscriptions {
         let max = command.max.min(LISTED_MAX) as usize;
         let ids = match command.id.is_empty() {
             true => (Excluded(&command.after), Unbounded),
@@ -123,23 +127,23 @@ impl Subscriptions {
         let wanted = wanted.filter_map(|(_, number)| self.get(*number));
         let subscriptions = wanted.map(|subscription| (**subscription).clone()).collect();
         let confirmed = (self.by_number.len() - self.waiting.len()) as u64;
-        let there = self.by_id.len() as u64;
-        Listed {
+        let live = self.by_id.len() as u64;
+        ListedSubscriptions {
             subscriptions,
             confirmed,
-            pending: there - confirmed,
-            deleted: self.last - self.replays - there,
+            pending: live - confirmed,
+            deleted: self.last - self.replays - live,
             archive_begin_ms: 0,
         }
     }
 
-    pub(super) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(super) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.by_number.keys().filter_map(|number| self.row(*number)));
     }
 
-    fn row(&self, number: u64) -> Option<Row> {
+    fn row(&self, number: u64) -> Option<StateRow> {
         let subscription = self.by_number.get(&number)?;
-        Some(Row::encoded(key(number), &**subscription))
+        Some(StateRow::encoded(key(number), &**subscription))
     }
 
     pub(super) fn take_delta(&mut self, delta: &mut Delta) {
@@ -156,19 +160,19 @@ impl Subscriptions {
     /// # Errors
     /// Fails if the row is invalid, or conflicts with another subscription.
     pub(super) fn load(&mut self, row: &[u8], value: Bytes) -> Result<(), LoadError> {
-        let subscription = Subscription::decode(value)
+        let subscription = TopicSubscription::decode(value)
             .map_err(|error| LoadError::undecodable(tables::SUBSCRIPTIONS, error))?;
         let (number, endpoint) = (subscription.number, &subscription.endpoint);
-        let is_known = self.of_id(&subscription.id).is_some()
-            || self.of_endpoint(&subscription.protocol, endpoint).is_some();
-        let wrong = [
+        let is_known = self.find_by_id(&subscription.id).is_some()
+            || self.find_by_endpoint(&subscription.protocol, endpoint).is_some();
+        let problems = [
             (number == 0 || *row != key(number), "is under the wrong key"),
             (self.get(number).is_some(), "is duplicated"),
             (!subscription.ended && is_known, "has the id or the endpoint of another"),
             (subscription.ended && !subscription.is_pending(), "has ended permanently"),
         ];
-        if let Some((_, wrong)) = wrong.iter().find(|(is_so, _)| *is_so) {
-            return Err(LoadError::Damaged(format!("subscription {number} {wrong}")));
+        if let Some((_, problems)) = problems.iter().find(|(applies, _)| *applies) {
+            return Err(LoadError::Damaged(format!("subscription {number} {problems}")));
         }
         self.put(subscription);
         self.touched.clear();
@@ -181,10 +185,10 @@ impl Subscriptions {
     /// Fails if the counters are too low for the loaded subscriptions.
     pub(super) fn load_counts(&mut self, last: u64, replays: u64) -> Result<(), LoadError> {
         let highest = self.by_number.keys().next_back().copied().unwrap_or(0);
-        let there = self.by_id.len() as u64;
-        if highest > last || last.checked_sub(replays).is_none_or(|taken| taken < there) {
+        let live = self.by_id.len() as u64;
+        if highest > last || last.checked_sub(replays).is_none_or(|taken| taken < live) {
             return Err(LoadError::Damaged(format!(
-                "{there} subscriptions up to {highest}, after {last} with {replays} replays"
+                "{live} subscriptions up to {highest}, after {last} with {replays} replays"
             )));
         }
         (self.last, self.replays) = (last, replays);
@@ -194,7 +198,7 @@ impl Subscriptions {
 
 /// Estimates a subscription's memory. The contents count twice, because an index copies the
 /// endpoint and the leader parses the policies.
-fn memory_bytes(subscription: &Subscription) -> u64 {
+fn memory_bytes(subscription: &TopicSubscription) -> u64 {
     OVERHEAD_BYTES + 2 * subscription.encoded_len() as u64
 }
 

@@ -6,8 +6,9 @@
 
 use super::*;
 use crate::command::topic::{
-    Accept, Advance, Behind, Confirm, List, Publish, PublishEntry, Replay, SetSubscription,
-    Subscribe, Subscription, TopicRejection, Unsubscribe,
+    AcceptPublished, ArchiveReplay, ConfirmSubscription, CreateSubscription, EndSubscription,
+    FinishRound, LaggingSubscriber, ListTopicSubscriptions, PublishEntry, PublishMessages,
+    SetSubscription, TopicRejection, TopicSubscription,
 };
 use crate::{FromFiles, Machine};
 
@@ -18,12 +19,12 @@ pub(super) fn apply(
     op: TopicOp,
 ) -> TopicAnswer {
     let command = TopicCommand { invocation: Bytes::from_static(invocation), op: Some(op) };
-    let mut replies = topic.apply(&Batch {
+    let mut replies = topic.apply(&CommandBatch {
         now_ms,
         seed: now_ms,
         commands: vec![command.encode_to_vec().into()],
     });
-    let reply = replies.pop().and_then(Reply::into_message::<TopicReply>);
+    let reply = replies.pop().and_then(MachineReply::into_message::<TopicReply>);
     reply.and_then(|reply| reply.answer).unwrap()
 }
 
@@ -32,21 +33,21 @@ pub(super) fn publish(topic: &mut Machine, now_ms: u64, bodies: &[&str]) -> Vec<
         body: Bytes::copy_from_slice(body.as_bytes()),
         ..PublishEntry::default()
     });
-    let publish = Publish { entries: entries.collect() };
+    let publish = PublishMessages { entries: entries.collect() };
     match apply(topic, now_ms, b"", TopicOp::Publish(publish)) {
         TopicAnswer::Published(sent) => sent.entries.iter().map(|entry| entry.sequence).collect(),
         other => panic!("{other:?}"),
     }
 }
 
-pub(super) fn subscribe(topic: &mut Machine, endpoint: &str) -> Subscription {
-    let subscribe = Subscribe {
-        subscription: Some(Subscription {
+pub(super) fn subscribe(topic: &mut Machine, endpoint: &str) -> TopicSubscription {
+    let subscribe = CreateSubscription {
+        subscription: Some(TopicSubscription {
             protocol: "sqs".into(),
             endpoint: endpoint.into(),
-            ..Subscription::default()
+            ..TopicSubscription::default()
         }),
-        ..Subscribe::default()
+        ..CreateSubscription::default()
     };
     match apply(topic, 1_000, b"", TopicOp::Subscribe(subscribe)) {
         TopicAnswer::Subscription(subscription) => subscription,
@@ -54,16 +55,21 @@ pub(super) fn subscribe(topic: &mut Machine, endpoint: &str) -> Subscription {
     }
 }
 
-pub(super) fn behind(subscription: u64, done: u64) -> Behind {
-    Behind { subscription, done }
+pub(super) fn behind(subscription: u64, done: u64) -> LaggingSubscriber {
+    LaggingSubscriber { subscription, done }
 }
 
-pub(super) fn end_round(topic: &mut Machine, round: u64, to: u64, subscribers: &[Behind]) {
-    let advance = Advance { round, to, subscribers: subscribers.to_vec(), grown: Vec::new() };
+pub(super) fn end_round(
+    topic: &mut Machine,
+    round: u64,
+    to: u64,
+    subscribers: &[LaggingSubscriber],
+) {
+    let advance = FinishRound { round, to, subscribers: subscribers.to_vec(), grown: Vec::new() };
     apply(topic, 1_000, b"", TopicOp::Advance(advance));
 }
 
-fn catch_up(topic: &mut Machine, subscriber: Behind) {
+fn catch_up(topic: &mut Machine, subscriber: LaggingSubscriber) {
     apply(topic, 1_000, b"", TopicOp::CatchUp(subscriber));
 }
 
@@ -110,7 +116,7 @@ fn messages_stay_until_the_last_subscriber_has_them() {
 }
 
 #[test]
-fn a_round_that_left_out_a_subscriber_cannot_end_after_that_has_come_back() {
+fn an_outdated_round_does_not_advance_a_subscriber_that_it_skipped() {
     let mut topic = Machine::new(MachineKind::Topic);
     subscribe(&mut topic, "a");
     subscribe(&mut topic, "b");
@@ -134,13 +140,18 @@ fn a_subscription_that_ends_holds_nothing_back() {
     publish(&mut topic, 1_000, &["x"]);
     end_round(&mut topic, 0, 1, &[behind(gone.number, 0)]);
     assert_eq!(after(&topic, 0), ["x"]);
-    let unsubscribe = Unsubscribe { id: gone.id.clone(), ..Unsubscribe::default() };
+    let unsubscribe = EndSubscription { id: gone.id.clone(), ..EndSubscription::default() };
     apply(&mut topic, 1_000, b"", TopicOp::Unsubscribe(unsubscribe));
     assert_eq!(after(&topic, 0), [""; 0]);
     // A round that began before the subscription ended reports it as behind.
     end_round(&mut topic, 1, 1, &[behind(gone.number, 0)]);
     assert!(topic.as_topic().unwrap().behind().is_empty());
-    let listed = apply(&mut topic, 1_000, b"", TopicOp::List(List { max: 10, ..List::default() }));
+    let listed = apply(
+        &mut topic,
+        1_000,
+        b"",
+        TopicOp::List(ListTopicSubscriptions { max: 10, ..ListTopicSubscriptions::default() }),
+    );
     let TopicAnswer::Listed(listed) = listed else {
         panic!("{listed:?}");
     };
@@ -152,7 +163,8 @@ fn a_subscription_that_ends_holds_nothing_back() {
 fn a_repeated_call_publishes_once() {
     let mut topic = Machine::new(MachineKind::Topic);
     subscribe(&mut topic, "a");
-    let publish = || TopicOp::Publish(Publish { entries: vec![PublishEntry::default(); 2] });
+    let publish =
+        || TopicOp::Publish(PublishMessages { entries: vec![PublishEntry::default(); 2] });
     let first = apply(&mut topic, 1_000, b"0123456789abcdef", publish());
     let mut topic = reloaded(&topic);
     assert_eq!(apply(&mut topic, 2_000, b"0123456789abcdef", publish()), first);
@@ -165,14 +177,18 @@ fn an_endpoint_subscribes_once_and_with_one_set_of_attributes() {
     let first = subscribe(&mut topic, "a");
     assert_eq!(subscribe(&mut topic, "a"), first);
     let raw = [("RawMessageDelivery".to_owned(), "true".to_owned())];
-    let other = Subscribe { subscription: Some(first), given: raw.into(), ..Subscribe::default() };
+    let other = CreateSubscription {
+        subscription: Some(first),
+        given: raw.into(),
+        ..CreateSubscription::default()
+    };
     let answer = apply(&mut topic, 1_000, b"", TopicOp::Subscribe(other));
     let differs = TopicRejection::SubscriptionDiffers.into();
     assert_eq!(answer, TopicAnswer::Rejected(differs));
 }
 
 #[test]
-fn messages_that_are_too_old_go() {
+fn messages_expire_after_23_days() {
     let mut topic = Machine::new(MachineKind::Topic);
     subscribe(&mut topic, "a");
     let of_subscription = topic.memory_bytes();
@@ -190,7 +206,11 @@ fn messages_that_are_too_old_go() {
 fn a_longer_archive_period_saves_messages_even_if_it_comes_with_the_batch_that_ends_them() {
     const DAY_MS: u64 = 86_400_000;
     let archive = |version, days: u64| {
-        TopicOp::Configure(Configure { version, archive_ms: days * DAY_MS, ..Configure::default() })
+        TopicOp::Configure(ConfigureTopic {
+            version,
+            archive_ms: days * DAY_MS,
+            ..ConfigureTopic::default()
+        })
     };
     let mut topic = Machine::new(MachineKind::Topic);
     apply(&mut topic, 1_000, b"", archive(1, 30));
@@ -202,7 +222,7 @@ fn a_longer_archive_period_saves_messages_even_if_it_comes_with_the_batch_that_e
 #[test]
 fn an_archive_keeps_messages_and_replays_them() {
     let mut topic = Machine::new(MachineKind::Topic);
-    let configure = Configure { version: 1, archive_ms: 10_000, ..Configure::default() };
+    let configure = ConfigureTopic { version: 1, archive_ms: 10_000, ..ConfigureTopic::default() };
     apply(&mut topic, 1_000, b"", TopicOp::Configure(configure));
     publish(&mut topic, 2_000, &["a"]);
     publish(&mut topic, 3_000, &["b"]);
@@ -215,7 +235,7 @@ fn an_archive_keeps_messages_and_replays_them() {
     assert_eq!(first.after, 3);
     let replay = SetSubscription {
         id: first.id.clone(),
-        replay: Some(Replay { from_ms: 2_500, until_ms: 0 }),
+        replay: Some(ArchiveReplay { from_ms: 2_500, until_ms: 0 }),
         ..SetSubscription::default()
     };
     let answer = apply(&mut topic, 4_000, b"", TopicOp::SetSubscription(replay));
@@ -232,7 +252,7 @@ fn an_archive_keeps_messages_and_replays_them() {
 
     // The next command drops the messages that have outlived the archive period.
     assert!(topic.as_topic().unwrap().has_expired(Millis(12_000)));
-    apply(&mut topic, 13_000, b"", TopicOp::List(List::default()));
+    apply(&mut topic, 13_000, b"", TopicOp::List(ListTopicSubscriptions::default()));
     assert_eq!(after(&topic, 0), ["c"]);
 }
 
@@ -242,14 +262,14 @@ fn a_subscription_that_nobody_confirms_holds_nothing_back() {
     let mut topic = Machine::new(MachineKind::Topic);
     subscribe(&mut topic, "a");
     publish(&mut topic, 1_000, &["x"]);
-    let replay = TopicOp::Subscribe(Subscribe {
-        subscription: Some(Subscription {
+    let replay = TopicOp::Subscribe(CreateSubscription {
+        subscription: Some(TopicSubscription {
             endpoint: "b".into(),
             token: "1".into(),
-            ..Subscription::default()
+            ..TopicSubscription::default()
         }),
-        replay: Some(Replay::default()),
-        ..Subscribe::default()
+        replay: Some(ArchiveReplay::default()),
+        ..CreateSubscription::default()
     });
     apply(&mut topic, 1_000, b"", replay);
     end_round(&mut topic, 0, 1, &[]);
@@ -259,12 +279,12 @@ fn a_subscription_that_nobody_confirms_holds_nothing_back() {
 }
 
 fn confirm(topic: &mut Machine, now_ms: u64, token: &str) -> TopicAnswer {
-    let confirm = Confirm { token: token.into(), authenticated: false };
+    let confirm = ConfirmSubscription { token: token.into(), authenticated: false };
     apply(topic, now_ms, b"", TopicOp::Confirm(confirm))
 }
 
 fn counts(topic: &mut Machine, now_ms: u64) -> (u64, u64, u64) {
-    match apply(topic, now_ms, b"", TopicOp::List(List::default())) {
+    match apply(topic, now_ms, b"", TopicOp::List(ListTopicSubscriptions::default())) {
         TopicAnswer::Listed(listed) => (listed.confirmed, listed.pending, listed.deleted),
         other => panic!("{other:?}"),
     }
@@ -275,14 +295,14 @@ fn a_subscription_is_confirmed_ended_and_restored_by_tokens() {
     const HOURS: u64 = 60 * 60 * 1000;
     let mut topic = Machine::new(MachineKind::Topic);
     let subscribe = |endpoint: &str, token: &str| {
-        TopicOp::Subscribe(Subscribe {
-            subscription: Some(Subscription {
+        TopicOp::Subscribe(CreateSubscription {
+            subscription: Some(TopicSubscription {
                 protocol: "http".into(),
                 endpoint: endpoint.into(),
                 token: token.into(),
-                ..Subscription::default()
+                ..TopicSubscription::default()
             }),
-            ..Subscribe::default()
+            ..CreateSubscription::default()
         })
     };
     let first = apply(&mut topic, 1_000, b"", subscribe("a", "1"));
@@ -297,7 +317,7 @@ fn a_subscription_is_confirmed_ended_and_restored_by_tokens() {
     };
     assert_eq!(subscription.after, 1);
 
-    let end = Unsubscribe { id: subscription.id.clone(), token: "4".into() };
+    let end = EndSubscription { id: subscription.id.clone(), token: "4".into() };
     apply(&mut topic, 3_000, b"", TopicOp::Unsubscribe(end));
     assert_eq!(counts(&mut topic, 3_000), (0, 1, 1));
     let mut topic = reloaded(&topic);
@@ -318,7 +338,7 @@ fn messages_of_another_group_arrive_once_also_after_a_restart() {
             body: format!("{origin}.{number}").into(),
             ..PublishEntry::default()
         });
-        let accept = Accept { origin, entries: entries.collect(), numbers };
+        let accept = AcceptPublished { origin, entries: entries.collect(), numbers };
         apply(&mut topic, 1_000, b"", TopicOp::Accept(accept));
         topic = reloaded(&topic);
     }

@@ -8,16 +8,16 @@ use raft_types::Millis;
 
 use super::Topic;
 use super::log::AGE_MAX;
-use crate::base::payload::Payload;
-use crate::command::tier::{Extent, Tier};
-use crate::tier::{Objects, Tiered};
+use crate::base::payload::MessagePayload;
+use crate::command::tier::{TierBlocks, TierExtent};
+use crate::tier::{TierObjects, TieredMachine};
 
-impl Tiered for Topic {
-    fn objects(&self) -> &Objects {
+impl TieredMachine for Topic {
+    fn objects(&self) -> &TierObjects {
         &self.objects
     }
 
-    fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_> {
+    fn candidates(&self) -> Box<dyn Iterator<Item = (TierExtent, MessagePayload)> + '_> {
         let messages = self.log.after(0).take_while(|_| self.settings.archive_ms > 0);
         let done = messages.take_while(|(sequence, _)| *sequence <= self.progress.done());
         Box::new(done.map(|message| (extent(message), message.1.clone())))
@@ -25,7 +25,7 @@ impl Tiered for Topic {
 }
 
 impl Topic {
-    pub(super) fn tier(&mut self, tier: Tier) {
+    pub(super) fn tier(&mut self, tier: TierBlocks) {
         for _ in 0..self.objects.commit(tier, self.log.after(0).map(extent)) {
             self.log.pop();
         }
@@ -37,8 +37,8 @@ impl Topic {
         if self.objects.is_empty() {
             return;
         }
-        let (archive_ms, least) = (self.settings.archive_ms, self.progress.least());
-        let kept_since_ms = |object: Extent| {
+        let (archive_ms, least) = (self.settings.archive_ms, self.progress.slowest_position());
+        let kept_since_ms = |object: TierExtent| {
             let is_needed = least < object.end - 1;
             let age_ms = archive_ms.max(if is_needed { AGE_MAX.0 } else { 0 });
             now.0.saturating_add(1).saturating_sub(age_ms)
@@ -48,7 +48,7 @@ impl Topic {
     }
 
     /// Returns the range of the object or message that expires next.
-    pub(super) fn oldest(&self) -> Option<Extent> {
+    pub(super) fn oldest(&self) -> Option<TierExtent> {
         self.objects.front().or(self.log.after(0).next().map(extent))
     }
 
@@ -66,6 +66,6 @@ impl Topic {
     }
 }
 
-fn extent((sequence, payload): (u64, &Payload)) -> Extent {
-    Extent::of_one(sequence, payload.sent().0)
+fn extent((sequence, payload): (u64, &MessagePayload)) -> TierExtent {
+    TierExtent::of_one(sequence, payload.sent().0)
 }

@@ -13,9 +13,9 @@ use raft_types::Millis;
 
 use super::Topic;
 use crate::base::idempotency;
-use crate::base::payload::{Packed, Payload, Stored};
-use crate::command::topic::Subscription;
-use crate::tier::{Limits, RemoteRead};
+use crate::base::payload::{MessagePayload, PackedPayload, StoredPayload};
+use crate::command::topic::TopicSubscription;
+use crate::tier::{RemoteRead, TierReadLimits};
 use crate::{FromFiles, ParkedMessages};
 
 /// A topic that archives more messages stays open, because reloading them would delay the next
@@ -24,7 +24,7 @@ const PARKED_MAX: usize = 10_000;
 
 /// A message of a topic's log.
 #[derive(Clone, Debug)]
-pub struct LogMessage {
+pub struct TopicMessage {
     /// The message's position in the topic, which rises with each message.
     pub sequence: u64,
     /// The message id, of 16 bytes.
@@ -45,50 +45,50 @@ pub struct LogMessage {
 
 /// Messages that may still have to be read: from local files, or from one object in a bucket.
 #[derive(Clone)]
-pub struct Undelivered(Vec<(u64, Payload)>, Option<Box<RemoteRead>>);
+pub struct PendingTopicMessages(Vec<(u64, MessagePayload)>, Option<Box<RemoteRead>>);
 
-impl Undelivered {
+impl PendingTopicMessages {
     /// Returns whether the query found no message.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty() && self.1.is_none()
     }
 }
 
-impl FromFiles for Undelivered {
-    type Output = Vec<LogMessage>;
+impl FromFiles for PendingTopicMessages {
+    type Output = Vec<TopicMessage>;
 
-    fn has_all(&self) -> bool {
+    fn has_all_data(&self) -> bool {
         let mut all = self.0.iter();
-        self.1.is_none() && all.all(|(_, payload)| matches!(payload, Payload::InMemory(_)))
+        self.1.is_none() && all.all(|(_, payload)| matches!(payload, MessagePayload::InMemory(_)))
     }
 
     fn remote(&mut self) -> Option<&mut RemoteRead> {
         self.1.as_deref_mut()
     }
 
-    fn read(self) -> io::Result<Vec<LogMessage>> {
+    fn read(self) -> io::Result<Vec<TopicMessage>> {
         if let Some(remote) = &self.1 {
             let blocks = remote.blocks()?.iter();
             return Ok(blocks.map(|(sequence, packed)| message(*sequence, packed)).collect());
         }
         let stored = self.0.iter().filter_map(|(_, payload)| match payload {
-            Payload::OnDisk(stored) => Some(stored.clone()),
-            Payload::InMemory(_) => None,
+            MessagePayload::OnDisk(stored) => Some(stored.clone()),
+            MessagePayload::InMemory(_) => None,
         });
-        let stored: Vec<Stored> = stored.collect();
-        let mut read = Stored::read_all(&stored)?.into_iter();
+        let stored: Vec<StoredPayload> = stored.collect();
+        let mut read = StoredPayload::read_all(&stored)?.into_iter();
         let messages = self.0.into_iter().filter_map(|(sequence, payload)| match payload {
-            Payload::InMemory(packed) => Some(message(sequence, &packed)),
-            Payload::OnDisk(_) => read.next().map(|packed| message(sequence, &packed)),
+            MessagePayload::InMemory(packed) => Some(message(sequence, &packed)),
+            MessagePayload::OnDisk(_) => read.next().map(|packed| message(sequence, &packed)),
         });
         Ok(messages.collect())
     }
 }
 
-fn message(sequence: u64, packed: &Packed) -> LogMessage {
+fn message(sequence: u64, packed: &PackedPayload) -> TopicMessage {
     let fields = packed.fields();
     let [id, body, attributes] = packed.shared();
-    LogMessage {
+    TopicMessage {
         sequence,
         id,
         published: fields.sent,
@@ -131,7 +131,7 @@ impl Topic {
     }
 
     /// Summarises the archive for parking. Returns `None` if the topic has work or is too large.
-    pub(super) fn archived_messages(&self, now: Millis) -> Option<ParkedMessages> {
+    pub(super) fn messages_to_park(&self, now: Millis) -> Option<ParkedMessages> {
         if self.has_undelivered() || self.has_expired(now) || self.log.len() > PARKED_MAX {
             return None;
         }
@@ -167,7 +167,12 @@ impl Topic {
 
     /// Returns the messages after a sequence. It stops at `max` messages, or once `bytes_max` is
     /// reached.
-    pub fn messages_after(&self, sequence: u64, max: usize, bytes_max: usize) -> Undelivered {
+    pub fn messages_after(
+        &self,
+        sequence: u64,
+        max: usize,
+        bytes_max: usize,
+    ) -> PendingTopicMessages {
         self.messages_since(sequence, Millis(0), max, bytes_max)
     }
 
@@ -179,15 +184,15 @@ impl Topic {
         since: Millis,
         max: usize,
         bytes_max: usize,
-    ) -> Undelivered {
-        let remote = self.objects.read(Limits {
+    ) -> PendingTopicMessages {
+        let remote = self.objects.read(TierReadLimits {
             from: sequence + 1,
             since_ms: since.0,
             count: max as u64,
             bytes: bytes_max as u64,
         });
         if remote.is_some() {
-            return Undelivered(Vec::new(), remote);
+            return PendingTopicMessages(Vec::new(), remote);
         }
         let mut bytes = 0;
         let messages = self.log.after(sequence.max(self.log.since(since) - 1)).take(max).map_while(
@@ -197,7 +202,7 @@ impl Topic {
                 has_room.then(|| (sequence, payload.clone()))
             },
         );
-        Undelivered(messages.collect(), None)
+        PendingTopicMessages(messages.collect(), None)
     }
 
     /// Returns the time before which a subscription gets no messages, whatever its position is.
@@ -211,7 +216,7 @@ impl Topic {
     }
 
     /// Counts the messages that still have to be filtered and delivered for a subscription.
-    pub fn backlog_of(&self, subscription: &Subscription) -> u64 {
+    pub fn backlog_of(&self, subscription: &TopicSubscription) -> u64 {
         let done = self.behind().get(&subscription.number).copied().unwrap_or(self.done());
         self.count_after(done.max(subscription.after))
     }
@@ -223,7 +228,7 @@ impl Topic {
     }
 
     /// Returns all subscriptions, in the order of their numbers.
-    pub fn subscriptions(&self) -> impl Iterator<Item = &Arc<Subscription>> {
+    pub fn subscriptions(&self) -> impl Iterator<Item = &Arc<TopicSubscription>> {
         self.subscriptions.iter()
     }
 }

@@ -10,19 +10,20 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use super::{Meta, Video};
-use crate::base::blocks::Blocks;
+use super::{VideoMachine, VideoMetaRecord};
+use crate::base::blocks::BlockLog;
 use crate::base::outbox::Outbox;
 use crate::base::ring::NUMBERS_END;
 use crate::base::row::{LoadError, single_key};
 use crate::base::settings::split_leading;
-use crate::command::Batch;
+use crate::command::CommandBatch;
 use crate::command::video::{VideoCommand, VideoOp};
-use crate::feature_level::Level;
-use crate::tier::{Objects, Tiered};
+use crate::feature_level::FeatureLevel;
+use crate::tier::{TierObjects, TieredMachine};
 use crate::{
-    Chunk, DeferredRows, Delta, LogPolicy, MachineKind, ParkedMessages, Reply, Row, ScanCursor,
-    Skip, StateMachine, Stored, Wake, WindowStats, tables,
+    DeferredRows, Delta, LogPolicy, MachineKind, MachineReply, ParkedMessages, PayloadChunk,
+    RecoverySkip, ScanCursor, StateMachine, StateRow, StoredPayload, WindowStats, WorkerWake,
+    tables,
 };
 
 /// The estimated memory of an index entry, a page summary or a receipt.
@@ -30,30 +31,30 @@ const ENTRY_BYTES: usize = 250;
 /// The estimated memory of a notification.
 const NOTIFICATION_BYTES: usize = 2_000;
 
-impl Video {
+impl VideoMachine {
     pub(crate) fn load(
         rows: impl Iterator<Item = (Bytes, Bytes)>,
-        chunks: Vec<Chunk>,
-    ) -> Result<Video, LoadError> {
-        let damaged = |what| LoadError::Damaged(format!("a video stream: {what}"));
+        chunks: Vec<PayloadChunk>,
+    ) -> Result<VideoMachine, LoadError> {
+        let damaged = |reason| LoadError::Damaged(format!("a video stream: {reason}"));
         let (blocks, rows): (Vec<_>, Vec<_>) =
             rows.partition(|(key, _)| key.first() == Some(&tables::MESSAGES));
         let (objects, rows): (Vec<_>, Vec<_>) =
             rows.into_iter().partition(|(key, _)| key.first() == Some(&tables::OBJECTS));
         let meta = rows.iter().find(|(key, _)| key.first() == Some(&tables::META));
         let (_, meta) = meta.ok_or_else(|| damaged("the meta row is missing"))?;
-        let mut meta =
-            Meta::decode(&meta[..]).map_err(|error| LoadError::undecodable(tables::META, error))?;
+        let mut meta = VideoMetaRecord::decode(&meta[..])
+            .map_err(|error| LoadError::undecodable(tables::META, error))?;
         let counts = std::mem::take(&mut meta.counts);
         let counters = [meta.reserved, meta.bytes, meta.open_bytes];
-        let are_sound = counts.iter().chain(&counters).all(|counter| *counter < NUMBERS_END);
-        let (true, &[end, notifications, pages, open, receipts]) = (are_sound, &counts[..]) else {
+        let are_valid = counts.iter().chain(&counters).all(|counter| *counter < NUMBERS_END);
+        let (true, &[end, notifications, pages, open, receipts]) = (are_valid, &counts[..]) else {
             return Err(damaged("its counters are invalid"));
         };
-        let mut video = Video {
+        let mut video = VideoMachine {
             meta,
-            blocks: Blocks::load(blocks, chunks, end)?,
-            objects: Objects::load(objects)?,
+            blocks: BlockLog::load(blocks, chunks, end)?,
+            objects: TierObjects::load(objects)?,
             notifications: Outbox::after(notifications),
             pages: Outbox::after(pages),
             open: Outbox::after(open),
@@ -80,7 +81,7 @@ impl Video {
         Ok(video)
     }
 
-    fn meta_row(&self) -> Row {
+    fn meta_row(&self) -> StateRow {
         let mut meta = self.meta.clone();
         meta.counts = vec![
             self.blocks.end(),
@@ -89,11 +90,11 @@ impl Video {
             self.open.count(),
             self.receipts.count(),
         ];
-        Row::encoded(single_key(tables::META), &meta)
+        StateRow::encoded(single_key(tables::META), &meta)
     }
 }
 
-impl StateMachine for Video {
+impl StateMachine for VideoMachine {
     fn kind(&self) -> MachineKind {
         MachineKind::Video
     }
@@ -115,15 +116,16 @@ impl StateMachine for Video {
         Some(VideoCommand::encoded(VideoOp::Expire(())))
     }
 
-    fn level(&self) -> Level {
-        Level(self.meta.level)
+    fn level(&self) -> FeatureLevel {
+        FeatureLevel(self.meta.level)
     }
 
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+    fn apply(&mut self, batch: &CommandBatch) -> Vec<MachineReply> {
         self.meta.now_ms = self.meta.now_ms.max(batch.now_ms);
         let (leading, others) =
             split_leading(MachineKind::Video, &batch.commands, VideoCommand::CONFIGURE);
-        let mut replies: Vec<Reply> = leading.iter().map(|command| self.reply(command)).collect();
+        let mut replies: Vec<MachineReply> =
+            leading.iter().map(|command| self.reply(command)).collect();
         self.expire();
         replies.extend(others.iter().map(|command| self.reply(command)));
         replies
@@ -147,14 +149,14 @@ impl StateMachine for Video {
 
     /// Open fragments may have lost parts, so their reservations become void. Positions stay
     /// gapless, because playlists count by them.
-    fn skip_numbers(&mut self, skip: Skip) {
+    fn skip_numbers(&mut self, skip: RecoverySkip) {
         self.objects.skip(skip);
         self.meta.reserved = self.reserve() + skip.numbers();
         self.meta.void = self.meta.reserved;
         self.notifications.skip(skip.numbers());
     }
 
-    fn cut(&mut self) -> (Delta, DeferredRows) {
+    fn take_delta_deferred(&mut self) -> (Delta, DeferredRows) {
         let mut delta = Delta::default();
         delta.puts.push(self.meta_row());
         self.blocks.take_delta(&mut delta);
@@ -166,7 +168,7 @@ impl StateMachine for Video {
         (delta, DeferredRows::default())
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<StateRow> {
         let mut rows = vec![self.meta_row()];
         self.blocks.rows(&mut rows);
         self.notifications.rows(&mut rows);
@@ -188,9 +190,9 @@ impl StateMachine for Video {
         ])
     }
 
-    fn next_rows(&self, cursor: &mut ScanCursor, max: usize) -> Vec<Row> {
-        let mut rows = cursor.take_whole(|| vec![self.meta_row()]);
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+    fn next_rows(&self, cursor: &mut ScanCursor, max: usize) -> Vec<StateRow> {
+        let mut rows = cursor.take_unnumbered(|| vec![self.meta_row()]);
+        let mut bytes = rows.iter().map(StateRow::approximate_bytes).sum();
         while bytes < max && !cursor.is_done() {
             let range = cursor.next..cursor.ends[cursor.table - 1];
             let (rows, bytes) = (&mut rows, &mut bytes);
@@ -220,19 +222,19 @@ impl StateMachine for Video {
         })
     }
 
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
-        self.notifications.first().map(|_| Wake::Outbox).into_iter().collect()
+    fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
+        self.notifications.first().map(|_| WorkerWake::Outbox).into_iter().collect()
     }
 
-    fn release(&mut self, stored: Vec<(u64, Stored)>, _front: u64) {
-        self.blocks.release(stored);
+    fn evict_payloads(&mut self, stored: Vec<(u64, StoredPayload)>, _front: u64) {
+        self.blocks.evict_payloads(stored);
     }
 
     fn stored_bytes(&self) -> u64 {
         self.blocks.bytes()
     }
 
-    fn tiered(&self) -> Option<&dyn Tiered> {
+    fn tiered(&self) -> Option<&dyn TieredMachine> {
         Some(self)
     }
 
@@ -249,7 +251,7 @@ impl StateMachine for Video {
             + tables as u64
     }
 
-    fn remembered(&self) -> WindowStats {
+    fn reply_cache_stats(&self) -> WindowStats {
         WindowStats::default()
     }
 }

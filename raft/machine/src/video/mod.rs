@@ -14,12 +14,14 @@
 use bytes::Bytes;
 use prost::Message as _;
 
-use crate::base::blocks::Blocks;
+use crate::base::blocks::BlockLog;
 use crate::base::outbox::Outbox;
-use crate::command::shard::Configure;
-use crate::command::video::{Close, Fragment, Notification, VideoCommand, VideoOp, VideoReply};
-use crate::tier::Objects;
-use crate::{Reply, tables};
+use crate::command::shard::ConfigureShard;
+use crate::command::video::{
+    CloseFragment, FragmentNotification, FragmentRow, VideoCommand, VideoOp, VideoReply,
+};
+use crate::tier::TierObjects;
+use crate::{MachineReply, tables};
 
 mod machine;
 mod pages;
@@ -27,8 +29,8 @@ mod read;
 mod resends;
 mod tier;
 
-use pages::Page;
-use resends::Receipt;
+use pages::IndexPageSummary;
+use resends::CloseReceipt;
 
 /// A fragment continues its predecessor if it starts this close to that one's end.
 const JITTER_MS_MAX: u64 = 500;
@@ -39,22 +41,22 @@ const NOTIFICATIONS_MAX: usize = 1_000;
 
 /// The replicated state of a video stream.
 #[derive(Default)]
-pub struct Video {
-    meta: Meta,
+pub struct VideoMachine {
+    meta: VideoMetaRecord,
     /// The local blocks: parts of fragments, and sealed pages of the index.
-    blocks: Blocks,
+    blocks: BlockLog,
     /// The older blocks, which have moved to a bucket (`tier.rs`).
-    objects: Objects,
-    pages: Outbox<Page, { tables::PAGES }>,
+    objects: TierObjects,
+    pages: Outbox<IndexPageSummary, { tables::PAGES }>,
     /// The index entries of the open page.
-    open: Outbox<Fragment, { tables::FRAGMENTS }>,
-    receipts: Outbox<Receipt, { tables::RECEIPTS }>,
-    notifications: Outbox<Notification>,
+    open: Outbox<FragmentRow, { tables::FRAGMENTS }>,
+    receipts: Outbox<CloseReceipt, { tables::RECEIPTS }>,
+    notifications: Outbox<FragmentNotification>,
 }
 
 /// The stream's settings and counters, which are saved as the meta row.
 #[derive(Clone, PartialEq, prost::Message)]
-struct Meta {
+struct VideoMetaRecord {
     #[prost(uint64, tag = "1")]
     now_ms: u64,
     /// The feature level. A new stream starts at the first level.
@@ -62,7 +64,7 @@ struct Meta {
     level: u32,
     /// The settings. Their expiry cutoff, `kept_since_ms`, only rises.
     #[prost(message, required, tag = "3")]
-    settings: Configure,
+    settings: ConfigureShard,
     /// The last reserved number.
     #[prost(uint64, tag = "4")]
     reserved: u64,
@@ -71,10 +73,10 @@ struct Meta {
     void: u64,
     /// The newest fragment, even if it has expired.
     #[prost(message, optional, tag = "6")]
-    last: Option<Fragment>,
+    last: Option<FragmentRow>,
     /// The open page's summary, once it has a part.
     #[prost(message, optional, tag = "7")]
-    page: Option<Page>,
+    page: Option<IndexPageSummary>,
     /// The total size of all stored parts.
     #[prost(uint64, tag = "8")]
     bytes: u64,
@@ -86,25 +88,25 @@ struct Meta {
     counts: Vec<u64>,
 }
 
-impl Video {
+impl VideoMachine {
     /// Returns the version of the current settings, or 0 before the first `Configure`.
     pub fn config_version(&self) -> u64 {
         self.meta.settings.version
     }
 
     /// Returns the notifications that wait to be published, by rising number.
-    pub fn notifications(&self) -> impl Iterator<Item = (u64, &Notification)> {
+    pub fn notifications(&self) -> impl Iterator<Item = (u64, &FragmentNotification)> {
         self.notifications.iter()
     }
 
     /// Returns the newest fragment, even if it has expired.
-    pub fn last(&self) -> Option<&Fragment> {
+    pub fn last(&self) -> Option<&FragmentRow> {
         self.meta.last.as_ref()
     }
 
-    fn reply(&mut self, command: &Bytes) -> Reply {
+    fn reply(&mut self, command: &Bytes) -> MachineReply {
         let Ok(VideoCommand { op: Some(op) }) = VideoCommand::decode(command.clone()) else {
-            return Reply::Unintelligible;
+            return MachineReply::Unintelligible;
         };
         let mut reply = VideoReply::default();
         match op {
@@ -117,7 +119,7 @@ impl Video {
                 }
                 reply.reserved = self.reserve();
             }
-            VideoOp::End(connection) => self.end(connection),
+            VideoOp::End(connection) => self.end_connection(connection),
             VideoOp::Notified(up_to) => {
                 while self.notifications.first().is_some_and(|(number, _)| number <= up_to) {
                     self.notifications.pop();
@@ -127,9 +129,9 @@ impl Video {
             VideoOp::Tier(tier) => self.tier(tier),
             VideoOp::Expire(()) => {}
             VideoOp::SetLevel(set) => self.meta.level = self.meta.level.max(set.to),
-            VideoOp::List(_) | VideoOp::Read(_) => return Reply::Unintelligible,
+            VideoOp::List(_) | VideoOp::Read(_) => return MachineReply::Unintelligible,
         }
-        Reply::of(reply)
+        MachineReply::of(reply)
     }
 
     /// Reserves a fragment number. The first one is derived from the time, so it exceeds those of a
@@ -144,7 +146,7 @@ impl Video {
 
     /// Makes a fragment visible, unless it is a retry or a resend. Returns `None` if its
     /// reservation or its first parts have expired.
-    fn close(&mut self, close: Close) -> Option<Receipt> {
+    fn close(&mut self, close: CloseFragment) -> Option<CloseReceipt> {
         let row = &close.fragment;
         if let Some(first) = self.receipt(row.reserved) {
             return Some(first.clone());
@@ -160,12 +162,12 @@ impl Video {
         if receipt.resumes.is_none() {
             receipt.number = self.store(close);
         }
-        self.remember(receipt.clone());
+        self.record_receipt(receipt.clone());
         Some(receipt)
     }
 
     /// Adds a fragment to the index, and returns its number.
-    fn store(&mut self, close: Close) -> u64 {
+    fn store(&mut self, close: CloseFragment) -> u64 {
         let mut row = close.fragment;
         let header = row.header.take().unwrap_or_default();
         row.blocks.push(self.push_part(row.reserved, &close.data));
@@ -175,7 +177,7 @@ impl Video {
             if row.number <= last.number {
                 row.number = self.reserve();
             }
-            place_after(&mut row, &last);
+            position_after(&mut row, &last);
         }
         if let Some(details) = close.notification {
             if self.notifications.iter().len() >= NOTIFICATIONS_MAX {
@@ -183,7 +185,7 @@ impl Video {
             }
             // A slice would keep the whole batch in memory.
             let (fragment, details) = (row.clone(), Bytes::copy_from_slice(&details));
-            self.notifications.push(Notification { fragment, details });
+            self.notifications.push(FragmentNotification { fragment, details });
         }
         self.push_row(row.clone(), &header);
         self.meta.last.insert(row).number
@@ -191,7 +193,7 @@ impl Video {
 }
 
 /// Derives a fragment's position and timeline from the previous fragment.
-fn place_after(row: &mut Fragment, last: &Fragment) {
+fn position_after(row: &mut FragmentRow, last: &FragmentRow) {
     let end = |start_ms: u64| start_ms.saturating_add(last.duration_ms);
     let tolerance_ms = if row.is_independent() { JITTER_MS_MAX } else { REORDERING_MS_MAX };
     let continues = row.header_id == last.header_id

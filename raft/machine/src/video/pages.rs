@@ -9,9 +9,9 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
-use super::Video;
-use crate::command::shard::Configure;
-use crate::command::video::{Fragment, Select};
+use super::VideoMachine;
+use crate::command::shard::ConfigureShard;
+use crate::command::video::{FragmentFilter, FragmentRow};
 
 /// A page is full at this many rows, because a query decodes all of them.
 const ROWS_MAX: usize = 256;
@@ -25,10 +25,10 @@ const EXPIRED_MAX: usize = 16;
 
 /// The summary of a page, which stays in memory.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct Page {
+pub(super) struct IndexPageSummary {
     /// The smallest selection that includes all rows of the page. It is absent if there are none.
     #[prost(message, optional, tag = "1")]
-    pub(super) bounds: Option<Select>,
+    pub(super) bounds: Option<FragmentFilter>,
     /// The block that holds the rows, once the page is sealed.
     #[prost(uint64, optional, tag = "2")]
     pub(super) block: Option<u64>,
@@ -45,19 +45,22 @@ pub(super) struct Page {
 
 /// The content of a sealed page's block.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct Sealed {
+pub(super) struct SealedIndexPage {
     #[prost(message, repeated, tag = "1")]
-    pub(super) rows: Vec<Fragment>,
+    pub(super) rows: Vec<FragmentRow>,
 }
 
-impl Video {
+impl VideoMachine {
     /// Stores a part, prefixed with its fragment's reserved number, and returns its block.
     pub(super) fn push_part(&mut self, reserved: u64, data: &[u8]) -> u64 {
         if self.meta.page.as_ref().is_some_and(|page| self.is_full(page)) {
             self.seal();
         }
         let oldest_ms = self.meta.now_ms;
-        let page = self.meta.page.get_or_insert(Page { oldest_ms, ..Page::default() });
+        let page = self
+            .meta
+            .page
+            .get_or_insert(IndexPageSummary { oldest_ms, ..IndexPageSummary::default() });
         page.newest_ms = self.meta.now_ms;
         page.bytes = page.bytes.saturating_add(data.len() as u64);
         self.meta.bytes += data.len() as u64;
@@ -66,17 +69,17 @@ impl Video {
 
     /// Adds a fragment to the open page. Its header is stored only if it differs from the previous
     /// one in the page.
-    pub(super) fn push_row(&mut self, mut row: Fragment, header: &[u8]) {
+    pub(super) fn push_row(&mut self, mut row: FragmentRow, header: &[u8]) {
         let previous = self.open.iter().rev().find_map(|(_, row)| row.header.as_deref());
         row.header = (previous != Some(header)).then(|| Bytes::copy_from_slice(header));
-        let (page, own) = (self.meta.page.get_or_insert_default(), Select::only(&row));
+        let (page, own) = (self.meta.page.get_or_insert_default(), FragmentFilter::only(&row));
         page.bounds = Some(page.bounds.unwrap_or(own).with(&own));
         self.meta.open_bytes += row.encoded_len() as u64;
         self.open.push(row);
     }
 
     /// Returns the summaries of all pages, oldest first.
-    pub(super) fn all_pages(&self) -> impl DoubleEndedIterator<Item = &Page> {
+    pub(super) fn all_pages(&self) -> impl DoubleEndedIterator<Item = &IndexPageSummary> {
         self.pages.iter().map(|(_, page)| page).chain(&self.meta.page)
     }
 
@@ -88,7 +91,7 @@ impl Video {
         Some((Millis(page_of(first)?.oldest_ms), Millis(page_of(end.checked_sub(1)?)?.newest_ms)))
     }
 
-    fn is_full(&self, page: &Page) -> bool {
+    fn is_full(&self, page: &IndexPageSummary) -> bool {
         let has_share = |used: u64, limit: u64| limit > 0 && used >= limit / SHARES;
         let settings = &self.meta.settings;
         self.open.iter().len() >= ROWS_MAX
@@ -100,13 +103,13 @@ impl Video {
     fn seal(&mut self) {
         let mut page = self.meta.page.take().unwrap_or_default();
         let rows = std::iter::from_fn(|| self.open.pop()).collect();
-        page.block = Some(self.blocks.push(&[&Sealed { rows }.encode_to_vec()]));
+        page.block = Some(self.blocks.push(&[&SealedIndexPage { rows }.encode_to_vec()]));
         self.pages.push(page);
         self.meta.open_bytes = 0;
     }
 
     /// Adopts newer settings. A longer retention does not revive expired fragments.
-    pub(super) fn configure(&mut self, mut settings: Configure) {
+    pub(super) fn configure(&mut self, mut settings: ConfigureShard) {
         if settings.version > self.meta.settings.version {
             let since_ms = settings.kept_since_ms.min(self.meta.now_ms);
             settings.kept_since_ms = since_ms.max(self.meta.settings.kept_since_ms);

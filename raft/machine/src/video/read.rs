@@ -10,25 +10,25 @@ use std::ops::Range;
 use prost::Message as _;
 use raft_types::Millis;
 
-use super::Video;
-use super::pages::Sealed;
+use super::VideoMachine;
+use super::pages::SealedIndexPage;
 use crate::FromFiles;
-use crate::base::blocks::Block;
-use crate::command::video::{Fragment, List, Select, VideoOp, VideoReply};
+use crate::base::blocks::BlockHandle;
+use crate::command::video::{FragmentFilter, FragmentRow, ListFragments, VideoOp, VideoReply};
 use crate::tier::RemoteRead;
 
 /// An answer that may still need a block.
 #[derive(Clone)]
-enum Found {
+enum PendingVideoReply {
     Ready(VideoReply),
-    Page(Block, Listing),
-    Part { block: Block, reserved: u64 },
+    Page(BlockHandle, PageFilter),
+    Part { block: BlockHandle, reserved: u64 },
 }
 
 /// The filter to apply to a page's rows, once the page has been read.
 #[derive(Clone)]
-struct Listing {
-    list: List,
+struct PageFilter {
+    list: ListFragments,
     /// A fragment with a part before this block has expired.
     first_block: u64,
     /// A fragment with a part in one of these ranges is lost.
@@ -36,7 +36,7 @@ struct Listing {
     resume: Option<u64>,
 }
 
-impl Video {
+impl VideoMachine {
     /// Answers a `List` or a `Read`. Returns `None` for other operations.
     pub fn query(
         &self,
@@ -47,14 +47,14 @@ impl Video {
             VideoOp::List(list) => self.list(*list, now),
             VideoOp::Read(part) => {
                 let reserved = part.reserved;
-                self.block(part.block).map(|block| Found::Part { block, reserved })
+                self.block(part.block).map(|block| PendingVideoReply::Part { block, reserved })
             }
             _ => return None,
         };
-        Some(found.unwrap_or(Found::Ready(VideoReply::default())))
+        Some(found.unwrap_or(PendingVideoReply::Ready(VideoReply::default())))
     }
 
-    fn list(&self, mut list: List, now: Millis) -> Option<Found> {
+    fn list(&self, mut list: ListFragments, now: Millis) -> Option<PendingVideoReply> {
         list.select = list.select.server_ms(self.kept_since_ms(now)..);
         let pages = self.all_pages().filter_map(|page| Some((page.block, page.bounds.as_ref()?)));
         let lost = self.objects.lost();
@@ -66,20 +66,20 @@ impl Video {
             true => (pages.next_back()?, pages.next_back().map(|(_, next)| next.positions.max)),
         };
         let first_block = self.block_numbers().start;
-        let listing = Listing { list, first_block, lost, resume };
+        let listing = PageFilter { list, first_block, lost, resume };
         Some(match block {
-            Some(block) => Found::Page(self.block(block)?, listing),
-            None => Found::Ready(listing.of(self.open.iter().map(|(_, row)| row))),
+            Some(block) => PendingVideoReply::Page(self.block(block)?, listing),
+            None => PendingVideoReply::Ready(listing.of(self.open.iter().map(|(_, row)| row))),
         })
     }
 }
 
-impl Listing {
-    fn of<'a>(&self, page: impl Iterator<Item = &'a Fragment>) -> VideoReply {
+impl PageFilter {
+    fn of<'a>(&self, page: impl Iterator<Item = &'a FragmentRow>) -> VideoReply {
         let (mut header, mut wanted) = (None, Vec::new());
         for row in page {
             header = row.header.as_ref().or(header);
-            if self.list.select.overlaps(&Select::only(row))
+            if self.list.select.overlaps(&FragmentFilter::only(row))
                 && row.blocks.iter().all(|block| *block >= self.first_block)
                 && !row.blocks.iter().any(|block| is_among(&self.lost, *block))
             {
@@ -91,7 +91,7 @@ impl Listing {
         }
         wanted.truncate(usize::try_from(self.list.limit).unwrap_or(usize::MAX));
         let first = wanted.first().filter(|_| self.list.wants_header);
-        let rows = wanted.iter().map(|&(row, _)| Fragment { header: None, ..row.clone() });
+        let rows = wanted.iter().map(|&(row, _)| FragmentRow { header: None, ..row.clone() });
         VideoReply {
             data: first.and_then(|(_, header)| header.cloned()),
             fragments: rows.collect(),
@@ -107,29 +107,33 @@ fn is_among(ranges: &[Range<u64>], number: u64) -> bool {
     ranges.get(next).is_some_and(|range| range.start <= number)
 }
 
-impl FromFiles for Found {
+impl FromFiles for PendingVideoReply {
     type Output = VideoReply;
 
-    fn has_all(&self) -> bool {
+    fn has_all_data(&self) -> bool {
         match self {
-            Found::Ready(_) => true,
-            Found::Page(block, _) | Found::Part { block, .. } => block.is_in_memory(),
+            PendingVideoReply::Ready(_) => true,
+            PendingVideoReply::Page(block, _) | PendingVideoReply::Part { block, .. } => {
+                block.is_in_memory()
+            }
         }
     }
 
     fn remote(&mut self) -> Option<&mut RemoteRead> {
         match self {
-            Found::Page(Block::Remote(remote), _)
-            | Found::Part { block: Block::Remote(remote), .. } => Some(remote),
+            PendingVideoReply::Page(BlockHandle::Remote(remote), _)
+            | PendingVideoReply::Part { block: BlockHandle::Remote(remote), .. } => Some(remote),
             _ => None,
         }
     }
 
     fn read(self) -> io::Result<VideoReply> {
         Ok(match self {
-            Found::Ready(reply) => reply,
-            Found::Page(block, listing) => listing.of(Sealed::decode(block.read()?)?.rows.iter()),
-            Found::Part { block, reserved } => {
+            PendingVideoReply::Ready(reply) => reply,
+            PendingVideoReply::Page(block, listing) => {
+                listing.of(SealedIndexPage::decode(block.read()?)?.rows.iter())
+            }
+            PendingVideoReply::Part { block, reserved } => {
                 // After a recovery, the block may belong to another fragment.
                 let block = block.read()?;
                 let data = block.strip_prefix(&reserved.to_le_bytes());

@@ -10,10 +10,10 @@
 
 use std::collections::BTreeSet;
 
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::Video;
-use crate::command::video::Close;
+use super::VideoMachine;
+use crate::command::video::CloseFragment;
 
 /// The most receipts kept.
 const RECEIPTS_MAX: usize = 512;
@@ -24,7 +24,7 @@ const SKEW_MS_MAX: u64 = 1_000;
 
 /// The outcome of a recent `Close`.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct Receipt {
+pub(super) struct CloseReceipt {
     #[prost(uint64, tag = "1")]
     reserved: u64,
     /// The stored fragment's number.
@@ -50,23 +50,23 @@ pub(super) struct Receipt {
     producer_ms: u64,
 }
 
-impl Receipt {
+impl CloseReceipt {
     /// Returns whether this receipt's connection ended cleanly before `other`'s began. The times
     /// are compared too, because a partitioned node gets its connection number late.
-    fn ended_before(&self, other: &Close) -> bool {
+    fn ended_before(&self, other: &CloseFragment) -> bool {
         self.ended.is_some_and(|ended| ended < other.connection)
             && self.ended_ms.saturating_sub(SKEW_MS_MAX) <= other.connected_ms
     }
 }
 
-impl Video {
+impl VideoMachine {
     /// Finds the receipt of an earlier attempt with this reserved number.
-    pub(super) fn receipt(&self, reserved: u64) -> Option<&Receipt> {
+    pub(super) fn receipt(&self, reserved: u64) -> Option<&CloseReceipt> {
         self.newest_receipts().find(|receipt| receipt.reserved == reserved)
     }
 
     /// Builds the receipt for a first attempt. It has a number only if the fragment is a resend.
-    pub(super) fn new_receipt(&self, close: &Close) -> Receipt {
+    pub(super) fn new_receipt(&self, close: &CloseFragment) -> CloseReceipt {
         let since_ms = self.meta.now_ms.saturating_sub(RESEND_MS_MAX);
         let earlier = self.newest_receipts().find(|earlier| {
             earlier.digest == close.digest
@@ -74,9 +74,9 @@ impl Video {
                 && (earlier.producer_ms == close.fragment.producer_ms
                     || !earlier.ended_before(close))
                 && earlier.server_ms >= since_ms.max(self.meta.settings.kept_since_ms)
-                && !planted(Bug::FragmentStoredTwice)
+                && !planted(PlantedBug::FragmentStoredTwice)
         });
-        Receipt {
+        CloseReceipt {
             reserved: close.fragment.reserved,
             number: earlier.map_or(0, |earlier| earlier.number),
             server_ms: earlier.map_or(close.fragment.server_ms, |earlier| earlier.server_ms),
@@ -90,7 +90,7 @@ impl Video {
     }
 
     /// Keeps a receipt. A retry whose receipt was evicted is rejected, not stored again.
-    pub(super) fn remember(&mut self, receipt: Receipt) {
+    pub(super) fn record_receipt(&mut self, receipt: CloseReceipt) {
         self.receipts.push(receipt);
         if self.receipts.iter().len() > RECEIPTS_MAX
             && let Some(evicted) = self.receipts.pop()
@@ -101,7 +101,7 @@ impl Video {
 
     /// Records a connection's clean end. That also ends older connections whose fragments it
     /// resent.
-    pub(super) fn end(&mut self, connection: u64) {
+    pub(super) fn end_connection(&mut self, connection: u64) {
         let mut connections = BTreeSet::from([connection]);
         for receipt in self.newest_receipts() {
             if connections.contains(&receipt.connection) {
@@ -120,7 +120,7 @@ impl Video {
         }
     }
 
-    fn newest_receipts(&self) -> impl Iterator<Item = &Receipt> {
+    fn newest_receipts(&self) -> impl Iterator<Item = &CloseReceipt> {
         self.receipts.iter().rev().map(|(_, receipt)| receipt)
     }
 }

@@ -6,34 +6,34 @@
 
 use std::ops::Range;
 
-use super::Video;
-use crate::base::blocks::Block;
-use crate::base::payload::Payload;
-use crate::command::tier::{Extent, Tier};
-use crate::tier::{Limits, Objects, Tiered};
+use super::VideoMachine;
+use crate::base::blocks::BlockHandle;
+use crate::base::payload::MessagePayload;
+use crate::command::tier::{TierBlocks, TierExtent};
+use crate::tier::{TierObjects, TierReadLimits, TieredMachine};
 
-impl Tiered for Video {
-    fn objects(&self) -> &Objects {
+impl TieredMachine for VideoMachine {
+    fn objects(&self) -> &TierObjects {
         &self.objects
     }
 
     /// A stream with a size limit is only a short buffer, and stays local.
-    fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_> {
+    fn candidates(&self) -> Box<dyn Iterator<Item = (TierExtent, MessagePayload)> + '_> {
         let numbers = self.blocks.numbers();
         let pages = self.all_pages().rev().take_while(|_| self.meta.settings.bytes_max == 0);
         let pages = pages.take_while(|page| page.block.is_none_or(|last| last >= numbers.start));
         let mut pages: Vec<_> = pages.collect();
         Box::new(numbers.map_while(move |number| {
             pages.pop_if(|page| page.block.is_some_and(|last| last < number));
-            let extent = Extent::of_one(number, pages.last()?.newest_ms);
+            let extent = TierExtent::of_one(number, pages.last()?.newest_ms);
             Some((extent, self.blocks.get(number)?))
         }))
     }
 }
 
-impl Video {
-    pub(super) fn tier(&mut self, tier: Tier) {
-        let local = self.blocks.numbers().map(|number| Extent::of_one(number, 0));
+impl VideoMachine {
+    pub(super) fn tier(&mut self, tier: TierBlocks) {
+        let local = self.blocks.numbers().map(|number| TierExtent::of_one(number, 0));
         let count = self.objects.commit(tier, local) as u64;
         self.blocks.drop_before(self.blocks.numbers().start + count);
     }
@@ -45,13 +45,13 @@ impl Video {
     }
 
     /// Finds a block, unless it has expired or is lost.
-    pub(super) fn block(&self, number: u64) -> Option<Block> {
-        let limits = Limits {
+    pub(super) fn block(&self, number: u64) -> Option<BlockHandle> {
+        let limits = TierReadLimits {
             from: Some(number).filter(|number| self.block_numbers().contains(number))?,
-            ..Limits::default()
+            ..TierReadLimits::default()
         };
-        let local = self.blocks.get(number).map(Block::Local);
+        let local = self.blocks.get(number).map(BlockHandle::Local);
         let remote = || self.objects.read(limits).filter(|read| read.object_first() <= number);
-        local.or_else(|| remote().map(Block::Remote))
+        local.or_else(|| remote().map(BlockHandle::Remote))
     }
 }

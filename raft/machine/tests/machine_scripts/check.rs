@@ -8,28 +8,28 @@ use std::fs;
 use std::path::Path;
 
 /// Executes a script's input lines against one kind of machine.
-pub(crate) trait Interpreter {
+pub(crate) trait ScriptInterpreter {
     /// Executes one input line, and returns its lines of output.
-    fn obey(&mut self, line: &str) -> Vec<String>;
+    fn execute(&mut self, line: &str) -> Vec<String>;
 }
 
 /// Checks every script in a directory below `testscripts/`, each with a new interpreter.
-pub(crate) fn directory<I: Interpreter>(name: &str, interpreter: impl Fn() -> I) {
+pub(crate) fn directory<I: ScriptInterpreter>(name: &str, interpreter: impl Fn() -> I) {
     // Cargo runs tests in their package's directory.
     let directory = Path::new("testscripts").join(name);
     let entries = fs::read_dir(&directory).expect("the directory of stories can be read");
     let mut paths: Vec<_> = entries.map(|entry| entry.expect("an entry").path()).collect();
     paths.sort();
     assert!(!paths.is_empty(), "no stories in {}", directory.display());
-    let wrong: Vec<String> =
+    let failures: Vec<String> =
         paths.iter().filter_map(|path| check(path, &mut interpreter()).err()).collect();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Checks one script, or rewrites its outputs.
-fn check(path: &Path, interpreter: &mut impl Interpreter) -> Result<(), String> {
+fn check(path: &Path, interpreter: &mut impl ScriptInterpreter) -> Result<(), String> {
     let expected = fs::read_to_string(path).expect("the story can be read");
-    let actual = retell(&expected, interpreter);
+    let actual = rerun(&expected, interpreter);
     assert!(actual.contains("> "), "{} has no input", path.display());
     if actual == expected {
         return Ok(());
@@ -42,20 +42,20 @@ fn check(path: &Path, interpreter: &mut impl Interpreter) -> Result<(), String> 
 }
 
 /// Returns the script's text with the interpreter's actual outputs.
-fn retell(story: &str, interpreter: &mut impl Interpreter) -> String {
-    let mut retold = String::new();
-    for line in story.lines() {
+fn rerun(script: &str, interpreter: &mut impl ScriptInterpreter) -> String {
+    let mut text = String::new();
+    for line in script.lines() {
         let input = line.strip_prefix("> ");
         if input.is_some() || line.is_empty() || line.starts_with("# ") {
-            retold.push_str(line);
-            retold.push('\n');
+            text.push_str(line);
+            text.push('\n');
         }
-        for output in input.map(|input| interpreter.obey(input)).unwrap_or_default() {
-            retold.push_str(&output);
-            retold.push('\n');
+        for output in input.map(|input| interpreter.execute(input)).unwrap_or_default() {
+            text.push_str(&output);
+            text.push('\n');
         }
     }
-    retold
+    text
 }
 
 /// The first lines that differ, with the lines before them.

@@ -10,27 +10,27 @@
 
 mod catalog;
 mod check;
+mod line;
 mod queue;
 mod shard;
 mod video;
-mod words;
 
 #[test]
-fn queue_stories() {
-    check::directory("queue", queue::Script::new);
+fn queue_scripts() {
+    check::directory("queue", queue::QueueScript::new);
 }
 
 #[test]
-fn shard_stories() {
-    check::directory("shard", shard::Script::new);
+fn shard_scripts() {
+    check::directory("shard", shard::ShardScript::new);
 }
 
 #[test]
-fn video_stories() {
-    check::directory("video", video::Script::new);
+fn video_scripts() {
+    check::directory("video", video::VideoScript::new);
 }
 
 #[test]
-fn catalog_stories() {
-    check::directory("catalog", catalog::Script::new);
+fn catalog_scripts() {
+    check::directory("catalog", catalog::CatalogScript::new);
 }

@@ -16,43 +16,44 @@
 
 use bytes::Bytes;
 use prost::Message;
-use raft_machine::command::producer::Produce;
+use raft_machine::command::producer::ProduceRecords;
 use raft_machine::command::shard::{
-    CloseShard, Configure, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry,
-    ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply, Span,
+    CloseShard, ConfigureShard, ExpireRecords, PlacedRecords, PutRecords, ReadRecords,
+    RecallRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply,
+    ShardSpan,
 };
 use raft_machine::shard::Shard;
 use raft_machine::{FromFiles, Machine, MachineKind};
 use raft_types::Millis;
 
-use crate::check::Interpreter;
-use crate::words::{Line, apply, reload, span};
+use crate::check::ScriptInterpreter;
+use crate::line::{ScriptLine, apply, reload, span};
 
-pub(crate) struct Script {
+pub(crate) struct ShardScript {
     machine: Machine,
     now: u64,
 }
 
-impl Script {
-    pub(crate) fn new() -> Script {
-        Script { machine: Machine::new(MachineKind::Shard), now: 0 }
+impl ShardScript {
+    pub(crate) fn new() -> ShardScript {
+        ShardScript { machine: Machine::new(MachineKind::Shard), now: 0 }
     }
 
     fn shard(&self) -> &Shard {
         self.machine.as_shard().expect("it was made as a shard")
     }
 
-    fn read(&self, line: &Line) -> Vec<String> {
-        let question = ReadRecords {
+    fn read(&self, line: &ScriptLine) -> Vec<String> {
+        let request = ReadRecords {
             from: line.number("from").unwrap_or(0),
             since_ms: line.value("since").map_or(0, span),
             records_max: line.number("max").map_or(9, |max| max as u32),
             bytes_max: u64::MAX,
             ..ReadRecords::default()
         };
-        let found = self.shard().read(&question, Millis(self.now)).read();
+        let found = self.shard().read(&request, Millis(self.now)).read();
         let found = found.expect("all records are in memory");
-        let mut told: Vec<String> = found
+        let mut output: Vec<String> = found
             .records
             .iter()
             .map(|record| {
@@ -61,33 +62,33 @@ impl Script {
                 format!("#{} {data:?} at {}", record.index, record.arrived_ms)
             })
             .collect();
-        told.push(match found.next_arrived_ms {
+        output.push(match found.next_arrived_ms {
             0 => format!("next {}, the end", found.next),
             arrived => format!("next {}, which arrived at {arrived}", found.next),
         });
-        told
+        output
     }
 }
 
-impl Interpreter for Script {
-    fn obey(&mut self, line: &str) -> Vec<String> {
-        let line = Line::parse(line, &mut self.now);
+impl ScriptInterpreter for ShardScript {
+    fn execute(&mut self, line: &str) -> Vec<String> {
+        let line = ScriptLine::parse(line, &mut self.now);
         let op = match line.verb {
             "read" => return self.read(&line),
-            "span" => return vec![tell_span(&self.shard().span(Millis(self.now)))],
+            "span" => return vec![format_span(&self.shard().span(Millis(self.now)))],
             "restart" => {
                 self.machine = reload(&self.machine);
                 return Vec::new();
             }
-            "configure" => ShardOp::Configure(Configure {
+            "configure" => ShardOp::Configure(ConfigureShard {
                 version: line.number("version").expect("a version"),
                 retention_ms: line.value("retention").map_or(0, span),
                 records_per_second: line.number("records").unwrap_or(0) as u32,
                 bytes_per_second: line.number("bytes").unwrap_or(0),
-                ..Configure::default()
+                ..ConfigureShard::default()
             }),
             "put" => ShardOp::Put(PutRecords { entries: entries(&line) }),
-            "produce" => ShardOp::Produce(Produce {
+            "produce" => ShardOp::Produce(ProduceRecords {
                 producer: format!("{:016}", line.number("producer").expect("an id")).into(),
                 sequence: line.number("sequence").expect("a sequence number"),
                 digest: line.number("digest").unwrap_or(0),
@@ -97,13 +98,13 @@ impl Interpreter for Script {
             }),
             "crowd" => {
                 for id in 0..line.number("producers").expect("a count") {
-                    self.obey(&format!("produce x producer={id} sequence=1"));
+                    self.execute(&format!("produce x producer={id} sequence=1"));
                 }
                 return Vec::new();
             }
-            "recall" => ShardOp::Recall(Recall {}),
+            "recall" => ShardOp::Recall(RecallRecords {}),
             "close" => ShardOp::Close(CloseShard {}),
-            "expire" => ShardOp::Expire(Expire {}),
+            "expire" => ShardOp::Expire(ExpireRecords {}),
             other => panic!("no verb `{other}`"),
         };
         let command = ShardCommand { invocation: line.invocation(), op: Some(op) };
@@ -111,20 +112,24 @@ impl Interpreter for Script {
         let answer = reply.message::<ShardReply>();
         vec![match answer.and_then(|reply| reply.answer.as_ref()) {
             Some(ShardAnswer::Done(_)) => "ok".to_owned(),
-            Some(ShardAnswer::Placed(placed)) => tell_placed(placed),
+            Some(ShardAnswer::Placed(placed)) => format_placed(placed),
             Some(ShardAnswer::Produced(call)) => {
-                return call.attempts.iter().map(|attempt| tell_placed(&attempt.into())).collect();
+                return call
+                    .attempts
+                    .iter()
+                    .map(|attempt| format_placed(&attempt.into()))
+                    .collect();
             }
-            Some(ShardAnswer::Rejected(why)) => {
-                format!("rejected: {:?}", ShardRejection::try_from(*why).expect("a reason"))
+            Some(ShardAnswer::Rejected(reason)) => {
+                format!("rejected: {:?}", ShardRejection::try_from(*reason).expect("a reason"))
             }
-            Some(ShardAnswer::Span(span)) => tell_span(span),
+            Some(ShardAnswer::Span(span)) => format_span(span),
             _ => format!("{reply:?}"),
         }]
     }
 }
 
-fn entries(line: &Line) -> Vec<RecordEntry> {
+fn entries(line: &ScriptLine) -> Vec<RecordEntry> {
     let words = line.words().iter().filter(|word| !word.contains('='));
     let entries = words.zip(0..).map(|(word, number)| RecordEntry {
         number,
@@ -134,17 +139,17 @@ fn entries(line: &Line) -> Vec<RecordEntry> {
     entries.collect()
 }
 
-fn tell_placed(placed: &Placed) -> String {
-    let places = placed.numbers.iter().zip(placed.first..);
-    let places: Vec<String> =
-        places.map(|(number, index)| format!("entry {number} is #{index}")).collect();
-    match places.is_empty() {
+fn format_placed(placed: &PlacedRecords) -> String {
+    let positions = placed.numbers.iter().zip(placed.first..);
+    let positions: Vec<String> =
+        positions.map(|(number, index)| format!("entry {number} is #{index}")).collect();
+    match positions.is_empty() {
         true => "nothing was put".to_owned(),
-        false => format!("at {}: {}", placed.arrived_ms, places.join(", ")),
+        false => format!("at {}: {}", placed.arrived_ms, positions.join(", ")),
     }
 }
 
-fn tell_span(span: &Span) -> String {
+fn format_span(span: &ShardSpan) -> String {
     let closed = if span.is_closed { ", closed" } else { "" };
     format!("from {} to before {}{closed}", span.first, span.end)
 }

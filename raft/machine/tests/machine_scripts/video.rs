@@ -21,18 +21,19 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use raft_machine::command::shard::Configure;
+use raft_machine::command::shard::ConfigureShard;
 use raft_machine::command::video::{
-    Append, Close, Fragment, List, ReadPart, Select, VideoCommand, VideoOp, VideoReply,
+    AppendPart, CloseFragment, FragmentFilter, FragmentRow, ListFragments, ReadPart, VideoCommand,
+    VideoOp, VideoReply,
 };
-use raft_machine::video::Video;
-use raft_machine::{FromFiles, Machine, MachineKind, Row, Skip};
+use raft_machine::video::VideoMachine;
+use raft_machine::{FromFiles, Machine, MachineKind, RecoverySkip, StateRow};
 use raft_types::Millis;
 
-use crate::check::Interpreter;
-use crate::words::{Line, apply, reload, span};
+use crate::check::ScriptInterpreter;
+use crate::line::{ScriptLine, apply, reload, span};
 
-pub(crate) struct Script {
+pub(crate) struct VideoScript {
     machine: Machine,
     now: u64,
     connections: BTreeMap<String, Connection>,
@@ -43,13 +44,13 @@ pub(crate) struct Script {
 #[derive(Default)]
 struct Connection {
     reserved: Option<u64>,
-    open: Close,
+    open: CloseFragment,
     last: Option<VideoOp>,
 }
 
-impl Script {
-    pub(crate) fn new() -> Script {
-        Script {
+impl VideoScript {
+    pub(crate) fn new() -> VideoScript {
+        VideoScript {
             machine: Machine::new(MachineKind::Video),
             now: 0,
             connections: BTreeMap::new(),
@@ -57,7 +58,7 @@ impl Script {
         }
     }
 
-    fn video(&self) -> &Video {
+    fn video(&self) -> &VideoMachine {
         self.machine.as_video().expect("it was made as a video stream")
     }
 
@@ -75,67 +76,82 @@ impl Script {
         String::from_utf8_lossy(&self.query(op).data.expect("stored bytes")).into_owned()
     }
 
-    fn list(&self, line: &Line) -> Vec<String> {
+    fn list(&self, line: &ScriptLine) -> Vec<String> {
         let times = line.value("time").map_or(0..=u64::MAX, |time| span(time)..=span(time));
-        let list = List {
-            select: Select::ALL.numbers(line.number("after").unwrap_or(0) + 1..).producer_ms(times),
+        let list = ListFragments {
+            select: FragmentFilter::ALL
+                .numbers(line.number("after").unwrap_or(0) + 1..)
+                .producer_ms(times),
             limit: line.number("max").unwrap_or(9),
             is_reverse: line.value("order").is_some(),
             wants_header: true,
         };
-        let tell = |row: &Fragment| {
-            let Fragment { position, number, reserved, server_ms, breaks, .. } = *row;
+        let format_row = |row: &FragmentRow| {
+            let FragmentRow { position, number, reserved, server_ms, breaks, .. } = *row;
             if line.verb == "timeline" {
                 return format!(
                     "at {}, after {}, breaks {breaks}",
                     row.timeline_ms, row.elapsed_ms
                 );
             }
-            let select = Select::ALL.numbers(number..=number);
-            let header = self.text(&VideoOp::List(List { select, ..list }));
+            let select = FragmentFilter::ALL.numbers(number..=number);
+            let header = self.text(&VideoOp::List(ListFragments { select, ..list }));
             let part = |&block| self.text(&VideoOp::Read(ReadPart { reserved, block }));
             let parts: Vec<String> = row.blocks.iter().map(part).collect();
             format!("{position}: #{number} at {server_ms}, {header} {}", parts.join("+"))
         };
         let page = self.query(&VideoOp::List(list));
         let resume = page.resume.map(|position| format!("resume at {position}"));
-        page.fragments.iter().map(tell).chain(resume).collect()
+        page.fragments.iter().map(format_row).chain(resume).collect()
     }
 
-    fn write(&mut self, verb: &str, line: &Line, own: &mut Connection) -> Option<String> {
+    fn write(
+        &mut self,
+        verb: &str,
+        line: &ScriptLine,
+        connection: &mut Connection,
+    ) -> Option<String> {
         let bytes = |text: &str| Bytes::from(text.to_owned());
         let data = bytes(line.words().get(1).unwrap_or(&""));
-        own.open.digest.extend(&data);
+        connection.open.digest.extend(&data);
         let op = match verb {
             "begin" => {
-                let reserved = own.reserved.take();
+                let reserved = connection.reserved.take();
                 let reserved = reserved.unwrap_or_else(|| self.apply(VideoOp::Begin(())).reserved);
-                if own.open.connection == 0 {
-                    own.open.connection = reserved;
-                    own.open.connected_ms = line.value("since").map_or(self.now, span);
+                if connection.open.connection == 0 {
+                    connection.open.connection = reserved;
+                    connection.open.connected_ms = line.value("since").map_or(self.now, span);
                 }
-                own.open.fragment =
-                    Fragment { reserved, server_ms: self.now, ..Fragment::default() };
-                own.open.digest.clear();
+                connection.open.fragment =
+                    FragmentRow { reserved, server_ms: self.now, ..FragmentRow::default() };
+                connection.open.digest.clear();
                 return Some(format!("reserved #{reserved}"));
             }
-            "put" => return self.write("begin", line, own).and(self.write("close", line, own)),
-            "append" => VideoOp::Append(Append { reserved: own.open.fragment.reserved, data }),
+            "put" => {
+                return self
+                    .write("begin", line, connection)
+                    .and(self.write("close", line, connection));
+            }
+            "append" => {
+                VideoOp::Append(AppendPart { reserved: connection.open.fragment.reserved, data })
+            }
             "close" => {
-                let (row, header) = (&mut own.open.fragment, line.value("header").unwrap_or("h"));
+                let (row, header) =
+                    (&mut connection.open.fragment, line.value("header").unwrap_or("h"));
                 (row.header, row.header_id) = (Some(bytes(header)), header.as_bytes()[0].into());
                 (row.producer_ms, row.duration_ms) = (line.value("time").map_or(0, span), 1_000);
-                (own.open.data, own.open.notification) = (data, line.value("notify").map(bytes));
-                VideoOp::Close(Box::new(own.open.clone()))
+                (connection.open.data, connection.open.notification) =
+                    (data, line.value("notify").map(bytes));
+                VideoOp::Close(Box::new(connection.open.clone()))
             }
-            "retry" => own.last.clone().expect("an earlier command"),
-            "end" => VideoOp::End(own.open.connection),
+            "retry" => connection.last.clone().expect("an earlier command"),
+            "end" => VideoOp::End(connection.open.connection),
             other => panic!("no verb `{other}`"),
         };
-        let reply = self.apply(own.last.insert(op).clone());
-        own.open.fragment.blocks.extend((verb == "append").then_some(reply.block));
-        own.reserved = Some(reply.reserved).filter(|reserved| *reserved > 0);
-        own.reserved.map(|_| match reply.number {
+        let reply = self.apply(connection.last.insert(op).clone());
+        connection.open.fragment.blocks.extend((verb == "append").then_some(reply.block));
+        connection.reserved = Some(reply.reserved).filter(|reserved| *reserved > 0);
+        connection.reserved.map(|_| match reply.number {
             Some(number) if reply.is_resend => format!("resend of #{number}"),
             Some(number) => format!("stored #{number}"),
             None => "rejected".to_owned(),
@@ -143,14 +159,14 @@ impl Script {
     }
 
     fn step(&mut self, line: &str) -> Vec<String> {
-        let line = Line::parse(line, &mut self.now);
+        let line = ScriptLine::parse(line, &mut self.now);
         match line.verb {
             "list" | "timeline" => return self.list(&line),
-            "configure" => drop(self.apply(VideoOp::Configure(Configure {
+            "configure" => drop(self.apply(VideoOp::Configure(ConfigureShard {
                 version: line.number("version").expect("a version"),
                 retention_ms: line.value("retention").map_or(0, span),
                 bytes_max: line.number("bytes").unwrap_or(0),
-                ..Configure::default()
+                ..ConfigureShard::default()
             }))),
             "fill" => {
                 for n in 0..line.number("count").expect("a count") {
@@ -175,25 +191,25 @@ impl Script {
                 }];
             }
             "recover" => {
-                let skip = Skip::between(0, 1);
+                let skip = RecoverySkip::between(0, 1);
                 self.machine.skip_numbers(skip.expect("one epoch"));
             }
             verb => {
                 let name = line.words()[0];
-                let mut own = self.connections.remove(name).unwrap_or_default();
-                let told = self.write(verb, &line, &mut own);
-                self.connections.insert(name.to_owned(), own);
-                return Vec::from_iter(told);
+                let mut connection = self.connections.remove(name).unwrap_or_default();
+                let output = self.write(verb, &line, &mut connection);
+                self.connections.insert(name.to_owned(), connection);
+                return Vec::from_iter(output);
             }
         }
         Vec::new()
     }
 }
 
-impl Interpreter for Script {
-    fn obey(&mut self, line: &str) -> Vec<String> {
-        let told = self.step(line);
-        let encode = |row: Row| (row.key, row.value.encode());
+impl ScriptInterpreter for VideoScript {
+    fn execute(&mut self, line: &str) -> Vec<String> {
+        let output = self.step(line);
+        let encode = |row: StateRow| (row.key, row.value.encode());
         let delta = self.machine.take_delta();
         self.saved.retain(|key, _| !delta.deletes.contains(key));
         self.saved.extend(delta.puts.into_iter().map(encode));
@@ -206,13 +222,13 @@ impl Interpreter for Script {
         let scanned = Machine::load(MachineKind::Video, scanned);
         assert_eq!(scanned.expect("a scan can be loaded").digest(), self.machine.digest());
         self.machine = reload(&self.machine);
-        told
+        output
     }
 }
 
 #[test]
 fn the_index_and_the_outbox_stay_small_and_a_page_has_a_header_once() {
-    let mut script = Script::new();
+    let mut script = VideoScript::new();
     let header = "h".repeat(4_000);
     for n in 0..5_120 {
         script.step(&format!("put A f{n} header={header} notify=x"));

@@ -11,7 +11,7 @@ use openraft::OptionalSend;
 use openraft::raft::AppendEntriesRequest;
 use parking_lot::Mutex;
 
-use super::follower_leases::{FollowerLeases, Urgency};
+use super::follower_leases::{AppendUrgency, FollowerLeases};
 use crate::group::types::{LogId, TypeConfig};
 use crate::types::NodeId;
 
@@ -38,23 +38,26 @@ impl UnsentCommit {
 impl FollowerLeases {
     /// Pairs each request to a follower with its urgency, and delays those that carry only a commit
     /// index. Such a request is dropped if another follows soon.
-    pub(super) fn in_time<'s>(
+    pub(super) fn with_urgency<'s>(
         &'s self,
         follower: NodeId,
         requests: impl Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 's,
-    ) -> impl Stream<Item = (AppendEntriesRequest<TypeConfig>, Urgency)> + OptionalSend + 's {
+    ) -> impl Stream<Item = (AppendEntriesRequest<TypeConfig>, AppendUrgency)> + OptionalSend + 's
+    {
         futures::stream::unfold(requests.fuse(), move |mut requests| async move {
             let mut request = requests.next().await?;
             let urgency = loop {
                 let urgency = self.urgency(follower, &request);
-                if urgency != Urgency::Deferrable {
+                if urgency != AppendUrgency::Deferrable {
                     break urgency;
                 }
                 match tokio::time::timeout(COMMIT_DELAY_MAX, requests.next()).await {
                     Ok(Some(next)) => request = next,
                     // Each heartbeat has its own stream. The replication stream brings the commit
                     // index.
-                    Ok(None) if self.has_previous(follower, &request) => break Urgency::Redundant,
+                    Ok(None) if self.has_previous(follower, &request) => {
+                        break AppendUrgency::Redundant;
+                    }
                     Ok(None) | Err(_) => break self.urgency(follower, &request),
                 }
             };
@@ -65,7 +68,7 @@ impl FollowerLeases {
     /// Whether the follower has acknowledged the entry that precedes those of `request`.
     fn has_previous(&self, follower: NodeId, request: &AppendEntriesRequest<TypeConfig>) -> bool {
         let term = request.vote.leader_id.term;
-        let has = |previous: LogId| self.acks.has(term, follower, previous.index);
+        let has = |previous: LogId| self.acks.has_acknowledged(term, follower, previous.index);
         request.prev_log_id.is_none_or(has)
     }
 }
@@ -78,41 +81,42 @@ mod tests {
 
     use super::super::follower_leases::tests::{FOLLOWER, QUEUE, TERM, heartbeat, leases};
     use super::*;
-    use crate::group::types::Entry;
+    use crate::group::types::RaftLogEntry;
 
     #[tokio::test(start_paused = true)]
     async fn a_commit_index_goes_with_the_next_entries_or_by_itself_after_a_while() {
         let (leases, _) = leases(QUEUE);
         let mut entries = heartbeat(TERM, 8);
-        entries
-            .entries
-            .push(Entry { log_id: LogId::new_term_index(TERM, 8), payload: EntryPayload::Blank });
+        entries.entries.push(RaftLogEntry {
+            log_id: LogId::new_term_index(TERM, 8),
+            payload: EntryPayload::Blank,
+        });
         let requests = [heartbeat(TERM, 6), heartbeat(TERM, 7), entries, heartbeat(TERM, 9)];
         let requests = stream::iter(requests).chain(stream::pending());
-        let mut sent = std::pin::pin!(leases.in_time(FOLLOWER, requests));
+        let mut sent = std::pin::pin!(leases.with_urgency(FOLLOWER, requests));
 
         let begun = Instant::now();
         let (first, urgency) = sent.next().await.unwrap();
-        assert_eq!((first.entries.len(), urgency), (1, Urgency::Urgent));
+        assert_eq!((first.entries.len(), urgency), (1, AppendUrgency::Urgent));
         assert_eq!(begun.elapsed(), Duration::ZERO);
         let (second, urgency) = sent.next().await.unwrap();
         assert_eq!(second.leader_commit.unwrap().index, 8);
-        assert_eq!((begun.elapsed(), urgency), (COMMIT_DELAY_MAX, Urgency::Deferrable));
+        assert_eq!((begun.elapsed(), urgency), (COMMIT_DELAY_MAX, AppendUrgency::Deferrable));
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_heartbeat_does_not_bring_the_commit_index_to_who_has_the_entries() {
+    async fn a_heartbeat_is_redundant_if_the_follower_has_the_entries() {
         let (leases, _) = leases(QUEUE);
         let urgency = async || {
             let requests = stream::iter([heartbeat(TERM, 6)]);
-            let sent: Vec<_> = leases.in_time(FOLLOWER, requests).collect().await;
+            let sent: Vec<_> = leases.with_urgency(FOLLOWER, requests).collect().await;
             sent.into_iter().map(|(_, urgency)| urgency).collect::<Vec<_>>()
         };
-        assert_eq!(urgency().await, [Urgency::Deferrable], "it may lack them");
-        leases.acks.matches(TERM, FOLLOWER, 5);
-        assert_eq!(urgency().await, [Urgency::Redundant]);
-        leases.acks.lacks(TERM, FOLLOWER, 5);
-        assert_eq!(urgency().await, [Urgency::Deferrable], "it does lack them");
+        assert_eq!(urgency().await, [AppendUrgency::Deferrable], "it may lack them");
+        leases.acks.record_match(TERM, FOLLOWER, 5);
+        assert_eq!(urgency().await, [AppendUrgency::Redundant]);
+        leases.acks.record_missing(TERM, FOLLOWER, 5);
+        assert_eq!(urgency().await, [AppendUrgency::Deferrable], "it does lack them");
     }
 
     #[test]

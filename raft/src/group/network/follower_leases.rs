@@ -26,14 +26,14 @@ pub(in crate::group) struct FollowerLeases {
     /// The grant of this node's own replica.
     pub(in crate::group) grant: Arc<LeaseGrant>,
     /// The last term in which this node began a leadership transfer.
-    pub(in crate::group) given_up: Arc<AtomicU64>,
+    pub(in crate::group) transferred_term: Arc<AtomicU64>,
     uptime: Arc<dyn Uptime>,
     lease: Duration,
 }
 
 /// How soon a request to a follower has to be sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Urgency {
+pub(super) enum AppendUrgency {
     /// The request need not be sent. The follower has the same log, knows the commit index, and
     /// supports the leader.
     Redundant,
@@ -56,7 +56,7 @@ impl FollowerLeases {
             acks,
             liveness: deps.liveness.clone(),
             grant: deps.liveness.grant(group),
-            given_up: Arc::default(),
+            transferred_term: Arc::default(),
             uptime: deps.env.uptime.clone(),
             lease,
         }
@@ -66,29 +66,29 @@ impl FollowerLeases {
         &self,
         follower: NodeId,
         request: &AppendEntriesRequest<TypeConfig>,
-    ) -> Urgency {
+    ) -> AppendUrgency {
         let term = request.vote.leader_id.term;
-        let has_given_up = self.given_up.load(Ordering::Acquire) >= term;
+        let has_given_up = self.transferred_term.load(Ordering::Acquire) >= term;
         if !request.entries.is_empty() || has_given_up || self.grant.is_voting() {
-            return Urgency::Urgent;
+            return AppendUrgency::Urgent;
         }
         let Some(granted) = self.acks.granted(term, follower) else {
-            return Urgency::Urgent;
+            return AppendUrgency::Urgent;
         };
         let renewed = self.liveness.renewed(follower, granted.epoch);
         // openraft counts a whole lease from a local answer, so the proof must be recent.
         let is_fresh = |sent| self.uptime.uptime().saturating_sub(sent) < self.lease / 2;
         if !renewed.is_some_and(is_fresh) {
-            return Urgency::Urgent;
+            return AppendUrgency::Urgent;
         }
         let last = request.prev_log_id.max(request.leader_commit);
         if last.is_none_or(|last| last.index < granted.committed) {
-            return Urgency::Redundant;
+            return AppendUrgency::Redundant;
         }
         // Clients wait for other nodes to apply the catalog's changes.
         match self.group == GroupId::CATALOG {
-            true => Urgency::Urgent,
-            false => Urgency::Deferrable,
+            true => AppendUrgency::Urgent,
+            false => AppendUrgency::Deferrable,
         }
     }
 }
@@ -96,10 +96,10 @@ impl FollowerLeases {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::group::leader_lease::Granted;
+    use crate::group::leader_lease::FollowerGrant;
     use crate::group::types::{LogId, Vote};
-    use crate::node_liveness::Received;
-    use crate::node_liveness::tests::{Held, liveness};
+    use crate::node_liveness::ReceivedSupport;
+    use crate::node_liveness::tests::{ManualUptime, liveness};
 
     pub(in super::super) const TERM: u64 = 3;
     const EPOCH: u64 = 8;
@@ -107,20 +107,20 @@ pub(super) mod tests {
     pub(in super::super) const QUEUE: GroupId = GroupId(7);
 
     /// A leader whose follower has granted a lease, and knows that five entries are committed.
-    pub(in super::super) fn leases(group: GroupId) -> (FollowerLeases, Arc<Held>) {
+    pub(in super::super) fn leases(group: GroupId) -> (FollowerLeases, Arc<ManualUptime>) {
         let (liveness, time) = liveness();
         let acks = Arc::<LeaderLease>::default();
         acks.record(TERM, FOLLOWER, Duration::ZERO);
         let (epoch, committed) = (EPOCH, 5);
-        acks.record_grant(TERM, FOLLOWER, Granted { epoch, committed });
+        acks.record_grant(TERM, FOLLOWER, FollowerGrant { epoch, committed });
         let sent = Duration::ZERO;
-        liveness.answered(FOLLOWER, Received { epoch, sent });
+        liveness.record_reply(FOLLOWER, ReceivedSupport { epoch, sent });
         let leases = FollowerLeases {
             group,
             acks,
             grant: liveness.grant(group),
             liveness,
-            given_up: Arc::default(),
+            transferred_term: Arc::default(),
             uptime: time.clone(),
             lease: Duration::from_millis(600),
         };
@@ -145,41 +145,41 @@ pub(super) mod tests {
     fn a_heartbeat_to_a_follower_that_supports_the_leader_and_knows_the_commit_index_is_redundant()
     {
         let (leases, _) = leases(QUEUE);
-        assert_eq!(leases.urgency(FOLLOWER, &heartbeat(TERM, 5)), Urgency::Redundant);
-        assert_eq!(leases.urgency(FOLLOWER, &heartbeat(TERM, 6)), Urgency::Deferrable);
-        assert_eq!(leases.urgency(NodeId(3), &heartbeat(TERM, 5)), Urgency::Urgent);
-        assert_eq!(leases.urgency(FOLLOWER, &heartbeat(TERM + 1, 5)), Urgency::Urgent);
+        assert_eq!(leases.urgency(FOLLOWER, &heartbeat(TERM, 5)), AppendUrgency::Redundant);
+        assert_eq!(leases.urgency(FOLLOWER, &heartbeat(TERM, 6)), AppendUrgency::Deferrable);
+        assert_eq!(leases.urgency(NodeId(3), &heartbeat(TERM, 5)), AppendUrgency::Urgent);
+        assert_eq!(leases.urgency(FOLLOWER, &heartbeat(TERM + 1, 5)), AppendUrgency::Urgent);
     }
 
     #[test]
     fn a_new_commit_index_of_the_catalog_is_urgent() {
         let (leases, _) = leases(GroupId::CATALOG);
-        assert_eq!(leases.urgency(FOLLOWER, &heartbeat(TERM, 6)), Urgency::Urgent);
+        assert_eq!(leases.urgency(FOLLOWER, &heartbeat(TERM, 6)), AppendUrgency::Urgent);
     }
 
     #[test]
     fn a_heartbeat_is_urgent_if_the_follower_may_support_another_leader() {
         let urgency = |leases: &FollowerLeases| leases.urgency(FOLLOWER, &heartbeat(TERM, 5));
         let (old, time) = leases(QUEUE);
-        time.pass(299);
-        assert_eq!(urgency(&old), Urgency::Redundant);
-        time.pass(1);
-        assert_eq!(urgency(&old), Urgency::Urgent, "its node has not answered for long");
+        time.advance(299);
+        assert_eq!(urgency(&old), AppendUrgency::Redundant);
+        time.advance(1);
+        assert_eq!(urgency(&old), AppendUrgency::Urgent, "its node has not answered for long");
 
         let (other_epoch, time) = leases(QUEUE);
-        time.pass(1);
+        time.advance(1);
         let (epoch, sent) = (EPOCH + 1, time.uptime());
-        other_epoch.liveness.answered(FOLLOWER, Received { epoch, sent });
-        assert_eq!(urgency(&other_epoch), Urgency::Urgent, "it was free in between");
+        other_epoch.liveness.record_reply(FOLLOWER, ReceivedSupport { epoch, sent });
+        assert_eq!(urgency(&other_epoch), AppendUrgency::Urgent, "it was free in between");
 
         let (voting, _) = leases(QUEUE);
         let ballot = voting.grant.begin_ballot(&voting.liveness, None);
-        assert_eq!(urgency(&voting), Urgency::Urgent, "this node elects somebody");
+        assert_eq!(urgency(&voting), AppendUrgency::Urgent, "this node elects somebody");
         drop(ballot);
-        assert_eq!(urgency(&voting), Urgency::Redundant);
+        assert_eq!(urgency(&voting), AppendUrgency::Redundant);
 
         let (leaving, _) = leases(QUEUE);
-        leaving.given_up.store(TERM, Ordering::Release);
-        assert_eq!(urgency(&leaving), Urgency::Urgent, "this node has chosen another leader");
+        leaving.transferred_term.store(TERM, Ordering::Release);
+        assert_eq!(urgency(&leaving), AppendUrgency::Urgent, "this node has chosen another leader");
     }
 }

@@ -23,15 +23,15 @@ use tokio::sync::watch;
 
 use super::backpressure::Backpressure;
 use super::dirty::DirtyFlag;
-use super::leader_lease::{Granted, LeaderLease};
-use super::log_reversion::Repair;
+use super::leader_lease::{FollowerGrant, LeaderLease};
+use super::log_reversion::ReversionHandler;
 use super::types::{LeaderId, TypeConfig, Vote};
 use super::{epoch, wire};
 use crate::env::Uptime;
 use crate::group::snapshot;
-use crate::group::state_machine::Rows;
+use crate::group::state_machine::SnapshotRows;
 use crate::peers::pb::frame::Body;
-use crate::peers::{CallError, Peers, pb};
+use crate::peers::{PeerCallError, Peers, pb};
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::GroupLog;
 
@@ -40,13 +40,13 @@ mod follower_leases;
 mod thrifty_replication;
 
 pub(super) use commit_notify::UnsentCommit;
+use follower_leases::AppendUrgency;
 pub(super) use follower_leases::FollowerLeases;
-use follower_leases::Urgency;
 pub(super) use thrifty_replication::ThriftyReplication;
 
 /// The timeout for an append. It is far longer than an fdatasync on a busy disk. The link detects a
 /// broken connection by itself.
-const APPEND_DEADLINE: Duration = Duration::from_secs(3);
+const APPEND_TIMEOUT: Duration = Duration::from_secs(3);
 /// The timeout grows with an append's size, at this speed. Otherwise a large entry would time out
 /// on a slow link again and again.
 const APPEND_BYTES_PER_MS: u64 = 1 << 10;
@@ -64,12 +64,12 @@ type RpcError = RPCError<TypeConfig>;
 
 /// Creates one group's connections to its other replicas.
 #[derive(Clone)]
-pub(super) struct Network {
+pub(super) struct GroupNetwork {
     pub(super) group: GroupId,
     pub(super) peers: Arc<Peers>,
     pub(super) acks: Arc<LeaderLease>,
     pub(super) leases: Arc<FollowerLeases>,
-    pub(super) repair: Arc<Repair>,
+    pub(super) reversion_handler: Arc<ReversionHandler>,
     pub(super) backpressure: Arc<Backpressure>,
     pub(super) uptime: Arc<dyn Uptime>,
     pub(super) dirty_flag: Arc<DirtyFlag>,
@@ -79,17 +79,17 @@ pub(super) struct Network {
     pub(super) superseded: watch::Sender<u64>,
 }
 
-impl RaftNetworkFactory<TypeConfig> for Network {
-    type Network = Connection;
+impl RaftNetworkFactory<TypeConfig> for GroupNetwork {
+    type Network = ReplicaConnection;
 
-    async fn new_client(&mut self, target: NodeId, _: &EmptyNode) -> Connection {
-        Connection {
+    async fn new_client(&mut self, target: NodeId, _: &EmptyNode) -> ReplicaConnection {
+        ReplicaConnection {
             group: self.group,
             target,
             peers: self.peers.clone(),
             acks: self.acks.clone(),
             leases: self.leases.clone(),
-            repair: self.repair.clone(),
+            reversion_handler: self.reversion_handler.clone(),
             backpressure: self.backpressure.clone(),
             uptime: self.uptime.clone(),
             dirty_flag: self.dirty_flag.clone(),
@@ -102,19 +102,23 @@ impl RaftNetworkFactory<TypeConfig> for Network {
         }
     }
 
-    async fn new_heartbeat_client(&mut self, target: NodeId, node: &EmptyNode) -> Connection {
-        Connection { is_for_heartbeats: true, ..self.new_client(target, node).await }
+    async fn new_heartbeat_client(
+        &mut self,
+        target: NodeId,
+        node: &EmptyNode,
+    ) -> ReplicaConnection {
+        ReplicaConnection { is_for_heartbeats: true, ..self.new_client(target, node).await }
     }
 }
 
 /// One group's connection to one other replica.
-pub(super) struct Connection {
+pub(super) struct ReplicaConnection {
     group: GroupId,
     target: NodeId,
     peers: Arc<Peers>,
     acks: Arc<LeaderLease>,
     leases: Arc<FollowerLeases>,
-    repair: Arc<Repair>,
+    reversion_handler: Arc<ReversionHandler>,
     backpressure: Arc<Backpressure>,
     uptime: Arc<dyn Uptime>,
     dirty_flag: Arc<DirtyFlag>,
@@ -129,7 +133,7 @@ pub(super) struct Connection {
     superseded: watch::Sender<u64>,
 }
 
-impl Connection {
+impl ReplicaConnection {
     fn call(
         &self,
         kind: RPCTypes,
@@ -141,23 +145,23 @@ impl Connection {
             _ => self.peers.control(self.target),
         };
         let call = link.map(|link| link.call(self.group, body, deadline));
-        let (me, target) = (self.peers.me(), self.target);
+        let (node_id, target) = (self.peers.node_id(), self.target);
         let superseded = self.superseded.clone();
         async move {
             let Some(call) = call else {
-                return Err(unreachable(&CallError::Unreachable(target)));
+                return Err(unreachable(&PeerCallError::Unreachable(target)));
             };
             call.await.map_err(|error| match error {
-                CallError::Timeout(_) => {
-                    Timeout { action: kind, id: me, target, timeout: deadline }.into()
+                PeerCallError::Timeout(_) => {
+                    Timeout { action: kind, id: node_id, target, timeout: deadline }.into()
                 }
-                CallError::Superseded(_, epoch) => {
-                    epoch::note(&superseded, epoch);
+                PeerCallError::Superseded(_, epoch) => {
+                    epoch::note_superseded(&superseded, epoch);
                     unreachable(&error)
                 }
-                CallError::Unreachable(_) | CallError::Overloaded(_) | CallError::Failed(..) => {
-                    unreachable(&error)
-                }
+                PeerCallError::Unreachable(_)
+                | PeerCallError::Overloaded(_)
+                | PeerCallError::Failed(..) => unreachable(&error),
             })
         }
     }
@@ -173,30 +177,30 @@ impl Connection {
         let known = request.prev_log_id.min(request.leader_commit);
         let committed = known.map_or(0, |last| last.index + 1);
         let sent = self.uptime.uptime();
-        let append = wire::append_to(request, deferrable);
+        let append = wire::append_to_pb(request, deferrable);
         let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
         let deadline = deadline + Duration::from_millis(bytes as u64 / APPEND_BYTES_PER_MS);
         let backpressure = self.backpressure.clone();
         let first = request.entries.first().map(|entry| LogIndex(entry.log_id.index));
-        let is_sent = first.is_none_or(|first| !backpressure.holds_back_entries(target, first));
+        let is_sent = first.is_none_or(|first| !backpressure.withholds_entries(target, first));
         let call =
             is_sent.then(|| self.call(RPCTypes::AppendEntries, Body::Append(append), deadline));
         async move {
-            let Body::AppendReply(reply) = call.ok_or_else(held_back)?.await? else {
+            let Body::AppendReply(reply) = call.ok_or_else(withheld_error)?.await? else {
                 return Err(unexpected_reply());
             };
             backpressure.note_reply(target, &reply);
             let epoch = reply.epoch;
-            let reply = wire::append_reply_from(reply).map_err(|e| network(&e))?;
+            let reply = wire::append_reply_from_pb(reply).map_err(|e| network(&e))?;
             if let Err(StreamAppendError::HigherVote(vote)) = &reply {
-                same_epoch(vote, term)?;
+                check_same_epoch(vote, term)?;
             }
             // A follower that lacks the previous entry still accepts the leader.
             if !matches!(reply, Err(StreamAppendError::HigherVote(_))) {
                 acks.record(term, target, sent);
             }
             if epoch != 0 {
-                acks.record_grant(term, target, Granted { epoch, committed });
+                acks.record_grant(term, target, FollowerGrant { epoch, committed });
             }
             Ok(reply)
         }
@@ -207,17 +211,17 @@ impl Connection {
     fn append_in_order<'s>(
         &'s self,
         request: &AppendEntriesRequest<TypeConfig>,
-        urgency: Urgency,
+        urgency: AppendUrgency,
     ) -> impl Future<Output = Result<StreamAppendResult<TypeConfig>, RpcError>> + Send + use<'s>
     {
         let (leader, previous) = (request.vote.leader_id, request.prev_log_id);
-        let reply = (urgency != Urgency::Redundant)
-            .then(|| self.append(request, APPEND_DEADLINE, urgency == Urgency::Deferrable));
+        let reply = (urgency != AppendUrgency::Redundant)
+            .then(|| self.append(request, APPEND_TIMEOUT, urgency == AppendUrgency::Deferrable));
         async move {
             let Some(reply) = reply else {
                 return Ok(Ok(previous));
             };
-            self.dirty_flag.note();
+            self.dirty_flag.mark();
             let reply = reply.await?;
             match &reply {
                 Ok(Some(last)) => {
@@ -226,13 +230,20 @@ impl Connection {
                     if Some(*last) != previous {
                         self.note_appended(leader, last.index);
                     }
-                    self.acks.matches(leader.term, self.target, last.index);
+                    self.acks.record_match(leader.term, self.target, last.index);
                 }
                 Err(StreamAppendError::Conflict(at)) => {
-                    if let Some(lost) = self.acks.lacks(leader.term, self.target, at.index) {
+                    if let Some(lost) = self.acks.record_missing(leader.term, self.target, at.index)
+                    {
                         // This rare case is boxed, so that it does not enlarge each append's
                         // future.
-                        Box::pin(self.repair.found(self.group, self.target, lost, at.index)).await;
+                        Box::pin(self.reversion_handler.handle_loss(
+                            self.group,
+                            self.target,
+                            lost,
+                            at.index,
+                        ))
+                        .await;
                     }
                 }
                 Ok(None) | Err(StreamAppendError::HigherVote(_)) => {}
@@ -244,9 +255,9 @@ impl Connection {
     /// Records whether the follower is a spare: whether a majority had entry `index` before it did.
     fn note_appended(&self, leader: LeaderId, index: u64) {
         let Some(thrifty) = &self.thrifty else { return };
-        let is_spare = thrifty.spares(self.target, |node| match node == leader.voted_for {
+        let is_spare = thrifty.is_spare(self.target, |node| match node == leader.voted_for {
             true => self.log.is_durable(LogIndex(index)),
-            false => self.acks.has(leader.term, node, index),
+            false => self.acks.has_acknowledged(leader.term, node, index),
         });
         self.is_spare.send_if_modified(|was| std::mem::replace(was, is_spare) != is_spare);
     }
@@ -261,15 +272,15 @@ impl Connection {
         else {
             return Err(unexpected_reply());
         };
-        let reply = wire::ballot_reply_from(reply).map_err(|e| network(&e))?;
-        same_epoch(&reply.vote, asked.leader_id.term)?;
+        let reply = wire::ballot_reply_from_pb(reply).map_err(|e| network(&e))?;
+        check_same_epoch(&reply.vote, asked.leader_id.term)?;
         Ok(reply)
     }
 }
 
 /// Rejects a reply from another epoch, so that openraft does not adopt its term. A replica that had
 /// no data when it was asked may send such a reply.
-fn same_epoch(answered: &Vote, term: u64) -> Result<(), RpcError> {
+fn check_same_epoch(answered: &Vote, term: u64) -> Result<(), RpcError> {
     // A replica that has never voted answers in epoch 0, and its term does not count.
     let theirs = answered.leader_id.term;
     match theirs == 0 || epoch::of_term(theirs) == epoch::of_term(term) {
@@ -278,13 +289,13 @@ fn same_epoch(answered: &Vote, term: u64) -> Result<(), RpcError> {
     }
 }
 
-fn unreachable(error: &CallError) -> RpcError {
+fn unreachable(error: &PeerCallError) -> RpcError {
     Unreachable::new(error).into()
 }
 
 /// The error for an append that backpressure withholds. openraft retries after a pause, as it does
 /// for a node that is down.
-fn held_back() -> Unreachable<TypeConfig> {
+fn withheld_error() -> Unreachable<TypeConfig> {
     Unreachable::new(&AnyError::error("the follower's node is full"))
 }
 
@@ -296,15 +307,15 @@ fn unexpected_reply() -> RpcError {
     network(&AnyError::error("the peer's reply does not match the call"))
 }
 
-impl RaftNetworkV2<TypeConfig> for Connection {
-    type SnapshotData = Rows;
+impl RaftNetworkV2<TypeConfig> for ReplicaConnection {
+    type SnapshotData = SnapshotRows;
 
     async fn append_entries(
         &mut self,
         request: AppendEntriesRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<TypeConfig>, RpcError> {
-        let deadline = if request.entries.is_empty() { option.hard_ttl() } else { APPEND_DEADLINE };
+        let deadline = if request.entries.is_empty() { option.hard_ttl() } else { APPEND_TIMEOUT };
         Ok(match self.append(&request, deadline, false).await? {
             Ok(_) => AppendEntriesResponse::Success,
             Err(StreamAppendError::Conflict(_)) => AppendEntriesResponse::Conflict,
@@ -327,7 +338,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
             + 'static,
     {
         Box::pin(async move {
-            let this: &'s Connection = self;
+            let this: &'s ReplicaConnection = self;
             // A new stream may follow an error or a snapshot: earlier answers say nothing about it.
             this.is_spare.send_replace(false);
             let input = thrifty_replication::paced(input, this.is_spare.subscribe());
@@ -335,7 +346,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
             // order too.
             let replies = this
                 .leases
-                .in_time(this.target, input)
+                .with_urgency(this.target, input)
                 .map(move |(request, urgency)| this.append_in_order(&request, urgency))
                 .buffered(APPENDS_IN_FLIGHT_MAX)
                 .scan(false, |ended, reply| {
@@ -352,7 +363,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         request: VoteRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
-        self.ballot(Body::Vote(wire::ballot_to(&request)), &request.vote, option).await
+        self.ballot(Body::Vote(wire::ballot_to_pb(&request)), &request.vote, option).await
     }
 
     async fn pre_vote(
@@ -360,22 +371,22 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         request: VoteRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
-        self.ballot(Body::PreVote(wire::ballot_to(&request)), &request.vote, option).await
+        self.ballot(Body::PreVote(wire::ballot_to_pb(&request)), &request.vote, option).await
     }
 
     async fn full_snapshot(
         &mut self,
         vote: Vote,
-        snapshot: openraft::alias::SnapshotOf<TypeConfig, Rows>,
+        snapshot: openraft::alias::SnapshotOf<TypeConfig, SnapshotRows>,
         cancel: impl Future<Output = ReplicationClosed> + OptionalSend + 'static,
         _: RPCOption,
     ) -> Result<SnapshotResponse<TypeConfig>, StreamingError<TypeConfig>> {
-        let Rows::Live(replica) = &snapshot.snapshot else {
+        let SnapshotRows::Live(replica) = &snapshot.snapshot else {
             let reason = AnyError::error("a received snapshot cannot be forwarded");
             return Err(StreamingError::Network(NetworkError::new(&reason)));
         };
-        if self.backpressure.holds_back_snapshot(self.target) {
-            return Err(StreamingError::Unreachable(held_back()));
+        if self.backpressure.withholds_snapshot(self.target) {
+            return Err(StreamingError::Unreachable(withheld_error()));
         }
         tokio::select! {
             // A cancelled transfer must stop even while the follower still asks.
@@ -390,7 +401,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         request: TransferLeaderRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<openraft::raft::TransferLeaderResponse<TypeConfig>, RpcError> {
-        let body = Body::Transfer(wire::transfer_to(&request));
+        let body = Body::Transfer(wire::transfer_to_pb(&request));
         match self.call(RPCTypes::TransferLeader, body, option.hard_ttl()).await? {
             Body::TransferReply(pb::TransferReply { accepted: true }) => Ok(Ok(())),
             Body::TransferReply(_) => {

@@ -28,7 +28,7 @@ const PAUSE_ENTRIES: u32 = 8;
 const PAUSE_MIN: Duration = Duration::from_millis(1);
 const PAUSE_MAX: Duration = Duration::from_millis(20);
 
-type Request = AppendEntriesRequest<TypeConfig>;
+type AppendRequest = AppendEntriesRequest<TypeConfig>;
 
 /// Holds the group's members while thrifty replication is on. The proposer turns it on or off with
 /// each batch.
@@ -43,7 +43,7 @@ impl ThriftyReplication {
 
     /// Whether a majority without `follower` has synced an entry. A learner is never a spare: it
     /// has to catch up.
-    pub(super) fn spares(&self, follower: NodeId, has_synced: impl Fn(NodeId) -> bool) -> bool {
+    pub(super) fn is_spare(&self, follower: NodeId, has_synced: impl Fn(NodeId) -> bool) -> bool {
         let Some(members) = self.0.lock().clone() else {
             return false;
         };
@@ -59,9 +59,9 @@ impl ThriftyReplication {
 /// Inserts pauses between the requests to a follower while it is a spare. openraft builds a request
 /// when the stream is polled, so the request after a pause has all entries that arrived meanwhile.
 pub(super) fn paced(
-    requests: impl Stream<Item = Request> + Unpin,
+    requests: impl Stream<Item = AppendRequest> + Unpin,
     is_spare: watch::Receiver<bool>,
-) -> impl Stream<Item = Request> + Unpin {
+) -> impl Stream<Item = AppendRequest> + Unpin {
     let state = (requests, is_spare, None);
     Box::pin(unfold(state, |(mut requests, mut is_spare, pause)| async move {
         if let Some(pause) = pause {
@@ -82,7 +82,7 @@ fn next_pause(last: Duration, entries: usize) -> Duration {
 
 /// Whether the request's entries reach the commit index. Pauses after other requests would let a
 /// follower fall behind without a bound.
-fn catches_up(request: &Request) -> bool {
+fn catches_up(request: &AppendRequest) -> bool {
     let last = request.entries.last();
     last.is_some_and(|last| Some(last.log_id) >= request.leader_commit)
 }
@@ -95,12 +95,13 @@ mod tests {
 
     use super::super::follower_leases::tests::{TERM, heartbeat};
     use super::*;
-    use crate::group::types::{Entry, Membership, log_id};
+    use crate::group::types::{Membership, RaftLogEntry, log_id};
 
     /// Returns the nodes that are spares if the nodes sync an entry in this order.
     fn spares(thrifty: &ThriftyReplication, order: &[u64]) -> Vec<u64> {
-        let is_spare =
-            |at: &usize| thrifty.spares(NodeId(order[*at]), |node| order[..=*at].contains(&node.0));
+        let is_spare = |at: &usize| {
+            thrifty.is_spare(NodeId(order[*at]), |node| order[..=*at].contains(&node.0))
+        };
         (0..order.len()).filter(is_spare).map(|at| order[at]).collect()
     }
 
@@ -113,9 +114,11 @@ mod tests {
     }
 
     /// An append of one entry, while those up to index 5 are committed.
-    fn append(index: u64) -> Request {
+    fn append(index: u64) -> AppendRequest {
         let mut request = heartbeat(TERM, 6);
-        request.entries.push(Entry { log_id: log_id(TERM, index), payload: EntryPayload::Blank });
+        request
+            .entries
+            .push(RaftLogEntry { log_id: log_id(TERM, index), payload: EntryPayload::Blank });
         request
     }
 

@@ -13,31 +13,31 @@ use openraft::{EntryPayload, RaftLogReader};
 use prost::Message as _;
 
 use super::repair::{gap, purge_covered};
-use super::{Closed, OpenError, Opening, load};
-use crate::command::{Batch, without_newer};
+use super::{CloseReason, OpenError, ReplicaOpener, load};
+use crate::command::{CommandBatch, without_newer};
 use crate::group::log::LogStore;
-use crate::group::peer_logs::Others;
-use crate::group::replica::Replica;
-use crate::group::types::{Entry, StoredMembership};
-use crate::group::{GroupDeps, Loss, epoch, wire};
-use crate::machine::{MachineKind, Skip};
-use crate::store::StoreError;
+use crate::group::peer_logs::PeerReplicas;
+use crate::group::replica::LocalReplica;
+use crate::group::types::{RaftLogEntry, StoredMembership};
+use crate::group::{GroupDeps, ReplicaLoss, epoch, wire};
+use crate::machine::{MachineKind, RecoverySkip};
+use crate::store::CheckpointError;
 use crate::types::GroupId;
 
 /// Lists what a closed replica has lost. It queries no other replica.
-pub(crate) async fn assess(
+pub(crate) async fn assess_losses(
     deps: &GroupDeps,
     id: GroupId,
     kind: MachineKind,
-) -> Result<Vec<Loss>, OpenError> {
-    let opening = Opening { deps, id, kind, replicas: &[], closed: Closed::Damaged };
-    let mut lost = opening.restore_payloads(&mut Others::new(deps, id), false).await?;
+) -> Result<Vec<ReplicaLoss>, OpenError> {
+    let opening = ReplicaOpener { deps, id, kind, replicas: &[], closed: CloseReason::Damaged };
+    let mut lost = opening.restore_payloads(&mut PeerReplicas::new(deps, id), false).await?;
     let replica = if lost.is_empty() { load(deps, id, kind).await? } else { None };
     let (log, gap) = (deps.wal.group(id), gap(&deps.wal.group(id), replica.as_ref()));
     let mut damaged = log.damaged();
     damaged.retain(|index| *index >= gap.start);
-    lost.extend((!gap.is_empty() && lost.is_empty()).then_some(Loss::Checkpoint(gap)));
-    lost.extend(Loss::runs(&damaged, Loss::Entries));
+    lost.extend((!gap.is_empty() && lost.is_empty()).then_some(ReplicaLoss::Checkpoint(gap)));
+    lost.extend(ReplicaLoss::runs(&damaged, ReplicaLoss::Entries));
     Ok(lost)
 }
 
@@ -50,8 +50,8 @@ pub(in crate::group) async fn accept_losses(
     epoch: u64,
 ) -> Result<(), OpenError> {
     let (id, nodes) = (log.wal().id(), deps.peers.known());
-    let opening = Opening { deps, id, kind, replicas: &nodes, closed: Closed::Damaged };
-    let mut others = Others::new(deps, id);
+    let opening = ReplicaOpener { deps, id, kind, replicas: &nodes, closed: CloseReason::Damaged };
+    let mut others = PeerReplicas::new(deps, id);
     let mut lost = opening.restore_payloads(&mut others, true).await?;
     let replica = load(deps, id, kind).await?;
     purge_covered(log, replica.as_ref()).await?;
@@ -59,8 +59,8 @@ pub(in crate::group) async fn accept_losses(
         opening.repair_entries(log, replica.as_ref(), &mut others).await?;
     }
     let (gap, damaged) = (gap(log.wal(), replica.as_ref()), log.wal().damaged());
-    lost.extend((!gap.is_empty()).then(|| Loss::Checkpoint(gap.clone())));
-    lost.extend(Loss::runs(&damaged, Loss::Entries));
+    lost.extend((!gap.is_empty()).then(|| ReplicaLoss::Checkpoint(gap.clone())));
+    lost.extend(ReplicaLoss::runs(&damaged, ReplicaLoss::Entries));
     // The new epoch discards the other replicas, so this is the last chance to get their copies.
     let applied = replica.as_ref().and_then(|replica| replica.view(|state| state.applied));
     if let Some(applied) = applied.filter(|_| !lost.is_empty()) {
@@ -75,18 +75,18 @@ pub(in crate::group) async fn accept_losses(
     Ok(())
 }
 
-impl Opening<'_> {
+impl ReplicaOpener<'_> {
     /// Applies the readable entries, checkpoints the result as the state at the log's end, and
     /// purges the log.
     async fn apply_the_rest(
         &self,
         log: &mut LogStore,
-        replica: Option<Replica>,
+        replica: Option<LocalReplica>,
         epoch: u64,
     ) -> Result<(), OpenError> {
         let is_new = replica.is_none();
         let gap = gap(log.wal(), replica.as_ref());
-        let replica = replica.unwrap_or_else(|| Replica::empty(self.kind));
+        let replica = replica.unwrap_or_else(|| LocalReplica::empty(self.kind));
         let (mut next, mut is_behind_loss) = (gap.start.max(gap.end), !gap.is_empty());
         let mut has_skipped = false;
         for end in log.wal().damaged().into_iter().chain([log.wal().range().end]) {
@@ -96,7 +96,8 @@ impl Opening<'_> {
             if is_behind_loss && !std::mem::replace(&mut has_skipped, true) {
                 replica.update(None, |state| {
                     let before = epoch::of_term(state.applied.map_or(0, |id| *id.leader_id));
-                    Skip::between(before, epoch).map(|skip| state.machine.skip_numbers(skip))
+                    RecoverySkip::between(before, epoch)
+                        .map(|skip| state.machine.skip_numbers(skip))
                 })?;
             }
             while next < end {
@@ -118,11 +119,11 @@ impl Opening<'_> {
         let (_, last) = self.end(log).await?;
         let (header, mut delta) = replica.update(None, |state| {
             state.applied = last;
-            (wire::header_to(&state.meta(), state.machine.level()), state.machine.take_delta())
+            (wire::encode_header(&state.meta(), state.machine.level()), state.machine.take_delta())
         })?;
         delta.clear |= is_new;
         match self.deps.checkpointer.write(self.id, header, delta).await {
-            Err(StoreError::Full(_)) => return Err(OpenError::NoState(self.id)),
+            Err(CheckpointError::Full(_)) => return Err(OpenError::NoState(self.id)),
             written => written?,
         };
         if let Some(last) = last {
@@ -133,9 +134,14 @@ impl Opening<'_> {
 
     /// Applies an entry as the state machine does. If `has_skipped`, the counters were already
     /// raised for all epochs in between.
-    fn apply(&self, replica: &Replica, entry: Entry, has_skipped: bool) -> io::Result<()> {
+    fn apply(
+        &self,
+        replica: &LocalReplica,
+        entry: RaftLogEntry,
+        has_skipped: bool,
+    ) -> io::Result<()> {
         let batch = match &entry.payload {
-            EntryPayload::Normal(payload) => Some(Batch::decode(payload.batch())?),
+            EntryPayload::Normal(payload) => Some(CommandBatch::decode(payload.batch())?),
             EntryPayload::Blank | EntryPayload::Membership(_) => None,
         };
         replica.update(Some(entry.log_id.index), |state| {

@@ -14,27 +14,27 @@ use openraft::RaftLogReader;
 use openraft::storage::RaftLogStorage;
 
 use super::log::LogStore;
-use super::log_reversion::Reversions;
-use super::members::{self, InitialMembers, Origin};
-use super::proposer::InFlight;
-use super::replica::Replica;
-use super::shortages::Shortages;
-use super::snapshot::Fetches;
+use super::log_reversion::ReversionCounter;
+use super::members::{self, InitialMembers, ReplicaOrigin};
+use super::proposer::NodeBatchCounters;
+use super::replica::LocalReplica;
+use super::shortages::NodeShortages;
+use super::snapshot::SnapshotFetches;
 use super::types::LogId;
-use super::updated::Updated;
-use super::wakes::Wakes;
-use super::{Damage, DirtyGroups, Doubts, Group, Prelude, epoch};
+use super::updated::UpdatedGroups;
+use super::wakes::WakeDispatcher;
+use super::{BatchPrelude, DirtyGroups, Group, LogDoubts, ReplicaDamage, epoch};
 use crate::cadence::Cadence;
 use crate::env::Env;
-use crate::group::snapshot::{Download, Wanted};
+use crate::group::snapshot::{SnapshotDownload, SnapshotRequirement};
 use crate::group::wire;
 use crate::machine::MachineKind;
 use crate::node_liveness::NodeLiveness;
 use crate::peers::snapshot::SnapshotOptions;
-use crate::peers::{Peers, Throttle};
+use crate::peers::{ByteThrottle, Peers};
 use crate::probe::RecoveredState;
-use crate::quarantine::{Broken, Cause, Quarantine};
-use crate::store::{Checkpointer, StoreError};
+use crate::quarantine::{Quarantine, QuarantineCause, ReplicaFailure};
+use crate::store::{CheckpointError, Checkpointer};
 use crate::types::{GroupId, NodeId};
 use crate::wal::Wal;
 
@@ -44,13 +44,13 @@ mod repair;
 mod start;
 
 pub(super) use accept::accept_losses;
-pub(crate) use accept::assess;
-use repair::Whole;
+pub(crate) use accept::assess_losses;
+use repair::RepairedReplica;
 
 /// Raft's timeouts, in milliseconds. A lost leader is replaced after `election_max`, plus a random
 /// time between `election_min` and `election_max`.
 #[derive(Clone, Copy, Debug)]
-pub struct Timing {
+pub struct RaftTiming {
     /// The interval between heartbeats.
     pub heartbeat_ms: u64,
     /// The shortest election timeout, which starts after the leader's lease.
@@ -59,9 +59,9 @@ pub struct Timing {
     pub election_max_ms: u64,
 }
 
-impl Default for Timing {
-    fn default() -> Timing {
-        Timing { heartbeat_ms: 150, election_min_ms: 300, election_max_ms: 600 }
+impl Default for RaftTiming {
+    fn default() -> RaftTiming {
+        RaftTiming { heartbeat_ms: 150, election_min_ms: 300, election_max_ms: 600 }
     }
 }
 
@@ -70,7 +70,7 @@ impl Default for Timing {
 pub enum OpenError {
     /// The checkpoint store failed.
     #[error(transparent)]
-    Store(#[from] StoreError),
+    Store(#[from] CheckpointError),
     /// The checkpoint is of another version, or the log cannot be read.
     #[error("cannot use the replica's files: {0}")]
     Files(#[from] io::Error),
@@ -81,10 +81,10 @@ pub enum OpenError {
     /// The replica has lost data that no peer has provided yet. [`crate::groups::Groups::open`]
     /// quarantines it, and returns [`OpenError::NoState`].
     #[error("the replica is damaged")]
-    Damaged(Damage),
+    Damaged(ReplicaDamage),
     /// The replica's state machine or files failed while it opened.
     #[error("{}", .0.reason)]
-    Broken(Broken),
+    Broken(ReplicaFailure),
     /// The replica is out of service. See [`crate::groups::Groups::retry`].
     #[error(transparent)]
     Quarantined(#[from] Quarantine),
@@ -98,41 +98,41 @@ pub enum OpenError {
 pub(crate) struct GroupDeps {
     pub(crate) env: Env,
     pub(crate) wal: Wal,
-    pub(crate) doubts: Doubts,
+    pub(crate) doubts: LogDoubts,
     pub(crate) checkpointer: Checkpointer,
     pub(crate) peers: Arc<Peers>,
-    pub(crate) timing: Timing,
+    pub(crate) timing: RaftTiming,
     /// When the node sends heartbeats.
     pub(crate) cadence: Cadence,
     /// How much of a backlog's front stays in memory. See [`crate::store::BlobOptions`].
     pub(crate) front: u64,
     /// Counts the batches of all groups.
-    pub(crate) in_flight: InFlight,
+    pub(crate) in_flight: NodeBatchCounters,
     /// Counts followers that lost entries.
-    pub(crate) reversions: Reversions,
+    pub(crate) reversions: ReversionCounter,
     /// The workers that listen for wakes.
-    pub(crate) wakes: Wakes,
+    pub(crate) wakes: WakeDispatcher,
     /// The snapshots that this node is fetching.
-    pub(crate) fetches: Fetches,
+    pub(crate) fetches: SnapshotFetches,
     /// The replicas that the heartbeat task must check.
     pub(crate) dirty_groups: DirtyGroups,
     /// The replicas that workers must check.
-    pub(crate) updated: Updated,
+    pub(crate) updated: UpdatedGroups,
     /// The nodes that are short of disk or memory.
-    pub(crate) shortages: Shortages,
+    pub(crate) shortages: NodeShortages,
     /// Reads tiered blocks, once the node's services have started.
-    pub(crate) bucket: Arc<std::sync::OnceLock<Box<dyn super::Bucket>>>,
+    pub(crate) bucket: Arc<std::sync::OnceLock<Box<dyn super::TierReader>>>,
     /// The leases between nodes.
     pub(crate) liveness: Arc<NodeLiveness>,
     /// The settings for snapshot transfers.
     pub(crate) snapshots: SnapshotOptions,
     /// The rate limit on outgoing snapshots.
-    pub(crate) throttle: Arc<Throttle>,
+    pub(crate) throttle: Arc<ByteThrottle>,
 }
 
 /// The reason why a replica was last closed, which determines how it is opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Closed {
+pub(crate) enum CloseReason {
     /// The reason is unknown, as after a restart. The files on disk are used as they are.
     Unknown,
     /// The replica was parked at this uptime.
@@ -144,13 +144,13 @@ pub(crate) enum Closed {
 }
 
 /// The inputs of one attempt to open a replica.
-struct Opening<'a> {
+struct ReplicaOpener<'a> {
     deps: &'a GroupDeps,
     id: GroupId,
     kind: MachineKind,
     /// The nodes that may be asked for a snapshot.
     replicas: &'a [NodeId],
-    closed: Closed,
+    closed: CloseReason,
 }
 
 /// Opens this node's replica of group `id`. Each of `replicas` is asked once for a snapshot if the
@@ -160,36 +160,36 @@ pub(crate) async fn open(
     id: GroupId,
     kind: MachineKind,
     replicas: &[NodeId],
-    prelude: Option<Arc<Prelude>>,
-    origin: &Origin,
-    closed: Closed,
+    prelude: Option<Arc<BatchPrelude>>,
+    origin: &ReplicaOrigin,
+    closed: CloseReason,
 ) -> Result<Group, OpenError> {
     let mut log =
-        LogStore::new(deps.wal.group(id), deps.env.io.clone()).watched(deps.env.probe.clone());
-    let opening = Opening { deps, id, kind, replicas, closed };
-    let Whole { mut replica, floor } = opening.make_whole(&mut log).await?;
+        LogStore::new(deps.wal.group(id), deps.env.io.clone()).with_probe(deps.env.probe.clone());
+    let opening = ReplicaOpener { deps, id, kind, replicas, closed };
+    let RepairedReplica { mut replica, floor } = opening.load_and_repair(&mut log).await?;
     let last = log.get_log_state().await?.last_log_id;
     let mut vote = log.read_vote().await?;
-    if epoch::finish(&mut log, last.as_ref(), vote.as_ref(), deps.peers.me()).await? {
+    if epoch::finish(&mut log, last.as_ref(), vote.as_ref(), deps.peers.node_id()).await? {
         vote = log.read_vote().await?;
     }
     let term = vote.map_or(0, |vote| vote.leader_id.term);
     let own = epoch::of_term(last.as_ref().map_or(term, |last| term.max(*last.leader_id)));
-    if last.is_none() && replica.is_none() && matches!(origin, Origin::Joins) {
-        let fetched = opening.fetch_from_any(Wanted::Latest, own).await?;
+    if last.is_none() && replica.is_none() && matches!(origin, ReplicaOrigin::Joins) {
+        let fetched = opening.fetch_from_any(SnapshotRequirement::Latest, own).await?;
         replica = Some(fetched.ok_or(OpenError::NoState(id))?);
     }
     let is_new = last.is_none() && replica.is_none();
     if let Some(applied) = replica.as_ref().and_then(|r| r.view(|s| s.applied)) {
-        cut_contradiction(&mut log, &applied).await?;
+        truncate_conflicting_tail(&mut log, &applied).await?;
     }
     // The epoch is kept separately, because openraft's metrics lag just after its start.
     let opened_in = (last.is_some() || vote.is_some()).then_some(own);
     let new_group: Option<&InitialMembers> = match origin {
-        Origin::Bootstrap(initial) if is_new => Some(initial),
+        ReplicaOrigin::Bootstrap(initial) if is_new => Some(initial),
         _ => None,
     };
-    let replica = Arc::new(replica.unwrap_or_else(|| Replica::empty(kind)));
+    let replica = Arc::new(replica.unwrap_or_else(|| LocalReplica::empty(kind)));
     if let Some(probe) = &deps.env.probe {
         let last = log.get_log_state().await?.last_log_id;
         let end = last.map_or(0, |last| last.index + 1);
@@ -197,7 +197,7 @@ pub(crate) async fn open(
         probe.opened(id, kept);
     }
     if let Some(initial) = new_group {
-        members::begin(&mut log, &initial.members).await?;
+        members::append_first_entry(&mut log, &initial.members).await?;
     }
     let group = opening.start(log, replica, vote, opened_in, floor, prelude).await?;
     if new_group.is_some_and(|initial| initial.first) {
@@ -210,40 +210,44 @@ pub(crate) async fn open(
 /// Truncates the log if its entry at `applied` contradicts the state. That tail is from a deposed
 /// leader and was never committed. Entries that continue the state stay, because this replica
 /// acknowledged them.
-pub(super) async fn cut_contradiction(
+pub(super) async fn truncate_conflicting_tail(
     log: &mut LogStore,
     applied: &LogId,
 ) -> Result<(), OpenError> {
-    let there = log.try_get_log_entries(applied.index..applied.index + 1).await?;
-    if there.first().is_some_and(|entry| entry.log_id != *applied) {
+    let entries = log.try_get_log_entries(applied.index..applied.index + 1).await?;
+    if entries.first().is_some_and(|entry| entry.log_id != *applied) {
         let purged = log.wal().purged().map(|(last, _)| last);
         tracing::warn!(group = %log.wal().id(), %applied, "truncating the end of the log, which contradicts the state");
-        log.cut_after(purged)?;
+        log.truncate(purged)?;
     }
     Ok(())
 }
 
-impl Opening<'_> {
+impl ReplicaOpener<'_> {
     /// Asks each replica once for a snapshot of `epoch` or later. The sender of an interrupted
     /// transfer is asked first, so that the transfer can resume.
     async fn fetch_from_any(
         &self,
-        wanted: Wanted,
+        wanted: SnapshotRequirement,
         epoch: u64,
-    ) -> Result<Option<Replica>, OpenError> {
-        let Opening { deps, id, kind, replicas, .. } = *self;
-        let begun_with = deps.fetches.begun_with(id);
+    ) -> Result<Option<LocalReplica>, OpenError> {
+        let ReplicaOpener { deps, id, kind, replicas, .. } = *self;
+        let begun_with = deps.fetches.resumable_sender(id);
         let first = replicas.iter().filter(|node| Some(**node) == begun_with);
         let others = replicas.iter().filter(|node| Some(**node) != begun_with);
-        for node in first.chain(others).filter(|n| **n != deps.peers.me()) {
-            let download = Download {
+        for node in first.chain(others).filter(|n| **n != deps.peers.node_id()) {
+            let download = SnapshotDownload {
                 deps,
                 group: id,
                 from: *node,
                 wanted,
                 own: None,
                 // Only the latest state must come from the leader.
-                replicas: if matches!(wanted, Wanted::Latest) { replicas } else { &[] },
+                replicas: if matches!(wanted, SnapshotRequirement::Latest) {
+                    replicas
+                } else {
+                    &[]
+                },
             };
             let mut fetched = match download.run().await {
                 Ok(fetched) => fetched,
@@ -253,23 +257,23 @@ impl Opening<'_> {
                 }
             };
             fetched.hold.drop_payloads();
-            let (meta, level) = wire::header_from(&fetched.header, deps.env.level)?;
+            let (meta, level) = wire::decode_header(&fetched.header, deps.env.level)?;
             let term = meta.last_log_id.map_or(0, |last| *last.leader_id);
             if epoch::of_term(term) < epoch {
                 tracing::debug!(group = %id, %node, "this peer's snapshot is from an earlier epoch");
                 continue;
             }
-            match deps.checkpointer.commit(id, wire::header_to(&meta, level), kind).await {
+            match deps.checkpointer.commit(id, wire::encode_header(&meta, level), kind).await {
                 Ok(machine) => {
                     tracing::info!(group = %id, %node, "the state was fetched");
-                    return Ok(Some(Replica::with(machine, meta)));
+                    return Ok(Some(LocalReplica::with(machine, meta)));
                 }
                 Err(
-                    error @ (StoreError::Unreadable(_)
-                    | StoreError::Unrepaired(_)
-                    | StoreError::Panicked(_)
-                    | StoreError::NotStaged(_)
-                    | StoreError::Full(_)),
+                    error @ (CheckpointError::Unreadable(_)
+                    | CheckpointError::Unrepaired(_)
+                    | CheckpointError::Panicked(_)
+                    | CheckpointError::NotStaged(_)
+                    | CheckpointError::Full(_)),
                 ) => {
                     tracing::warn!(group = %id, %node, %error, "this peer's snapshot cannot be used");
                 }
@@ -285,16 +289,16 @@ pub(in crate::group) async fn load(
     deps: &GroupDeps,
     id: GroupId,
     kind: MachineKind,
-) -> Result<Option<Replica>, OpenError> {
+) -> Result<Option<LocalReplica>, OpenError> {
     let (start, level) = (repair::start(&deps.wal.group(id)), deps.env.level);
-    let is_in_doubt = deps.doubts.has(id);
+    let is_in_doubt = deps.doubts.is_in_doubt(id);
     let suffices = move |header: Option<&Bytes>| {
-        let applied = header.and_then(|it| wire::header_from(it, level).ok()?.0.last_log_id);
+        let applied = header.and_then(|it| wire::decode_header(it, level).ok()?.0.last_log_id);
         applied.map_or(!is_in_doubt && start == 0, |applied| applied.index + 1 >= start)
     };
     let loaded = deps.checkpointer.load_checked(id, kind, suffices).await;
-    let loaded = loaded.map_err(|error| match unloadable(&error) {
-        Some(cause) => OpenError::Broken(Broken {
+    let loaded = loaded.map_err(|error| match quarantine_cause(&error) {
+        Some(cause) => OpenError::Broken(ReplicaFailure {
             cause,
             index: None,
             reason: format!("the checkpoint cannot be loaded: {error}"),
@@ -304,19 +308,19 @@ pub(in crate::group) async fn load(
     let Some((header, machine)) = loaded else {
         return Ok(None);
     };
-    let (meta, _) = wire::header_from(&header, deps.env.level)?;
-    Ok(Some(Replica::with(machine, meta)))
+    let (meta, _) = wire::decode_header(&header, deps.env.level)?;
+    Ok(Some(LocalReplica::with(machine, meta)))
 }
 
 /// Returns the quarantine cause if a checkpoint error affects only this group. An unreadable disk
 /// block may really mean that the whole store has failed. Writing the replacement then fails, which
 /// stops the node.
-fn unloadable(error: &StoreError) -> Option<Cause> {
+fn quarantine_cause(error: &CheckpointError) -> Option<QuarantineCause> {
     match error {
-        StoreError::Panicked(_) => Some(Cause::Entry),
-        StoreError::Unreadable(_) | StoreError::Failed(_) | StoreError::Unrepaired(_) => {
-            Some(Cause::Files)
-        }
+        CheckpointError::Panicked(_) => Some(QuarantineCause::Entry),
+        CheckpointError::Unreadable(_)
+        | CheckpointError::Failed(_)
+        | CheckpointError::Unrepaired(_) => Some(QuarantineCause::Files),
         _ => None,
     }
 }
@@ -327,7 +331,7 @@ mod tests {
     use openraft::entry::RaftEntry;
     use openraft::storage::RaftLogStorageExt;
 
-    use super::super::types::{Entry, log_id};
+    use super::super::types::{RaftLogEntry, log_id};
     use super::*;
     use crate::wal::WalOptions;
 
@@ -339,7 +343,7 @@ mod tests {
         let mut log = LogStore::new(wal.group(GroupId(1)), env.io);
         let entries = (1..)
             .zip(terms)
-            .map(|(index, term)| Entry::new(log_id(*term, index), EntryPayload::Blank));
+            .map(|(index, term)| RaftLogEntry::new(log_id(*term, index), EntryPayload::Blank));
         log.blocking_append(entries.collect::<Vec<_>>()).await.unwrap();
         let last = log_id(terms[purged as usize - 1], purged);
         RaftLogStorage::purge(&mut log, last).await.unwrap();
@@ -347,17 +351,17 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn only_a_tail_that_contradicts_the_state_goes() {
+    async fn only_a_tail_that_contradicts_the_state_is_truncated() {
         let kept = [(log_id(1, 4), 3..7), (log_id(1, 6), 3..7), (log_id(3, 9), 3..7)];
         for (applied, range) in kept {
             let dir = tempfile::tempdir().unwrap();
             let mut log = log(dir.path(), &[1, 1, 1, 1, 1, 1], 2).await;
-            cut_contradiction(&mut log, &applied).await.unwrap();
+            truncate_conflicting_tail(&mut log, &applied).await.unwrap();
             assert_eq!(log.wal().range(), range, "{applied}");
         }
         let dir = tempfile::tempdir().unwrap();
         let mut log = log(dir.path(), &[1, 1, 1, 2, 2, 2], 2).await;
-        cut_contradiction(&mut log, &log_id(3, 5)).await.unwrap();
+        truncate_conflicting_tail(&mut log, &log_id(3, 5)).await.unwrap();
         assert!(log.wal().range().is_empty());
         assert_eq!(log.last_purged_index(), Some(2));
     }

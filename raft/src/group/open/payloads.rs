@@ -7,17 +7,17 @@
 
 use std::collections::BTreeMap;
 
-use super::{Closed, OpenError, Opening};
-use crate::group::peer_logs::{Others, WANTED_MAX};
-use crate::group::{Loss, epoch, wire};
-use crate::machine::{MachineKind, MessageRow, Stored};
-use crate::store::{BlobStore, Location, Restoring, StoreError};
+use super::{CloseReason, OpenError, ReplicaOpener};
+use crate::group::peer_logs::{PeerReplicas, REQUESTED_MAX};
+use crate::group::{ReplicaLoss, epoch, wire};
+use crate::machine::{MachineKind, MessageRow, StoredPayload};
+use crate::store::{BlobStore, CheckpointError, ChunkRestorer, PayloadLocation};
 use crate::types::Millis;
 
 /// The blocks of a run are large, so only this many are fetched at a time.
 const BLOCKS_MAX: usize = 16;
 
-impl Opening<'_> {
+impl ReplicaOpener<'_> {
     /// Restores each lost chunk whose payloads all have a copy. Returns the payloads without a
     /// copy.
     ///
@@ -25,28 +25,28 @@ impl Opening<'_> {
     /// machines get placeholders for them.
     pub(super) async fn restore_payloads(
         &self,
-        others: &mut Others<'_>,
-        accepts: bool,
-    ) -> Result<Vec<Loss>, OpenError> {
+        others: &mut PeerReplicas<'_>,
+        accepts_loss: bool,
+    ) -> Result<Vec<ReplicaLoss>, OpenError> {
         let (id, mut lost) = (self.id, Vec::new());
         let restoring = self.deps.checkpointer.run(id, move |store| store.lost_chunks(id)).await?;
         let Some(mut restoring) = restoring else {
             return Ok(Vec::new());
         };
-        let applied = wire::header_from(&restoring.header, self.deps.env.level)?.0.last_log_id;
+        let applied = wire::decode_header(&restoring.header, self.deps.env.level)?.0.last_log_id;
         let epoch = epoch::of_term(applied.map_or(0, |id| *id.leader_id));
         let mut sent = Millis(0);
         while let Some((numbers, is_run)) = restoring.next() {
             let before = lost.len();
-            for some in numbers.chunks(if is_run { BLOCKS_MAX } else { WANTED_MAX }) {
-                let mut found = self.fetch_payloads(some, epoch, others).await;
-                lost.extend(some.iter().filter(|number| !found.contains_key(number)));
-                if lost.len() > before && !accepts {
+            for batch in numbers.chunks(if is_run { BLOCKS_MAX } else { REQUESTED_MAX }) {
+                let mut found = self.fetch_payloads(batch, epoch, others).await;
+                lost.extend(batch.iter().filter(|number| !found.contains_key(number)));
+                if lost.len() > before && !accepts_loss {
                     continue;
                 }
                 let is_needed =
                     |number| self.kind != MachineKind::Queue || restoring.has_row(number);
-                let payloads = some.iter().filter_map(|&number| {
+                let payloads = batch.iter().filter_map(|&number| {
                     let placeholder =
                         || is_needed(number).then(|| MessageRow::placeholder(sent, ""));
                     let payload = found.remove(&number).or_else(placeholder)?;
@@ -56,21 +56,21 @@ impl Opening<'_> {
                 let payloads = payloads.collect();
                 restoring = self.step(restoring, |it, _| it.add(payloads)).await?;
             }
-            if lost.len() == before || accepts {
-                restoring = self.step(restoring, Restoring::commit).await?;
+            if lost.len() == before || accepts_loss {
+                restoring = self.step(restoring, ChunkRestorer::commit).await?;
                 continue;
             }
             restoring = self.step(restoring, |it, _| it.skip()).await?;
             // The peers may have deleted these payloads since. So a snapshot is tried before the
             // other chunks are copied.
-            if self.closed != Closed::Damaged {
+            if self.closed != CloseReason::Damaged {
                 break;
             }
         }
         if lost.is_empty() {
             tracing::warn!(group = %id, "restored lost payloads from the other replicas");
         }
-        Ok(Loss::runs(&lost, Loss::Payloads).collect())
+        Ok(ReplicaLoss::runs(&lost, ReplicaLoss::Payloads).collect())
     }
 
     /// Reads all payloads of a checkpoint of `epoch`, and patches the damaged ones. Returns those
@@ -79,12 +79,12 @@ impl Opening<'_> {
     pub(super) async fn patch_payloads(
         &self,
         epoch: u64,
-        others: &mut Others<'_>,
-    ) -> Result<Vec<Loss>, OpenError> {
+        others: &mut PeerReplicas<'_>,
+    ) -> Result<Vec<ReplicaLoss>, OpenError> {
         let (group, store, mut lost) = (self.id, &self.deps.checkpointer, Vec::new());
         let files = store.run(group, move |store| store.list_files(group)).await?;
         for file in files.present {
-            let start = Location { group, file, at: 0 };
+            let start = PayloadLocation { group, file, at: 0 };
             let contents = store.run(group, move |store| store.contents_to_repair(start)).await?;
             let search = move || contents.map(|it| it.unreadable()).unwrap_or_default();
             for (number, stored) in self.deps.env.io.run(search).await? {
@@ -94,24 +94,24 @@ impl Opening<'_> {
                     continue;
                 }
                 let record = copy.unwrap_or_else(|| stored.placeholder());
-                let location = Location { at: stored.range().start, ..start };
+                let location = PayloadLocation { at: stored.range().start, ..start };
                 match store.run(group, move |store| store.patch(location, &record)).await {
-                    Err(StoreError::Full(_)) => return Err(OpenError::NoState(group)),
+                    Err(CheckpointError::Full(_)) => return Err(OpenError::NoState(group)),
                     is_patched => lost.extend((is_patched? && is_lost).then_some(number)),
                 }
             }
         }
-        Ok(Loss::runs(&lost, Loss::Payloads).collect())
+        Ok(ReplicaLoss::runs(&lost, ReplicaLoss::Payloads).collect())
     }
 
     async fn good_copy(
         &self,
         number: u64,
-        damaged: &Stored,
+        damaged: &StoredPayload,
         epoch: u64,
-        others: &mut Others<'_>,
+        others: &mut PeerReplicas<'_>,
     ) -> Option<Vec<u8>> {
-        for node in self.replicas.iter().filter(|node| **node != self.deps.peers.me()) {
+        for node in self.replicas.iter().filter(|node| **node != self.deps.peers.node_id()) {
             let records = others.payloads(*node, &[number], epoch).await.unwrap_or_default();
             if let Some(record) = records.first().filter(|record| damaged.matches(record)) {
                 return Some(record.to_vec());
@@ -124,10 +124,10 @@ impl Opening<'_> {
         &self,
         numbers: &[u64],
         epoch: u64,
-        others: &mut Others<'_>,
+        others: &mut PeerReplicas<'_>,
     ) -> BTreeMap<u64, MessageRow> {
         let mut found = BTreeMap::new();
-        for node in self.replicas.iter().filter(|node| **node != self.deps.peers.me()) {
+        for node in self.replicas.iter().filter(|node| **node != self.deps.peers.node_id()) {
             let mut wanted = numbers.to_vec();
             wanted.retain(|number| !found.contains_key(number));
             while !wanted.is_empty()
@@ -146,15 +146,17 @@ impl Opening<'_> {
     /// so far.
     async fn step(
         &self,
-        mut restoring: Restoring,
-        step: impl FnOnce(&mut Restoring, &BlobStore) -> Result<(), StoreError> + Send + 'static,
-    ) -> Result<Restoring, OpenError> {
+        mut restoring: ChunkRestorer,
+        step: impl FnOnce(&mut ChunkRestorer, &BlobStore) -> Result<(), CheckpointError>
+        + Send
+        + 'static,
+    ) -> Result<ChunkRestorer, OpenError> {
         let run = move |store: &BlobStore| match step(&mut restoring, store) {
-            Err(error @ StoreError::Full(_)) => restoring.skip().and(Err(error)),
+            Err(error @ CheckpointError::Full(_)) => restoring.skip().and(Err(error)),
             done => done.map(|()| restoring),
         };
         match self.deps.checkpointer.run(self.id, run).await {
-            Err(error @ (StoreError::Full(_) | StoreError::NoBase(_))) => {
+            Err(error @ (CheckpointError::Full(_) | CheckpointError::NoBase(_))) => {
                 tracing::warn!(group = %self.id, %error, "cannot restore lost payloads yet");
                 Err(OpenError::NoState(self.id))
             }

@@ -16,30 +16,33 @@ use std::io;
 use openraft::storage::RaftLogStorage;
 use openraft::{EntryPayload, RaftLogReader};
 
-use super::{Closed, OpenError, Opening, cut_contradiction, load};
+use super::{CloseReason, OpenError, ReplicaOpener, load, truncate_conflicting_tail};
 use crate::group::log::LogStore;
-use crate::group::peer_logs::{self, Others, WANTED_MAX};
-use crate::group::replica::Replica;
-use crate::group::snapshot::Wanted;
+use crate::group::peer_logs::{self, PeerReplicas, REQUESTED_MAX};
+use crate::group::replica::LocalReplica;
+use crate::group::snapshot::SnapshotRequirement;
 use crate::group::types::{LeaderId, LogId, Vote};
-use crate::group::{Damage, Loss, epoch, wire};
+use crate::group::{ReplicaDamage, ReplicaLoss, epoch, wire};
 use crate::machine::MachineKind;
-use crate::planted::{Bug, planted};
-use crate::store::StoreError;
+use crate::planted::{PlantedBug, planted};
+use crate::store::CheckpointError;
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::GroupLog;
 
 /// A replica's state after the repair. The log continues this state without a gap.
-pub(super) struct Whole {
-    pub(super) replica: Option<Replica>,
+pub(super) struct RepairedReplica {
+    pub(super) replica: Option<LocalReplica>,
     /// See [`Group::floor`](crate::group::Group::floor).
     pub(super) floor: Option<LogId>,
 }
 
-impl Opening<'_> {
+impl ReplicaOpener<'_> {
     /// Loads the state, and repairs both the state and the log.
-    pub(super) async fn make_whole(&self, log: &mut LogStore) -> Result<Whole, OpenError> {
-        let mut others = Others::new(self.deps, self.id);
+    pub(super) async fn load_and_repair(
+        &self,
+        log: &mut LogStore,
+    ) -> Result<RepairedReplica, OpenError> {
+        let mut others = PeerReplicas::new(self.deps, self.id);
         let (mut replica, mut lost) = self.checkpoint(&mut others).await?;
         // A shard's blocks may refer to the bytes of covered entries, so those are repaired too.
         let covered = applied_count(replica.as_ref());
@@ -58,42 +61,44 @@ impl Opening<'_> {
         if let Some(index) = needed {
             tracing::info!(group = %self.id, index, "requesting a snapshot in place of what is lost");
             let epoch = epoch::of_term(self.end(log).await?.0);
-            let Some(fetched) = self.fetch_from_any(Wanted::Covering(index), epoch).await? else {
-                if !lost.is_empty() && self.closed != Closed::Damaged {
+            let Some(fetched) =
+                self.fetch_from_any(SnapshotRequirement::Covering(index), epoch).await?
+            else {
+                if !lost.is_empty() && self.closed != CloseReason::Damaged {
                     // Only the first lost chunk was tried.
-                    let thorough = Opening { closed: Closed::Damaged, ..*self };
-                    return Box::pin(thorough.make_whole(log)).await;
+                    let thorough = ReplicaOpener { closed: CloseReason::Damaged, ..*self };
+                    return Box::pin(thorough.load_and_repair(log)).await;
                 }
                 let gap = Some(gap(log.wal(), replica.as_ref())).filter(|gap| !gap.is_empty());
-                lost.extend(gap.filter(|_| lost.is_empty()).map(Loss::Checkpoint));
-                lost.extend(Loss::runs(&log.wal().damaged(), Loss::Entries));
+                lost.extend(gap.filter(|_| lost.is_empty()).map(ReplicaLoss::Checkpoint));
+                lost.extend(ReplicaLoss::runs(&log.wal().damaged(), ReplicaLoss::Entries));
                 return Err(self.damaged(log, lost, others).await);
             };
             purge_covered(log, Some(&*replica.insert(fetched))).await?;
         }
-        if !self.deps.doubts.has(self.id) {
+        if !self.deps.doubts.is_in_doubt(self.id) {
             // A group that was created after the loss must not count as in doubt after a restart.
             log.wal().end_doubt().map_err(io::Error::from)?;
-            return Ok(Whole { replica, floor: None });
+            return Ok(RepairedReplica { replica, floor: None });
         }
-        match self.clear_doubt(log, replica, &mut others).await? {
+        match self.resolve_doubt(log, replica, &mut others).await? {
             Some(whole) => Ok(whole),
-            None => Err(self.damaged(log, vec![Loss::End], others).await),
+            None => Err(self.damaged(log, vec![ReplicaLoss::End], others).await),
         }
     }
 
     /// Loads the checkpoint. If it lacks payloads that no replica provides, returns those instead.
     async fn checkpoint(
         &self,
-        others: &mut Others<'_>,
-    ) -> Result<(Option<Replica>, Vec<Loss>), OpenError> {
+        others: &mut PeerReplicas<'_>,
+    ) -> Result<(Option<LocalReplica>, Vec<ReplicaLoss>), OpenError> {
         match self.closed {
-            Closed::Unreadable => return Ok((None, Vec::new())),
+            CloseReason::Unreadable => return Ok((None, Vec::new())),
             // Loading does not read every list of payloads, so it could miss the damage.
-            Closed::Damaged => {}
-            Closed::Unknown | Closed::Parked(_) => {
+            CloseReason::Damaged => {}
+            CloseReason::Unknown | CloseReason::Parked(_) => {
                 match load(self.deps, self.id, self.kind).await {
-                    Err(OpenError::Store(error @ StoreError::Incomplete(_))) => {
+                    Err(OpenError::Store(error @ CheckpointError::Incomplete(_))) => {
                         tracing::error!(group = %self.id, %error, "fetching lost payloads");
                     }
                     loaded => return Ok((loaded?, Vec::new())),
@@ -111,19 +116,20 @@ impl Opening<'_> {
     pub(super) async fn repair_entries(
         &self,
         log: &mut LogStore,
-        replica: Option<&Replica>,
-        others: &mut Others<'_>,
+        replica: Option<&LocalReplica>,
+        others: &mut PeerReplicas<'_>,
     ) -> Result<(), OpenError> {
-        let (me, before) = (self.deps.peers.me(), log.wal().damaged());
-        if planted(Bug::LostEntryDropped) {
+        let (node_id, before) = (self.deps.peers.node_id(), log.wal().damaged());
+        if planted(PlantedBug::LostEntryDropped) {
             return Ok(log.wal().truncate_after(previous(before[0])).map_err(io::Error::from)?);
         }
-        let needed = self.must_answer(log, replica).await?;
+        let needed = self.required_peers(log, replica).await?;
         // If set, no other replica has this log's entries from this index on.
         let mut unshared = (!needed.is_empty()).then_some(0);
-        let asked: BTreeSet<NodeId> = needed.iter().chain(self.replicas).copied().collect();
+        let queried: BTreeSet<NodeId> = needed.iter().chain(self.replicas).copied().collect();
         // This node comes first, because a read may have failed only once.
-        for node in [me].into_iter().chain(asked.into_iter().filter(|node| *node != me)) {
+        for node in [node_id].into_iter().chain(queried.into_iter().filter(|node| *node != node_id))
+        {
             if log.wal().damaged().is_empty() {
                 break;
             }
@@ -140,7 +146,7 @@ impl Opening<'_> {
         if let Some(&index) = left.iter().find(|index| unshared.is_some_and(|from| **index >= from))
         {
             tracing::warn!(group = %self.id, index, "truncating a damaged entry that was never committed");
-            log.cut_after(previous(index))?;
+            log.truncate(previous(index))?;
         }
         Ok(())
     }
@@ -151,12 +157,12 @@ impl Opening<'_> {
         &self,
         log: &GroupLog,
         node: NodeId,
-        others: &mut Others<'_>,
+        others: &mut PeerReplicas<'_>,
     ) -> io::Result<Option<u64>> {
         let (damaged, mut lacks_from) = (log.damaged(), None::<u64>);
         let mut wanted = &damaged[..];
         while !wanted.is_empty() {
-            let reply = others.log(node, &wanted[..wanted.len().min(WANTED_MAX)]).await;
+            let reply = others.log(node, &wanted[..wanted.len().min(REQUESTED_MAX)]).await;
             let Some(reply) = reply.filter(|it| (1..=wanted.len()).contains(&it.entries.len()))
             else {
                 return Ok(None);
@@ -182,12 +188,12 @@ impl Opening<'_> {
 
     /// The other replicas that may have what this one has acknowledged: the voters of its latest
     /// membership, and the nodes that the catalog names.
-    async fn must_answer(
+    async fn required_peers(
         &self,
         log: &mut LogStore,
-        replica: Option<&Replica>,
+        replica: Option<&LocalReplica>,
     ) -> io::Result<BTreeSet<NodeId>> {
-        let of_state = |it: &Replica| it.view(|state| state.membership.voter_ids().collect());
+        let of_state = |it: &LocalReplica| it.view(|state| state.membership.voter_ids().collect());
         let mut voters: BTreeSet<NodeId> = replica.map(of_state).unwrap_or_default();
         let (range, damaged) = (log.wal().range(), log.wal().damaged());
         let mut next = range.start.max(applied_count(replica));
@@ -206,33 +212,33 @@ impl Opening<'_> {
         if voters.is_empty() || self.id != GroupId::CATALOG {
             voters.extend(self.replicas);
         }
-        voters.remove(&self.deps.peers.me());
+        voters.remove(&self.deps.peers.node_id());
         Ok(voters)
     }
 
     /// Asks the peers which term and last entry the lost end of the log can have had. Returns
     /// `None` if too few of them answer.
-    async fn clear_doubt(
+    async fn resolve_doubt(
         &self,
         log: &mut LogStore,
-        mut replica: Option<Replica>,
-        others: &mut Others<'_>,
-    ) -> Result<Option<Whole>, OpenError> {
-        let applied = |replica: Option<&Replica>| replica?.view(|state| state.applied);
+        mut replica: Option<LocalReplica>,
+        others: &mut PeerReplicas<'_>,
+    ) -> Result<Option<RepairedReplica>, OpenError> {
+        let applied = |replica: Option<&LocalReplica>| replica?.view(|state| state.applied);
         let (voted, last) = self.end(log).await?;
         let mut floor = last.max(applied(replica.as_ref()));
         let mut term = voted.max(floor.map_or(0, |id| *id.leader_id));
         let own = (term > 0).then_some(epoch::of_term(term));
-        let needed = self.must_answer(log, replica.as_ref()).await?;
+        let needed = self.required_peers(log, replica.as_ref()).await?;
         let (mut has_all, mut has_certain) = (true, false);
-        let asked: BTreeSet<NodeId> = needed.iter().chain(self.replicas).copied().collect();
-        for node in asked {
+        let queried: BTreeSet<NodeId> = needed.iter().chain(self.replicas).copied().collect();
+        for node in queried {
             let is_usable = |term| own.is_none_or(|own| epoch::of_term(term) <= own);
             match others.log(node, &[]).await {
                 Some(reply) if !reply.is_last_damaged && is_usable(reply.term) => {
                     has_certain |= needed.contains(&node) && !reply.is_in_doubt;
                     term = term.max(reply.term);
-                    floor = floor.max(reply.last.map(wire::log_id_from));
+                    floor = floor.max(reply.last.map(wire::log_id_from_pb));
                 }
                 _ => has_all &= !needed.contains(&node),
             }
@@ -240,7 +246,9 @@ impl Opening<'_> {
         if !has_all || !has_certain {
             // A confirmed leader's snapshot has every committed entry, so it can replace the
             // answers.
-            let Some(latest) = self.fetch_from_any(Wanted::Latest, own.unwrap_or(0)).await? else {
+            let Some(latest) =
+                self.fetch_from_any(SnapshotRequirement::Latest, own.unwrap_or(0)).await?
+            else {
                 return Ok(None);
             };
             floor = applied(Some(&*replica.insert(latest)));
@@ -251,10 +259,10 @@ impl Opening<'_> {
         }
         if term > voted {
             // This replica may have voted in that term, so it must grant no other vote in it.
-            let leader_id = LeaderId { term, voted_for: self.deps.peers.me() };
+            let leader_id = LeaderId { term, voted_for: self.deps.peers.node_id() };
             log.save_vote(&Vote { leader_id, committed: false }).await?;
         }
-        Ok(Some(Whole { replica, floor }))
+        Ok(Some(RepairedReplica { replica, floor }))
     }
 
     /// Reads the term of the log's vote, and the id of its last entry.
@@ -267,10 +275,10 @@ impl Opening<'_> {
     async fn damaged(
         &self,
         log: &LogStore,
-        losses: Vec<Loss>,
-        mut others: Others<'_>,
+        losses: Vec<ReplicaLoss>,
+        mut others: PeerReplicas<'_>,
     ) -> OpenError {
-        if self.closed == Closed::Unreadable {
+        if self.closed == CloseReason::Unreadable {
             return OpenError::NoState(self.id);
         }
         for node in self.replicas {
@@ -278,12 +286,16 @@ impl Opening<'_> {
         }
         let last = self.end(log).await.ok().and_then(|(_, last)| last);
         let last = last.map_or((0, 0), |last| (last.index, *last.leader_id));
-        OpenError::Damaged(Damage { last, losses, silent: others.silent.into_iter().collect() })
+        OpenError::Damaged(ReplicaDamage {
+            last,
+            losses,
+            silent: others.silent.into_iter().collect(),
+        })
     }
 }
 
 /// Returns the indexes that are missing between a state and the start of its log.
-pub(super) fn gap(log: &GroupLog, replica: Option<&Replica>) -> std::ops::Range<u64> {
+pub(super) fn gap(log: &GroupLog, replica: Option<&LocalReplica>) -> std::ops::Range<u64> {
     applied_count(replica)..start(log)
 }
 
@@ -293,7 +305,7 @@ pub(super) fn start(log: &GroupLog) -> u64 {
     range.map_or_else(|| log.purged().map_or(0, |(last, _)| last.0 + 1), |range| range.start)
 }
 
-fn applied_count(replica: Option<&Replica>) -> u64 {
+fn applied_count(replica: Option<&LocalReplica>) -> u64 {
     replica.map_or(0, |replica| *replica.applied().borrow())
 }
 
@@ -305,7 +317,7 @@ fn previous(index: u64) -> Option<LogIndex> {
 /// purge mark.
 pub(super) async fn purge_covered(
     log: &mut LogStore,
-    replica: Option<&Replica>,
+    replica: Option<&LocalReplica>,
 ) -> Result<(), OpenError> {
     let Some(applied) = replica.and_then(|replica| replica.view(|state| state.applied)) else {
         return Ok(());
@@ -316,14 +328,14 @@ pub(super) async fn purge_covered(
         || lacks_purge && start <= applied.index + 1
     {
         if !damaged.contains(&applied.index) {
-            cut_contradiction(log, &applied).await?;
+            truncate_conflicting_tail(log, &applied).await?;
         }
         log.purge(applied).await?;
         let next = applied.index + 1;
         if !damaged.contains(&next)
             && log.try_get_log_entries(next..=next).await?.iter().any(|it| it.log_id < applied)
         {
-            log.cut_after(Some(LogIndex(applied.index)))?;
+            log.truncate(Some(LogIndex(applied.index)))?;
         }
     }
     Ok(())

@@ -13,66 +13,74 @@ use parking_lot::Mutex;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
-use super::{Closed, OpenError, Opening, Timing};
+use super::{CloseReason, OpenError, RaftTiming, ReplicaOpener};
 use crate::group::backpressure::Backpressure;
 use crate::group::dirty::DirtyFlag;
 use crate::group::leader_lease::LeaderLease;
 use crate::group::log::LogStore;
-use crate::group::log_reversion::Repair;
-use crate::group::network::{FollowerLeases, Network, ThriftyReplication, UnsentCommit};
+use crate::group::log_reversion::ReversionHandler;
+use crate::group::network::{FollowerLeases, GroupNetwork, ThriftyReplication, UnsentCommit};
 use crate::group::proposer::Proposer;
-use crate::group::replica::Replica;
-use crate::group::state_machine::{Installed, StateMachine};
+use crate::group::replica::LocalReplica;
+use crate::group::state_machine::{InstallCounter, StateMachineAdapter};
 use crate::group::types::{LogId, Vote};
-use crate::group::{Group, Prelude, RaftHandle};
+use crate::group::{BatchPrelude, Group, RaftHandle};
 use crate::machine::Machine;
-use crate::planted::{Bug, planted};
+use crate::planted::{PlantedBug, planted};
 use crate::types::GroupId;
 use crate::wal::GroupLog;
 
-impl Opening<'_> {
+impl ReplicaOpener<'_> {
     /// Starts the replica. `vote` is its last vote, and `opened_in` the epoch of that vote.
     pub(super) async fn start(
         &self,
         log: LogStore,
-        replica: Arc<Replica>,
+        replica: Arc<LocalReplica>,
         vote: Option<Vote>,
         opened_in: Option<u64>,
         floor: Option<LogId>,
-        prelude: Option<Arc<Prelude>>,
+        prelude: Option<Arc<BatchPrelude>>,
     ) -> Result<Group, OpenError> {
         let deps = self.deps;
         let wal = log.wal().clone();
         let lease = Duration::from_millis(deps.timing.election_max_ms);
         replica.report_updates(deps.updated.flag(self.id));
         let network = self.network(&replica, log.wal(), lease);
-        let Network { acks, leases, repair, backpressure, dirty_flag, thrifty, superseded, .. } =
-            network.clone();
+        let GroupNetwork {
+            acks,
+            leases,
+            reversion_handler,
+            backpressure,
+            dirty_flag,
+            thrifty,
+            superseded,
+            ..
+        } = network.clone();
         let raft = self.start_raft(log, &replica, network).await?;
-        repair.open(&raft);
+        reversion_handler.open(&raft);
         backpressure.open(&raft);
         let proposer = Proposer::start(raft.clone(), &backpressure, deps, prelude, thrifty);
         let now = deps.env.uptime.uptime();
         Ok(Group {
             id: self.id,
             kind: self.kind,
-            me: deps.peers.me(),
+            node_id: deps.peers.node_id(),
             lease,
             acks,
-            repair,
+            reversion_handler,
             backpressure,
             restart_lease_until: self.restart_lease_until(vote, now, lease),
             grant: leases.grant.clone(),
             heard_ms: AtomicU64::new(now.as_millis() as u64),
-            has_heard: AtomicBool::new(false),
+            has_heard_leader: AtomicBool::new(false),
             first_heard: Notify::new(),
             has_had_election: AtomicBool::new(false),
             is_parking: AtomicBool::new(false),
             opened_term: vote.map_or(0, |vote| vote.leader_id.term),
-            given_up: leases.given_up.clone(),
+            transferred_term: leases.transferred_term.clone(),
             unsent_commit: UnsentCommit::default(),
             used_ms: AtomicU64::new(now.as_millis() as u64),
-            handed_over: Mutex::default(),
+            last_transfer: Mutex::default(),
             last_upload: Mutex::default(),
             dirty_flag,
             metrics: raft.metrics(),
@@ -89,14 +97,19 @@ impl Opening<'_> {
         })
     }
 
-    fn network(&self, replica: &Arc<Replica>, log: &GroupLog, lease: Duration) -> Network {
+    fn network(
+        &self,
+        replica: &Arc<LocalReplica>,
+        log: &GroupLog,
+        lease: Duration,
+    ) -> GroupNetwork {
         let (deps, acks) = (self.deps, Arc::<LeaderLease>::default());
-        Network {
+        GroupNetwork {
             group: self.id,
             peers: deps.peers.clone(),
             leases: Arc::new(FollowerLeases::new(self.id, deps, acks.clone(), lease)),
             acks,
-            repair: Arc::new(Repair::new(deps.reversions.clone())),
+            reversion_handler: Arc::new(ReversionHandler::new(deps.reversions.clone())),
             backpressure: Backpressure::new(deps, replica, log),
             uptime: deps.env.uptime.clone(),
             dirty_flag: DirtyFlag::new(self.id, deps.dirty_groups.clone()),
@@ -114,14 +127,16 @@ impl Opening<'_> {
         now: Duration,
         lease: Duration,
     ) -> Option<Duration> {
-        let me = self.deps.peers.me();
-        if self.deps.doubts.has(self.id) && self.replicas.iter().any(|node| *node != me) {
+        let node_id = self.deps.peers.node_id();
+        if self.deps.doubts.is_in_doubt(self.id)
+            && self.replicas.iter().any(|node| *node != node_id)
+        {
             return Some(now + lease);
         }
-        vote.filter(|vote| vote.committed && vote.leader_id.voted_for != me)?;
+        vote.filter(|vote| vote.committed && vote.leader_id.voted_for != node_id)?;
         let followed_until = match self.closed {
-            Closed::Parked(since) => since,
-            Closed::Unknown | Closed::Unreadable | Closed::Damaged => now,
+            CloseReason::Parked(since) => since,
+            CloseReason::Unknown | CloseReason::Unreadable | CloseReason::Damaged => now,
         };
         Some(followed_until + lease).filter(|until| now < *until)
     }
@@ -129,17 +144,17 @@ impl Opening<'_> {
     async fn start_raft(
         &self,
         log: LogStore,
-        replica: &Arc<Replica>,
-        network: Network,
+        replica: &Arc<LocalReplica>,
+        network: GroupNetwork,
     ) -> Result<RaftHandle, OpenError> {
         let deps = self.deps;
-        let machine = StateMachine {
+        let machine = StateMachineAdapter {
             group: self.id,
             probe: deps.env.probe.clone(),
             replica: replica.clone(),
             checkpointer: deps.checkpointer.clone(),
             io: deps.env.io.clone(),
-            installed: Installed::default(),
+            installed: InstallCounter::default(),
             payload_log: replica
                 .read(Machine::log_policy)
                 .keeps_payloads_in_log
@@ -150,7 +165,7 @@ impl Opening<'_> {
             wakes: deps.wakes.clone(),
         };
         let config = Arc::new(config(self.id, deps.timing).map_err(OpenError::Raft)?);
-        let raft = openraft::Raft::new(deps.peers.me(), config, network, log, machine).await;
+        let raft = openraft::Raft::new(deps.peers.node_id(), config, network, log, machine).await;
         // `Raft::new` applies the entries that are known to be committed, so the machine can fail
         // here.
         raft.map_err(|e| match replica.broken() {
@@ -160,7 +175,7 @@ impl Opening<'_> {
     }
 }
 
-fn config(id: GroupId, timing: Timing) -> Result<openraft::Config, String> {
+fn config(id: GroupId, timing: RaftTiming) -> Result<openraft::Config, String> {
     // openraft also uses this interval as the timeout of a heartbeat, and a short one could cost a
     // busy leader its lease. Heartbeats are really sent more often (`quiescence.rs`).
     let heartbeat_interval =
@@ -186,7 +201,7 @@ fn config(id: GroupId, timing: Timing) -> Result<openraft::Config, String> {
         log_stage_capacity: Some(1),
         // A leader sends entries before they are on its own disk. If it lost power and resumed its
         // old term, it could write different entries with the same term and index.
-        enable_leader_restore: Some(planted(Bug::LeaderRestored)),
+        enable_leader_restore: Some(planted(PlantedBug::LeaderRestored)),
         ..Default::default()
     }
     .validate()

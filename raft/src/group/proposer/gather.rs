@@ -18,14 +18,14 @@ use openraft::{Instant as _, RaftMetrics};
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
-use super::{Gatherer, Proposal, Unread, Waiting};
-use crate::command::{Batch, raised_level};
-use crate::feature_level::Level;
-use crate::group::replica::Replica;
-use crate::group::types::{Payload, Replies, StoredMembership, TypeConfig};
+use super::{BatchCallers, Batcher, PendingReplies, Proposal};
+use crate::command::{CommandBatch, raised_level};
+use crate::feature_level::FeatureLevel;
+use crate::group::replica::LocalReplica;
+use crate::group::types::{BatchPayload, BatchReplies, StoredMembership, TypeConfig};
 use crate::group::{ProposeError, RaftHandle};
-use crate::machine::Reply;
-use crate::planted::{Bug, planted};
+use crate::machine::MachineReply;
+use crate::planted::{PlantedBug, planted};
 use crate::types::Millis;
 
 /// The limits on one batch. The command that reaches the byte limit may exceed it.
@@ -44,13 +44,13 @@ const BUSY_GAP_MAX: Duration = Duration::from_millis(5);
 /// No new batch starts while this many replies of the group wait for payloads from disk.
 const UNREAD_MAX: usize = 4096;
 /// The number of one batch's replies whose payloads are read concurrently.
-const READ_AT_ONCE: usize = 4;
+const CONCURRENT_READS: usize = 4;
 /// An openraft leader accepts entries only if a majority has answered recently, so a quiet group
 /// first needs a heartbeat. These are the number of attempts, and the timeout of each.
-const HEARTBEATS_MAX: u32 = 20;
-const ANSWER_MAX: Duration = Duration::from_millis(15);
+const HEARTBEAT_ATTEMPTS_MAX: u32 = 20;
+const HEARTBEAT_TIMEOUT: Duration = Duration::from_millis(15);
 
-impl Gatherer {
+impl Batcher {
     pub(super) async fn run(self, mut proposals: mpsc::Receiver<Proposal>) {
         let mut in_flight = FuturesUnordered::new();
         // Reads do not count as in flight, so that a slow disk does not delay the next batches.
@@ -66,7 +66,7 @@ impl Gatherer {
                 // Finished batches first: their callers have waited longest.
                 biased;
                 Some(rest) = in_flight.next(), if !in_flight.is_empty() => {
-                    let rest: Unread = rest;
+                    let rest: PendingReplies = rest;
                     if !rest.is_empty() {
                         unread += rest.len();
                         reading.push(self.complete(rest));
@@ -76,7 +76,7 @@ impl Gatherer {
                 first = self.first(&mut proposals, is_crowded),
                     if self.may_begin(in_flight.len(), unread, is_crowded) => {
                     let Some(first) = first else { break };
-                    let has_room = self.backpressure.log_takes(first.command.len());
+                    let has_room = self.backpressure.log_has_space_for(first.command.len());
                     let Some(now) = self.env.clock.stamp().filter(|_| has_room) else {
                         // Another node may know the time and have room, and can lead instead.
                         first.reply_to.send(Err(ProposeError::NotLeader(None)));
@@ -117,7 +117,8 @@ impl Gatherer {
         if unread >= UNREAD_MAX {
             return false;
         }
-        let has_room = own < BATCHES_IN_FLIGHT_MAX && self.of_node.count() < NODE_IN_FLIGHT_MAX;
+        let has_room =
+            own < BATCHES_IN_FLIGHT_MAX && self.node_counters.count() < NODE_IN_FLIGHT_MAX;
         own == 0 || (has_room && !is_crowded)
     }
 
@@ -130,9 +131,9 @@ impl Gatherer {
         agreed: Millis,
         first: Proposal,
         proposals: &mut mpsc::Receiver<Proposal>,
-    ) -> (Batch, Level, Waiting) {
+    ) -> (CommandBatch, FeatureLevel, BatchCallers) {
         let mut commands = Vec::with_capacity(16);
-        let mut waiting = Waiting::with_capacity(16);
+        let mut waiting = BatchCallers::with_capacity(16);
         let (now, kind, mut level, prelude) = self.replica.read(|machine| {
             let prelude = self.prelude.as_ref().map(|prelude| prelude(machine));
             (
@@ -144,7 +145,7 @@ impl Gatherer {
         });
         // Returns the machine's feature level after a command, or `None` if this node lacks that
         // level.
-        let level_after = |level: Level, command: &[u8]| match raised_level(kind, command) {
+        let level_after = |level: FeatureLevel, command: &[u8]| match raised_level(kind, command) {
             Some(to) => (to <= self.env.level).then_some(level.max(to)),
             None => Some(level),
         };
@@ -165,7 +166,7 @@ impl Gatherer {
                     commands.push(command);
                     waiting.push(reply_to);
                 }
-                None => reply_to.send(Ok(Reply::Unintelligible)),
+                None => reply_to.send(Ok(MachineReply::Unintelligible)),
             }
             let full = bytes >= BATCH_BYTES_MAX || waiting.len() >= BATCH_COMMANDS_MAX;
             next = if full { None } else { proposals.try_recv().ok() };
@@ -174,28 +175,34 @@ impl Gatherer {
         if !proposals.is_empty() {
             self.meter.full.fetch_add(1, Ordering::Relaxed);
         }
-        let batch = Batch { now_ms: now.0, seed: self.env.random.next_u64(), commands };
-        let stamped = if planted(Bug::LevelTooEarly) { Level::FIRST } else { level };
+        let batch = CommandBatch { now_ms: now.0, seed: self.env.random.next_u64(), commands };
+        let stamped = if planted(PlantedBug::LevelTooEarly) { FeatureLevel::FIRST } else { level };
         (batch, stamped, waiting)
     }
 
     /// Appends a batch, and sends the replies that are complete. Returns those that still need
     /// payloads from files.
-    pub(super) async fn write(&self, batch: Batch, level: Level, waiting: Waiting) -> Unread {
-        let flight = self.of_node.begin(waiting.len());
+    pub(super) async fn write(
+        &self,
+        batch: CommandBatch,
+        level: FeatureLevel,
+        waiting: BatchCallers,
+    ) -> PendingReplies {
+        let flight = self.node_counters.begin(waiting.len());
         let begun = Instant::now();
-        let appended = append(&self.raft, &self.replica, Payload::formed(batch, level)).await;
+        let appended =
+            append(&self.raft, &self.replica, BatchPayload::unencoded(batch, level)).await;
         drop(flight);
         let callers = self.meter.unanswered.load(Ordering::Relaxed);
         self.meter.linger.note_applied(callers, begun.elapsed());
         match appended {
-            Ok(Replies(mut replies)) => {
+            Ok(BatchReplies(mut replies)) => {
                 // The prelude's replies come first, and have no callers.
                 let own = replies.len() - waiting.len();
                 let mut unread = Vec::new();
                 for (reply_to, reply) in waiting.into_iter().zip(replies.drain(own..)) {
                     match reply {
-                        Reply::Pending(reply) => unread.push((reply_to, reply)),
+                        MachineReply::Pending(reply) => unread.push((reply_to, reply)),
                         reply => reply_to.send(Ok(reply)),
                     }
                 }
@@ -205,16 +212,16 @@ impl Gatherer {
                 for reply_to in waiting {
                     reply_to.send(Err(error.clone()));
                 }
-                Unread::new()
+                PendingReplies::new()
             }
         }
     }
 
     /// Completes replies from files, unless their callers have left. Returns their number.
-    pub(super) async fn complete(&self, unread: Unread) -> usize {
+    pub(super) async fn complete(&self, unread: PendingReplies) -> usize {
         let count = unread.len();
         let each = futures::stream::iter(unread);
-        each.for_each_concurrent(READ_AT_ONCE, async |(reply_to, reply)| {
+        each.for_each_concurrent(CONCURRENT_READS, async |(reply_to, reply)| {
             if !reply_to.is_closed() {
                 let read = self.replica.read_files(&self.env.io, move || reply.read()).await;
                 reply_to.send(read);
@@ -225,7 +232,7 @@ impl Gatherer {
     }
 }
 
-fn is_small(batch: &Batch) -> bool {
+fn is_small(batch: &CommandBatch) -> bool {
     let bytes: usize = batch.commands.iter().map(Bytes::len).sum();
     batch.commands.len() < BATCH_COMMANDS_MAX && bytes < SMALL_BATCH_BYTES
 }
@@ -234,9 +241,9 @@ fn is_small(batch: &Batch) -> bool {
 /// is applied here.
 pub(in crate::group) async fn append(
     raft: &RaftHandle,
-    replica: &Replica,
-    payload: Payload,
-) -> Result<Replies, ProposeError> {
+    replica: &LocalReplica,
+    payload: BatchPayload,
+) -> Result<BatchReplies, ProposeError> {
     let write = |raft: RaftHandle| {
         let payload = payload.clone();
         async move { raft.client_write(payload).await }
@@ -266,7 +273,7 @@ pub(in crate::group) async fn with_lease<W, F: Future<Output = Result<W, WriteEr
     raft: &RaftHandle,
     write: impl Fn(RaftHandle) -> F,
 ) -> Result<W, WriteError> {
-    for _ in 0..HEARTBEATS_MAX {
+    for _ in 0..HEARTBEAT_ATTEMPTS_MAX {
         let written = write(raft.clone()).await;
         let forward = match &written {
             Err(RaftError::APIError(ClientWriteError::ForwardToLeader(forward))) => forward,
@@ -300,6 +307,6 @@ async fn renew_lease(raft: &RaftHandle) -> Result<(), Fatal<TypeConfig>> {
         while metrics.changed().await.is_ok() && answered(&metrics.borrow_watched()) == before {}
     };
     // Without a reply by now, the caller retries.
-    let _ = tokio::time::timeout(ANSWER_MAX, renewed).await;
+    let _ = tokio::time::timeout(HEARTBEAT_TIMEOUT, renewed).await;
     Ok(())
 }

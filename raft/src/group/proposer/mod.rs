@@ -13,10 +13,10 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::backpressure::Backpressure;
 use super::network::ThriftyReplication;
-use super::replica::Replica;
-use super::{GroupDeps, Prelude, ProposeError, RaftHandle};
+use super::replica::LocalReplica;
+use super::{BatchPrelude, GroupDeps, ProposeError, RaftHandle};
 use crate::env::Env;
-use crate::machine::{PendingReply, Reply};
+use crate::machine::{MachineReply, PendingReply};
 
 mod gather;
 mod linger;
@@ -34,20 +34,20 @@ pub const COMMAND_BYTES_MAX: usize = crate::peers::MESSAGE_BYTES_MAX / 4 * 3;
 
 /// Counts a group's batches. Many full ones mean that its log is the bottleneck.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Load {
+pub struct ProposerLoad {
     /// The number of batches since the replica opened.
     pub batches: u64,
     /// Batches that had no room for all waiting commands.
     pub full: u64,
 }
 
-impl Load {
+impl ProposerLoad {
     /// Returns the load since an earlier sample. If the counters have restarted since, returns all
     /// of it.
-    pub fn since(&self, earlier: &Load) -> Load {
+    pub fn since(&self, earlier: &ProposerLoad) -> ProposerLoad {
         let batches = self.batches.checked_sub(earlier.batches);
         let full = self.full.checked_sub(earlier.full);
-        let since = batches.zip(full).map(|(batches, full)| Load { batches, full });
+        let since = batches.zip(full).map(|(batches, full)| ProposerLoad { batches, full });
         since.unwrap_or(*self)
     }
 }
@@ -56,12 +56,12 @@ impl Load {
 #[derive(Clone)]
 pub(super) struct Proposer {
     queue: mpsc::Sender<Proposal>,
-    meter: Arc<Meter>,
-    of_node: InFlight,
+    meter: Arc<ProposerCounters>,
+    node_counters: NodeBatchCounters,
 }
 
 #[derive(Default)]
-struct Meter {
+struct ProposerCounters {
     batches: AtomicU64,
     full: AtomicU64,
     unanswered: AtomicUsize,
@@ -78,28 +78,28 @@ impl Proposer {
         raft: RaftHandle,
         backpressure: &Arc<Backpressure>,
         deps: &GroupDeps,
-        prelude: Option<Arc<Prelude>>,
+        prelude: Option<Arc<BatchPrelude>>,
         thrifty: ThriftyReplication,
     ) -> Proposer {
         let (queue, proposals) = mpsc::channel(QUEUE_COMMANDS_MAX);
-        let meter = Arc::<Meter>::default();
-        let gatherer = Gatherer {
+        let meter = Arc::<ProposerCounters>::default();
+        let batcher = Batcher {
             raft,
             replica: backpressure.replica.clone(),
             backpressure: backpressure.clone(),
             env: deps.env.clone(),
             prelude,
             meter: meter.clone(),
-            of_node: deps.in_flight.clone(),
+            node_counters: deps.in_flight.clone(),
             thrifty,
         };
-        tokio::spawn(gatherer.run(proposals));
-        Proposer { queue, meter, of_node: deps.in_flight.clone() }
+        tokio::spawn(batcher.run(proposals));
+        Proposer { queue, meter, node_counters: deps.in_flight.clone() }
     }
 
     /// Returns the counts since the replica opened.
-    pub(super) fn load(&self) -> Load {
-        Load {
+    pub(super) fn load(&self) -> ProposerLoad {
+        ProposerLoad {
             batches: self.meter.batches.load(Ordering::Relaxed),
             full: self.meter.full.load(Ordering::Relaxed),
         }
@@ -119,7 +119,7 @@ impl Proposer {
     pub(super) fn propose(
         &self,
         command: Bytes,
-    ) -> impl Future<Output = Result<Reply, ProposeError>> + Send + use<> {
+    ) -> impl Future<Output = Result<MachineReply, ProposeError>> + Send + use<> {
         let (sender, reply) = oneshot::channel();
         let reply_to = ReplyTo::new(sender, self.meter.clone());
         let queued = self.enqueue(Proposal { command, reply_to });
@@ -136,7 +136,7 @@ impl Proposer {
         }
         self.queue.try_send(proposal).map_err(|error| match error {
             mpsc::error::TrySendError::Full(_) => {
-                self.of_node.reject();
+                self.node_counters.reject();
                 ProposeError::Busy
             }
             mpsc::error::TrySendError::Closed(_) => ProposeError::Stopped,
@@ -144,25 +144,28 @@ impl Proposer {
     }
 }
 
-struct Gatherer {
+struct Batcher {
     raft: RaftHandle,
-    replica: Arc<Replica>,
+    replica: Arc<LocalReplica>,
     backpressure: Arc<Backpressure>,
     env: Env,
-    prelude: Option<Arc<Prelude>>,
-    meter: Arc<Meter>,
-    of_node: InFlight,
+    prelude: Option<Arc<BatchPrelude>>,
+    meter: Arc<ProposerCounters>,
+    node_counters: NodeBatchCounters,
     thrifty: ThriftyReplication,
 }
 
 /// The channel to a command's caller. The command counts as unanswered until this is dropped.
 struct ReplyTo {
-    sender: Option<oneshot::Sender<Result<Reply, ProposeError>>>,
-    meter: Arc<Meter>,
+    sender: Option<oneshot::Sender<Result<MachineReply, ProposeError>>>,
+    meter: Arc<ProposerCounters>,
 }
 
 impl ReplyTo {
-    fn new(sender: oneshot::Sender<Result<Reply, ProposeError>>, meter: Arc<Meter>) -> ReplyTo {
+    fn new(
+        sender: oneshot::Sender<Result<MachineReply, ProposeError>>,
+        meter: Arc<ProposerCounters>,
+    ) -> ReplyTo {
         meter.unanswered.fetch_add(1, Ordering::AcqRel);
         ReplyTo { sender: Some(sender), meter }
     }
@@ -173,7 +176,7 @@ impl ReplyTo {
     }
 
     /// Sends the reply, if the caller is still waiting.
-    fn send(mut self, reply: Result<Reply, ProposeError>) {
+    fn send(mut self, reply: Result<MachineReply, ProposeError>) {
         if let Some(sender) = self.sender.take() {
             let _ = sender.send(reply);
         }
@@ -186,17 +189,17 @@ impl Drop for ReplyTo {
     }
 }
 
-type Waiting = Vec<ReplyTo>;
+type BatchCallers = Vec<ReplyTo>;
 
 /// Replies that still need data from files, and their callers.
-type Unread = Vec<(ReplyTo, Box<dyn PendingReply>)>;
+type PendingReplies = Vec<(ReplyTo, Box<dyn PendingReply>)>;
 
 /// Counts the batches of all groups of a node.
 #[derive(Clone, Default)]
-pub(crate) struct InFlight(Arc<OfNode>);
+pub(crate) struct NodeBatchCounters(Arc<NodeTotals>);
 
 #[derive(Default)]
-struct OfNode {
+struct NodeTotals {
     in_flight: AtomicUsize,
     batches: AtomicU64,
     commands: AtomicU64,
@@ -205,7 +208,7 @@ struct OfNode {
 
 /// The totals of all groups' proposals since the node started, for metrics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Proposals {
+pub struct ProposalStats {
     /// The batches that are proposed but not applied yet.
     pub in_flight: usize,
     /// All batches that were proposed.
@@ -216,7 +219,7 @@ pub struct Proposals {
     pub rejected: u64,
 }
 
-impl InFlight {
+impl NodeBatchCounters {
     fn count(&self) -> usize {
         self.0.in_flight.load(Ordering::Relaxed)
     }
@@ -234,8 +237,8 @@ impl InFlight {
     }
 
     /// The totals, for metrics.
-    pub(crate) fn proposals(&self) -> Proposals {
-        Proposals {
+    pub(crate) fn proposals(&self) -> ProposalStats {
+        ProposalStats {
             in_flight: self.count(),
             batches: self.0.batches.load(Ordering::Relaxed),
             commands: self.0.commands.load(Ordering::Relaxed),
@@ -244,7 +247,7 @@ impl InFlight {
     }
 }
 
-struct InFlightGuard(Arc<OfNode>);
+struct InFlightGuard(Arc<NodeTotals>);
 
 impl Drop for InFlightGuard {
     fn drop(&mut self) {

@@ -11,14 +11,14 @@ use bytes::Bytes;
 use tokio::time::Instant;
 use tonic::{Code, Status};
 
-use super::fetch::{Fetch, Fetched};
+use super::fetch::{FetchedSnapshot, SnapshotFetch};
 use crate::group::open::GroupDeps;
-use crate::group::replica::Replica;
+use crate::group::replica::LocalReplica;
 use crate::group::wire;
 use crate::machine::tables;
 use crate::peers::pb;
-use crate::peers::snapshot::Connection;
-use crate::store::StoreError;
+use crate::peers::snapshot::SnapshotClient;
+use crate::store::CheckpointError;
 use crate::types::{GroupId, NodeId};
 
 /// An unreachable or silent node is retried for this long, and at least once after a timeout.
@@ -28,11 +28,11 @@ const RETRY_PAUSE: Duration = Duration::from_millis(200);
 /// exceed this multiple of those rows, and of one staged part.
 const FOLLOWER_FACTOR: u64 = 4;
 /// The interval at which the receiver tells the leader that a follower is still sending.
-const REASSURE: Duration = Duration::from_secs(3);
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(3);
 
 /// The requirement on a snapshot.
 #[derive(Clone, Copy)]
-pub(crate) enum Wanted {
+pub(crate) enum SnapshotRequirement {
     /// The snapshot must include the entry at this index.
     Covering(u64),
     /// The snapshot must include everything committed before the request, as confirmed by the
@@ -41,24 +41,24 @@ pub(crate) enum Wanted {
 }
 
 /// A snapshot to download.
-pub(crate) struct Download<'a> {
+pub(crate) struct SnapshotDownload<'a> {
     pub(crate) deps: &'a GroupDeps,
     pub(crate) group: GroupId,
     /// The node whose state is wanted.
     pub(crate) from: NodeId,
-    pub(crate) wanted: Wanted,
+    pub(crate) wanted: SnapshotRequirement,
     /// The local replica, if its payloads can be trusted and reused.
-    pub(crate) own: Option<&'a Replica>,
+    pub(crate) own: Option<&'a LocalReplica>,
     /// The nodes that may send payloads in place of `from`.
     pub(crate) replicas: &'a [NodeId],
 }
 
-impl Download<'_> {
+impl SnapshotDownload<'_> {
     /// Downloads the snapshot and stages it: the store keeps it beside the current checkpoint.
     ///
     /// # Errors
     /// Any failure that outlasts the retries; RESOURCE_EXHAUSTED if it does not fit on the disk.
-    pub(crate) async fn run(self) -> Result<Fetched, Status> {
+    pub(crate) async fn run(self) -> Result<FetchedSnapshot, Status> {
         let (deps, group) = (self.deps, self.group);
         let hold = deps.fetches.hold(group);
         let mut hold = hold.ok_or_else(|| Status::aborted("another snapshot is being received"))?;
@@ -66,7 +66,7 @@ impl Download<'_> {
             hold.drop_payloads();
         }
         let is_other = |node: &NodeId| {
-            ![self.from, deps.peers.me()].contains(node) && deps.peers.is_connected(*node)
+            ![self.from, deps.peers.node_id()].contains(node) && deps.peers.is_connected(*node)
         };
         let mut followers: Vec<_> = self.replicas.iter().copied().filter(is_other).collect();
         // The groups of a node start with different followers.
@@ -79,18 +79,18 @@ impl Download<'_> {
                 tracing::info!(%group, from = %self.from, bytes, kept_payloads, "received a snapshot");
                 hold.end_transfer();
                 deps.fetches.room.forget(group);
-                return Ok(Fetched { header, hold });
+                return Ok(FetchedSnapshot { header, hold });
             }
             tokio::select! {
                 biased;
-                () = self.ask_followers(&mut hold, std::mem::take(&mut followers)) => {}
-                () = self.reassure() => {}
+                () = self.fetch_from_followers(&mut hold, std::mem::take(&mut followers)) => {}
+                () = self.keep_offer_alive() => {}
             }
         }
     }
 
     /// Stages the payloads of the first follower that has them.
-    async fn ask_followers(&self, fetch: &mut Fetch, followers: Vec<NodeId>) {
+    async fn fetch_from_followers(&self, fetch: &mut SnapshotFetch, followers: Vec<NodeId>) {
         let group = self.group;
         for from in followers {
             match self.transfer(fetch, from, false).await {
@@ -103,10 +103,10 @@ impl Download<'_> {
     }
 
     /// Keeps the leader's offer from timing out while a follower sends. It never returns.
-    async fn reassure(&self) {
+    async fn keep_offer_alive(&self) {
         let mut connection = None;
         loop {
-            tokio::time::sleep(REASSURE).await;
+            tokio::time::sleep(KEEPALIVE_INTERVAL).await;
             let request = pb::SnapshotRequest { elsewhere: true, ..self.request(self.from) };
             let _ = self.read(&mut connection, request).await;
         }
@@ -116,12 +116,12 @@ impl Download<'_> {
     /// follower has sent its payloads, or if the download should switch to a follower.
     async fn transfer(
         &self,
-        fetch: &mut Fetch,
+        fetch: &mut SnapshotFetch,
         from: NodeId,
         has_followers: bool,
     ) -> Result<Option<Bytes>, Status> {
         let (deps, group, is_final) = (self.deps, self.group, from == self.from);
-        deps.fetches.room.check_again(deps, group)?;
+        deps.fetches.room.check_cached(deps, group)?;
         let mut connection = None;
         let mut is_begun = is_final && fetch.transfer.from == Some(from);
         loop {
@@ -134,7 +134,7 @@ impl Download<'_> {
             let (lacking, is_empty) = (chunk.lacking_bytes, chunk.rows.is_empty());
             let is_payload = |row: &pb::SnapshotRow| row.key.first() == Some(&tables::MESSAGES);
             let is_at_payloads = chunk.rows.iter().any(is_payload);
-            let header = fetch.take(chunk)?;
+            let header = fetch.buffer_chunk(chunk)?;
             let lacking = lacking.filter(|_| header.is_none()).unwrap_or(0);
             if let Err(status) = deps.fetches.room.check(deps, group, lacking) {
                 self.cancel(fetch, from, &mut connection).await;
@@ -146,7 +146,7 @@ impl Download<'_> {
             let is_over = header.is_some() || (!is_final && is_empty);
             let part_bytes = deps.snapshots.part_bytes;
             if is_over || fetch.transfer.waiting_bytes >= part_bytes {
-                fetch.give(deps, group).await?;
+                fetch.stage_buffered(deps, group).await?;
             }
             if is_over && is_final {
                 return Ok(header);
@@ -162,9 +162,9 @@ impl Download<'_> {
     /// Starts a transfer. The data from an earlier sender is kept until the new one has answered.
     async fn first_chunk(
         &self,
-        fetch: &mut Fetch,
+        fetch: &mut SnapshotFetch,
         from: NodeId,
-        connection: &mut Option<Connection>,
+        connection: &mut Option<SnapshotClient>,
     ) -> Result<pb::SnapshotChunk, Status> {
         let is_final = from == self.from;
         let held = self.held(fetch, self.own.filter(|_| is_final)).await.map_err(aborted)?;
@@ -188,9 +188,9 @@ impl Download<'_> {
     /// in the checkpoint of `own`.
     async fn held(
         &self,
-        fetch: &mut Fetch,
-        own: Option<&Replica>,
-    ) -> Result<Option<pb::HeldPayloads>, StoreError> {
+        fetch: &mut SnapshotFetch,
+        own: Option<&LocalReplica>,
+    ) -> Result<Option<pb::HeldPayloads>, CheckpointError> {
         let (store, group) = (&self.deps.checkpointer, self.group);
 
         let staged =
@@ -205,7 +205,7 @@ impl Download<'_> {
             bounds = staged().await?;
             fetch.borrows = !bounds.is_empty();
             // The applied index is read last, so that it is at least the checkpoint's.
-            fetch.as_of = own.view(|state| state.applied.as_ref().map(wire::log_id_to));
+            fetch.as_of = own.view(|state| state.applied.as_ref().map(wire::log_id_to_pb));
         }
         let as_of = fetch.as_of;
         Ok(as_of.map(|_| pb::HeldPayloads { as_of, bounds }))
@@ -214,9 +214,9 @@ impl Download<'_> {
     /// Requests the next chunk; `None` if the transfer must restart.
     async fn next_chunk(
         &self,
-        fetch: &mut Fetch,
+        fetch: &mut SnapshotFetch,
         from: NodeId,
-        connection: &mut Option<Connection>,
+        connection: &mut Option<SnapshotClient>,
     ) -> Result<Option<pb::SnapshotChunk>, Status> {
         let begun = Instant::now();
         loop {
@@ -240,7 +240,12 @@ impl Download<'_> {
     }
 
     /// Ends the transfer on both sides. If the request is lost, the sender times out.
-    async fn cancel(&self, fetch: &mut Fetch, from: NodeId, connection: &mut Option<Connection>) {
+    async fn cancel(
+        &self,
+        fetch: &mut SnapshotFetch,
+        from: NodeId,
+        connection: &mut Option<SnapshotClient>,
+    ) {
         let request = pb::SnapshotRequest {
             snapshot_id: fetch.transfer.snapshot_id,
             cancel: true,
@@ -255,12 +260,12 @@ impl Download<'_> {
             group: self.group.0,
             cluster: self.deps.peers.cluster(),
             to: to.0,
-            from: self.deps.peers.me().0,
+            from: self.deps.peers.node_id().0,
             at_least: match self.wanted {
-                Wanted::Covering(index) if to == self.from => index,
+                SnapshotRequirement::Covering(index) if to == self.from => index,
                 _ => 0,
             },
-            latest: matches!(self.wanted, Wanted::Latest) && to == self.from,
+            latest: matches!(self.wanted, SnapshotRequirement::Latest) && to == self.from,
             level: self.deps.env.level.0,
             ..Default::default()
         }
@@ -269,12 +274,12 @@ impl Download<'_> {
     /// Sends a request, on a new connection if there is none. An error drops the connection.
     async fn read(
         &self,
-        connection: &mut Option<Connection>,
+        connection: &mut Option<SnapshotClient>,
         request: pb::SnapshotRequest,
     ) -> Result<pb::SnapshotChunk, Status> {
         let mut open = match connection.take() {
             Some(open) => open,
-            None => Connection::to(&self.deps.peers, NodeId(request.to)).await?,
+            None => SnapshotClient::to(&self.deps.peers, NodeId(request.to)).await?,
         };
         let chunk = open.read(request).await?;
         *connection = Some(open);
@@ -282,7 +287,7 @@ impl Download<'_> {
     }
 }
 
-fn aborted(error: StoreError) -> Status {
+fn aborted(error: CheckpointError) -> Status {
     Status::aborted(error.to_string())
 }
 

@@ -15,11 +15,11 @@ use tokio::sync::{OwnedMutexGuard, OwnedSemaphorePermit, Semaphore};
 use tokio::time::Instant;
 use tonic::Status;
 
-use super::room::Room;
+use super::room::SnapshotSpaceCheck;
 use crate::group::open::GroupDeps;
-use crate::machine::{Delta, Row};
+use crate::machine::{Delta, StateRow};
 use crate::peers::pb;
-use crate::store::{Checkpointer, StoreError};
+use crate::store::{CheckpointError, Checkpointer};
 use crate::types::{GroupId, NodeId};
 
 /// The limit on concurrent downloads of offered snapshots. Each holds some rows in memory.
@@ -31,8 +31,8 @@ const RESUME_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The progress of one download. Its task may be cancelled at any await.
 #[derive(Default)]
-pub(crate) struct Fetch {
-    pub(super) transfer: Transfer,
+pub(crate) struct SnapshotFetch {
+    pub(super) transfer: IncomingTransfer,
     /// The staged payloads come from entries up to this one. If it is `None`, they must not be
     /// reused.
     pub(super) as_of: Option<pb::LogId>,
@@ -46,7 +46,7 @@ pub(crate) struct Fetch {
 
 /// The progress of the transfer from one sender.
 #[derive(Default)]
-pub(super) struct Transfer {
+pub(super) struct IncomingTransfer {
     /// The sender, if the transfer can be resumed.
     pub(super) from: Option<NodeId>,
     /// The id that the other node gave to the snapshot; 0 before its first chunk.
@@ -63,21 +63,25 @@ pub(super) struct Transfer {
 }
 
 /// A staged snapshot. No other can replace it while this value lives.
-pub(crate) struct Fetched {
+pub(crate) struct FetchedSnapshot {
     /// The applied index, membership and feature level, encoded as in a checkpoint.
     pub(crate) header: Bytes,
-    pub(crate) hold: Hold,
+    pub(crate) hold: FetchGuard,
 }
 
-impl Fetch {
+impl SnapshotFetch {
     /// Forgets the sender. The next transfer can keep the staged payloads.
     pub(super) fn end_transfer(&mut self) {
-        self.transfer = Transfer::default();
+        self.transfer = IncomingTransfer::default();
     }
 
     /// Makes sure that no later transfer builds on what is staged.
     pub(crate) fn drop_payloads(&mut self) {
-        *self = Fetch { needs_all: self.needs_all, used: Some(Instant::now()), ..Fetch::default() };
+        *self = SnapshotFetch {
+            needs_all: self.needs_all,
+            used: Some(Instant::now()),
+            ..SnapshotFetch::default()
+        };
     }
 
     /// Empties the staged snapshot for a new transfer. With `keeps`, the staged payloads remain.
@@ -98,7 +102,10 @@ impl Fetch {
     }
 
     /// Buffers the rows of a chunk. Returns the snapshot's header if this was the last chunk.
-    pub(super) fn take(&mut self, chunk: pb::SnapshotChunk) -> Result<Option<Bytes>, Status> {
+    pub(super) fn buffer_chunk(
+        &mut self,
+        chunk: pb::SnapshotChunk,
+    ) -> Result<Option<Bytes>, Status> {
         let transfer = &mut self.transfer;
         let is_known =
             chunk.snapshot_id != 0 && [0, chunk.snapshot_id].contains(&transfer.snapshot_id);
@@ -121,18 +128,24 @@ impl Fetch {
 
     /// Stages the waiting rows. They stay until the store confirms them; staging them twice is
     /// harmless.
-    pub(super) async fn give(&mut self, deps: &GroupDeps, group: GroupId) -> Result<(), Status> {
+    pub(super) async fn stage_buffered(
+        &mut self,
+        deps: &GroupDeps,
+        group: GroupId,
+    ) -> Result<(), Status> {
         let (mut part, mut omitted) = (Delta::default(), Vec::new());
         for (key, row) in &self.transfer.waiting {
             match row.clone() {
                 (Some(history), true) => omitted.push((key.clone(), history)),
-                (Some(value), false) => part.puts.push(Row::from((key.clone(), value))),
+                (Some(value), false) => part.puts.push(StateRow::from((key.clone(), value))),
                 (None, _) => part.deletes.push(key.clone()),
             }
         }
         let staged = async {
             if !omitted.is_empty() {
-                deps.checkpointer.run(group, move |store| store.keep(group, omitted)).await?;
+                deps.checkpointer
+                    .run(group, move |store| store.stage_omitted(group, omitted))
+                    .await?;
             }
             deps.checkpointer.stage(group, part).await
         };
@@ -142,9 +155,9 @@ impl Fetch {
         Ok(())
     }
 
-    fn failed(&mut self, group: GroupId, error: &StoreError) -> Status {
+    fn failed(&mut self, group: GroupId, error: &CheckpointError) -> Status {
         tracing::warn!(%group, %error, "a received snapshot cannot be assembled");
-        self.needs_all |= error.is_of_one_group();
+        self.needs_all |= error.affects_one_group();
         self.drop_payloads();
         Status::aborted(error.to_string())
     }
@@ -152,28 +165,32 @@ impl Fetch {
 
 /// The snapshots that a node is downloading.
 #[derive(Clone)]
-pub(crate) struct Fetches {
-    of: Arc<Mutex<BTreeMap<GroupId, Arc<tokio::sync::Mutex<Fetch>>>>>,
+pub(crate) struct SnapshotFetches {
+    of: Arc<Mutex<BTreeMap<GroupId, Arc<tokio::sync::Mutex<SnapshotFetch>>>>>,
     slots: Arc<Semaphore>,
-    pub(crate) room: Arc<Room>,
+    pub(crate) room: Arc<SnapshotSpaceCheck>,
 }
 
 /// The exclusive right to download a group's snapshot.
-pub(crate) type Hold = OwnedMutexGuard<Fetch>;
+pub(crate) type FetchGuard = OwnedMutexGuard<SnapshotFetch>;
 
-impl Default for Fetches {
-    fn default() -> Fetches {
-        Fetches { of: Arc::default(), slots: Arc::new(Semaphore::new(SLOTS)), room: Arc::default() }
+impl Default for SnapshotFetches {
+    fn default() -> SnapshotFetches {
+        SnapshotFetches {
+            of: Arc::default(),
+            slots: Arc::new(Semaphore::new(SLOTS)),
+            room: Arc::default(),
+        }
     }
 }
 
-impl Fetches {
-    fn of(&self, group: GroupId) -> Arc<tokio::sync::Mutex<Fetch>> {
+impl SnapshotFetches {
+    fn of(&self, group: GroupId) -> Arc<tokio::sync::Mutex<SnapshotFetch>> {
         self.of.lock().entry(group).or_default().clone()
     }
 
     /// Takes the right to download a group's snapshot. Returns `None` if a download is running.
-    pub(crate) fn hold(&self, group: GroupId) -> Option<Hold> {
+    pub(crate) fn hold(&self, group: GroupId) -> Option<FetchGuard> {
         self.of(group).try_lock_owned().ok()
     }
 
@@ -183,7 +200,7 @@ impl Fetches {
         group: GroupId,
         from: NodeId,
     ) -> Result<Option<OwnedSemaphorePermit>, Status> {
-        if group == GroupId::CATALOG || self.begun_with(group) == Some(from) {
+        if group == GroupId::CATALOG || self.resumable_sender(group) == Some(from) {
             return Ok(None);
         }
         let slot = self.slots.clone().acquire_owned().await;
@@ -191,7 +208,7 @@ impl Fetches {
     }
 
     /// The sender of a partial download.
-    pub(crate) fn begun_with(&self, group: GroupId) -> Option<NodeId> {
+    pub(crate) fn resumable_sender(&self, group: GroupId) -> Option<NodeId> {
         let fetch = self.of.lock().get(&group).cloned()?;
         fetch.try_lock().ok()?.transfer.from
     }
@@ -200,21 +217,21 @@ impl Fetches {
     pub(crate) async fn forget(&self, group: GroupId) {
         let fetch = self.of.lock().get(&group).cloned();
         if let Some(fetch) = fetch {
-            *fetch.lock().await = Fetch::default();
+            *fetch.lock().await = SnapshotFetch::default();
         }
         self.of.lock().remove(&group);
         self.room.forget(group);
     }
 
     /// Removes abandoned downloads.
-    pub(crate) async fn sweep(&self, checkpointer: &Checkpointer) -> Result<(), StoreError> {
+    pub(crate) async fn sweep(&self, checkpointer: &Checkpointer) -> Result<(), CheckpointError> {
         let all: Vec<_> =
             self.of.lock().iter().map(|(group, fetch)| (*group, fetch.clone())).collect();
         for (group, fetch) in all {
             if let Ok(mut fetch) = fetch.try_lock()
                 && fetch.used.is_some_and(|used| used.elapsed() > RESUME_TIMEOUT)
             {
-                *fetch = Fetch::default();
+                *fetch = SnapshotFetch::default();
                 checkpointer.unstage(group).await?;
             }
         }

@@ -6,9 +6,9 @@
 
 use std::io;
 
-use crate::env::Io;
-use crate::feature_level::Level;
-use crate::group::replica::Replica;
+use crate::env::IoPool;
+use crate::feature_level::FeatureLevel;
+use crate::group::replica::LocalReplica;
 use crate::group::state_machine::cut;
 use crate::group::types::SnapshotMeta;
 use crate::machine::{Delta, Machine};
@@ -19,18 +19,20 @@ const PORTION_BYTES: usize = 1 << 20;
 
 /// Returns the state as of the last portion. No other delta may be taken meanwhile.
 pub(crate) async fn full_state(
-    replica: &Replica,
-    io: &Io,
-) -> io::Result<(SnapshotMeta, Level, Delta)> {
+    replica: &LocalReplica,
+    io: &IoPool,
+) -> io::Result<(SnapshotMeta, FeatureLevel, Delta)> {
     // The scan includes all changes so far, so their delta is dropped.
-    let (mut deps, before) = replica.update(None, |s| {
+    let (mut cursor, before) = replica.update(None, |s| {
         let before = cut(replica, s);
         (s.machine.scan(), before)
     })?;
     drop(before);
     let mut rows = Vec::new();
-    while !deps.is_done() {
-        rows.extend(replica.read(|machine: &Machine| machine.next_rows(&mut deps, PORTION_BYTES)));
+    while !cursor.is_done() {
+        rows.extend(
+            replica.read(|machine: &Machine| machine.next_rows(&mut cursor, PORTION_BYTES)),
+        );
         tokio::task::yield_now().await;
     }
     let (level, (meta, changes, later)) =

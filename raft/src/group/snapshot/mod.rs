@@ -16,9 +16,9 @@ mod sender;
 mod senders;
 mod serve;
 
-pub(super) use download::{Download, Wanted};
-pub(crate) use fetch::Fetches;
-pub(super) use fetch::Hold;
+pub(super) use download::{SnapshotDownload, SnapshotRequirement};
+pub(super) use fetch::FetchGuard;
+pub(crate) use fetch::SnapshotFetches;
 pub(super) use full::full_state;
 pub(super) use offer::offer;
 pub(super) use senders::SnapshotSenders;

@@ -15,15 +15,15 @@ use openraft::{AnyError, Snapshot};
 use tokio::time::Instant;
 use tonic::{Code, Status};
 
-use super::download::{Download, Wanted};
-use super::fetch::Fetched;
-use crate::feature_level::{Level, LevelError};
-use crate::group::replica::Replica;
-use crate::group::state_machine::Rows;
+use super::download::{SnapshotDownload, SnapshotRequirement};
+use super::fetch::FetchedSnapshot;
+use crate::feature_level::{FeatureLevel, LevelError};
+use crate::group::replica::LocalReplica;
+use crate::group::state_machine::SnapshotRows;
 use crate::group::types::{LogId, TypeConfig, Vote};
 use crate::group::{Group, wire};
 use crate::machine::Machine;
-use crate::peers::snapshot::Connection;
+use crate::peers::snapshot::SnapshotClient;
 use crate::peers::{Peers, pb};
 use crate::types::{GroupId, NodeId};
 
@@ -32,7 +32,7 @@ const SILENCE_MAX: Duration = Duration::from_secs(60);
 /// The time that a receiver may take to install a complete snapshot.
 const INSTALL_MAX: Duration = Duration::from_secs(600);
 /// The interval at which these two timeouts are checked.
-const LOOK: Duration = Duration::from_secs(1);
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Offers a snapshot to a follower, and waits until it is installed. A repeated offer resumes an
 /// interrupted transfer.
@@ -45,17 +45,17 @@ const LOOK: Duration = Duration::from_secs(1);
 pub(crate) async fn offer(
     peers: &Arc<Peers>,
     group: GroupId,
-    replica: &Replica,
+    replica: &LocalReplica,
     to: NodeId,
     vote: &Vote,
     applied: Option<LogId>,
 ) -> Result<SnapshotResponse<TypeConfig>, StreamingError<TypeConfig>> {
     let unreachable = |status: Status| StreamingError::Unreachable(Unreachable::new(&status));
-    let mut connection = Connection::to(peers, to).await.map_err(unreachable)?;
+    let mut connection = SnapshotClient::to(peers, to).await.map_err(unreachable)?;
     let offer = connection.offer(pb::SnapshotOffer {
         group: group.0,
         cluster: peers.cluster(),
-        vote: Some(wire::vote_to(vote)),
+        vote: Some(wire::vote_to_pb(vote)),
         to: to.0,
         applied: applied.map_or(0, |id| id.index),
         level: replica.read(Machine::level).0,
@@ -64,7 +64,7 @@ pub(crate) async fn offer(
         // A reply wins over a simultaneous timeout.
         biased;
         taken = offer => taken,
-        () = silence(replica, to) => {
+        () = wait_for_silence(replica, to) => {
             let reason = "the node has stopped fetching the offered snapshot";
             return Err(unreachable(Status::deadline_exceeded(reason)));
         }
@@ -74,10 +74,10 @@ pub(crate) async fn offer(
         replica.note_update();
     }
     let taken = taken.map_err(unreachable)?;
-    let theirs = wire::vote_from(taken.vote)
+    let theirs = wire::vote_from_pb(taken.vote)
         .map_err(|e| StreamingError::Network(NetworkError::new(&AnyError::new(&e))))?;
     let senders = replica.senders();
-    let was_sent = senders.to(to).is_some_and(|sender| sender.has_all());
+    let was_sent = senders.to(to).is_some_and(|sender| sender.has_sent_all());
     let oldest = senders.oldest().filter(|_| was_sent);
     if theirs <= *vote && oldest.is_some_and(|oldest| oldest.last_log_id > applied) {
         return Err(unreachable(Status::aborted("a newer snapshot was sent")));
@@ -86,17 +86,19 @@ pub(crate) async fn offer(
 }
 
 /// Returns when the receiver has requested no chunk for too long.
-async fn silence(replica: &Replica, to: NodeId) {
+async fn wait_for_silence(replica: &LocalReplica, to: NodeId) {
     let begun = Instant::now();
     loop {
-        tokio::time::sleep(LOOK).await;
+        tokio::time::sleep(CHECK_INTERVAL).await;
         let sender = replica.senders().to(to);
         let timeout = match &sender {
-            Some(sender) if sender.has_all() => INSTALL_MAX,
+            Some(sender) if sender.has_sent_all() => INSTALL_MAX,
             _ => SILENCE_MAX,
         };
         let used = sender.map_or(begun, |sender| sender.used());
-        if used.max(begun).elapsed() > timeout && !replica.senders().is_elsewhere(to) {
+        if used.max(begun).elapsed() > timeout
+            && !replica.senders().is_downloading_from_follower(to)
+        {
             return;
         }
     }
@@ -114,17 +116,17 @@ impl Group {
         offer: pb::SnapshotOffer,
     ) -> Result<pb::SnapshotTaken, Status> {
         let what = || format!("the offered snapshot of {}", self.id);
-        let is_known = LevelError::check(Level(offer.level), self.deps.env.level, what);
+        let is_known = LevelError::check(FeatureLevel(offer.level), self.deps.env.level, what);
         is_known.map_err(|e| Status::failed_precondition(e.to_string()))?;
         let term = offer.vote.as_ref().map(|vote| vote.term);
         let other = |e: io::Error| Status::failed_precondition(e.to_string());
         self.check_epoch(term).map_err(other)?;
         let vote =
-            wire::vote_from(offer.vote).map_err(|e| Status::invalid_argument(e.to_string()))?;
-        let mine = self.current_vote();
+            wire::vote_from_pb(offer.vote).map_err(|e| Status::invalid_argument(e.to_string()))?;
+        let own_vote = self.current_vote();
         let has_it = *self.replica.applied().borrow() > offer.applied;
-        if has_it || mine > vote {
-            let vote = Some(wire::vote_to(&mine));
+        if has_it || own_vote > vote {
+            let vote = Some(wire::vote_to_pb(&own_vote));
             return Ok(pb::SnapshotTaken { vote });
         }
         let from = vote.leader_id.voted_for;
@@ -133,28 +135,28 @@ impl Group {
             let is_sound =
                 self.replica.broken().is_none() && self.verification().divergence.is_none();
             let voters: Vec<NodeId> = self.raft.voter_ids().collect();
-            let download = Download {
+            let download = SnapshotDownload {
                 deps: &self.deps,
                 group: self.id,
                 from,
-                wanted: Wanted::Covering(offer.applied),
+                wanted: SnapshotRequirement::Covering(offer.applied),
                 own: is_sound.then_some(&*self.replica),
                 replicas: &voters,
             };
             download.run().await
         };
         let fetched = self.closing.run_until_cancelled(fetched).await;
-        let Fetched { header, hold } =
+        let FetchedSnapshot { header, hold } =
             fetched.ok_or_else(|| Status::aborted("the replica is being closed"))??;
         let malformed = |e: io::Error| Status::data_loss(e.to_string());
-        let (meta, level) = wire::header_from(&header, self.deps.env.level).map_err(malformed)?;
+        let (meta, level) = wire::decode_header(&header, self.deps.env.level).map_err(malformed)?;
         if meta.last_log_id.as_ref().is_some_and(|last| *last.leader_id > vote.leader_id.term) {
             return Err(Status::aborted("there is a newer leader"));
         }
         if meta.last_log_id.is_none_or(|last| last.index < offer.applied) {
             return Err(Status::aborted("the snapshot is older than the one offered"));
         }
-        let snapshot = Snapshot { meta, snapshot: Rows::Staged(hold, level) };
+        let snapshot = Snapshot { meta, snapshot: SnapshotRows::Staged(hold, level) };
         let taken = self.raft.install_full_snapshot(vote, snapshot).await;
         let taken = taken.map_err(|e| Status::failed_precondition(e.to_string()))?;
         // A snapshot that was not installed is still staged. A newer leader can use its payloads.
@@ -166,7 +168,7 @@ impl Group {
             let unstaged = self.deps.checkpointer.unstage(self.id).await;
             unstaged.map_err(|e| Status::internal(e.to_string()))?;
         }
-        let vote = Some(wire::vote_to(&taken.vote));
+        let vote = Some(wire::vote_to_pb(&taken.vote));
         Ok(pb::SnapshotTaken { vote })
     }
 }

@@ -14,7 +14,7 @@ use super::sender::RowUpdate;
 use crate::group::{Group, epoch};
 use crate::machine::RowValue;
 use crate::peers::pb;
-use crate::store::Numbers;
+use crate::store::PayloadNumbers;
 
 /// How long a sender may take to apply the entries that the receiver has. Followers apply late.
 const APPLY_TIMEOUT: Duration = Duration::from_secs(5);
@@ -23,17 +23,17 @@ pub(super) const OMITTED_BYTES: usize = 64;
 
 /// What one transfer omits, and how much it has left to send.
 #[derive(Default)]
-pub(super) struct Omissions {
+pub(super) struct PayloadOmissions {
     /// The receiver's payloads; `None` if it must not keep any.
-    pub(super) held: Option<Numbers>,
+    pub(super) held: Option<PayloadNumbers>,
     /// The state's size at the start, without the rows that were sent or omitted since.
     left_bytes: u64,
     is_past_held: bool,
 }
 
-impl Omissions {
-    pub(super) fn new(held: Option<Numbers>, state_bytes: u64) -> Omissions {
-        Omissions { held, left_bytes: state_bytes, is_past_held: false }
+impl PayloadOmissions {
+    pub(super) fn new(held: Option<PayloadNumbers>, state_bytes: u64) -> PayloadOmissions {
+        PayloadOmissions { held, left_bytes: state_bytes, is_past_held: false }
     }
 
     pub(super) fn omits(&self, (key, value): &RowUpdate) -> bool {
@@ -72,8 +72,8 @@ impl Group {
     pub(super) async fn accept_held(
         &self,
         held: &pb::HeldPayloads,
-    ) -> Result<Option<Numbers>, Status> {
-        let valid = held.as_of.zip(Numbers::from_bounds(held.bounds.clone()));
+    ) -> Result<Option<PayloadNumbers>, Status> {
+        let valid = held.as_of.zip(PayloadNumbers::from_bounds(held.bounds.clone()));
         let (as_of, numbers) =
             valid.ok_or_else(|| Status::invalid_argument("the held payloads are malformed"))?;
         if self.verification().divergence.is_some() && !self.leadership().leads {

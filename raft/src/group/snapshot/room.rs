@@ -15,16 +15,16 @@ use crate::group::open::GroupDeps;
 use crate::types::GroupId;
 
 /// The sender is asked again after this long, because its state may have shrunk.
-const ASK_AGAIN: Duration = Duration::from_secs(10);
+const RETRY_INTERVAL: Duration = Duration::from_secs(10);
 /// A snapshot that was not attempted for this long is assumed to be no longer needed.
-const FORGET: Duration = Duration::from_secs(90);
+const FORGET_AFTER: Duration = Duration::from_secs(90);
 
 /// The snapshots that wait for disk space, each with its missing bytes and the time of its last
 /// check.
 #[derive(Default)]
-pub(crate) struct Room(Mutex<BTreeMap<GroupId, (u64, Instant)>>);
+pub(crate) struct SnapshotSpaceCheck(Mutex<BTreeMap<GroupId, (u64, Instant)>>);
 
-impl Room {
+impl SnapshotSpaceCheck {
     /// Fails if the rest of a snapshot does not fit. A small rest always passes, because installing
     /// the snapshot may free space.
     pub(super) fn check(
@@ -48,10 +48,10 @@ impl Room {
     }
 
     /// Fails without asking the sender, if the last check would fail again.
-    pub(crate) fn check_again(&self, deps: &GroupDeps, group: GroupId) -> Result<(), Status> {
+    pub(crate) fn check_cached(&self, deps: &GroupDeps, group: GroupId) -> Result<(), Status> {
         let room_bytes = deps.shortages.snapshot_room();
         match self.0.lock().get(&group) {
-            Some(&(bytes, at)) if bytes > room_bytes && at.elapsed() < ASK_AGAIN => {
+            Some(&(bytes, at)) if bytes > room_bytes && at.elapsed() < RETRY_INTERVAL => {
                 Err(no_room(bytes))
             }
             _ => Ok(()),
@@ -65,7 +65,7 @@ impl Room {
     /// The bytes that all waiting snapshots lack.
     pub(crate) fn waiting_bytes(&self) -> u64 {
         let mut waiting = self.0.lock();
-        waiting.retain(|_, (_, at)| at.elapsed() < FORGET);
+        waiting.retain(|_, (_, at)| at.elapsed() < FORGET_AFTER);
         waiting.values().fold(0, |sum, (bytes, _)| sum.saturating_add(*bytes))
     }
 }

@@ -12,14 +12,14 @@ use parking_lot::Mutex;
 use tokio::time::Instant;
 
 use super::sender::SnapshotSender;
-use crate::group::replica::State;
+use crate::group::replica::LocalState;
 use crate::group::types::SnapshotMeta;
-use crate::machine::{Delta, Stored};
+use crate::machine::{Delta, StoredPayload};
 use crate::peers::snapshot::BACKUP;
 use crate::types::NodeId;
 
 /// A receiver's report that it is downloading from a follower is valid for this long.
-const ELSEWHERE_MAX: Duration = Duration::from_secs(20);
+const FOLLOWER_REPORT_LIFETIME: Duration = Duration::from_secs(20);
 /// A receiver's refusal for lack of space counts for this long, so that the state stays small while
 /// it is sent.
 const NO_ROOM_MAX: Duration = Duration::from_secs(120);
@@ -46,7 +46,7 @@ impl SnapshotSenders {
         id: u64,
         to: NodeId,
         bytes_max: usize,
-        state: &State,
+        state: &LocalState,
     ) -> Arc<SnapshotSender> {
         let sender = Arc::new(SnapshotSender::begin(id, to, bytes_max, state));
         let mut open = self.open.lock();
@@ -76,21 +76,21 @@ impl SnapshotSenders {
     pub(crate) fn used(&self) -> Option<(Instant, u64)> {
         let open = self.open.lock();
         let elsewhere = self.elsewhere.lock().values().max().copied();
-        let elsewhere = elsewhere.filter(|at| at.elapsed() < ELSEWHERE_MAX);
+        let elsewhere = elsewhere.filter(|at| at.elapsed() < FOLLOWER_REPORT_LIFETIME);
         let used = open.iter().map(|sender| (sender.used(), sender.id));
         used.chain(elsewhere.map(|at| (at, 0))).max()
     }
 
     /// Notes that a node is getting payloads from a follower.
-    pub(crate) fn note_elsewhere(&self, node: NodeId) {
+    pub(crate) fn note_follower_download(&self, node: NodeId) {
         let mut elsewhere = self.elsewhere.lock();
-        elsewhere.retain(|_, at| at.elapsed() < ELSEWHERE_MAX);
+        elsewhere.retain(|_, at| at.elapsed() < FOLLOWER_REPORT_LIFETIME);
         elsewhere.insert(node, Instant::now());
     }
 
     /// Whether a node has recently reported that it is getting payloads from a follower.
-    pub(crate) fn is_elsewhere(&self, node: NodeId) -> bool {
-        self.elsewhere.lock().get(&node).is_some_and(|at| at.elapsed() < ELSEWHERE_MAX)
+    pub(crate) fn is_downloading_from_follower(&self, node: NodeId) -> bool {
+        self.elsewhere.lock().get(&node).is_some_and(|at| at.elapsed() < FOLLOWER_REPORT_LIFETIME)
     }
 
     /// Notes that a follower had no room for an offered snapshot.
@@ -109,17 +109,17 @@ impl SnapshotSenders {
     }
 
     /// Passes a checkpoint's delta to all transfers. Call it under the state's lock.
-    pub(crate) fn cut(&self, meta: &SnapshotMeta, delta: &Delta) {
-        self.open.lock().iter().for_each(|sender| sender.cut(meta, delta));
+    pub(crate) fn add_delta(&self, meta: &SnapshotMeta, delta: &Delta) {
+        self.open.lock().iter().for_each(|sender| sender.add_delta(meta, delta));
     }
 
     /// Tells all transfers that these payloads are now in files.
-    pub(crate) fn stored(&self, stored: &[(u64, Stored)]) {
+    pub(crate) fn stored(&self, stored: &[(u64, StoredPayload)]) {
         self.open.lock().iter().for_each(|sender| sender.stored(stored));
     }
 
     /// Fails all transfers, because the state was replaced. Call it under the state's lock.
-    pub(crate) fn give_up(&self) {
+    pub(crate) fn fail_all(&self) {
         retain(&mut self.open.lock(), |_| false);
     }
 
@@ -127,22 +127,22 @@ impl SnapshotSenders {
     /// least this one, and the log keeps what follows it.
     pub(crate) fn oldest(&self) -> Option<SnapshotMeta> {
         let open = self.open.lock();
-        let sealed = open.iter().filter(|sender| sender.to != BACKUP && !sender.has_gone_on());
+        let sealed = open.iter().filter(|sender| sender.to != BACKUP && !sender.has_advanced());
         let sealed = sealed.filter_map(|sender| sender.sealed());
         sealed.min_by_key(|meta| meta.last_log_id)
     }
 
     /// The first log entry that any receiver still needs.
-    pub(crate) fn needs(&self) -> Option<u64> {
+    pub(crate) fn first_needed(&self) -> Option<u64> {
         let open = self.open.lock();
-        open.iter().filter_map(|sender| sender.needs()).min()
+        open.iter().filter_map(|sender| sender.first_needed()).min()
     }
 
     /// Drops idle transfers, and those whose followers have advanced past `covered`. `followers`
     /// gives the end of each follower's log.
     pub(crate) fn tick(&self, followers: &BTreeMap<NodeId, u64>, covered: u64) {
         retain(&mut self.open.lock(), |sender| {
-            let next = followers.get(&sender.to).copied().filter(|_| sender.has_all());
+            let next = followers.get(&sender.to).copied().filter(|_| sender.has_sent_all());
             if let Some(next) = next {
                 sender.reached(next);
             }
@@ -152,16 +152,18 @@ impl SnapshotSenders {
 
     /// Drops snapshots that a log starting at `first` cannot continue. Returns whether there were
     /// any.
-    pub(crate) fn log_begins(&self, first: u64) -> bool {
+    pub(crate) fn drop_before(&self, first: u64) -> bool {
         let mut open = self.open.lock();
         let before = open.len();
-        retain(&mut open, |sender| sender.needs().is_none_or(|needs| needs >= first));
+        retain(&mut open, |sender| {
+            sender.first_needed().is_none_or(|first_needed| first_needed >= first)
+        });
         open.len() < before
     }
 
     /// Whether every receiver has read its whole snapshot.
     pub(crate) fn have_sent_all(&self) -> bool {
-        self.open.lock().iter().all(|sender| sender.has_all())
+        self.open.lock().iter().all(|sender| sender.has_sent_all())
     }
 
     /// Whether there are no transfers.
@@ -171,12 +173,12 @@ impl SnapshotSenders {
 }
 
 /// Drops the transfers that are idle or that `keep` rejects. Their receivers must start over.
-fn retain(open: &mut Vec<Arc<SnapshotSender>>, stays: impl Fn(&SnapshotSender) -> bool) {
+fn retain(open: &mut Vec<Arc<SnapshotSender>>, keep: impl Fn(&SnapshotSender) -> bool) {
     open.retain(|sender| {
-        let stays = stays(sender) && !sender.is_idle();
-        if !stays {
+        let keep = keep(sender) && !sender.is_idle();
+        if !keep {
             sender.fail();
         }
-        stays
+        keep
     });
 }

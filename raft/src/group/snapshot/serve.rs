@@ -13,24 +13,24 @@ use openraft::async_runtime::WatchReceiver;
 use tokio::time::Instant;
 use tonic::Status;
 
-use super::omit::{OMITTED_BYTES, Omissions, omitted_row};
-use super::sender::{Progress, RowUpdate, SnapshotSender};
-use crate::feature_level::Level;
+use super::omit::{OMITTED_BYTES, PayloadOmissions, omitted_row};
+use super::sender::{RowUpdate, SenderProgress, SnapshotSender};
+use crate::feature_level::FeatureLevel;
 use crate::group::types::SnapshotMeta;
 use crate::group::{Group, wire};
-use crate::machine::{Machine, Row};
+use crate::machine::{Machine, StateRow};
 use crate::peers::pb;
-use crate::store::{self, StoreError};
+use crate::store::{self, CheckpointError};
 use crate::types::NodeId;
 
 /// The time that a leader may take to confirm its leadership.
 const CONFIRM_TIMEOUT: Duration = Duration::from_secs(2);
 /// A receiver that waits for the next delta gets an empty chunk after this long, so that it can
 /// treat silence as a failure.
-const CUT_WAIT: Duration = Duration::from_secs(1);
+const DELTA_WAIT: Duration = Duration::from_secs(1);
 /// The interval at which a waiting transfer requests a checkpoint, which takes the next delta. A
 /// request has no effect while a checkpoint is being written.
-const CUT_ASK: Duration = Duration::from_millis(50);
+const CHECKPOINT_RETRY: Duration = Duration::from_millis(50);
 
 impl Group {
     /// Makes the chunk that a node asks for.
@@ -38,7 +38,7 @@ impl Group {
         &self,
         request: &pb::SnapshotRequest,
     ) -> Result<pb::SnapshotChunk, Status> {
-        let (level, known) = (self.replica.read(Machine::level), Level(request.level));
+        let (level, known) = (self.replica.read(Machine::level), FeatureLevel(request.level));
         if level > known {
             return Err(Status::failed_precondition(format!(
                 "the state of {} has level {level}, and node {} knows levels up to {known}",
@@ -50,7 +50,7 @@ impl Group {
             return Ok(pb::SnapshotChunk::default());
         }
         if request.elsewhere {
-            self.replica.senders().note_elsewhere(NodeId(request.from));
+            self.replica.senders().note_follower_download(NodeId(request.from));
             return Ok(pb::SnapshotChunk::default());
         }
         let sender = if request.snapshot_id == 0 {
@@ -59,12 +59,12 @@ impl Group {
             sender
         } else {
             let sender = self.replica.senders().find(request.snapshot_id);
-            sender.ok_or_else(|| begin_anew("this node no longer sends that snapshot"))?
+            sender.ok_or_else(|| restart_error("this node no longer sends that snapshot"))?
         };
         let falls_short =
             |meta: SnapshotMeta| meta.last_log_id.is_none_or(|id| id.index < request.at_least);
         if sender.sealed().is_some_and(falls_short) {
-            return Err(begin_anew("the snapshot is older than requested"));
+            return Err(restart_error("the snapshot is older than requested"));
         }
         self.chunk_of(&sender, request.number).await
     }
@@ -82,28 +82,28 @@ impl Group {
             last => last.as_ref().map_or(0, |last| last.number + 1),
         };
         if number != next {
-            return Err(begin_anew("the requested chunk is out of order"));
+            return Err(restart_error("the requested chunk is out of order"));
         }
         let mut chunk =
             pb::SnapshotChunk { snapshot_id: sender.id, number: next, ..Default::default() };
-        if progress.drawn.is_empty() {
-            chunk.header = self.draw(sender, &mut progress).await?;
+        if progress.pending_rows.is_empty() {
+            chunk.header = self.take_rows(sender, &mut progress).await?;
         }
-        let words = progress.first(self.deps.snapshots.chunk_bytes);
-        let count = words.len();
-        let (omitted, words): (Vec<_>, _) =
-            words.into_iter().partition(|word| progress.omissions.omits(word));
-        chunk.rows = self.encode(words).await?;
+        let updates = progress.first(self.deps.snapshots.chunk_bytes);
+        let count = updates.len();
+        let (omitted, updates): (Vec<_>, _) =
+            updates.into_iter().partition(|update| progress.omissions.omits(update));
+        chunk.rows = self.encode(updates).await?;
         chunk.rows.extend(omitted.into_iter().map(omitted_row));
         let row_bytes =
             |row: &pb::SnapshotRow| row.key.len() + row.value.as_ref().map_or(0, Bytes::len);
         let bytes = chunk.rows.iter().map(row_bytes).sum();
-        self.deps.throttle.pass(bytes).await;
+        self.deps.throttle.acquire(bytes).await;
         sender.touch();
         let progress = &mut *progress;
-        let lacking_bytes = progress.omissions.count(progress.drawn.drain(..count));
+        let lacking_bytes = progress.omissions.count(progress.pending_rows.drain(..count));
         // The applied index is read after the rows, so that it covers them.
-        chunk.applied = self.replica.view(|state| state.applied.as_ref().map(wire::log_id_to));
+        chunk.applied = self.replica.view(|state| state.applied.as_ref().map(wire::log_id_to_pb));
         chunk.omits = progress.omissions.held.is_some();
         chunk.lacking_bytes = lacking_bytes;
         progress.last = Some(chunk.clone());
@@ -115,7 +115,7 @@ impl Group {
         request: &pb::SnapshotRequest,
     ) -> Result<Arc<SnapshotSender>, Status> {
         if request.latest {
-            let confirmed = tokio::time::timeout(CONFIRM_TIMEOUT, self.confirmed()).await;
+            let confirmed = tokio::time::timeout(CONFIRM_TIMEOUT, self.confirm_leadership()).await;
             let confirmed = confirmed
                 .map_err(|_| Status::deadline_exceeded("no majority has confirmed this leader"))?;
             confirmed.map_err(|e| Status::failed_precondition(e.to_string()))?;
@@ -124,7 +124,7 @@ impl Group {
             Some(held) => self.accept_held(held).await?,
             None => None,
         };
-        let omissions = Omissions::new(held, self.replica.read(Machine::stored_bytes));
+        let omissions = PayloadOmissions::new(held, self.replica.read(Machine::stored_bytes));
         let id = self.deps.env.random.next_u64().max(1);
         let sender = self.replica.view(|state| {
             let applied = state.applied.as_ref();
@@ -144,68 +144,69 @@ impl Group {
 
     /// Puts the next rows into `progress`, or none after a timeout. Returns the header once the
     /// snapshot is sealed and fully sent.
-    async fn draw(
+    async fn take_rows(
         &self,
         sender: &SnapshotSender,
-        progress: &mut Progress,
+        progress: &mut SenderProgress,
     ) -> Result<Option<Bytes>, Status> {
         let begun = Instant::now();
         loop {
-            let was_cut = sender.was_cut.notified();
-            sender.gather(progress);
+            let delta_added = sender.delta_added.notified();
+            sender.merge_deltas(progress);
             let read = self.replica.view(|state| {
-                let is_cut = self.replica.is_checkpointed(state);
-                sender.read(state, is_cut)
+                let is_checkpointed = self.replica.is_checkpointed(state);
+                sender.read(state, is_checkpointed)
             });
             let are_omitted =
                 !read.is_empty() && read.iter().all(|row| progress.omissions.omits(row));
-            progress.drawn.extend(read);
-            let finished = match progress.drawn.is_empty() {
-                true => sender.draw_changed(progress),
+            progress.pending_rows.extend(read);
+            let finished = match progress.pending_rows.is_empty() {
+                true => sender.take_changes(progress),
                 false => None,
             };
             // This check comes last, so that it sees any failure or replacement since the read.
             if sender.has_failed() || self.replica.has_ended() {
-                return Err(begin_anew("the state was replaced"));
+                return Err(restart_error("the state was replaced"));
             }
             if let Some(meta) = finished {
                 // Levels only rise, so this level is never below that of the rows.
                 let level = self.replica.read(Machine::level);
-                return Ok(Some(wire::header_to(&meta, level)));
+                return Ok(Some(wire::encode_header(&meta, level)));
             }
-            let has_room = progress.drawn.len() * OMITTED_BYTES < self.deps.snapshots.chunk_bytes;
-            if are_omitted && has_room && begun.elapsed() < CUT_WAIT {
+            let has_room =
+                progress.pending_rows.len() * OMITTED_BYTES < self.deps.snapshots.chunk_bytes;
+            if are_omitted && has_room && begun.elapsed() < DELTA_WAIT {
                 tokio::task::yield_now().await;
                 continue;
             }
-            if !progress.drawn.is_empty() || begun.elapsed() > CUT_WAIT {
+            if !progress.pending_rows.is_empty() || begun.elapsed() > DELTA_WAIT {
                 return Ok(None);
             }
-            let asked = self.checkpoint().await;
-            asked.map_err(|e| Status::unavailable(e.to_string()))?;
-            let _ = tokio::time::timeout(CUT_ASK, was_cut).await;
+            let requested = self.checkpoint().await;
+            requested.map_err(|e| Status::unavailable(e.to_string()))?;
+            let _ = tokio::time::timeout(CHECKPOINT_RETRY, delta_added).await;
         }
     }
 
-    async fn encode(&self, words: Vec<RowUpdate>) -> Result<Vec<pb::SnapshotRow>, Status> {
-        let (mut rows, mut there) = (Vec::new(), Vec::new());
-        for (key, value) in words {
+    async fn encode(&self, updates: Vec<RowUpdate>) -> Result<Vec<pb::SnapshotRow>, Status> {
+        let (mut rows, mut puts) = (Vec::new(), Vec::new());
+        for (key, value) in updates {
             match value {
-                Some(value) => there.push(Row { key, value }),
+                Some(value) => puts.push(StateRow { key, value }),
                 None => rows.push(pb::SnapshotRow { key, ..Default::default() }),
             }
         }
-        let there = store::encode(&self.deps.env.io, there).await;
-        let there = there.map_err(|error| match error {
-            StoreError::Reading(_) => begin_anew("a damaged payload was dropped meanwhile"),
+        let puts = store::encode_rows(&self.deps.env.io, puts).await;
+        let puts = puts.map_err(|error| match error {
+            CheckpointError::Reading(_) => restart_error("a damaged payload was dropped meanwhile"),
             error => Status::data_loss(error.to_string()),
         })?;
-        let there = there.into_iter().map(|(key, value)| pb::SnapshotRow {
+        let puts = puts.into_iter().map(|(key, value)| pb::SnapshotRow {
             key,
             value: Some(value),
             omitted: false,
         });
-        rows.extend(there);
+        rows.extend(puts);
         Ok(rows)
     }
 
@@ -235,6 +236,6 @@ impl Group {
     }
 }
 
-fn begin_anew(reason: &str) -> Status {
+fn restart_error(reason: &str) -> Status {
     Status::not_found(reason)
 }

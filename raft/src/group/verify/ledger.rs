@@ -9,15 +9,15 @@ use std::collections::BTreeMap;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
-use super::Claim;
-use crate::machine::Position;
+use super::SliceDigest;
+use crate::machine::SlicePosition;
 
 /// The limit on the digests of either side that wait for their counterpart.
 const WAITING_MAX: usize = 2 * super::SLICES_MAX;
 
 /// The results of the current or last verification pass on one replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Verification {
+pub struct VerificationStatus {
     /// The pass that is under way, or was the last one; 0 if there was none.
     pub pass: u64,
     /// The number of slices that equalled the leader's.
@@ -30,7 +30,7 @@ pub struct Verification {
     pub divergence: Option<String>,
 }
 
-impl Verification {
+impl VerificationStatus {
     /// Whether a whole pass has found this replica's state to be the leader's.
     pub fn is_equal(&self) -> bool {
         self.slices > 0 && self.equal == self.slices
@@ -39,41 +39,41 @@ impl Verification {
 
 /// The digests that are not compared yet, and the results so far.
 #[derive(Default)]
-pub(in crate::group) struct Ledger {
+pub(in crate::group) struct VerificationLedger {
     inner: Mutex<Inner>,
     changed: Notify,
 }
 
 #[derive(Default)]
 struct Inner {
-    status: Verification,
-    own: BTreeMap<u64, Own>,
-    claims: BTreeMap<u64, Claim>,
+    status: VerificationStatus,
+    own: BTreeMap<u64, LocalDigest>,
+    claims: BTreeMap<u64, SliceDigest>,
 }
 
 /// This replica's result for a slice.
 #[derive(Clone, Copy)]
-pub(super) struct Own {
-    pub(super) claim: Claim,
+pub(super) struct LocalDigest {
+    pub(super) claim: SliceDigest,
     /// Where the next slice begins; none if this was the last one.
-    pub(super) next: Option<Position>,
+    pub(super) next: Option<SlicePosition>,
 }
 
-impl Ledger {
+impl VerificationLedger {
     /// Returns the results so far.
-    pub(in crate::group) fn status(&self) -> Verification {
+    pub(in crate::group) fn status(&self) -> VerificationStatus {
         self.inner.lock().status.clone()
     }
 
     /// Waits until the status satisfies a condition.
     pub(in crate::group) async fn wait_for_status(
         &self,
-        is_so: impl Fn(&Verification) -> bool,
-    ) -> Verification {
+        condition: impl Fn(&VerificationStatus) -> bool,
+    ) -> VerificationStatus {
         loop {
             let changed = self.changed.notified();
             let status = self.status();
-            if is_so(&status) {
+            if condition(&status) {
                 return status;
             }
             changed.await;
@@ -94,14 +94,14 @@ impl Ledger {
     }
 
     /// Records this replica's digest of a slice. Returns a newly found difference.
-    pub(super) fn found(&self, pass: u64, own: Own) -> Option<String> {
+    pub(super) fn record_local(&self, pass: u64, own: LocalDigest) -> Option<String> {
         self.note(pass, |inner| {
             inner.own.insert(own.claim.number, own);
         })
     }
 
     /// Records the leader's digest of a slice. Returns a newly found difference.
-    pub(super) fn claimed(&self, pass: u64, claim: Claim) -> Option<String> {
+    pub(super) fn record_leader(&self, pass: u64, claim: SliceDigest) -> Option<String> {
         self.note(pass, |inner| {
             inner.claims.insert(claim.number, claim);
         })
@@ -129,7 +129,7 @@ impl Ledger {
     }
 
     /// Waits for this replica's digest of a slice; `None` if another pass begins.
-    pub(super) async fn own(&self, pass: u64, number: u64) -> Option<Own> {
+    pub(super) async fn own(&self, pass: u64, number: u64) -> Option<LocalDigest> {
         loop {
             let changed = self.changed.notified();
             {

@@ -14,22 +14,22 @@ use std::time::Duration;
 use prost::Message;
 use tokio::sync::OwnedSemaphorePermit;
 
-use crate::command::Batch;
-use crate::env::Io;
-use crate::feature_level::Level;
+use crate::command::CommandBatch;
+use crate::env::IoPool;
+use crate::feature_level::FeatureLevel;
 use crate::group::proposer::append;
-use crate::group::replica::{Replica, State};
-use crate::group::types::Payload;
+use crate::group::replica::{LocalReplica, LocalState};
+use crate::group::types::BatchPayload;
 use crate::group::{Group, ProposeError};
-use crate::machine::{Position, Row};
-use crate::store::{encode, row_hash};
+use crate::machine::{SlicePosition, StateRow};
+use crate::store::{encode_rows, row_hash};
 use crate::types::GroupId;
 
-use ledger::Own;
+use ledger::LocalDigest;
 
 pub(super) mod ledger;
 
-pub use ledger::Verification;
+pub use ledger::VerificationStatus;
 
 /// The approximate size of a slice. It has at least one row.
 const SLICE_BYTES: usize = 256 << 10;
@@ -40,25 +40,25 @@ const OWN_TIMEOUT: Duration = Duration::from_secs(60);
 /// The limit on the slices of one pass. It allows for a state of a terabyte.
 const PASS_SLICES_MAX: u64 = 1 << 22;
 
-/// A mark as an extra field of [`crate::command::Batch`].
+/// A mark as an extra field of [`crate::command::CommandBatch`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct Marked {
+pub(super) struct MarkedBatch {
     #[prost(message, optional, tag = "60")]
-    pub(super) mark: Option<Mark>,
+    pub(super) mark: Option<VerifyMark>,
 }
 
 /// The instruction to digest one slice, together with the leader's digest of the previous one.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct Mark {
+pub(super) struct VerifyMark {
     /// The id of the pass, drawn at random.
     #[prost(uint64, tag = "1")]
     pub(super) pass: u64,
     /// Absent if this mark ends the pass.
     #[prost(message, optional, tag = "2")]
-    pub(super) slice: Option<Slice>,
+    pub(super) slice: Option<SliceSpec>,
     /// The leader's digest of the previous slice.
     #[prost(message, optional, tag = "3")]
-    pub(super) claim: Option<Claim>,
+    pub(super) claim: Option<SliceDigest>,
     /// How many slices the pass had, if this mark ends it.
     #[prost(uint64, tag = "4")]
     pub(super) slices: u64,
@@ -66,11 +66,11 @@ pub(super) struct Mark {
 
 /// The start and the size limit of a slice of the state.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(super) struct Slice {
+pub(super) struct SliceSpec {
     /// Counts the slices of a pass, from 0.
     #[prost(uint64, tag = "1")]
     pub(super) number: u64,
-    /// With `next`, the [`Position`] at which the slice starts.
+    /// With `next`, the [`SlicePosition`] at which the slice starts.
     #[prost(uint64, tag = "2")]
     pub(super) table: u64,
     #[prost(uint64, tag = "3")]
@@ -81,7 +81,7 @@ pub(super) struct Slice {
 
 /// The digest of a slice.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub(super) struct Claim {
+pub(super) struct SliceDigest {
     #[prost(uint64, tag = "1")]
     pub(super) number: u64,
     #[prost(uint64, tag = "2")]
@@ -90,17 +90,17 @@ pub(super) struct Claim {
     pub(super) digest: u64,
 }
 
-impl Mark {
+impl VerifyMark {
     /// The mark in an encoded batch, if it has one.
-    pub(super) fn in_batch(batch: bytes::Bytes) -> Option<Mark> {
+    pub(super) fn in_batch(batch: bytes::Bytes) -> Option<VerifyMark> {
         // The decoder of the batch itself reports a malformed one.
-        Marked::decode(batch).ok()?.mark
+        MarkedBatch::decode(batch).ok()?.mark
     }
 }
 
 /// A finished pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Pass {
+pub struct VerificationPass {
     /// The id of the pass, which replicas report too.
     pub pass: u64,
     /// The number of slices that the pass had.
@@ -113,13 +113,13 @@ impl Group {
     ///
     /// # Errors
     /// If this replica does not lead, or the state is replaced meanwhile.
-    pub async fn verify(&self, pause: Duration) -> Result<Pass, ProposeError> {
+    pub async fn verify(&self, pause: Duration) -> Result<VerificationPass, ProposeError> {
         let pass = self.deps.env.random.next_u64().max(1);
-        let (mut claim, mut at) = (None, Position::default());
+        let (mut claim, mut at) = (None, SlicePosition::default());
         for number in 0..PASS_SLICES_MAX {
             let slice =
-                Slice { number, table: at.table, next: at.next, bytes_max: SLICE_BYTES as u64 };
-            let mark = Mark { pass, slice: Some(slice), claim, slices: 0 };
+                SliceSpec { number, table: at.table, next: at.next, bytes_max: SLICE_BYTES as u64 };
+            let mark = VerifyMark { pass, slice: Some(slice), claim, slices: 0 };
             self.write_mark(mark).await?;
             let own = self.replica.ledger().own(pass, number);
             let own = tokio::time::timeout(OWN_TIMEOUT, own).await;
@@ -129,8 +129,8 @@ impl Group {
                 Some(next) => at = next,
                 None => {
                     let slices = number + 1;
-                    self.write_mark(Mark { pass, slice: None, claim, slices }).await?;
-                    return Ok(Pass { pass, slices });
+                    self.write_mark(VerifyMark { pass, slice: None, claim, slices }).await?;
+                    return Ok(VerificationPass { pass, slices });
                 }
             }
             tokio::time::sleep(pause).await;
@@ -140,56 +140,61 @@ impl Group {
 
     /// Appends a mark as an extra field of a batch that has no commands and no time, and so changes
     /// no state.
-    async fn write_mark(&self, mark: Mark) -> Result<(), ProposeError> {
-        let mut batch = Batch::default().encode_to_vec();
+    async fn write_mark(&self, mark: VerifyMark) -> Result<(), ProposeError> {
+        let mut batch = CommandBatch::default().encode_to_vec();
         // Concatenated protobuf messages merge into one.
-        batch.extend(Marked { mark: Some(mark) }.encode_to_vec());
-        let payload = Payload::new(batch.into(), Level::FIRST);
+        batch.extend(MarkedBatch { mark: Some(mark) }.encode_to_vec());
+        let payload = BatchPayload::new(batch.into(), FeatureLevel::FIRST);
         append(&self.raft, &self.replica, payload).await.map(drop)
     }
 }
 
 /// The rows of a slice, as they were when its mark was applied.
-pub(in crate::group) struct Cut {
+pub(in crate::group) struct CapturedSlice {
     pass: u64,
     number: u64,
-    rows: Vec<Row>,
-    next: Option<Position>,
+    rows: Vec<StateRow>,
+    next: Option<SlicePosition>,
     _slot: OwnedSemaphorePermit,
 }
 
-impl Replica {
+impl LocalReplica {
     /// Executes a mark, under the state's lock, right after its entry.
-    pub(in crate::group) fn marked(
+    pub(in crate::group) fn apply_mark(
         &self,
         group: GroupId,
-        mark: &Mark,
-        state: &State,
-    ) -> Option<Cut> {
+        mark: &VerifyMark,
+        state: &LocalState,
+    ) -> Option<CapturedSlice> {
         let ledger = self.ledger();
         ledger.enter(mark.pass);
         if let Some(claim) = mark.claim {
-            tell(group, ledger.claimed(mark.pass, claim));
+            log_difference(group, ledger.record_leader(mark.pass, claim));
         }
         if mark.slices > 0 {
             ledger.end(mark.pass, mark.slices);
         }
-        let Slice { number, table, next, bytes_max } = mark.slice?;
+        let SliceSpec { number, table, next, bytes_max } = mark.slice?;
         // An overloaded replica skips the slice, which then counts as not compared.
         let slot = self.slices().clone().try_acquire_owned().ok()?;
-        let at = Position { table, next };
+        let at = SlicePosition { table, next };
         let (rows, next) =
             state.machine.slice(at, usize::try_from(bytes_max).unwrap_or(usize::MAX));
-        Some(Cut { pass: mark.pass, number, rows, next, _slot: slot })
+        Some(CapturedSlice { pass: mark.pass, number, rows, next, _slot: slot })
     }
 }
 
-impl Cut {
+impl CapturedSlice {
     /// Computes the slice's digest, and records it in the ledger.
-    pub(in crate::group) async fn look(self, group: GroupId, replica: Arc<Replica>, io: Io) {
-        let Cut { pass, number, rows, next, _slot } = self;
+    pub(in crate::group) async fn compute_digest(
+        self,
+        group: GroupId,
+        replica: Arc<LocalReplica>,
+        io: IoPool,
+    ) {
+        let CapturedSlice { pass, number, rows, next, _slot } = self;
         let count = rows.len() as u64;
-        let encoded = match encode(&io, rows).await {
+        let encoded = match encode_rows(&io, rows).await {
             Ok(encoded) => encoded,
             Err(error) => {
                 tracing::warn!(%group, %error, "a slice of the state cannot be compared");
@@ -198,12 +203,12 @@ impl Cut {
         };
         let hashes = encoded.iter().map(|(key, value)| row_hash(key, value));
         let digest = hashes.fold(0, u64::wrapping_add);
-        let claim = Claim { number, rows: count, digest };
-        tell(group, replica.ledger().found(pass, Own { claim, next }));
+        let claim = SliceDigest { number, rows: count, digest };
+        log_difference(group, replica.ledger().record_local(pass, LocalDigest { claim, next }));
     }
 }
 
-fn tell(group: GroupId, differs: Option<String>) {
+fn log_difference(group: GroupId, differs: Option<String>) {
     if let Some(what) = differs {
         tracing::error!(%group, what, "this replica's state differs from its leader's");
     }

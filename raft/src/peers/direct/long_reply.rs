@@ -19,14 +19,14 @@ const TAGS: [u32; 3] = [5, 23, 1];
 
 /// The end of an encoded message.
 #[derive(Default)]
-pub(super) struct Tail {
+pub(super) struct MessageTail {
     /// The encoding of the last frame, up to the first byte of its reply.
     pub(super) head: Vec<u8>,
     pub(super) reply: Bytes,
 }
 
 /// Removes and encodes the last frame, if it is a long reply.
-pub(super) fn split_off(frames: &mut Frames) -> Option<Tail> {
+pub(super) fn split_off(frames: &mut Frames) -> Option<MessageTail> {
     let Frame { call, group, body: Some(Body::CommandReply(last)) } = frames.frames.last()? else {
         return None;
     };
@@ -47,5 +47,5 @@ pub(super) fn split_off(frames: &mut Frames) -> Option<Tail> {
         head = outer;
     }
     frames.frames.pop();
-    Some(Tail { head, reply })
+    Some(MessageTail { head, reply })
 }

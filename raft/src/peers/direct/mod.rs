@@ -20,11 +20,11 @@ use tokio::io::{
 use tokio::sync::mpsc;
 use tokio::time::{Instant, Sleep};
 
-use crate::env::Stream;
+use crate::env::NetStream;
 use crate::peers::MESSAGE_BYTES_MAX;
 use crate::peers::link::next_batch;
 use crate::peers::pb::{Frame, Frames};
-use long_reply::Tail;
+use long_reply::MessageTail;
 
 mod long_reply;
 #[cfg(test)]
@@ -34,7 +34,7 @@ mod tests;
 /// both protocols can share a port.
 pub(super) const PREFACE: &[u8; 24] = b"MILLRACE PEER FRAMES 1\r\n";
 /// The size limit on `Open` and `Opened`.
-const OPENING_BYTES_MAX: usize = 4 << 10;
+const HANDSHAKE_BYTES_MAX: usize = 4 << 10;
 /// The longest time that an end stays silent.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(1);
 /// A peer from which no byte has come for this long is considered gone.
@@ -48,20 +48,22 @@ const GRACE: Duration = Duration::from_millis(100);
 const LENGTH_BYTES: usize = size_of::<u32>();
 
 /// Splits a connection into its two directions.
-pub(super) fn split<S: Stream>(stream: S) -> (Reader<ReadHalf<S>>, Writer<WriteHalf<S>>) {
+pub(super) fn split<S: NetStream>(
+    stream: S,
+) -> (DirectReader<ReadHalf<S>>, DirectWriter<WriteHalf<S>>) {
     let (read, write) = tokio::io::split(stream);
-    (Reader::new(read), Writer::new(write))
+    (DirectReader::new(read), DirectWriter::new(write))
 }
 
 /// The receiving direction. No method is safe to cancel.
-pub(in crate::peers) struct Reader<R> {
+pub(in crate::peers) struct DirectReader<R> {
     stream: BufReader<R>,
     silence: Pin<Box<Sleep>>,
 }
 
-impl<R: AsyncRead + Unpin> Reader<R> {
-    fn new(stream: R) -> Reader<R> {
-        Reader {
+impl<R: AsyncRead + Unpin> DirectReader<R> {
+    fn new(stream: R) -> DirectReader<R> {
+        DirectReader {
             stream: BufReader::with_capacity(BUFFER_BYTES, stream),
             silence: Box::pin(tokio::time::sleep(SILENCE_MAX)),
         }
@@ -69,12 +71,12 @@ impl<R: AsyncRead + Unpin> Reader<R> {
 
     /// Reads the peer's preface and first message. Returns `None` if the peer speaks another
     /// protocol, or hangs up.
-    pub(in crate::peers) async fn opening<M: Message + Default>(
+    pub(in crate::peers) async fn read_handshake<M: Message + Default>(
         &mut self,
     ) -> io::Result<Option<M>> {
         use ErrorKind::{ConnectionReset, UnexpectedEof};
         match self.array().await {
-            Ok(preface) if preface == *PREFACE => self.message(OPENING_BYTES_MAX).await.map(Some),
+            Ok(preface) if preface == *PREFACE => self.message(HANDSHAKE_BYTES_MAX).await.map(Some),
             Err(error) if !matches!(error.kind(), ConnectionReset | UnexpectedEof) => Err(error),
             _ => Ok(None),
         }
@@ -105,8 +107,8 @@ impl<R: AsyncRead + Unpin> Reader<R> {
 
     /// Fills `buffer`. Each read restarts the timeout, so a long message may take its time on a
     /// slow network.
-    async fn fill(&mut self, mut room: impl BufMut) -> io::Result<()> {
-        while room.has_remaining_mut() {
+    async fn fill(&mut self, mut buffer: impl BufMut) -> io::Result<()> {
+        while buffer.has_remaining_mut() {
             if self.stream.buffer().is_empty() {
                 self.silence.as_mut().reset(Instant::now() + SILENCE_MAX - GRACE);
             }
@@ -118,7 +120,7 @@ impl<R: AsyncRead + Unpin> Reader<R> {
             let read = tokio::select! {
                 // Bytes that have arrived count, even after the timeout.
                 biased;
-                read = self.stream.read_buf(&mut room) => read?,
+                read = self.stream.read_buf(&mut buffer) => read?,
                 () = silent => return Err(ErrorKind::TimedOut.into()),
             };
             if read == 0 {
@@ -130,23 +132,23 @@ impl<R: AsyncRead + Unpin> Reader<R> {
 }
 
 /// The sending direction. No method is safe to cancel.
-pub(in crate::peers) struct Writer<W> {
+pub(in crate::peers) struct DirectWriter<W> {
     stream: W,
     /// The encoding buffer. It is empty between messages, and keeps its capacity while the stream
     /// is busy.
     buffer: Vec<u8>,
 }
 
-impl<W: AsyncWrite + Unpin> Writer<W> {
-    fn new(stream: W) -> Writer<W> {
+impl<W: AsyncWrite + Unpin> DirectWriter<W> {
+    fn new(stream: W) -> DirectWriter<W> {
         let buffer = Vec::new();
-        Writer { stream, buffer }
+        DirectWriter { stream, buffer }
     }
 
     /// Sends this end's first message.
     pub(in crate::peers) async fn open(&mut self, message: impl Message) -> io::Result<()> {
         self.buffer.extend_from_slice(PREFACE);
-        self.send(message, Tail::default()).await
+        self.send(message, MessageTail::default()).await
     }
 
     /// Sends the frames of `queue` until it is closed. Calls `on_dequeue` for each frame that it
@@ -154,12 +156,12 @@ impl<W: AsyncWrite + Unpin> Writer<W> {
     pub(in crate::peers) async fn send_all(
         &mut self,
         queue: &mut mpsc::Receiver<Frame>,
-        left: impl Fn(&Frame),
+        on_dequeue: impl Fn(&Frame),
     ) -> io::Result<()> {
         let mut keepalive = pin!(tokio::time::sleep(KEEPALIVE_INTERVAL));
         loop {
             // This future may already hold frames, so a keepalive must not drop it.
-            let mut batch = pin!(next_batch(queue, &left));
+            let mut batch = pin!(next_batch(queue, &on_dequeue));
             let frames = loop {
                 keepalive.as_mut().reset(Instant::now() + KEEPALIVE_INTERVAL);
                 tokio::select! {
@@ -169,7 +171,7 @@ impl<W: AsyncWrite + Unpin> Writer<W> {
                     () = keepalive.as_mut() => {
                         // An idle stream gives back the memory of its longest message.
                         self.buffer = Vec::new();
-                        self.send(Frames::default(), Tail::default()).await?;
+                        self.send(Frames::default(), MessageTail::default()).await?;
                     }
                 }
             };
@@ -179,7 +181,7 @@ impl<W: AsyncWrite + Unpin> Writer<W> {
         }
     }
 
-    async fn send(&mut self, message: impl Message, tail: Tail) -> io::Result<()> {
+    async fn send(&mut self, message: impl Message, tail: MessageTail) -> io::Result<()> {
         let start = self.buffer.len() + LENGTH_BYTES;
         self.buffer.resize(start, 0);
         message.encode(&mut self.buffer)?;

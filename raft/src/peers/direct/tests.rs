@@ -52,11 +52,11 @@ async fn through(sent: &[(Duration, Frame)]) -> Vec<Frame> {
             sender.send(frame).await.unwrap();
         }
     });
-    let mut came = Vec::new();
+    let mut received = Vec::new();
     loop {
         match reader.frames().await {
-            Ok(message) => came.extend(message.frames),
-            Err(error) if error.kind() == ErrorKind::UnexpectedEof => return came,
+            Ok(message) => received.extend(message.frames),
+            Err(error) if error.kind() == ErrorKind::UnexpectedEof => return received,
             Err(error) => panic!("{error}"),
         }
     }
@@ -114,8 +114,8 @@ async fn a_slow_end_is_waited_for_and_a_silent_one_is_not() {
             near.write_all(&[byte]).await.unwrap();
         }
     };
-    let (came, ()) = tokio::join!(reader.frames(), trickle);
-    assert_eq!(came.unwrap(), message);
+    let (received, ()) = tokio::join!(reader.frames(), trickle);
+    assert_eq!(received.unwrap(), message);
 
     near.write_all(&with_length(&message)[..9]).await.unwrap();
     let begun = Instant::now();
@@ -133,13 +133,13 @@ async fn a_process_that_was_paused_reads_on() {
         sleep(Duration::from_millis(1)).await;
         near.write_all(&with_length(&Frames::default())).await.unwrap();
     };
-    let (came, ()) = tokio::join!(reader.frames(), paused);
-    assert_eq!(came.unwrap(), Frames::default());
+    let (received, ()) = tokio::join!(reader.frames(), paused);
+    assert_eq!(received.unwrap(), Frames::default());
 }
 
 /// Returns how a reader interprets a peer that sends these bytes and hangs up.
 async fn opening(bytes: &[u8]) -> Result<Option<pb::Opened>, ErrorKind> {
-    let opened = Reader::new(bytes).opening().await;
+    let opened = DirectReader::new(bytes).read_handshake().await;
     opened.map_err(|error| error.kind())
 }
 
@@ -157,8 +157,8 @@ async fn another_protocol_is_told_from_a_broken_stream() {
 #[tokio::test]
 async fn a_length_beyond_the_bound_is_rejected_before_its_message_is_read() {
     let beyond = |bound: usize| (bound as u32 + 1).to_be_bytes();
-    let open = [&PREFACE[..], &beyond(OPENING_BYTES_MAX)].concat();
+    let open = [&PREFACE[..], &beyond(HANDSHAKE_BYTES_MAX)].concat();
     assert_eq!(opening(&open).await, Err(ErrorKind::InvalidData));
-    let rejected = Reader::new(&beyond(MESSAGE_BYTES_MAX)[..]).frames().await;
+    let rejected = DirectReader::new(&beyond(MESSAGE_BYTES_MAX)[..]).frames().await;
     assert_eq!(rejected.unwrap_err().kind(), ErrorKind::InvalidData);
 }

@@ -25,15 +25,15 @@ const DEFERRED_MAX: Duration = Duration::from_millis(10);
 /// is dropped.
 pub(in crate::peers) async fn next_batch(
     queue: &mut mpsc::Receiver<Frame>,
-    left: impl Fn(&Frame),
+    on_dequeue: impl Fn(&Frame),
 ) -> Option<Frames> {
-    let mut batch = Gathered::default();
-    batch.add(queue.recv().await?, &left);
+    let mut batch = FrameBatch::default();
+    batch.add(queue.recv().await?, &on_dequeue);
     if batch.is_deferrable {
         let urgent = async {
             while batch.is_deferrable && !batch.is_full() {
                 let Some(frame) = queue.recv().await else { return };
-                batch.add(frame, &left);
+                batch.add(frame, &on_dequeue);
             }
         };
         // After the timeout, the frames so far are sent.
@@ -45,29 +45,29 @@ pub(in crate::peers) async fn next_batch(
     while !batch.is_full()
         && let Ok(frame) = queue.try_recv()
     {
-        batch.add(frame, &left);
+        batch.add(frame, &on_dequeue);
     }
     let frames = batch.frames;
     Some(Frames { frames })
 }
 
-struct Gathered {
+struct FrameBatch {
     frames: Vec<Frame>,
     bytes: usize,
     /// Whether all frames are deferrable.
     is_deferrable: bool,
 }
 
-impl Default for Gathered {
+impl Default for FrameBatch {
     fn default() -> Self {
-        Gathered { frames: Vec::new(), bytes: 0, is_deferrable: true }
+        FrameBatch { frames: Vec::new(), bytes: 0, is_deferrable: true }
     }
 }
 
-impl Gathered {
-    fn add(&mut self, frame: Frame, left: impl Fn(&Frame)) {
-        left(&frame);
-        self.bytes += weight(&frame);
+impl FrameBatch {
+    fn add(&mut self, frame: Frame, on_dequeue: impl Fn(&Frame)) {
+        on_dequeue(&frame);
+        self.bytes += approximate_bytes(&frame);
         self.is_deferrable &= is_deferrable(&frame);
         self.frames.push(frame);
     }
@@ -86,7 +86,7 @@ fn is_deferrable(frame: &Frame) -> bool {
 }
 
 /// A frame's approximate size.
-pub(super) fn weight(frame: &Frame) -> usize {
+pub(super) fn approximate_bytes(frame: &Frame) -> usize {
     match &frame.body {
         Some(Body::Append(append)) => append.entries.iter().map(|e| e.len()).sum(),
         Some(Body::Command(command)) => command.command.len(),
@@ -147,10 +147,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn frames_that_have_left_the_queue_are_counted_even_if_they_are_not_sent() {
         let (sender, mut queue) = mpsc::channel(8);
-        let left = std::cell::Cell::new(0);
+        let on_dequeue = std::cell::Cell::new(0);
         sender.send(append(true)).await.unwrap();
-        let batch = next_batch(&mut queue, |_| left.set(left.get() + 1));
+        let batch = next_batch(&mut queue, |_| on_dequeue.set(on_dequeue.get() + 1));
         assert!(tokio::time::timeout(DEFERRED_MAX / 2, batch).await.is_err());
-        assert_eq!(left.get(), 1);
+        assert_eq!(on_dequeue.get(), 1);
     }
 }

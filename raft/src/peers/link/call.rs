@@ -10,14 +10,14 @@ use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
-use super::{Link, QUEUE_BYTES_MAX, Shared, weight};
+use super::{LinkShared, PeerLink, QUEUE_BYTES_MAX, approximate_bytes};
 use crate::peers::pb::frame::Body;
 use crate::peers::pb::{self, Frame};
 use crate::types::{GroupId, NodeId};
 
 /// Why a call has no reply.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum CallError {
+pub enum PeerCallError {
     /// There is no connection, or it broke: the call may or may not have arrived.
     #[error("node {0} cannot be reached")]
     Unreachable(NodeId),
@@ -36,7 +36,7 @@ pub enum CallError {
 }
 
 #[derive(Default)]
-pub(super) struct Counters {
+pub(super) struct CallCounters {
     pub(super) unreachable: AtomicU64,
     pub(super) timeout: AtomicU64,
     pub(super) overloaded: AtomicU64,
@@ -44,7 +44,7 @@ pub(super) struct Counters {
 
 /// Counts the calls to a node that got no reply, since this node started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Unanswered {
+pub struct UnansweredCalls {
     /// Calls that found no connection, or whose connection broke.
     pub unreachable: u64,
     /// Calls whose deadline passed.
@@ -53,15 +53,15 @@ pub struct Unanswered {
     pub overloaded: u64,
 }
 
-impl Unanswered {
-    pub(in crate::peers) fn add(&mut self, other: Unanswered) {
+impl UnansweredCalls {
+    pub(in crate::peers) fn add(&mut self, other: UnansweredCalls) {
         self.unreachable += other.unreachable;
         self.timeout += other.timeout;
         self.overloaded += other.overloaded;
     }
 }
 
-impl Link {
+impl PeerLink {
     /// Queues a call at once, and returns a future of its reply. So calls are sent in the order in
     /// which this method is called.
     pub fn call(
@@ -69,7 +69,7 @@ impl Link {
         group: GroupId,
         body: Body,
         deadline: Duration,
-    ) -> impl Future<Output = Result<Body, CallError>> + Send + use<> {
+    ) -> impl Future<Output = Result<Body, PeerCallError>> + Send + use<> {
         let node = self.node;
         // A receive whose caller has left must be cancelled, or it would take a message.
         let cancel = body.is_cancellable().then(|| self.queue.clone());
@@ -80,12 +80,14 @@ impl Link {
             let _given_up = CancelOnDrop { call, shared: shared.clone(), cancel };
             let answer = match tokio::time::timeout(deadline, reply).await {
                 Ok(Ok(Body::Failure(pb::Failure { epoch: 0, reason }))) => {
-                    Err(CallError::Failed(node, reason))
+                    Err(PeerCallError::Failed(node, reason))
                 }
-                Ok(Ok(Body::Failure(failure))) => Err(CallError::Superseded(node, failure.epoch)),
+                Ok(Ok(Body::Failure(failure))) => {
+                    Err(PeerCallError::Superseded(node, failure.epoch))
+                }
                 Ok(Ok(body)) => Ok(body),
-                Ok(Err(_)) => Err(CallError::Unreachable(node)),
-                Err(_) => Err(CallError::Timeout(node)),
+                Ok(Err(_)) => Err(PeerCallError::Unreachable(node)),
+                Err(_) => Err(PeerCallError::Timeout(node)),
             };
             answer.inspect_err(|error| shared.unanswered.count(error))
         }
@@ -95,9 +97,9 @@ impl Link {
         &self,
         group: GroupId,
         body: Body,
-    ) -> Result<(u64, oneshot::Receiver<Body>), CallError> {
+    ) -> Result<(u64, oneshot::Receiver<Body>), PeerCallError> {
         if !self.is_connected() {
-            return Err(CallError::Unreachable(self.node));
+            return Err(PeerCallError::Unreachable(self.node));
         }
         let call = self.shared.next_call.fetch_add(1, Ordering::Relaxed);
         let (reply_to, reply) = oneshot::channel();
@@ -105,16 +107,16 @@ impl Link {
         let frame = Frame { call, group: group.0, body: Some(body) };
         if !self.shared.queue(&self.queue, frame) {
             self.shared.pending.lock().remove(&call);
-            return Err(CallError::Overloaded(self.node));
+            return Err(PeerCallError::Overloaded(self.node));
         }
         Ok((call, reply))
     }
 }
 
-impl Shared {
+impl LinkShared {
     /// Queues a frame for the writer. Returns whether there was room.
     fn queue(&self, queue: &mpsc::Sender<Frame>, frame: Frame) -> bool {
-        let bytes = weight(&frame);
+        let bytes = approximate_bytes(&frame);
         let before = self.queued.fetch_add(bytes, Ordering::Relaxed);
         let has_room = before == 0 || before + bytes <= QUEUE_BYTES_MAX;
         let is_queued = has_room && queue.try_send(frame).is_ok();
@@ -125,19 +127,19 @@ impl Shared {
     }
 
     /// Subtracts a frame that has left the queue from the queued bytes.
-    pub(super) fn has_left(&self, frame: &Frame) {
-        self.queued.fetch_sub(weight(frame), Ordering::Relaxed);
+    pub(super) fn note_dequeued(&self, frame: &Frame) {
+        self.queued.fetch_sub(approximate_bytes(frame), Ordering::Relaxed);
     }
 }
 
-impl Counters {
-    fn count(&self, error: &CallError) {
+impl CallCounters {
+    fn count(&self, error: &PeerCallError) {
         let counter = match error {
-            CallError::Unreachable(_) => &self.unreachable,
-            CallError::Timeout(_) => &self.timeout,
-            CallError::Overloaded(_) => &self.overloaded,
+            PeerCallError::Unreachable(_) => &self.unreachable,
+            PeerCallError::Timeout(_) => &self.timeout,
+            PeerCallError::Overloaded(_) => &self.overloaded,
             // These calls did get a reply.
-            CallError::Failed(..) | CallError::Superseded(..) => return,
+            PeerCallError::Failed(..) | PeerCallError::Superseded(..) => return,
         };
         counter.fetch_add(1, Ordering::Relaxed);
     }
@@ -146,7 +148,7 @@ impl Counters {
 /// Cancels a call whose caller was dropped or timed out.
 struct CancelOnDrop {
     call: u64,
-    shared: Arc<Shared>,
+    shared: Arc<LinkShared>,
     cancel: Option<mpsc::Sender<Frame>>,
 }
 
@@ -171,11 +173,11 @@ mod tests {
 
     #[test]
     fn calls_wait_only_within_their_bytes() {
-        let shared = Arc::new(Shared::new(Arc::<Mutex<_>>::default()));
+        let shared = Arc::new(LinkShared::new(Arc::<Mutex<_>>::default()));
         shared.connected.store(true, Ordering::Relaxed);
         let (queue, mut frames) = mpsc::channel(8192);
         let node = NodeId(2);
-        let link = Link { node, queue, shared };
+        let link = PeerLink { node, queue, shared };
         let call = |bytes: usize| {
             let body = Body::Command(pb::Command {
                 command: Bytes::from(vec![0; bytes]),
@@ -185,14 +187,14 @@ mod tests {
         };
         // In an empty queue, a call may have any size.
         assert_eq!(call(QUEUE_BYTES_MAX + 1), Ok(()));
-        assert_eq!(call(1), Err(CallError::Overloaded(node)));
-        link.shared.has_left(&frames.try_recv().unwrap());
+        assert_eq!(call(1), Err(PeerCallError::Overloaded(node)));
+        link.shared.note_dequeued(&frames.try_recv().unwrap());
         for _ in 0..4 {
             assert_eq!(call(QUEUE_BYTES_MAX / 4), Ok(()));
         }
-        assert_eq!(call(1), Err(CallError::Overloaded(node)));
+        assert_eq!(call(1), Err(PeerCallError::Overloaded(node)));
         while let Ok(frame) = frames.try_recv() {
-            link.shared.has_left(&frame);
+            link.shared.note_dequeued(&frame);
         }
         assert_eq!(link.shared.queued.load(Ordering::Relaxed), 0);
         assert_eq!(call(1), Ok(()));

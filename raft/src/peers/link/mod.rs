@@ -18,7 +18,7 @@ use super::feature_level;
 use super::pb::Frame;
 use super::pb::frame::Body;
 use crate::env::{Backoff, Env};
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::peers::pb::{self, Frames};
 use crate::peers::{CONNECT_TIMEOUT, direct};
 use crate::types::NodeId;
@@ -26,10 +26,10 @@ use crate::types::NodeId;
 mod batch;
 mod call;
 
+use batch::approximate_bytes;
 pub(super) use batch::next_batch;
-use batch::weight;
-use call::Counters;
-pub use call::{CallError, Unanswered};
+use call::CallCounters;
+pub use call::{PeerCallError, UnansweredCalls};
 
 /// The limit on calls that wait for the writer. Further calls fail at once, so memory stays
 /// bounded.
@@ -43,8 +43,8 @@ const RECONNECT: Backoff = Backoff::new(Duration::from_millis(20), Duration::fro
 const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Identifies the two ends of a link, for its handshake.
-pub(super) struct Ends {
-    pub(super) me: NodeId,
+pub(super) struct LinkEnds {
+    pub(super) node_id: NodeId,
     pub(super) cluster: String,
     /// This node's address.
     pub(super) address: String,
@@ -55,35 +55,35 @@ pub(super) struct Ends {
 }
 
 /// A link to one node. Dropping it ends its task.
-pub struct Link {
+pub struct PeerLink {
     node: NodeId,
     queue: mpsc::Sender<Frame>,
-    shared: Arc<Shared>,
+    shared: Arc<LinkShared>,
 }
 
-struct Shared {
+struct LinkShared {
     address: Arc<Mutex<PeerAddresses>>,
     next_call: AtomicU64,
     connected: AtomicBool,
     /// The bytes of the calls that wait for the writer.
     queued: AtomicUsize,
     pending: Mutex<FxHashMap<u64, oneshot::Sender<Body>>>,
-    unanswered: Counters,
+    unanswered: CallCounters,
     /// Ends the pause before the next connection attempt.
     reconnect: Notify,
     /// Notified when an attempt succeeds or fails.
     attempted: Notify,
 }
 
-impl Shared {
-    fn new(address: Arc<Mutex<PeerAddresses>>) -> Shared {
-        Shared {
+impl LinkShared {
+    fn new(address: Arc<Mutex<PeerAddresses>>) -> LinkShared {
+        LinkShared {
             address,
             next_call: AtomicU64::new(1),
             connected: AtomicBool::new(false),
             queued: AtomicUsize::new(0),
             pending: Mutex::default(),
-            unanswered: Counters::default(),
+            unanswered: CallCounters::default(),
             reconnect: Notify::new(),
             attempted: Notify::new(),
         }
@@ -91,8 +91,12 @@ impl Shared {
 
     /// Marks the link as connected after the other node has accepted a stream, unless that node is
     /// too old.
-    fn opened(&self, ends: &Ends, known: Level) -> Result<(), tonic::Status> {
-        feature_level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
+    fn opened(&self, ends: &LinkEnds, known: FeatureLevel) -> Result<(), tonic::Status> {
+        feature_level::check(
+            ends.node,
+            known,
+            FeatureLevel(ends.required.load(Ordering::Relaxed)),
+        )?;
         self.connected.store(true, Ordering::Relaxed);
         self.attempted.notify_waiters();
         Ok(())
@@ -109,13 +113,17 @@ impl Shared {
     }
 }
 
-impl Link {
-    pub(super) fn start(env: Env, ends: Ends, address: Arc<Mutex<PeerAddresses>>) -> Arc<Link> {
+impl PeerLink {
+    pub(super) fn start(
+        env: Env,
+        ends: LinkEnds,
+        address: Arc<Mutex<PeerAddresses>>,
+    ) -> Arc<PeerLink> {
         let node = ends.node;
         let (queue, frames) = mpsc::channel(QUEUE_FRAMES_MAX);
-        let shared = Arc::new(Shared::new(address));
+        let shared = Arc::new(LinkShared::new(address));
         tokio::spawn(keep_connected(env, ends, shared.clone(), frames));
-        Arc::new(Link { node, queue, shared })
+        Arc::new(PeerLink { node, queue, shared })
     }
 
     /// Whether a stream is open.
@@ -143,9 +151,9 @@ impl Link {
     }
 
     /// Counts of calls without a reply.
-    pub fn unanswered(&self) -> Unanswered {
-        let Counters { unreachable, timeout, overloaded } = &self.shared.unanswered;
-        Unanswered {
+    pub fn unanswered(&self) -> UnansweredCalls {
+        let CallCounters { unreachable, timeout, overloaded } = &self.shared.unanswered;
+        UnansweredCalls {
             unreachable: unreachable.load(Ordering::Relaxed),
             timeout: timeout.load(Ordering::Relaxed),
             overloaded: overloaded.load(Ordering::Relaxed),
@@ -159,8 +167,8 @@ type Error = Box<dyn std::error::Error + Send + Sync>;
 /// and repeats.
 async fn keep_connected(
     env: Env,
-    ends: Ends,
-    shared: Arc<Shared>,
+    ends: LinkEnds,
+    shared: Arc<LinkShared>,
     mut queue: mpsc::Receiver<Frame>,
 ) {
     let mut pause = RECONNECT.pause(0);
@@ -179,7 +187,7 @@ async fn keep_connected(
         shared.attempted.notify_waiters();
         // Fails queued and unanswered calls. Their callers decide whether to retry.
         while let Ok(frame) = queue.try_recv() {
-            shared.has_left(&frame);
+            shared.note_dequeued(&frame);
         }
         shared.pending.lock().clear();
         if queue.is_closed() {
@@ -192,23 +200,23 @@ async fn keep_connected(
 /// Exchanges frames until the stream ends.
 async fn exchange(
     env: &Env,
-    ends: &Ends,
+    ends: &LinkEnds,
     address: &str,
-    shared: &Shared,
+    shared: &LinkShared,
     queue: &mut mpsc::Receiver<Frame>,
 ) -> Result<(), Error> {
     let stream = timeout(CONNECT_TIMEOUT, env.net.connect_node(address)).await??;
     let (mut reader, mut writer) = direct::split(stream);
     let opening = async {
         writer.open(ends.open(env.level)).await?;
-        reader.opening::<pb::Opened>().await
+        reader.read_handshake::<pb::Opened>().await
     };
     let opened = timeout(OPEN_TIMEOUT, opening).await??;
     let opened = opened.ok_or("the listener speaks another protocol, or its version is too old")?;
     if !opened.rejection.is_empty() {
         return Err(opened.rejection.into());
     }
-    shared.opened(ends, Level(opened.level))?;
+    shared.opened(ends, FeatureLevel(opened.level))?;
     let reading = async {
         loop {
             shared.answer(reader.frames().await?);
@@ -218,17 +226,17 @@ async fn exchange(
         // The writer comes first, because a busy reader could starve it. It yields after each
         // message.
         biased;
-        ended = writer.send_all(queue, |frame| shared.has_left(frame)) => ended,
+        ended = writer.send_all(queue, |frame| shared.note_dequeued(frame)) => ended,
         broken = reading => broken,
     }?)
 }
 
-impl Ends {
+impl LinkEnds {
     /// Builds the handshake of a node that supports feature level `level`.
-    fn open(&self, level: Level) -> pb::Open {
+    fn open(&self, level: FeatureLevel) -> pb::Open {
         pb::Open {
             cluster: self.cluster.clone(),
-            node: self.me.0,
+            node: self.node_id.0,
             to: self.node.0,
             address: self.address.clone(),
             level: level.0,

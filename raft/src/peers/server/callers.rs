@@ -9,26 +9,26 @@ use tonic::service::Interceptor;
 use tonic::{Request, Status};
 
 use super::Peers;
-use crate::env::Caller;
-use crate::env::tls::Role;
+use crate::env::ConnectionCaller;
+use crate::env::tls::CertificateRole;
 use crate::peers::pb::frame::Body;
 use crate::types::NodeId;
 
 /// Returns the identity that the request's connection has proved.
-pub fn caller_of<T>(request: &Request<T>) -> Caller {
+pub fn caller_of<T>(request: &Request<T>) -> ConnectionCaller {
     let caller = request.extensions().get().cloned();
-    caller.unwrap_or(Caller::Unauthenticated)
+    caller.unwrap_or(ConnectionCaller::Unauthenticated)
 }
 
 /// Rejects callers without a role. As an interceptor, it covers every call of a service, and
 /// rejects it before its message is read.
 #[derive(Clone, Copy)]
-pub struct RequiredRole(pub Role);
+pub struct RequiredRole(pub CertificateRole);
 
 impl RequiredRole {
     /// # Errors
     /// If the caller lacks the role. The message names it.
-    pub fn check(self, caller: &Caller) -> Result<(), Status> {
+    pub fn check(self, caller: &ConnectionCaller) -> Result<(), Status> {
         if caller.has(self.0) {
             return Ok(());
         }
@@ -47,7 +47,11 @@ impl Interceptor for RequiredRole {
 }
 
 /// Rejects a node that uses another node's id.
-pub(super) fn check_number(peers: &Peers, caller: &Caller, node: NodeId) -> Result<(), Status> {
+pub(super) fn check_node_id(
+    peers: &Peers,
+    caller: &ConnectionCaller,
+    node: NodeId,
+) -> Result<(), Status> {
     let known = peers.recorded_address(node);
     match known.is_none_or(|address| caller.is_at(&address)) {
         true => Ok(()),
@@ -58,7 +62,7 @@ pub(super) fn check_number(peers: &Peers, caller: &Caller, node: NodeId) -> Resu
 }
 
 /// Rejects a node that announces an address which its certificate lacks.
-pub(super) fn check_address(caller: &Caller, address: &str) -> Result<(), Status> {
+pub(super) fn check_address(caller: &ConnectionCaller, address: &str) -> Result<(), Status> {
     match caller.is_at(address) {
         true => Ok(()),
         false => Err(Status::permission_denied(format!(

@@ -29,7 +29,7 @@ pub(super) async fn read_frames(
     inbound: Arc<dyn PeerService>,
     replies: mpsc::Sender<Frame>,
 ) {
-    let mut waiting = Waiting::default();
+    let mut waiting = CancellableCalls::default();
     let mut frames = pin!(frames);
     while let Some(message) = frames.next().await {
         for Frame { call, group, body } in message.frames {
@@ -72,13 +72,13 @@ pub(super) async fn read_frames(
 /// The cancellable calls of one stream that are still running. They are aborted when the stream
 /// ends.
 #[derive(Default)]
-struct Waiting {
+struct CancellableCalls {
     calls: FxHashMap<u64, AbortHandle>,
     /// Finished calls are removed when the map reaches this size.
     sweep_at: usize,
 }
 
-impl Waiting {
+impl CancellableCalls {
     fn add(&mut self, call: u64, task: AbortHandle) {
         if self.calls.len() >= self.sweep_at {
             self.calls.retain(|_, task| !task.is_finished());
@@ -94,7 +94,7 @@ impl Waiting {
     }
 }
 
-impl Drop for Waiting {
+impl Drop for CancellableCalls {
     fn drop(&mut self) {
         self.calls.values().for_each(AbortHandle::abort);
     }
@@ -111,8 +111,8 @@ fn handle(inbound: &dyn PeerService, id: GroupId, body: Body) -> BoxFuture<'stat
         Body::Counts(_) => {
             return std::future::ready(Body::CountsReply(inbound.counts(id))).boxed();
         }
-        Body::Sizes(asked) => {
-            return std::future::ready(Body::SizesReply(inbound.sizes(asked))).boxed();
+        Body::Sizes(request) => {
+            return std::future::ready(Body::SizesReply(inbound.sizes(request))).boxed();
         }
         Body::NodeState(_) => {
             return std::future::ready(Body::NodeStateReply(inbound.node_state())).boxed();
@@ -121,8 +121,8 @@ fn handle(inbound: &dyn PeerService, id: GroupId, body: Body) -> BoxFuture<'stat
             let reply = inbound.node_heartbeat(heartbeat);
             return std::future::ready(Body::NodeHeartbeatReply(reply)).boxed();
         }
-        Body::Park(asked) => {
-            return inbound.park(id, asked).map(Body::ParkReply).boxed();
+        Body::Park(request) => {
+            return inbound.park(id, request).map(Body::ParkReply).boxed();
         }
         other => other,
     };

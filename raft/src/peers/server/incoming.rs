@@ -16,8 +16,8 @@ use tokio::time::timeout;
 use tonic::transport::server::Connected;
 
 use super::frames::read_frames;
-use super::{REPLIES_MAX, Service};
-use crate::env::{Accepted, Acceptor, Budget, Caller, Listener};
+use super::{PeerServer, REPLIES_MAX};
+use crate::env::{AcceptedConnection, Acceptor, ConnectionCaller, Listener, PortBudget};
 use crate::peers::{direct, pb};
 use crate::types::NodeId;
 
@@ -34,28 +34,31 @@ const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 /// are evicted.
 pub(super) fn incoming(
     listener: Box<dyn Listener>,
-    service: Service,
+    service: PeerServer,
 ) -> impl Stream<Item = io::Result<GrpcConnection>> {
     // Only handshakes count, so the smallest budget is enough.
-    let acceptor = Acceptor::new(listener, Budget::new(CONNECTIONS_MAX, Some(0)));
+    let acceptor = Acceptor::new(listener, PortBudget::new(CONNECTIONS_MAX, Some(0)));
     let accepted =
         stream::unfold(
             acceptor,
             |acceptor| async move { Some((acceptor.accept().await, acceptor)) },
         );
-    let sorted = accepted.map(move |accepted| service.clone().sort(accepted));
+    let sorted = accepted.map(move |accepted| service.clone().dispatch(accepted));
     sorted.buffer_unordered(CONNECTIONS_MAX + 1).filter_map(async |sorted| {
         let rejected = |error: &io::Error| tracing::debug!(%error, "rejected a connection");
         sorted.inspect_err(rejected).ok().flatten().map(GrpcConnection).map(Ok)
     })
 }
 
-impl Service {
+impl PeerServer {
     /// Returns the connection if it is gRPC, and serves it otherwise.
-    async fn sort(self, accepted: Accepted) -> io::Result<Option<Accepted>> {
+    async fn dispatch(
+        self,
+        accepted: AcceptedConnection,
+    ) -> io::Result<Option<AcceptedConnection>> {
         let env = self.peers.env();
         let accepted = accepted.identified(&*env.net, HANDSHAKE_TIMEOUT).await?;
-        if matches!(accepted.caller(), Caller::Unauthenticated) {
+        if matches!(accepted.caller(), ConnectionCaller::Unauthenticated) {
             return Ok(None);
         }
         let mut accepted = accepted.expect_preface(direct::PREFACE.len(), PREFACE_TIMEOUT);
@@ -71,10 +74,10 @@ impl Service {
     }
 
     /// Serves a direct stream until one of its directions ends.
-    async fn serve(&self, accepted: Accepted) -> io::Result<()> {
+    async fn serve(&self, accepted: AcceptedConnection) -> io::Result<()> {
         let certified = accepted.caller().clone();
         let (mut reader, mut writer) = direct::split(accepted);
-        let Some(open) = timeout(PREFACE_TIMEOUT, reader.opening()).await?? else {
+        let Some(open) = timeout(PREFACE_TIMEOUT, reader.read_handshake()).await?? else {
             return Ok(());
         };
         let admitted = self.admit(&certified, &open);
@@ -86,7 +89,7 @@ impl Service {
         let Ok(caller) = admitted else { return Ok(()) };
         let frames = stream::unfold(&mut reader, |reader| async move {
             let frames = reader.frames().await;
-            Some((frames.inspect_err(|error| note_end(caller, error)).ok()?, reader))
+            Some((frames.inspect_err(|error| log_stream_end(caller, error)).ok()?, reader))
         });
         let (replies, mut outgoing) = mpsc::channel(REPLIES_MAX);
         tokio::select! {
@@ -101,7 +104,7 @@ impl Service {
 
 /// Logs why a stream ends. A hang-up is normal when the other node stops, so it gets the lowest
 /// level.
-fn note_end(caller: NodeId, error: &io::Error) {
+fn log_stream_end(caller: NodeId, error: &io::Error) {
     match error.kind() {
         ErrorKind::InvalidData => {
             tracing::warn!(%caller, %error, "a node sent an invalid message; closing its stream");
@@ -112,12 +115,12 @@ fn note_end(caller: NodeId, error: &io::Error) {
 }
 
 /// An accepted connection for tonic. It attaches the caller's identity to each request.
-pub(super) struct GrpcConnection(pub(super) Accepted);
+pub(super) struct GrpcConnection(pub(super) AcceptedConnection);
 
 impl Connected for GrpcConnection {
-    type ConnectInfo = Caller;
+    type ConnectInfo = ConnectionCaller;
 
-    fn connect_info(&self) -> Caller {
+    fn connect_info(&self) -> ConnectionCaller {
         self.0.caller().clone()
     }
 }

@@ -16,9 +16,9 @@ use super::channel::{HTTP_FRAME_BYTES_MAX, WINDOW_BYTES};
 use super::pb::frame::Body;
 use super::pb::peers_server::PeersServer;
 use super::{MESSAGE_BYTES_MAX, Peers, feature_level, pb};
-use crate::env::tls::Role;
-use crate::env::{BoxFuture, Caller, Listener};
-use crate::feature_level::Level;
+use crate::env::tls::CertificateRole;
+use crate::env::{BoxFuture, ConnectionCaller, Listener};
+use crate::feature_level::FeatureLevel;
 use crate::types::{GroupId, NodeId};
 
 mod callers;
@@ -26,7 +26,7 @@ mod frames;
 mod incoming;
 
 pub use callers::{RequiredRole, caller_of};
-use callers::{check_address, check_number};
+use callers::{check_address, check_node_id};
 use incoming::incoming;
 
 /// The limit on concurrent gRPC calls on one connection. Nodes and operators need only a few.
@@ -40,18 +40,18 @@ pub trait ReplicaService: Send + Sync {
     /// first polled.
     fn answer(self: Arc<Self>, message: Body) -> BoxFuture<'static, Body>;
     /// Reads payloads for a replica whose own copies are damaged.
-    fn give_payloads(
+    fn serve_payload_request(
         self: Arc<Self>,
         request: pb::PayloadRequest,
     ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>>;
 
     /// Reports the end of the log, and reads entries for a replica whose own are damaged.
-    fn give_log(
+    fn serve_log_request(
         self: Arc<Self>,
         request: pb::LogRequest,
     ) -> BoxFuture<'static, Result<pb::LogReply, Status>>;
     /// Fetches the snapshot that a leader offers, unless the replica has applied as much.
-    fn take_offer(
+    fn handle_snapshot_offer(
         self: Arc<Self>,
         offer: pb::SnapshotOffer,
     ) -> BoxFuture<'static, Result<pb::SnapshotTaken, Status>>;
@@ -78,18 +78,18 @@ pub trait PeerService: Send + Sync + 'static {
     /// The message counts of a queue partition.
     fn counts(&self, group: GroupId) -> pb::CountsReply;
     /// Answers a leader that wants to park its group.
-    fn park(&self, group: GroupId, asked: pb::Park) -> BoxFuture<'static, pb::ParkReply>;
+    fn park(&self, group: GroupId, request: pb::Park) -> BoxFuture<'static, pb::ParkReply>;
     /// Answers another node's heartbeat.
     fn node_heartbeat(&self, heartbeat: pb::NodeHeartbeat) -> pb::NodeHeartbeatReply;
     /// The sizes of the groups that this node leads.
-    fn sizes(&self, asked: pb::Sizes) -> pb::SizesReply;
+    fn sizes(&self, request: pb::Sizes) -> pb::SizesReply;
     /// This node's clock, and whether it is full.
     fn node_state(&self) -> pb::NodeStateReply;
     /// Answers a node's handshake. Its claims are not verified yet.
     fn hello(
         &self,
         hello: pb::HelloRequest,
-        caller: &Caller,
+        caller: &ConnectionCaller,
     ) -> BoxFuture<'static, Result<pb::HelloReply, Status>>;
 }
 
@@ -108,7 +108,7 @@ pub async fn serve(
     more: tonic::service::Routes,
     stop: CancellationToken,
 ) -> Result<(), tonic::transport::Error> {
-    let service = Service { peers, inbound, stop: stop.clone() };
+    let service = PeerServer { peers, inbound, stop: stop.clone() };
     let incoming = incoming(listener, service.clone());
     let service = PeersServer::new(service)
         .max_decoding_message_size(MESSAGE_BYTES_MAX)
@@ -120,38 +120,44 @@ pub async fn serve(
         .max_concurrent_streams(STREAMS_MAX)
         .tcp_nodelay(true)
         .add_routes(more)
-        .add_service(InterceptedService::new(service, RequiredRole(Role::Node)))
+        .add_service(InterceptedService::new(service, RequiredRole(CertificateRole::Node)))
         .serve_with_incoming_shutdown(incoming, stop.cancelled_owned())
         .await
 }
 
 #[derive(Clone)]
-struct Service {
+struct PeerServer {
     peers: Arc<Peers>,
     inbound: Arc<dyn PeerService>,
     stop: CancellationToken,
 }
 
-impl Service {
+impl PeerServer {
     /// Authorises a new stream, and returns the caller's node id.
-    fn admit(&self, certified: &Caller, open: &pb::Open) -> Result<NodeId, Status> {
-        RequiredRole(Role::Node).check(certified)?;
+    fn admit(&self, certified: &ConnectionCaller, open: &pb::Open) -> Result<NodeId, Status> {
+        RequiredRole(CertificateRole::Node).check(certified)?;
         self.check_cluster(&open.cluster)?;
         self.check_recipient(open.to)?;
         let caller = NodeId(open.node);
-        feature_level::check(caller, Level(open.level), self.peers.required_level())?;
+        feature_level::check(caller, FeatureLevel(open.level), self.peers.required_level())?;
         check_address(certified, &open.address)?;
-        check_number(&self.peers, certified, caller)?;
+        check_node_id(&self.peers, certified, caller)?;
         // A node that joins knows only the addresses of its seeds. If the leader is not a seed, the
         // node could not fetch the leader's state.
-        if caller.0 != 0 && caller != self.peers.me() && !open.address.is_empty() {
-            self.peers.told_address(caller, &open.address);
+        if caller.0 != 0 && caller != self.peers.node_id() && !open.address.is_empty() {
+            self.peers.set_announced_address(caller, &open.address);
         }
         Ok(caller)
     }
 
-    fn check_call(&self, caller: &Caller, from: u64, cluster: &str, to: u64) -> Result<(), Status> {
-        check_number(&self.peers, caller, NodeId(from))?;
+    fn check_call(
+        &self,
+        caller: &ConnectionCaller,
+        from: u64,
+        cluster: &str,
+        to: u64,
+    ) -> Result<(), Status> {
+        check_node_id(&self.peers, caller, NodeId(from))?;
         self.check_cluster(cluster)?;
         self.check_recipient(to)
     }
@@ -169,16 +175,18 @@ impl Service {
     /// Rejects a call that is meant for another node. This node may have taken over that node's
     /// address, and its replies must not count as that node's.
     fn check_recipient(&self, node: u64) -> Result<(), Status> {
-        let me = self.peers.me();
-        if node != me.0 {
-            return Err(Status::permission_denied(format!("this is node {me}, not node {node}")));
+        let node_id = self.peers.node_id();
+        if node != node_id.0 {
+            return Err(Status::permission_denied(format!(
+                "this is node {node_id}, not node {node}"
+            )));
         }
         Ok(())
     }
 }
 
 #[tonic::async_trait]
-impl pb::peers_server::Peers for Service {
+impl pb::peers_server::Peers for PeerServer {
     async fn hello(
         &self,
         request: Request<pb::HelloRequest>,
@@ -196,7 +204,7 @@ impl pb::peers_server::Peers for Service {
         let request = request.into_inner();
         self.check_call(&caller, request.from, &request.cluster, request.to)?;
         let group = self.inbound.group(GroupId(request.group));
-        group.give_payloads(request).await.map(Response::new)
+        group.serve_payload_request(request).await.map(Response::new)
     }
 
     async fn read_log(
@@ -207,7 +215,7 @@ impl pb::peers_server::Peers for Service {
         let request = request.into_inner();
         self.check_call(&caller, request.from, &request.cluster, request.to)?;
         let group = self.inbound.group(GroupId(request.group));
-        group.give_log(request).await.map(Response::new)
+        group.serve_log_request(request).await.map(Response::new)
     }
 
     async fn offer_snapshot(
@@ -219,7 +227,7 @@ impl pb::peers_server::Peers for Service {
         let leader = offer.vote.as_ref().map_or(0, |vote| vote.node);
         self.check_call(&caller, leader, &offer.cluster, offer.to)?;
         let group = self.inbound.group(GroupId(offer.group));
-        group.take_offer(offer).await.map(Response::new)
+        group.handle_snapshot_offer(offer).await.map(Response::new)
     }
 
     async fn read_snapshot(

@@ -6,10 +6,10 @@
 use bytes::Bytes;
 
 use super::BlobStore;
-use super::index::{BlobIndex, Placed};
+use super::index::{BlobIndex, PayloadLocations};
 use super::write::ActiveFile;
 use crate::machine::Delta;
-use crate::store::StoreError;
+use crate::store::CheckpointError;
 use crate::types::GroupId;
 
 /// While memory is tight, this many payload bytes justify a file. As rows they would stay in
@@ -19,10 +19,10 @@ const TIGHT_BYTES_MIN: u64 = 64 << 10;
 const LONG_CHUNKS: usize = 64;
 
 /// A write whose payloads are durable, and whose rows may not be.
-pub(in crate::store) struct Begun {
+pub(in crate::store) struct PendingCheckpoint {
     pub(in crate::store) group: GroupId,
     index: BlobIndex,
-    stored: Placed,
+    stored: PayloadLocations,
 }
 
 impl BlobStore {
@@ -31,9 +31,14 @@ impl BlobStore {
     ///
     /// # Errors
     /// Any error of the store.
-    pub fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<Placed, StoreError> {
-        let begun = self.put(group, delta, |rows| self.rows.write(group, header, rows))?;
-        self.count(begun)
+    pub fn write(
+        &self,
+        group: GroupId,
+        header: Bytes,
+        delta: Delta,
+    ) -> Result<PayloadLocations, CheckpointError> {
+        let begun = self.write_with(group, delta, |rows| self.rows.write(group, header, rows))?;
+        self.finish_write(begun)
     }
 
     /// See [`CheckpointStore::begin_write`](crate::store::CheckpointStore::begin_write).
@@ -42,36 +47,36 @@ impl BlobStore {
         group: GroupId,
         header: Bytes,
         delta: Delta,
-    ) -> Result<Begun, StoreError> {
-        self.put(group, delta, |rows| self.rows.begin_write(group, header, rows))
+    ) -> Result<PendingCheckpoint, CheckpointError> {
+        self.write_with(group, delta, |rows| self.rows.begin_write(group, header, rows))
     }
 
     /// Makes all begun writes durable. Returns the outcome of each, in order.
     pub(in crate::store) fn make_durable(
         &self,
-        begun: Vec<Begun>,
-    ) -> Vec<Result<Placed, StoreError>> {
+        begun: Vec<PendingCheckpoint>,
+    ) -> Vec<Result<PayloadLocations, CheckpointError>> {
         let mut failed = self.rows.make_durable();
-        let outcome = |one: Begun| match failed.remove(&one.group) {
+        let outcome = |one: PendingCheckpoint| match failed.remove(&one.group) {
             Some(error) => Err(error),
-            None => StoreError::guard(|| self.count(one)),
+            None => CheckpointError::catch_panic(|| self.finish_write(one)),
         };
         begun.into_iter().map(outcome).collect()
     }
 
     /// Writes the payloads of a delta, and gives its rows to `write_rows`.
-    fn put(
+    fn write_with(
         &self,
         group: GroupId,
         delta: Delta,
-        write_rows: impl FnOnce(Delta) -> Result<(), StoreError>,
-    ) -> Result<Begun, StoreError> {
+        write_rows: impl FnOnce(Delta) -> Result<(), CheckpointError>,
+    ) -> Result<PendingCheckpoint, CheckpointError> {
         let known = self.indexes.lock().remove(&group);
         let has_base = known.is_some();
         let mut index = match known {
             Some(index) => index,
             // The group has no index until it is loaded or written, so a delta has no base.
-            None if !delta.clear => return Err(StoreError::NoBase(group)),
+            None if !delta.clear => return Err(CheckpointError::NoBase(group)),
             None => self.new_index(group)?,
         };
         index.options.bytes_min = match self.budget.is_tight() || index.chunks.len() >= LONG_CHUNKS
@@ -79,33 +84,36 @@ impl BlobStore {
             true => self.options.bytes_min.min(TIGHT_BYTES_MIN),
             false => self.options.bytes_min,
         };
-        let (first_new, last) = (index.next_file, index.last.clone());
-        let written = index.put_away(delta).and_then(|(rows, stored)| {
+        let (first_new, last) = (index.next_file, index.active_file.clone());
+        let written = index.write_payloads(delta).and_then(|(rows, stored)| {
             write_rows(rows)?;
             Ok(stored)
         });
         let written = written.map_err(|error| match error {
             // Without a checkpoint, the repair task cannot find the damaged payload.
-            StoreError::Unrepaired(reason) if !has_base => StoreError::Unreadable(reason),
+            CheckpointError::Unrepaired(reason) if !has_base => CheckpointError::Unreadable(reason),
             error => error,
         });
-        if let Err(StoreError::Full(_) | StoreError::Unrepaired(_)) = &written {
+        if let Err(CheckpointError::Full(_) | CheckpointError::Unrepaired(_)) = &written {
             index.remove_from(first_new)?;
-            self.take_back(group)?;
+            self.roll_back(group)?;
             last.map_or(Ok(()), ActiveFile::truncate)?;
         }
-        Ok(Begun { group, index, stored: written? })
+        Ok(PendingCheckpoint { group, index, stored: written? })
     }
 
     /// Finishes a write whose rows are durable.
-    fn count(&self, mut begun: Begun) -> Result<Placed, StoreError> {
-        self.tidy(begun.group, &mut begun.index)?;
+    fn finish_write(
+        &self,
+        mut begun: PendingCheckpoint,
+    ) -> Result<PayloadLocations, CheckpointError> {
+        self.remove_unreferenced(begun.group, &mut begun.index)?;
         self.indexes.lock().insert(begun.group, begun.index);
         Ok(begun.stored)
     }
 
     /// Rolls back a write that ran out of space or met damage, and frees its payloads.
-    fn take_back(&self, group: GroupId) -> Result<(), StoreError> {
+    fn roll_back(&self, group: GroupId) -> Result<(), CheckpointError> {
         if self.keeps_files(group) {
             return Ok(());
         }

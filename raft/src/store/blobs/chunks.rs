@@ -11,11 +11,11 @@ use prost::Message as _;
 
 use crate::env::DiskFile;
 use crate::machine::row::{number_in_key, numbered_key};
-use crate::machine::{Bits, Row, tables};
+use crate::machine::{BitSet, StateRow, tables};
 
 /// The location of a chunk's list, and the state of its messages.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Entry {
+pub(super) struct ChunkEntry {
     /// The number of its file.
     pub(super) file: u64,
     /// The offset, length and CRC-32C of its list.
@@ -27,9 +27,9 @@ pub(super) struct Entry {
     /// How many payloads it was written with.
     pub(super) payloads: u64,
     /// A bitmap of the live messages, by their offset from the chunk's first sequence number.
-    pub(super) live: Bits,
+    pub(super) live: BitSet,
     /// The live messages that have their own row, with their delivery history.
-    pub(super) with_row: Bits,
+    pub(super) with_row: BitSet,
     /// Whether it is a run of blocks (`runs.rs`).
     pub(super) is_run: bool,
     /// The encoded summary of the list. It is set only while the row is written or loaded.
@@ -64,12 +64,12 @@ struct ChunkRecord {
 
 /// All chunks of a group, by their first sequence. They do not overlap.
 #[derive(Default)]
-pub(super) struct Chunks {
-    by_first: BTreeMap<u64, Entry>,
+pub(super) struct ChunkTable {
+    by_first: BTreeMap<u64, ChunkEntry>,
 }
 
-impl Chunks {
-    pub(super) fn iter(&self) -> impl Iterator<Item = (u64, &Entry)> {
+impl ChunkTable {
+    pub(super) fn iter(&self) -> impl Iterator<Item = (u64, &ChunkEntry)> {
         self.by_first.iter().map(|(first, entry)| (*first, entry))
     }
 
@@ -77,27 +77,27 @@ impl Chunks {
         self.by_first.len()
     }
 
-    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = (u64, &mut Entry)> {
+    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = (u64, &mut ChunkEntry)> {
         self.by_first.iter_mut().map(|(first, entry)| (*first, entry))
     }
 
-    pub(super) fn insert(&mut self, first: u64, entry: Entry) {
+    pub(super) fn insert(&mut self, first: u64, entry: ChunkEntry) {
         self.by_first.insert(first, entry);
     }
 
-    pub(super) fn remove(&mut self, first: u64) -> Option<Entry> {
+    pub(super) fn remove(&mut self, first: u64) -> Option<ChunkEntry> {
         self.by_first.remove(&first)
     }
 
     /// Returns the chunk of a live message, with the chunk's first sequence number.
-    pub(super) fn of(&mut self, sequence: u64) -> Option<(u64, &mut Entry)> {
+    pub(super) fn find_live(&mut self, sequence: u64) -> Option<(u64, &mut ChunkEntry)> {
         let (first, entry) = self.by_first.range_mut(..=sequence).next_back()?;
         let number = sequence - first;
-        entry.live.has(number).then_some((*first, entry))
+        entry.live.contains(number).then_some((*first, entry))
     }
 
     /// The chunks whose rows have to be written again.
-    pub(super) fn changed(&mut self) -> impl Iterator<Item = &mut Entry> {
+    pub(super) fn changed(&mut self) -> impl Iterator<Item = &mut ChunkEntry> {
         self.by_first.values_mut().filter(|entry| entry.changed)
     }
 
@@ -105,7 +105,7 @@ impl Chunks {
     ///
     /// With `by_file`, an empty chunk stays until its file is empty. [`ChunkTable::files`] then
     /// counts all dead payloads.
-    pub(super) fn take_changes(&mut self, by_file: bool) -> (Vec<Bytes>, Vec<Row>) {
+    pub(super) fn take_changes(&mut self, by_file: bool) -> (Vec<Bytes>, Vec<StateRow>) {
         let files = by_file.then(|| self.files());
         let (mut deletes, mut puts) = (Vec::new(), Vec::new());
         self.by_first.retain(|first, entry| {
@@ -140,7 +140,7 @@ pub(super) fn key(first: u64) -> Bytes {
     numbered_key(tables::CHUNKS, first)
 }
 
-impl Entry {
+impl ChunkEntry {
     /// The numbers of its live payloads, if it begins at `first`.
     pub(super) fn numbers(&self, first: u64) -> Vec<u64> {
         self.live.iter().map(|offset| first + offset).collect()
@@ -163,8 +163,8 @@ impl Entry {
         [list_at, copy_at]: [u64; 2],
         list: &[u8],
         payloads: u64,
-    ) -> Entry {
-        Entry {
+    ) -> ChunkEntry {
+        ChunkEntry {
             file,
             list_at,
             copy_at,
@@ -172,11 +172,11 @@ impl Entry {
             list_checksum: crc32c::crc32c(list),
             payloads,
             changed: true,
-            ..Entry::default()
+            ..ChunkEntry::default()
         }
     }
 
-    fn row(&mut self, first: u64) -> Row {
+    fn row(&mut self, first: u64) -> StateRow {
         let record = ChunkRecord {
             file: self.file,
             list_at: self.list_at,
@@ -189,21 +189,21 @@ impl Entry {
             is_run: self.is_run,
             summary: std::mem::take(&mut self.summary),
         };
-        Row::from((key(first), Bytes::from(record.encode_to_vec())))
+        StateRow::from((key(first), Bytes::from(record.encode_to_vec())))
     }
 
     /// The chunk that a row's value describes.
-    pub(super) fn decode(value: Bytes) -> Result<Entry, String> {
+    pub(super) fn decode(value: Bytes) -> Result<ChunkEntry, String> {
         let record = ChunkRecord::decode(value).map_err(|error| error.to_string())?;
-        Ok(Entry {
+        Ok(ChunkEntry {
             file: record.file,
             list_at: record.list_at,
             list_bytes: record.list_bytes,
             list_checksum: record.list_checksum,
             copy_at: record.copy_at,
             payloads: record.payloads,
-            live: Bits::from_bytes(&record.live),
-            with_row: Bits::from_bytes(&record.with_row),
+            live: BitSet::from_bytes(&record.live),
+            with_row: BitSet::from_bytes(&record.with_row),
             is_run: record.is_run,
             summary: record.summary,
             changed: false,
@@ -212,7 +212,9 @@ impl Entry {
 }
 
 /// The chunks that a checkpoint's rows describe, by their first sequence.
-pub(super) fn in_rows(rows: &[(Bytes, Bytes)]) -> impl Iterator<Item = (u64, Entry)> {
+pub(super) fn in_rows(rows: &[(Bytes, Bytes)]) -> impl Iterator<Item = (u64, ChunkEntry)> {
     let rows = rows.iter().filter(|(key, _)| key.first() == Some(&tables::CHUNKS));
-    rows.filter_map(|(key, row)| Some((number_in_key(key).ok()?, Entry::decode(row.clone()).ok()?)))
+    rows.filter_map(|(key, row)| {
+        Some((number_in_key(key).ok()?, ChunkEntry::decode(row.clone()).ok()?))
+    })
 }

@@ -11,8 +11,8 @@ use parking_lot::Mutex;
 use tokio::sync::{Notify, watch};
 
 use super::files;
-use crate::env::Io;
-use crate::store::StoreError;
+use crate::env::IoPool;
+use crate::store::CheckpointError;
 use crate::types::GroupId;
 
 /// The most locations to remember. A dropped one is reported again by its next read.
@@ -23,7 +23,7 @@ const WAITS_MAX: usize = 64;
 
 /// Where a record, a list or a file's header begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Location {
+pub(crate) struct PayloadLocation {
     pub(crate) group: GroupId,
     pub(crate) file: u64,
     pub(crate) at: u64,
@@ -46,28 +46,28 @@ pub(crate) enum RepairState {
 #[derive(Default)]
 pub(crate) struct DamageReports {
     /// The reported locations and their repair states, oldest first.
-    states: Mutex<Vec<(Location, watch::Sender<RepairState>)>>,
+    states: Mutex<Vec<(PayloadLocation, watch::Sender<RepairState>)>>,
     pub(crate) reported: Notify,
 }
 
 /// The error of a read whose damage was reported.
 #[derive(Debug, thiserror::Error)]
 #[error("byte {} of payload file {}: {cause}", location.at, location.file)]
-pub(super) struct Damage {
-    location: Location,
+pub(super) struct ReportedDamage {
+    location: PayloadLocation,
     cause: io::Error,
     state: watch::Receiver<RepairState>,
 }
 
-impl Damage {
-    pub(super) fn of(error: &io::Error) -> Option<&Damage> {
+impl ReportedDamage {
+    pub(super) fn of(error: &io::Error) -> Option<&ReportedDamage> {
         error.get_ref()?.downcast_ref()
     }
 }
 
 impl DamageReports {
     /// Records a failed read, and returns an error through which the caller can await the repair.
-    pub(crate) fn report(&self, location: Location, cause: io::Error) -> io::Error {
+    pub(crate) fn report(&self, location: PayloadLocation, cause: io::Error) -> io::Error {
         let mut states = self.states.lock();
         let known = states.iter().position(|(known, _)| *known == location);
         let index = known.unwrap_or_else(|| {
@@ -81,18 +81,18 @@ impl DamageReports {
             states.len() - 1
         });
         let (kind, state) = (cause.kind(), states[index].1.subscribe());
-        io::Error::new(kind, Damage { location, cause, state })
+        io::Error::new(kind, ReportedDamage { location, cause, state })
     }
 
     /// Lists the locations whose repair is in the state `wanted`.
-    pub(crate) fn list(&self, wanted: RepairState) -> Vec<Location> {
+    pub(crate) fn list(&self, wanted: RepairState) -> Vec<PayloadLocation> {
         let states = self.states.lock();
         let found = states.iter().filter(|(_, state)| *state.borrow() == wanted);
         found.map(|(location, _)| *location).collect()
     }
 
     /// Notifies the waiting readers of a repair attempt's outcome.
-    pub(crate) fn finish(&self, location: Location, outcome: RepairState) {
+    pub(crate) fn finish(&self, location: PayloadLocation, outcome: RepairState) {
         let mut states = self.states.lock();
         if let Some(index) = states.iter().position(|(known, _)| *known == location) {
             states[index].1.send_replace(outcome);
@@ -112,9 +112,9 @@ impl DamageReports {
 ///   contents.
 /// - [`CheckpointError::Failed`] if no I/O thread can run the read.
 pub(crate) async fn read_repaired<T: Send + 'static>(
-    io: &Io,
+    io: &IoPool,
     mut read: impl Fn() -> io::Result<T> + Send + 'static,
-) -> Result<T, StoreError> {
+) -> Result<T, CheckpointError> {
     let mut waits = 0;
     loop {
         let outcome;
@@ -123,16 +123,16 @@ pub(crate) async fn read_repaired<T: Send + 'static>(
             Ok(value) => return Ok(value),
             Err(error) => error,
         };
-        let Some(mut state) = Damage::of(&error).map(|damage| damage.state.clone()) else {
-            return Err(StoreError::Unreadable(error.to_string()));
+        let Some(mut state) = ReportedDamage::of(&error).map(|damage| damage.state.clone()) else {
+            return Err(CheckpointError::Unreadable(error.to_string()));
         };
         let tried = state.wait_for(|state| *state != RepairState::New);
         drop(tokio::time::timeout(WAIT_MAX, tried).await);
         let state = *state.borrow();
         match state {
             RepairState::Readable if waits < WAITS_MAX => waits += 1,
-            RepairState::Obsolete => return Err(StoreError::Reading(error.to_string())),
-            _ => return Err(StoreError::Unrepaired(error.to_string())),
+            RepairState::Obsolete => return Err(CheckpointError::Reading(error.to_string())),
+            _ => return Err(CheckpointError::Unrepaired(error.to_string())),
         }
     }
 }

@@ -6,35 +6,38 @@
 
 use bytes::Bytes;
 
-use super::chunks::Chunks;
+use super::chunks::ChunkTable;
 use super::files;
-use super::index::{BlobIndex, Placed};
+use super::index::{BlobIndex, PayloadLocations};
 use crate::machine::row::{number_in_key, numbered_key};
-use crate::machine::{Delta, MessageRow, Row, RowValue, tables};
-use crate::planted::{Bug, planted};
-use crate::store::StoreError;
+use crate::machine::{Delta, MessageRow, RowValue, StateRow, tables};
+use crate::planted::{PlantedBug, planted};
+use crate::store::CheckpointError;
 
 impl BlobIndex {
     /// Writes a delta's payloads. Returns the rows to write, and the payloads' locations.
-    pub(super) fn put_away(&mut self, delta: Delta) -> Result<(Delta, Placed), StoreError> {
+    pub(super) fn write_payloads(
+        &mut self,
+        delta: Delta,
+    ) -> Result<(Delta, PayloadLocations), CheckpointError> {
         let mut rows = Delta { clear: delta.clear, ..Delta::default() };
         if delta.clear {
-            self.chunks = Chunks::default();
+            self.chunks = ChunkTable::default();
             self.end = 0;
         }
         for key in delta.deletes {
             self.delete(key, &mut rows);
         }
         let mut new = Vec::new();
-        for Row { key, value } in delta.puts {
+        for StateRow { key, value } in delta.puts {
             match value {
                 RowValue::Message(message) => self.put(key, message, &mut rows, &mut new),
                 encoded @ RowValue::Encoded(_) => {
                     // A message that was stored as a row stays a row: see `put`.
-                    let after = message_in(&key).map_or(0, |sequence| sequence + 1);
+                    let after = message_sequence(&key).map_or(0, |sequence| sequence + 1);
                     self.end = self.end.max(after);
                     self.has_points |= key.first() == Some(&tables::POINT_BLOCKS);
-                    rows.puts.push(Row { key, value: encoded });
+                    rows.puts.push(StateRow { key, value: encoded });
                 }
             }
         }
@@ -42,7 +45,7 @@ impl BlobIndex {
         let bytes: u64 = new.iter().map(|(_, message)| message.approximate_bytes()).sum();
         self.end = self.end.max(new.last().map_or(0, |(sequence, _)| sequence + 1));
         self.has_blocks |= new.iter().any(|(_, message)| message.is_block());
-        let mut stored = self.move_remains()?;
+        let mut stored = self.compact_sparse_files()?;
         if new.iter().any(|(_, message)| message.joins_run()) {
             stored.extend(self.add_runs(&new)?);
         } else if bytes >= self.options.bytes_min || self.has_blocks {
@@ -50,9 +53,9 @@ impl BlobIndex {
         } else {
             for (sequence, message) in new {
                 // Encode the row here, where a failed read of its payload can be reported.
-                let value = message.try_encode().map_err(files::uncopied)?;
+                let value = message.try_encode().map_err(files::copy_error)?;
                 let key = numbered_key(tables::MESSAGES, sequence);
-                rows.puts.push(Row::from((key, value)));
+                rows.puts.push(StateRow::from((key, value)));
             }
         }
         self.sync()?;
@@ -66,15 +69,16 @@ impl BlobIndex {
     }
 
     fn delete(&mut self, key: Bytes, rows: &mut Delta) {
-        let sequence = message_in(&key);
-        if let Some((first, entry)) = sequence.and_then(|sequence| self.chunks.of(sequence)) {
+        let sequence = message_sequence(&key);
+        if let Some((first, entry)) = sequence.and_then(|sequence| self.chunks.find_live(sequence))
+        {
             let number = sequence.unwrap_or_default() - first;
-            entry.live.put(number, planted(Bug::DeletedInChunk));
+            entry.live.set(number, planted(PlantedBug::DeletedInChunk));
             entry.changed = true;
-            if !entry.with_row.has(number) {
+            if !entry.with_row.contains(number) {
                 return;
             }
-            entry.with_row.put(number, false);
+            entry.with_row.set(number, false);
         }
         rows.deletes.push(key);
     }
@@ -88,28 +92,28 @@ impl BlobIndex {
         rows: &mut Delta,
         new: &mut Vec<(u64, MessageRow)>,
     ) {
-        let Some(sequence) = message_in(&key) else {
+        let Some(sequence) = message_sequence(&key) else {
             let value = RowValue::Message(message);
-            return rows.puts.push(Row { key, value });
+            return rows.puts.push(StateRow { key, value });
         };
         let end = self.end;
-        match self.chunks.of(sequence) {
+        match self.chunks.find_live(sequence) {
             Some((first, entry)) => {
                 let (number, history) = (sequence - first, message.encode_history());
-                let had_row = entry.with_row.has(number);
+                let had_row = entry.with_row.contains(number);
                 if had_row != history.is_some() {
-                    entry.with_row.put(number, history.is_some());
+                    entry.with_row.set(number, history.is_some());
                     entry.changed = true;
                 }
                 match history {
-                    Some(history) => rows.puts.push(Row::from((key, history))),
+                    Some(history) => rows.puts.push(StateRow::from((key, history))),
                     None if had_row => rows.deletes.push(key),
                     None => {}
                 }
             }
             None if sequence < end => {
                 let value = RowValue::Message(message);
-                rows.puts.push(Row { key, value });
+                rows.puts.push(StateRow { key, value });
             }
             None => new.push((sequence, message)),
         }
@@ -117,7 +121,7 @@ impl BlobIndex {
 }
 
 /// Returns the sequence number in the key of a message row.
-pub(super) fn message_in(key: &[u8]) -> Option<u64> {
+pub(super) fn message_sequence(key: &[u8]) -> Option<u64> {
     (key.first() == Some(&tables::MESSAGES)).then_some(())?;
     number_in_key(key).ok()
 }

@@ -10,12 +10,12 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::damage::Damage;
-use super::open_files::{InUse, OpenFiles};
+use super::damage::ReportedDamage;
+use super::open_files::{IfInUse, OpenFiles};
 use super::patches;
 use crate::env::encryption::Cipher;
 use crate::env::{Disk, DiskFile};
-use crate::store::StoreError;
+use crate::store::CheckpointError;
 use crate::types::GroupId;
 
 const MAGIC: [u8; 8] = *b"MRLETTER";
@@ -39,7 +39,7 @@ pub(super) fn create(
     cipher: &Cipher,
     directory: &Path,
     number: u64,
-) -> Result<Option<Arc<dyn DiskFile>>, StoreError> {
+) -> Result<Option<Arc<dyn DiskFile>>, CheckpointError> {
     let disk = &files.disk;
     let made = || {
         disk.create_dir_all(directory)?;
@@ -87,7 +87,7 @@ pub(super) fn open(
     cipher: &Cipher,
     directory: &Path,
     number: u64,
-) -> Result<Arc<dyn DiskFile>, StoreError> {
+) -> Result<Arc<dyn DiskFile>, CheckpointError> {
     let path = path(directory, number);
     let file = files.open(&path, false).map_err(unreadable)?;
     let file = cipher.payload_file(file, id(directory, number));
@@ -99,11 +99,11 @@ pub(super) fn open(
         Err(_) => VERSION,
     };
     if version != VERSION {
-        let wrong = match version > VERSION {
-            true => StoreError::TooNew,
-            false => StoreError::TooOld,
+        let version_error = match version > VERSION {
+            true => CheckpointError::TooNew,
+            false => CheckpointError::TooOld,
         };
-        return Err(wrong(format!(
+        return Err(version_error(format!(
             "{} has payload format version {version}, and this build reads {VERSION}",
             path.display()
         )));
@@ -112,13 +112,13 @@ pub(super) fn open(
 }
 
 /// Lists the numeric names in a directory. A missing directory has none.
-pub(super) fn numbers(disk: &dyn Disk, directory: &Path) -> Result<Vec<u64>, StoreError> {
+pub(super) fn numbers(disk: &dyn Disk, directory: &Path) -> Result<Vec<u64>, CheckpointError> {
     let paths = list(disk, directory)?;
     let numbers = paths.iter().filter_map(|path| number(path));
     Ok(numbers.collect())
 }
 
-pub(super) fn list(disk: &dyn Disk, directory: &Path) -> Result<Vec<PathBuf>, StoreError> {
+pub(super) fn list(disk: &dyn Disk, directory: &Path) -> Result<Vec<PathBuf>, CheckpointError> {
     match disk.list(directory) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(Vec::new()),
         listed => listed.map_err(failed),
@@ -130,8 +130,8 @@ pub(super) fn remove(
     files: &OpenFiles,
     directory: &Path,
     number: u64,
-    in_use: InUse,
-) -> Result<(), StoreError> {
+    in_use: IfInUse,
+) -> Result<(), CheckpointError> {
     patches::remove(&*files.disk, directory, number)?;
     match files.remove(&path(directory, number), in_use) {
         Err(error) if error.kind() != ErrorKind::NotFound => Err(failed(error)),
@@ -140,13 +140,13 @@ pub(super) fn remove(
 }
 
 /// Removes all files of a directory.
-pub(super) fn remove_all(files: &OpenFiles, directory: &Path) -> Result<(), StoreError> {
+pub(super) fn remove_all(files: &OpenFiles, directory: &Path) -> Result<(), CheckpointError> {
     let numbers = numbers(&*files.disk, directory)?;
-    numbers.into_iter().try_for_each(|number| remove(files, directory, number, InUse::Remove))
+    numbers.into_iter().try_for_each(|number| remove(files, directory, number, IfInUse::Remove))
 }
 
 /// Durably creates the directory that holds the groups' directories.
-pub(super) fn prepare(disk: &dyn Disk, directory: &Path) -> Result<(), StoreError> {
+pub(super) fn prepare(disk: &dyn Disk, directory: &Path) -> Result<(), CheckpointError> {
     disk.create_dir_all(directory).map_err(failed)?;
     match directory.parent() {
         Some(parent) => disk.sync_dir(parent).map_err(failed),
@@ -156,25 +156,25 @@ pub(super) fn prepare(disk: &dyn Disk, directory: &Path) -> Result<(), StoreErro
 
 /// Classifies a read error. Wrong or missing bytes are damage; anything else is a fault of the disk
 /// or the process.
-pub(in crate::store) fn unreadable(error: std::io::Error) -> StoreError {
+pub(in crate::store) fn unreadable(error: std::io::Error) -> CheckpointError {
     match error.kind() {
         ErrorKind::NotFound | ErrorKind::InvalidData | ErrorKind::UnexpectedEof => {
-            StoreError::Unreadable(error.to_string())
+            CheckpointError::Unreadable(error.to_string())
         }
-        _ => StoreError::Reading(error.to_string()),
+        _ => CheckpointError::Reading(error.to_string()),
     }
 }
 
 /// Classifies the read error of a payload that a checkpoint copies.
-pub(super) fn uncopied(error: std::io::Error) -> StoreError {
-    match Damage::of(&error) {
-        Some(damage) => StoreError::Unrepaired(damage.to_string()),
+pub(super) fn copy_error(error: std::io::Error) -> CheckpointError {
+    match ReportedDamage::of(&error) {
+        Some(damage) => CheckpointError::Unrepaired(damage.to_string()),
         None => unreadable(error),
     }
 }
 
-pub(in crate::store) fn failed(error: std::io::Error) -> StoreError {
-    StoreError::of_write("a payload file", &error)
+pub(in crate::store) fn failed(error: std::io::Error) -> CheckpointError {
+    CheckpointError::from_write_error("a payload file", &error)
 }
 
 pub(super) fn number(path: &Path) -> Option<u64> {

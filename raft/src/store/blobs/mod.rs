@@ -30,11 +30,11 @@ use std::sync::Arc;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{DamagedCheckpoint, Store, StoreError};
+use super::{CheckpointError, CheckpointStore, DamagedCheckpoint};
 use crate::env::Disk;
 use crate::env::encryption::Cipher;
-use crate::machine::Chunk;
-use crate::planted::{Bug, planted};
+use crate::machine::PayloadChunk;
+use crate::planted::{PlantedBug, planted};
 use crate::types::GroupId;
 use crate::wal::Wal;
 
@@ -56,12 +56,12 @@ mod segments;
 mod stage;
 mod write;
 
-pub(crate) use budget::Budget;
-pub(super) use checkpoint::Begun;
+pub(crate) use budget::PayloadBudget;
+pub(super) use checkpoint::PendingCheckpoint;
 use index::BlobIndex;
 use open_files::OpenFiles;
-pub use reuse::Numbers;
-use reuse::Staged;
+pub use reuse::PayloadNumbers;
+use reuse::StagedPayloads;
 
 /// The most payload files open at a time: a quarter of a node's reserved descriptors.
 const OPEN_FILES_MAX: usize = 128;
@@ -86,33 +86,33 @@ impl Default for BlobOptions {
 }
 
 /// A loaded checkpoint, from which a machine can be built.
-pub struct Loaded {
+pub struct LoadedCheckpoint {
     /// The header of the last write.
     pub header: Bytes,
     /// The rows that belong to no chunk, as keys and values.
     pub rows: Vec<(Bytes, Bytes)>,
     /// The messages whose payloads are in files.
-    pub chunks: Vec<Chunk>,
+    pub chunks: Vec<PayloadChunk>,
 }
 
 /// A checkpoint store that keeps payloads in separate files. Calls block on the disk.
 pub struct BlobStore {
-    rows: Arc<dyn Store>,
+    rows: Arc<dyn CheckpointStore>,
     files: Arc<OpenFiles>,
     cipher: Cipher,
     directory: PathBuf,
     options: BlobOptions,
     /// The log in whose segments blocks may stay.
     wal: Option<Arc<Wal>>,
-    pub(super) budget: Budget,
+    pub(super) budget: PayloadBudget,
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
     /// The indexes of staged snapshots.
-    staged: Mutex<BTreeMap<GroupId, Staged>>,
+    staged: Mutex<BTreeMap<GroupId, StagedPayloads>>,
     /// Groups that have lost their latest checkpoint. Their files may hold payloads that no row
     /// lists, so none is removed.
-    kept: Mutex<BTreeSet<GroupId>>,
+    keeping_files: Mutex<BTreeSet<GroupId>>,
     /// The chunks that a search has found in the files of groups without a checkpoint.
-    found: Mutex<BTreeMap<GroupId, remains::Found>>,
+    searches: Mutex<BTreeMap<GroupId, remains::SearchResult>>,
 }
 
 impl BlobStore {
@@ -121,11 +121,11 @@ impl BlobStore {
     /// # Errors
     /// If the directory cannot be read.
     pub fn open(
-        rows: Arc<dyn Store>,
+        rows: Arc<dyn CheckpointStore>,
         disk: Arc<dyn Disk>,
         directory: &Path,
         options: BlobOptions,
-    ) -> Result<BlobStore, StoreError> {
+    ) -> Result<BlobStore, CheckpointError> {
         files::prepare(&*disk, directory)?;
         Ok(BlobStore {
             rows,
@@ -134,11 +134,11 @@ impl BlobStore {
             directory: directory.to_owned(),
             options,
             wal: None,
-            budget: Budget::default(),
+            budget: PayloadBudget::default(),
             indexes: Mutex::default(),
             staged: Mutex::default(),
-            kept: Mutex::default(),
-            found: Mutex::default(),
+            keeping_files: Mutex::default(),
+            searches: Mutex::default(),
         })
     }
 
@@ -150,16 +150,18 @@ impl BlobStore {
     pub fn remove_leftovers(
         &self,
         had_checkpoint: impl Fn(GroupId) -> bool,
-    ) -> Result<(), StoreError> {
+    ) -> Result<(), CheckpointError> {
         let mut known = BTreeSet::from_iter(self.rows.groups()?);
-        known.extend(self.rows.aside().iter().map(|aside| aside.group));
-        let is_careless = planted(Bug::AbsenceAsDeletion);
+        known.extend(self.rows.damaged_checkpoints().iter().map(|aside| aside.group));
+        let deletes_on_absence = planted(PlantedBug::AbsenceAsDeletion);
         let mut groups = BTreeSet::from_iter(files::numbers(&*self.files.disk, &self.directory)?);
-        groups.extend(self.files.segments.get().into_iter().flat_map(segments::Segments::owners));
+        groups.extend(
+            self.files.segments.get().into_iter().flat_map(segments::LinkedSegments::owners),
+        );
         for group in groups.into_iter().map(GroupId) {
-            if !known.contains(&group) && (is_careless || !had_checkpoint(group)) {
+            if !known.contains(&group) && (deletes_on_absence || !had_checkpoint(group)) {
                 self.remove_files(group)?;
-            } else if is_careless {
+            } else if deletes_on_absence {
                 let directory = files::directory(&self.directory, group);
                 let present = files::numbers(&*self.files.disk, &directory)?;
                 self.files.release_except(group.0, |file| present.contains(&file));
@@ -169,7 +171,7 @@ impl BlobStore {
     }
 
     /// Removes all payload files of a group, and ends its claims.
-    fn remove_files(&self, group: GroupId) -> Result<(), StoreError> {
+    fn remove_files(&self, group: GroupId) -> Result<(), CheckpointError> {
         files::remove_all(&self.files, &files::directory(&self.directory, group))?;
         self.files.release_except(group.0, |_| false);
         Ok(())
@@ -185,7 +187,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// Any error of the store; [`CheckpointError::Incomplete`] if a file or a list is lost.
-    pub fn load(&self, group: GroupId) -> Result<Option<Loaded>, StoreError> {
+    pub fn load(&self, group: GroupId) -> Result<Option<LoadedCheckpoint>, CheckpointError> {
         self.indexes.lock().remove(&group);
         while let Some(checkpoint) = self.rows.load(group)? {
             match self.new_index(group)?.load(checkpoint) {
@@ -193,12 +195,12 @@ impl BlobStore {
                     self.indexes.lock().insert(group, index);
                     return Ok(Some(loaded));
                 }
-                Err(StoreError::Unreadable(reason) | StoreError::Unrepaired(reason))
+                Err(CheckpointError::Unreadable(reason) | CheckpointError::Unrepaired(reason))
                     if self.lost_chunks(group)?.is_some() =>
                 {
-                    return Err(StoreError::Incomplete(reason));
+                    return Err(CheckpointError::Incomplete(reason));
                 }
-                Err(StoreError::Unreadable(reason)) => self.put_aside(group, &reason)?,
+                Err(CheckpointError::Unreadable(reason)) => self.set_aside(group, &reason)?,
                 Err(error) => return Err(error),
             }
         }
@@ -216,9 +218,9 @@ impl BlobStore {
     ///
     /// # Errors
     /// Any error of the store.
-    fn proven(&self, group: GroupId) -> Result<(), StoreError> {
+    fn confirm_loaded(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.stop_keeping(group);
-        self.rows.proven(group)?;
+        self.rows.confirm_loaded(group)?;
         if self.keeps_files(group) {
             return Ok(());
         }
@@ -232,25 +234,26 @@ impl BlobStore {
     ///
     /// # Errors
     /// Any error of the store.
-    pub fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
+    pub fn set_aside(&self, group: GroupId, reason: &str) -> Result<(), CheckpointError> {
         self.indexes.lock().remove(&group);
-        self.rows.put_aside(group, reason)
+        self.rows.set_aside(group, reason)
     }
 
     /// See [`CheckpointStore::damaged_checkpoints`].
-    pub fn aside(&self) -> Vec<DamagedCheckpoint> {
-        self.rows.aside()
+    pub fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint> {
+        self.rows.damaged_checkpoints()
     }
 
     /// Whether the group's files may belong to a checkpoint that is lost or damaged.
     fn keeps_files(&self, group: GroupId) -> bool {
-        self.kept.lock().contains(&group) || self.aside().iter().any(|aside| aside.group == group)
+        self.keeping_files.lock().contains(&group)
+            || self.damaged_checkpoints().iter().any(|aside| aside.group == group)
     }
 
     /// Allows the group's files to be removed again, once it has a complete state or needs none.
     fn stop_keeping(&self, group: GroupId) {
-        self.kept.lock().remove(&group);
-        self.found.lock().remove(&group);
+        self.keeping_files.lock().remove(&group);
+        self.searches.lock().remove(&group);
     }
 
     /// See [`CheckpointStore::verify`].
@@ -267,7 +270,7 @@ impl BlobStore {
     ///
     /// # Errors
     /// Any error of the store.
-    pub fn forget(&self, group: GroupId) -> Result<(), StoreError> {
+    pub fn forget(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.indexes.lock().remove(&group);
         self.staged.lock().remove(&group);
         self.rows.forget(group)?;
@@ -279,19 +282,23 @@ impl BlobStore {
     ///
     /// # Errors
     /// Any error of the store.
-    pub fn groups(&self) -> Result<Vec<GroupId>, StoreError> {
+    pub fn groups(&self) -> Result<Vec<GroupId>, CheckpointError> {
         self.rows.groups()
     }
 
     /// Removes unreferenced files, once the rows are written.
-    fn tidy(&self, group: GroupId, index: &mut BlobIndex) -> Result<(), StoreError> {
+    fn remove_unreferenced(
+        &self,
+        group: GroupId,
+        index: &mut BlobIndex,
+    ) -> Result<(), CheckpointError> {
         match self.keeps_files(group) {
             true => Ok(()),
-            false => index.written(&self.files_of_staged(group)),
+            false => index.remove_empty_files(&self.files_of_staged(group)),
         }
     }
 
-    fn new_index(&self, group: GroupId) -> Result<BlobIndex, StoreError> {
+    fn new_index(&self, group: GroupId) -> Result<BlobIndex, CheckpointError> {
         let (files, cipher) = (self.files.clone(), self.cipher.clone());
         BlobIndex::new(files, cipher, &self.directory, group, self.options)
     }

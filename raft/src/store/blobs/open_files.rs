@@ -13,35 +13,35 @@ use std::sync::{Arc, OnceLock, Weak};
 use parking_lot::Mutex;
 
 use super::damage::DamageReports;
-use super::segments::Segments;
+use super::segments::LinkedSegments;
 use crate::env::{Disk, DiskFile};
-use crate::machine::Stored;
+use crate::machine::StoredPayload;
 
 /// The payload files of a node.
 pub(super) struct OpenFiles {
     pub(super) disk: Arc<dyn Disk>,
     pub(super) damage: DamageReports,
     /// The log segments that recipes refer to.
-    pub(super) segments: OnceLock<Segments>,
+    pub(super) segments: OnceLock<LinkedSegments>,
     /// The most descriptors in the cache. Removed files that are still in use may hold as many
     /// again.
     max: usize,
-    handles: Mutex<BTreeMap<PathBuf, Weak<Handle>>>,
+    handles: Mutex<BTreeMap<PathBuf, Weak<PayloadHandle>>>,
     /// Handles in the order in which their files were opened.
-    cached: Mutex<VecDeque<Weak<Handle>>>,
+    cached: Mutex<VecDeque<Weak<PayloadHandle>>>,
     /// Counts the removed files that are kept open: each holds a clone.
     removed: Arc<()>,
 }
 
-struct Handle {
+struct PayloadHandle {
     files: Arc<OpenFiles>,
     path: PathBuf,
-    this: Weak<Handle>,
-    slot: Mutex<Slot>,
+    this: Weak<PayloadHandle>,
+    slot: Mutex<DescriptorSlot>,
 }
 
 #[derive(Default)]
-struct Slot {
+struct DescriptorSlot {
     cached: Option<Arc<dyn DiskFile>>,
     /// Stays open until it is synced, because another descriptor might not report a failed write.
     unsynced: Option<Arc<dyn DiskFile>>,
@@ -53,7 +53,7 @@ struct Slot {
 
 /// What to do if a file is in use and cannot be kept open.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum InUse {
+pub(super) enum IfInUse {
     /// Keeps the file. The group's next checkpoint tries again.
     Keep,
     /// Removes the file, so that its readers fail. Their replica is gone anyway.
@@ -81,7 +81,7 @@ impl OpenFiles {
     ) -> io::Result<Arc<dyn DiskFile>> {
         let file = self.disk.open(path, create)?;
         let handle = self.handle(path).unwrap_or_else(|| {
-            let handle = Arc::new_cyclic(|this| Handle {
+            let handle = Arc::new_cyclic(|this| PayloadHandle {
                 files: self.clone(),
                 path: path.to_owned(),
                 this: this.clone(),
@@ -98,14 +98,14 @@ impl OpenFiles {
     }
 
     /// Like [`Disk::remove_file`], but replies and snapshots in progress can still read the file.
-    pub(super) fn remove(&self, path: &Path, in_use: InUse) -> io::Result<()> {
+    pub(super) fn remove(&self, path: &Path, in_use: IfInUse) -> io::Result<()> {
         let handle = self.handle(path);
         if let Some(handle) = &handle {
             let mut slot = handle.slot.lock();
             if Arc::strong_count(&self.removed) <= self.max {
                 let file = slot.cached.take().or_else(|| self.disk.open(path, false).ok());
                 slot.removed = file.map(|file| (file, self.removed.clone()));
-            } else if in_use == InUse::Keep {
+            } else if in_use == IfInUse::Keep {
                 return Ok(());
             }
             (slot.cached, slot.is_removed) = (None, true);
@@ -125,12 +125,12 @@ impl OpenFiles {
         }
     }
 
-    fn handle(&self, path: &Path) -> Option<Arc<Handle>> {
+    fn handle(&self, path: &Path) -> Option<Arc<PayloadHandle>> {
         self.handles.lock().get(path)?.upgrade()
     }
 
     /// Records a new descriptor, and closes the oldest one if there are too many.
-    fn admit(&self, handle: Weak<Handle>) {
+    fn admit(&self, handle: Weak<PayloadHandle>) {
         let mut cached = self.cached.lock();
         cached.push_back(handle);
         let oldest = (cached.len() > self.max).then(|| cached.pop_front());
@@ -141,7 +141,7 @@ impl OpenFiles {
     }
 }
 
-impl Handle {
+impl PayloadHandle {
     fn file(&self) -> io::Result<Arc<dyn DiskFile>> {
         let mut slot = self.slot.lock();
         let removed = slot.removed.as_ref().map(|(file, _)| file);
@@ -166,9 +166,9 @@ impl Handle {
     }
 }
 
-impl DiskFile for Handle {
+impl DiskFile for PayloadHandle {
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
-        let recipe = offset.checked_sub(Stored::RECIPE.into());
+        let recipe = offset.checked_sub(StoredPayload::RECIPE.into());
         match recipe.zip(self.files.segments.get()) {
             Some((at, segments)) => segments.read(&*self.file()?, at, buf),
             None => self.file()?.read_exact_at(buf, offset),
@@ -191,7 +191,7 @@ impl DiskFile for Handle {
 
     fn uncache(&self, range: Range<u64>) {
         if let Some(segments) = self.files.segments.get()
-            && range.end > Stored::RECIPE.into()
+            && range.end > StoredPayload::RECIPE.into()
         {
             segments.uncache(&self.path);
         }
@@ -205,7 +205,7 @@ impl DiskFile for Handle {
     }
 }
 
-impl Drop for Handle {
+impl Drop for PayloadHandle {
     fn drop(&mut self) {
         let mut handles = self.files.handles.lock();
         if handles.get(&self.path).is_some_and(|known| known.ptr_eq(&self.this)) {
@@ -239,14 +239,14 @@ mod tests {
             files.remove(&dir.path().join(name), in_use).unwrap();
             !dir.path().join(name).exists()
         };
-        assert!(remove("1", InUse::Keep));
+        assert!(remove("1", IfInUse::Keep));
         // No further removed file may stay open.
-        assert!(!remove("2", InUse::Keep));
-        assert!(remove("3", InUse::Remove));
+        assert!(!remove("2", IfInUse::Keep));
+        assert!(remove("3", IfInUse::Remove));
         let _same_name = written(&files, dir.path(), 3);
         assert_eq!([&first, &second, &third].map(read), [Some(1), Some(2), None]);
         drop(first);
-        assert!(remove("2", InUse::Keep));
+        assert!(remove("2", IfInUse::Keep));
         assert_eq!(read(&second), Some(2));
     }
 }

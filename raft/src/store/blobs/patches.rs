@@ -12,12 +12,12 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::damage::Location;
+use super::damage::PayloadLocation;
 use super::open_files::OpenFiles;
 use super::{BlobStore, files};
 use crate::env::encryption::Cipher;
 use crate::env::{Disk, DiskFile};
-use crate::store::StoreError;
+use crate::store::CheckpointError;
 use crate::types::GroupId;
 
 const DIRECTORY: &str = "patches";
@@ -49,7 +49,11 @@ pub(super) fn wrap(
 impl BlobStore {
     /// A view of a file whose failed reads report nothing. Otherwise the repairs of two lost lists
     /// would start each other forever.
-    pub(super) fn muted(&self, file: Arc<dyn DiskFile>, location: Location) -> Arc<dyn DiskFile> {
+    pub(super) fn unreported(
+        &self,
+        file: Arc<dyn DiskFile>,
+        location: PayloadLocation,
+    ) -> Arc<dyn DiskFile> {
         Arc::new(PatchedFile {
             file,
             files: self.files.clone(),
@@ -61,7 +65,11 @@ impl BlobStore {
     }
 
     /// Writes a patch durably. Returns false if the replica has too many.
-    pub(crate) fn patch(&self, location: Location, bytes: &[u8]) -> Result<bool, StoreError> {
+    pub(crate) fn patch(
+        &self,
+        location: PayloadLocation,
+        bytes: &[u8],
+    ) -> Result<bool, CheckpointError> {
         let (disk, directory) =
             (&*self.files.disk, files::directory(&self.directory, location.group));
         let patches = directory.join(DIRECTORY);
@@ -85,7 +93,7 @@ impl BlobStore {
 }
 
 /// Removes the patches of a file durably, because its number may be used again.
-pub(super) fn remove(disk: &dyn Disk, directory: &Path, file: u64) -> Result<(), StoreError> {
+pub(super) fn remove(disk: &dyn Disk, directory: &Path, file: u64) -> Result<(), CheckpointError> {
     let (patches, stem) = (directory.join(DIRECTORY), file.to_string());
     let mut paths = files::list(disk, &patches)?;
     paths.retain(|path| path.file_stem().is_some_and(|found| *found == *stem));
@@ -96,17 +104,17 @@ pub(super) fn remove(disk: &dyn Disk, directory: &Path, file: u64) -> Result<(),
     removed.and_then(|()| disk.sync_dir(&patches)).map_err(files::failed)
 }
 
-fn path(directory: &Path, Location { file, at, .. }: Location) -> PathBuf {
+fn path(directory: &Path, PayloadLocation { file, at, .. }: PayloadLocation) -> PathBuf {
     directory.join(DIRECTORY).join(format!("{file}.{at}"))
 }
 
 /// Binds an encrypted patch to its location. No payload file has a number with the highest bit.
-fn id(Location { group, file, at }: Location) -> [u64; 2] {
+fn id(PayloadLocation { group, file, at }: PayloadLocation) -> [u64; 2] {
     [group.0, 1 << 63 | file << 32 | at]
 }
 
 impl PatchedFile {
-    fn read_patch(&self, location: Location) -> Option<Vec<u8>> {
+    fn read_patch(&self, location: PayloadLocation) -> Option<Vec<u8>> {
         let patch = self.files.disk.open(&path(&self.directory, location), false).ok()?;
         let patch = self.cipher.payload_file(patch, id(location));
         let mut length = [0; 4];
@@ -126,7 +134,7 @@ impl DiskFile for PatchedFile {
         error: io::Error,
     ) -> io::Result<Vec<u8>> {
         let [group, file] = files::id(&self.directory, self.number);
-        let location = Location { group: GroupId(group), file, at };
+        let location = PayloadLocation { group: GroupId(group), file, at };
         let patch = self.read_patch(location).filter(|bytes| is_valid(bytes));
         patch.ok_or_else(|| match self.reports_damage {
             true => self.files.damage.report(location, error),

@@ -8,20 +8,20 @@
 use bytes::Bytes;
 
 use super::BlobStore;
-use super::chunks::{self, Chunks, Entry};
+use super::chunks::{self, ChunkEntry, ChunkTable};
 use super::index::{BlobIndex, read_list};
-use super::segments::Claimed;
+use super::segments::ClaimedExtents;
 use super::write::ActiveFile;
 use crate::machine::{Delta, MessageRow};
-use crate::store::StoreError;
+use crate::store::CheckpointError;
 use crate::types::GroupId;
 
 /// The lost chunks of a checkpoint, and the one that is being written. Calls block.
-pub(crate) struct Restoring {
+pub(crate) struct ChunkRestorer {
     group: GroupId,
     pub(crate) header: Bytes,
     /// The lost chunks, newest first. The last element is the current chunk.
-    lost: Vec<(u64, Entry)>,
+    lost: Vec<(u64, ChunkEntry)>,
     /// An index that holds only the written part of the current chunk.
     index: BlobIndex,
     /// The current chunk's payloads that are not written yet.
@@ -32,7 +32,10 @@ pub(crate) struct Restoring {
 
 impl BlobStore {
     /// Reads every list of a closed replica's checkpoint. `None` if no chunk is lost.
-    pub(crate) fn lost_chunks(&self, group: GroupId) -> Result<Option<Restoring>, StoreError> {
+    pub(crate) fn lost_chunks(
+        &self,
+        group: GroupId,
+    ) -> Result<Option<ChunkRestorer>, CheckpointError> {
         self.indexes.lock().remove(&group);
         let Some(checkpoint) = self.rows.load(group)? else {
             return Ok(None);
@@ -42,7 +45,7 @@ impl BlobStore {
             // An absent file may be put back, so its number must not be reused.
             index.next_file = index.next_file.max(entry.file.saturating_add(1));
             if open.0 != entry.file {
-                open = (entry.file, self.open_muted(group, entry.file));
+                open = (entry.file, self.open_unreported(group, entry.file));
             }
             if open.1.as_ref().is_none_or(|file| read_list(&**file, &entry).is_err()) {
                 lost.push((first, entry));
@@ -50,12 +53,12 @@ impl BlobStore {
         }
         lost.reverse();
         let (header, before) = (checkpoint.header, (index.next_file, None));
-        let restoring = Restoring { group, header, lost, index, waiting: Vec::new(), before };
+        let restoring = ChunkRestorer { group, header, lost, index, waiting: Vec::new(), before };
         Ok(Some(restoring).filter(|restoring| !restoring.lost.is_empty()))
     }
 }
 
-impl Restoring {
+impl ChunkRestorer {
     /// The payloads that the next chunk needs, in order, and whether it is a run.
     pub(crate) fn next(&self) -> Option<(Vec<u64>, bool)> {
         self.lost.last().map(|(first, entry)| (entry.numbers(*first), entry.is_run))
@@ -63,11 +66,11 @@ impl Restoring {
 
     /// Whether a message of the current chunk has its own row, to which other rows may refer.
     pub(crate) fn has_row(&self, number: u64) -> bool {
-        self.lost.last().is_some_and(|(first, entry)| entry.with_row.has(number - first))
+        self.lost.last().is_some_and(|(first, entry)| entry.with_row.contains(number - first))
     }
 
     /// Adds payloads to the current chunk. A run may be large, so its payloads are written at once.
-    pub(crate) fn add(&mut self, payloads: Vec<(u64, MessageRow)>) -> Result<(), StoreError> {
+    pub(crate) fn add(&mut self, payloads: Vec<(u64, MessageRow)>) -> Result<(), CheckpointError> {
         if self.lost.last().is_some_and(|(_, entry)| entry.is_run) {
             self.index.add_runs(&payloads)?;
         } else {
@@ -77,30 +80,30 @@ impl Restoring {
     }
 
     /// Durably replaces the chunk by the payloads that were added.
-    pub(crate) fn commit(&mut self, store: &BlobStore) -> Result<(), StoreError> {
+    pub(crate) fn commit(&mut self, store: &BlobStore) -> Result<(), CheckpointError> {
         let Some((first, entry)) = self.lost.pop() else {
             return Ok(());
         };
         let payloads = std::mem::take(&mut self.waiting);
         if !payloads.is_empty() {
-            self.index.add_chunk(first, &payloads, entry.with_row, &Claimed::default())?;
+            self.index.add_chunk(first, &payloads, entry.with_row, &ClaimedExtents::default())?;
         }
         self.index.sync()?;
         let (_, puts) = std::mem::take(&mut self.index.chunks).take_changes(false);
         let rows = Delta { clear: false, deletes: vec![chunks::key(first)], puts };
         store.rows.write(self.group, self.header.clone(), rows)?;
-        self.before = (self.index.next_file, self.index.last.clone());
+        self.before = (self.index.next_file, self.index.active_file.clone());
         Ok(())
     }
 
     /// Gives up the current chunk, and frees what was written of it.
-    pub(crate) fn skip(&mut self) -> Result<(), StoreError> {
+    pub(crate) fn skip(&mut self) -> Result<(), CheckpointError> {
         self.lost.pop();
         self.waiting.clear();
-        self.index.chunks = Chunks::default();
+        self.index.chunks = ChunkTable::default();
         let (first_new, last) = self.before.clone();
         self.index.remove_from(first_new)?;
-        self.index.last.clone_from(&last);
+        self.index.active_file.clone_from(&last);
         last.map_or(Ok(()), ActiveFile::truncate)
     }
 }

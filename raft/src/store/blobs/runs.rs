@@ -5,12 +5,12 @@
 //! a longer copy of the list that locates them. Nothing is overwritten, so the old list stays valid
 //! for the previous checkpoint.
 
-use super::chunks::Entry;
+use super::chunks::ChunkEntry;
 use super::files;
-use super::index::{BlobIndex, Placed, read_list};
+use super::index::{BlobIndex, PayloadLocations, read_list};
 use super::write::CHUNK_BYTES_MAX;
-use crate::machine::{ChunkWriter, MessageRow, Run};
-use crate::store::StoreError;
+use crate::machine::{BlockRun, ChunkWriter, MessageRow};
+use crate::store::CheckpointError;
 
 /// A group's file size grows by `file_bytes` each time it has this many more files. Every file
 /// takes memory, but a large one keeps expired blocks for longer.
@@ -20,8 +20,11 @@ const STEPS_MAX: u64 = 8;
 
 impl BlobIndex {
     /// Writes new blocks, which are sorted by number.
-    pub(super) fn add_runs(&mut self, blocks: &[(u64, MessageRow)]) -> Result<Placed, StoreError> {
-        let mut placed = Placed::new();
+    pub(super) fn add_runs(
+        &mut self,
+        blocks: &[(u64, MessageRow)],
+    ) -> Result<PayloadLocations, CheckpointError> {
+        let mut placed = PayloadLocations::new();
         while placed.len() < blocks.len() {
             let some = self.extend_run(&blocks[placed.len()..])?;
             placed.extend(some);
@@ -30,11 +33,14 @@ impl BlobIndex {
     }
 
     /// Writes at least the first of `blocks`.
-    fn extend_run(&mut self, blocks: &[(u64, MessageRow)]) -> Result<Placed, StoreError> {
-        let steps = (self.open.len() as u64 / FILES_PER_STEP).clamp(1, STEPS_MAX);
-        let mut last = self.take_last(self.options.file_bytes * steps)?;
+    fn extend_run(
+        &mut self,
+        blocks: &[(u64, MessageRow)],
+    ) -> Result<PayloadLocations, CheckpointError> {
+        let steps = (self.handles.len() as u64 / FILES_PER_STEP).clamp(1, STEPS_MAX);
+        let mut last = self.take_active_file(self.options.file_bytes * steps)?;
         let (next, span) = (blocks[0].0, self.options.chunk_span);
-        let newest = next.checked_sub(1).and_then(|before| self.chunks.of(before));
+        let newest = next.checked_sub(1).and_then(|before| self.chunks.find_live(before));
         let newest = newest.filter(|(first, entry)| {
             let has_room = entry.file == last.number && entry.payloads < span;
             entry.is_run && has_room && first + entry.payloads == next
@@ -58,18 +64,18 @@ impl BlobIndex {
         let mut chunk = ChunkWriter::with_capacity(bytes as usize);
         for (number, block) in &blocks[..(end - next) as usize] {
             let added = chunk.add(*number, block, &last.file, start);
-            added.map_err(files::uncopied)?;
-            live.put(number - first, true);
+            added.map_err(files::copy_error)?;
+            live.set(number - first, true);
         }
         let (records, new_list, _) = chunk.finish();
         last.append(&records)?;
         let list = [&old_list[..], &new_list].concat();
-        let entry = Entry { live, is_run: true, ..last.append_list(&list, end - first)? };
+        let entry = ChunkEntry { live, is_run: true, ..last.append_list(&list, end - first)? };
         let list_at = entry.list_at;
         self.chunks.insert(first, entry);
-        let run = Run::new(last.file.clone(), first, list_at, list.into());
-        let run = run.map_err(|error| StoreError::Unreadable(error.to_string()))?;
-        self.last = Some(last);
+        let run = BlockRun::new(last.file.clone(), first, list_at, list.into());
+        let run = run.map_err(|error| CheckpointError::Unreadable(error.to_string()))?;
+        self.active_file = Some(last);
         Ok((next..end).map(|number| (number, run.block(number))).collect())
     }
 }

@@ -8,10 +8,12 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 
-use super::reuse::Staged;
-use super::{BlobStore, Loaded};
-use crate::machine::{Delta, LoadError, Machine, MachineKind, MessageRow, Row, RowValue, tables};
-use crate::store::{Checkpoint, StoreError};
+use super::reuse::StagedPayloads;
+use super::{BlobStore, LoadedCheckpoint};
+use crate::machine::{
+    Delta, LoadError, Machine, MachineKind, MessageRow, RowValue, StateRow, tables,
+};
+use crate::store::{Checkpoint, CheckpointError};
 use crate::types::GroupId;
 
 impl BlobStore {
@@ -19,17 +21,17 @@ impl BlobStore {
     ///
     /// # Errors
     /// Any error of the store; [`CheckpointError::Unreadable`] if a message row cannot be decoded.
-    pub fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
+    pub fn stage(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError> {
         let clear = part.clear;
         if clear {
             self.staged.lock().remove(&group);
             self.remove_orphans(group)?;
-            let staged = Staged::new(self.new_index(group)?);
+            let staged = StagedPayloads::new(self.new_index(group)?);
             self.staged.lock().insert(group, staged);
         }
         self.change_staged(group, |staged| {
             part.puts.iter().for_each(|row| staged.confirm(&row.key));
-            let (rows, _) = staged.index.put_away(Delta {
+            let (rows, _) = staged.index.write_payloads(Delta {
                 clear: false,
                 deletes: part.deletes,
                 puts: part.puts.into_iter().map(as_message).collect::<Result<_, _>>()?,
@@ -42,12 +44,12 @@ impl BlobStore {
     pub(super) fn change_staged(
         &self,
         group: GroupId,
-        change: impl FnOnce(&mut Staged) -> Result<Delta, StoreError>,
-    ) -> Result<(), StoreError> {
+        change: impl FnOnce(&mut StagedPayloads) -> Result<Delta, CheckpointError>,
+    ) -> Result<(), CheckpointError> {
         let staged = self.staged.lock().remove(&group);
-        let mut staged = staged.ok_or(StoreError::NotStaged(group))?;
+        let mut staged = staged.ok_or(CheckpointError::NotStaged(group))?;
         let written = change(&mut staged).and_then(|rows| self.rows.stage(group, rows));
-        if let Err(StoreError::Full(_)) = &written {
+        if let Err(CheckpointError::Full(_)) = &written {
             staged.index.remove_from(staged.first_own_file)?;
             self.unstage(group)?;
         }
@@ -65,7 +67,7 @@ impl BlobStore {
         group: GroupId,
         header: Bytes,
         kind: MachineKind,
-    ) -> Result<Machine, StoreError> {
+    ) -> Result<Machine, CheckpointError> {
         self.change_staged(group, |staged| Ok(staged.finish()))?;
         let rows = self.rows.staged(group)?;
         let checkpoint = Checkpoint { header: header.clone(), rows };
@@ -74,7 +76,7 @@ impl BlobStore {
         self.rows.commit(group, header)?;
         self.staged.lock().remove(&group);
         self.stop_keeping(group);
-        self.tidy(group, &mut index)?;
+        self.remove_unreferenced(group, &mut index)?;
         self.indexes.lock().insert(group, index);
         Ok(machine)
     }
@@ -83,14 +85,14 @@ impl BlobStore {
     ///
     /// # Errors
     /// Any error of the store.
-    pub fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
+    pub fn unstage(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.staged.lock().remove(&group);
         self.rows.unstage(group)?;
         self.remove_orphans(group)
     }
 
     /// Removes the files of an abandoned snapshot.
-    fn remove_orphans(&self, group: GroupId) -> Result<(), StoreError> {
+    fn remove_orphans(&self, group: GroupId) -> Result<(), CheckpointError> {
         if self.keeps_files(group) {
             // The files of a damaged or unloaded checkpoint are unknown.
             return Ok(());
@@ -112,7 +114,7 @@ impl BlobStore {
         &self,
         group: GroupId,
         kind: MachineKind,
-    ) -> Result<Option<(Bytes, Machine)>, StoreError> {
+    ) -> Result<Option<(Bytes, Machine)>, CheckpointError> {
         self.load_checked(group, kind, &|_| true)
     }
 
@@ -125,27 +127,27 @@ impl BlobStore {
         &self,
         group: GroupId,
         kind: MachineKind,
-        suffices: &dyn Fn(Option<&Bytes>) -> bool,
-    ) -> Result<Option<(Bytes, Machine)>, StoreError> {
+        log_continues: &dyn Fn(Option<&Bytes>) -> bool,
+    ) -> Result<Option<(Bytes, Machine)>, CheckpointError> {
         while let Some(loaded) = self.load(group)? {
             let header = loaded.header.clone();
             match machine(kind, loaded) {
                 Ok(machine) => {
-                    if suffices(Some(&header)) {
-                        self.proven(group)?;
+                    if log_continues(Some(&header)) {
+                        self.confirm_loaded(group)?;
                     } else {
-                        self.kept.lock().insert(group);
+                        self.keeping_files.lock().insert(group);
                     }
                     return Ok(Some((header, machine)));
                 }
-                Err(StoreError::Unreadable(reason)) => self.put_aside(group, &reason)?,
+                Err(CheckpointError::Unreadable(reason)) => self.set_aside(group, &reason)?,
                 Err(error) => return Err(of_group(group, error)),
             }
         }
-        if suffices(None) {
+        if log_continues(None) {
             self.stop_keeping(group);
         } else {
-            self.kept.lock().insert(group);
+            self.keeping_files.lock().insert(group);
         }
         Ok(None)
     }
@@ -154,37 +156,37 @@ impl BlobStore {
     pub(super) fn files_of_staged(&self, group: GroupId) -> BTreeSet<u64> {
         let staged = self.staged.lock();
         let index = staged.get(&group).map(|staged| &staged.index);
-        index.map_or_else(BTreeSet::new, |index| index.open.keys().copied().collect())
+        index.map_or_else(BTreeSet::new, |index| index.handles.keys().copied().collect())
     }
 }
 
 /// Builds a machine, and clears its changes, so that its next delta builds on the stored state.
-fn machine(kind: MachineKind, loaded: Loaded) -> Result<Machine, StoreError> {
+fn machine(kind: MachineKind, loaded: LoadedCheckpoint) -> Result<Machine, CheckpointError> {
     let machine = Machine::load_with(kind, loaded.rows, loaded.chunks);
     let mut machine = machine.map_err(|error| match error {
-        LoadError::TooNew(what) => StoreError::TooNew(what),
-        LoadError::TooOld(what) => StoreError::TooOld(what),
-        LoadError::Damaged(what) => StoreError::Unreadable(what),
+        LoadError::TooNew(what) => CheckpointError::TooNew(what),
+        LoadError::TooOld(what) => CheckpointError::TooOld(what),
+        LoadError::Damaged(what) => CheckpointError::Unreadable(what),
     })?;
     machine.take_delta();
     Ok(machine)
 }
 
 /// Adds the group to an error.
-fn of_group(group: GroupId, error: StoreError) -> StoreError {
+fn of_group(group: GroupId, error: CheckpointError) -> CheckpointError {
     match error {
-        StoreError::TooNew(what) => {
-            StoreError::TooNew(format!("the checkpoint of {group} has {what}"))
+        CheckpointError::TooNew(what) => {
+            CheckpointError::TooNew(format!("the checkpoint of {group} has {what}"))
         }
-        StoreError::TooOld(what) => {
-            StoreError::TooOld(format!("the checkpoint of {group} has {what}"))
+        CheckpointError::TooOld(what) => {
+            CheckpointError::TooOld(format!("the checkpoint of {group} has {what}"))
         }
         other => other,
     }
 }
 
 /// Decodes a message row, so that its payload can go to a file.
-fn as_message(row: Row) -> Result<Row, StoreError> {
+fn as_message(row: StateRow) -> Result<StateRow, CheckpointError> {
     let RowValue::Encoded(value) = &row.value else {
         return Ok(row);
     };
@@ -192,6 +194,6 @@ fn as_message(row: Row) -> Result<Row, StoreError> {
         return Ok(row);
     }
     let message = MessageRow::from_encoded(value.clone());
-    let message = message.map_err(|error| StoreError::Unreadable(error.to_string()))?;
-    Ok(Row { key: row.key, value: RowValue::Message(message) })
+    let message = message.map_err(|error| CheckpointError::Unreadable(error.to_string()))?;
+    Ok(StateRow { key: row.key, value: RowValue::Message(message) })
 }

@@ -12,14 +12,14 @@ use bytes::Bytes;
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 use tokio::time::Instant;
 
-use super::{BlobStore, Budget, DamageReports, DamagedCheckpoint, StoreError};
-use crate::env::{Env, Waker};
+use super::{BlobStore, CheckpointError, DamageReports, DamagedCheckpoint, PayloadBudget};
+use crate::env::{Env, WorkerWaker};
 use crate::histogram::{Histogram, HistogramSnapshot};
-use crate::machine::{Delta, Machine, MachineKind, Stored};
-use crate::store::blobs::Begun;
+use crate::machine::{Delta, Machine, MachineKind, StoredPayload};
+use crate::store::blobs::PendingCheckpoint;
 use crate::types::GroupId;
 
-use jobs::{Answer, Job, Jobs, Task};
+use jobs::{JobQueue, ResultSender, StoreJob, StoreTask};
 
 mod jobs;
 
@@ -30,9 +30,9 @@ const ROUND_MAX: Duration = Duration::from_millis(20);
 /// A handle to the store's worker; clones share it. The worker ends with the last one.
 #[derive(Clone)]
 pub struct Checkpointer {
-    jobs: Arc<Jobs>,
-    waker: Waker,
-    counters: Arc<Counters>,
+    jobs: Arc<JobQueue>,
+    waker: WorkerWaker,
+    counters: Arc<CheckpointCounters>,
     store: Arc<BlobStore>,
 }
 
@@ -48,14 +48,14 @@ pub struct CheckpointStats {
     /// The number of jobs that are queued or running.
     pub waiting: usize,
     /// Damaged checkpoints that were set aside and not replaced yet.
-    pub put_aside: usize,
+    pub damaged: usize,
 }
 
 /// From 1 ms to 65 s.
 type WriteTimes = Histogram<1_000_000, 18>;
 
 #[derive(Default)]
-struct Counters {
+struct CheckpointCounters {
     written_ns: WriteTimes,
     failed: AtomicU64,
     installed: AtomicU64,
@@ -64,9 +64,9 @@ struct Counters {
 impl Checkpointer {
     /// Starts the worker.
     pub fn start(env: &Env, store: BlobStore) -> Checkpointer {
-        let (jobs, counters) = (Arc::<Jobs>::default(), Arc::<Counters>::default());
+        let (jobs, counters) = (Arc::<JobQueue>::default(), Arc::<CheckpointCounters>::default());
         let store = Arc::new(store);
-        let mut worker = Worker::new(jobs.clone(), store.clone(), counters.clone());
+        let mut worker = CheckpointWorker::new(jobs.clone(), store.clone(), counters.clone());
         Checkpointer {
             jobs,
             waker: env.workers.run("checkpoints", Box::new(move || worker.work())),
@@ -76,7 +76,7 @@ impl Checkpointer {
     }
 
     /// The memory budget for payloads.
-    pub(crate) fn budget(&self) -> &Budget {
+    pub(crate) fn budget(&self) -> &PayloadBudget {
         &self.store.budget
     }
 
@@ -92,11 +92,11 @@ impl Checkpointer {
     /// The metrics so far.
     pub fn stats(&self) -> CheckpointStats {
         CheckpointStats {
-            written_ns: self.counters.written_ns.counted(),
+            written_ns: self.counters.written_ns.snapshot(),
             failed: self.counters.failed.load(Ordering::Relaxed),
             installed: self.counters.installed.load(Ordering::Relaxed),
             waiting: self.jobs.count(),
-            put_aside: self.store.aside().len(),
+            damaged: self.store.damaged_checkpoints().len(),
         }
     }
 
@@ -105,7 +105,7 @@ impl Checkpointer {
         &self,
         group: GroupId,
         kind: MachineKind,
-    ) -> Result<Option<(Bytes, Machine)>, StoreError> {
+    ) -> Result<Option<(Bytes, Machine)>, CheckpointError> {
         self.load_checked(group, kind, |_| true).await
     }
 
@@ -114,26 +114,26 @@ impl Checkpointer {
         &self,
         group: GroupId,
         kind: MachineKind,
-        suffices: impl Fn(Option<&Bytes>) -> bool + Send + 'static,
-    ) -> Result<Option<(Bytes, Machine)>, StoreError> {
-        self.ask(group, |answer| Task::Load(kind, Box::new(suffices), answer)).await
+        log_continues: impl Fn(Option<&Bytes>) -> bool + Send + 'static,
+    ) -> Result<Option<(Bytes, Machine)>, CheckpointError> {
+        self.request(group, |answer| StoreTask::Load(kind, Box::new(log_continues), answer)).await
     }
 
     /// See [`BlobStore::read_surviving_payloads`]. It may read all files, so it runs on an I/O
     /// thread.
-    pub(crate) async fn remains(
+    pub(crate) async fn read_surviving_payloads(
         &self,
         env: &Env,
         group: GroupId,
         numbers: Vec<u64>,
     ) -> std::io::Result<(Option<Bytes>, Vec<Bytes>)> {
         let store = self.store.clone();
-        env.io.run(move || store.remains(group, &numbers)).await
+        env.io.run(move || store.read_surviving_payloads(group, &numbers)).await
     }
 
     /// The values of one table's rows in a group's checkpoint.
     pub(crate) async fn peek(&self, group: GroupId, table: u8) -> Option<Vec<Bytes>> {
-        self.ask(group, |answer| Task::Peek(table, answer)).await.ok()?
+        self.request(group, |answer| StoreTask::Peek(table, answer)).await.ok()?
     }
 
     /// See [`BlobStore::write`]. Rows are encoded on the worker.
@@ -142,13 +142,13 @@ impl Checkpointer {
         group: GroupId,
         header: Bytes,
         delta: Delta,
-    ) -> Result<Vec<(u64, Stored)>, StoreError> {
-        self.ask(group, |answer| Task::Write(header, delta, answer)).await
+    ) -> Result<Vec<(u64, StoredPayload)>, CheckpointError> {
+        self.request(group, |answer| StoreTask::Write(header, delta, answer)).await
     }
 
     /// See [`BlobStore::stage`].
-    pub async fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
-        self.ask(group, |answer| Task::Stage(part, answer)).await
+    pub async fn stage(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError> {
+        self.request(group, |answer| StoreTask::Stage(part, answer)).await
     }
 
     /// See [`BlobStore::commit`].
@@ -157,36 +157,36 @@ impl Checkpointer {
         group: GroupId,
         header: Bytes,
         kind: MachineKind,
-    ) -> Result<Machine, StoreError> {
-        let commit = |answer| Task::Commit(header, kind, answer);
-        let machine = self.ask(group, commit).await?;
+    ) -> Result<Machine, CheckpointError> {
+        let commit = |answer| StoreTask::Commit(header, kind, answer);
+        let machine = self.request(group, commit).await?;
         self.counters.installed.fetch_add(1, Ordering::Relaxed);
         Ok(machine)
     }
 
     /// See [`BlobStore::unstage`].
-    pub async fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
-        self.ask(group, Task::Unstage).await
+    pub async fn unstage(&self, group: GroupId) -> Result<(), CheckpointError> {
+        self.request(group, StoreTask::Unstage).await
     }
 
     /// See [`BlobStore::forget`].
-    pub async fn forget(&self, group: GroupId) -> Result<(), StoreError> {
-        self.ask(group, Task::Forget).await
+    pub async fn forget(&self, group: GroupId) -> Result<(), CheckpointError> {
+        self.request(group, StoreTask::Forget).await
     }
 
     /// See [`BlobStore::set_aside`].
-    pub async fn put_aside(&self, group: GroupId, reason: String) -> Result<(), StoreError> {
-        self.ask(group, |answer| Task::DamagedCheckpoint(reason, answer)).await
+    pub async fn set_aside(&self, group: GroupId, reason: String) -> Result<(), CheckpointError> {
+        self.request(group, |answer| StoreTask::SetAside(reason, answer)).await
     }
 
     /// The damaged checkpoints that are still kept.
-    pub fn aside(&self) -> Vec<DamagedCheckpoint> {
-        self.store.aside()
+    pub fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint> {
+        self.store.damaged_checkpoints()
     }
 
     /// See [`BlobStore::groups`].
-    pub async fn groups(&self) -> Result<Vec<GroupId>, StoreError> {
-        self.ask(GroupId::CATALOG, Task::Groups).await
+    pub async fn groups(&self) -> Result<Vec<GroupId>, CheckpointError> {
+        self.request(GroupId::CATALOG, StoreTask::Groups).await
     }
 
     /// The damage in payload files that waits for repair.
@@ -198,41 +198,45 @@ impl Checkpointer {
     pub(crate) async fn run<T: Send + 'static>(
         &self,
         group: GroupId,
-        job: impl FnOnce(&BlobStore) -> Result<T, StoreError> + Send + 'static,
-    ) -> Result<T, StoreError> {
-        let task = |answer| Task::Run(Box::new(move |store| reply(answer, || job(store))));
-        self.ask(group, task).await
+        job: impl FnOnce(&BlobStore) -> Result<T, CheckpointError> + Send + 'static,
+    ) -> Result<T, CheckpointError> {
+        let task = |answer| StoreTask::Run(Box::new(move |store| reply(answer, || job(store))));
+        self.request(group, task).await
     }
 
-    async fn ask<T>(
+    async fn request<T>(
         &self,
         group: GroupId,
-        task: impl FnOnce(Answer<T>) -> Task,
-    ) -> Result<T, StoreError> {
+        task: impl FnOnce(ResultSender<T>) -> StoreTask,
+    ) -> Result<T, CheckpointError> {
         let (sender, receiver) = oneshot::channel();
         self.jobs.add(group, task(sender)).await?;
         self.waker.wake();
-        receiver.await.unwrap_or(Err(StoreError::Stopped))
+        receiver.await.unwrap_or(Err(CheckpointError::Stopped))
     }
 }
 
-struct Worker {
-    jobs: Arc<Jobs>,
+struct CheckpointWorker {
+    jobs: Arc<JobQueue>,
     store: Arc<BlobStore>,
-    counters: Arc<Counters>,
-    round: Vec<(Begun, Caller)>,
+    counters: Arc<CheckpointCounters>,
+    round: Vec<(PendingCheckpoint, WriteCaller)>,
 }
 
 /// The caller of a write.
-struct Caller {
-    answer: Answer<Vec<(u64, Stored)>>,
+struct WriteCaller {
+    answer: ResultSender<Vec<(u64, StoredPayload)>>,
     since: Instant,
     _slot: OwnedSemaphorePermit,
 }
 
-impl Worker {
-    fn new(jobs: Arc<Jobs>, store: Arc<BlobStore>, counters: Arc<Counters>) -> Worker {
-        Worker { jobs, store, counters, round: Vec::new() }
+impl CheckpointWorker {
+    fn new(
+        jobs: Arc<JobQueue>,
+        store: Arc<BlobStore>,
+        counters: Arc<CheckpointCounters>,
+    ) -> CheckpointWorker {
+        CheckpointWorker { jobs, store, counters, round: Vec::new() }
     }
 
     /// Works until no job waits.
@@ -246,42 +250,43 @@ impl Worker {
         self.end_round();
     }
 
-    fn round_may_wait_for(&self, job: &Job) -> bool {
-        let allows = |(begun, caller): &(Begun, Caller)| {
+    fn round_may_wait_for(&self, job: &StoreJob) -> bool {
+        let allows = |(begun, caller): &(PendingCheckpoint, WriteCaller)| {
             begun.group != job.group && caller.since.elapsed() < ROUND_MAX
         };
-        matches!(job.task, Task::Write(..) | Task::Load(..)) && self.round.iter().all(allows)
+        matches!(job.task, StoreTask::Write(..) | StoreTask::Load(..))
+            && self.round.iter().all(allows)
     }
 
-    fn run(&mut self, Job { group, task, slot }: Job) {
+    fn run(&mut self, StoreJob { group, task, slot }: StoreJob) {
         let (store, since) = (&*self.store, Instant::now());
         match task {
-            Task::Load(kind, suffices, answer) => {
-                reply(answer, || store.load_checked(group, kind, &suffices));
+            StoreTask::Load(kind, log_continues, answer) => {
+                reply(answer, || store.load_checked(group, kind, &log_continues));
             }
-            Task::Peek(table, answer) => reply(answer, || Ok(store.peek(group, table))),
-            Task::Write(header, delta, answer) => {
-                let caller = Caller { answer, since, _slot: slot };
+            StoreTask::Peek(table, answer) => reply(answer, || Ok(store.peek(group, table))),
+            StoreTask::Write(header, delta, answer) => {
+                let caller = WriteCaller { answer, since, _slot: slot };
                 self.begin_write(group, header, delta, caller);
             }
-            Task::Stage(part, answer) => reply(answer, || store.stage(group, part)),
-            Task::Commit(header, kind, answer) => {
-                let outcome = StoreError::guard(|| store.commit(group, header, kind));
+            StoreTask::Stage(part, answer) => reply(answer, || store.stage(group, part)),
+            StoreTask::Commit(header, kind, answer) => {
+                let outcome = CheckpointError::catch_panic(|| store.commit(group, header, kind));
                 self.count(&outcome, since);
                 drop(answer.send(outcome));
             }
-            Task::Unstage(answer) => reply(answer, || store.unstage(group)),
-            Task::Forget(answer) => reply(answer, || store.forget(group)),
-            Task::DamagedCheckpoint(reason, answer) => {
-                reply(answer, || store.put_aside(group, &reason))
+            StoreTask::Unstage(answer) => reply(answer, || store.unstage(group)),
+            StoreTask::Forget(answer) => reply(answer, || store.forget(group)),
+            StoreTask::SetAside(reason, answer) => {
+                reply(answer, || store.set_aside(group, &reason))
             }
-            Task::Groups(answer) => reply(answer, || store.groups()),
-            Task::Run(job) => job(store),
+            StoreTask::Groups(answer) => reply(answer, || store.groups()),
+            StoreTask::Run(job) => job(store),
         }
     }
 
-    fn begin_write(&mut self, group: GroupId, header: Bytes, delta: Delta, caller: Caller) {
-        match StoreError::guard(|| self.store.begin_write(group, header, delta)) {
+    fn begin_write(&mut self, group: GroupId, header: Bytes, delta: Delta, caller: WriteCaller) {
+        match CheckpointError::catch_panic(|| self.store.begin_write(group, header, delta)) {
             Ok(begun) => self.round.push((begun, caller)),
             Err(error) => self.answer(caller, Err(error)),
         }
@@ -292,29 +297,33 @@ impl Worker {
             return;
         }
         let (begun, callers): (Vec<_>, Vec<_>) = self.round.drain(..).unzip();
-        let outcomes = StoreError::guard(|| Ok(self.store.make_durable(begun)));
+        let outcomes = CheckpointError::catch_panic(|| Ok(self.store.make_durable(begun)));
         let outcomes = outcomes.unwrap_or_else(|error| vec![Err(error); callers.len()]);
         for (caller, outcome) in callers.into_iter().zip(outcomes) {
             self.answer(caller, outcome);
         }
     }
 
-    fn answer(&self, caller: Caller, outcome: Result<Vec<(u64, Stored)>, StoreError>) {
+    fn answer(
+        &self,
+        caller: WriteCaller,
+        outcome: Result<Vec<(u64, StoredPayload)>, CheckpointError>,
+    ) {
         self.count(&outcome, caller.since);
         drop(caller.answer.send(outcome));
     }
 
-    fn count<T>(&self, outcome: &Result<T, StoreError>, since: Instant) {
+    fn count<T>(&self, outcome: &Result<T, CheckpointError>, since: Instant) {
         match outcome {
             Ok(_) => self.counters.written_ns.count_time(since.elapsed()),
             // The caller then writes the whole state, which is counted.
-            Err(StoreError::NoBase(_)) => {}
+            Err(CheckpointError::NoBase(_)) => {}
             Err(_) => drop(self.counters.failed.fetch_add(1, Ordering::Relaxed)),
         }
     }
 }
 
-fn reply<T>(answer: Answer<T>, body: impl FnOnce() -> Result<T, StoreError>) {
+fn reply<T>(answer: ResultSender<T>, body: impl FnOnce() -> Result<T, CheckpointError>) {
     // The caller may have been cancelled.
-    drop(answer.send(StoreError::guard(body)));
+    drop(answer.send(CheckpointError::catch_panic(body)));
 }

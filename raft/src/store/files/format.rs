@@ -18,8 +18,8 @@
 //! In an encrypted file, each body is encrypted, except for a commit's mark. The top bit of the
 //! kind is set. The length and the checksum are those of the encrypted body.
 
-use crate::env::encryption::{Cipher, Context, DecryptError, Purpose};
-use crate::store::StoreError;
+use crate::env::encryption::{Cipher, CipherContext, CipherPurpose, DecryptError};
+use crate::store::CheckpointError;
 use crate::types::GroupId;
 
 const MAGIC: [u8; 8] = *b"MRCHKPNT";
@@ -51,7 +51,7 @@ pub(super) struct FileId {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Record<'a> {
+pub(super) enum CheckpointRecord<'a> {
     Put { key: &'a [u8], value: &'a [u8] },
     Delete { key: &'a [u8] },
     Commit(Commit<'a>),
@@ -123,22 +123,22 @@ pub(super) fn append(
     cipher: &Cipher,
     file: FileId,
     position: u64,
-    record: &Record<'_>,
-) -> Result<(), StoreError> {
+    record: &CheckpointRecord<'_>,
+) -> Result<(), CheckpointError> {
     let start = buffer.len();
     buffer.extend_from_slice(&[0; RECORD_HEAD_BYTES]);
     let kind = match record {
-        Record::Put { key, value } => {
+        CheckpointRecord::Put { key, value } => {
             buffer.extend_from_slice(&(key.len() as u32).to_le_bytes());
             buffer.extend_from_slice(key);
             buffer.extend_from_slice(value);
             PUT
         }
-        Record::Delete { key } => {
+        CheckpointRecord::Delete { key } => {
             buffer.extend_from_slice(key);
             DELETE
         }
-        Record::Commit(commit) => {
+        CheckpointRecord::Commit(commit) => {
             buffer.extend_from_slice(&MARK);
             for number in [commit.generation, commit.number, commit.rows, commit.digest] {
                 buffer.extend_from_slice(&number.to_le_bytes());
@@ -153,7 +153,7 @@ pub(super) fn append(
     if length > BODY_BYTES_MAX {
         buffer.truncate(start);
         // The disk is healthy. The group continues on its log until a command shortens the row.
-        return Err(StoreError::Full(format!(
+        return Err(CheckpointError::Full(format!(
             "a row has {length} bytes, and the format allows {BODY_BYTES_MAX}"
         )));
     }
@@ -181,7 +181,7 @@ pub(super) fn read<'a>(
     cipher: &Cipher,
     file: FileId,
     position: u64,
-) -> Result<Record<'a>, FormatError> {
+) -> Result<CheckpointRecord<'a>, FormatError> {
     let head = bytes.first_chunk::<RECORD_HEAD_BYTES>().ok_or(FormatError::Damaged)?;
     if syndrome(bytes, file, position) != 0 {
         return Err(FormatError::Damaged);
@@ -198,12 +198,12 @@ pub(super) fn read<'a>(
             let (length, rest) = body.split_first_chunk().ok_or(FormatError::Damaged)?;
             let key = rest.split_at_checked(u32::from_le_bytes(*length) as usize);
             let (key, value) = key.ok_or(FormatError::Damaged)?;
-            Ok(Record::Put { key, value })
+            Ok(CheckpointRecord::Put { key, value })
         }
-        DELETE => Ok(Record::Delete { key: body }),
+        DELETE => Ok(CheckpointRecord::Delete { key: body }),
         COMMIT if body.len() >= COMMIT_BYTES && body.starts_with(&MARK) => {
             let (numbers, header) = body.split_at(COMMIT_BYTES);
-            Ok(Record::Commit(Commit {
+            Ok(CheckpointRecord::Commit(Commit {
                 generation: u64_at(numbers, 8),
                 number: u64_at(numbers, 16),
                 rows: u64_at(numbers, 24),
@@ -223,8 +223,8 @@ fn clear_bytes(kind: u8) -> usize {
     if kind == COMMIT { MARK.len() } else { 0 }
 }
 
-fn context(file: FileId, position: u64, kind: u8) -> Context {
-    Context(Purpose::Checkpoint, [file.group.0, file.id, position, kind.into()])
+fn context(file: FileId, position: u64, kind: u8) -> CipherContext {
+    CipherContext(CipherPurpose::Checkpoint, [file.group.0, file.id, position, kind.into()])
 }
 
 fn checksum(file: FileId, position: u64, rest: &[u8]) -> u32 {

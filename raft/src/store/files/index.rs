@@ -20,16 +20,16 @@ const LENGTH_UNIT: u64 = 16;
 
 /// A row's hash, and its record's length and offset packed into one word.
 #[derive(Clone, Copy)]
-pub(super) struct Slot {
+pub(super) struct RowSlot {
     hash: u64,
     at: u64,
 }
 
-impl Slot {
+impl RowSlot {
     /// A row whose record is at `position`.
-    pub(super) fn of(key: &[u8], value: &[u8], position: u64) -> Slot {
+    pub(super) fn of(key: &[u8], value: &[u8], position: u64) -> RowSlot {
         let length = ((PUT_HEAD_BYTES + key.len() + value.len()) as u64).div_ceil(LENGTH_UNIT);
-        Slot { hash: row_hash(key, value), at: length << POSITION_BITS | position }
+        RowSlot { hash: row_hash(key, value), at: length << POSITION_BITS | position }
     }
 
     fn position(self) -> u64 {
@@ -55,15 +55,15 @@ impl Fingerprints {
 
 /// The rows of a file.
 #[derive(Default)]
-pub(super) struct Index {
-    slots: FxHashMap<u64, Slot>,
+pub(super) struct RowIndex {
+    slots: FxHashMap<u64, RowSlot>,
     digest: u64,
     live_bytes: u64,
 }
 
-impl Index {
+impl RowIndex {
     /// Puts a row, or removes it.
-    pub(super) fn change(&mut self, fingerprint: u64, slot: Option<Slot>) {
+    pub(super) fn change(&mut self, fingerprint: u64, slot: Option<RowSlot>) {
         let old = match slot {
             Some(slot) => {
                 self.digest = self.digest.wrapping_add(slot.hash);

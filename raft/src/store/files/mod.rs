@@ -29,15 +29,15 @@ use self::index::Fingerprints;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{Checkpoint, DamagedCheckpoint, Store, StoreError};
+use super::{Checkpoint, CheckpointError, CheckpointStore, DamagedCheckpoint};
 use crate::env::encryption::Cipher;
-use crate::env::{Disk, Random};
+use crate::env::{Disk, RandomSource};
 use crate::machine::Delta;
 use crate::types::GroupId;
 
-use draft::Draft;
+use draft::CheckpointDraft;
 use index_cache::IndexCache;
-use write::Begun;
+use write::UnsyncedWrite;
 
 mod compact;
 mod correct;
@@ -62,43 +62,43 @@ pub struct FileStoreOptions {
     /// A smaller file is never compacted.
     pub compact_bytes_min: u64,
     /// The most rows in the cached indexes of all groups. The newest index is kept even beyond it.
-    pub warm_rows_max: u64,
+    pub cached_rows_max: u64,
     /// The most checkpoint files that are kept open.
-    pub warm_groups_max: usize,
+    pub cached_groups_max: usize,
 }
 
 impl Default for FileStoreOptions {
     fn default() -> FileStoreOptions {
         FileStoreOptions {
             compact_bytes_min: 128 << 10,
-            warm_rows_max: 1 << 20,
-            warm_groups_max: 128,
+            cached_rows_max: 1 << 20,
+            cached_groups_max: 128,
         }
     }
 }
 
 /// Checkpoints in files.
 pub struct FileStore {
-    place: Place,
-    state: Mutex<State>,
+    dir: CheckpointDirectory,
+    state: Mutex<FileStoreState>,
     /// Writes that are not durable yet.
-    begun: Mutex<Vec<(GroupId, Begun)>>,
+    begun: Mutex<Vec<(GroupId, UnsyncedWrite)>>,
     /// The damaged checkpoints, by group. It has its own lock, because it is read during writes.
     aside: Mutex<BTreeMap<GroupId, Vec<DamagedCheckpoint>>>,
 }
 
 /// The directory, and what is needed to create files in it.
-struct Place {
+struct CheckpointDirectory {
     disk: Arc<dyn Disk>,
     cipher: Cipher,
-    random: Arc<dyn Random>,
+    random: Arc<dyn RandomSource>,
     directory: PathBuf,
     options: FileStoreOptions,
     fingerprints: Fingerprints,
 }
 
-struct State {
-    groups: Groups,
+struct FileStoreState {
+    groups: FilesByGroup,
     /// The first write failure. The store writes nothing after it.
     failed: Option<String>,
 }
@@ -111,11 +111,11 @@ impl FileStore {
     /// If the directory cannot be read or written.
     pub fn open(
         disk: Arc<dyn Disk>,
-        random: Arc<dyn Random>,
+        random: Arc<dyn RandomSource>,
         directory: &Path,
         options: FileStoreOptions,
-    ) -> Result<FileStore, StoreError> {
-        let place = Place {
+    ) -> Result<FileStore, CheckpointError> {
+        let dir = CheckpointDirectory {
             disk,
             cipher: Cipher::default(),
             random,
@@ -123,14 +123,14 @@ impl FileStore {
             options,
             fingerprints: Fingerprints::default(),
         };
-        let (groups, aside) = place.open().map_err(|error| StoreError::Open {
+        let (groups, aside) = dir.open().map_err(|error| CheckpointError::Open {
             path: directory.to_owned(),
             reason: error.to_string(),
         })?;
         let failed = None;
         Ok(FileStore {
-            place,
-            state: Mutex::new(State { groups, failed }),
+            dir,
+            state: Mutex::new(FileStoreState { groups, failed }),
             begun: Mutex::default(),
             aside: Mutex::new(aside),
         })
@@ -139,7 +139,7 @@ impl FileStore {
     /// Reads and writes all files with `cipher`. Call it right after [`FileStore::open`].
     #[must_use]
     pub fn with_cipher(mut self, cipher: Cipher) -> FileStore {
-        self.place.cipher = cipher;
+        self.dir.cipher = cipher;
         self
     }
 
@@ -147,14 +147,14 @@ impl FileStore {
     /// contents are unknown.
     fn change<T>(
         &self,
-        body: impl FnOnce(&mut Groups) -> Result<T, StoreError>,
-    ) -> Result<T, StoreError> {
+        body: impl FnOnce(&mut FilesByGroup) -> Result<T, CheckpointError>,
+    ) -> Result<T, CheckpointError> {
         let mut state = self.state.lock();
         if let Some(reason) = &state.failed {
-            return Err(StoreError::Failed(reason.clone()));
+            return Err(CheckpointError::Failed(reason.clone()));
         }
         let outcome = body(&mut state.groups);
-        if let Err(StoreError::Failed(reason)) = &outcome {
+        if let Err(CheckpointError::Failed(reason)) = &outcome {
             tracing::error!(%reason, "the checkpoint store has failed");
             state.failed = Some(reason.clone());
         }
@@ -162,36 +162,36 @@ impl FileStore {
     }
 }
 
-impl Place {
+impl CheckpointDirectory {
     /// Creates and lists the directory, and removes unfinished files.
     #[allow(clippy::type_complexity)]
-    fn open(&self) -> io::Result<(Groups, BTreeMap<GroupId, Vec<DamagedCheckpoint>>)> {
+    fn open(&self) -> io::Result<(FilesByGroup, BTreeMap<GroupId, Vec<DamagedCheckpoint>>)> {
         self.disk.create_dir_all(&self.directory)?;
         if let Some(parent) = self.directory.parent() {
             self.disk.sync_dir(parent)?;
         }
-        let (mut groups, mut aside) = (Groups::default(), BTreeMap::<_, Vec<_>>::new());
+        let (mut groups, mut aside) = (FilesByGroup::default(), BTreeMap::<_, Vec<_>>::new());
         for path in self.disk.list(&self.directory)? {
             match read(&path) {
-                Some(Name::Rows(group, generation)) => groups.add(group, generation),
-                Some(Name::Damaged(group, generation)) => {
+                Some(FileName::Rows(group, generation)) => groups.add(group, generation),
+                Some(FileName::Damaged(group, generation)) => {
                     groups.set_aside(group, generation);
                     let found = DamagedCheckpoint::found(group, generation, path);
                     aside.entry(group).or_default().push(found);
                 }
-                Some(Name::Part) => self.disk.remove_file(&path)?,
+                Some(FileName::Part) => self.disk.remove_file(&path)?,
                 None => {}
             }
         }
         Ok((groups, aside))
     }
 
-    fn failed(&self, what: &str, path: &Path, error: &io::Error) -> StoreError {
-        StoreError::Failed(format!("{} {what}: {error}", path.display()))
+    fn failed(&self, what: &str, path: &Path, error: &io::Error) -> CheckpointError {
+        CheckpointError::Failed(format!("{} {what}: {error}", path.display()))
     }
 
     /// Removes a file. A missing file is not an error.
-    fn remove(&self, path: &Path) -> Result<(), StoreError> {
+    fn remove(&self, path: &Path) -> Result<(), CheckpointError> {
         match self.disk.remove_file(path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
                 Err(self.failed("cannot be removed", path, &error))
@@ -201,14 +201,14 @@ impl Place {
     }
 
     /// Makes removals and new names durable.
-    fn sync(&self) -> Result<(), StoreError> {
+    fn sync(&self) -> Result<(), CheckpointError> {
         let synced = self.disk.sync_dir(&self.directory);
         synced.map_err(|error| self.failed("cannot be synced", &self.directory, &error))
     }
 }
 
-impl Store for FileStore {
-    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError> {
+impl CheckpointStore for FileStore {
+    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, CheckpointError> {
         self.load_newest(group)
     }
 
@@ -220,85 +220,90 @@ impl Store for FileStore {
         self.verify_newest(group)
     }
 
-    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), CheckpointError> {
         let begun = self.begin(group, header, delta)?;
         let mut failed = self.finish(vec![(group, begun)]);
         failed.remove(&group).map_or(Ok(()), Err)
     }
 
-    fn begin_write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+    fn begin_write(
+        &self,
+        group: GroupId,
+        header: Bytes,
+        delta: Delta,
+    ) -> Result<(), CheckpointError> {
         let begun = self.begin(group, header, delta)?;
         self.begun.lock().push((group, begun));
         Ok(())
     }
 
-    fn make_durable(&self) -> BTreeMap<GroupId, StoreError> {
+    fn make_durable(&self) -> BTreeMap<GroupId, CheckpointError> {
         let begun = std::mem::take(&mut *self.begun.lock());
         self.finish(begun)
     }
 
-    fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
+    fn stage(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError> {
         self.add_to_draft(group, part)
     }
 
-    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
+    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, CheckpointError> {
         self.read_draft(group)
     }
 
-    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), StoreError> {
+    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), CheckpointError> {
         self.finish_draft(group, &header)
     }
 
-    fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
+    fn unstage(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.change(|groups| match groups.of(group).draft.take() {
-            Some(draft) => draft.abandon(&self.place),
+            Some(draft) => draft.abandon(&self.dir),
             None => Ok(()),
         })
     }
 
-    fn forget(&self, group: GroupId) -> Result<(), StoreError> {
+    fn forget(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.remove_all(group)
     }
 
-    fn groups(&self) -> Result<Vec<GroupId>, StoreError> {
+    fn groups(&self) -> Result<Vec<GroupId>, CheckpointError> {
         Ok(self.state.lock().groups.with_checkpoint())
     }
 
-    fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
-        self.put_newest_aside(group, reason)
+    fn set_aside(&self, group: GroupId, reason: &str) -> Result<(), CheckpointError> {
+        self.set_newest_aside(group, reason)
     }
 
-    fn proven(&self, group: GroupId) -> Result<(), StoreError> {
+    fn confirm_loaded(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.remove_replaced(group)
     }
 
-    fn aside(&self) -> Vec<DamagedCheckpoint> {
+    fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint> {
         self.aside.lock().values().flatten().cloned().collect()
     }
 }
 
 /// The checkpoint files of one group.
 #[derive(Default)]
-struct Group {
+struct GroupFiles {
     /// Its generations, in order. The last is current; an earlier one stays until that is verified.
     generations: Vec<u64>,
     /// The newest damaged generation; 0 if there is none.
-    aside: u64,
+    damaged_generation: u64,
     /// The generation and the number of the last commit that this process has seen. It
     /// distinguishes a truncated file from one whose last write was torn.
     seen: (u64, u64),
     /// A staged snapshot. Boxed, because few groups have one.
-    draft: Option<Box<Draft>>,
+    draft: Option<Box<CheckpointDraft>>,
 }
 
 /// The checkpoint files of all groups, and their cached indexes.
 #[derive(Default)]
-struct Groups {
-    all: BTreeMap<GroupId, Group>,
-    warm: IndexCache,
+struct FilesByGroup {
+    all: BTreeMap<GroupId, GroupFiles>,
+    cache: IndexCache,
 }
 
-impl Group {
+impl GroupFiles {
     /// The current generation.
     fn newest(&self) -> Option<u64> {
         self.generations.last().copied()
@@ -306,24 +311,24 @@ impl Group {
 
     /// A generation above those of all the group's files, including damaged ones.
     fn next_generation(&self) -> u64 {
-        self.newest().unwrap_or(0).max(self.aside) + 1
+        self.newest().unwrap_or(0).max(self.damaged_generation) + 1
     }
 }
 
-impl Groups {
-    fn of(&mut self, group: GroupId) -> &mut Group {
+impl FilesByGroup {
+    fn of(&mut self, group: GroupId) -> &mut GroupFiles {
         self.all.entry(group).or_default()
     }
 
     /// Caches the index of a group's current file.
-    fn keep(&mut self, group: GroupId, open: draft::Open, options: FileStoreOptions) {
+    fn keep(&mut self, group: GroupId, open: draft::OpenCheckpoint, options: FileStoreOptions) {
         self.of(group).seen = (open.commit.generation, open.commit.number);
-        self.warm.keep(group, open, options);
+        self.cache.keep(group, open, options);
     }
 
     fn remove(&mut self, group: GroupId) {
         self.all.remove(&group);
-        drop(self.warm.take(group));
+        drop(self.cache.take(group));
     }
 
     /// Records a file of this generation.
@@ -335,7 +340,7 @@ impl Groups {
 
     /// Records a damaged file of this generation.
     fn set_aside(&mut self, group: GroupId, generation: u64) {
-        let aside = &mut self.of(group).aside;
+        let aside = &mut self.of(group).damaged_generation;
         *aside = generation.max(*aside);
     }
 
@@ -347,7 +352,7 @@ impl Groups {
 
 /// A parsed file name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Name {
+enum FileName {
     Rows(GroupId, u64),
     Part,
     Damaged(GroupId, u64),
@@ -366,14 +371,14 @@ fn damaged(directory: &Path, group: GroupId, generation: u64) -> PathBuf {
 }
 
 /// `None` if it is not a checkpoint file.
-fn read(path: &Path) -> Option<Name> {
+fn read(path: &Path) -> Option<FileName> {
     let (group, rest) = path.file_name()?.to_str()?.split_once('-')?;
     let (number, ending) = rest.split_once('.')?;
     let group = GroupId(group.parse().ok()?);
     match ending {
-        ROWS => Some(Name::Rows(group, number.parse().ok()?)),
-        DAMAGED => Some(Name::Damaged(group, number.parse().ok()?)),
-        PART => Some(Name::Part),
+        ROWS => Some(FileName::Rows(group, number.parse().ok()?)),
+        DAMAGED => Some(FileName::Damaged(group, number.parse().ok()?)),
+        PART => Some(FileName::Part),
         _ => None,
     }
 }

@@ -10,38 +10,38 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
-use super::format::{Commit, FormatError, Record};
-use super::index::{Fingerprints, Index, Slot};
-use super::records::{Next, Records};
-use super::tail::Tail;
+use super::format::{CheckpointRecord, Commit, FormatError};
+use super::index::{Fingerprints, RowIndex, RowSlot};
+use super::records::{CheckpointScanner, NextRecord};
+use super::tail::RecordAppender;
 use crate::env::DiskFile;
 use crate::env::encryption::Cipher;
-use crate::store::StoreError;
+use crate::store::CheckpointError;
 use crate::types::GroupId;
 
 /// Rows by their keys.
-pub(super) type Rows = BTreeMap<Bytes, Bytes>;
+pub(super) type RowMap = BTreeMap<Bytes, Bytes>;
 
 /// A file that was read.
-pub(super) struct Found {
-    pub(super) tail: Tail,
-    pub(super) index: Index,
+pub(super) struct VerifiedFile {
+    pub(super) tail: RecordAppender,
+    pub(super) index: RowIndex,
     /// The file's last commit.
-    pub(super) commit: Committed,
+    pub(super) commit: LastCommit,
     /// Whether an incomplete write follows the last commit.
     pub(super) is_torn: bool,
 }
 
 /// The contents of the last commit.
 #[derive(Clone, Default)]
-pub(super) struct Committed {
+pub(super) struct LastCommit {
     pub(super) generation: u64,
     pub(super) number: u64,
     pub(super) header: Bytes,
 }
 
 /// The file to read.
-pub(super) struct Source<'a> {
+pub(super) struct CheckpointReader<'a> {
     pub(super) path: &'a Path,
     pub(super) file: Arc<dyn DiskFile>,
     pub(super) cipher: &'a Cipher,
@@ -51,32 +51,36 @@ pub(super) struct Source<'a> {
 
 /// Changes that no commit has closed yet.
 #[derive(Default)]
-struct Pending {
-    slots: Vec<(u64, Option<Slot>)>,
+struct UncommittedChanges {
+    slots: Vec<(u64, Option<RowSlot>)>,
     rows: Vec<(Bytes, Option<Bytes>)>,
 }
 
-impl Source<'_> {
+impl CheckpointReader<'_> {
     /// Reads the committed index and, if `rows` is given, the rows.
-    pub(super) fn read(self, mut rows: Option<&mut Rows>) -> Result<Found, ReadError> {
-        let mut records = Records::open(self.path, self.file.clone(), self.cipher, self.group)?;
-        let mut index = Index::default();
-        let mut pending = Pending::default();
-        let mut committed: Option<(Committed, u64)> = None;
+    pub(super) fn read(
+        self,
+        mut rows: Option<&mut RowMap>,
+    ) -> Result<VerifiedFile, CheckpointReadError> {
+        let mut records =
+            CheckpointScanner::open(self.path, self.file.clone(), self.cipher, self.group)?;
+        let mut index = RowIndex::default();
+        let mut pending = UncommittedChanges::default();
+        let mut committed: Option<(LastCommit, u64)> = None;
         let torn_at = loop {
             let (position, record) = match records.next()? {
-                Next::Record(position, record) => (position, record),
-                Next::Nothing { position } => break position,
+                NextRecord::Record(position, record) => (position, record),
+                NextRecord::Nothing { position } => break position,
             };
             match record {
-                Record::Commit(commit) => {
+                CheckpointRecord::Commit(commit) => {
                     pending.apply(&mut index, rows.as_deref_mut());
                     self.check(
                         &commit,
                         &index,
                         committed.as_ref().map_or(0, |(last, _)| last.number),
                     )?;
-                    let commit = Committed {
+                    let commit = LastCommit {
                         generation: commit.generation,
                         number: commit.number,
                         header: Bytes::copy_from_slice(commit.header),
@@ -89,7 +93,7 @@ impl Source<'_> {
         let Some((commit, end)) = committed else {
             return Err(self.damaged(torn_at, "there is no commit"));
         };
-        if let Some(behind) = records.last_commit_behind(torn_at)?
+        if let Some(behind) = records.last_commit_after(torn_at)?
             && behind > commit.number + 1
         {
             return Err(self.damaged(torn_at, "committed data is damaged"));
@@ -101,25 +105,27 @@ impl Source<'_> {
             tracing::warn!(path = %self.path.display(), at, is_written = written.is_ok(),
                 "corrected a flipped bit in a checkpoint; check the disk");
         }
-        Ok(Found {
+        Ok(VerifiedFile {
             is_torn: end < records.length(),
-            tail: Tail::at(self.file, self.cipher.clone(), records.id(), end),
+            tail: RecordAppender::at(self.file, self.cipher.clone(), records.id(), end),
             index,
             commit,
         })
     }
 
     /// Reads all rows of a draft, which has no commit yet.
-    pub(super) fn read_draft(self, end: u64) -> Result<Rows, ReadError> {
-        let mut records = Records::open(self.path, self.file.clone(), self.cipher, self.group)?;
-        let mut rows = Rows::new();
+    pub(super) fn read_draft(self, end: u64) -> Result<RowMap, CheckpointReadError> {
+        let mut records =
+            CheckpointScanner::open(self.path, self.file.clone(), self.cipher, self.group)?;
+        let mut rows = RowMap::new();
         while records.position() < end {
             match records.next()? {
-                Next::Record(_, Record::Put { key, value }) => {
+                NextRecord::Record(_, CheckpointRecord::Put { key, value }) => {
                     rows.insert(Bytes::copy_from_slice(key), Bytes::copy_from_slice(value));
                 }
-                Next::Record(_, Record::Delete { key }) => drop(rows.remove(key)),
-                Next::Record(position, Record::Commit(_)) | Next::Nothing { position } => {
+                NextRecord::Record(_, CheckpointRecord::Delete { key }) => drop(rows.remove(key)),
+                NextRecord::Record(position, CheckpointRecord::Commit(_))
+                | NextRecord::Nothing { position } => {
                     return Err(self.damaged(position, "the staged snapshot"));
                 }
             }
@@ -127,12 +133,17 @@ impl Source<'_> {
         Ok(rows)
     }
 
-    fn check(&self, commit: &Commit<'_>, index: &Index, last: u64) -> Result<(), ReadError> {
+    fn check(
+        &self,
+        commit: &Commit<'_>,
+        index: &RowIndex,
+        last: u64,
+    ) -> Result<(), CheckpointReadError> {
         let found = (index.rows(), index.digest(), last + 1);
         let said = (commit.rows, commit.digest, commit.number);
         match found == said {
             true => Ok(()),
-            false => Err(ReadError::Damaged(format!(
+            false => Err(CheckpointReadError::Damaged(format!(
                 "{}: commit {} says {} rows with digest {:016x}, and there are {} with {:016x} after commit {last}",
                 self.path.display(),
                 commit.number,
@@ -144,39 +155,39 @@ impl Source<'_> {
         }
     }
 
-    fn damaged(&self, position: u64, what: &str) -> ReadError {
-        ReadError::Damaged(format!("{} at byte {position}: {what}", self.path.display()))
+    fn damaged(&self, position: u64, what: &str) -> CheckpointReadError {
+        CheckpointReadError::Damaged(format!("{} at byte {position}: {what}", self.path.display()))
     }
 }
 
-impl Pending {
+impl UncommittedChanges {
     fn note(
         &mut self,
-        record: &Record<'_>,
+        record: &CheckpointRecord<'_>,
         position: u64,
         fingerprints: &Fingerprints,
         rows: bool,
     ) {
         match *record {
-            Record::Put { key, value } => {
-                let slot = Slot::of(key, value, position);
+            CheckpointRecord::Put { key, value } => {
+                let slot = RowSlot::of(key, value, position);
                 self.slots.push((fingerprints.of(key), Some(slot)));
                 if rows {
                     let value = Bytes::copy_from_slice(value);
                     self.rows.push((Bytes::copy_from_slice(key), Some(value)));
                 }
             }
-            Record::Delete { key } => {
+            CheckpointRecord::Delete { key } => {
                 self.slots.push((fingerprints.of(key), None));
                 if rows {
                     self.rows.push((Bytes::copy_from_slice(key), None));
                 }
             }
-            Record::Commit(_) => {}
+            CheckpointRecord::Commit(_) => {}
         }
     }
 
-    fn apply(&mut self, index: &mut Index, rows: Option<&mut Rows>) {
+    fn apply(&mut self, index: &mut RowIndex, rows: Option<&mut RowMap>) {
         for (fingerprint, slot) in self.slots.drain(..) {
             index.change(fingerprint, slot);
         }
@@ -192,45 +203,47 @@ impl Pending {
 
 /// The reason why a file cannot be read.
 #[derive(Debug)]
-pub(super) enum ReadError {
+pub(super) enum CheckpointReadError {
     /// The file is corrupt, and is set aside.
     Damaged(String),
     /// The file is left untouched, and the caller gets this error.
-    Rejected(StoreError),
+    Rejected(CheckpointError),
 }
 
-impl ReadError {
+impl CheckpointReadError {
     /// Classifies a format error.
-    pub(super) fn of(error: FormatError, path: &Path, position: u64) -> ReadError {
+    pub(super) fn of(error: FormatError, path: &Path, position: u64) -> CheckpointReadError {
         let at = format!("{} at byte {position}", path.display());
         match error {
-            FormatError::Damaged => ReadError::Damaged(format!("{at}: the checksum is wrong")),
+            FormatError::Damaged => {
+                CheckpointReadError::Damaged(format!("{at}: the checksum is wrong"))
+            }
             FormatError::Decrypt(error) => {
-                ReadError::Rejected(StoreError::Reading(format!("{at}: {error}")))
+                CheckpointReadError::Rejected(CheckpointError::Reading(format!("{at}: {error}")))
             }
             FormatError::TooNew(what) => {
-                ReadError::Rejected(StoreError::TooNew(format!("{at} has {what}")))
+                CheckpointReadError::Rejected(CheckpointError::TooNew(format!("{at} has {what}")))
             }
             FormatError::TooOld(what) => {
-                ReadError::Rejected(StoreError::TooOld(format!("{at} has {what}")))
+                CheckpointReadError::Rejected(CheckpointError::TooOld(format!("{at} has {what}")))
             }
         }
     }
 
     /// Classifies an I/O error. A disk fault may be temporary, and does not mean corruption.
-    pub(super) fn reading(error: &io::Error, path: &Path) -> ReadError {
+    pub(super) fn reading(error: &io::Error, path: &Path) -> CheckpointReadError {
         let reason = format!("{}: {error}", path.display());
         match error.kind() {
             io::ErrorKind::NotFound | io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => {
-                ReadError::Damaged(reason)
+                CheckpointReadError::Damaged(reason)
             }
-            _ => ReadError::Rejected(StoreError::Reading(reason)),
+            _ => CheckpointReadError::Rejected(CheckpointError::Reading(reason)),
         }
     }
 }
 
-impl From<StoreError> for ReadError {
-    fn from(error: StoreError) -> ReadError {
-        ReadError::Rejected(error)
+impl From<CheckpointError> for CheckpointReadError {
+    fn from(error: CheckpointError) -> CheckpointReadError {
+        CheckpointReadError::Rejected(error)
     }
 }

@@ -7,8 +7,8 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::correct;
-use super::format::{self, FileId, HEAD_BYTES, MARK, RECORD_HEAD_BYTES, Record};
-use super::read::ReadError;
+use super::format::{self, CheckpointRecord, FileId, HEAD_BYTES, MARK, RECORD_HEAD_BYTES};
+use super::read::CheckpointReadError;
 use crate::env::DiskFile;
 use crate::env::encryption::Cipher;
 use crate::types::GroupId;
@@ -17,7 +17,7 @@ use crate::types::GroupId;
 const READ_BYTES: usize = 1 << 20;
 
 /// A file that is read from its beginning.
-pub(super) struct Records<'a> {
+pub(super) struct CheckpointScanner<'a> {
     path: &'a Path,
     file: Arc<dyn DiskFile>,
     cipher: &'a Cipher,
@@ -33,31 +33,36 @@ pub(super) struct Records<'a> {
 }
 
 /// The result of reading a record.
-pub(super) enum Next<'a> {
+pub(super) enum NextRecord<'a> {
     /// A valid record and its offset.
-    Record(u64, Record<'a>),
+    Record(u64, CheckpointRecord<'a>),
     /// No whole record is there: the end, a torn write, or damage.
     Nothing { position: u64 },
 }
 
-impl<'a> Records<'a> {
+impl<'a> CheckpointScanner<'a> {
     /// Reads the head of a group's file.
     pub(super) fn open(
         path: &'a Path,
         file: Arc<dyn DiskFile>,
         cipher: &'a Cipher,
         group: GroupId,
-    ) -> Result<Records<'a>, ReadError> {
-        let length = file.len().map_err(|error| ReadError::reading(&error, path))?;
+    ) -> Result<CheckpointScanner<'a>, CheckpointReadError> {
+        let length = file.len().map_err(|error| CheckpointReadError::reading(&error, path))?;
         let mut head = [0; HEAD_BYTES];
         let read = file.read_exact_at(&mut head, 0);
-        read.map_err(|error| ReadError::reading(&error, path))?;
+        read.map_err(|error| CheckpointReadError::reading(&error, path))?;
         let corrected = Vec::from_iter(correct::head(&mut head).map(|at| (at as u64, head[at])));
-        let id = format::read_head(&head).map_err(|error| ReadError::of(error, path, 0))?;
+        let id =
+            format::read_head(&head).map_err(|error| CheckpointReadError::of(error, path, 0))?;
         if id.group != group {
-            return Err(ReadError::Damaged(format!("{} belongs to {}", path.display(), id.group)));
+            return Err(CheckpointReadError::Damaged(format!(
+                "{} belongs to {}",
+                path.display(),
+                id.group
+            )));
         }
-        Ok(Records {
+        Ok(CheckpointScanner {
             path,
             file,
             cipher,
@@ -83,22 +88,25 @@ impl<'a> Records<'a> {
         self.position
     }
 
-    pub(super) fn next(&mut self) -> Result<Next<'_>, ReadError> {
+    pub(super) fn next(&mut self) -> Result<NextRecord<'_>, CheckpointReadError> {
         let position = self.position;
         let Some(length) = self.next_corrected()? else {
-            return Ok(Next::Nothing { position });
+            return Ok(NextRecord::Nothing { position });
         };
         self.position += length as u64;
         let at = (position - self.buffer_at) as usize;
         match format::read(&mut self.buffer[at..at + length], self.cipher, self.id, position) {
-            Ok(record) => Ok(Next::Record(position, record)),
-            Err(format::FormatError::Damaged) => Ok(Next::Nothing { position }),
-            Err(error) => Err(ReadError::of(error, self.path, position)),
+            Ok(record) => Ok(NextRecord::Record(position, record)),
+            Err(format::FormatError::Damaged) => Ok(NextRecord::Nothing { position }),
+            Err(error) => Err(CheckpointReadError::of(error, self.path, position)),
         }
     }
 
     /// Searches the rest of the file from `position`, and returns the number of its last commit.
-    pub(super) fn last_commit_behind(&mut self, position: u64) -> Result<Option<u64>, ReadError> {
+    pub(super) fn last_commit_after(
+        &mut self,
+        position: u64,
+    ) -> Result<Option<u64>, CheckpointReadError> {
         /// The length of a record's head and a commit mark.
         const LEAST: usize = RECORD_HEAD_BYTES + MARK.len();
         let mut last = None;
@@ -122,7 +130,7 @@ impl<'a> Records<'a> {
                 let at = (start - self.buffer_at) as usize;
                 let record =
                     format::read(&mut self.buffer[at..at + length], self.cipher, self.id, start);
-                if let Ok(Record::Commit(commit)) = record {
+                if let Ok(CheckpointRecord::Commit(commit)) = record {
                     last = Some(commit.number);
                 }
             }
@@ -132,7 +140,7 @@ impl<'a> Records<'a> {
 
     /// Like [`CheckpointScanner::next_bytes`], but only for a record with a valid checksum. It
     /// corrects one flipped bit.
-    fn next_corrected(&mut self) -> Result<Option<usize>, ReadError> {
+    fn next_corrected(&mut self) -> Result<Option<usize>, CheckpointReadError> {
         let length = self.next_bytes()?;
         let (id, position) = (self.id, self.position);
         let start = position.saturating_sub(self.buffer_at) as usize;
@@ -153,7 +161,7 @@ impl<'a> Records<'a> {
     }
 
     /// Buffers the next record and returns its length. Returns `None` if the file is too short.
-    fn next_bytes(&mut self) -> Result<Option<usize>, ReadError> {
+    fn next_bytes(&mut self) -> Result<Option<usize>, CheckpointReadError> {
         let left = self.length - self.position;
         if left < RECORD_HEAD_BYTES as u64 {
             return Ok(None);
@@ -171,7 +179,7 @@ impl<'a> Records<'a> {
     }
 
     /// Buffers `bytes` from the current position. The file must have them.
-    fn fill(&mut self, bytes: usize) -> Result<(), ReadError> {
+    fn fill(&mut self, bytes: usize) -> Result<(), CheckpointReadError> {
         let end = self.buffer_at + self.buffer.len() as u64;
         let is_inside = self.buffer_at <= self.position && self.position + bytes as u64 <= end;
         if is_inside {
@@ -182,6 +190,6 @@ impl<'a> Records<'a> {
         self.buffer.resize(wanted, 0);
         self.buffer_at = self.position;
         let read = self.file.read_exact_at(&mut self.buffer, self.position);
-        read.map_err(|error| ReadError::reading(&error, self.path))
+        read.map_err(|error| CheckpointReadError::reading(&error, self.path))
     }
 }

@@ -6,11 +6,11 @@
 use std::io;
 use std::sync::Arc;
 
-use super::format::{self, FileId, HEAD_BYTES, Record};
+use super::format::{self, CheckpointRecord, FileId, HEAD_BYTES};
 use super::index::FILE_BYTES_MAX;
 use crate::env::DiskFile;
 use crate::env::encryption::Cipher;
-use crate::store::StoreError;
+use crate::store::CheckpointError;
 
 /// The buffer is written at this size.
 const BUFFER_BYTES: usize = 256 << 10;
@@ -18,7 +18,7 @@ const BUFFER_BYTES: usize = 256 << 10;
 const UNSYNCED_BYTES_MAX: u64 = 2 << 20;
 
 /// The writer at the end of a checkpoint file.
-pub(super) struct Tail {
+pub(super) struct RecordAppender {
     file: Arc<dyn DiskFile>,
     cipher: Cipher,
     id: FileId,
@@ -28,15 +28,23 @@ pub(super) struct Tail {
     buffer: Vec<u8>,
 }
 
-impl Tail {
+impl RecordAppender {
     /// Starts an empty file, with its head in the buffer.
-    pub(super) fn begin(file: Arc<dyn DiskFile>, cipher: Cipher, id: FileId) -> Tail {
-        Tail { buffer: format::head(id).to_vec(), ..Tail::at(file, cipher, id, 0) }
+    pub(super) fn begin(file: Arc<dyn DiskFile>, cipher: Cipher, id: FileId) -> RecordAppender {
+        RecordAppender {
+            buffer: format::head(id).to_vec(),
+            ..RecordAppender::at(file, cipher, id, 0)
+        }
     }
 
     /// Continues an existing file at offset `end`.
-    pub(super) fn at(file: Arc<dyn DiskFile>, cipher: Cipher, id: FileId, end: u64) -> Tail {
-        Tail { file, cipher, id, written: end, unsynced: 0, buffer: Vec::new() }
+    pub(super) fn at(
+        file: Arc<dyn DiskFile>,
+        cipher: Cipher,
+        id: FileId,
+        end: u64,
+    ) -> RecordAppender {
+        RecordAppender { file, cipher, id, written: end, unsynced: 0, buffer: Vec::new() }
     }
 
     pub(super) fn file(&self) -> &Arc<dyn DiskFile> {
@@ -54,17 +62,17 @@ impl Tail {
     }
 
     /// Truncates an incomplete write.
-    pub(super) fn cut(&self) -> io::Result<()> {
+    pub(super) fn truncate(&self) -> io::Result<()> {
         self.file.allocate(self.written)?;
         self.file.sync_data()
     }
 
     /// Appends a record, and returns its offset.
-    pub(super) fn append(&mut self, record: &Record<'_>) -> Result<u64, StoreError> {
+    pub(super) fn append(&mut self, record: &CheckpointRecord<'_>) -> Result<u64, CheckpointError> {
         let position = self.end();
         format::append(&mut self.buffer, &self.cipher, self.id, position, record)?;
         if self.end() >= FILE_BYTES_MAX {
-            return Err(StoreError::Failed(format!("a checkpoint of {position} bytes")));
+            return Err(CheckpointError::Failed(format!("a checkpoint of {position} bytes")));
         }
         if self.buffer.len() >= BUFFER_BYTES {
             self.flush()?;
@@ -73,20 +81,22 @@ impl Tail {
     }
 
     /// Writes the buffer, and syncs if too many bytes are unsynced.
-    pub(super) fn flush(&mut self) -> Result<(), StoreError> {
+    pub(super) fn flush(&mut self) -> Result<(), CheckpointError> {
         let written = self.write_buffer();
-        written.map_err(|error| StoreError::of_write("a checkpoint cannot be written", &error))?;
+        written.map_err(|error| {
+            CheckpointError::from_write_error("a checkpoint cannot be written", &error)
+        })?;
         match self.unsynced >= UNSYNCED_BYTES_MAX {
             true => self.sync_data(),
             false => Ok(()),
         }
     }
 
-    fn sync_data(&mut self) -> Result<(), StoreError> {
+    fn sync_data(&mut self) -> Result<(), CheckpointError> {
         let synced = self.file.sync_data();
         // After any failure, the disk's contents are unknown.
         synced.map_err(|error| {
-            StoreError::Failed(format!("a checkpoint cannot be synced: {error}"))
+            CheckpointError::Failed(format!("a checkpoint cannot be synced: {error}"))
         })?;
         self.unsynced = 0;
         Ok(())
@@ -109,7 +119,7 @@ impl Tail {
     }
 
     /// Makes everything durable. Frees the buffer, because most groups seldom write.
-    pub(super) fn sync(&mut self) -> Result<(), StoreError> {
+    pub(super) fn sync(&mut self) -> Result<(), CheckpointError> {
         self.flush()?;
         self.sync_data()?;
         self.buffer = Vec::new();

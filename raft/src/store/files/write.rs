@@ -11,36 +11,39 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
-use super::draft::{Closed, Draft, Open};
-use super::format::{Commit, Record};
-use super::index::Slot;
-use super::read::{ReadError, Rows, Source};
-use super::tail::Tail;
-use super::{FileStore, Groups, Place};
-use crate::machine::{Delta, Row};
+use super::draft::{CheckpointDraft, ClosedDraft, OpenCheckpoint};
+use super::format::{CheckpointRecord, Commit};
+use super::index::RowSlot;
+use super::read::{CheckpointReadError, CheckpointReader, RowMap};
+use super::tail::RecordAppender;
+use super::{CheckpointDirectory, FileStore, FilesByGroup};
+use crate::machine::{Delta, StateRow};
 use crate::store::blobs::files::unreadable;
-use crate::store::{Checkpoint, StoreError, files};
+use crate::store::{Checkpoint, CheckpointError, files};
 use crate::types::GroupId;
 
 impl FileStore {
     /// Loads a group's newest intact file. Damaged ones are set aside.
-    pub(super) fn load_newest(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError> {
+    pub(super) fn load_newest(
+        &self,
+        group: GroupId,
+    ) -> Result<Option<Checkpoint>, CheckpointError> {
         let mut state = self.state.lock();
         if let Some(reason) = &state.failed {
-            return Err(StoreError::Failed(reason.clone()));
+            return Err(CheckpointError::Failed(reason.clone()));
         }
         while let Some(generation) = state.groups.of(group).newest() {
-            let mut rows = Rows::new();
-            match self.place.read(group, generation, Some(&mut rows)) {
+            let mut rows = RowMap::new();
+            match self.dir.read(group, generation, Some(&mut rows)) {
                 Ok(open) => {
                     let header = open.commit.header.clone();
-                    state.groups.keep(group, open, self.place.options);
+                    state.groups.keep(group, open, self.dir.options);
                     let rows = rows.into_iter().collect();
                     return Ok(Some(Checkpoint { header, rows }));
                 }
-                Err(ReadError::Rejected(error)) => return Err(error),
-                Err(ReadError::Damaged(reason)) => {
-                    self.aside_locked(&mut state.groups, group, &reason)?
+                Err(CheckpointReadError::Rejected(error)) => return Err(error),
+                Err(CheckpointReadError::Damaged(reason)) => {
+                    self.set_aside_locked(&mut state.groups, group, &reason)?
                 }
             }
         }
@@ -48,30 +51,30 @@ impl FileStore {
     }
 
     pub(super) fn peek_newest(&self, group: GroupId) -> Option<Checkpoint> {
-        let (state, mut rows) = (self.state.lock(), Rows::new());
+        let (state, mut rows) = (self.state.lock(), RowMap::new());
         let generation = state.groups.all.get(&group)?.newest()?;
-        let open = self.place.read(group, generation, Some(&mut rows)).ok()?;
+        let open = self.dir.read(group, generation, Some(&mut rows)).ok()?;
         let (header, rows) = (open.commit.header.clone(), rows.into_iter().collect());
         Some(Checkpoint { header, rows })
     }
 
     pub(super) fn verify_newest(&self, group: GroupId) -> Result<u64, String> {
-        let (mut state, place) = (self.state.lock(), &self.place);
+        let (mut state, dir) = (self.state.lock(), &self.dir);
         let entry = state.groups.of(group);
         let Some(generation) = entry.newest() else {
             return Ok(0);
         };
-        if let Ok(file) = place.disk.open(&files::rows(&place.directory, group, generation), false)
-        {
+        if let Ok(file) = dir.disk.open(&files::rows(&dir.directory, group, generation), false) {
             file.uncache(0..file.len().unwrap_or(0));
         }
-        match place.read_again(group, generation, entry.seen) {
+        match dir.read_again(group, generation, entry.seen) {
             Ok(open) => Ok(open.tail.end()),
-            Err(ReadError::Damaged(reason) | ReadError::Rejected(StoreError::Reading(reason))) => {
-                Err(reason)
-            }
+            Err(
+                CheckpointReadError::Damaged(reason)
+                | CheckpointReadError::Rejected(CheckpointError::Reading(reason)),
+            ) => Err(reason),
             // A version mismatch is not damage, and the load reports it.
-            Err(ReadError::Rejected(_)) => Ok(0),
+            Err(CheckpointReadError::Rejected(_)) => Ok(0),
         }
     }
 
@@ -81,7 +84,7 @@ impl FileStore {
         group: GroupId,
         header: Bytes,
         delta: Delta,
-    ) -> Result<Begun, StoreError> {
+    ) -> Result<UnsyncedWrite, CheckpointError> {
         match delta.clear {
             true => self.write_whole(group, &header, delta.puts),
             false => self.write_delta(group, header, delta),
@@ -94,31 +97,31 @@ impl FileStore {
         group: GroupId,
         header: Bytes,
         delta: Delta,
-    ) -> Result<Begun, StoreError> {
+    ) -> Result<UnsyncedWrite, CheckpointError> {
         self.change(|groups| {
-            let Some(mut open) = self.opened(groups, group)? else {
-                return Err(StoreError::NoBase(group));
+            let Some(mut open) = self.take_open(groups, group)? else {
+                return Err(CheckpointError::NoBase(group));
             };
-            let place = &self.place;
+            let dir = &self.dir;
             if std::mem::take(&mut open.is_torn) {
-                let cut = open.tail.cut();
-                cut.map_err(|error| {
-                    StoreError::of_write("a checkpoint cannot be truncated", &error)
+                let truncated = open.tail.truncate();
+                truncated.map_err(|error| {
+                    CheckpointError::from_write_error("a checkpoint cannot be truncated", &error)
                 })?;
             }
             for key in &delta.deletes {
-                open.tail.append(&Record::Delete { key })?;
-                open.index.change(place.fingerprints.of(key), None);
+                open.tail.append(&CheckpointRecord::Delete { key })?;
+                open.index.change(dir.fingerprints.of(key), None);
             }
-            for Row { key, value } in delta.puts {
+            for StateRow { key, value } in delta.puts {
                 let value = value.try_encode().map_err(unreadable)?;
                 let (key, value) = (&*key, &*value);
-                let position = open.tail.append(&Record::Put { key, value })?;
-                let slot = Slot::of(key, value, position);
-                open.index.change(place.fingerprints.of(key), Some(slot));
+                let position = open.tail.append(&CheckpointRecord::Put { key, value })?;
+                let slot = RowSlot::of(key, value, position);
+                open.index.change(dir.fingerprints.of(key), Some(slot));
             }
             open.close(header)?;
-            Ok(Begun::Delta(open))
+            Ok(UnsyncedWrite::Delta(open))
         })
     }
 
@@ -127,69 +130,73 @@ impl FileStore {
         &self,
         group: GroupId,
         header: &Bytes,
-        rows: Vec<Row>,
-    ) -> Result<Begun, StoreError> {
+        rows: Vec<StateRow>,
+    ) -> Result<UnsyncedWrite, CheckpointError> {
         self.change(|groups| {
-            let place = &self.place;
-            let mut draft = Draft::begin(place, group)?;
-            if let Err(error) = draft.put_all(place, rows) {
-                return Err(draft.given_up(place, error));
+            let dir = &self.dir;
+            let mut draft = CheckpointDraft::begin(dir, group)?;
+            if let Err(error) = draft.put_all(dir, rows) {
+                return Err(draft.abandon_after(dir, error));
             }
             let generation = groups.of(group).next_generation();
-            draft.close(place, generation, header).map(Begun::Whole)
+            draft.close(dir, generation, header).map(UnsyncedWrite::Whole)
         })
     }
 
     /// Returns the newest file with its index, and reads it if it is not cached. A damaged file is
     /// set aside and gives `None`, because the delta would not fit an older generation.
-    fn opened(&self, groups: &mut Groups, group: GroupId) -> Result<Option<Open>, StoreError> {
-        if let Some(open) = groups.warm.take(group) {
+    fn take_open(
+        &self,
+        groups: &mut FilesByGroup,
+        group: GroupId,
+    ) -> Result<Option<OpenCheckpoint>, CheckpointError> {
+        if let Some(open) = groups.cache.take(group) {
             return Ok(Some(open));
         }
         let Some(generation) = groups.of(group).newest() else {
             return Ok(None);
         };
-        match self.place.read_again(group, generation, groups.of(group).seen) {
+        match self.dir.read_again(group, generation, groups.of(group).seen) {
             Ok(open) => Ok(Some(open)),
-            Err(ReadError::Rejected(error)) => Err(error),
-            Err(ReadError::Damaged(reason)) => {
-                self.aside_locked(groups, group, &reason)?;
+            Err(CheckpointReadError::Rejected(error)) => Err(error),
+            Err(CheckpointReadError::Damaged(reason)) => {
+                self.set_aside_locked(groups, group, &reason)?;
                 Ok(None)
             }
         }
     }
 
     /// Makes a durable, verified generation current, and removes what it replaces.
-    pub(super) fn replaced(
+    pub(super) fn make_current(
         &self,
-        groups: &mut Groups,
+        groups: &mut FilesByGroup,
         group: GroupId,
-        open: Open,
-    ) -> Result<(), StoreError> {
+        open: OpenCheckpoint,
+    ) -> Result<(), CheckpointError> {
         groups.add(group, open.commit.generation);
-        groups.keep(group, open, self.place.options);
+        groups.keep(group, open, self.dir.options);
         self.remove_replaced_locked(groups, group)
     }
 
-    pub(super) fn add_to_draft(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
-        let place = &self.place;
+    pub(super) fn add_to_draft(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError> {
+        let dir = &self.dir;
         self.change(|groups| {
             let entry = groups.of(group);
             let mut draft = match entry.draft.take() {
                 Some(draft) if !part.clear => draft,
-                None if !part.clear => return Err(StoreError::NotStaged(group)),
+                None if !part.clear => return Err(CheckpointError::NotStaged(group)),
                 old => {
                     if let Some(old) = old {
-                        old.abandon(place)?;
+                        old.abandon(dir)?;
                     }
-                    Box::new(Draft::begin(place, group)?)
+                    Box::new(CheckpointDraft::begin(dir, group)?)
                 }
             };
             let added = (|| {
                 for key in &part.deletes {
-                    draft.delete(place, key)?;
+                    draft.delete(dir, key)?;
                 }
-                draft.put_all(place, part.puts)?;
+                draft.put_all(dir, part.puts)?;
                 // Report a full disk now, while the part can still be requested again.
                 draft.flush()
             })();
@@ -198,39 +205,49 @@ impl FileStore {
                     entry.draft = Some(draft);
                     Ok(())
                 }
-                Err(error) => Err(draft.given_up(place, error)),
+                Err(error) => Err(draft.abandon_after(dir, error)),
             }
         })
     }
 
-    pub(super) fn read_draft(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
-        let place = &self.place;
+    pub(super) fn read_draft(
+        &self,
+        group: GroupId,
+    ) -> Result<Vec<(Bytes, Bytes)>, CheckpointError> {
+        let dir = &self.dir;
         self.change(|groups| {
             let draft = &mut groups.of(group).draft;
-            let rows = draft.as_mut().ok_or(StoreError::NotStaged(group))?.rows(place);
+            let rows = draft.as_mut().ok_or(CheckpointError::NotStaged(group))?.rows(dir);
             match rows {
                 Ok(rows) => Ok(rows.into_iter().collect()),
-                Err(ReadError::Rejected(error)) => Err(error),
-                Err(ReadError::Damaged(reason)) => {
+                Err(CheckpointReadError::Rejected(error)) => Err(error),
+                Err(CheckpointReadError::Damaged(reason)) => {
                     tracing::warn!(%group, reason, "a snapshot that is being received is damaged");
-                    draft.take().map_or(Ok(()), |draft| draft.abandon(place))?;
-                    Err(StoreError::NotStaged(group))
+                    draft.take().map_or(Ok(()), |draft| draft.abandon(dir))?;
+                    Err(CheckpointError::NotStaged(group))
                 }
             }
         })
     }
 
-    pub(super) fn finish_draft(&self, group: GroupId, header: &Bytes) -> Result<(), StoreError> {
+    pub(super) fn finish_draft(
+        &self,
+        group: GroupId,
+        header: &Bytes,
+    ) -> Result<(), CheckpointError> {
         self.change(|groups| {
             let entry = groups.of(group);
-            let draft = entry.draft.take().ok_or(StoreError::NotStaged(group))?;
-            let open = draft.finish(&self.place, entry.next_generation(), header)?;
-            self.replaced(groups, group, open)
+            let draft = entry.draft.take().ok_or(CheckpointError::NotStaged(group))?;
+            let open = draft.finish(&self.dir, entry.next_generation(), header)?;
+            self.make_current(groups, group, open)
         })
     }
 
     /// Makes begun writes durable and current. Returns the errors of those that failed.
-    pub(super) fn finish(&self, mut begun: Vec<(GroupId, Begun)>) -> BTreeMap<GroupId, StoreError> {
+    pub(super) fn finish(
+        &self,
+        mut begun: Vec<(GroupId, UnsyncedWrite)>,
+    ) -> BTreeMap<GroupId, CheckpointError> {
         if begun.len() > 1 {
             begun.iter_mut().for_each(|(_, write)| write.tail().begin_sync());
         }
@@ -240,22 +257,22 @@ impl FileStore {
         }
         let (mut failed, mut renamed) = (BTreeMap::new(), Vec::new());
         for (group, write) in begun {
-            let count = |groups: &mut Groups| match write {
-                Begun::Delta(open) => self.keep_or_rewrite(groups, group, open),
-                Begun::Whole(closed) => {
-                    renamed.push((group, closed.rename(&self.place)?));
+            let count = |groups: &mut FilesByGroup| match write {
+                UnsyncedWrite::Delta(open) => self.keep_or_rewrite(groups, group, open),
+                UnsyncedWrite::Whole(closed) => {
+                    renamed.push((group, closed.rename(&self.dir)?));
                     Ok(())
                 }
             };
-            let done = StoreError::guard(|| self.change(count));
+            let done = CheckpointError::catch_panic(|| self.change(count));
             failed.extend(done.err().map(|error| (group, error)));
         }
         if renamed.is_empty() {
             return failed;
         }
-        let named = self.change(|_| self.place.sync());
+        let named = self.change(|_| self.dir.sync());
         for (group, open) in renamed {
-            let replace = |()| self.change(|groups| self.replaced(groups, group, open));
+            let replace = |()| self.change(|groups| self.make_current(groups, group, open));
             failed.extend(named.clone().and_then(replace).err().map(|error| (group, error)));
         }
         failed
@@ -264,36 +281,36 @@ impl FileStore {
     /// Caches the file after a durable delta, or compacts it if it is mostly dead.
     fn keep_or_rewrite(
         &self,
-        groups: &mut Groups,
+        groups: &mut FilesByGroup,
         group: GroupId,
-        open: Open,
-    ) -> Result<(), StoreError> {
-        let place = &self.place;
-        if open.is_mostly_dead(place) {
-            match place.rewrite(group, &open, groups.of(group).next_generation()) {
+        open: OpenCheckpoint,
+    ) -> Result<(), CheckpointError> {
+        let dir = &self.dir;
+        if open.is_mostly_dead(dir) {
+            match dir.rewrite(group, &open, groups.of(group).next_generation()) {
                 Ok(next) => {
                     let generation = open.commit.generation;
                     tracing::debug!(%group, generation, "compacted a checkpoint file");
-                    return self.replaced(groups, group, next);
+                    return self.make_current(groups, group, next);
                 }
                 // The next delta tries again.
-                Err(StoreError::Full(reason)) => {
+                Err(CheckpointError::Full(reason)) => {
                     tracing::debug!(%group, reason, "cannot compact a checkpoint file yet");
                 }
                 Err(error) => return Err(error),
             }
         }
-        groups.keep(group, open, place.options);
+        groups.keep(group, open, dir.options);
         Ok(())
     }
 }
 
-impl Open {
+impl OpenCheckpoint {
     /// Appends the commit record, which makes the records before it count.
-    fn close(&mut self, header: Bytes) -> Result<(), StoreError> {
+    fn close(&mut self, header: Bytes) -> Result<(), CheckpointError> {
         self.commit.number += 1;
         self.commit.header = header;
-        self.tail.append(&Record::Commit(Commit {
+        self.tail.append(&CheckpointRecord::Commit(Commit {
             generation: self.commit.generation,
             number: self.commit.number,
             rows: self.index.rows(),
@@ -304,17 +321,17 @@ impl Open {
     }
 }
 
-impl Place {
+impl CheckpointDirectory {
     /// Reads a file, and verifies that it still has the commit that this process saw last.
     fn read_again(
         &self,
         group: GroupId,
         generation: u64,
         seen: (u64, u64),
-    ) -> Result<Open, ReadError> {
+    ) -> Result<OpenCheckpoint, CheckpointReadError> {
         let open = self.read(group, generation, None)?;
         if seen.0 == generation && open.commit.number < seen.1 {
-            return Err(ReadError::Damaged(format!("commit {} is lost", seen.1)));
+            return Err(CheckpointReadError::Damaged(format!("commit {} is lost", seen.1)));
         }
         Ok(open)
     }
@@ -324,12 +341,12 @@ impl Place {
         &self,
         group: GroupId,
         generation: u64,
-        rows: Option<&mut Rows>,
-    ) -> Result<Open, ReadError> {
+        rows: Option<&mut RowMap>,
+    ) -> Result<OpenCheckpoint, CheckpointReadError> {
         let path = files::rows(&self.directory, group, generation);
         let file = self.disk.open(&path, false);
-        let source = Source {
-            file: file.map_err(|error| ReadError::reading(&error, &path))?,
+        let source = CheckpointReader {
+            file: file.map_err(|error| CheckpointReadError::reading(&error, &path))?,
             path: &path,
             cipher: &self.cipher,
             group,
@@ -338,12 +355,15 @@ impl Place {
         let found = source.read(rows)?;
         if found.commit.generation != generation {
             let said = found.commit.generation;
-            return Err(ReadError::Damaged(format!("{} is generation {said}", path.display())));
+            return Err(CheckpointReadError::Damaged(format!(
+                "{} is generation {said}",
+                path.display()
+            )));
         }
         if found.is_torn {
             tracing::info!(%group, generation, "ignoring an incomplete write to a checkpoint");
         }
-        Ok(Open {
+        Ok(OpenCheckpoint {
             tail: found.tail,
             index: found.index,
             commit: found.commit,
@@ -353,18 +373,18 @@ impl Place {
 }
 
 /// A write that has its commit record, but is not synced yet.
-pub(super) enum Begun {
+pub(super) enum UnsyncedWrite {
     /// A delta that was appended to the current file.
-    Delta(Open),
+    Delta(OpenCheckpoint),
     /// A whole state in a new file.
-    Whole(Closed),
+    Whole(ClosedDraft),
 }
 
-impl Begun {
-    fn tail(&mut self) -> &mut Tail {
+impl UnsyncedWrite {
+    fn tail(&mut self) -> &mut RecordAppender {
         match self {
-            Begun::Delta(open) => &mut open.tail,
-            Begun::Whole(closed) => closed.tail(),
+            UnsyncedWrite::Delta(open) => &mut open.tail,
+            UnsyncedWrite::Whole(closed) => closed.tail(),
         }
     }
 }

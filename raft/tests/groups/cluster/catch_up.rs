@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use raft::command::queue::{QueueOp, Receive};
+use raft::command::queue::{QueueOp, ReceiveMessages};
 use raft::group::Group;
 use raft::groups::GroupsOptions;
 use raft::machine::Machine;
@@ -16,8 +16,8 @@ use raft::store::{BlobOptions, MemoryStore};
 use tempfile::TempDir;
 use tonic::Code;
 
-use super::{GROUP, NODES, Node, introduce, open, open_led, start_with, stop};
-use crate::groups::node::{configure, options, propose, send, until};
+use super::{GROUP, NODES, TestNode, connect_all, open, open_led, start_with, stop};
+use crate::groups::node::{configure, options, propose, send, wait_until};
 use crate::groups::proxy::Proxy;
 use crate::groups::quiet::make_lead;
 
@@ -26,8 +26,8 @@ const HELD_BYTES: u64 = 55 * MESSAGE_BYTES;
 const MISSED_BYTES: u64 = 40 * MESSAGE_BYTES;
 
 /// Three nodes, of which the third has just returned and is behind the purged log.
-struct Behind {
-    nodes: [Node; 3],
+struct LaggingCluster {
+    nodes: [TestNode; 3],
     groups: [Arc<Group>; 3],
     _dirs: [TempDir; 3],
 }
@@ -45,8 +45,8 @@ fn small() -> GroupsOptions {
 }
 
 /// Sends messages, and receives a few old ones, which changes their histories.
-async fn work(leader: &Group, nodes: &[&Node], bytes: u64) {
-    let receive = Receive { max: 5, ..Receive::default() };
+async fn work(leader: &Group, nodes: &[&TestNode], bytes: u64) {
+    let receive = ReceiveMessages { max: 5, ..ReceiveMessages::default() };
     for count in 0..bytes / MESSAGE_BYTES {
         send(leader, MESSAGE_BYTES as usize).await;
         if count == 20 {
@@ -60,16 +60,16 @@ async fn work(leader: &Group, nodes: &[&Node], bytes: u64) {
     }
 }
 
-impl Behind {
-    async fn with_room(room_bytes: u64) -> Behind {
+impl LaggingCluster {
+    async fn with_room(room_bytes: u64) -> LaggingCluster {
         let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
         let stores = NODES.map(|_| Arc::new(MemoryStore::default()));
         let start = |at: usize| start_with(NODES[at], dirs[at].path(), stores[at].clone(), small());
         let (one, two, three) = tokio::join!(start(0), start(1), start(2));
-        introduce(&[&one, &two, &three]);
-        let way = Proxy::to(&three.address).await;
+        connect_all(&[&one, &two, &three]);
+        let proxy = Proxy::to(&three.address).await;
         for node in [&one, &two] {
-            node.peers.set_address(NODES[2], &way.address);
+            node.peers.set_address(NODES[2], &proxy.address);
         }
         let [leader, second, third] = open_led([&one, &two, &three]).await;
         configure(&leader).await;
@@ -81,11 +81,11 @@ impl Behind {
         assert!(leader.progress().first > last + 1);
         let three = start(2).await;
         three.groups.shortages().set_snapshot_room(room_bytes);
-        introduce(&[&one, &two, &three]);
-        way.cut();
-        until("no connection", || three.peers.is_connected(NODES[1])).await;
+        connect_all(&[&one, &two, &three]);
+        proxy.break_connections();
+        wait_until("no connection", || three.peers.is_connected(NODES[1])).await;
         let third = open(&three).await.unwrap();
-        Behind { nodes: [one, two, three], groups: [leader, second, third], _dirs: dirs }
+        LaggingCluster { nodes: [one, two, three], groups: [leader, second, third], _dirs: dirs }
     }
 
     fn sent(&self, at: usize) -> u64 {
@@ -94,7 +94,8 @@ impl Behind {
 
     async fn catches_up(&self) {
         let [first, _, third] = &self.groups;
-        until("it stays behind", || third.progress().applied == first.progress().applied).await;
+        wait_until("it stays behind", || third.progress().applied == first.progress().applied)
+            .await;
         let digest = |group: &Group| group.replica().read(Machine::digest);
         assert_eq!(digest(third), digest(first));
         let sent = self.sent(0) + self.sent(1);
@@ -104,11 +105,11 @@ impl Behind {
 
 #[tokio::test(start_paused = true)]
 async fn it_waits_for_room_for_what_it_lacks_and_gets_that_from_a_follower() {
-    let behind = Behind::with_room(MISSED_BYTES / 2).await;
+    let behind = LaggingCluster::with_room(MISSED_BYTES / 2).await;
     let third = &behind.nodes[2].groups;
-    until("it does not wait", || third.snapshot_bytes_without_room() > 0).await;
+    wait_until("it does not wait", || third.snapshot_bytes_without_room() > 0).await;
     assert!(third.snapshot_bytes_without_room().abs_diff(MISSED_BYTES) < MISSED_BYTES / 10);
-    until("the leader is not told", || behind.groups[0].is_too_large_for_a_follower()).await;
+    wait_until("the leader is not told", || behind.groups[0].is_too_large_for_a_follower()).await;
     third.shortages().set_snapshot_room(MISSED_BYTES * 12 / 10);
     behind.catches_up().await;
     assert!(behind.sent(0) < MISSED_BYTES / 5, "the leader sent {}", behind.sent(0));
@@ -117,8 +118,8 @@ async fn it_waits_for_room_for_what_it_lacks_and_gets_that_from_a_follower() {
 
 #[tokio::test(start_paused = true)]
 async fn a_new_leader_does_not_start_at_zero() {
-    let behind = Behind::with_room(u64::MAX).await;
-    until("nothing is sent", || behind.sent(1) > MISSED_BYTES / 2).await;
+    let behind = LaggingCluster::with_room(u64::MAX).await;
+    wait_until("nothing is sent", || behind.sent(1) > MISSED_BYTES / 2).await;
     make_lead(&behind.groups[1], &behind.groups[..1]).await;
     assert_eq!(behind.nodes[2].groups.checkpoints().installed, 0);
     behind.catches_up().await;
@@ -126,7 +127,7 @@ async fn a_new_leader_does_not_start_at_zero() {
 
 #[tokio::test(start_paused = true)]
 async fn only_a_state_that_continues_the_receiver_s_omits_payloads() {
-    let behind = Behind::with_room(0).await;
+    let behind = LaggingCluster::with_room(0).await;
     let omits = async |term, index, bounds: &[u64]| {
         let request = pb::SnapshotRequest {
             from: 9,

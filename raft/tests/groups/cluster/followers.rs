@@ -14,7 +14,7 @@ use raft::store::MemoryStore;
 use raft::wal::WalOptions;
 
 use super::{
-    GROUP, NODES, Node, caught_up, fill, introduce, open, open_led, start, start_with, stop,
+    GROUP, NODES, TestNode, caught_up, connect_all, fill, open, open_led, start, start_with, stop,
 };
 use crate::groups::node::{TICK, TIMEOUT, configure, options, send};
 use crate::groups::proxy::Proxy;
@@ -25,7 +25,7 @@ async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence(
     let [one, two, three] =
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default())));
     let (one, two, three) = tokio::join!(one, two, three);
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let mut sent = fill(&leader, &[&one, &two, &three], || third.progress().first > 0).await;
@@ -37,7 +37,7 @@ async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence(
     let three = start(NODES[2], dirs[2].path(), store.clone()).await;
     assert!(matches!(open(&three).await, Err(OpenError::NoState(GROUP))));
     assert!(three.groups.get(GROUP).is_none());
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let third = open(&three).await.unwrap();
     caught_up(&third, &leader, sent).await;
 
@@ -48,7 +48,7 @@ async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence(
     let purged = || leader.progress().first > missed + 5;
     sent += fill(&leader, &[&one, &two], purged).await;
     let three = start(NODES[2], dirs[2].path(), store).await;
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let third = open(&three).await.unwrap();
     caught_up(&third, &leader, sent).await;
     for node in [&one, &two, &three] {
@@ -75,14 +75,14 @@ fn copy(from: &Path) -> tempfile::TempDir {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_again() {
+async fn a_follower_that_lost_acknowledged_entries_is_reported_and_gets_them_again() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] =
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default())));
     let (one, two, three) = tokio::join!(one, two, three);
-    introduce(&[&one, &two, &three]);
-    let way = Proxy::to(&three.address).await;
-    one.peers.set_address(NODES[2], &way.address);
+    connect_all(&[&one, &two, &three]);
+    let proxy = Proxy::to(&three.address).await;
+    one.peers.set_address(NODES[2], &proxy.address);
     let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     send(&leader, 10).await;
@@ -90,13 +90,13 @@ async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_ag
     drop(third);
     stop(three).await;
     // The exit of a real process would close its connections too.
-    way.cut();
+    proxy.break_connections();
     let before = copy(dirs[2].path());
 
     let three = start(NODES[2], dirs[2].path(), Arc::new(MemoryStore::default())).await;
-    introduce(&[&one, &two, &three]);
-    let way = Proxy::to(&three.address).await;
-    one.peers.set_address(NODES[2], &way.address);
+    connect_all(&[&one, &two, &three]);
+    let proxy = Proxy::to(&three.address).await;
+    one.peers.set_address(NODES[2], &proxy.address);
     let third = open(&three).await.unwrap();
     for _ in 0..20 {
         send(&leader, 10).await;
@@ -112,14 +112,14 @@ async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_ag
     drop(third);
     stop(three).await;
     // The exit of a real process would close its connections too.
-    way.cut();
+    proxy.break_connections();
     assert_eq!(one.groups.followers_reverted(), 0);
 
     // The node restarts from the older copy of its disk.
     let three = start(NODES[2], before.path(), Arc::new(MemoryStore::default())).await;
-    introduce(&[&one, &two, &three]);
-    let way = Proxy::to(&three.address).await;
-    one.peers.set_address(NODES[2], &way.address);
+    connect_all(&[&one, &two, &three]);
+    let proxy = Proxy::to(&three.address).await;
+    one.peers.set_address(NODES[2], &proxy.address);
     let third = open(&three).await.unwrap();
     assert!(third.progress().last < last);
     send(&leader, 10).await;
@@ -147,7 +147,7 @@ fn slow() -> GroupsOptions {
 
 /// Sends messages of 10,000 bytes until the log no longer has what comes after `missed`, and the
 /// state has [`STATE_BYTES`]. Returns their number.
-async fn purge_past(leader: &Group, missed: u64, one: &Node, two: &Node) -> u64 {
+async fn purge_past(leader: &Group, missed: u64, one: &TestNode, two: &TestNode) -> u64 {
     let mut sent = 0;
     while sent * 10_000 < STATE_BYTES || leader.progress().first <= missed + 5 {
         send(leader, 10_000).await;
@@ -159,14 +159,14 @@ async fn purge_past(leader: &Group, missed: u64, one: &Node, two: &Node) -> u64 
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_works() {
+async fn a_slow_snapshot_resumes_after_a_broken_connection_under_load() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] = [0, 1, 2]
         .map(|at| start_with(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()), slow()));
     let (one, two, three) = tokio::join!(one, two, three);
-    introduce(&[&one, &two, &three]);
-    let old_way = Proxy::to(&three.address).await;
-    one.peers.set_address(NODES[2], &old_way.address);
+    connect_all(&[&one, &two, &three]);
+    let old_proxy = Proxy::to(&three.address).await;
+    one.peers.set_address(NODES[2], &old_proxy.address);
     let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let missed = third.progress().last;
@@ -178,9 +178,9 @@ async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_w
     // The node returns, and reaches the leader through a proxy that breaks the connection twice.
     let term = leader.leadership().term;
     let three = start(NODES[2], dirs[2].path(), Arc::new(MemoryStore::default())).await;
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     // The exit of a real process would close its connections too.
-    old_way.cut();
+    old_proxy.break_connections();
     let proxy = Proxy::to(&one.address).await;
     three.peers.set_address(NODES[0], &proxy.address);
     let third = open(&three).await.unwrap();
@@ -188,12 +188,12 @@ async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_w
     let mut meanwhile = 0;
     let mut cuts = vec![STATE_BYTES / 2, STATE_BYTES / 4];
     while third.progress().applied + 10 < leader.progress().applied {
-        assert!(begun.elapsed() < TIMEOUT, "only {} bytes came", proxy.came());
-        if cuts.pop_if(|at| *at < proxy.came()).is_some() {
-            proxy.cut();
+        assert!(begun.elapsed() < TIMEOUT, "only {} bytes came", proxy.bytes_from_target());
+        if cuts.pop_if(|at| *at < proxy.bytes_from_target()).is_some() {
+            proxy.break_connections();
         }
         // The load is a tenth of the transfer.
-        let bytes = (proxy.came() / 10).saturating_sub(meanwhile).max(2_000);
+        let bytes = (proxy.bytes_from_target() / 10).saturating_sub(meanwhile).max(2_000);
         // The leader purges as much as it may, which is beyond the snapshot that openraft was told
         // about.
         send(&leader, usize::try_from(bytes).unwrap()).await;
@@ -209,7 +209,7 @@ async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_w
     caught_up(&third, &leader, sent).await;
     assert_eq!(leader.leadership().term, term);
     // Only the chunks in flight at a break, and the entries after the snapshot, may be sent twice.
-    let came = proxy.came();
+    let came = proxy.bytes_from_target();
     assert_eq!(three.groups.checkpoints().installed, 1, "{came} bytes came");
     assert!(came < (state_bytes + meanwhile) * 5 / 4, "{came} bytes came");
 }

@@ -9,13 +9,13 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use raft::env::{BoxFuture, Caller, Env};
-use raft::group::{Group, OpenError, Timing};
-use raft::groups::{Groups, GroupsOptions, InitialMembers, Origin};
+use raft::env::{BoxFuture, ConnectionCaller, Env};
+use raft::group::{Group, OpenError, RaftTiming};
+use raft::groups::{Groups, GroupsOptions, InitialMembers, ReplicaOrigin};
 use raft::machine::MachineKind;
 use raft::peers::server::{PeerService, ReplicaService, serve};
 use raft::peers::{Peers, pb};
-use raft::store::Store;
+use raft::store::CheckpointStore;
 use raft::types::{GroupId, NodeId};
 use tokio_util::sync::{CancellationToken, DropGuard};
 
@@ -33,10 +33,10 @@ pub(crate) const GROUP: GroupId = GroupId(5);
 pub(crate) const NODES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
 /// Long election timeouts, so that the first leader stays leader while its followers restart.
-const PATIENT: Timing =
-    Timing { heartbeat_ms: 100, election_min_ms: 2_000, election_max_ms: 4_000 };
+const LONG_TIMEOUTS: RaftTiming =
+    RaftTiming { heartbeat_ms: 100, election_min_ms: 2_000, election_max_ms: 4_000 };
 
-pub(crate) struct Node {
+pub(crate) struct TestNode {
     pub(crate) groups: Arc<Groups>,
     pub(crate) peers: Arc<Peers>,
     pub(crate) address: String,
@@ -59,9 +59,9 @@ impl PeerService for Replicas {
         pb::CountsReply::default()
     }
 
-    fn park(&self, group: GroupId, asked: pb::Park) -> BoxFuture<'static, pb::ParkReply> {
+    fn park(&self, group: GroupId, request: pb::Park) -> BoxFuture<'static, pb::ParkReply> {
         let groups = self.0.clone();
-        Box::pin(async move { groups.answer_park(group, asked).await })
+        Box::pin(async move { groups.answer_park(group, request).await })
     }
 
     fn node_heartbeat(&self, heartbeat: pb::NodeHeartbeat) -> pb::NodeHeartbeatReply {
@@ -79,22 +79,22 @@ impl PeerService for Replicas {
     fn hello(
         &self,
         _: pb::HelloRequest,
-        _: &Caller,
+        _: &ConnectionCaller,
     ) -> BoxFuture<'static, Result<pb::HelloReply, tonic::Status>> {
         Box::pin(std::future::ready(Ok(pb::HelloReply::default())))
     }
 }
 
-pub(crate) async fn start(id: NodeId, dir: &Path, store: Arc<dyn Store>) -> Node {
+pub(crate) async fn start(id: NodeId, dir: &Path, store: Arc<dyn CheckpointStore>) -> TestNode {
     start_with(id, dir, store, options()).await
 }
 
 pub(crate) async fn start_with(
     id: NodeId,
     dir: &Path,
-    store: Arc<dyn Store>,
+    store: Arc<dyn CheckpointStore>,
     options: GroupsOptions,
-) -> Node {
+) -> TestNode {
     start_in(simulated::env(), id, dir, store, options).await
 }
 
@@ -102,35 +102,35 @@ pub(crate) async fn start_in(
     env: Env,
     id: NodeId,
     dir: &Path,
-    store: Arc<dyn Store>,
+    store: Arc<dyn CheckpointStore>,
     options: GroupsOptions,
-) -> Node {
+) -> TestNode {
     let listener = env.net.bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_address().unwrap();
     let peers = Peers::new(env.clone(), id);
     peers.set_cluster("test");
-    let options = GroupsOptions { timing: PATIENT, ..options };
+    let options = GroupsOptions { timing: LONG_TIMEOUTS, ..options };
     let groups = Groups::start(env, dir, || Ok(store), peers.clone(), options).unwrap();
     let stop = CancellationToken::new();
     let inbound = Arc::new(Replicas(groups.clone()));
     let routes = tonic::service::Routes::default();
     tokio::spawn(serve(peers.clone(), inbound, listener, routes, stop.clone()));
-    Node { groups, peers, address, _serving: stop.drop_guard() }
+    TestNode { groups, peers, address, _serving: stop.drop_guard() }
 }
 
 /// Gives each node the addresses of all others.
-pub(crate) fn introduce(nodes: &[&Node]) {
+pub(crate) fn connect_all(nodes: &[&TestNode]) {
     for node in nodes {
         for other in nodes {
-            node.peers.set_address(other.peers.me(), &other.address);
+            node.peers.set_address(other.peers.node_id(), &other.address);
         }
     }
 }
 
 /// Opens the group. The first node leads it, if it is new and the others can be reached.
-pub(crate) async fn open(node: &Node) -> Result<Arc<Group>, OpenError> {
+pub(crate) async fn open(node: &TestNode) -> Result<Arc<Group>, OpenError> {
     let initial =
-        InitialMembers { members: BTreeSet::from(NODES), first: node.peers.me() == NODES[0] };
+        InitialMembers { members: BTreeSet::from(NODES), first: node.peers.node_id() == NODES[0] };
     if initial.first {
         let connected = async {
             while !node.peers.known().into_iter().all(|other| node.peers.is_connected(other)) {
@@ -140,11 +140,13 @@ pub(crate) async fn open(node: &Node) -> Result<Arc<Group>, OpenError> {
         // Some nodes may never be reachable.
         let _ = tokio::time::timeout(Duration::from_millis(500), connected).await;
     }
-    node.groups.open(GROUP, MachineKind::Queue, &NODES, None, Origin::Bootstrap(initial)).await
+    node.groups
+        .open(GROUP, MachineKind::Queue, &NODES, None, ReplicaOrigin::Bootstrap(initial))
+        .await
 }
 
 /// Opens the group on three nodes, and returns when the first one leads it.
-pub(crate) async fn open_led(nodes: [&Node; 3]) -> [Arc<Group>; 3] {
+pub(crate) async fn open_led(nodes: [&TestNode; 3]) -> [Arc<Group>; 3] {
     let (first, second, third) = tokio::join!(open(nodes[0]), open(nodes[1]), open(nodes[2]));
     let groups = [first, second, third].map(Result::unwrap);
     make_lead(&groups[0], &groups[1..]).await;
@@ -152,13 +154,13 @@ pub(crate) async fn open_led(nodes: [&Node; 3]) -> [Arc<Group>; 3] {
 }
 
 /// Stops a node without a checkpoint, and closes its WAL so that the directory can be opened again.
-pub(crate) async fn stop(node: Node) {
+pub(crate) async fn stop(node: TestNode) {
     node.groups.shutdown().await;
     node.groups.wal().close().await.unwrap();
 }
 
 /// Sends messages and compacts the logs until `purged` is true. Returns the number of messages.
-pub(crate) async fn fill(leader: &Group, nodes: &[&Node], purged: impl Fn() -> bool) -> u64 {
+pub(crate) async fn fill(leader: &Group, nodes: &[&TestNode], purged: impl Fn() -> bool) -> u64 {
     let mut sent = 0;
     while !purged() {
         send(leader, 1_000).await;

@@ -8,15 +8,15 @@ use std::sync::Arc;
 
 use raft::store::MemoryStore;
 
-use super::{NODES, introduce, open_led, start};
-use crate::groups::node::{TIMEOUT, configure, until};
+use super::{NODES, connect_all, open_led, start};
+use crate::groups::node::{TIMEOUT, configure, wait_until};
 
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, _second, _third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let mut replica_requests = one.groups.replica_requests().unwrap();
@@ -28,7 +28,7 @@ async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
     };
     let waiting = async {
         let _ungranted = replica_requests.recv().await;
-        until("the lease lasts", || !leader.leads_with_lease()).await;
+        wait_until("the lease lasts", || !leader.leads_with_lease()).await;
         assert!(leader.leadership().leads);
         assert_eq!(leader.is_confirmed(), None);
     };

@@ -11,15 +11,15 @@ use bytes::Bytes;
 use futures::future::join_all;
 use prost::Message as _;
 use raft::command::queue::{ChangeVisibility, QueueCommand, QueueOp};
-use raft::group::{Group, Shortage};
+use raft::group::{Group, NodeShortage};
 use raft::machine::Machine;
 use raft::store::MemoryStore;
 
-use super::{NODES, caught_up, introduce, open_led, start, stop};
+use super::{NODES, caught_up, connect_all, open_led, start, stop};
 use crate::groups::node::{configure, messages, send};
 
 fn reply_bytes(group: &Group) -> u64 {
-    group.replica().read(Machine::remembered).bytes
+    group.replica().read(Machine::reply_cache_stats).bytes
 }
 
 #[tokio::test(start_paused = true)]
@@ -28,7 +28,7 @@ async fn a_follower_without_memory_catches_up_once_its_replies_have_expired() {
     let [one, two, three] =
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default())));
     let (one, two, three) = tokio::join!(one, two, three);
-    introduce(&[&one, &two, &three]);
+    connect_all(&[&one, &two, &three]);
     let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     for round in 0..30_u128 {
@@ -42,7 +42,7 @@ async fn a_follower_without_memory_catches_up_once_its_replies_have_expired() {
     caught_up(&third, &leader, 0).await;
 
     for node in [&one, &two, &three] {
-        let full = Shortage::Full { free_bytes: u64::MAX, only_memory: true };
+        let full = NodeShortage::Full { free_bytes: u64::MAX, only_memory: true };
         node.groups.shortages().report(NODES[2], Some(full));
     }
     // The reply to the first entry tells the leader the follower's size.

@@ -7,29 +7,29 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use raft::command::queue::{Configure, Outcome};
+use raft::command::queue::{ConfigureQueue, QueueOutcome};
 use raft::machine::{Machine, MachineKind};
 
 use crate::machine_random::SEEDS;
-use crate::machine_random::queue_history::History;
+use crate::machine_random::queue_history::QueueCommandGenerator;
 
 mod compare;
 mod perform;
 mod receive;
 mod time;
 
-use compare::{Left, compare};
+use compare::{RareStateCounts, compare};
 
 #[derive(Clone)]
-struct Item {
+struct ModelMessage {
     sequence: u64,
     body: Bytes,
     group: String,
     sent: u64,
     /// The end of the message's delay or visibility timeout.
-    from: u64,
+    visible_at: u64,
     /// Whether the message is delayed or in flight. It stays set until a batch ends the timer.
-    is_out: bool,
+    is_hidden: bool,
     received: bool,
     last_received: u64,
     count: u32,
@@ -42,15 +42,15 @@ struct Item {
 
 /// The comparable part of a reply. It omits message ids, which the machine chooses.
 #[derive(Clone, Debug, PartialEq)]
-enum Told {
+enum ComparableReply {
     Sent(Vec<u64>),
     Received(Vec<(u64, u32, Bytes)>),
-    Outcomes(Vec<Outcome>),
-    Rejected(Outcome),
+    Outcomes(Vec<QueueOutcome>),
+    Rejected(QueueOutcome),
 }
 
 #[derive(Clone, Copy)]
-struct Redelay {
+struct ModelRedelay {
     at: u64,
     delay: u64,
     end: u64,
@@ -59,20 +59,20 @@ struct Redelay {
 }
 
 #[derive(Clone)]
-struct Model {
+struct QueueModel {
     now: u64,
-    settings: Configure,
+    settings: ConfigureQueue,
     /// When expiry last ran under the current settings.
-    judged: u64,
+    expiry_checked_at: u64,
     /// Messages sent by this time expired under an earlier retention.
-    gone: Option<u64>,
+    saved_cutoff: Option<u64>,
     /// A change of the delay that has not yet reached all delayed messages.
-    redelay: Option<Redelay>,
+    redelay: Option<ModelRedelay>,
     next: u64,
     purged: Option<u64>,
-    items: Vec<Item>,
-    seen: BTreeMap<(String, String), (u64, u64)>,
-    calls: BTreeMap<Bytes, (u64, Told)>,
+    items: Vec<ModelMessage>,
+    deduplication: BTreeMap<(String, String), (u64, u64)>,
+    calls: BTreeMap<Bytes, (u64, ComparableReply)>,
     /// For each receive attempt id: its time, and the sequence and delivery number of each message.
     attempts: BTreeMap<String, (u64, Vec<(u64, u32)>)>,
     /// The message group of every delivery that hid its message, for fairness.
@@ -81,20 +81,20 @@ struct Model {
     returned: u64,
 }
 
-impl Model {
-    fn new() -> Model {
-        let settings = Configure { retention_ms: 345_600_000, ..Configure::default() };
-        let (seen, calls) = (BTreeMap::new(), BTreeMap::new());
-        Model {
+impl QueueModel {
+    fn new() -> QueueModel {
+        let settings = ConfigureQueue { retention_ms: 345_600_000, ..ConfigureQueue::default() };
+        let (deduplication, calls) = (BTreeMap::new(), BTreeMap::new());
+        QueueModel {
             now: 0,
             settings,
-            judged: 0,
-            gone: None,
+            expiry_checked_at: 0,
+            saved_cutoff: None,
             redelay: None,
             next: 1,
             purged: None,
             items: Vec::new(),
-            seen,
+            deduplication,
             calls,
             attempts: BTreeMap::new(),
             deliveries: Vec::new(),
@@ -103,7 +103,7 @@ impl Model {
     }
 
     /// Moves a message that is visible again to the back of the FIFO rotation.
-    fn came_back(&mut self, sequence: u64) {
+    fn move_to_back(&mut self, sequence: u64) {
         self.returned += 1;
         let turn = (self.next - 1, self.returned);
         let item = self.items.iter_mut().find(|item| item.sequence == sequence);
@@ -113,7 +113,7 @@ impl Model {
     }
 
     /// Returns a message, unless it has expired.
-    fn item(&self, sequence: u64) -> Option<&Item> {
+    fn item(&self, sequence: u64) -> Option<&ModelMessage> {
         let item = self.items.iter().find(|item| item.sequence == sequence);
         item.filter(|item| !self.is_stale(item))
     }
@@ -121,25 +121,25 @@ impl Model {
 
 #[test]
 fn a_queue_does_what_the_model_does() {
-    let mut left = Left::default();
+    let mut coverage = RareStateCounts::default();
     for seed in SEEDS {
         let machine = Machine::new(MachineKind::Queue);
-        let history = History::new(seed);
-        compare(seed, history, machine, Model::new(), 400, &mut left);
+        let history = QueueCommandGenerator::new(seed);
+        compare(seed, history, machine, QueueModel::new(), 400, &mut coverage);
     }
-    assert!(left.thawed > 300, "{left:?}");
+    assert!(coverage.thawed > 300, "{coverage:?}");
 }
 
 /// Covers bursts, in which more messages expire or become visible than one batch can handle.
 #[test]
 fn a_queue_with_bursts_does_what_the_model_does() {
-    let mut left = Left::default();
+    let mut coverage = RareStateCounts::default();
     for seed in 100..104 {
         let machine = Machine::new(MachineKind::Queue);
-        let model = Model::new();
-        let history = History::new(seed).with_bursts();
-        compare(seed, history, machine, model, 40, &mut left);
+        let model = QueueModel::new();
+        let history = QueueCommandGenerator::new(seed).with_bursts();
+        compare(seed, history, machine, model, 40, &mut coverage);
     }
-    let Left { too_old, overdue, delays, thawed } = left;
-    assert!(too_old > 5 && overdue > 5 && delays > 2 && thawed > 5, "{left:?}");
+    let RareStateCounts { with_expired: too_old, overdue, delays, thawed } = coverage;
+    assert!(too_old > 5 && overdue > 5 && delays > 2 && thawed > 5, "{coverage:?}");
 }

@@ -5,12 +5,12 @@
 //! models the repeat of a receive under a `ReceiveRequestAttemptId`.
 
 use bytes::Bytes;
-use raft::command::queue::{Outcome, Receive};
+use raft::command::queue::{QueueOutcome, ReceiveMessages};
 
-use super::{Item, Model, Told};
+use super::{ComparableReply, ModelMessage, QueueModel};
 
-impl Model {
-    pub(super) fn receive(&mut self, receive: &Receive) -> Vec<(u64, u32, Bytes)> {
+impl QueueModel {
+    pub(super) fn receive(&mut self, receive: &ReceiveMessages) -> Vec<(u64, u32, Bytes)> {
         let until = self.now + receive.visibility_ms;
         let max = receive.max as usize;
         let chosen: Vec<u64> = if self.settings.fifo {
@@ -18,7 +18,7 @@ impl Model {
         } else {
             self.fairest(max)
         };
-        let mut told = Vec::new();
+        let mut delivered = Vec::new();
         for sequence in chosen {
             if self.item(sequence).is_none() {
                 continue;
@@ -28,28 +28,29 @@ impl Model {
             let item = item.expect("it was just chosen");
             item.count += 1;
             item.changed = false;
-            (item.received, item.last_received, item.from) = (true, now, until);
-            item.is_out = until > now;
-            told.push((sequence, item.count, item.body.clone()));
+            (item.received, item.last_received, item.visible_at) = (true, now, until);
+            item.is_hidden = until > now;
+            delivered.push((sequence, item.count, item.body.clone()));
             if until > now {
                 self.deliveries.push(item.group.clone());
             } else {
-                self.came_back(sequence);
+                self.move_to_back(sequence);
             }
         }
-        told
+        delivered
     }
 
     /// Chooses a standard queue's messages one at a time, by the rules in `queue/fair.rs`.
     fn fairest(&self, max: usize) -> Vec<u64> {
-        let mut left: Vec<&Item> = self.items.iter().filter(|item| !item.is_out).collect();
-        let held = self.items.iter().filter(|item| item.received && item.is_out);
+        let mut left: Vec<&ModelMessage> =
+            self.items.iter().filter(|item| !item.is_hidden).collect();
+        let held = self.items.iter().filter(|item| item.received && item.is_hidden);
         let mut held: Vec<&str> = held.map(|item| item.group.as_str()).collect();
         let last = self.deliveries.iter().rev().take(100);
         let mut last: Vec<&str> = last.map(String::as_str).collect();
         let mut chosen = Vec::new();
         while chosen.len() < max && !left.is_empty() {
-            let rank = |item: &&Item| {
+            let rank = |item: &&ModelMessage| {
                 let count =
                     |groups: &[&str]| groups.iter().filter(|group| **group == item.group).count();
                 let (own, recent) = (count(&held), count(&last));
@@ -70,28 +71,29 @@ impl Model {
     }
 
     /// Applies a receive with an attempt id, which may repeat an earlier one.
-    pub(super) fn attempt(&mut self, receive: &Receive) -> Told {
+    pub(super) fn attempt(&mut self, receive: &ReceiveMessages) -> ComparableReply {
         let Some((_, first)) = self.attempts.get(&receive.attempt).cloned() else {
             if receive.again {
-                return Told::Received(Vec::new());
+                return ComparableReply::Received(Vec::new());
             }
-            let told = self.receive(receive);
-            if !told.is_empty() {
-                let gave = told.iter().map(|(sequence, count, _)| (*sequence, *count));
+            let delivered = self.receive(receive);
+            if !delivered.is_empty() {
+                let gave = delivered.iter().map(|(sequence, count, _)| (*sequence, *count));
                 let attempt = (self.now, gave.collect());
                 self.attempts.insert(receive.attempt.clone(), attempt);
             }
-            return Told::Received(told);
+            return ComparableReply::Received(delivered);
         };
         // The attempt's overdue timers end now. No other consumer can have received those messages.
         for (sequence, _) in &first {
             let now = self.now;
             let mut items = self.items.iter_mut();
-            let item =
-                items.find(|item| item.sequence == *sequence && item.from <= now && item.is_out);
+            let item = items.find(|item| {
+                item.sequence == *sequence && item.visible_at <= now && item.is_hidden
+            });
             if let Some(item) = item {
-                item.is_out = false;
-                self.came_back(*sequence);
+                item.is_hidden = false;
+                self.move_to_back(*sequence);
             }
         }
         let next = self.order(|item| self.is_stale(item));
@@ -116,26 +118,26 @@ impl Model {
         if !first.iter().all(is_same)
             || !(held || first.iter().all(in_place) && first.iter().all(leads))
         {
-            return Told::Rejected(Outcome::AttemptNotRetryable);
+            return ComparableReply::Rejected(QueueOutcome::AttemptNotRetryable);
         }
         let until = self.now + receive.visibility_ms;
-        let mut told = Vec::new();
+        let mut delivered = Vec::new();
         for (sequence, count) in first {
             let item = self.items.iter_mut().find(|item| item.sequence == sequence);
             let item = item.expect("it is untouched");
-            item.from = until.min(item.last_received + 43_200_000);
-            item.is_out = item.from > self.now;
-            told.push((sequence, count, item.body.clone()));
-            if !item.is_out {
-                self.came_back(sequence);
+            item.visible_at = until.min(item.last_received + 43_200_000);
+            item.is_hidden = item.visible_at > self.now;
+            delivered.push((sequence, count, item.body.clone()));
+            if !item.is_hidden {
+                self.move_to_back(sequence);
             }
         }
-        Told::Received(told)
+        ComparableReply::Received(delivered)
     }
 
     /// Returns all messages that a FIFO queue could deliver now, in order, except the ignored ones.
-    fn order(&self, but: impl Fn(&Item) -> bool) -> Vec<u64> {
-        let mut groups: Vec<Vec<&Item>> = Vec::new();
+    fn order(&self, is_ignored: impl Fn(&ModelMessage) -> bool) -> Vec<u64> {
+        let mut groups: Vec<Vec<&ModelMessage>> = Vec::new();
         for item in &self.items {
             match groups.iter_mut().find(|group| group[0].group == item.group) {
                 Some(group) => group.push(item),
@@ -143,26 +145,28 @@ impl Model {
             }
         }
         groups.sort_by_key(|group| group[0].turn);
-        let open = groups.iter().filter(|group| !group[0].is_out);
+        let open = groups.iter().filter(|group| !group[0].is_hidden);
         let front = open.flat_map(|group| {
-            let is_ready = |item: &&&Item| !item.is_out || but(item);
-            group.iter().take_while(is_ready).filter(|item| !but(item))
+            let is_ready = |item: &&&ModelMessage| !item.is_hidden || is_ignored(item);
+            group.iter().take_while(is_ready).filter(|item| !is_ignored(item))
         });
         front.map(|item| item.sequence).collect()
     }
 
     pub(super) fn holds(&self, sequence: u64, delivery: u32) -> bool {
         let item = self.item(sequence);
-        item.is_some_and(|item| item.received && item.from > self.now && item.count == delivery)
+        item.is_some_and(|item| {
+            item.received && item.visible_at > self.now && item.count == delivery
+        })
     }
 
     /// Counts the single-message receives that would succeed.
     pub(super) fn receivable(&self) -> u64 {
         if !self.settings.fifo {
-            return self.items.iter().filter(|item| item.from <= self.now).count() as u64;
+            return self.items.iter().filter(|item| item.visible_at <= self.now).count() as u64;
         }
         let mut trial = self.clone();
-        let one = Receive { max: 1, visibility_ms: 1_000, ..Receive::default() };
+        let one = ReceiveMessages { max: 1, visibility_ms: 1_000, ..ReceiveMessages::default() };
         (0..).take_while(|_| !trial.receive(&one).is_empty()).count() as u64
     }
 }

@@ -9,65 +9,70 @@ use std::collections::BTreeSet;
 use raft::command::queue::{QueueCommand, QueueOp};
 use raft::machine::queue::{DUE_MAX, EXPIRED_MAX};
 
-use super::{Item, Model, Redelay};
+use super::{ModelMessage, ModelRedelay, QueueModel};
 
-impl Model {
+impl QueueModel {
     /// Does a batch's work before its commands. If the batch starts with newer settings, the old
     /// retention drops nothing.
     pub(super) fn begin(&mut self, now: u64, commands: &[QueueCommand]) {
         let mut ops = commands.iter().map(|command| command.op.as_ref());
         let first = ops.find(|op| !matches!(op, Some(QueueOp::SetLevel(_)))).flatten();
         let is_newer = matches!(first, Some(QueueOp::Configure(settings)) if settings.version > self.settings.version);
-        self.judged = self.now;
+        self.expiry_checked_at = self.now;
         self.now = self.now.max(now);
-        self.work_off(DUE_MAX);
+        self.end_timers(DUE_MAX);
         self.redelay();
         let kept = is_newer.then(|| self.items.clone());
         self.advance(now);
         if kept.is_none() {
-            self.judged = self.now;
+            self.expiry_checked_at = self.now;
         }
         self.items = kept.unwrap_or_else(|| std::mem::take(&mut self.items));
     }
 
     /// Ends up to `max` delays and timeouts, earliest first.
-    pub(super) fn work_off(&mut self, max: usize) {
+    pub(super) fn end_timers(&mut self, max: usize) {
         let now = self.now;
         let due = self.items.iter_mut();
-        let mut due: Vec<&mut Item> = due.filter(|item| item.is_out && item.from <= now).collect();
-        due.sort_unstable_by_key(|item| (item.from, item.sequence));
+        let mut due: Vec<&mut ModelMessage> =
+            due.filter(|item| item.is_hidden && item.visible_at <= now).collect();
+        due.sort_unstable_by_key(|item| (item.visible_at, item.sequence));
         let mut back = Vec::new();
         for item in due.into_iter().take(max) {
             let redelay = self
                 .redelay
-                .filter(|r| !item.received && item.sequence < r.end && item.from > r.at);
+                .filter(|r| !item.received && item.sequence < r.end && item.visible_at > r.at);
             if let Some(redelay) = redelay {
-                item.from = item.sent + redelay.delay;
+                item.visible_at = item.sent + redelay.delay;
             }
-            item.is_out = item.from > now;
+            item.is_hidden = item.visible_at > now;
             back.extend(item.received.then_some(item.sequence));
         }
-        back.into_iter().for_each(|sequence| self.came_back(sequence));
+        back.into_iter().for_each(|sequence| self.move_to_back(sequence));
     }
 
     pub(super) fn redelay(&mut self) {
         let (now, Some(redelay)) = (self.now, self.redelay) else {
             return;
         };
-        let is_in = |item: &&mut Item| {
-            item.is_out && (item.from, item.sequence) >= redelay.next && item.from <= redelay.last
+        let is_in = |item: &&mut ModelMessage| {
+            item.is_hidden
+                && (item.visible_at, item.sequence) >= redelay.next
+                && item.visible_at <= redelay.last
         };
-        let mut timers: Vec<&mut Item> = self.items.iter_mut().filter(is_in).collect();
-        timers.sort_unstable_by_key(|item| (item.from, item.sequence));
+        let mut timers: Vec<&mut ModelMessage> = self.items.iter_mut().filter(is_in).collect();
+        timers.sort_unstable_by_key(|item| (item.visible_at, item.sequence));
         timers.truncate(4_096);
         let next = timers.last().filter(|_| timers.len() == 4_096);
-        self.redelay = next.map(|item| Redelay { next: (item.from, item.sequence + 1), ..redelay });
-        let delayed = timers.into_iter().filter(|item| !item.received && item.from > redelay.at);
+        self.redelay =
+            next.map(|item| ModelRedelay { next: (item.visible_at, item.sequence + 1), ..redelay });
+        let delayed =
+            timers.into_iter().filter(|item| !item.received && item.visible_at > redelay.at);
         for item in delayed.filter(|item| item.sequence < redelay.end) {
-            item.from = item.sent + redelay.delay;
-            item.is_out = item.from > now;
+            item.visible_at = item.sent + redelay.delay;
+            item.is_hidden = item.visible_at > now;
         }
-        if !self.items.iter().any(|item| item.is_out && !item.received) {
+        if !self.items.iter().any(|item| item.is_hidden && !item.received) {
             self.redelay = None;
         }
     }
@@ -86,19 +91,19 @@ impl Model {
         expired.truncate(EXPIRED_MAX);
         let expired: BTreeSet<u64> = expired.into_iter().map(|(_, sequence)| sequence).collect();
         self.items.retain(|item| !expired.contains(&item.sequence));
-        self.seen.retain(|_, (at, _)| *at + 300_000 > now);
+        self.deduplication.retain(|_, (at, _)| *at + 300_000 > now);
         self.calls.retain(|_, (at, _)| *at + 300_000 > now);
         self.attempts.retain(|_, (at, _)| *at + 300_000 > now);
     }
 
     /// Returns whether a message has expired. Until it is dropped, it still blocks its FIFO group.
-    pub(super) fn is_stale(&self, item: &Item) -> bool {
+    pub(super) fn is_stale(&self, item: &ModelMessage) -> bool {
         item.sent + self.settings.retention_ms <= self.now
-            || self.gone.is_some_and(|gone| item.sent <= gone)
+            || self.saved_cutoff.is_some_and(|gone| item.sent <= gone)
     }
 
     /// Returns the model without its expired messages.
-    pub(super) fn without_stale(mut self) -> Model {
+    pub(super) fn without_stale(mut self) -> QueueModel {
         let items = std::mem::take(&mut self.items);
         self.items = items.into_iter().filter(|item| !self.is_stale(item)).collect();
         self

@@ -6,29 +6,29 @@
 
 use bytes::Bytes;
 use prost::Message;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::queue::{
-    Fence, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt, SetLevel,
+    DeliveryReceipt, FenceSend, QueueAnswer, QueueCommand, QueueOp, QueueReply, SetLevel,
 };
-use raft::machine::Reply;
+use raft::machine::MachineReply;
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 
 mod ops;
 mod travel;
 
 /// A generator of batches, which adapts to the machine's replies.
-pub(crate) struct History {
-    random: Random,
+pub(crate) struct QueueCommandGenerator {
+    random: SplitMix64,
     now: u64,
     fifo: bool,
     /// The percentage of a standard queue's messages that have no group.
-    alone: u64,
+    ungrouped_percent: u64,
     version: u64,
-    receipts: Vec<Receipt>,
+    receipts: Vec<DeliveryReceipt>,
     last: Vec<QueueCommand>,
     /// Whether messages also move to and from other partitions.
-    travels: bool,
+    has_transfers: bool,
     /// Whether some sends have thousands of messages.
     bursts: bool,
     imported: u64,
@@ -36,19 +36,19 @@ pub(crate) struct History {
     redelays: bool,
 }
 
-impl History {
-    pub(crate) fn new(seed: u64) -> History {
+impl QueueCommandGenerator {
+    pub(crate) fn new(seed: u64) -> QueueCommandGenerator {
         let fifo = seed % 2 == 1;
-        let random = Random(seed);
-        History {
+        let random = SplitMix64(seed);
+        QueueCommandGenerator {
             random,
             now: 1_000_000,
             fifo,
-            alone: if seed.is_multiple_of(4) { 97 } else { 20 },
+            ungrouped_percent: if seed.is_multiple_of(4) { 97 } else { 20 },
             version: 0,
             receipts: Vec::new(),
             last: Vec::new(),
-            travels: false,
+            has_transfers: false,
             bursts: false,
             imported: 0,
             redelays: false,
@@ -56,17 +56,17 @@ impl History {
     }
 
     /// Creates a history in which messages also move between partitions.
-    pub(crate) fn travelling(seed: u64) -> History {
-        History { travels: true, ..History::new(seed) }
+    pub(crate) fn with_transfers(seed: u64) -> QueueCommandGenerator {
+        QueueCommandGenerator { has_transfers: true, ..QueueCommandGenerator::new(seed) }
     }
 
     /// Adds bursts of messages to the history.
-    pub(crate) fn with_bursts(self) -> History {
-        History { bursts: true, ..self }
+    pub(crate) fn with_bursts(self) -> QueueCommandGenerator {
+        QueueCommandGenerator { bursts: true, ..self }
     }
 
     /// Returns the next commands, and the batch that carries them.
-    pub(crate) fn next_batch(&mut self) -> (Vec<QueueCommand>, Batch) {
+    pub(crate) fn next_batch(&mut self) -> (Vec<QueueCommand>, CommandBatch) {
         let step = *self.random.pick(&[0, 1, 500, 1_000, 5_000, 20_000]).expect("not empty");
         self.now = match self.random.below(60) {
             0 => self.now + 130_000,
@@ -96,7 +96,7 @@ impl History {
         let forget = self.last.len().saturating_sub(20);
         self.last.drain(..forget);
         let encoded = commands.iter().map(|command| command.encode_to_vec().into()).collect();
-        (commands, Batch { now_ms: self.now, seed: self.random.bits(), commands: encoded })
+        (commands, CommandBatch { now_ms: self.now, seed: self.random.bits(), commands: encoded })
     }
 
     /// Sometimes generates a fence, either for an earlier send or for one that may arrive later.
@@ -110,11 +110,11 @@ impl History {
         let sends: Vec<&QueueCommand> = sends.chain([&late]).collect();
         let send = (*self.random.pick(&sends)?).clone();
         self.last.push(send.clone());
-        Some(QueueCommand { invocation: send.invocation, op: Some(QueueOp::Fence(Fence {})) })
+        Some(QueueCommand { invocation: send.invocation, op: Some(QueueOp::Fence(FenceSend {})) })
     }
 
     /// Keeps the latest receipts from a reply, for later deletes and visibility changes.
-    pub(crate) fn learn(&mut self, reply: &Reply) {
+    pub(crate) fn learn(&mut self, reply: &MachineReply) {
         let answer = reply.message::<QueueReply>().and_then(|reply| reply.answer.as_ref());
         if let Some(QueueAnswer::Received(received)) = answer {
             self.receipts.extend(received.messages.iter().filter_map(|message| message.receipt));

@@ -6,25 +6,25 @@
 
 use bytes::Bytes;
 use raft::command::queue::{
-    ChangeVisibility, Configure, Delete, Expire, Purge, QueueOp, Receipt, Receive, Send, SendEntry,
-    VisibilityEntry,
+    ChangeVisibility, ConfigureQueue, DeleteMessages, DeliveryReceipt, ExpireMessages,
+    PurgeMessages, QueueOp, ReceiveMessages, SendEntry, SendMessages, VisibilityEntry,
 };
 
-use super::History;
+use super::QueueCommandGenerator;
 
-impl History {
+impl QueueCommandGenerator {
     pub(super) fn op(&mut self) -> QueueOp {
-        if self.travels && self.random.chance(20) {
-            return self.travel();
+        if self.has_transfers && self.random.chance(20) {
+            return self.transfer_op();
         }
         if std::mem::take(&mut self.redelays) {
             self.version += 1;
-            return QueueOp::Configure(Configure {
+            return QueueOp::Configure(ConfigureQueue {
                 version: self.version,
                 fifo: true,
                 retention_ms: 300_000,
                 delay_ms: Some(self.random.below(9_000)),
-                ..Configure::default()
+                ..ConfigureQueue::default()
             });
         }
         if self.bursts && self.random.chance(8) {
@@ -35,21 +35,23 @@ impl History {
             35..65 => {
                 let visibility = *self.random.pick(&[0, 1_000, 5_000, 30_000]).expect("some");
                 let max = self.random.below(10) as u32 + 1;
-                QueueOp::Receive(Receive {
+                QueueOp::Receive(ReceiveMessages {
                     max,
                     visibility_ms: visibility,
                     attempt: self.attempt(),
                     again: self.random.chance(10),
-                    ..Receive::default()
+                    ..ReceiveMessages::default()
                 })
             }
             65..85 => {
                 let count = self.random.below(4);
-                QueueOp::Delete(Delete { receipts: (0..count).map(|_| self.receipt()).collect() })
+                QueueOp::Delete(DeleteMessages {
+                    receipts: (0..count).map(|_| self.receipt()).collect(),
+                })
             }
             85..97 => self.change_visibility(),
             97..99 => self.configure(),
-            _ => QueueOp::Purge(Purge::default()),
+            _ => QueueOp::Purge(PurgeMessages::default()),
         }
     }
 
@@ -64,7 +66,7 @@ impl History {
     /// Picks a message group. Low numbers are more likely, so that groups differ in size. On a
     /// standard queue, some messages get no group.
     pub(super) fn group(&mut self) -> String {
-        if !self.fifo && self.random.chance(self.alone) {
+        if !self.fifo && self.random.chance(self.ungrouped_percent) {
             return String::new();
         }
         let most = *self.random.pick(&[1, 3, 12]).expect("some");
@@ -79,13 +81,13 @@ impl History {
             group: self.group(),
             deduplication_id: format!("d{}", self.random.below(200)),
         });
-        QueueOp::Send(Send { entries: entries.collect() })
+        QueueOp::Send(SendMessages { entries: entries.collect() })
     }
 
     /// Usually sends about as many messages as one batch can expire or make visible.
     fn burst(&mut self) -> QueueOp {
         if self.random.chance(30) {
-            return QueueOp::Expire(Expire {});
+            return QueueOp::Expire(ExpireMessages {});
         }
         let (count, group, id) =
             (3_000 + self.random.below(3_000), self.group(), self.random.bits());
@@ -102,7 +104,7 @@ impl History {
             deduplication_id: format!("b{id}-{number}"),
             ..SendEntry::default()
         });
-        QueueOp::Send(Send { entries: entries.collect() })
+        QueueOp::Send(SendMessages { entries: entries.collect() })
     }
 
     fn change_visibility(&mut self) -> QueueOp {
@@ -115,7 +117,7 @@ impl History {
 
     pub(super) fn configure(&mut self) -> QueueOp {
         self.version += self.random.below(2);
-        QueueOp::Configure(Configure {
+        QueueOp::Configure(ConfigureQueue {
             version: self.version,
             fifo: self.fifo,
             retention_ms: *self.random.pick(&[60_000, 300_000, 345_600_000]).expect("some"),
@@ -126,9 +128,11 @@ impl History {
     }
 
     /// Picks a receipt. Most were really issued, and a few are invented.
-    pub(super) fn receipt(&mut self) -> Receipt {
-        let invented =
-            Receipt { sequence: self.random.below(30), delivery: self.random.below(3) as u32 };
+    pub(super) fn receipt(&mut self) -> DeliveryReceipt {
+        let invented = DeliveryReceipt {
+            sequence: self.random.below(30),
+            delivery: self.random.below(3) as u32,
+        };
         let given = self.random.pick(&self.receipts).copied();
         given.filter(|_| self.random.chance(95)).unwrap_or(invented)
     }

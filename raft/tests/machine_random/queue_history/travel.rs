@@ -6,18 +6,18 @@
 
 use bytes::Bytes;
 use raft::command::queue::{
-    Accept, Acknowledge, Action, Describe, Edit, Incoming, Move, Moved, QueueOp, Receive, Select,
-    SelectEntry, SetLevel,
+    AcceptMessages, AcknowledgeOutbox, BodyEdit, DescribeMessages, IncomingMessage, MessageToMove,
+    MoveMessages, QueueOp, ReceiveMessages, SelectAction, SelectEntry, SelectMessages, SetLevel,
 };
 
-use super::History;
+use super::QueueCommandGenerator;
 
-impl History {
+impl QueueCommandGenerator {
     /// Generates one such operation. Acknowledged numbers are guessed, and arrivals sometimes
     /// repeat.
-    pub(super) fn travel(&mut self) -> QueueOp {
+    pub(super) fn transfer_op(&mut self) -> QueueOp {
         match self.random.below(6) {
-            0 => QueueOp::Receive(Receive {
+            0 => QueueOp::Receive(ReceiveMessages {
                 max: self.random.below(10) as u32 + 1,
                 visibility_ms: 0,
                 receives_max: self.random.below(3) as u32 + 1,
@@ -25,14 +25,14 @@ impl History {
                 attempt: self.attempt(),
                 again: false,
                 partitions: 1,
-                ..Receive::default()
+                ..ReceiveMessages::default()
             }),
-            1 => QueueOp::Acknowledge(Acknowledge {
+            1 => QueueOp::Acknowledge(AcknowledgeOutbox {
                 target: self.random.below(2) + 7,
                 up_to: self.random.below(60),
                 returned: self.random.chance(30),
             }),
-            2 => QueueOp::Move(Move {
+            2 => QueueOp::Move(MoveMessages {
                 task: self.random.below(3) + self.now / 40_000,
                 messages: (0..self.random.below(5)).map(|_| self.moved()).collect(),
                 close: self.random.chance(10),
@@ -40,16 +40,16 @@ impl History {
             3 | 4 => self.select(),
             _ => {
                 self.imported += self.random.below(3);
-                QueueOp::Accept(Accept {
+                QueueOp::Accept(AcceptMessages {
                     origin: self.random.below(2),
-                    messages: vec![Incoming {
+                    messages: vec![IncomingMessage {
                         number: self.imported,
                         message_id: Bytes::from_static(&[7; 16]),
                         body: self.random.bits().to_string().into(),
                         sent_ms: self.now - self.random.below(50_000),
                         group: self.group(),
                         made_new: self.random.chance(50),
-                        ..Incoming::default()
+                        ..IncomingMessage::default()
                     }],
                     ended_before: 0,
                 })
@@ -64,29 +64,29 @@ impl History {
             0 => return QueueOp::SetLevel(SetLevel { to: 2 }),
             1 => {
                 let sequences = moved.iter().map(|moved| moved.sequence).collect();
-                return QueueOp::Describe(Describe { sequences });
+                return QueueOp::Describe(DescribeMessages { sequences });
             }
-            2 => Action::Delete,
-            3 => Action::Release,
-            _ => Action::Redrive,
+            2 => SelectAction::Delete,
+            3 => SelectAction::Release,
+            _ => SelectAction::Redrive,
         };
         let entries = moved.iter().map(|moved| SelectEntry {
             sequence: moved.sequence,
             target: self.random.chance(90).then_some(moved.target),
-            edit: self.random.chance(30).then(|| Edit {
+            edit: self.random.chance(30).then(|| BodyEdit {
                 body: self.random.bits().to_string().into(),
                 sender_id: "editor".to_owned(),
             }),
         });
-        QueueOp::Select(Select {
+        QueueOp::Select(SelectMessages {
             action: action.into(),
             entries: entries.collect(),
             dry_run: self.random.chance(10),
         })
     }
 
-    fn moved(&mut self) -> Moved {
-        Moved {
+    fn moved(&mut self) -> MessageToMove {
+        MessageToMove {
             sequence: self.receipt().sequence + self.random.below(3),
             target: self.random.below(2) + 7,
         }

@@ -9,11 +9,11 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use raft::env::DiskFile;
 
-use super::World;
+use super::CrashDiskState;
 
-pub(super) struct Handle(pub(super) Arc<Mutex<World>>, pub(super) usize);
+pub(super) struct CrashDiskFile(pub(super) Arc<Mutex<CrashDiskState>>, pub(super) usize);
 
-impl DiskFile for Handle {
+impl DiskFile for CrashDiskFile {
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
         const EIO: i32 = 5;
         let world = self.0.lock();

@@ -14,33 +14,33 @@ use parking_lot::Mutex;
 use raft::env::encryption::Cipher;
 use raft::env::{Disk, DiskFile};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 
 mod file;
 
-use file::Handle;
+use file::CrashDiskFile;
 
 const SECTOR: usize = 64;
 
 /// The kind of crash, which decides what survives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum End {
+pub(crate) enum CrashKind {
     /// The process is killed. All its writes survive.
     Killed,
     /// The power fails, and all unsynced changes are lost.
-    Bare,
+    PowerLoss,
     /// The power fails, and this seed selects the unsynced changes that survive.
     Torn(u64),
 }
 
 #[derive(Clone, Default)]
 pub(crate) struct CrashDisk {
-    world: Arc<Mutex<World>>,
+    world: Arc<Mutex<CrashDiskState>>,
 }
 
 #[derive(Clone, Default)]
-struct World {
-    files: Vec<File>,
+struct CrashDiskState {
+    files: Vec<FileState>,
     names: BTreeMap<PathBuf, usize>,
     durable_names: BTreeMap<PathBuf, usize>,
     /// The state of `names` after each change that is not durable yet.
@@ -55,7 +55,7 @@ struct World {
 }
 
 #[derive(Clone, Default)]
-struct File {
+struct FileState {
     bytes: Vec<u8>,
     durable: Vec<u8>,
     writes: Vec<(usize, Vec<u8>)>,
@@ -63,7 +63,7 @@ struct File {
 
 impl CrashDisk {
     /// Restarts the count of operations at 0, and fails all from number `operation` on.
-    pub(crate) fn end_at(&self, operation: u64) {
+    pub(crate) fn crash_at(&self, operation: u64) {
         let mut world = self.world.lock();
         (world.operations, world.ends_at) = (0, Some(operation));
     }
@@ -92,16 +92,16 @@ impl CrashDisk {
     }
 
     /// Returns a copy of the disk as the next process would find it after this crash.
-    pub(crate) fn after(&self, end: End) -> CrashDisk {
+    pub(crate) fn after(&self, end: CrashKind) -> CrashDisk {
         let mut world = self.world.lock().clone();
-        let mut random = Random(match end {
-            End::Torn(seed) => seed,
+        let mut random = SplitMix64(match end {
+            CrashKind::Torn(seed) => seed,
             _ => 0,
         });
         world.names = match end {
-            End::Killed => world.names,
-            End::Bare => world.durable_names,
-            End::Torn(_) => {
+            CrashKind::Killed => world.names,
+            CrashKind::PowerLoss => world.durable_names,
+            CrashKind::Torn(_) => {
                 let kept = random.below(world.name_changes.len() as u64 + 1) as usize;
                 match kept {
                     0 => world.durable_names,
@@ -111,9 +111,9 @@ impl CrashDisk {
         };
         for file in &mut world.files {
             match end {
-                End::Killed => {}
-                End::Bare => file.bytes = file.durable.clone(),
-                End::Torn(_) => file.tear(&mut random),
+                CrashKind::Killed => {}
+                CrashKind::PowerLoss => file.bytes = file.durable.clone(),
+                CrashKind::Torn(_) => file.tear(&mut random),
             }
             file.durable = file.bytes.clone();
             file.writes.clear();
@@ -132,7 +132,7 @@ impl CrashDisk {
     pub(crate) fn replace(&self, path: &Path, bytes: Vec<u8>) {
         let mut world = self.world.lock();
         let file = world.names[path];
-        world.files[file] = File { durable: bytes.clone(), bytes, writes: Vec::new() };
+        world.files[file] = FileState { durable: bytes.clone(), bytes, writes: Vec::new() };
     }
 
     pub(crate) fn paths(&self) -> Vec<PathBuf> {
@@ -140,8 +140,8 @@ impl CrashDisk {
     }
 }
 
-impl File {
-    fn tear(&mut self, random: &mut Random) {
+impl FileState {
+    fn tear(&mut self, random: &mut SplitMix64) {
         if self.durable.len() > self.bytes.len() && random.below(2) == 0 {
             // The unsynced truncation is lost.
             return self.bytes = self.durable.clone();
@@ -163,7 +163,7 @@ impl File {
     }
 }
 
-impl World {
+impl CrashDiskState {
     fn operate(&mut self) -> io::Result<()> {
         let is_over = self.ends_at.is_some_and(|end| self.operations >= end);
         self.operations += 1;
@@ -196,14 +196,14 @@ impl Disk for CrashDisk {
             None if !create => return Err(io::ErrorKind::NotFound.into()),
             None => {
                 world.add()?;
-                world.files.push(File::default());
+                world.files.push(FileState::default());
                 let file = world.files.len() - 1;
                 world.names.insert(path.to_owned(), file);
                 world.renamed();
                 file
             }
         };
-        Ok(Arc::new(Handle(self.world.clone(), file)))
+        Ok(Arc::new(CrashDiskFile(self.world.clone(), file)))
     }
 
     fn create_dir_all(&self, _: &Path) -> io::Result<()> {

@@ -7,7 +7,7 @@ use std::io;
 
 use raft::env::DiskFile;
 
-use super::{CrashDisk, Dirty, finish, put, resize};
+use super::{CrashDisk, DirtyChange, finish, put, resize};
 
 pub(super) struct CrashFile {
     pub(super) disk: CrashDisk,
@@ -16,12 +16,12 @@ pub(super) struct CrashFile {
 
 impl CrashFile {
     /// Applies a change to the page cache.
-    pub(super) fn dirty(&self, dirty: Dirty) -> io::Result<()> {
+    pub(super) fn dirty(&self, dirty: DirtyChange) -> io::Result<()> {
         let (mut state, ends) = self.disk.change(false)?;
         let length = state.files[&self.number].cached.len();
         let new_length = match &dirty {
-            Dirty::Write(offset, bytes) => offset + bytes.len(),
-            Dirty::Length(length) => *length,
+            DirtyChange::Write(offset, bytes) => offset + bytes.len(),
+            DirtyChange::Length(length) => *length,
         };
         let used = state.used() + new_length.saturating_sub(length);
         if new_length > length && state.limit.is_some_and(|limit| used > limit) {
@@ -29,8 +29,8 @@ impl CrashFile {
         }
         let pages = state.files.entry(self.number).or_default();
         match &dirty {
-            Dirty::Write(offset, bytes) => put(&mut pages.cached, *offset, bytes),
-            Dirty::Length(length) => resize(&mut pages.cached, *length),
+            DirtyChange::Write(offset, bytes) => put(&mut pages.cached, *offset, bytes),
+            DirtyChange::Length(length) => resize(&mut pages.cached, *length),
         }
         pages.dirty.push(dirty);
         finish(ends)
@@ -46,7 +46,7 @@ impl DiskFile for CrashFile {
         Ok(())
     }
     fn write_all_at(&self, buf: &[u8], offset: u64) -> io::Result<()> {
-        self.dirty(Dirty::Write(offset as usize, buf.to_vec()))
+        self.dirty(DirtyChange::Write(offset as usize, buf.to_vec()))
     }
     fn sync_data(&self) -> io::Result<()> {
         let hook = self.disk.hook.lock().take();
@@ -58,20 +58,20 @@ impl DiskFile for CrashFile {
         let has_ended = state.has_ended;
         let pages = state.files.entry(self.number).or_default();
         if fails && !has_ended {
-            pages.dirty.retain(|dirty| matches!(dirty, Dirty::Length(_)));
+            pages.dirty.retain(|dirty| matches!(dirty, DirtyChange::Length(_)));
         }
         if !fails {
             for dirty in std::mem::take(&mut pages.dirty) {
                 match dirty {
-                    Dirty::Write(offset, bytes) => put(&mut pages.durable, offset, &bytes),
-                    Dirty::Length(length) => resize(&mut pages.durable, length),
+                    DirtyChange::Write(offset, bytes) => put(&mut pages.durable, offset, &bytes),
+                    DirtyChange::Length(length) => resize(&mut pages.durable, length),
                 }
             }
         }
         finish(fails)
     }
     fn allocate(&self, len: u64) -> io::Result<()> {
-        self.dirty(Dirty::Length(len as usize))
+        self.dirty(DirtyChange::Length(len as usize))
     }
     fn len(&self) -> io::Result<u64> {
         Ok(self.disk.state.lock().files[&self.number].cached.len() as u64)

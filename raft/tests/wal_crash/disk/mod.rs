@@ -15,7 +15,7 @@ use parking_lot::{Mutex, MutexGuard};
 use raft::env::encryption::Cipher;
 use raft::env::{Disk, DiskFile};
 
-use crate::common::random::Random;
+use crate::common::random::SplitMix64;
 
 mod file;
 
@@ -25,7 +25,7 @@ const SECTOR: usize = 512;
 
 /// When the disk fails.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) enum Plan {
+pub(crate) enum FaultPlan {
     #[default]
     Never,
     /// The process is killed during this call, counted from 1. A write still reaches the page
@@ -37,7 +37,7 @@ pub(crate) enum Plan {
 
 /// A change that no sync has covered.
 #[derive(Clone)]
-enum Dirty {
+enum DirtyChange {
     Write(usize, Vec<u8>),
     Length(usize),
 }
@@ -46,7 +46,7 @@ enum Dirty {
 struct Pages {
     cached: Vec<u8>,
     durable: Vec<u8>,
-    dirty: Vec<Dirty>,
+    dirty: Vec<DirtyChange>,
 }
 
 #[derive(Clone)]
@@ -58,14 +58,14 @@ enum NameChange {
 type Names = BTreeMap<PathBuf, u64>;
 
 #[derive(Clone, Default)]
-struct State {
+struct DiskState {
     names: Names,
     durable_names: Names,
     name_changes: Vec<NameChange>,
     files: BTreeMap<u64, Pages>,
     files_made: u64,
     calls: u64,
-    plan: Plan,
+    plan: FaultPlan,
     has_ended: bool,
     /// The limit on the total size of all files, in bytes.
     limit: Option<usize>,
@@ -74,7 +74,7 @@ struct State {
     cipher: Cipher,
 }
 
-impl State {
+impl DiskState {
     fn used(&self) -> usize {
         let files = self.names.values().filter_map(|file| self.files.get(file));
         files.map(|pages| pages.cached.len()).sum()
@@ -86,13 +86,13 @@ type Hook = Box<dyn FnMut() + Send>;
 /// The disk; clones share it.
 #[derive(Clone, Default)]
 pub(crate) struct CrashDisk {
-    state: Arc<Mutex<State>>,
+    state: Arc<Mutex<DiskState>>,
     /// Runs inside each sync of a file, to imitate other threads that work meanwhile.
     hook: Arc<Mutex<Option<Hook>>>,
 }
 
 impl CrashDisk {
-    pub(crate) fn planned(plan: Plan) -> CrashDisk {
+    pub(crate) fn planned(plan: FaultPlan) -> CrashDisk {
         let disk = CrashDisk::default();
         disk.state.lock().plan = plan;
         disk
@@ -140,7 +140,7 @@ impl CrashDisk {
     pub(crate) fn restart(&self) {
         *self.hook.lock() = None;
         let mut state = self.state.lock();
-        (state.plan, state.has_ended) = (Plan::Never, false);
+        (state.plan, state.has_ended) = (FaultPlan::Never, false);
     }
 
     /// Returns an independent copy of the disk, including its page cache.
@@ -150,33 +150,33 @@ impl CrashDisk {
     }
 
     /// Drops a random part of the unsynced changes, and empties the page cache.
-    pub(crate) fn power_loss(&self, dice: &mut Random) {
+    pub(crate) fn power_loss(&self, random: &mut SplitMix64) {
         self.restart();
         let mut state = self.state.lock();
-        let kept = dice.below(state.name_changes.len() as u64 + 1) as usize;
+        let kept = random.below(state.name_changes.len() as u64 + 1) as usize;
         let changes = std::mem::take(&mut state.name_changes);
         for change in changes.into_iter().take(kept) {
             apply(&mut state.durable_names, change);
         }
         state.names = state.durable_names.clone();
         for pages in state.files.values_mut() {
-            pages.tear(dice);
+            pages.tear(random);
         }
     }
 
     /// Counts a call that changes the disk. The returned flag says whether the call must fail.
-    fn change(&self, is_sync: bool) -> io::Result<(MutexGuard<'_, State>, bool)> {
+    fn change(&self, is_sync: bool) -> io::Result<(MutexGuard<'_, DiskState>, bool)> {
         let mut state = self.state.lock();
         if state.has_ended {
             return Err(io::Error::other("the process has ended"));
         }
         state.calls += 1;
         match state.plan {
-            Plan::EndAt(call) if call == state.calls => {
+            FaultPlan::EndAt(call) if call == state.calls => {
                 state.has_ended = true;
                 Ok((state, true))
             }
-            Plan::FailedSync(call) if call == state.calls && is_sync => Ok((state, true)),
+            FaultPlan::FailedSync(call) if call == state.calls && is_sync => Ok((state, true)),
             _ => Ok((state, false)),
         }
     }
@@ -207,15 +207,15 @@ fn finish(ends: bool) -> io::Result<()> {
 }
 
 impl Pages {
-    fn tear(&mut self, dice: &mut Random) {
+    fn tear(&mut self, random: &mut SplitMix64) {
         // The file loses all unsynced writes, keeps all, or keeps each sector at random.
-        let mode = dice.below(4);
-        let mut is_kept = || mode == 1 || (mode > 1 && dice.below(2) == 0);
+        let mode = random.below(4);
+        let mut is_kept = || mode == 1 || (mode > 1 && random.below(2) == 0);
         for dirty in std::mem::take(&mut self.dirty) {
             match dirty {
-                Dirty::Length(length) if is_kept() => resize(&mut self.durable, length),
-                Dirty::Length(_) => {}
-                Dirty::Write(offset, bytes) => {
+                DirtyChange::Length(length) if is_kept() => resize(&mut self.durable, length),
+                DirtyChange::Length(_) => {}
+                DirtyChange::Write(offset, bytes) => {
                     let mut at = 0;
                     while at < bytes.len() {
                         let end = (at + SECTOR - (offset + at) % SECTOR).min(bytes.len());

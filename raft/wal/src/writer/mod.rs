@@ -8,40 +8,40 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use raft_env::Waker;
+use raft_env::WorkerWaker;
 use raft_types::GroupId;
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 use tokio::time::Instant;
 
 use super::cache_window::CacheWindow;
-use super::directory::Directory;
-use super::entries::Location;
+use super::directory::LogDirectory;
+use super::entries::WalLocation;
 use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, record_overhead};
-use super::live_segments::Live;
+use super::live_segments::LiveSegments;
 use super::outline::OutlineWriter;
-use super::retention::Retention;
-use super::segment::Segment;
-use super::shared::{Op, Shared};
+use super::retention::EntryRetention;
+use super::segment::LogSegment;
+use super::shared::{WalShared, WriteOp};
 use crate::format::{BATCH_ALIGNMENT, BatchHeader, RecordKind, encode_record};
 use crate::group_index::GroupIndex;
-use crate::shared::Action;
+use crate::shared::WriteAction;
 use crate::stats::BatchStats;
 
 mod page_cache;
 mod segments;
 mod zeros;
 
-use page_cache::Uncached;
-use zeros::Zeros;
+use page_cache::PageCacheEvictor;
+use zeros::ZeroFiller;
 
 /// A batch closes at this size, which bounds the latency of its first operation.
 const BATCH_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 /// Where recovery left the log.
-pub(super) struct Tail {
+pub(super) struct LogTail {
     /// The segment after the active one, if it was prepared.
-    pub(super) next: Option<Segment>,
+    pub(super) next: Option<LogSegment>,
     /// Where the next batch goes in the active segment.
     pub(super) position: u64,
     /// The number of the next batch.
@@ -50,42 +50,42 @@ pub(super) struct Tail {
     pub(super) outline: OutlineWriter,
 }
 
-pub(super) struct Writer {
-    pub(super) shared: Arc<Shared>,
+pub(super) struct LogWriter {
+    pub(super) shared: Arc<WalShared>,
     /// `None` once the log is closed, which unlocks the directory.
-    directory: Option<Directory>,
-    pub(super) live: Live,
-    pub(super) tail: Tail,
+    directory: Option<LogDirectory>,
+    pub(super) live: LiveSegments,
+    pub(super) tail: LogTail,
     /// Operations that were taken from the queue, and are not encoded yet.
-    pub(super) waiting: VecDeque<Op>,
+    pub(super) waiting: VecDeque<WriteOp>,
     /// Operations that are encoded or written, and not yet acknowledged.
-    in_flight: Vec<Op>,
+    in_flight: Vec<WriteOp>,
     /// The next batch: space for its header, then records.
     pub(super) buffer: Vec<u8>,
     records: u32,
     /// Whether the manifest must record this batch as durable.
-    seal_asked: bool,
+    is_seal_requested: bool,
     /// The locations of the records that were encoded and not yet published, in order.
-    placed: Vec<Location>,
+    locations: Vec<WalLocation>,
     window: CacheWindow,
     /// Wakes the worker that preallocates spares.
-    allocator: Waker,
+    allocator: WorkerWaker,
     /// The outlines of earlier segments for which the disk had no space.
-    unwritten: Vec<(Arc<Segment>, OutlineWriter)>,
-    zeros: Zeros,
-    uncached: Uncached,
+    unwritten: Vec<(Arc<LogSegment>, OutlineWriter)>,
+    zeros: ZeroFiller,
+    uncached: PageCacheEvictor,
 }
 
-impl Writer {
+impl LogWriter {
     pub(super) fn new(
-        shared: Arc<Shared>,
-        directory: Directory,
-        live: Live,
-        tail: Tail,
-        allocator: Waker,
-    ) -> Writer {
+        shared: Arc<WalShared>,
+        directory: LogDirectory,
+        live: LiveSegments,
+        tail: LogTail,
+        allocator: WorkerWaker,
+    ) -> LogWriter {
         let window = CacheWindow::new(shared.options.node_cache_bytes);
-        let writer = Writer {
+        let writer = LogWriter {
             shared,
             directory: Some(directory),
             live,
@@ -94,13 +94,13 @@ impl Writer {
             in_flight: Vec::new(),
             buffer: vec![0; BATCH_HEADER_BYTES],
             records: 0,
-            seal_asked: false,
-            placed: Vec::new(),
+            is_seal_requested: false,
+            locations: Vec::new(),
             window,
             allocator,
             unwritten: Vec::new(),
-            zeros: Zeros::default(),
-            uncached: Uncached::default(),
+            zeros: ZeroFiller::default(),
+            uncached: PageCacheEvictor::default(),
         };
         writer.report_segments();
         writer
@@ -113,7 +113,7 @@ impl Writer {
             if self.waiting.is_empty() {
                 return;
             }
-            match self.write_and_tidy() {
+            match self.write_and_free() {
                 Ok(true) => {}
                 // Without space everything waits, until `Wal::tick` retries.
                 Ok(false) => return,
@@ -123,7 +123,7 @@ impl Writer {
     }
 
     /// Writes a batch and frees unused segments. Returns whether it wrote or freed anything.
-    fn write_and_tidy(&mut self) -> Result<bool, WalError> {
+    fn write_and_free(&mut self) -> Result<bool, WalError> {
         if let Some(failure) = self.shared.spares.failure() {
             return Err(failure);
         }
@@ -132,7 +132,7 @@ impl Writer {
             self.write_outline()?;
             self.allocator.wake();
         }
-        let has_freed = self.tidy()?;
+        let has_freed = self.free_and_prepare()?;
         Ok(has_written || has_freed)
     }
 
@@ -141,14 +141,14 @@ impl Writer {
         if self.live.active().is_damaged() {
             self.tail.position = self.live.active().capacity();
         }
-        let (bytes, records) = self.live.carry_size();
+        let (bytes, records) = self.live.pending_marks_size();
         let overhead = record_overhead(&self.shared.cipher);
-        let carry = match self.has_room(overhead * records + bytes, 0)? {
-            true => self.live.take_carry(),
+        let pending_marks = match self.has_room(overhead * records + bytes, 0)? {
+            true => self.live.take_pending_marks(),
             false => Vec::new(),
         };
-        for (group, kind, index, body) in &carry {
-            self.place(*kind, *group, *index, body)?;
+        for (group, kind, index, body) in &pending_marks {
+            self.add_record(*kind, *group, *index, body)?;
         }
         let mut bytes = 0;
         let mut is_stalled = false;
@@ -166,21 +166,21 @@ impl Writer {
             bytes += self.overtake()?;
         }
         self.shared.is_stalled.store(is_stalled, Ordering::Relaxed);
-        let has_written = !carry.is_empty() || !self.in_flight.is_empty();
+        let has_written = !pending_marks.is_empty() || !self.in_flight.is_empty();
         self.flush()?;
         self.seal()?;
 
-        let mut placed = std::mem::take(&mut self.placed);
+        let mut locations = std::mem::take(&mut self.locations);
         let mut next = 0;
-        for (group, kind, index, body) in carry {
-            self.live.set_mark(group, kind, index, body, placed[next].segment);
+        for (group, kind, index, body) in pending_marks {
+            self.live.set_mark(group, kind, index, body, locations[next].segment);
             next += 1;
         }
         for op in std::mem::take(&mut self.in_flight) {
-            next += self.publish(op, &placed[next..]);
+            next += self.publish(op, &locations[next..]);
         }
-        placed.clear();
-        self.placed = placed;
+        locations.clear();
+        self.locations = locations;
         self.shared.release(bytes);
         // This runs after the callbacks, so that no commit waits for it.
         if self.directory.is_some() {
@@ -190,36 +190,40 @@ impl Writer {
     }
 
     /// Encodes the operation, and returns its size in the queue.
-    pub(crate) fn take(&mut self, op: Op) -> Result<usize, WalError> {
+    pub(crate) fn take(&mut self, op: WriteOp) -> Result<usize, WalError> {
         let bytes = op.bytes();
         self.in_flight.push(op);
-        self.place_last()?;
+        self.encode_last_op()?;
         Ok(bytes)
     }
 
     /// Encodes the operation that was taken last.
-    fn place_last(&mut self) -> Result<(), WalError> {
+    fn encode_last_op(&mut self) -> Result<(), WalError> {
         let Some(op) = self.in_flight.pop() else {
             return Ok(());
         };
         let group = op.group.id;
         let result = match &op.action {
-            Action::Append { first, bodies } => {
+            WriteAction::Append { first, bodies } => {
                 let retention = op.group.state.lock().retention;
                 (*first..).zip(bodies).try_for_each(|(index, body)| {
-                    self.place(RecordKind::Entry, group, index, body)?;
+                    self.add_record(RecordKind::Entry, group, index, body)?;
                     self.count_entry(retention, body.len());
                     Ok(())
                 })
             }
-            Action::Mark { kind, index, body, .. } => self.place(*kind, group, *index, body),
-            Action::Truncate { end, .. } => self.place(RecordKind::Truncate, group, *end, &[]),
-            Action::Forget { .. } => self.place(RecordKind::Forget, group, 0, &[]),
-            Action::Seal | Action::Close => {
-                self.seal_asked = true;
+            WriteAction::Mark { kind, index, body, .. } => {
+                self.add_record(*kind, group, *index, body)
+            }
+            WriteAction::Truncate { end, .. } => {
+                self.add_record(RecordKind::Truncate, group, *end, &[])
+            }
+            WriteAction::Forget { .. } => self.add_record(RecordKind::Forget, group, 0, &[]),
+            WriteAction::Seal | WriteAction::Close => {
+                self.is_seal_requested = true;
                 Ok(())
             }
-            Action::EndDoubt => self.flush().and_then(|()| match &mut self.directory {
+            WriteAction::EndDoubt => self.flush().and_then(|()| match &mut self.directory {
                 Some(directory) => directory.manifest.set_doubt(0),
                 None => Ok(()),
             }),
@@ -229,19 +233,19 @@ impl Writer {
     }
 
     /// Counts the entry that was encoded last towards its segment's usage (`retention.rs`).
-    fn count_entry(&mut self, retention: Retention, bytes: usize) {
+    fn count_entry(&mut self, retention: EntryRetention, bytes: usize) {
         let is_long = bytes as u64 >= self.shared.extent_bytes_min();
-        let retention = if is_long { retention } else { Retention::Purged };
+        let retention = if is_long { retention } else { EntryRetention::Purged };
         let segment = self.live.active();
         segment.usage.count(retention, bytes);
-        if retention == Retention::Read {
+        if retention == EntryRetention::Read {
             let end = self.tail.position + self.buffer.len() as u64;
-            self.uncached.spare(segment, end - bytes as u64..end);
+            self.uncached.keep_cached(segment, end - bytes as u64..end);
         }
     }
 
     /// Adds a record to the batch, rotating the segment if needed.
-    fn place(
+    fn add_record(
         &mut self,
         kind: RecordKind,
         group: GroupId,
@@ -256,8 +260,8 @@ impl Writer {
         }
         let segment = self.live.active();
         let offset = self.tail.position + self.buffer.len() as u64;
-        let location = Location::of(segment.sequence(), offset, body);
-        self.placed.push(location);
+        let location = WalLocation::of(segment.sequence(), offset, body);
+        self.locations.push(location);
         self.tail.outline.add(kind, [group.0, index], location, body);
         let cipher = &self.shared.cipher;
         encode_record(&mut self.buffer, cipher, segment.salt, kind, group.0, index, body);
@@ -283,7 +287,7 @@ impl Writer {
         let padded = page_cache::padded_end(segment, end);
         self.buffer.resize((padded - self.tail.position) as usize, 0);
         self.zeros.write_after(segment, self.tail.position..end, padded)?;
-        if planted(Bug::VoteUnsynced) && self.in_flight.iter().all(is_vote) {
+        if planted(PlantedBug::VoteUnsynced) && self.in_flight.iter().all(is_vote) {
             segment.write_unsynced(&self.buffer, self.tail.position)?;
         } else {
             segment.write(&self.buffer, self.tail.position)?;
@@ -307,35 +311,35 @@ impl Writer {
     }
 
     /// Publishes a durable operation and calls its callback. Returns its number of records.
-    fn publish(&mut self, op: Op, placed: &[Location]) -> usize {
+    fn publish(&mut self, op: WriteOp, locations: &[WalLocation]) -> usize {
         let group = op.group.id;
         let records = match op.action {
-            Action::Append { first, bodies } => {
-                self.publish_entries(&op.group, first, &placed[..bodies.len()]);
+            WriteAction::Append { first, bodies } => {
+                self.publish_entries(&op.group, first, &locations[..bodies.len()]);
                 bodies.len()
             }
-            Action::Mark { kind, index, body, dead } => {
-                self.live.set_mark(group, kind, index, body, placed[0].segment);
+            WriteAction::Mark { kind, index, body, dead } => {
+                self.live.set_mark(group, kind, index, body, locations[0].segment);
                 self.live.remove_entries(&dead);
                 1
             }
-            Action::Truncate { dead, .. } => {
-                op.group.state.lock().entries.cut_reached();
+            WriteAction::Truncate { dead, .. } => {
+                op.group.state.lock().entries.truncation_written();
                 self.live.remove_entries(&dead);
                 1
             }
-            Action::Forget { dead } => {
+            WriteAction::Forget { dead } => {
                 self.live.remove_entries(&dead);
                 self.live.forget(group);
                 1
             }
-            Action::Seal | Action::EndDoubt => 0,
-            Action::Close => {
+            WriteAction::Seal | WriteAction::EndDoubt => 0,
+            WriteAction::Close => {
                 self.close();
                 0
             }
         };
-        let settled = op.group.state.lock().hints.settle();
+        let settled = op.group.state.lock().hints.on_durable();
         if let Some(hint) = settled {
             self.live.hint_committed(group, hint);
         }
@@ -345,14 +349,14 @@ impl Writer {
         records
     }
 
-    fn publish_entries(&mut self, group: &Arc<GroupIndex>, first: u64, placed: &[Location]) {
+    fn publish_entries(&mut self, group: &Arc<GroupIndex>, first: u64, locations: &[WalLocation]) {
         let live = &mut self.live;
         let mut state = group.state.lock();
-        state.entries.publish(first, placed, |segment| live.add_entry(segment));
+        state.entries.publish(first, locations, |segment| live.add_entry(segment));
         state.entries.evict_to(self.shared.options.group_cache_bytes);
         drop(state);
-        let bytes = placed.iter().map(|at| at.body_bytes as usize).sum();
-        let last = (first + placed.len() as u64).saturating_sub(1);
+        let bytes = locations.iter().map(|at| at.body_bytes as usize).sum();
+        let last = (first + locations.len() as u64).saturating_sub(1);
         self.window.push(group, last, bytes);
     }
 
@@ -382,15 +386,15 @@ impl Writer {
     }
 }
 
-fn is_vote(op: &Op) -> bool {
-    matches!(op.action, Action::Mark { kind: RecordKind::Vote, .. })
+fn is_vote(op: &WriteOp) -> bool {
+    matches!(op.action, WriteAction::Mark { kind: RecordKind::Vote, .. })
 }
 
 pub(crate) fn aligned(bytes: usize) -> usize {
     bytes.next_multiple_of(BATCH_ALIGNMENT)
 }
 
-impl Drop for Writer {
+impl Drop for LogWriter {
     /// Fails all waiters, so that none hangs when the last handle is gone or the thread panics.
     fn drop(&mut self) {
         if self.directory.is_some() {

@@ -9,7 +9,7 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 
-use crate::segment::Segment;
+use crate::segment::LogSegment;
 
 /// Durable parts of a segment leave the cache in stretches of this size.
 const STRETCH_BYTES: u64 = 1 << 20;
@@ -18,7 +18,7 @@ const BLOCK_BYTES: u64 = 4 << 10;
 
 /// Returns the end of a batch's write, padded with zeros to a whole block. To write part of a block
 /// that is not cached, the kernel would first read the block from the disk.
-pub(super) fn padded_end(segment: &Segment, batch_end: u64) -> u64 {
+pub(super) fn padded_end(segment: &LogSegment, batch_end: u64) -> u64 {
     match segment.capacity() > STRETCH_BYTES {
         true => batch_end.next_multiple_of(BLOCK_BYTES).min(segment.capacity()),
         false => batch_end,
@@ -27,37 +27,37 @@ pub(super) fn padded_end(segment: &Segment, batch_end: u64) -> u64 {
 
 /// Tracks how much of the active segment was dropped from the page cache.
 #[derive(Default)]
-pub(super) struct Uncached {
+pub(super) struct PageCacheEvictor {
     sequence: u64,
     offset: u64,
     /// The ranges after `offset` that must stay cached, in order.
-    spared: VecDeque<Range<u64>>,
+    kept: VecDeque<Range<u64>>,
 }
 
-impl Uncached {
+impl PageCacheEvictor {
     /// Leaves a range of the active segment in the cache.
-    pub(super) fn spare(&mut self, segment: &Segment, range: Range<u64>) {
+    pub(super) fn keep_cached(&mut self, segment: &LogSegment, range: Range<u64>) {
         self.enter(segment);
-        self.spared.push_back(range);
+        self.kept.push_back(range);
     }
 
     /// Drops the whole stretches before `durable`. The last stretch of a segment may stay.
-    pub(super) fn advance(&mut self, segment: &Segment, durable: u64) {
+    pub(super) fn advance(&mut self, segment: &LogSegment, durable: u64) {
         self.enter(segment);
         let end = durable - durable % STRETCH_BYTES;
         while self.offset < end {
-            let spared = self.spared.pop_front().unwrap_or(end..end);
-            if spared.start - self.offset >= BLOCK_BYTES {
-                segment.file.uncache(self.offset..spared.start);
+            let kept = self.kept.pop_front().unwrap_or(end..end);
+            if kept.start - self.offset >= BLOCK_BYTES {
+                segment.file.uncache(self.offset..kept.start);
             }
-            self.offset = spared.end;
+            self.offset = kept.end;
         }
     }
 
-    fn enter(&mut self, segment: &Segment) {
+    fn enter(&mut self, segment: &LogSegment) {
         if self.sequence != segment.sequence() {
             (self.sequence, self.offset) = (segment.sequence(), 0);
-            self.spared.clear();
+            self.kept.clear();
         }
     }
 }

@@ -7,18 +7,18 @@ use std::io;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use super::Writer;
-use crate::directory::Need;
+use super::LogWriter;
+use crate::directory::SegmentUrgency;
 use crate::error::WalError;
 use crate::format::SEGMENT_HEADER_BYTES;
 use crate::outline::OutlineWriter;
 
-impl Writer {
+impl LogWriter {
     /// If a seal was requested, syncs the outline and records the last batch in the manifest.
     pub(super) fn seal(&mut self) -> Result<(), WalError> {
         let durable = self.tail.next_batch - 1;
         self.shared.seals.durable(durable);
-        if !std::mem::take(&mut self.seal_asked) {
+        if !std::mem::take(&mut self.is_seal_requested) {
             return Ok(());
         }
         self.write_outline()?;
@@ -47,7 +47,7 @@ impl Writer {
 
     /// Switches to the next segment.
     pub(super) fn rotate(&mut self) -> Result<(), WalError> {
-        self.prepare(Need::Now)?;
+        self.prepare(SegmentUrgency::Now)?;
         let Some(next) = self.tail.next.take() else {
             // The capacity check before each record should make this unreachable.
             let full = io::Error::from(io::ErrorKind::StorageFull);
@@ -70,7 +70,7 @@ impl Writer {
         Ok(())
     }
 
-    pub(crate) fn prepare(&mut self, need: Need) -> Result<(), WalError> {
+    pub(crate) fn prepare(&mut self, need: SegmentUrgency) -> Result<(), WalError> {
         if self.tail.next.is_none()
             && let Some(directory) = &mut self.directory
         {
@@ -90,7 +90,7 @@ impl Writer {
 
     /// Frees unused segments and prepares the next one, after the callbacks have run. Returns
     /// whether it freed any.
-    pub(super) fn tidy(&mut self) -> Result<bool, WalError> {
+    pub(super) fn free_and_prepare(&mut self) -> Result<bool, WalError> {
         let before = self.live.segments();
         self.recycle()?;
         // Marks normally move with the next batch. An idle log has none, so write one for them.
@@ -109,7 +109,7 @@ impl Writer {
         let has_freed = self.live.segments() < before;
         self.report_segments();
         if self.tail.position > self.live.active().capacity() / 2 {
-            self.prepare(Need::Later)?;
+            self.prepare(SegmentUrgency::Later)?;
         }
         if let Some(directory) = &mut self.directory {
             // Each removal syncs twice. Stop when an operation is queued, so that it waits for only

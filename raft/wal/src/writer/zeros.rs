@@ -8,7 +8,7 @@
 use std::ops::Range;
 
 use crate::error::WalError;
-use crate::segment::Segment;
+use crate::segment::LogSegment;
 
 /// Zeros are written up to the next multiple of this. One batch's sync waits for them.
 const STRETCH_BYTES: u64 = 256 << 10;
@@ -18,18 +18,18 @@ const SMALL_BATCH_BYTES: u64 = 32 << 10;
 static ZEROS: [u8; STRETCH_BYTES as usize] = [0; STRETCH_BYTES as usize];
 
 #[derive(Default)]
-pub(super) struct Zeros {
+pub(super) struct ZeroFiller {
     /// Where the last zeros end: a segment's sequence number, and an offset in it.
     end: (u64, u64),
     mean_batch_bytes: u64,
 }
 
-impl Zeros {
+impl ZeroFiller {
     /// Writes zeros after the range of the next batch, if they are needed. The batch's sync covers
     /// them. The batch's own write ends at `padded`.
     pub(super) fn write_after(
         &mut self,
-        segment: &Segment,
+        segment: &LogSegment,
         batch: Range<u64>,
         padded: u64,
     ) -> Result<(), WalError> {

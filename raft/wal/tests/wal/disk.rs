@@ -17,7 +17,7 @@ use raft_wal::Wal;
 use crate::support::{copy, small};
 
 #[derive(Default)]
-pub(crate) struct Faults {
+pub(crate) struct DiskFaults {
     pub(crate) write: bool,
     pub(crate) sync: bool,
     /// The number of writes and syncs attempted while a fault was on, including the failed one.
@@ -27,8 +27,8 @@ pub(crate) struct Faults {
     pub(crate) uncached: Vec<Range<u64>>,
 }
 
-impl Faults {
-    fn check(&mut self, is_on: fn(&Faults) -> bool, error: i32) -> io::Result<()> {
+impl DiskFaults {
+    fn check(&mut self, is_on: fn(&DiskFaults) -> bool, error: i32) -> io::Result<()> {
         self.tried += u64::from(self.write || self.sync);
         if is_on(self) {
             return Err(io::Error::from_raw_os_error(error));
@@ -40,7 +40,7 @@ impl Faults {
 /// Every change of a file holds the lock of `faults` while it happens.
 #[derive(Clone, Default)]
 pub(crate) struct TestDisk {
-    pub(crate) faults: Arc<Mutex<Faults>>,
+    pub(crate) faults: Arc<Mutex<DiskFaults>>,
 }
 
 impl TestDisk {
@@ -90,7 +90,7 @@ impl Disk for TestDisk {
     }
 }
 
-struct TestFile(Arc<dyn DiskFile>, Arc<Mutex<Faults>>, bool);
+struct TestFile(Arc<dyn DiskFile>, Arc<Mutex<DiskFaults>>, bool);
 
 impl DiskFile for TestFile {
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {

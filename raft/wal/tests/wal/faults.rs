@@ -8,10 +8,10 @@ use raft_types::GroupId;
 use raft_types::LogIndex;
 use raft_wal::WalError;
 
-use crate::disk::{Faults, TestDisk};
+use crate::disk::{DiskFaults, TestDisk};
 use crate::support::{append, done, entries, open};
 
-async fn fails_for_good(switch: fn(&mut Faults, bool), says: &str, tries: u64) {
+async fn fails_for_good(switch: fn(&mut DiskFaults, bool), says: &str, tries: u64) {
     let dir = tempfile::tempdir().unwrap();
     let disk = TestDisk::default();
     let wal = disk.open_wal(dir.path());

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use raft_types::{GroupId, LogIndex};
-use raft_wal::{Run, Wal};
+use raft_wal::{EntryRun, Wal};
 
 use crate::disk::TestDisk;
 use crate::random::Random;
@@ -28,7 +28,7 @@ fn state(wal: &Wal) -> Models {
     let mut models = Models::new();
     for group in 0..GROUPS {
         let log = wal.group(GroupId(group));
-        let Run { first, bodies } = log.read(0..u64::MAX, usize::MAX).unwrap();
+        let EntryRun { first, bodies } = log.read(0..u64::MAX, usize::MAX).unwrap();
         let entries: BTreeMap<u64, Bytes> = (first.0..).zip(bodies).collect();
         let bytes: usize = entries.values().map(Bytes::len).sum();
         assert_eq!(log.bytes_since_purge(), bytes as u64);
@@ -39,23 +39,23 @@ fn state(wal: &Wal) -> Models {
 }
 
 /// One random operation, on the log and on the model.
-async fn step(dice: &mut Random, wal: &Wal, models: &mut Models) {
-    let group = dice.below(GROUPS);
+async fn step(random: &mut Random, wal: &Wal, models: &mut Models) {
+    let group = random.below(GROUPS);
     let log = wal.group(GroupId(group));
     let model = models.entry(group).or_default();
     let purged = model.purged.as_ref().map(|(last, _)| last.0);
     let last = model.entries.keys().next_back().copied().or(purged);
-    match dice.below(20) {
+    match random.below(20) {
         0..12 => {
             let first = last.map_or(0, |last| last + 1);
-            let bodies: Vec<Bytes> = (0..=dice.below(4))
-                .map(|_| Bytes::from(vec![dice.below(256) as u8; dice.below(900) as usize]))
+            let bodies: Vec<Bytes> = (0..=random.below(4))
+                .map(|_| Bytes::from(vec![random.below(256) as u8; random.below(900) as usize]))
                 .collect();
             model.entries.extend((first..).zip(bodies.iter().cloned()));
             log.append(LogIndex(first), bodies, Box::new(|_| {})).unwrap();
         }
         12..14 => {
-            let text = format!("vote {}", dice.below(1_000));
+            let text = format!("vote {}", random.below(1_000));
             model.vote = Some(Bytes::from(text.clone()));
             log.save_vote(Bytes::from(text), Box::new(|_| {})).unwrap();
         }
@@ -63,14 +63,14 @@ async fn step(dice: &mut Random, wal: &Wal, models: &mut Models) {
             let Some(&oldest) = model.entries.keys().next() else {
                 return;
             };
-            let keep = oldest + dice.below(model.entries.len() as u64 + 1);
+            let keep = oldest + random.below(model.entries.len() as u64 + 1);
             model.entries.split_off(&keep);
             log.truncate_after(keep.checked_sub(1).map(LogIndex)).unwrap();
         }
         16..19 => {
             let Some(last) = last else { return };
             // Sometimes purge beyond the end, as after a snapshot.
-            let upto = (last + 3).saturating_sub(dice.below(12));
+            let upto = (last + 3).saturating_sub(random.below(12));
             if purged.is_some_and(|purged| purged >= upto) {
                 return;
             }
@@ -89,14 +89,14 @@ async fn step(dice: &mut Random, wal: &Wal, models: &mut Models) {
 #[tokio::test]
 async fn the_log_is_what_was_written_to_it() {
     for seed in [1, 2, 3, 42, 4711] {
-        let mut dice = Random(seed);
+        let mut random = Random(seed);
         let dir = tempfile::tempdir().unwrap();
         let mut models: Models = (0..GROUPS).map(|group| (group, Model::default())).collect();
         for _ in 0..6 {
             let wal = open(dir.path());
             assert_eq!(state(&wal), models, "seed {seed}");
             for _ in 0..120 {
-                step(&mut dice, &wal, &mut models).await;
+                step(&mut random, &wal, &mut models).await;
             }
             assert_eq!(state(&wal), models, "seed {seed}");
             wal.close().await.unwrap();
@@ -108,7 +108,7 @@ async fn the_log_is_what_was_written_to_it() {
 #[tokio::test]
 async fn a_crash_leaves_a_prefix_that_holds_all_that_was_acknowledged() {
     for seed in [5, 6, 7] {
-        let mut dice = Random(seed);
+        let mut random = Random(seed);
         let dir = tempfile::tempdir().unwrap();
         let disk = TestDisk::default();
         let wal = disk.open_wal(dir.path());
@@ -119,8 +119,8 @@ async fn a_crash_leaves_a_prefix_that_holds_all_that_was_acknowledged() {
             models.get_mut(&0).unwrap().vote = Some(Bytes::from(text));
             // Acknowledged up to here; from now on any prefix may survive.
             let mut possible = vec![models.clone()];
-            for _ in 0..dice.below(40) {
-                step(&mut dice, &wal, &mut models).await;
+            for _ in 0..random.below(40) {
+                step(&mut random, &wal, &mut models).await;
                 possible.push(models.clone());
             }
             let crashed = disk.crash(dir.path());

@@ -50,11 +50,11 @@ async fn purged_segments_are_reused_and_quiet_marks_survive() {
     }
     assert!(wal.stats().live_segments <= 3, "{:?}", wal.stats());
     assert!(segments(dir.path()).len() <= 7, "{:?}", segments(dir.path()));
-    assert!(wal.pressure().is_empty());
+    assert!(wal.groups_to_purge().is_empty());
 }
 
 #[tokio::test]
-async fn pressure_names_who_holds_the_oldest_segments() {
+async fn groups_that_pin_the_oldest_segments_are_asked_to_purge() {
     let dir = tempfile::tempdir().unwrap();
     let wal = open(dir.path());
     append(&wal.group(GroupId(1)), 1, &["held"]);
@@ -64,24 +64,24 @@ async fn pressure_names_who_holds_the_oldest_segments() {
         purge(&wal, 2, index);
     }
     assert!(wal.stats().live_segments > 3);
-    assert_eq!(wal.pressure(), [GroupId(1)]);
+    assert_eq!(wal.groups_to_purge(), [GroupId(1)]);
     assert_eq!(wal.bytes_since_purge(GroupId(1)), 4);
     assert_eq!(wal.bytes_since_purge(GroupId(2)), 0);
     let in_use = wal.stats().live_segments * wal.segment_bytes();
-    assert_eq!(wal.holds(), [(GroupId(1), in_use)]);
+    assert_eq!(wal.pinned_bytes(), [(GroupId(1), in_use)]);
 
     purge(&wal, 1, 1);
     append(&wal.group(GroupId(2)), 101, &["a", "b"]);
     append(&wal.group(GroupId(2)), 103, &["c"]);
-    assert!(wal.pressure().is_empty());
+    assert!(wal.groups_to_purge().is_empty());
     assert!(wal.stats().live_segments <= 2);
-    let holds = wal.holds();
+    let holds = wal.pinned_bytes();
     assert_eq!((holds.len(), holds[0].0), (1, GroupId(2)));
     assert!(holds[0].1 <= 2 * wal.segment_bytes(), "{holds:?}");
 }
 
 #[tokio::test]
-async fn an_idle_log_lets_go_of_what_only_marks_hold() {
+async fn an_idle_log_frees_segments_that_only_marks_hold() {
     let dir = tempfile::tempdir().unwrap();
     let wal = open(dir.path());
     let body = "y".repeat(700);
@@ -187,7 +187,7 @@ async fn an_oversize_segment_counts_by_its_size_and_is_not_kept() {
     append(&wal.group(GroupId(1)), 1, &[&"x".repeat(100_000)]);
     append(&wal.group(GroupId(2)), 1, &[&"y".repeat(10_000)]);
     assert!(wal.used_bytes() > 100_000);
-    assert_eq!(wal.pressure(), [GroupId(1)]);
+    assert_eq!(wal.groups_to_purge(), [GroupId(1)]);
     purge(&wal, 1, 1);
     append(&wal.group(GroupId(2)), 2, &["z"]);
     wal.close().await.unwrap();

@@ -9,7 +9,7 @@ use std::sync::mpsc;
 use bytes::Bytes;
 use raft_env::Env;
 use raft_types::{GroupId, LogIndex};
-use raft_wal::{Done, GroupLog, Wal, WalError, WalOptions};
+use raft_wal::{DurableCallback, GroupLog, Wal, WalError, WalOptions};
 
 /// Returns options with limits so small that a short test reaches them.
 pub(crate) fn small() -> WalOptions {
@@ -31,7 +31,7 @@ pub(crate) fn open(dir: &Path) -> Wal {
 }
 
 /// Returns a callback, and the channel that receives its result.
-pub(crate) fn done() -> (Done, mpsc::Receiver<Result<(), WalError>>) {
+pub(crate) fn done() -> (DurableCallback, mpsc::Receiver<Result<(), WalError>>) {
     let (sender, receiver) = mpsc::channel();
     (Box::new(move |result| sender.send(result).unwrap()), receiver)
 }

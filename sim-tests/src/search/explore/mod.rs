@@ -6,13 +6,13 @@ use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressStyle};
 
-use crate::run::Report;
+use crate::run::SimReport;
 use crate::scenario::Scenario;
 use crate::search::pool;
 
 mod summary;
 
-pub use summary::Summary;
+pub use summary::ExplorationSummary;
 
 /// How much to explore.
 #[derive(Clone, Debug)]
@@ -34,30 +34,31 @@ pub struct Exploration {
 }
 
 /// Plays the seeds. Violations are printed as they are found.
-pub fn explore(what: &Exploration) -> anyhow::Result<Summary> {
+pub fn explore(description: &Exploration) -> anyhow::Result<ExplorationSummary> {
     let began = Instant::now();
-    let mut summary = Summary::new();
-    summary.recovery = what.recovery;
-    summary.workload.clone_from(&what.workload);
-    summary.encryption = what.encryption;
-    summary.damage = what.damage;
-    let progress = Progress::new(what.seeds.end.saturating_sub(what.seeds.start));
-    let in_time = |_: &u64| what.limit.is_none_or(|limit| began.elapsed() < limit);
-    let scenarios = what.seeds.clone().take_while(in_time).map(Scenario::draw);
+    let mut summary = ExplorationSummary::new();
+    summary.recovery = description.recovery;
+    summary.workload.clone_from(&description.workload);
+    summary.encryption = description.encryption;
+    summary.damage = description.damage;
+    let progress = Progress::new(description.seeds.end.saturating_sub(description.seeds.start));
+    let in_time = |_: &u64| description.limit.is_none_or(|limit| began.elapsed() < limit);
+    let scenarios = description.seeds.clone().take_while(in_time).map(Scenario::draw);
     let scenarios = scenarios.map(Scenario::with_large_cluster_if_due);
-    let scenarios = scenarios.map(|one| one.with_damage_if(what.damage));
-    let scenarios = scenarios.map(|one| if what.recovery { one.with_recovery() } else { one });
-    let scenarios = scenarios.map(|one| one.with_encryption_if(what.encryption));
-    let scenarios = scenarios.map(|one| match &what.workload {
+    let scenarios = scenarios.map(|one| one.with_damage_if(description.damage));
+    let scenarios =
+        scenarios.map(|one| if description.recovery { one.with_recovery() } else { one });
+    let scenarios = scenarios.map(|one| one.with_encryption_if(description.encryption));
+    let scenarios = scenarios.map(|one| match &description.workload {
         Some(name) => one.with_workload(name),
         None => one,
     });
-    pool::play(scenarios, what.jobs, |_, report| {
+    pool::play(scenarios, description.jobs, |_, report| {
         for violation in &report.violations {
-            progress.say(&format!("seed {}: {violation}", report.seed));
+            progress.print(&format!("seed {}: {violation}", report.seed));
         }
         summary.add(&report);
-        progress.go_on(&report, &summary);
+        progress.should_continue(&report, &summary);
         ControlFlow::Continue(())
     })?;
     progress.bar.finish_and_clear();
@@ -86,11 +87,11 @@ impl Progress {
         Progress { bar, on_terminal, every: (runs / LINES).max(1) }
     }
 
-    fn say(&self, line: &str) {
+    fn print(&self, line: &str) {
         self.bar.suspend(|| println!("{line}"));
     }
 
-    fn go_on(&self, last: &Report, so_far: &Summary) {
+    fn should_continue(&self, last: &SimReport, so_far: &ExplorationSummary) {
         self.bar.inc(1);
         self.bar.set_message(format!("{} with violations", so_far.failed()));
         if !self.on_terminal && so_far.runs.is_multiple_of(self.every) {

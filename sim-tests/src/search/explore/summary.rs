@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
-use crate::run::Report;
+use crate::run::SimReport;
 
 /// Sums over runs.
 #[derive(Clone, Debug, Default)]
-pub struct Summary {
+pub struct ExplorationSummary {
     /// Runs.
     pub runs: u64,
     /// Faults that had begun.
@@ -30,24 +30,24 @@ pub struct Summary {
     /// Whether all seeds damage the files of all nodes.
     pub damage: bool,
     /// By rule: the seeds of the runs that broke it.
-    pub broken: BTreeMap<String, BTreeSet<u64>>,
+    pub seeds_by_rule: BTreeMap<String, BTreeSet<u64>>,
 }
 
-impl Summary {
+impl ExplorationSummary {
     /// Of no runs.
-    pub fn new() -> Summary {
-        Summary::default()
+    pub fn new() -> ExplorationSummary {
+        ExplorationSummary::default()
     }
 
     /// One more run.
-    pub fn add(&mut self, report: &Report) {
+    pub fn add(&mut self, report: &SimReport) {
         self.runs += 1;
         self.faults += report.faults;
         self.calls += report.calls;
         self.steps += report.steps;
         self.simulated += report.simulated;
         for violation in &report.violations {
-            let seeds = self.broken.entry(violation.rule.clone()).or_default();
+            let seeds = self.seeds_by_rule.entry(violation.rule.clone()).or_default();
             seeds.insert(report.seed);
         }
     }
@@ -59,11 +59,11 @@ impl Summary {
 
     /// The seeds of those runs.
     pub fn seeds(&self) -> BTreeSet<u64> {
-        self.broken.values().flatten().copied().collect()
+        self.seeds_by_rule.values().flatten().copied().collect()
     }
 }
 
-impl fmt::Display for Summary {
+impl fmt::Display for ExplorationSummary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (simulated, wall) = (self.simulated.as_secs_f64(), self.wall.as_secs_f64());
         writeln!(
@@ -76,10 +76,10 @@ impl fmt::Display for Summary {
             "{simulated:.0} s simulated in {wall:.0} s ({:.1} each second)",
             simulated / wall.max(0.001)
         )?;
-        if self.broken.is_empty() {
+        if self.seeds_by_rule.is_empty() {
             return write!(f, "no violations");
         }
-        for (rule, seeds) in &self.broken {
+        for (rule, seeds) in &self.seeds_by_rule {
             let seeds: Vec<String> = seeds.iter().map(u64::to_string).collect();
             writeln!(f, "violated in {} runs: {rule}", seeds.len())?;
             writeln!(f, "    seeds {}", seeds.join(", "))?;

@@ -7,19 +7,21 @@ use futures::future::{try_join, try_join_all};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use super::{Context, Lines, Manner, Request, Service, Wire, Workload, pause};
-use crate::history::Outcome;
+use super::{
+    CallStyle, ClientRequest, SimService, StoryLines, WireRequest, Workload, WorkloadContext, pause,
+};
+use crate::history::CallOutcome;
 use crate::now::now;
 
 mod runners;
 
 /// The service. Its workload checks the rules itself, because they are about what runners did.
-pub(super) const ANALYTICS: Service = Service {
+pub(super) const ANALYTICS: SimService = SimService {
     name: "analytics",
-    wire: Wire::Json { version: "1.1", target: "KinesisAnalytics_20180523" },
+    wire: WireRequest::Json { version: "1.1", target: "KinesisAnalytics_20180523" },
     workloads: &[&APPLICATIONS],
     judge: |_, _| Vec::new(),
-    tell: |_, _, _| Lines::new(),
+    describe_history: |_, _, _| StoryLines::new(),
 };
 
 /// It runs only if the scenario asks for it.
@@ -36,12 +38,12 @@ const CALLS_MIN: usize = 12;
 /// Far longer than a silent runner and its lease take.
 const TIMEOUT: Duration = Duration::from_secs(180);
 
-async fn run(context: Context) -> Result<()> {
+async fn run(context: WorkloadContext) -> Result<()> {
     // A runner serves all applications of its cluster, so one client does all the work.
     if !context.name.ends_with("-0") {
         return Ok(());
     }
-    let runners = runners::Runners::default();
+    let runners = runners::SimFlinkRunners::default();
     let runners = try_join(runners.run(&context, "one"), runners.run(&context, "other"));
     let owners = ["a", "b", "c"].map(|name| Owner { context: &context, name }.run());
     tokio::select! {
@@ -51,14 +53,19 @@ async fn run(context: Context) -> Result<()> {
     }
 }
 
-async fn call(context: &Context, manner: Manner, operation: &'static str, input: Value) -> Outcome {
-    let request = Request { service: &ANALYTICS, label: &context.name, operation, input };
-    context.client.call_so(manner, request).await
+async fn call(
+    context: &WorkloadContext,
+    style: CallStyle,
+    operation: &'static str,
+    input: Value,
+) -> CallOutcome {
+    let request = ClientRequest { service: &ANALYTICS, label: &context.name, operation, input };
+    context.client.call_with(style, request).await
 }
 
 /// The only client of one application.
 struct Owner<'a> {
-    context: &'a Context,
+    context: &'a WorkloadContext,
     name: &'a str,
 }
 
@@ -79,7 +86,7 @@ impl Owner<'_> {
         })
         .await?;
         self.until("DeleteApplication", json!({"CreateTimestamp": created}), |outcome| {
-            matches!(outcome, Outcome::Rejected(error) if error.to_string().contains("NotFound"))
+            matches!(outcome, CallOutcome::Rejected(error) if error.to_string().contains("NotFound"))
         }).await
     }
 
@@ -108,7 +115,7 @@ impl Owner<'_> {
 
     async fn change(&self) {
         let mut rng = self.context.rng.child(self.name);
-        for number in (0..).take_while(|number| *number < CALLS_MIN || self.context.loading()) {
+        for number in (0..).take_while(|number| *number < CALLS_MIN || self.context.is_loading()) {
             let Some(detail) = self.describe().await else {
                 continue;
             };
@@ -134,7 +141,7 @@ impl Owner<'_> {
         &self,
         operation: &'static str,
         input: Value,
-        has_ended: fn(&Outcome) -> bool,
+        has_ended: fn(&CallOutcome) -> bool,
     ) -> Result<()> {
         let until = now() + TIMEOUT;
         loop {
@@ -156,8 +163,8 @@ impl Owner<'_> {
         Some(outcome.done()?["ApplicationDetail"].clone())
     }
 
-    async fn call(&self, operation: &'static str, mut input: Value) -> Outcome {
+    async fn call(&self, operation: &'static str, mut input: Value) -> CallOutcome {
         input["ApplicationName"] = self.name.into();
-        call(self.context, Manner::PATIENT, operation, input).await
+        call(self.context, CallStyle::SDK_DEFAULT, operation, input).await
     }
 }

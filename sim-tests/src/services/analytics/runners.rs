@@ -6,53 +6,60 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use api_analytics::runner::{Assignment, Assignments, Goal, Heartbeat, LEASE, Phase, Report};
+use api_analytics::runner::{
+    FlinkHeartbeat, LEASE, RunGoal, RunPhase, RunReport, RunnerAssignment, RunnerAssignments,
+};
 use serde_json::json;
 
 use super::{RUNTIME, call};
 use crate::now::now;
 use crate::rng::Rng;
-use crate::services::{Context, Manner, pause};
+use crate::services::{CallStyle, WorkloadContext, pause};
 
 /// The state of each application, by its id.
 #[derive(Default)]
-pub(super) struct Runners(RefCell<BTreeMap<String, Job>>);
+pub(super) struct SimFlinkRunners(RefCell<BTreeMap<String, Job>>);
 
 #[derive(Default)]
 struct Job {
-    report: Report,
+    report: RunReport,
     /// The runner that acts on it, and the end of its lease.
     actor: Option<(String, Duration)>,
 }
 
-impl Runners {
+impl SimFlinkRunners {
     /// Runs one runner after another. Returns only if a rule is broken.
-    pub(super) async fn run(&self, context: &Context, name: &str) -> Result<()> {
+    pub(super) async fn run(&self, context: &WorkloadContext, name: &str) -> Result<()> {
         let mut rng = context.rng.child(name);
-        let once = Manner { attempts: 1, ..Manner::PATIENT };
-        let mut beat = Heartbeat {
+        let once = CallStyle { attempts: 1, ..CallStyle::SDK_DEFAULT };
+        let mut beat = FlinkHeartbeat {
             runner: name.to_owned(),
             storage: "shared".to_owned(),
             runtimes: vec![RUNTIME.to_owned()],
             capacity: 3,
-            ..Heartbeat::default()
+            ..FlinkHeartbeat::default()
         };
         loop {
             beat.sequence += 1;
             let until = now() + LEASE;
             let outcome = call(context, once, "RunnerHeartbeat", json!(beat)).await;
             if let Some(answer) = outcome.done() {
-                self.obey(&mut beat, serde_json::from_value(answer.clone())?, until, &mut rng)?;
+                self.apply_assignment(
+                    &mut beat,
+                    serde_json::from_value(answer.clone())?,
+                    until,
+                    &mut rng,
+                )?;
             }
             pause(&mut rng, 1_000).await;
             match rng.range(0..60) {
-                _ if !context.loading() || beat.reports.is_empty() => {}
+                _ if !context.is_loading() || beat.reports.is_empty() => {}
                 0 | 1 => pause(&mut rng, 60_000).await,
-                fate @ 2..=4 => {
-                    if fate > 2 {
+                result @ 2..=4 => {
+                    if result > 2 {
                         self.release(&beat.runner);
                         beat.sequence += 1;
-                        let last = Heartbeat { leaving: true, ..beat.clone() };
+                        let last = FlinkHeartbeat { leaving: true, ..beat.clone() };
                         call(context, once, "RunnerHeartbeat", json!(last)).await;
                     }
                     beat.runner = format!("{name}-{}", beat.sequence);
@@ -69,10 +76,10 @@ impl Runners {
         }
     }
 
-    fn obey(
+    fn apply_assignment(
         &self,
-        beat: &mut Heartbeat,
-        answer: Assignments,
+        beat: &mut FlinkHeartbeat,
+        answer: RunnerAssignments,
         until: Duration,
         rng: &mut Rng,
     ) -> Result<()> {
@@ -93,7 +100,7 @@ impl Runners {
             if run != before {
                 let is_next = run > before && (before == 0 || !is_active(&job.report));
                 ensure!(is_next, "one run: run {run} of {name} follows {:?}", job.report);
-                job.report = Report { run, ..Report::default() };
+                job.report = RunReport { run, ..RunReport::default() };
             }
             step(&mut job.report, &assignment, rng);
             job.actor = is_active(&job.report).then(|| (beat.runner.clone(), until));
@@ -103,32 +110,32 @@ impl Runners {
     }
 }
 
-fn is_active(report: &Report) -> bool {
-    matches!(report.phase, Phase::Starting | Phase::Running)
+fn is_active(report: &RunReport) -> bool {
+    matches!(report.phase, RunPhase::Starting | RunPhase::Running)
 }
 
-fn step(report: &mut Report, assignment: &Assignment, rng: &mut Rng) {
-    let mut take = |report: &mut Report, id: &String| {
+fn step(report: &mut RunReport, assignment: &RunnerAssignment, rng: &mut Rng) {
+    let mut take = |report: &mut RunReport, id: &String| {
         let result = rng.percent(80).then(|| format!("snapshots/{id}")).ok_or("no room".to_owned());
         report.snapshots.entry(id.clone()).or_insert(result).is_ok()
     };
-    if let (Phase::Running, Some(id)) = (report.phase, assignment.take.first()) {
+    if let (RunPhase::Running, Some(id)) = (report.phase, assignment.take.first()) {
         take(report, id);
     }
     report.discarded.clone_from(&assignment.discard);
     report.phase = match &assignment.goal {
-        Goal::Delete => Phase::Deleted,
+        RunGoal::Delete => RunPhase::Deleted,
         _ if !is_active(report) => report.phase,
-        Goal::Cancel => Phase::Stopped,
-        Goal::Interrupt => {
+        RunGoal::Cancel => RunPhase::Stopped,
+        RunGoal::Interrupt => {
             report.kept = report.checkpointed.then(|| format!("runs/{}", report.run));
-            Phase::Stopped
+            RunPhase::Stopped
         }
-        Goal::Stop(id) if take(report, id) => Phase::Stopped,
-        _ if !report.checkpointed && rng.percent(15) => Phase::Failed,
+        RunGoal::Stop(id) if take(report, id) => RunPhase::Stopped,
+        _ if !report.checkpointed && rng.percent(15) => RunPhase::Failed,
         _ => {
-            report.checkpointed |= report.phase == Phase::Running;
-            Phase::Running
+            report.checkpointed |= report.phase == RunPhase::Running;
+            RunPhase::Running
         }
     };
 }

@@ -12,12 +12,14 @@ use serde_json::{Value, json};
 use tokio::time::{sleep, timeout};
 
 use super::{CLOUDWATCH, gauges};
-use crate::history::Outcome;
+use crate::history::CallOutcome;
 use crate::now::now;
 use crate::services::s3::{done, text};
 use crate::services::sns::SNS;
 use crate::services::sqs::SQS;
-use crate::services::{Context, Manner, Request, Service, Wire, Workload};
+use crate::services::{
+    CallStyle, ClientRequest, SimService, WireRequest, Workload, WorkloadContext,
+};
 
 /// It runs only if the scenario asks for it.
 pub(super) const ALARMS: Workload = Workload {
@@ -28,10 +30,10 @@ pub(super) const ALARMS: Workload = Workload {
 };
 
 /// Calls to these are recorded as CloudWatch's, because their own rules expect other senders.
-pub(super) const QUEUES: Service = Service { wire: SQS.wire, ..CLOUDWATCH };
-const TOPICS: Service = Service { wire: SNS.wire, ..CLOUDWATCH };
-const GROUPS: Service =
-    Service { wire: Wire::Form { version: "2011-01-01", maps: &[] }, ..CLOUDWATCH };
+pub(super) const QUEUES: SimService = SimService { wire: SQS.wire, ..CLOUDWATCH };
+const TOPICS: SimService = SimService { wire: SNS.wire, ..CLOUDWATCH };
+const GROUPS: SimService =
+    SimService { wire: WireRequest::Form { version: "2011-01-01", maps: &[] }, ..CLOUDWATCH };
 
 /// Far longer than an evaluation or a delivery takes once there are no faults.
 const TIMEOUT: Duration = Duration::from_secs(150);
@@ -43,7 +45,7 @@ const SETS_MAX: u64 = 200;
 /// The new state and its reason.
 type Change = [String; 2];
 
-async fn run(context: Context) -> Result<()> {
+async fn run(context: WorkloadContext) -> Result<()> {
     // Faults may prevent this until the load ends.
     let left = context.setting.load_end.saturating_sub(now());
     let Ok(policy) = timeout(left, create_policy(&context)).await else {
@@ -74,7 +76,7 @@ async fn run(context: Context) -> Result<()> {
     check_puts(&context, now_seconds, puts).await
 }
 
-async fn create_policy(context: &Context) -> Result<Value> {
+async fn create_policy(context: &WorkloadContext) -> Result<Value> {
     let name = &context.name;
     let input = json!({
         "AutoScalingGroupName": name, "LaunchTemplate": {"LaunchTemplateName": name},
@@ -92,7 +94,7 @@ async fn create_policy(context: &Context) -> Result<Value> {
 }
 
 /// Returns the topic's ARN and the URL of its queue.
-async fn create_topic(context: &Context) -> Result<(Value, Value)> {
+async fn create_topic(context: &WorkloadContext) -> Result<(Value, Value)> {
     let input = json!({"QueueName": context.name, "Attributes": {"VisibilityTimeout": "40"}});
     let queue = done(context, &QUEUES, "CreateQueue", input).await?["QueueUrl"].take();
     let input = json!({"Name": context.name});
@@ -106,9 +108,9 @@ async fn create_topic(context: &Context) -> Result<(Value, Value)> {
 }
 
 /// Sets states and puts samples. Returns how many samples may have been stored.
-async fn load(context: &Context, name: &str) -> Result<RangeInclusive<u64>> {
+async fn load(context: &WorkloadContext, name: &str) -> Result<RangeInclusive<u64>> {
     let (mut rng, mut acknowledged, mut rounds) = (context.rng.child("load"), 0, 0);
-    while context.loading() && rounds < SETS_MAX {
+    while context.is_loading() && rounds < SETS_MAX {
         rounds += 1;
         let (state, reason) = (rng.pick(&["ALARM", "OK"]), format!("set {rounds}"));
         let input = json!({"AlarmName": name, "StateValue": state, "StateReason": reason});
@@ -121,16 +123,20 @@ async fn load(context: &Context, name: &str) -> Result<RangeInclusive<u64>> {
     Ok(acknowledged..=rounds)
 }
 
-async fn is_acknowledged(context: &Context, operation: &'static str, input: Value) -> Result<bool> {
-    let request = Request { service: &CLOUDWATCH, label: &context.name, operation, input };
-    match context.client.call_so(Manner::PATIENT, request).await {
-        Outcome::Rejected(error) => bail!("{operation}: {error}"),
+async fn is_acknowledged(
+    context: &WorkloadContext,
+    operation: &'static str,
+    input: Value,
+) -> Result<bool> {
+    let request = ClientRequest { service: &CLOUDWATCH, label: &context.name, operation, input };
+    match context.client.call_with(CallStyle::SDK_DEFAULT, request).await {
+        CallOutcome::Rejected(error) => bail!("{operation}: {error}"),
         outcome => Ok(outcome.done().is_some()),
     }
 }
 
 /// Waits until both alarms have the state of their metric. Returns a time of the cluster.
-async fn settle(context: &Context, names: &[String; 2]) -> Result<f64> {
+async fn settle(context: &WorkloadContext, names: &[String; 2]) -> Result<f64> {
     let input = json!({"AlarmName": names[0], "StateValue": "ALARM", "StateReason": "last"});
     done(context, &CLOUDWATCH, "SetAlarmState", input).await?;
     let until = now().max(context.setting.load_end) + TIMEOUT;
@@ -146,7 +152,7 @@ async fn settle(context: &Context, names: &[String; 2]) -> Result<f64> {
     }
 }
 
-async fn changes(context: &Context, name: &str) -> Result<Vec<Change>> {
+async fn changes(context: &WorkloadContext, name: &str) -> Result<Vec<Change>> {
     let mut input = json!({"AlarmName": name, "HistoryItemType": "StateUpdate"});
     let mut changes = Vec::new();
     loop {
@@ -163,7 +169,11 @@ async fn changes(context: &Context, name: &str) -> Result<Vec<Change>> {
     }
 }
 
-async fn check_steps(context: &Context, changes: &[Change], repeats_max: u64) -> Result<()> {
+async fn check_steps(
+    context: &WorkloadContext,
+    changes: &[Change],
+    repeats_max: u64,
+) -> Result<()> {
     let mut seen = BTreeSet::new();
     for [_, reason] in changes.iter().filter(|[_, reason]| reason.starts_with("set ")) {
         ensure!(seen.insert(reason), "stepped once: {reason} took effect twice");
@@ -179,7 +189,11 @@ async fn check_steps(context: &Context, changes: &[Change], repeats_max: u64) ->
     Ok(())
 }
 
-async fn check_announced(context: &Context, queue: &Value, mut changes: Vec<Change>) -> Result<()> {
+async fn check_announced(
+    context: &WorkloadContext,
+    queue: &Value,
+    mut changes: Vec<Change>,
+) -> Result<()> {
     context.phase("waits for notifications");
     let (until, mut received) = (now() + TIMEOUT, BTreeMap::new());
     while now() < until {
@@ -205,7 +219,11 @@ async fn check_announced(context: &Context, queue: &Value, mut changes: Vec<Chan
     Ok(())
 }
 
-async fn check_puts(context: &Context, now_seconds: f64, puts: RangeInclusive<u64>) -> Result<()> {
+async fn check_puts(
+    context: &WorkloadContext,
+    now_seconds: f64,
+    puts: RangeInclusive<u64>,
+) -> Result<()> {
     let input = json!({
         "Namespace": context.name, "MetricName": "ones", "Statistics": ["Sum"], "Period": 3600,
         "StartTime": now_seconds - 7200.0, "EndTime": now_seconds + 7200.0,

@@ -11,7 +11,7 @@ use tokio::time::sleep;
 use super::CLOUDWATCH;
 use super::alarms::QUEUES;
 use crate::now::now;
-use crate::services::Context;
+use crate::services::WorkloadContext;
 use crate::services::s3::done;
 
 const BACKLOG: u64 = 10;
@@ -20,7 +20,7 @@ const TIMEOUT: Duration = Duration::from_secs(150);
 
 /// Spreads the backlog over the queue's partitions. Duplicates then keep opening them, so that a
 /// fault can silence one.
-pub(super) async fn load(context: &Context) -> Result<()> {
+pub(super) async fn load(context: &WorkloadContext) -> Result<()> {
     let attributes = json!({
         "FifoQueue": "true", "ContentBasedDeduplication": "true",
         "DeduplicationScope": "messageGroup", "FifoThroughputLimit": "perMessageGroupId",
@@ -29,14 +29,14 @@ pub(super) async fn load(context: &Context) -> Result<()> {
     let queue = done(context, &QUEUES, "CreateQueue", input).await?["QueueUrl"].take();
     send(context, &queue).await?;
     let mut rng = context.rng.child("gauges");
-    while context.loading() {
+    while context.is_loading() {
         send(context, &queue).await?;
         context.pause(&mut rng, 1_000).await;
     }
     Ok(())
 }
 
-async fn send(context: &Context, queue: &Value) -> Result<()> {
+async fn send(context: &WorkloadContext, queue: &Value) -> Result<()> {
     let entry = |n: String| json!({"Id": n, "MessageBody": n, "MessageGroupId": n});
     let entries = Vec::from_iter((0..BACKLOG).map(|n| entry(n.to_string())));
     let input = json!({"QueueUrl": queue, "Entries": entries});
@@ -47,7 +47,7 @@ async fn send(context: &Context, queue: &Value) -> Result<()> {
 }
 
 /// Waits for a point after `now_seconds` on the cluster's clock, and checks all points.
-pub(super) async fn check(context: &Context, now_seconds: f64) -> Result<()> {
+pub(super) async fn check(context: &WorkloadContext, now_seconds: f64) -> Result<()> {
     context.phase("waits for a gauge");
     let input = json!({
         "Namespace": "AWS/SQS", "MetricName": "ApproximateNumberOfMessagesVisible",
@@ -74,6 +74,6 @@ pub(super) async fn check(context: &Context, now_seconds: f64) -> Result<()> {
     }
 }
 
-fn name(context: &Context) -> String {
+fn name(context: &WorkloadContext) -> String {
     format!("{}.fifo", context.name)
 }

@@ -1,15 +1,15 @@
 //! Firehose: records from all three sources, and the objects that they end up in.
 
-use super::{Lines, Service, Wire};
+use super::{SimService, StoryLines, WireRequest};
 
 mod rule;
 mod workload;
 
 /// The service.
-pub(super) const FIREHOSE: Service = Service {
+pub(super) const FIREHOSE: SimService = SimService {
     name: "firehose",
-    wire: Wire::Json { version: "1.1", target: "Firehose_20150804" },
+    wire: WireRequest::Json { version: "1.1", target: "Firehose_20150804" },
     workloads: &[&workload::DELIVERY],
     judge: rule::judge,
-    tell: |_, _, _| Lines::new(),
+    describe_history: |_, _, _| StoryLines::new(),
 };

@@ -8,9 +8,9 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::FIREHOSE;
-use crate::history::{Call, History};
+use crate::history::{CallHistory, RecordedCall};
 use crate::rules::Violation;
-use crate::services::Allowance;
+use crate::services::RuleAllowance;
 use crate::services::s3::{S3, text};
 
 /// Each record belongs under both.
@@ -23,11 +23,11 @@ pub(super) fn names(text: &str) -> impl Iterator<Item = &str> {
     text.split(';').map(str::trim).filter(|name| !name.is_empty())
 }
 
-pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
+pub(super) fn judge(history: &CallHistory, _: &RuleAllowance) -> Vec<Violation> {
     let mut violations = Vec::new();
     let ends = history.of(FIREHOSE.name).filter(|call| call.operation == LAST_CALL);
     for end in ends.filter(|call| call.outcome.done().is_some()) {
-        let is_own = |call: &&Call| call.resource.label == end.resource.label;
+        let is_own = |call: &&RecordedCall| call.resource.label == end.resource.label;
         let reads = history.of(S3.name).filter(is_own).filter(|call| call.operation == "GetObject");
         let objects: BTreeMap<&str, &str> = reads
             .filter_map(|call| {
@@ -42,11 +42,11 @@ pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
             for (key, body) in objects.iter().filter(|(key, _)| key.starts_with(prefix)) {
                 names(body).for_each(|name| places.entry(name).or_default().push(key));
             }
-            let mut report = |call: &Call, what| {
+            let mut report = |call: &RecordedCall, description| {
                 violations.push(Violation {
                     rule: "delivered".to_owned(),
                     resource: Some(end.resource.clone()),
-                    what,
+                    what: description,
                     calls: vec![call.number],
                     at: end.ended,
                 });

@@ -11,13 +11,13 @@ use tokio::time::sleep;
 
 use super::FIREHOSE;
 use super::rule::{LAST_CALL, PREFIXES, names, sent};
-use crate::history::Outcome;
+use crate::history::CallOutcome;
 use crate::now::now;
 use crate::rng::Rng;
 use crate::services::kinesis::KINESIS;
 use crate::services::s3::{create_bucket, done, objects, text};
 use crate::services::sns::SNS;
-use crate::services::{Context, Manner, Request, Service, Workload};
+use crate::services::{CallStyle, ClientRequest, SimService, Workload, WorkloadContext};
 
 /// It runs only if the scenario asks for it.
 pub(super) const DELIVERY: Workload = Workload {
@@ -28,14 +28,14 @@ pub(super) const DELIVERY: Workload = Workload {
 };
 
 /// Calls to these are recorded as Firehose's, because their own rules expect other readers.
-const STREAMS: Service = Service { wire: KINESIS.wire, ..FIREHOSE };
-const TOPICS: Service = Service { wire: SNS.wire, ..FIREHOSE };
+const STREAMS: SimService = SimService { wire: KINESIS.wire, ..FIREHOSE };
+const TOPICS: SimService = SimService { wire: SNS.wire, ..FIREHOSE };
 
 const ROLE: &str = "arn:aws:iam::000000000000:role/delivery";
 /// Far longer than a delivery takes once there are no faults.
 const TIMEOUT: Duration = Duration::from_secs(150);
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     if !create_bucket(&context, &context.name).await? {
         return Ok(());
     }
@@ -70,7 +70,10 @@ async fn run(context: Context) -> anyhow::Result<()> {
 }
 
 /// Creates the sources and the delivery streams, and returns the topic's ARN.
-async fn set_up(context: &Context, [direct, streamed]: &[String; 2]) -> anyhow::Result<String> {
+async fn set_up(
+    context: &WorkloadContext,
+    [direct, streamed]: &[String; 2],
+) -> anyhow::Result<String> {
     let (name, mut rng) = (&context.name, context.rng.child("settings"));
     let topic = done(context, &TOPICS, "CreateTopic", json!({"Name": name})).await?;
     let topic = text(&topic["TopicArn"]);
@@ -108,8 +111,8 @@ async fn set_up(context: &Context, [direct, streamed]: &[String; 2]) -> anyhow::
 }
 
 async fn create(
-    context: &Context,
-    service: &'static Service,
+    context: &WorkloadContext,
+    service: &'static SimService,
     operation: &'static str,
     input: Value,
 ) -> anyhow::Result<()> {
@@ -126,13 +129,13 @@ fn processing(rng: &mut Rng) -> Value {
 
 /// Sends records by one operation, and returns those that were acknowledged.
 async fn produce(
-    context: &Context,
+    context: &WorkloadContext,
     operation: &'static str,
     direct: &str,
     topic: &str,
 ) -> anyhow::Result<String> {
     let (mut rng, mut acknowledged, mut number) = (context.rng.child(operation), String::new(), 0);
-    while context.loading() {
+    while context.is_loading() {
         number += 1;
         // Large records fill blocks, so that flushes also read from files.
         let padding = " ".repeat(if rng.percent(3) { 60_000 } else { 0 });
@@ -152,9 +155,9 @@ async fn produce(
         };
         let records = sent(&input);
         match call(context, service, operation, input).await {
-            Outcome::Done(_) => acknowledged += &records,
-            Outcome::Rejected(error) => anyhow::bail!("{operation}: {error}"),
-            Outcome::Unknown(_) => {}
+            CallOutcome::Done(_) => acknowledged += &records,
+            CallOutcome::Rejected(error) => anyhow::bail!("{operation}: {error}"),
+            CallOutcome::Unknown(_) => {}
         }
         context.pause(&mut rng, 400).await;
     }
@@ -162,9 +165,9 @@ async fn produce(
 }
 
 /// Changes shards and destinations. A change is rejected if an earlier one was lost or is not over.
-async fn change(context: &Context, streams: &[String; 2]) {
+async fn change(context: &WorkloadContext, streams: &[String; 2]) {
     let (mut rng, mut version) = (context.rng.child("changes"), 0);
-    while context.loading() {
+    while context.is_loading() {
         context.pause(&mut rng, 8_000).await;
         version += 1;
         let input = json!({
@@ -189,11 +192,11 @@ async fn change(context: &Context, streams: &[String; 2]) {
 }
 
 async fn call(
-    context: &Context,
-    service: &'static Service,
+    context: &WorkloadContext,
+    service: &'static SimService,
     operation: &'static str,
     input: Value,
-) -> Outcome {
-    let request = Request { service, label: &context.name, operation, input };
-    context.client.call_so(Manner::PATIENT, request).await
+) -> CallOutcome {
+    let request = ClientRequest { service, label: &context.name, operation, input };
+    context.client.call_with(CallStyle::SDK_DEFAULT, request).await
 }

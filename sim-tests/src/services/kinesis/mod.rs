@@ -1,6 +1,6 @@
 //! Kinesis workloads, the facts derived from their calls, and the rules that check those facts.
 
-use super::{Service, Wire};
+use super::{SimService, WireRequest};
 
 mod facts;
 mod records;
@@ -8,10 +8,10 @@ mod rules;
 mod workloads;
 
 /// The service.
-pub(super) const KINESIS: Service = Service {
+pub(super) const KINESIS: SimService = SimService {
     name: "kinesis",
-    wire: Wire::Json { version: "1.1", target: "Kinesis_20131202" },
+    wire: WireRequest::Json { version: "1.1", target: "Kinesis_20131202" },
     workloads: workloads::WORKLOADS,
     judge: rules::judge,
-    tell: records::tell,
+    describe_history: records::describe_history,
 };

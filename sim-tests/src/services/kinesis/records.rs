@@ -4,37 +4,37 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use super::facts;
-use crate::history::History;
+use crate::history::CallHistory;
 use crate::rules::Violation;
-use crate::services::Lines;
-use crate::services::sqs::messages::{add, fate};
+use crate::services::StoryLines;
+use crate::services::sqs::messages::{add, result};
 
 /// A line for each time that one of the records was put or read.
-pub(super) fn tell(
-    history: &History,
+pub(super) fn describe_history(
+    history: &CallHistory,
     violation: &Violation,
     _: &RangeInclusive<Duration>,
-) -> Lines {
-    let mut lines = Lines::new();
-    let is_meant = |text: &str| violation.what.contains(&format!("{text:?}"));
+) -> StoryLines {
+    let mut lines = StoryLines::new();
+    let is_mentioned = |text: &str| violation.what.contains(&format!("{text:?}"));
     let streams = facts::of(history);
     let label = violation.resource.as_ref().map(|stream| &stream.label);
     let Some(stream) = label.and_then(|label| streams.get(label)) else {
         return lines;
     };
-    for put in stream.puts.iter().filter(|put| is_meant(&put.text)) {
-        let place = put.place.as_ref();
+    for put in stream.puts.iter().filter(|put| is_mentioned(&put.text)) {
+        let place = put.position.as_ref();
         let place = place.map(|place| format!(", {} of {}", place.number, place.shard));
-        let (text, key, fate) = (&put.text, &put.key, fate(put.fate));
+        let (text, key, result) = (&put.text, &put.key, result(put.result));
         let place = place.unwrap_or_default();
-        let what = format!("puts {text:?} under {key}: {fate}{place}");
-        add(&mut lines, history, put.call, &what);
+        let description = format!("puts {text:?} under {key}: {result}{place}");
+        add(&mut lines, history, put.call, &description);
     }
     for read in &stream.reads {
-        for record in read.records.iter().filter(|record| is_meant(&record.text)) {
+        for record in read.records.iter().filter(|record| is_mentioned(&record.text)) {
             let (text, number, shard) = (&record.text, &record.number, &read.shard);
-            let what = format!("reads {text:?}, {number} of {shard}");
-            add(&mut lines, history, read.call, &what);
+            let description = format!("reads {text:?}, {number} of {shard}");
+            add(&mut lines, history, read.call, &description);
         }
     }
     lines

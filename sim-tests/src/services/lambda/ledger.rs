@@ -13,7 +13,7 @@ use std::rc::{Rc, Weak};
 use anyhow::ensure;
 
 #[derive(Default)]
-pub(super) struct Ledger {
+pub(super) struct InvocationLedger {
     /// The acknowledged items that have not succeeded.
     open: BTreeSet<String>,
     succeeded: BTreeSet<String>,
@@ -28,7 +28,7 @@ pub(super) struct Ledger {
     pub(super) records: BTreeMap<(String, String), String>,
 }
 
-impl Ledger {
+impl InvocationLedger {
     /// The next item of a key is sent only after this call.
     pub(super) fn acknowledge(&mut self, name: &str) {
         if !self.succeeded.contains(name) {
@@ -82,8 +82,8 @@ impl Ledger {
 mod tests {
     use super::*;
 
-    fn after(batches: &[&[&str]]) -> Ledger {
-        let mut ledger = Ledger::default();
+    fn after(batches: &[&[&str]]) -> InvocationLedger {
+        let mut ledger = InvocationLedger::default();
         ["s/a/1", "s/a/2", "s/b/1"].iter().for_each(|name| ledger.acknowledge(name));
         for batch in batches {
             ledger.start(batch);

@@ -2,30 +2,30 @@
 
 use serde_json::Value;
 
-use super::{Context, Lines, Manner, Request, Service, Wire};
-use crate::history::Outcome;
+use super::{CallStyle, ClientRequest, SimService, StoryLines, WireRequest, WorkloadContext};
+use crate::history::CallOutcome;
 
 mod ledger;
 mod runner;
 mod workload;
 
 /// The service. Its workload checks the rules itself, because they are about what functions saw.
-pub(super) const LAMBDA: Service = Service {
+pub(super) const LAMBDA: SimService = SimService {
     name: "lambda",
-    wire: Wire::Functions,
+    wire: WireRequest::Functions,
     workloads: &[&workload::FUNCTIONS],
     judge: |_, _| Vec::new(),
-    tell: |_, _, _| Lines::new(),
+    describe_history: |_, _, _| StoryLines::new(),
 };
 
 /// A service, an operation and its input.
-type Operation = (&'static Service, &'static str, Value);
+type Operation = (&'static SimService, &'static str, Value);
 
 async fn call(
-    context: &Context,
-    manner: Manner,
+    context: &WorkloadContext,
+    style: CallStyle,
     (service, operation, input): Operation,
-) -> Outcome {
+) -> CallOutcome {
     let label = &context.name;
-    context.client.call_so(manner, Request { service, label, operation, input }).await
+    context.client.call_with(style, ClientRequest { service, label, operation, input }).await
 }

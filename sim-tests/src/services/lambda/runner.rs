@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use std::pin::pin;
 use std::time::Duration;
 
-use api::lambda::room::{Capacity, Room};
+use api::lambda::room::{Capacity, RunnerCapacity};
 use api::lambda::runner::{
-    COORDINATORS, Ending, Invocation, LEASE, POLL_PATH, Poll, REPORT_PATH, Report, Work,
+    COORDINATORS, FunctionInvocation, InvocationEnd, InvocationReport, LEASE, POLL_PATH,
+    REPORT_PATH, RunnerPoll, RunnerWork,
 };
 use api::types::Blob;
 use futures::StreamExt;
@@ -18,19 +19,19 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
-use super::ledger::Ledger;
+use super::ledger::InvocationLedger;
 use super::{LAMBDA, call};
 use crate::rng::Rng;
 use crate::services::s3::text;
-use crate::services::{Context, Manner, pause};
+use crate::services::{CallStyle, WorkloadContext, pause};
 
-const ONCE: Manner = Manner { attempts: 1, ..Manner::PATIENT };
+const ONCE: CallStyle = CallStyle { attempts: 1, ..CallStyle::SDK_DEFAULT };
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
 
 /// What all runners share.
-pub(super) struct Runners<'a> {
-    pub(super) context: &'a Context,
-    pub(super) ledger: &'a RefCell<Ledger>,
+pub(super) struct SimFunctionRunners<'a> {
+    pub(super) context: &'a WorkloadContext,
+    pub(super) ledger: &'a RefCell<InvocationLedger>,
     /// The chance of each kind of failure.
     pub(super) failure_percent: Cell<u64>,
 }
@@ -40,16 +41,16 @@ struct Kept {
     ticket: String,
     needs_lease: bool,
     call: AbortHandle,
-    report: Option<Report>,
+    report: Option<InvocationReport>,
     reported_to: u64,
 }
 
-impl Runners<'_> {
+impl SimFunctionRunners<'_> {
     /// Runs one runner, and starts it again whenever it dies.
     pub(super) async fn run(&self, name: &str) {
         let mut rng = self.context.rng.child(name);
-        for life in 0..u32::MAX {
-            let id = format!("{name}-{life}");
+        for incarnation in 0..u32::MAX {
+            let id = format!("{name}-{incarnation}");
             let serve = join_all((0..COORDINATORS).map(|coordinator| self.serve(&id, coordinator)));
             let lifetime = match self.failure_percent.get() {
                 0 => Duration::from_secs(3_600),
@@ -67,7 +68,8 @@ impl Runners<'_> {
         let (mut term, mut adopter, mut lease_end) = (0, 0, Instant::now());
         for sequence in 1..u64::MAX {
             let listed = list(&all, term, adopter);
-            let poll = json!(Poll { runner: runner.to_owned(), coordinator, sequence, ..listed });
+            let poll =
+                json!(RunnerPoll { runner: runner.to_owned(), coordinator, sequence, ..listed });
             let (sent, mut poll) =
                 (Instant::now(), pin!(self.post("PollInvocations", POLL_PATH, poll)));
             let reply = loop {
@@ -75,14 +77,14 @@ impl Runners<'_> {
                     biased;
                     () = sleep_until(lease_end), if all.values().any(|kept| kept.needs_lease) => {
                         for (id, kept) in all.iter_mut().filter(|(_, kept)| kept.needs_lease) {
-                            let lost = Report { coordinator, id: id.clone(), ..Report::default() };
+                            let lost = InvocationReport { coordinator, id: id.clone(), ..InvocationReport::default() };
                             kept.call.abort();
                             (kept.needs_lease, kept.report) = (false, Some(lost.clone()));
                             reports.push(self.report(lost, adopter));
                         }
                     }
                     Some(ended) = calls.next() => {
-                        let ended: Result<Report, Aborted> = ended;
+                        let ended: Result<InvocationReport, Aborted> = ended;
                         if let Ok(report) = ended && let Some(kept) = all.get_mut(&report.id) {
                             kept.report = Some(report.clone());
                             reports.push(self.report(report, adopter));
@@ -97,7 +99,7 @@ impl Runners<'_> {
                 }
             };
             let Some(reply) = reply.filter(|_| sent.elapsed() < LEASE) else { continue };
-            let work = Work::deserialize(reply).expect("a poll returns work");
+            let work = RunnerWork::deserialize(reply).expect("a poll returns work");
             if ![0, work.term].contains(&std::mem::replace(&mut term, work.term)) {
                 continue;
             }
@@ -109,7 +111,7 @@ impl Runners<'_> {
                 }
             }
             for invocation in work.invocations {
-                let Invocation { id, ticket, needs_lease, .. } = invocation.clone();
+                let FunctionInvocation { id, ticket, needs_lease, .. } = invocation.clone();
                 let (running, call) = abortable(self.execute(coordinator, invocation));
                 all.insert(id, Kept { ticket, needs_lease, call, report: None, reported_to: 0 });
                 calls.push(running);
@@ -117,10 +119,10 @@ impl Runners<'_> {
         }
     }
 
-    async fn execute(&self, coordinator: u32, invocation: Invocation) -> Report {
+    async fn execute(&self, coordinator: u32, invocation: FunctionInvocation) -> InvocationReport {
         let (ending, result) =
             self.handle(&invocation, self.context.rng.child(&invocation.id)).await;
-        Report {
+        InvocationReport {
             coordinator,
             id: invocation.id,
             ending,
@@ -132,7 +134,7 @@ impl Runners<'_> {
     }
 
     /// Returns the invocation's id, and `term` if that acknowledged the report or else 0.
-    async fn report(&self, report: Report, term: u64) -> (String, u64) {
+    async fn report(&self, report: InvocationReport, term: u64) -> (String, u64) {
         loop {
             if let Some(to) = self.post("ReportInvocation", REPORT_PATH, json!(report)).await {
                 return (report.id, if to.as_u64() == Some(term) { term } else { 0 });
@@ -141,7 +143,11 @@ impl Runners<'_> {
     }
 
     /// The function. For an ordered source it stops at the first failed item, as Powertools does.
-    async fn handle(&self, invocation: &Invocation, mut rng: Rng) -> (Ending, Value) {
+    async fn handle(
+        &self,
+        invocation: &FunctionInvocation,
+        mut rng: Rng,
+    ) -> (InvocationEnd, Value) {
         let event: Value = serde_json::from_slice(&invocation.payload).expect("an event is JSON");
         let items = match event["Records"].as_array() {
             Some(records) => records.iter().map(|record| self.item(record)).collect(),
@@ -162,7 +168,12 @@ impl Runners<'_> {
             if rng.percent(30) {
                 sleep(Duration::from_secs(invocation.environment.timeout_seconds.into())).await;
             }
-            let ending = *rng.pick(&[Ending::Failed, Ending::Failed, Ending::Failed, Ending::Lost]);
+            let ending = *rng.pick(&[
+                InvocationEnd::Failed,
+                InvocationEnd::Failed,
+                InvocationEnd::Failed,
+                InvocationEnd::Lost,
+            ]);
             return (ending, json!({"errorType": "Simulated", "errorMessage": "it failed"}));
         }
         let mut failures = Vec::new();
@@ -174,7 +185,7 @@ impl Runners<'_> {
                 self.ledger.borrow_mut().succeed(&name);
             }
         }
-        (Ending::Succeeded, json!({"batchItemFailures": failures}))
+        (InvocationEnd::Succeeded, json!({"batchItemFailures": failures}))
     }
 
     /// The name and the identifier of a message or a record.
@@ -203,12 +214,12 @@ impl Runners<'_> {
 }
 
 /// A poll with a runner's offer and invocations.
-fn list(all: &BTreeMap<String, Kept>, term: u64, adopter: u64) -> Poll {
-    let mut poll = Poll {
+fn list(all: &BTreeMap<String, Kept>, term: u64, adopter: u64) -> RunnerPoll {
+    let mut poll = RunnerPoll {
         runtimes: vec!["provided".to_owned()],
-        room: Room::new(Capacity { processes: 16, memory_mb: 16 << 10 }),
+        room: RunnerCapacity::new(Capacity { processes: 16, memory_mb: 16 << 10 }),
         term,
-        ..Poll::default()
+        ..RunnerPoll::default()
     };
     for (id, kept) in all {
         if kept.reported_to == term {

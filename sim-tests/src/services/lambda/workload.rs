@@ -9,15 +9,15 @@ use api::types::Blob;
 use futures::future::{join, try_join_all};
 use serde_json::{Value, json};
 
-use super::ledger::Ledger;
-use super::runner::Runners;
+use super::ledger::InvocationLedger;
+use super::runner::SimFunctionRunners;
 use super::{LAMBDA, Operation, call};
-use crate::history::Outcome;
+use crate::history::CallOutcome;
 use crate::now::now;
 use crate::services::kinesis::KINESIS;
 use crate::services::s3::{done, text};
 use crate::services::sqs::SQS;
-use crate::services::{Context, Manner, Service, Workload, pause};
+use crate::services::{CallStyle, SimService, Workload, WorkloadContext, pause};
 
 /// It runs only if the scenario asks for it.
 pub(super) const FUNCTIONS: Workload = Workload {
@@ -28,8 +28,8 @@ pub(super) const FUNCTIONS: Workload = Workload {
 };
 
 /// Calls to these are recorded as Lambda's, because their own rules expect other consumers.
-const QUEUES: Service = Service { wire: SQS.wire, ..LAMBDA };
-const STREAMS: Service = Service { wire: KINESIS.wire, ..LAMBDA };
+const QUEUES: SimService = SimService { wire: SQS.wire, ..LAMBDA };
+const STREAMS: SimService = SimService { wire: KINESIS.wire, ..LAMBDA };
 
 /// Each is also the name of its function.
 const SOURCES: [&str; 4] = ["standard", "fifo", "stream", "events"];
@@ -45,7 +45,7 @@ const CODE: &str = "UEsDBBQAAAAAAAAAIQAAAAAAAAAAAAAAAAAJAAAAYm9vdHN0cmFwUEsBAhQD
 /// Far longer than all retries take once there are no faults.
 const TIMEOUT: Duration = Duration::from_secs(240);
 
-async fn run(context: Context) -> Result<()> {
+async fn run(context: WorkloadContext) -> Result<()> {
     // A runner serves all functions of its cluster, so one client does all the work.
     if !context.name.ends_with("-0") {
         return Ok(());
@@ -53,7 +53,7 @@ async fn run(context: Context) -> Result<()> {
     let (context, ledger) = (&context, &RefCell::default());
     try_join_all(SOURCES.map(|source| create_function(context, source))).await?;
     let failures = create_queue(context, FAILURES, json!({"VisibilityTimeout": "5"})).await?;
-    let runners = Runners {
+    let runners = SimFunctionRunners {
         context,
         ledger,
         failure_percent: Cell::new(*context.rng.child("failures").pick(&[6, 20, 40])),
@@ -76,7 +76,11 @@ async fn run(context: Context) -> Result<()> {
 }
 
 /// Connects a source to its function, and sends to it until the load ends.
-async fn feed(context: &Context, ledger: &RefCell<Ledger>, source: &str) -> Result<()> {
+async fn feed(
+    context: &WorkloadContext,
+    ledger: &RefCell<InvocationLedger>,
+    source: &str,
+) -> Result<()> {
     let (address, uuid) = connect(context, source).await?;
     let producers = KEYS.map(|key| produce(context, ledger, source, &address, key));
     tokio::select! {
@@ -87,7 +91,7 @@ async fn feed(context: &Context, ledger: &RefCell<Ledger>, source: &str) -> Resu
 }
 
 /// Returns a queue's URL and the mapping's UUID, as far as the source has them.
-async fn connect(context: &Context, source: &str) -> Result<(String, String)> {
+async fn connect(context: &WorkloadContext, source: &str) -> Result<(String, String)> {
     let (mut rng, mut url) = (context.rng.child(source), String::new());
     let on_failure = json!({"OnFailure": {"Destination": arn("sqs", FAILURES)}});
     let mut mapping = match source {
@@ -146,14 +150,14 @@ async fn connect(context: &Context, source: &str) -> Result<(String, String)> {
 }
 
 async fn produce(
-    context: &Context,
-    ledger: &RefCell<Ledger>,
+    context: &WorkloadContext,
+    ledger: &RefCell<InvocationLedger>,
     source: &str,
     url: &str,
     key: &str,
 ) -> Result<()> {
     let (mut rng, mut number) = (context.rng.child(source).child(key), 0);
-    while context.loading() || number < ITEMS_MIN {
+    while context.is_loading() || number < ITEMS_MIN {
         number += 1;
         let name = format!("{source}/{key}/{number:05}");
         let mut message = json!({"QueueUrl": url, "MessageBody": name});
@@ -176,10 +180,10 @@ async fn produce(
             }
             _ => (&QUEUES, "SendMessage", message),
         };
-        match call(context, Manner::PATIENT, operation).await {
-            Outcome::Done(_) => ledger.borrow_mut().acknowledge(&name),
-            Outcome::Rejected(error) => bail!("{name}: {error}"),
-            Outcome::Unknown(_) => {}
+        match call(context, CallStyle::SDK_DEFAULT, operation).await {
+            CallOutcome::Done(_) => ledger.borrow_mut().acknowledge(&name),
+            CallOutcome::Rejected(error) => bail!("{name}: {error}"),
+            CallOutcome::Unknown(_) => {}
         }
         pause(&mut rng, 1_000).await;
     }
@@ -187,7 +191,7 @@ async fn produce(
 }
 
 /// Keeps changing a mapping and its shards. A change may be rejected while another is under way.
-async fn change(context: &Context, source: &str, uuid: &str) {
+async fn change(context: &WorkloadContext, source: &str, uuid: &str) {
     let (mut rng, mut shards) = (context.rng.child(source).child("changes"), 2);
     loop {
         pause(&mut rng, if source == "stream" { 4_000 } else { 15_000 }).await;
@@ -200,23 +204,27 @@ async fn change(context: &Context, source: &str, uuid: &str) {
             let input = json!({"Path": format!("{MAPPINGS}/{uuid}"), "Body": body});
             (&LAMBDA, "UpdateEventSourceMapping", input)
         };
-        call(context, Manner::PATIENT, operation).await;
+        call(context, CallStyle::SDK_DEFAULT, operation).await;
     }
 }
 
 /// Notes what the next dead letters and failure records give up.
-async fn read_failures(context: &Context, ledger: &RefCell<Ledger>, url: &str) -> Result<()> {
+async fn read_failures(
+    context: &WorkloadContext,
+    ledger: &RefCell<InvocationLedger>,
+    url: &str,
+) -> Result<()> {
     let input = json!({"QueueUrl": url, "MaxNumberOfMessages": 10, "WaitTimeSeconds": 2});
     let received = done(context, &QUEUES, "ReceiveMessage", input).await?;
     for message in received["Messages"].as_array().into_iter().flatten() {
         give_up(&mut ledger.borrow_mut(), text(&message["Body"]));
         let input = json!({"QueueUrl": url, "ReceiptHandle": message["ReceiptHandle"]});
-        call(context, Manner::PATIENT, (&QUEUES, "DeleteMessage", input)).await;
+        call(context, CallStyle::SDK_DEFAULT, (&QUEUES, "DeleteMessage", input)).await;
     }
     Ok(())
 }
 
-fn give_up(ledger: &mut Ledger, body: &str) {
+fn give_up(ledger: &mut InvocationLedger, body: &str) {
     let record: Value = serde_json::from_str(body).unwrap_or_default();
     if let Some(batch) = record.get("KinesisBatchInfo") {
         let place = |end: &str| (text(&batch["shardId"]).to_owned(), text(&batch[end]).to_owned());
@@ -229,7 +237,7 @@ fn give_up(ledger: &mut Ledger, body: &str) {
     }
 }
 
-async fn create_function(context: &Context, name: &str) -> Result<()> {
+async fn create_function(context: &WorkloadContext, name: &str) -> Result<()> {
     let body = json!({
         "FunctionName": name,
         "Runtime": "provided.al2023",
@@ -242,12 +250,12 @@ async fn create_function(context: &Context, name: &str) -> Result<()> {
     create(context, (&LAMBDA, "CreateFunction", input)).await
 }
 
-async fn create_queue(context: &Context, name: &str, attributes: Value) -> Result<String> {
+async fn create_queue(context: &WorkloadContext, name: &str, attributes: Value) -> Result<String> {
     let input = context.with_key("sqs", json!({"QueueName": name, "Attributes": attributes}));
     Ok(text(&done(context, &QUEUES, "CreateQueue", input).await?["QueueUrl"]).to_owned())
 }
 
-async fn create(context: &Context, (service, operation, input): Operation) -> Result<()> {
+async fn create(context: &WorkloadContext, (service, operation, input): Operation) -> Result<()> {
     let created = done(context, service, operation, input).await.map(drop);
     // An attempt whose reply was lost may have created it.
     created.or_else(|error| error.to_string().contains("already exist").then_some(()).ok_or(error))

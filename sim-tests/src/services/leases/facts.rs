@@ -6,11 +6,11 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::DYNAMODB;
-use crate::history::{Call, History, Outcome};
+use crate::history::{CallHistory, CallOutcome, RecordedCall};
 
 /// What somebody knows of a lease after a call.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Seen {
+pub(super) struct LeaseObservation {
     pub(super) call: usize,
     pub(super) began: Duration,
     pub(super) ended: Duration,
@@ -23,11 +23,11 @@ pub(super) struct Seen {
 }
 
 /// A table and a lease in it.
-pub(super) type Lease = (String, String);
+pub(super) type LeaseKey = (String, String);
 
 /// What was seen of each lease, by calls that were done.
-pub(super) fn of(history: &History) -> BTreeMap<Lease, Vec<Seen>> {
-    let mut all: BTreeMap<Lease, Vec<Seen>> = BTreeMap::new();
+pub(super) fn of(history: &CallHistory) -> BTreeMap<LeaseKey, Vec<LeaseObservation>> {
+    let mut all: BTreeMap<LeaseKey, Vec<LeaseObservation>> = BTreeMap::new();
     for call in history.of(DYNAMODB.name) {
         if let Some((lease, seen)) = seen(call) {
             let table = call.resource.label.clone();
@@ -37,8 +37,8 @@ pub(super) fn of(history: &History) -> BTreeMap<Lease, Vec<Seen>> {
     all
 }
 
-fn seen(call: &Call) -> Option<(String, Seen)> {
-    let Outcome::Done(reply) = &call.outcome else {
+fn seen(call: &RecordedCall) -> Option<(String, LeaseObservation)> {
+    let CallOutcome::Done(reply) = &call.outcome else {
         return None;
     };
     let input = &call.input;
@@ -55,7 +55,7 @@ fn seen(call: &Call) -> Option<(String, Seen)> {
         "UpdateItem" => (&input["Key"], &values[":next"], &values[":owner"]),
         _ => return None,
     };
-    let seen = Seen {
+    let seen = LeaseObservation {
         call: call.number,
         began: call.began,
         ended: call.ended,

@@ -7,17 +7,17 @@
 use std::collections::BTreeMap;
 
 use super::DYNAMODB;
-use super::facts::{self, Seen};
-use crate::history::History;
+use super::facts::{self, LeaseObservation};
+use crate::history::CallHistory;
 use crate::rules::Violation;
-use crate::services::{Allowance, Finding};
+use crate::services::{RuleAllowance, RuleFinding};
 
 /// Every violation of both rules.
-pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> {
+pub(super) fn judge(history: &CallHistory, allowance: &RuleAllowance) -> Vec<Violation> {
     let mut all = Vec::new();
     for ((table, lease), mut seen) in facts::of(history) {
-        if let Some(ruin) = allowance.ruin {
-            seen.retain(|seen| seen.ended < ruin);
+        if let Some(majority_loss) = allowance.majority_loss {
+            seen.retain(|seen| seen.ended < majority_loss);
         }
         let found = [("owned once", owned(&seen)), ("linearizable", ordered(&seen))];
         for (rule, found) in found {
@@ -28,7 +28,7 @@ pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> 
                     at: ended.max().unwrap_or_default(),
                     rule: rule.to_owned(),
                     resource: Some(DYNAMODB.resource(&table)),
-                    what: format!("{lease}: {}", found.what),
+                    what: format!("{lease}: {}", found.description),
                     calls: found.calls,
                 }
             }));
@@ -38,26 +38,26 @@ pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> 
 }
 
 /// A counter has one owner.
-fn owned(all: &[Seen]) -> Vec<Finding> {
-    let mut owners: BTreeMap<u64, &Seen> = BTreeMap::new();
+fn owned(all: &[LeaseObservation]) -> Vec<RuleFinding> {
+    let mut owners: BTreeMap<u64, &LeaseObservation> = BTreeMap::new();
     let mut found = Vec::new();
     for seen in all {
         let first = *owners.entry(seen.counter).or_insert(seen);
         if first.owner != seen.owner {
-            let what =
+            let description =
                 format!("{} belongs to {:?} and to {:?}", seen.counter, first.owner, seen.owner);
-            found.push(Finding::new(what, [first.call, seen.call]));
+            found.push(RuleFinding::new(description, [first.call, seen.call]));
         }
     }
     found
 }
 
 /// Counters do not fall, and each write raises them.
-fn ordered(all: &[Seen]) -> Vec<Finding> {
-    let mut by_end: Vec<&Seen> = all.iter().collect();
+fn ordered(all: &[LeaseObservation]) -> Vec<RuleFinding> {
+    let mut by_end: Vec<&LeaseObservation> = all.iter().collect();
     by_end.sort_by_key(|seen| seen.ended);
     // The greatest counter of those that have ended, after each of them.
-    let mut greatest: Vec<&Seen> = Vec::with_capacity(by_end.len());
+    let mut greatest: Vec<&LeaseObservation> = Vec::with_capacity(by_end.len());
     for seen in &by_end {
         let before = greatest.last().filter(|before| before.counter >= seen.counter);
         greatest.push(before.copied().unwrap_or(seen));
@@ -69,8 +69,8 @@ fn ordered(all: &[Seen]) -> Vec<Finding> {
             continue;
         };
         if seen.counter < before.counter + u64::from(seen.is_write) {
-            let what = format!("{} comes after {}", seen.counter, before.counter);
-            found.push(Finding::new(what, [before.call, seen.call]));
+            let description = format!("{} comes after {}", seen.counter, before.counter);
+            found.push(RuleFinding::new(description, [before.call, seen.call]));
         }
     }
     found
@@ -82,8 +82,14 @@ mod tests {
 
     use super::*;
 
-    fn seen(call: usize, ms: (u64, u64), counter: u64, owner: &str, is_write: bool) -> Seen {
-        Seen {
+    fn seen(
+        call: usize,
+        ms: (u64, u64),
+        counter: u64,
+        owner: &str,
+        is_write: bool,
+    ) -> LeaseObservation {
+        LeaseObservation {
             call,
             began: Duration::from_millis(ms.0),
             ended: Duration::from_millis(ms.1),

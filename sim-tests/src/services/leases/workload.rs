@@ -7,9 +7,9 @@ use futures::future::join_all;
 use serde_json::{Value, json};
 
 use super::DYNAMODB;
-use crate::history::Outcome;
+use crate::history::CallOutcome;
 use crate::rng::Rng;
-use crate::services::{Context, Manner, Request, Workload};
+use crate::services::{CallStyle, ClientRequest, Workload, WorkloadContext};
 
 /// Leases of a table.
 const LEASES_MAX: u64 = 3;
@@ -23,7 +23,7 @@ pub(super) const LEASES: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("leases");
     create(&context).await?;
     let leases = rng.range(1..LEASES_MAX + 1);
@@ -42,7 +42,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
 }
 
 /// Creates the table, however long that takes.
-async fn create(context: &Context) -> anyhow::Result<()> {
+async fn create(context: &WorkloadContext) -> anyhow::Result<()> {
     let input = json!({
         "AttributeDefinitions": [{ "AttributeName": "leaseKey", "AttributeType": "S" }],
         "KeySchema": [{ "AttributeName": "leaseKey", "KeyType": "HASH" }],
@@ -50,12 +50,14 @@ async fn create(context: &Context) -> anyhow::Result<()> {
     });
     let mut may_exist = false;
     loop {
-        match call(context, Manner::PATIENT, "CreateTable", input.clone()).await {
-            Outcome::Done(_) => return Ok(()),
+        match call(context, CallStyle::SDK_DEFAULT, "CreateTable", input.clone()).await {
+            CallOutcome::Done(_) => return Ok(()),
             // The call before this one was done after all.
-            Outcome::Rejected(error) if may_exist && is(&error, "ResourceInUse") => return Ok(()),
-            Outcome::Rejected(error) => anyhow::bail!("CreateTable: {error}"),
-            Outcome::Unknown(_) => {
+            CallOutcome::Rejected(error) if may_exist && is(&error, "ResourceInUse") => {
+                return Ok(());
+            }
+            CallOutcome::Rejected(error) => anyhow::bail!("CreateTable: {error}"),
+            CallOutcome::Unknown(_) => {
                 may_exist = true;
                 tokio::time::sleep(PAUSE).await;
             }
@@ -68,18 +70,18 @@ fn is(error: &Value, code: &str) -> bool {
 }
 
 async fn call(
-    context: &Context,
-    manner: Manner,
+    context: &WorkloadContext,
+    style: CallStyle,
     operation: &'static str,
     mut input: Value,
-) -> Outcome {
+) -> CallOutcome {
     input["TableName"] = context.name.clone().into();
-    let request = Request { service: &DYNAMODB, label: &context.name, operation, input };
-    context.client.call_so(manner, request).await
+    let request = ClientRequest { service: &DYNAMODB, label: &context.name, operation, input };
+    context.client.call_with(style, request).await
 }
 
 struct Worker<'a> {
-    context: &'a Context,
+    context: &'a WorkloadContext,
     rng: Rng,
     number: u64,
     leases: u64,
@@ -88,10 +90,10 @@ struct Worker<'a> {
 
 impl Worker<'_> {
     async fn run(mut self) {
-        while self.context.loading() {
+        while self.context.is_loading() {
             let lease = json!({ "S": format!("lease-{}", self.rng.below(self.leases as usize)) });
             let read = json!({ "Key": { "leaseKey": lease }, "ConsistentRead": true });
-            let read = call(self.context, Manner::PATIENT, "GetItem", read).await;
+            let read = call(self.context, CallStyle::SDK_DEFAULT, "GetItem", read).await;
             if let Some(read) = read.done() {
                 self.take(&lease, read["Item"]["leaseCounter"]["N"].as_str()).await;
             }
@@ -128,7 +130,8 @@ impl Worker<'_> {
                 ("UpdateItem", input)
             }
         };
-        let manner = Manner { lost: usize::from(self.rng.percent(10)), ..Manner::PATIENT };
-        call(self.context, manner, operation, input).await;
+        let style =
+            CallStyle { lost_replies: usize::from(self.rng.percent(10)), ..CallStyle::SDK_DEFAULT };
+        call(self.context, style, operation, input).await;
     }
 }

@@ -5,23 +5,23 @@
 
 use super::sns::SNS;
 use super::sqs::SQS;
-use super::{Lines, Service};
+use super::{SimService, StoryLines};
 
 mod operator;
 mod rule;
 mod workload;
 
 /// The calls to the topic.
-pub(super) const RECOVERED: Service = Service {
+pub(super) const RECOVERED: SimService = SimService {
     name: "recovered",
     wire: SNS.wire,
     workloads: &[&workload::RECOVERY],
     judge: rule::judge,
-    tell: |_, _, _| Lines::new(),
+    describe_history: |_, _, _| StoryLines::new(),
 };
 
 /// The calls to its queues.
-const QUEUES: Service = Service { wire: SQS.wire, ..RECOVERED };
+const QUEUES: SimService = SimService { wire: SQS.wire, ..RECOVERED };
 
 /// The start of each message that is published once the recovery is complete.
 const AFTER: &str = "after";

@@ -10,8 +10,8 @@ use crate::world::names;
 const REPLICAS: usize = 3;
 
 /// The topic's group as node `asked` sees it, and whether all nodes answered.
-pub(super) async fn group(asked: u64, topic: &str) -> Option<(pb::Group, bool)> {
-    let status = status(asked).await?;
+pub(super) async fn group(via_node: u64, topic: &str) -> Option<(pb::Group, bool)> {
+    let status = status(via_node).await?;
     let all_answer = status.nodes.iter().all(|node| node.alive);
     let is_topic = |group: &pb::Group| {
         let name = group.queue.as_deref().and_then(|full| full.rsplit('/').next());
@@ -21,7 +21,7 @@ pub(super) async fn group(asked: u64, topic: &str) -> Option<(pb::Group, bool)> 
 }
 
 /// Whether the group is not moving, and all its replicas answer and are of its current epoch.
-pub(super) fn is_whole(group: &pb::Group) -> bool {
+pub(super) fn is_fully_replicated(group: &pb::Group) -> bool {
     let is_current = |replica: &pb::ReplicaState| {
         replica.applied > 0
             && group.replicas.contains(&replica.node)
@@ -32,7 +32,7 @@ pub(super) fn is_whole(group: &pb::Group) -> bool {
 }
 
 /// Orders the group's first recovery. The catalog rejects it if the group has moved since.
-pub(super) async fn recover(asked: u64, group: &pb::Group, survivor: u64) {
+pub(super) async fn recover(via_node: u64, group: &pb::Group, survivor: u64) {
     let request = pb::UnsafeRecoverRequest {
         group: group.id,
         version: group.version,
@@ -40,7 +40,7 @@ pub(super) async fn recover(asked: u64, group: &pb::Group, survivor: u64) {
         epoch: 1,
         empty: false,
     };
-    if let Some(mut admin) = admin(asked).await {
+    if let Some(mut admin) = admin(via_node).await {
         // The next status shows the outcome.
         let _ = tokio::time::timeout(CALL_MAX, admin.unsafe_recover(request)).await;
     }

@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{AFTER, RECOVERED};
-use crate::history::{Call, History};
+use crate::history::{CallHistory, RecordedCall};
 use crate::rules::Violation;
-use crate::services::Allowance;
+use crate::services::RuleAllowance;
 
-pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
+pub(super) fn judge(history: &CallHistory, _: &RuleAllowance) -> Vec<Violation> {
     let calls = |operation: &'static str| {
         let all = history.of(RECOVERED.name);
         all.filter(move |call| call.operation == operation)
@@ -32,8 +32,8 @@ pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
         if let Some(number) = reply["SequenceNumber"].as_str()
             && let Some(first) = numbers.insert(number, body)
         {
-            let what = format!("{first:?} and {body:?} have the sequence number {number}");
-            found.push(violation(call, what));
+            let description = format!("{first:?} and {body:?} have the sequence number {number}");
+            found.push(violation(call, description));
         }
         for queue in queues.iter().filter(|_| body.starts_with(AFTER)) {
             let times = copies.get(&(*queue, body)).map_or(0, BTreeSet::len);
@@ -45,15 +45,15 @@ pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
     found
 }
 
-fn label(call: &Call) -> &str {
+fn label(call: &RecordedCall) -> &str {
     &call.resource.label
 }
 
-fn violation(call: &Call, what: String) -> Violation {
+fn violation(call: &RecordedCall, description: String) -> Violation {
     Violation {
         rule: "recovered".to_owned(),
         resource: Some(call.resource.clone()),
-        what,
+        what: description,
         calls: vec![call.number],
         at: call.ended,
     }

@@ -11,9 +11,9 @@ use node::admin::pb::Group;
 use serde_json::{Value, json};
 
 use super::{AFTER, QUEUES, RECOVERED, operator};
-use crate::history::Outcome;
+use crate::history::CallOutcome;
 use crate::now::now;
-use crate::services::{Context, Manner, Request, Service, Workload};
+use crate::services::{CallStyle, ClientRequest, SimService, Workload, WorkloadContext};
 
 pub(super) const RECOVERY: Workload = Workload {
     name: "recovery",
@@ -28,7 +28,7 @@ const PAUSE: Duration = Duration::from_millis(300);
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 struct Story {
-    context: Context,
+    context: WorkloadContext,
     is_fifo: bool,
     name: String,
     arn: Value,
@@ -43,7 +43,7 @@ struct Queue {
     arn: Value,
 }
 
-async fn run(mut context: Context) -> anyhow::Result<()> {
+async fn run(mut context: WorkloadContext) -> anyhow::Result<()> {
     let is_fifo = context.rng.percent(50);
     let mut story = Story {
         name: context.name.clone() + if is_fifo { ".fifo" } else { "" },
@@ -75,7 +75,7 @@ async fn run(mut context: Context) -> anyhow::Result<()> {
         story.subscribe(queue).await?;
     }
     let mut expected = BTreeSet::new();
-    while expected.len() < 10 || story.context.loading() {
+    while expected.len() < 10 || story.context.is_loading() {
         expected.extend(story.publish(AFTER).await);
         tokio::time::sleep(PAUSE).await;
     }
@@ -92,9 +92,9 @@ impl Story {
         loop {
             // A parked group shows no replicas.
             self.publish("before").await;
-            let asked = self.context.rng.range(1..self.context.setting.nodes + 1);
-            if let Some((group, true)) = operator::group(asked, &self.name).await
-                && operator::is_whole(&group)
+            let via_node = self.context.rng.range(1..self.context.setting.nodes + 1);
+            if let Some((group, true)) = operator::group(via_node, &self.name).await
+                && operator::is_fully_replicated(&group)
             {
                 return group;
             }
@@ -190,29 +190,29 @@ impl Story {
     /// Retries a call until it succeeds.
     async fn done(
         &self,
-        service: &'static Service,
+        service: &'static SimService,
         label: &str,
         operation: &'static str,
         input: Value,
     ) -> anyhow::Result<Value> {
         loop {
             match self.call(service, label, operation, input.clone()).await {
-                Outcome::Done(reply) => return Ok(reply),
-                Outcome::Rejected(error) => anyhow::bail!("{operation} {label}: {error}"),
-                Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
+                CallOutcome::Done(reply) => return Ok(reply),
+                CallOutcome::Rejected(error) => anyhow::bail!("{operation} {label}: {error}"),
+                CallOutcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
             }
         }
     }
 
     async fn call(
         &self,
-        service: &'static Service,
+        service: &'static SimService,
         label: &str,
         operation: &'static str,
         input: Value,
-    ) -> Outcome {
-        let manner = Manner { node: self.node, ..Manner::PATIENT };
-        let request = Request { service, label, operation, input };
-        self.context.client.call_so(manner, request).await
+    ) -> CallOutcome {
+        let style = CallStyle { node: self.node, ..CallStyle::SDK_DEFAULT };
+        let request = ClientRequest { service, label, operation, input };
+        self.context.client.call_with(style, request).await
     }
 }

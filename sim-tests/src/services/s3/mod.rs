@@ -5,24 +5,24 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{Context, Lines, Manner, Request, Service, Wire};
-use crate::history::Outcome;
+use super::{CallStyle, ClientRequest, SimService, StoryLines, WireRequest, WorkloadContext};
+use crate::history::CallOutcome;
 use crate::now::now;
 
 mod rule;
 mod workload;
 
 /// The service.
-pub(super) const S3: Service = Service {
+pub(super) const S3: SimService = SimService {
     name: "s3",
-    wire: Wire::Objects,
+    wire: WireRequest::Objects,
     workloads: &[&workload::UPLOADS],
     judge: rule::judge,
-    tell: |_, _, _| Lines::new(),
+    describe_history: |_, _, _| StoryLines::new(),
 };
 
 /// Creates a bucket. Returns false if the load ends first.
-pub(super) async fn create_bucket(context: &Context, name: &str) -> anyhow::Result<bool> {
+pub(super) async fn create_bucket(context: &WorkloadContext, name: &str) -> anyhow::Result<bool> {
     let created = done(context, &S3, "CreateBucket", json!({"Path": name}));
     let left = context.setting.load_end.saturating_sub(now());
     Ok(tokio::time::timeout(left, created).await.ok().transpose()?.is_some())
@@ -30,7 +30,7 @@ pub(super) async fn create_bucket(context: &Context, name: &str) -> anyhow::Resu
 
 /// The text of each object in a bucket, by key. The keys must need no encoding.
 pub(super) async fn objects(
-    context: &Context,
+    context: &WorkloadContext,
     bucket: &str,
 ) -> anyhow::Result<BTreeMap<String, String>> {
     let list = done(context, &S3, "ListObjects", json!({"Path": bucket})).await?;
@@ -46,17 +46,18 @@ pub(super) async fn objects(
 
 /// Repeats a call until it is done.
 pub(super) async fn done(
-    context: &Context,
-    service: &'static Service,
+    context: &WorkloadContext,
+    service: &'static SimService,
     operation: &'static str,
     input: Value,
 ) -> anyhow::Result<Value> {
     loop {
-        let request = Request { service, label: &context.name, operation, input: input.clone() };
-        match context.client.call_so(Manner::PATIENT, request).await {
-            Outcome::Done(reply) => return Ok(reply),
-            Outcome::Rejected(error) => anyhow::bail!("{operation}: {error}"),
-            Outcome::Unknown(_) => tokio::time::sleep(Duration::from_millis(300)).await,
+        let request =
+            ClientRequest { service, label: &context.name, operation, input: input.clone() };
+        match context.client.call_with(CallStyle::SDK_DEFAULT, request).await {
+            CallOutcome::Done(reply) => return Ok(reply),
+            CallOutcome::Rejected(error) => anyhow::bail!("{operation}: {error}"),
+            CallOutcome::Unknown(_) => tokio::time::sleep(Duration::from_millis(300)).await,
         }
     }
 }

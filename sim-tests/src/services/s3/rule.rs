@@ -6,15 +6,15 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::{S3, text};
-use crate::history::{Call, History};
+use crate::history::{CallHistory, RecordedCall};
 use crate::rules::Violation;
-use crate::services::{Allowance, published};
+use crate::services::{RuleAllowance, published};
 
 /// The workload makes this call when it has waited long enough for all events.
 pub(super) const LAST_CALL: &str = "GetQueueAttributes";
 
 /// An event that a client has received.
-pub(super) struct Event {
+pub(super) struct ReceivedS3Event {
     message_id: String,
     path: String,
     pub(super) size: usize,
@@ -22,11 +22,11 @@ pub(super) struct Event {
 }
 
 /// The events in the reply to a receive.
-pub(super) fn events(reply: &Value) -> impl Iterator<Item = Event> {
+pub(super) fn events(reply: &Value) -> impl Iterator<Item = ReceivedS3Event> {
     reply["Messages"].as_array().into_iter().flatten().filter_map(|message| {
         let body: Value = serde_json::from_str(&published::text(text(&message["Body"]))).ok()?;
         let s3 = &body["Records"][0]["s3"];
-        Some(Event {
+        Some(ReceivedS3Event {
             message_id: text(&message["MessageId"]).to_owned(),
             path: format!("{}/{}", text(&s3["bucket"]["name"]), text(&s3["object"]["key"])),
             size: s3["object"]["size"].as_u64()? as usize,
@@ -35,15 +35,15 @@ pub(super) fn events(reply: &Value) -> impl Iterator<Item = Event> {
     })
 }
 
-pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
+pub(super) fn judge(history: &CallHistory, _: &RuleAllowance) -> Vec<Violation> {
     let ends = history.of(S3.name).filter(|call| call.operation == LAST_CALL);
     let violations = ends.filter_map(|end| {
         let calls = history.of(S3.name).filter(|call| call.resource == end.resource);
-        let (call, what) = fault(&calls.collect::<Vec<_>>())?;
+        let (call, description) = fault(&calls.collect::<Vec<_>>())?;
         Some(Violation {
             rule: "events".to_owned(),
             resource: Some(end.resource.clone()),
-            what: what.to_owned(),
+            what: description.to_owned(),
             calls: vec![call.number],
             at: call.ended,
         })
@@ -52,9 +52,9 @@ pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
 }
 
 /// The first call of one client that shows a fault, and the fault.
-fn fault<'a>(calls: &[&'a Call]) -> Option<(&'a Call, &'static str)> {
+fn fault<'a>(calls: &[&'a RecordedCall]) -> Option<(&'a RecordedCall, &'static str)> {
     let done = || calls.iter().filter_map(|call| Some((*call, call.outcome.done()?)));
-    let mut all: BTreeMap<String, Event> = BTreeMap::new();
+    let mut all: BTreeMap<String, ReceivedS3Event> = BTreeMap::new();
     for (call, reply) in done() {
         for event in events(reply) {
             if all.get(&event.sequencer).is_some_and(|first| first.message_id != event.message_id) {

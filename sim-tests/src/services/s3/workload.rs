@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 
 use super::rule::{LAST_CALL, events};
 use super::{S3, create_bucket, done, objects, text};
-use crate::history::Outcome;
+use crate::history::CallOutcome;
 use crate::now::now;
 use crate::services::sns::SNS;
 use crate::services::sqs::SQS;
-use crate::services::{Context, Manner, Request, Service, Workload, pause};
+use crate::services::{CallStyle, ClientRequest, SimService, Workload, WorkloadContext, pause};
 
 /// It runs only if the scenario asks for it.
 pub(super) const UPLOADS: Workload = Workload {
@@ -22,13 +22,13 @@ pub(super) const UPLOADS: Workload = Workload {
 };
 
 /// Calls to these are recorded as S3's. The rules of SQS and SNS know no messages from buckets.
-const QUEUES: Service = Service { wire: SQS.wire, ..S3 };
-const TOPICS: Service = Service { wire: SNS.wire, ..S3 };
+const QUEUES: SimService = SimService { wire: SQS.wire, ..S3 };
+const TOPICS: SimService = SimService { wire: SNS.wire, ..S3 };
 
 /// Far longer than intents take to be settled once there are no faults.
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-async fn upload(mut context: Context) -> anyhow::Result<()> {
+async fn upload(mut context: WorkloadContext) -> anyhow::Result<()> {
     let bucket = context.name.clone();
     if !create_bucket(&context, &context.name).await? {
         return Ok(());
@@ -36,21 +36,25 @@ async fn upload(mut context: Context) -> anyhow::Result<()> {
     let queue = configure(&context).await?;
     // An object's size identifies its write.
     let (mut size, mut awaited) = (0, BTreeSet::new());
-    while context.loading() {
+    while context.is_loading() {
         size += 1;
         let prefix = *context.rng.pick(&["queue", "topic"]);
         // A write that is not retried leaves an object for which only its intent can speak.
         let (name, attempts) = *context.rng.pick(&[(0, 6), (size, 1)]);
-        let request = Request {
+        let request = ClientRequest {
             service: &S3,
             label: &bucket,
             operation: "PutObject",
             input: json!({"Path": format!("{bucket}/{prefix}/{name}"), "Body": "x".repeat(size)}),
         };
-        match context.client.call_so(Manner { attempts, ..Manner::PATIENT }, request).await {
-            Outcome::Done(_) => _ = awaited.insert(size),
-            Outcome::Rejected(error) => anyhow::bail!("PutObject: {error}"),
-            Outcome::Unknown(_) => {}
+        match context
+            .client
+            .call_with(CallStyle { attempts, ..CallStyle::SDK_DEFAULT }, request)
+            .await
+        {
+            CallOutcome::Done(_) => _ = awaited.insert(size),
+            CallOutcome::Rejected(error) => anyhow::bail!("PutObject: {error}"),
+            CallOutcome::Unknown(_) => {}
         }
         pause(&mut context.rng, 100).await;
     }
@@ -69,7 +73,7 @@ async fn upload(mut context: Context) -> anyhow::Result<()> {
 }
 
 /// Creates the topic, the queue and the rules. Returns the queue's URL.
-async fn configure(context: &Context) -> anyhow::Result<Value> {
+async fn configure(context: &WorkloadContext) -> anyhow::Result<Value> {
     let name = &context.name;
     let input = json!({"QueueName": name, "Attributes": {"VisibilityTimeout": "60"}});
     let created = done(context, &QUEUES, "CreateQueue", context.with_key("sqs", input)).await?;

@@ -2,7 +2,7 @@
 //! deliver to queues, which use the clients of [`super::sqs`].
 
 use super::published::TOPICS;
-use super::{Service, Wire};
+use super::{SimService, WireRequest};
 
 mod facts;
 mod messages;
@@ -10,13 +10,13 @@ mod rules;
 mod workloads;
 
 /// The service.
-pub(super) const SNS: Service = Service {
+pub(super) const SNS: SimService = SimService {
     name: TOPICS,
-    wire: Wire::Form {
+    wire: WireRequest::Form {
         version: "2010-03-31",
         maps: &[("Attributes", "key", "value"), ("MessageAttributes", "Name", "Value")],
     },
     workloads: workloads::WORKLOADS,
     judge: rules::judge,
-    tell: messages::tell,
+    describe_history: messages::describe_history,
 };

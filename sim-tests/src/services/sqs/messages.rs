@@ -4,57 +4,62 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use super::facts::{self, Delivery, Facts, Fate, Send};
-use crate::history::History;
+use super::facts::{self, CallResult, DeliveryFact, QueueHistory, SendFact};
+use crate::history::CallHistory;
 use crate::rules::Violation;
-use crate::services::Lines;
+use crate::services::StoryLines;
 
 /// A line for each fact about these messages.
-pub(super) fn tell(
-    history: &History,
+pub(super) fn describe_history(
+    history: &CallHistory,
     violation: &Violation,
     around: &RangeInclusive<Duration>,
-) -> Lines {
+) -> StoryLines {
     let all = facts::of(history);
-    let mut lines = Lines::new();
+    let mut lines = StoryLines::new();
     let queue = violation.resource.as_ref().map(|queue| &queue.label);
     let Some(facts) = queue.and_then(|queue| all.get(queue)) else {
         return lines;
     };
     let messages = Messages::of(facts, violation);
-    let mut add = |call: usize, what: String| add(&mut lines, history, call, &what);
+    let mut add = |call: usize, description: String| add(&mut lines, history, call, &description);
     for send in facts.sends.iter().filter(|send| messages.has_sent(send, around)) {
         let group = send.group.as_ref().map(|group| format!(" in {group}"));
         let sequence = send.sequence.map(|number| format!(", number {number}"));
         let (group, sequence) = (group.unwrap_or_default(), sequence.unwrap_or_default());
-        let (body, fate) = (&send.body, fate(send.fate));
-        add(send.call, format!("sends {body:?}{group}: {fate}{sequence}"));
+        let (body, result) = (&send.body, result(send.result));
+        add(send.call, format!("sends {body:?}{group}: {result}{sequence}"));
     }
     let deliveries = facts.deliveries.iter().chain(&facts.repeats);
     for got in deliveries.filter(|got| messages.has_delivered(got, around)) {
         let (body, count, hidden) = (&got.body, got.count, got.visibility);
-        let what = format!("receives {body:?}, delivery {count}, invisible for {hidden:?}");
-        add(got.call, what);
+        let description = format!("receives {body:?}, delivery {count}, invisible for {hidden:?}");
+        add(got.call, description);
     }
     let name = |id: &str| messages.names.get(id).copied().unwrap_or("?").to_owned();
     for delete in &facts.deletes {
         if messages.ids.contains(delete.message_id.as_str()) {
-            let (body, fate) = (name(&delete.message_id), fate(delete.fate));
-            add(delete.call, format!("deletes {body:?}: {fate}"));
+            let (body, result) = (name(&delete.message_id), result(delete.result));
+            add(delete.call, format!("deletes {body:?}: {result}"));
         }
     }
     for change in &facts.changes {
         if messages.ids.contains(change.message_id.as_str()) {
             let (body, hidden) = (name(&change.message_id), change.visibility);
-            let fate = fate(change.fate);
-            add(change.call, format!("makes {body:?} invisible for {hidden:?}: {fate}"));
+            let result = result(change.result);
+            add(change.call, format!("makes {body:?} invisible for {hidden:?}: {result}"));
         }
     }
     lines
 }
 
 /// Adds what happened in a call.
-pub(in crate::services) fn add(lines: &mut Lines, history: &History, number: usize, what: &str) {
+pub(in crate::services) fn add(
+    lines: &mut StoryLines,
+    history: &CallHistory,
+    number: usize,
+    description: &str,
+) {
     let Some(call) = history.0.get(number) else {
         return;
     };
@@ -64,18 +69,19 @@ pub(in crate::services) fn add(lines: &mut Lines, history: &History, number: usi
         attempts => format!(", in {attempts} attempts"),
     };
     let client = &call.client;
-    let line = format!("{began:>8.3} to {ended:>8.3} s  {client:<4} #{number} {what}{attempts}");
+    let line =
+        format!("{began:>8.3} to {ended:>8.3} s  {client:<4} #{number} {description}{attempts}");
     let of_call = lines.range((call.began, number, 0)..=(call.began, number, usize::MAX));
     let place = of_call.count();
     lines.insert((call.began, number, place), line);
 }
 
 /// How it ended, in words.
-pub(in crate::services) fn fate(fate: Fate) -> &'static str {
-    match fate {
-        Fate::Done => "done",
-        Fate::Rejected => "rejected",
-        Fate::Unknown => "nobody knows",
+pub(in crate::services) fn result(result: CallResult) -> &'static str {
+    match result {
+        CallResult::Done => "done",
+        CallResult::Rejected => "rejected",
+        CallResult::Unknown => "nobody knows",
     }
 }
 
@@ -90,7 +96,7 @@ struct Messages<'a> {
 
 impl<'a> Messages<'a> {
     /// Those that the sentence quotes; if it quotes none, those of the violation's calls.
-    fn of(facts: &'a Facts, violation: &Violation) -> Messages<'a> {
+    fn of(facts: &'a QueueHistory, violation: &Violation) -> Messages<'a> {
         let sends = facts.sends.iter();
         let sends =
             sends.map(|send| (send.call, &*send.body, &*send.message_id, send.group.as_deref()));
@@ -120,13 +126,13 @@ impl<'a> Messages<'a> {
         these
     }
 
-    fn has_sent(&self, send: &Send, around: &RangeInclusive<Duration>) -> bool {
-        let Send { body, message_id, group, began, .. } = send;
+    fn has_sent(&self, send: &SendFact, around: &RangeInclusive<Duration>) -> bool {
+        let SendFact { body, message_id, group, began, .. } = send;
         self.has(body, message_id, group.as_deref(), around, *began)
     }
 
-    fn has_delivered(&self, got: &Delivery, around: &RangeInclusive<Duration>) -> bool {
-        let Delivery { body, message_id, group, began, .. } = got;
+    fn has_delivered(&self, got: &DeliveryFact, around: &RangeInclusive<Duration>) -> bool {
+        let DeliveryFact { body, message_id, group, began, .. } = got;
         self.has(body, message_id, group.as_deref(), around, *began)
     }
 

@@ -14,11 +14,11 @@ use hyper::body::Frame;
 use serde_json::Value;
 use tokio::time::timeout;
 
-use super::ledger::{FRAGMENT_MS, Ledger, header};
-use super::{PATIENCE, Transfer, open, text};
+use super::ledger::{FRAGMENT_MS, FragmentLedger, header};
+use super::{IDLE_TIMEOUT, Transfer, open, text};
 use crate::now::now;
 use crate::rng::Rng;
-use crate::services::{Context, pause};
+use crate::services::{WorkloadContext, pause};
 
 /// The camera films at least this many, even if the set-up took all of the load's time.
 const FRAGMENTS_MIN: usize = 10;
@@ -30,18 +30,21 @@ const BUFFER_MAX: usize = 8;
 const AMBIGUOUS: Duration = Duration::from_secs(2);
 
 /// Records until the load ends and every fragment is acknowledged.
-pub(super) async fn record(context: &Context, ledger: &RefCell<Ledger>) -> Result<()> {
+pub(super) async fn record(
+    context: &WorkloadContext,
+    ledger: &RefCell<FragmentLedger>,
+) -> Result<()> {
     let mut rng = context.rng.child("camera");
     let unanswered = Cell::new(Duration::ZERO);
     loop {
         let (filmed, acknowledged) =
             (ledger.borrow().footage.len(), ledger.borrow().unacknowledged());
-        let is_filming = context.loading() || filmed < FRAGMENTS_MIN;
+        let is_filming = context.is_loading() || filmed < FRAGMENTS_MIN;
         if !is_filming && acknowledged == filmed {
             return Ok(());
         }
         if is_filming && filmed - acknowledged < BUFFER_MAX {
-            (0..rng.range(1..5)).for_each(|_| ledger.borrow_mut().film());
+            (0..rng.range(1..5)).for_each(|_| ledger.borrow_mut().generate_fragments());
         }
         let first = send(context, ledger, &unanswered, Rng::new(rng.next()));
         let overlapping = async {
@@ -59,12 +62,12 @@ pub(super) async fn record(context: &Context, ledger: &RefCell<Ledger>) -> Resul
             if is_filming && rng.percent(30) {
                 // A producer that renews its connection may end the old one inside a frame.
                 let mut ledger = ledger.borrow_mut();
-                ledger.film();
+                ledger.generate_fragments();
                 let next = &ledger.footage[ledger.unacknowledged()];
                 _ = sender.unbounded_send(next.bytes.slice(..next.border + 20));
             }
             drop(sender);
-            _ = timeout(PATIENCE, (&mut transfer.body).collect()).await;
+            _ = timeout(IDLE_TIMEOUT, (&mut transfer.body).collect()).await;
         }
         pause(&mut rng, 200).await;
     }
@@ -72,8 +75,8 @@ pub(super) async fn record(context: &Context, ledger: &RefCell<Ledger>) -> Resul
 
 /// Sends all that is not acknowledged on a new connection. Returns that unless it has broken.
 async fn send(
-    context: &Context,
-    ledger: &RefCell<Ledger>,
+    context: &WorkloadContext,
+    ledger: &RefCell<FragmentLedger>,
     unanswered: &Cell<Duration>,
     mut rng: Rng,
 ) -> Result<Option<(UnboundedSender<Bytes>, Transfer)>> {
@@ -111,7 +114,7 @@ async fn send(
     let is_complete = tokio::select! {
         biased;
         () = send_until_break => false,
-        heard = listen(&mut transfer, ledger, indexes.end - 1, &mut is_answered) => heard?,
+        acknowledged = listen(&mut transfer, ledger, indexes.end - 1, &mut is_answered) => acknowledged?,
     };
     if !is_answered {
         unanswered.set(now());
@@ -122,12 +125,12 @@ async fn send(
 /// Reads acknowledgements. Returns whether that of the `last` fragment came.
 async fn listen(
     transfer: &mut Transfer,
-    ledger: &RefCell<Ledger>,
+    ledger: &RefCell<FragmentLedger>,
     last: usize,
     is_answered: &mut bool,
 ) -> Result<bool> {
     let mut buffer = Vec::new();
-    while let Ok(Some(Ok(frame))) = timeout(PATIENCE, transfer.body.frame()).await {
+    while let Ok(Some(Ok(frame))) = timeout(IDLE_TIMEOUT, transfer.body.frame()).await {
         buffer.extend(frame.into_data().unwrap_or_default());
         while let Some(end) = buffer.iter().position(|byte| *byte == b'\n') {
             let event: Value = serde_json::from_slice(buffer.drain(..=end).as_slice())?;

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use anyhow::{Result, ensure};
 use bytes::Bytes;
 use node_media::ebml::{CLUSTER, find};
-use node_media::write::{self, Block, Track, TrackKind};
+use node_media::write::{self, ClusterBlock, HeaderTrack, TrackKind};
 
 use crate::rng::Rng;
 
@@ -17,41 +17,46 @@ const LARGE_FRAME_BYTES: u64 = 180_000;
 
 /// One fragment of a camera.
 #[derive(Clone)]
-pub(super) struct Footage {
+pub(super) struct CameraFragment {
     pub(super) bytes: Bytes,
     /// The length up to the end of the second of its three frames.
     pub(super) border: usize,
     notifies: bool,
 }
 
-pub(super) struct Ledger {
+pub(super) struct FragmentLedger {
     rng: Rng,
-    pub(super) footage: Vec<Footage>,
+    pub(super) footage: Vec<CameraFragment>,
     /// Fragment numbers by index.
     persisted: BTreeMap<usize, String>,
     read: BTreeMap<usize, String>,
 }
 
 pub(super) fn header() -> Vec<u8> {
-    write::header(&[Track {
+    write::header(&[HeaderTrack {
         codec_id: "V_MPEG4/ISO/AVC",
         codec_private: vec![1],
         kind: TrackKind::Video { width: 16, height: 16 },
     }])
 }
 
-impl Ledger {
-    pub(super) fn new(rng: Rng) -> Ledger {
-        Ledger { rng, footage: Vec::new(), persisted: BTreeMap::new(), read: BTreeMap::new() }
+impl FragmentLedger {
+    pub(super) fn new(rng: Rng) -> FragmentLedger {
+        FragmentLedger {
+            rng,
+            footage: Vec::new(),
+            persisted: BTreeMap::new(),
+            read: BTreeMap::new(),
+        }
     }
 
     /// Adds fragments in the styles of ffmpeg and of AWS's producers.
-    pub(super) fn film(&mut self) {
+    pub(super) fn generate_fragments(&mut self) {
         let (index, rng) = (self.footage.len() as u64, &mut self.rng);
         let is_large = index % 32 == 7 && rng.percent(25);
         let size = if is_large { LARGE_FRAME_BYTES } else { rng.range(64..600) };
         let data: Vec<u8> = (0..size / 8).flat_map(|_| rng.next().to_le_bytes()).collect();
-        let blocks = [0, 100, 200].map(|offset| Block {
+        let blocks = [0, 100, 200].map(|offset| ClusterBlock {
             track: 1,
             offset,
             is_key: offset == 0,
@@ -72,10 +77,10 @@ impl Ledger {
             bytes.extend(write::tags(&[("AWS_KINESISVIDEO_NOTIFICATION", "")]));
             bytes.extend(write::tags(&[("AWS_KINESISVIDEO_END_OF_FRAGMENT", "")]));
         }
-        self.footage.push(Footage { bytes: bytes.into(), border, notifies });
+        self.footage.push(CameraFragment { bytes: bytes.into(), border, notifies });
         if is_open_ended {
             // Only the next cluster tells that this one has ended.
-            self.film();
+            self.generate_fragments();
         }
     }
 
@@ -134,8 +139,8 @@ impl Ledger {
 fn each_rule_can_be_broken() {
     let breaks =
         |rule, result: Result<()>| assert!(result.unwrap_err().to_string().starts_with(rule));
-    let mut ledger = Ledger::new(Rng::new(0));
-    ledger.film();
+    let mut ledger = FragmentLedger::new(Rng::new(0));
+    ledger.generate_fragments();
     ledger.persisted(0, "5").unwrap();
     breaks("stored once", ledger.persisted(0, "6"));
     breaks("persisted", ledger.check_caught_up(1));

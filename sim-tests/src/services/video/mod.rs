@@ -18,7 +18,7 @@ use turmoil::net::TcpStream;
 use super::s3::{done, text};
 use super::sns::SNS;
 use super::sqs::SQS;
-use super::{Context, Lines, Service, Wire, Workload, published};
+use super::{SimService, StoryLines, WireRequest, Workload, WorkloadContext, published};
 use crate::now::now;
 use crate::rng::Rng;
 use crate::world::names::{self, API_PORT};
@@ -27,15 +27,15 @@ mod camera;
 mod ledger;
 mod reader;
 
-use ledger::Ledger;
+use ledger::FragmentLedger;
 
 /// The service. Its workload checks the rules itself, because media is not in the history.
-pub(super) const VIDEO: Service = Service {
+pub(super) const VIDEO: SimService = SimService {
     name: "video",
-    wire: Wire::Posts { authorization: AUTHORIZATION },
+    wire: WireRequest::Posts { authorization: AUTHORIZATION },
     workloads: &[&CAMERAS],
     judge: |_, _| Vec::new(),
-    tell: |_, _, _| Lines::new(),
+    describe_history: |_, _, _| StoryLines::new(),
 };
 
 /// It runs only if the scenario asks for it.
@@ -47,17 +47,17 @@ const CAMERAS: Workload = Workload {
 };
 
 /// The rules of SQS and SNS know no messages from streams, so these calls are recorded as video's.
-const QUEUES: Service = Service { wire: SQS.wire, ..VIDEO };
-const TOPICS: Service = Service { wire: SNS.wire, ..VIDEO };
+const QUEUES: SimService = SimService { wire: SQS.wire, ..VIDEO };
+const TOPICS: SimService = SimService { wire: SNS.wire, ..VIDEO };
 
 const AUTHORIZATION: &str = "AWS4-HMAC-SHA256 \
     Credential=test/20260101/us-east-1/kinesisvideo/aws4_request, SignedHeaders=host, Signature=0";
 /// A client gives up a connection that is silent for this long.
-const PATIENCE: Duration = Duration::from_secs(6);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(6);
 /// Far longer than a notification takes once there are no faults.
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-async fn run(context: Context) -> Result<()> {
+async fn run(context: WorkloadContext) -> Result<()> {
     // Faults may prevent this until the load ends.
     let left = context.setting.load_end.saturating_sub(now());
     let Ok(created) = timeout(left, create(&context)).await else {
@@ -65,7 +65,7 @@ async fn run(context: Context) -> Result<()> {
     };
     created?;
     let queue = subscribe(&context).await?;
-    let ledger = RefCell::new(Ledger::new(context.rng.child("footage")));
+    let ledger = RefCell::new(FragmentLedger::new(context.rng.child("footage")));
     let has_ended = Cell::new(false);
     let camera = async {
         camera::record(&context, &ledger).await?;
@@ -83,7 +83,7 @@ async fn run(context: Context) -> Result<()> {
     Ok(())
 }
 
-async fn create(context: &Context) -> Result<()> {
+async fn create(context: &WorkloadContext) -> Result<()> {
     let key = context.setting.kms_keys.then_some("alias/aws/kinesisvideo");
     match call(context, "CreateStream", json!({"DataRetentionInHours": 24, "KmsKeyId": key})).await
     {
@@ -93,7 +93,7 @@ async fn create(context: &Context) -> Result<()> {
 }
 
 /// Sends the stream's notifications to a queue, and returns its URL.
-async fn subscribe(context: &Context) -> Result<Value> {
+async fn subscribe(context: &WorkloadContext) -> Result<Value> {
     let name = &context.name;
     let input = json!({"QueueName": name, "Attributes": {"VisibilityTimeout": "30"}});
     let queue = done(context, &QUEUES, "CreateQueue", input).await?;
@@ -109,7 +109,7 @@ async fn subscribe(context: &Context) -> Result<Value> {
 }
 
 /// The fragment number in each distinct message, sorted.
-async fn receive(context: &Context, queue: &Value, expected: usize) -> Result<Vec<String>> {
+async fn receive(context: &WorkloadContext, queue: &Value, expected: usize) -> Result<Vec<String>> {
     let (mut messages, until) = (BTreeMap::new(), now() + TIMEOUT);
     while now() < until {
         let input = json!({"QueueUrl": queue, "MaxNumberOfMessages": 10, "WaitTimeSeconds": 2});
@@ -129,7 +129,11 @@ async fn receive(context: &Context, queue: &Value, expected: usize) -> Result<Ve
 }
 
 /// Repeats a call on the client's stream until it is done.
-async fn call(context: &Context, operation: &'static str, mut body: Value) -> Result<Value> {
+async fn call(
+    context: &WorkloadContext,
+    operation: &'static str,
+    mut body: Value,
+) -> Result<Value> {
     body["StreamName"] = context.name.clone().into();
     let path = operation[..1].to_lowercase() + &operation[1..];
     done(context, &VIDEO, operation, json!({"Path": path, "Body": body})).await
@@ -143,7 +147,7 @@ struct Transfer {
 
 /// Sends a request to any node. `None` if it should be retried.
 async fn open(
-    context: &Context,
+    context: &WorkloadContext,
     rng: &mut Rng,
     request: http::request::Builder,
     body: UnsyncBoxBody<Bytes, std::convert::Infallible>,
@@ -152,7 +156,7 @@ async fn open(
     let request =
         request.header("host", &node).header("authorization", AUTHORIZATION).body(body)?;
     let (path, mut tasks) = (request.uri().clone(), JoinSet::new());
-    let response = timeout(PATIENCE, async {
+    let response = timeout(IDLE_TIMEOUT, async {
         let stream = TokioIo::new(TcpStream::connect((&*node, API_PORT)).await?);
         let (mut sender, connection) = hyper::client::conn::http1::handshake(stream).await?;
         tasks.spawn(connection);

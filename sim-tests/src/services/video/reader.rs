@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 
 use anyhow::{Context as _, Result, ensure};
 use http_body_util::{BodyExt, Full};
-use node_media::ebml::{self, Head, find, find_all};
+use node_media::ebml::{self, ElementHead, find, find_all};
 use serde_json::{Value, json};
 use tokio::time::timeout;
 
-use super::ledger::{FRAGMENT_MS, Ledger, header};
-use super::{PATIENCE, call, open, text};
-use crate::services::{Context, pause};
+use super::ledger::{FRAGMENT_MS, FragmentLedger, header};
+use super::{IDLE_TIMEOUT, call, open, text};
+use crate::services::{WorkloadContext, pause};
 
 /// Reads until the camera has ended and nothing is left. It often leaves, and resumes on any node.
 pub(super) async fn follow(
-    context: &Context,
-    ledger: &RefCell<Ledger>,
+    context: &WorkloadContext,
+    ledger: &RefCell<FragmentLedger>,
     has_ended: &Cell<bool>,
 ) -> Result<()> {
     let mut rng = context.rng.child("follower");
@@ -32,7 +32,7 @@ pub(super) async fn follow(
         };
         let mut buffer = Vec::new();
         loop {
-            match timeout(PATIENCE, transfer.body.frame()).await {
+            match timeout(IDLE_TIMEOUT, transfer.body.frame()).await {
                 Ok(Some(Ok(frame))) => {
                     buffer.extend_from_slice(&frame.into_data().unwrap_or_default())
                 }
@@ -62,10 +62,10 @@ pub(super) async fn follow(
 }
 
 /// Removes and checks the first document, once it is complete. Returns its continuation token.
-fn take_fragment(buffer: &mut Vec<u8>, ledger: &mut Ledger) -> Option<Result<String>> {
+fn take_fragment(buffer: &mut Vec<u8>, ledger: &mut FragmentLedger) -> Option<Result<String>> {
     let mut rest = buffer.strip_prefix(&header()[..])?;
     let number = take_tags(&mut rest)?.remove("FRAGMENT_NUMBER")?;
-    let timecode = find(&rest[Head::parse(rest).ok()??.bytes..], ebml::TIMESTAMP)?;
+    let timecode = find(&rest[ElementHead::parse(rest).ok()??.bytes..], ebml::TIMESTAMP)?;
     let index = (ebml::uint(timecode)? / FRAGMENT_MS) as usize;
     let sent = &ledger.footage.get(index)?.bytes;
     if rest.split_off(..sent.len())? != &sent[..] {
@@ -78,7 +78,7 @@ fn take_fragment(buffer: &mut Vec<u8>, ledger: &mut Ledger) -> Option<Result<Str
 
 /// Removes an element of tags. Their names lose AWS's prefix.
 fn take_tags(bytes: &mut &[u8]) -> Option<BTreeMap<String, String>> {
-    let head = Head::parse(bytes).ok()??;
+    let head = ElementHead::parse(bytes).ok()??;
     let tags = find(bytes.split_off(..head.bytes + head.size? as usize)?, ebml::TAGS)?;
     let pairs = find_all(find(tags, ebml::TAG)?, ebml::SIMPLE_TAG).map(|tag| {
         let name = ebml::text(find(tag, ebml::TAG_NAME)?).replace("AWS_KINESISVIDEO_", "");
@@ -88,7 +88,7 @@ fn take_tags(bytes: &mut &[u8]) -> Option<BTreeMap<String, String>> {
 }
 
 /// The number and size of each fragment.
-pub(super) async fn list(context: &Context) -> Result<Vec<(String, usize)>> {
+pub(super) async fn list(context: &WorkloadContext) -> Result<Vec<(String, usize)>> {
     let (mut all, mut token) = (Vec::new(), Value::Null);
     loop {
         let input = json!({"MaxResults": 8, "NextToken": token});

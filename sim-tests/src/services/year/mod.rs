@@ -11,20 +11,20 @@ use futures::future::{try_join, try_join_all, try_join3};
 use tokio::time::{sleep, timeout};
 
 use super::kinesis::KINESIS;
-use super::{Context, Lines, Service, Workload, pause};
+use super::{SimService, StoryLines, Workload, WorkloadContext, pause};
 use crate::now::now;
-use crate::world::Tiering;
-use stream::Stream;
+use crate::world::SimTiering;
+use stream::YearStream;
 
 mod stream;
 
 /// These calls are not recorded as Kinesis's, whose rules know no expiry.
-pub(super) const TIERED: Service = Service {
+pub(super) const TIERED: SimService = SimService {
     name: "tiered",
     wire: KINESIS.wire,
     workloads: &[&YEAR],
     judge: |_, _| Vec::new(),
-    tell: |_, _, _| Lines::new(),
+    describe_history: |_, _, _| StoryLines::new(),
 };
 
 pub(crate) const YEAR: Workload = Workload {
@@ -45,10 +45,10 @@ const TIMEOUT: Duration = Duration::from_secs(120);
 /// Both the bucket and a disk may keep this much for each stream: part of an object, or a file.
 const SLACK_BYTES: usize = 12 << 10;
 
-async fn run(context: Context) -> Result<()> {
+async fn run(context: WorkloadContext) -> Result<()> {
     let world = context.client.tiering().context("this workload needs the simulation")?;
-    let create = |name| Stream::create(&context, world, name);
-    let streams: [Stream; 2] = try_join(create("kept"), create("deleted")).await?.into();
+    let create = |name| YearStream::create(&context, world, name);
+    let streams: [YearStream; 2] = try_join(create("kept"), create("deleted")).await?.into();
     live(&context, world, &streams).await?;
 
     context.phase("waits for the last uploads");
@@ -65,7 +65,7 @@ async fn run(context: Context) -> Result<()> {
     })
     .await?;
     context.phase("replays");
-    let replays = timeout(TIMEOUT, try_join_all(streams.iter().map(Stream::replay))).await;
+    let replays = timeout(TIMEOUT, try_join_all(streams.iter().map(YearStream::replay))).await;
     replays.context("replayed: unexpired records cannot be read")??;
     ensure!(!world.bucket.sizes().is_empty(), "left the disks: the bucket is empty");
 
@@ -84,7 +84,11 @@ async fn run(context: Context) -> Result<()> {
 }
 
 /// Puts and reads while the clocks pass the streams' whole life.
-async fn live(context: &Context, world: &Tiering, streams: &[Stream<'_>]) -> Result<()> {
+async fn live(
+    context: &WorkloadContext,
+    world: &SimTiering,
+    streams: &[YearStream<'_>],
+) -> Result<()> {
     let (end, writers) = (world.time() + LIFE, &Cell::new(streams.len()));
     let clock = async {
         let left = context.setting.load_end.saturating_sub(now());
@@ -97,7 +101,7 @@ async fn live(context: &Context, world: &Tiering, streams: &[Stream<'_>]) -> Res
     };
     let puts = streams.iter().map(|stream| async move {
         let mut rng = context.rng.child(&format!("{} puts", stream.name));
-        while context.loading() || stream.newest() < end {
+        while context.is_loading() || stream.newest() < end {
             stream.put(1 + rng.below(16)).await?;
             pause(&mut rng, 500).await;
         }

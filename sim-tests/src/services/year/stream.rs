@@ -10,10 +10,10 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::{RETENTION, TIERED};
-use crate::history::Outcome;
+use crate::history::CallOutcome;
 use crate::services::s3::{done, text};
-use crate::services::{Context, Manner, Request};
-use crate::world::Tiering;
+use crate::services::{CallStyle, ClientRequest, WorkloadContext};
+use crate::world::SimTiering;
 
 /// A shard allows five reads a second.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -22,21 +22,21 @@ const CLOCK_SLACK: Duration = Duration::from_secs(120);
 /// More than a record takes in an object.
 const RECORD_BYTES: usize = 450;
 
-pub(super) struct Stream<'a> {
+pub(super) struct YearStream<'a> {
     pub(super) name: &'static str,
-    context: &'a Context,
-    world: &'a Tiering,
+    context: &'a WorkloadContext,
+    world: &'a SimTiering,
     /// The sequence number and arrival time of each acknowledged record. Never empty.
     records: RefCell<Vec<(Value, Duration)>>,
 }
 
-impl<'a> Stream<'a> {
+impl<'a> YearStream<'a> {
     pub(super) async fn create(
-        context: &'a Context,
-        world: &'a Tiering,
+        context: &'a WorkloadContext,
+        world: &'a SimTiering,
         name: &'static str,
-    ) -> Result<Stream<'a>> {
-        let stream = Stream { name, context, world, records: RefCell::default() };
+    ) -> Result<YearStream<'a>> {
+        let stream = YearStream { name, context, world, records: RefCell::default() };
         let create = json!({"StreamName": name, "ShardCount": 1});
         stream.change("CreateStream", create, "ResourceInUse").await?;
         let hours = json!({"StreamName": name, "RetentionPeriodHours": RETENTION.as_secs() / 3600});
@@ -147,11 +147,11 @@ impl<'a> Stream<'a> {
         let mut input = done(self.context, &TIERED, "GetShardIterator", start).await?;
         input["Limit"] = limit.into();
         let request =
-            Request { service: &TIERED, label: self.name, operation: "GetRecords", input };
-        let manner = Manner { attempts: 2, ..Manner::PATIENT };
-        match self.context.client.call_so(manner, request).await {
-            Outcome::Done(reply) => Ok(Some(reply)),
-            Outcome::Rejected(error) if !text(&error["__type"]).contains("ExpiredIterator") => {
+            ClientRequest { service: &TIERED, label: self.name, operation: "GetRecords", input };
+        let style = CallStyle { attempts: 2, ..CallStyle::SDK_DEFAULT };
+        match self.context.client.call_with(style, request).await {
+            CallOutcome::Done(reply) => Ok(Some(reply)),
+            CallOutcome::Rejected(error) if !text(&error["__type"]).contains("ExpiredIterator") => {
                 bail!("GetRecords: {error}")
             }
             _ => Ok(None),

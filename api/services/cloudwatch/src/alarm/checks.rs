@@ -5,10 +5,10 @@ use api_wire::error::ApiError;
 use api_wire::tags::{self, Tags};
 use serde_json::json;
 
-use super::{Alarm, Rule, Status, Suppressor, stored_config};
+use super::{AlarmDefinition, AlarmStatus, CompositeRule, SuppressorSettings, stored_config};
 use crate::errors::{invalid, too_many, validation};
-use crate::math::Plan;
-use crate::stat::Stat;
+use crate::math::QueryPlan;
+use crate::stat::MetricStatistic;
 use crate::{
     Metric, MetricDataQuery, MetricStat, PutCompositeAlarmInput, PutMetricAlarmInput, StateValue,
     Tag,
@@ -19,7 +19,7 @@ const DAY_SECONDS: u64 = 24 * 60 * 60;
 
 /// What an alarm can run, with its ARN.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Action<'a> {
+pub enum AlarmAction<'a> {
     /// A standard topic.
     Topic(&'a str),
     /// A function, or one of its versions or aliases.
@@ -28,25 +28,27 @@ pub enum Action<'a> {
     Policy(&'a str),
 }
 
-impl Action<'_> {
+impl AlarmAction<'_> {
     /// The action with this ARN, if it is supported.
-    pub fn parse(text: &str) -> Option<Action<'_>> {
+    pub fn parse(text: &str) -> Option<AlarmAction<'_>> {
         let Arn { service, resource, .. } = Arn::parse(text)?;
         match service {
-            "sns" if !resource.ends_with(".fifo") => Some(Action::Topic(text)),
-            "lambda" if resource.starts_with("function:") => Some(Action::Function(text)),
-            "autoscaling" if resource.starts_with("scalingPolicy:") => Some(Action::Policy(text)),
+            "sns" if !resource.ends_with(".fifo") => Some(AlarmAction::Topic(text)),
+            "lambda" if resource.starts_with("function:") => Some(AlarmAction::Function(text)),
+            "autoscaling" if resource.starts_with("scalingPolicy:") => {
+                Some(AlarmAction::Policy(text))
+            }
             _ => None,
         }
     }
 }
 
-impl Alarm {
+impl AlarmDefinition {
     /// A new metric alarm, whose times are not set yet.
     ///
     /// # Errors
     /// `ValidationError` for invalid or unsupported settings.
-    pub fn metric(arn: String, config: PutMetricAlarmInput) -> Result<Alarm, ApiError> {
+    pub fn metric(arn: String, config: PutMetricAlarmInput) -> Result<AlarmDefinition, ApiError> {
         // Auto Scaling builds inputs itself, and what is stored must be readable.
         stored_config(json!(config)).map_err(validation)?;
         ensure(
@@ -66,16 +68,19 @@ impl Alarm {
             ("EvaluationInterval", config.evaluation_interval.is_some()),
             ("WarmUpConfiguration", config.warm_up_configuration.is_some()),
         ])?;
-        let alarm = Alarm::new(arn, config, None)?;
+        let alarm = AlarmDefinition::new(arn, config, None)?;
         alarm.check_condition(alarm.period_seconds())?;
         alarm.plan()?;
         Ok(alarm)
     }
 
-    /// Like [`Alarm::metric`], for a composite alarm. Its children are not looked up.
-    pub fn composite(arn: String, input: PutCompositeAlarmInput) -> Result<Alarm, ApiError> {
-        let suppressor = Suppressor::of(&input)?;
-        Rule::parse(&input.alarm_rule, &arn)?;
+    /// Like [`AlarmDefinition::metric`], for a composite alarm. Its children are not looked up.
+    pub fn composite(
+        arn: String,
+        input: PutCompositeAlarmInput,
+    ) -> Result<AlarmDefinition, ApiError> {
+        let suppressor = SuppressorSettings::of(&input)?;
+        CompositeRule::parse(&input.alarm_rule, &arn)?;
         let config = PutMetricAlarmInput {
             alarm_name: input.alarm_name,
             alarm_description: input.alarm_description,
@@ -87,14 +92,17 @@ impl Alarm {
             tags: input.tags,
             ..PutMetricAlarmInput::default()
         };
-        Ok(Alarm { suppressor, ..Alarm::new(arn, config, Some(input.alarm_rule))? })
+        Ok(AlarmDefinition {
+            suppressor,
+            ..AlarmDefinition::new(arn, config, Some(input.alarm_rule))?
+        })
     }
 
     /// The query of a metric alarm.
     ///
     /// # Errors
     /// `ValidationError` unless the settings describe exactly one series.
-    pub fn plan(&self) -> Result<Plan, ApiError> {
+    pub fn plan(&self) -> Result<QueryPlan, ApiError> {
         let config = &self.config;
         let metric = Metric {
             namespace: config.namespace.clone(),
@@ -110,7 +118,7 @@ impl Alarm {
                 metric == Metric::default() && !has_more,
                 "Metrics cannot be combined with the parameters of a single metric.",
             )?;
-            return Plan::for_alarm(queries);
+            return QueryPlan::for_alarm(queries);
         }
         required(metric.metric_name.as_ref(), "MetricName or Metrics")?;
         required(metric.namespace.as_ref(), "Namespace")?;
@@ -120,7 +128,7 @@ impl Alarm {
             stat: required(simple.xor(extended), "Exactly one of Statistic and ExtendedStatistic")?,
             unit: config.unit,
         };
-        Plan::for_alarm(&[MetricDataQuery {
+        QueryPlan::for_alarm(&[MetricDataQuery {
             id: "m1".to_owned(),
             metric_stat: Some(metric_stat),
             ..MetricDataQuery::default()
@@ -134,8 +142,8 @@ impl Alarm {
             Some(query) => &query.metric_stat.as_ref()?.stat,
             None => self.config.extended_statistic.as_ref()?,
         };
-        match Stat::parse(stat)? {
-            Stat::Percentile(percentile) => Some(percentile),
+        match MetricStatistic::parse(stat)? {
+            MetricStatistic::Percentile(percentile) => Some(percentile),
             _ => None,
         }
     }
@@ -144,7 +152,7 @@ impl Alarm {
         arn: String,
         mut config: PutMetricAlarmInput,
         rule: Option<String>,
-    ) -> Result<Alarm, ApiError> {
+    ) -> Result<AlarmDefinition, ApiError> {
         let actions = config.action_configuration.as_ref();
         let tags = actions.and_then(|own| own.alarm_tags_propagation.as_ref());
         ensure(!tags.is_some_and(|own| own.enabled), "AlarmTagsPropagation cannot be Enabled.")?;
@@ -153,14 +161,14 @@ impl Alarm {
             "AlarmName must not contain control characters.",
         )?;
         config.metrics.take_if(|queries| queries.is_empty());
-        let alarm = Alarm {
+        let alarm = AlarmDefinition {
             arn,
             tags: checked_tags(Tags::new(), &config.tags.take().unwrap_or_default())?,
             config,
             rule,
             configured_ms: 0,
             parents: Default::default(),
-            status: Status {
+            status: AlarmStatus {
                 value: StateValue::InsufficientData,
                 reason: "Unchecked: Initial alarm creation".to_owned(),
                 data: None,
@@ -180,15 +188,16 @@ impl Alarm {
     }
 
     fn check_action(&self, action: &str) -> Result<(), ApiError> {
-        let problem = match (Action::parse(action), Arn::parse(action).zip(Arn::parse(&self.arn))) {
-            (None, _) => "is neither a standard SNS topic, a function nor a scaling policy",
-            (_, Some((to, own))) if to.region != own.region => "is in another region",
-            (Some(Action::Policy(_)), Some((to, own))) if to.account != own.account => {
-                "is in another account"
-            }
-            (Some(Action::Policy(_)), _) if self.rule.is_some() => "needs a metric alarm",
-            _ => return Ok(()),
-        };
+        let problem =
+            match (AlarmAction::parse(action), Arn::parse(action).zip(Arn::parse(&self.arn))) {
+                (None, _) => "is neither a standard SNS topic, a function nor a scaling policy",
+                (_, Some((to, own))) if to.region != own.region => "is in another region",
+                (Some(AlarmAction::Policy(_)), Some((to, own))) if to.account != own.account => {
+                    "is in another account"
+                }
+                (Some(AlarmAction::Policy(_)), _) if self.rule.is_some() => "needs a metric alarm",
+                _ => return Ok(()),
+            };
         Err(validation(format!("The action {action} {problem}.")))
     }
 
@@ -239,9 +248,9 @@ impl Alarm {
 /// # Errors
 /// `InvalidParameterValue` for a reserved or repeated key, or for more than 50 tags in all.
 pub fn checked_tags(mut all: Tags, added: &[Tag]) -> Result<Tags, ApiError> {
-    const RULES: tags::Pass = &[
-        (tags::Rule::DistinctKeys, |_| invalid("Tags", "with a repeated key")),
-        (tags::Rule::NoReservedPrefixInAnyCase, |at| invalid("Tags.Key", at.key)),
+    const RULES: tags::TagRulePass = &[
+        (tags::TagRule::DistinctKeys, |_| invalid("Tags", "with a repeated key")),
+        (tags::TagRule::NoReservedPrefixInAnyCase, |at| invalid("Tags.Key", at.key)),
     ];
     let added = added.iter().map(|tag| (tag.key.clone(), tag.value.clone()));
     all.extend(tags::check(&[RULES], added, "")?);
@@ -252,8 +261,8 @@ fn ensure(holds: bool, message: &str) -> Result<(), ApiError> {
     holds.then_some(()).ok_or_else(|| validation(message))
 }
 
-fn required<T>(value: Option<T>, what: &str) -> Result<T, ApiError> {
-    value.ok_or_else(|| validation(format!("{what} must be specified.")))
+fn required<T>(value: Option<T>, member: &str) -> Result<T, ApiError> {
+    value.ok_or_else(|| validation(format!("{member} must be specified.")))
 }
 
 fn unsupported(options: &[(&str, bool)]) -> Result<(), ApiError> {

@@ -2,12 +2,12 @@
 
 use api_wire::timestamp::Timestamp;
 
-use super::{Alarm, Suppression};
+use super::{AlarmDefinition, Suppression};
 use crate::{
     AlarmType, CompositeAlarm, DescribeAlarmsForMetricInput, DescribeAlarmsInput, MetricAlarm,
 };
 
-impl Alarm {
+impl AlarmDefinition {
     /// Whether it passes a request's filters for type, prefix, state and action.
     pub fn matches(&self, input: &DescribeAlarmsInput) -> bool {
         let has_action = |prefix| self.all_actions().any(|action| action.starts_with(prefix));
@@ -42,8 +42,8 @@ impl AlarmType {
     }
 }
 
-impl From<Alarm> for MetricAlarm {
-    fn from(alarm: Alarm) -> MetricAlarm {
+impl From<AlarmDefinition> for MetricAlarm {
+    fn from(alarm: AlarmDefinition) -> MetricAlarm {
         let config = alarm.config;
         MetricAlarm {
             alarm_name: Some(config.alarm_name),
@@ -80,8 +80,8 @@ impl From<Alarm> for MetricAlarm {
     }
 }
 
-impl From<Alarm> for CompositeAlarm {
-    fn from(alarm: Alarm) -> CompositeAlarm {
+impl From<AlarmDefinition> for CompositeAlarm {
+    fn from(alarm: AlarmDefinition) -> CompositeAlarm {
         let (config, suppressor) = (alarm.config, alarm.suppressor);
         let suppressed_by = alarm.suppression.map(Suppression::kind);
         CompositeAlarm {

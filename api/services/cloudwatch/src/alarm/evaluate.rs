@@ -8,8 +8,8 @@ use api_wire::timestamp::utc;
 use serde_json::json;
 
 use super::message::iso_time;
-use super::{Action, Alarm, Status};
-use crate::math::Point;
+use super::{AlarmAction, AlarmDefinition, AlarmStatus};
+use crate::math::PeriodValue;
 use crate::{ComparisonOperator, StateValue};
 
 /// Older periods that stand in for missing ones.
@@ -22,7 +22,7 @@ const DATA_POINTS_MAX: usize = 100;
 
 type Breaches = fn(&f64, &f64) -> bool;
 
-impl Alarm {
+impl AlarmDefinition {
     /// The periods to read for an evaluation at `now_ms`, in seconds since 1970.
     pub fn window(&self, now_ms: u64) -> Range<u64> {
         let (interval, delay) = self.cadence_seconds();
@@ -42,21 +42,21 @@ impl Alarm {
     }
 
     /// The points of a window that count: the newest `EvaluationPeriods`, oldest first.
-    pub fn evaluated<'a>(&self, points: &'a [Point]) -> &'a [Point] {
+    pub fn evaluated<'a>(&self, points: &'a [PeriodValue]) -> &'a [PeriodValue] {
         &points[points.len().saturating_sub(self.periods())..]
     }
 
-    /// The state that the points of [`Alarm::window`] call for. `None` keeps the current one.
-    pub fn decide(&self, points: &[Point], now_ms: u64) -> Option<StateValue> {
+    /// The state that the points of [`AlarmDefinition::window`] call for. `None` keeps the current one.
+    pub fn decide(&self, points: &[PeriodValue], now_ms: u64) -> Option<StateValue> {
         let points = self.evaluated(points);
         if self.has_too_few_samples(points) {
             return None;
         }
-        let (needed, lacking) = (self.breaches_needed(), self.periods() - points.len());
+        let (needed, missing_count) = (self.breaches_needed(), self.periods() - points.len());
         let breaches = points.iter().filter(|point| self.is_breach(point)).count();
         match self.missing_data() {
             _ if breaches >= needed => Some(StateValue::Alarm),
-            "breaching" if breaches + lacking >= needed => Some(StateValue::Alarm),
+            "breaching" if breaches + missing_count >= needed => Some(StateValue::Alarm),
             "breaching" | "notBreaching" => Some(StateValue::Ok),
             _ if breaches < points.len() => Some(StateValue::Ok),
             "ignore" => None,
@@ -71,12 +71,12 @@ impl Alarm {
 
     /// Whether an evaluation that confirms the state runs scaling policies again.
     pub fn repeats_scaling(&self, now_ms: u64) -> bool {
-        let is_policy = |action: &Action| matches!(action, Action::Policy(_));
+        let is_policy = |action: &AlarmAction| matches!(action, AlarmAction::Policy(_));
         now_ms >= self.scaled_ms + REPEAT_MS && self.current_actions().iter().any(is_policy)
     }
 
-    /// Explains a result of [`Alarm::decide`].
-    pub fn explain(&self, value: StateValue, points: &[Point], now_ms: u64) -> Status {
+    /// Explains a result of [`AlarmDefinition::decide`].
+    pub fn explain(&self, value: StateValue, points: &[PeriodValue], now_ms: u64) -> AlarmStatus {
         let points = self.evaluated(points);
         let recent = &points[points.len().saturating_sub(DATA_POINTS_MAX)..];
         let mut data = json!({
@@ -103,10 +103,10 @@ impl Alarm {
                 format!("Threshold Crossed: {}.", self.crossing(value == StateValue::Alarm, points))
             }
         };
-        Status { value, reason, data: Some(data.to_string()) }
+        AlarmStatus { value, reason, data: Some(data.to_string()) }
     }
 
-    fn crossing(&self, is_alarm: bool, points: &[Point]) -> String {
+    fn crossing(&self, is_alarm: bool, points: &[PeriodValue]) -> String {
         let (periods, needed) = (self.periods(), self.breaches_needed());
         let (needed, not, transition, treatment) = match is_alarm {
             true => (needed, "", "OK -> ALARM", ("breaching", "Breaching")),
@@ -182,13 +182,13 @@ impl Alarm {
         self.config.datapoints_to_alarm.map_or(self.periods(), |needed| needed as usize)
     }
 
-    fn is_breach(&self, point: &Point) -> bool {
+    fn is_breach(&self, point: &PeriodValue) -> bool {
         let condition = self.comparison().zip(self.config.threshold);
         condition.is_some_and(|((breaches, _), threshold)| breaches(&point.value, &threshold))
     }
 
     /// AWS wants ten samples beyond the percentile, such as 1,000 in all for p99.
-    fn has_too_few_samples(&self, points: &[Point]) -> bool {
+    fn has_too_few_samples(&self, points: &[PeriodValue]) -> bool {
         self.config.evaluate_low_sample_count_percentile.as_deref() == Some("ignore")
             && self.percentile().is_some_and(|percentile| {
                 let beyond = percentile.min(100.0 - percentile);

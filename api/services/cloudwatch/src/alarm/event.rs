@@ -4,12 +4,12 @@ use api_wire::arn::Arn;
 use serde_json::{Map, Value, json};
 
 use super::message::iso_time;
-use super::{Alarm, Status};
+use super::{AlarmDefinition, AlarmStatus};
 use crate::{Dimension, MetricDataQuery};
 
-impl Alarm {
+impl AlarmDefinition {
     /// The JSON event for the change to the current state from `old`, which began at `old_ms`.
-    pub fn function_event(&self, old: &Status, old_ms: u64) -> String {
+    pub fn function_event(&self, old: &AlarmStatus, old_ms: u64) -> String {
         let arn = Arn::parse(&self.arn);
         let mut event = json!({
             "source": "aws.cloudwatch",
@@ -52,8 +52,8 @@ impl Alarm {
     }
 }
 
-fn state(status: &Status, since_ms: u64) -> Value {
-    let (Status { value, reason, data }, time) = (status, iso_time(since_ms));
+fn state(status: &AlarmStatus, since_ms: u64) -> Value {
+    let (AlarmStatus { value, reason, data }, time) = (status, iso_time(since_ms));
     json!({"value": value, "reason": reason, "reasonData": data, "timestamp": time})
 }
 

@@ -4,7 +4,7 @@ use api_wire::timestamp::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::{Alarm, Status, stored_enum};
+use super::{AlarmDefinition, AlarmStatus, stored_enum};
 use crate::{AlarmHistoryItem, AlarmType, DescribeAlarmHistoryInput, HistoryItemType};
 
 /// An event of an alarm. It outlives the alarm.
@@ -22,14 +22,14 @@ pub struct HistoryEntry {
 
 impl HistoryEntry {
     /// A change of settings. `change` is `Create`, `Update` or `Delete`.
-    pub fn configuration(alarm: &Alarm, change: &str, at_ms: u64) -> HistoryEntry {
+    pub fn configuration(alarm: &AlarmDefinition, change: &str, at_ms: u64) -> HistoryEntry {
         let summary = format!("Alarm \"{}\" {}d", alarm.name(), change.to_lowercase());
         let data = json!({"version": "1.0", "type": change});
         HistoryEntry::new(alarm, HistoryItemType::ConfigurationUpdate, at_ms, &summary, &data)
     }
 
     /// The change from `old` to the alarm's current state.
-    pub fn state(alarm: &Alarm, old: &Status) -> HistoryEntry {
+    pub fn state(alarm: &AlarmDefinition, old: &AlarmStatus) -> HistoryEntry {
         let summary = format!("Alarm updated from {} to {}", old.value, alarm.status.value);
         let [old, new] = [old, &alarm.status].map(|status| {
             let mut shown = json!({"stateValue": status.value, "stateReason": status.reason});
@@ -43,7 +43,12 @@ impl HistoryEntry {
     }
 
     /// The outcome of the action `arn`.
-    pub fn action(alarm: &Alarm, arn: &str, error: Option<&str>, at_ms: u64) -> HistoryEntry {
+    pub fn action(
+        alarm: &AlarmDefinition,
+        arn: &str,
+        error: Option<&str>,
+        at_ms: u64,
+    ) -> HistoryEntry {
         let (state, summary) = match error {
             None => ("Succeeded", format!("Successfully executed action {arn}")),
             Some(_) => ("Failed", format!("Failed to execute action {arn}")),
@@ -73,7 +78,7 @@ impl HistoryEntry {
     }
 
     fn new(
-        alarm: &Alarm,
+        alarm: &AlarmDefinition,
         item_type: HistoryItemType,
         at_ms: u64,
         summary: &str,

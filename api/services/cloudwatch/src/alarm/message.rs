@@ -4,7 +4,7 @@ use api_wire::arn::Arn;
 use api_wire::timestamp::utc;
 use serde_json::{Value, json};
 
-use super::{Alarm, Status};
+use super::{AlarmDefinition, AlarmStatus};
 use crate::{Dimension, MetricDataQuery, StateValue, Statistic};
 
 /// The regions that every AWS account has. Others are shown by their code.
@@ -28,7 +28,7 @@ const REGIONS: &[(&str, &str)] = &[
     ("us-west-2", "US West (Oregon)"),
 ];
 
-impl Alarm {
+impl AlarmDefinition {
     /// The subject and the JSON body that announce the change from `old` to the current state.
     pub fn announcement(&self, old: StateValue) -> (String, String) {
         let (account, code) =
@@ -97,7 +97,7 @@ impl Alarm {
     }
 }
 
-impl Status {
+impl AlarmStatus {
     /// The data, or null if there is none or it is not JSON.
     pub fn parsed_data(&self) -> Value {
         serde_json::from_str(self.data.as_deref().unwrap_or_default()).unwrap_or_default()

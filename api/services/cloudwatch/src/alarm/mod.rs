@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use api_wire::error::ApiError;
 use api_wire::tags::Tags;
-use api_wire::validation::{Enumeration, Request as _};
+use api_wire::validation::{Enumeration, ValidatedRequest as _};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -21,14 +21,14 @@ mod suppression;
 #[cfg(test)]
 mod tests;
 
-pub use checks::{Action, checked_tags};
+pub use checks::{AlarmAction, checked_tags};
 pub use history::HistoryEntry;
-pub use rule::Rule;
-pub use suppression::{Suppression, Suppressor};
+pub use rule::CompositeRule;
+pub use suppression::{Suppression, SuppressorSettings};
 
 /// A metric alarm or a composite alarm. Times are milliseconds since 1970.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Alarm {
+pub struct AlarmDefinition {
     /// Its ARN.
     pub arn: String,
     /// The settings, without tags. A composite alarm uses the name, description and actions.
@@ -43,7 +43,7 @@ pub struct Alarm {
     /// The names of the composite alarms whose rules name it.
     pub parents: BTreeSet<String>,
     /// The current state.
-    pub status: Status,
+    pub status: AlarmStatus,
     /// When it entered that state.
     pub changed_ms: u64,
     /// How often its state has changed.
@@ -58,16 +58,16 @@ pub struct Alarm {
     /// When it last left the state `ALARM`, or 0.
     pub recovered_ms: u64,
     /// The alarm that holds back the actions of a composite alarm.
-    pub suppressor: Option<Suppressor>,
+    pub suppressor: Option<SuppressorSettings>,
     /// Why its actions are held back now.
     pub suppression: Option<Suppression>,
     /// The state before the current one, and its start, until the current state's actions have run.
-    pub unannounced: Option<(Status, u64)>,
+    pub unannounced: Option<(AlarmStatus, u64)>,
 }
 
 /// A state with its explanation.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Status {
+pub struct AlarmStatus {
     /// The state.
     #[serde(deserialize_with = "stored_enum")]
     pub value: StateValue,
@@ -77,7 +77,7 @@ pub struct Status {
     pub data: Option<String>,
 }
 
-impl Alarm {
+impl AlarmDefinition {
     /// Its name.
     pub fn name(&self) -> &str {
         &self.config.alarm_name
@@ -97,10 +97,10 @@ impl Alarm {
     }
 
     /// The actions for the current state, each once. There are none if actions are disabled.
-    pub fn current_actions(&self) -> BTreeSet<Action<'_>> {
+    pub fn current_actions(&self) -> BTreeSet<AlarmAction<'_>> {
         let all = self.actions(self.status.value).iter();
         let enabled = all.filter(|_| self.config.actions_enabled != Some(false));
-        enabled.filter_map(|arn| Action::parse(arn)).collect()
+        enabled.filter_map(|arn| AlarmAction::parse(arn)).collect()
     }
 
     fn actions(&self, state: StateValue) -> &[String] {

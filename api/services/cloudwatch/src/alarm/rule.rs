@@ -8,7 +8,7 @@ use api_wire::validation::Enumeration;
 use serde_json::json;
 
 use super::message::iso_time;
-use super::{Alarm, Status};
+use super::{AlarmDefinition, AlarmStatus};
 use crate::StateValue;
 use crate::errors::validation;
 
@@ -18,7 +18,7 @@ const CHILDREN_MAX: usize = 100;
 
 /// A parsed rule. `NOT` binds tighter than `AND`, and `AND` tighter than `OR`.
 #[derive(Clone, Debug)]
-pub struct Rule {
+pub struct CompositeRule {
     /// The names of the alarms in it.
     pub children: BTreeSet<String>,
     root: Term,
@@ -32,12 +32,12 @@ enum Term {
     Any(Vec<Term>),
 }
 
-impl Rule {
+impl CompositeRule {
     /// Parses the rule of the alarm `own_arn`. Children are names, or ARNs in the same region.
     ///
     /// # Errors
     /// `ValidationError` for bad syntax, more than 32 levels or more than 100 children.
-    pub fn parse(text: &str, own_arn: &str) -> Result<Rule, ApiError> {
+    pub fn parse(text: &str, own_arn: &str) -> Result<CompositeRule, ApiError> {
         let mut parser = Parser {
             rest: text,
             arn_prefix: own_arn.split_inclusive(':').take(6).collect(),
@@ -46,7 +46,7 @@ impl Rule {
         let root = parser.any(0).filter(|_| parser.rest.trim().is_empty());
         let Parser { rest, children, .. } = parser;
         match root {
-            Some(root) if children.len() <= CHILDREN_MAX => Ok(Rule { children, root }),
+            Some(root) if children.len() <= CHILDREN_MAX => Ok(CompositeRule { children, root }),
             Some(_) => {
                 Err(validation(format!("AlarmRule can name at most {CHILDREN_MAX} alarms.")))
             }
@@ -59,8 +59,12 @@ impl Rule {
 
     /// The new state of `alarm`, if its children call for another one. A child that is absent has
     /// insufficient data.
-    pub fn decide(&self, alarm: &Alarm, children: &[&Alarm]) -> Option<Status> {
-        let value = if self.root.holds(children) { StateValue::Alarm } else { StateValue::Ok };
+    pub fn decide(
+        &self,
+        alarm: &AlarmDefinition,
+        children: &[&AlarmDefinition],
+    ) -> Option<AlarmStatus> {
+        let value = if self.root.evaluate(children) { StateValue::Alarm } else { StateValue::Ok };
         let changes = children.iter().map(|child| child.changes).sum();
         if value == alarm.status.value || alarm.held_at == Some(changes) {
             return None;
@@ -81,14 +85,14 @@ impl Rule {
             json!({"arn": child.arn, "state": {"value": value, "timestamp": time}})
         });
         let data = Some(json!({"triggeringAlarms": cause.as_slice()}).to_string());
-        Some(Status { value, reason, data })
+        Some(AlarmStatus { value, reason, data })
     }
 }
 
-impl Alarm {
+impl AlarmDefinition {
     /// The rule of a composite alarm.
-    pub fn parsed_rule(&self) -> Option<Rule> {
-        Rule::parse(self.rule.as_ref()?, &self.arn).ok()
+    pub fn parsed_rule(&self) -> Option<CompositeRule> {
+        CompositeRule::parse(self.rule.as_ref()?, &self.arn).ok()
     }
 
     /// The names of the alarms in its rule.
@@ -98,15 +102,15 @@ impl Alarm {
 }
 
 impl Term {
-    fn holds(&self, children: &[&Alarm]) -> bool {
+    fn evaluate(&self, children: &[&AlarmDefinition]) -> bool {
         match self {
             Term::Is(state, name) => {
                 let child = children.iter().find(|child| child.name() == name);
                 child.map_or(StateValue::InsufficientData, |child| child.status.value) == *state
             }
-            Term::Not(term) => !term.holds(children),
-            Term::All(terms) => terms.iter().all(|term| term.holds(children)),
-            Term::Any(terms) => terms.iter().any(|term| term.holds(children)),
+            Term::Not(term) => !term.evaluate(children),
+            Term::All(terms) => terms.iter().all(|term| term.evaluate(children)),
+            Term::Any(terms) => terms.iter().any(|term| term.evaluate(children)),
         }
     }
 }
@@ -120,9 +124,9 @@ struct Parser<'a> {
 impl Parser<'_> {
     fn any(&mut self, depth: usize) -> Option<Term> {
         let mut any = Vec::new();
-        while any.is_empty() || self.takes("OR") {
+        while any.is_empty() || self.accept("OR") {
             let mut all = Vec::new();
-            while all.is_empty() || self.takes("AND") {
+            while all.is_empty() || self.accept("AND") {
                 all.push(self.operand(depth)?);
             }
             any.push(Term::All(all));
@@ -133,25 +137,25 @@ impl Parser<'_> {
     fn operand(&mut self, depth: usize) -> Option<Term> {
         if depth > DEPTH_MAX {
             None
-        } else if self.takes("NOT") {
+        } else if self.accept("NOT") {
             Some(Term::Not(Box::new(self.operand(depth + 1)?)))
-        } else if self.takes("TRUE") {
+        } else if self.accept("TRUE") {
             Some(Term::All(Vec::new()))
-        } else if self.takes("FALSE") {
+        } else if self.accept("FALSE") {
             Some(Term::Any(Vec::new()))
-        } else if self.takes("(") {
-            self.any(depth + 1).filter(|_| self.takes(")"))
+        } else if self.accept("(") {
+            self.any(depth + 1).filter(|_| self.accept(")"))
         } else {
-            let state = StateValue::ALL.iter().find(|state| self.takes(state.name()))?;
-            self.takes("(").then_some(())?;
-            let name = self.name().filter(|_| self.takes(")"))?;
+            let state = StateValue::ALL.iter().find(|state| self.accept(state.name()))?;
+            self.accept("(").then_some(())?;
+            let name = self.name().filter(|_| self.accept(")"))?;
             self.children.insert(name.clone());
             Some(Term::Is(*state, name))
         }
     }
 
     fn name(&mut self) -> Option<String> {
-        let (name, rest) = match ["\"", "'"].into_iter().find(|quote| self.takes(quote)) {
+        let (name, rest) = match ["\"", "'"].into_iter().find(|quote| self.accept(quote)) {
             Some(quote) => self.rest.split_once(quote)?,
             None => self.rest.split_at(self.rest.split_once(')')?.0.trim_end().len()),
         };
@@ -160,7 +164,7 @@ impl Parser<'_> {
     }
 
     /// Skips white space, and then the token if it is next.
-    fn takes(&mut self, token: &str) -> bool {
+    fn accept(&mut self, token: &str) -> bool {
         self.rest = self.rest.trim_start();
         let is_word = |text: &str| text.starts_with(char::is_alphanumeric);
         let rest = self.rest.strip_prefix(token).filter(|rest| !(is_word(token) && is_word(rest)));

@@ -5,13 +5,13 @@
 use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};
 
-use super::Alarm;
+use super::AlarmDefinition;
 use crate::errors::validation;
 use crate::{ActionsSuppressedBy, PutCompositeAlarmInput, StateValue};
 
 /// The settings of a composite alarm's suppressor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Suppressor {
+pub struct SuppressorSettings {
     /// The alarm's name or ARN, as it was given.
     pub(super) alarm: String,
     pub(super) wait_seconds: i32,
@@ -29,13 +29,19 @@ pub enum Suppression {
     ExtensionPeriod(u64),
 }
 
-impl Suppressor {
-    pub(super) fn of(input: &PutCompositeAlarmInput) -> Result<Option<Suppressor>, ApiError> {
+impl SuppressorSettings {
+    pub(super) fn of(
+        input: &PutCompositeAlarmInput,
+    ) -> Result<Option<SuppressorSettings>, ApiError> {
         let wait = input.actions_suppressor_wait_period;
         match (&input.actions_suppressor, wait, input.actions_suppressor_extension_period) {
             (None, None | Some(0), None | Some(0)) => Ok(None),
             (Some(alarm), Some(wait_seconds @ 0..), Some(extension_seconds @ 0..)) => {
-                Ok(Some(Suppressor { alarm: alarm.clone(), wait_seconds, extension_seconds }))
+                Ok(Some(SuppressorSettings {
+                    alarm: alarm.clone(),
+                    wait_seconds,
+                    extension_seconds,
+                }))
             }
             _ => Err(validation(
                 "ActionsSuppressor, ActionsSuppressorWaitPeriod and \
@@ -63,7 +69,7 @@ impl Suppression {
     }
 }
 
-impl Alarm {
+impl AlarmDefinition {
     /// The name of its suppressor.
     pub fn suppressor_name(&self) -> Option<&str> {
         let given = self.suppressor.as_ref()?.alarm.as_str();
@@ -72,7 +78,11 @@ impl Alarm {
     }
 
     /// Why its actions are held back at this time. A deleted suppressor holds nothing back.
-    pub fn suppression_at(&self, suppressor: Option<&Alarm>, now_ms: u64) -> Option<Suppression> {
+    pub fn suppression_at(
+        &self,
+        suppressor: Option<&AlarmDefinition>,
+        now_ms: u64,
+    ) -> Option<Suppression> {
         let (settings, suppressor) = self.suppressor.as_ref().zip(suppressor)?;
         let after = |ms: u64, seconds: i32| ms + u64::from(seconds.unsigned_abs()) * 1000;
         let extension_end_ms = after(suppressor.recovered_ms, settings.extension_seconds);

@@ -1,26 +1,26 @@
 use serde_json::{Value, json};
 
 use super::*;
-use crate::math::Point;
+use crate::math::PeriodValue;
 
 const ARN: &str = "arn:aws:cloudwatch:us-east-1:000000000000:alarm:a";
 /// 2021-03-26 22:45:20.
 const NOW_MS: u64 = 1_616_798_720_000;
 
-fn alarm(changes: Value) -> Alarm {
+fn alarm(changes: Value) -> AlarmDefinition {
     let mut config = json!({
         "AlarmName": "a", "Namespace": "n", "MetricName": "m", "Statistic": "Sum", "Period": 60,
         "EvaluationPeriods": 3, "Threshold": 21, "ComparisonOperator": "GreaterThanThreshold",
     });
     config.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
-    Alarm::metric(ARN.to_owned(), stored_config(config).unwrap()).unwrap()
+    AlarmDefinition::metric(ARN.to_owned(), stored_config(config).unwrap()).unwrap()
 }
 
 /// One character for each period of the window: `X` breaches, `0` does not, `-` is missing.
-fn points(alarm: &Alarm, row: &str) -> Vec<Point> {
+fn points(alarm: &AlarmDefinition, row: &str) -> Vec<PeriodValue> {
     let times = alarm.window(NOW_MS).step_by(60);
     assert_eq!(times.clone().count(), row.len());
-    let point = |(at_seconds, cell)| Point {
+    let point = |(at_seconds, cell)| PeriodValue {
         at_seconds,
         value: if cell == 'X' { 21.5 } else { 21.0 },
         samples: 100.0,
@@ -110,7 +110,7 @@ fn rules_have_the_usual_precedence_and_a_bounded_depth() {
     let (parent, mut child) = (alarm(json!({})), alarm(json!({})));
     child.status.value = StateValue::Alarm;
     let holds = |text: &str| {
-        let status = Rule::parse(text, ARN).ok()?.decide(&parent, &[&child]);
+        let status = CompositeRule::parse(text, ARN).ok()?.decide(&parent, &[&child]);
         Some(status.unwrap().value == StateValue::Alarm)
     };
     let by_arn = format!("ALARM(\"{ARN}\")");

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use api_wire::timestamp::utc;
 
-use super::parse::Operator;
-use super::{MetricKey, Outcome, Points, Window};
-use crate::stat::Stat;
+use super::parse::MathOperator;
+use super::{MetricKey, Outcome, QueryWindow, TimedValues};
+use crate::stat::MetricStatistic;
 
 /// The work of one evaluation. Reading a point costs 1, and keeping a byte costs 1.
 const WORK_MAX: u64 = 10 << 20;
@@ -25,37 +25,37 @@ const TIME_PARTS: [(&str, &str); 7] = [
 ];
 
 #[derive(Clone)]
-pub(super) enum Value {
+pub(super) enum MathValue {
     /// NaN stands for no value, such as the maximum of an empty series.
     Scalar(f64),
-    One(Series),
-    Many(Vec<Series>),
+    One(MathSeries),
+    Many(Vec<MathSeries>),
     Keyword(&'static str),
 }
 
 #[derive(Clone, Default)]
-pub(super) struct Series {
-    pub(super) points: Points,
+pub(super) struct MathSeries {
+    pub(super) points: TimedValues,
     pub(super) period_seconds: u32,
     pub(super) label: Arc<str>,
     /// What labels show as properties.
-    pub(super) origin: Option<(Arc<MetricKey>, Stat)>,
+    pub(super) origin: Option<(Arc<MetricKey>, MetricStatistic)>,
     pub(super) has_arithmetic_error: bool,
 }
 
-impl Value {
-    pub(super) fn series(&self) -> Outcome<&[Series]> {
+impl MathValue {
+    pub(super) fn series(&self) -> Outcome<&[MathSeries]> {
         match self {
-            Value::One(series) => Ok(std::slice::from_ref(series)),
-            Value::Many(all) => Ok(all),
+            MathValue::One(series) => Ok(std::slice::from_ref(series)),
+            MathValue::Many(all) => Ok(all),
             _ => Err("Expected a time series or an array of them".into()),
         }
     }
 
-    pub(super) fn series_mut(&mut self) -> &mut [Series] {
+    pub(super) fn series_mut(&mut self) -> &mut [MathSeries] {
         match self {
-            Value::One(series) => std::slice::from_mut(series),
-            Value::Many(all) => all.as_mut_slice(),
+            MathValue::One(series) => std::slice::from_mut(series),
+            MathValue::Many(all) => all.as_mut_slice(),
             _ => &mut [],
         }
     }
@@ -63,13 +63,13 @@ impl Value {
     /// The points of a single series. A scalar has none of its own.
     fn points(&self) -> &[(u64, f64)] {
         match self {
-            Value::One(series) => &series.points,
+            MathValue::One(series) => &series.points,
             _ => &[],
         }
     }
 
     fn at(&self, time: u64) -> Option<f64> {
-        if let Value::Scalar(value) = self {
+        if let MathValue::Scalar(value) = self {
             return Some(*value);
         }
         let index = self.points().binary_search_by_key(&time, |point| point.0);
@@ -77,27 +77,31 @@ impl Value {
     }
 
     fn is_single(&self) -> bool {
-        matches!(self, Value::Scalar(_) | Value::One(_))
+        matches!(self, MathValue::Scalar(_) | MathValue::One(_))
     }
 }
 
-pub(super) struct Evaluator {
-    pub(super) window: Window,
-    pub(super) work: u64,
+pub(super) struct MathEvaluator {
+    pub(super) window: QueryWindow,
+    pub(super) work_units: u64,
     /// The period of the series that the current query makes from a scalar.
     pub(super) period_seconds: u32,
 }
 
-impl Evaluator {
+impl MathEvaluator {
     pub(super) fn charge(&mut self, count: usize, cost: u64) -> Outcome<()> {
-        self.work = self.work.saturating_add(cost.saturating_mul(count as u64));
-        match self.work <= WORK_MAX {
+        self.work_units = self.work_units.saturating_add(cost.saturating_mul(count as u64));
+        match self.work_units <= WORK_MAX {
             true => Ok(()),
             false => Err("Too many data points. Increase the period, or shorten the range".into()),
         }
     }
 
-    pub(super) fn binary(&mut self, operator: Operator, operands: &[Value]) -> Outcome<Value> {
+    pub(super) fn binary(
+        &mut self,
+        operator: MathOperator,
+        operands: &[MathValue],
+    ) -> Outcome<MathValue> {
         // NaN means that an operand has no value, and infinity means an arithmetic error.
         let apply = |a: f64, b: f64| match operator(a, b) {
             _ if a.is_nan() || b.is_nan() => f64::NAN,
@@ -105,13 +109,15 @@ impl Evaluator {
             _ => f64::INFINITY,
         };
         let (each, other, is_swapped) = match operands {
-            [Value::Scalar(a), Value::Scalar(b)] => return Ok(Value::Scalar(apply(*a, *b))),
-            [a @ (Value::One(_) | Value::Many(_)), b] if b.is_single() => (a, b, false),
+            [MathValue::Scalar(a), MathValue::Scalar(b)] => {
+                return Ok(MathValue::Scalar(apply(*a, *b)));
+            }
+            [a @ (MathValue::One(_) | MathValue::Many(_)), b] if b.is_single() => (a, b, false),
             [a, b] if a.is_single() => (b, a, true),
             _ => return Err("One operand must be a scalar or a single time series".into()),
         };
         let mut result = self.map(each, |_, series| {
-            let own = Value::One(series.clone());
+            let own = MathValue::One(series.clone());
             let (a, b) = if is_swapped { (other, &own) } else { (&own, other) };
             let mut points = [a.points(), b.points()].concat();
             points.sort_by_key(|point| point.0);
@@ -121,14 +127,14 @@ impl Evaluator {
             }
             Ok(points)
         })?;
-        if matches!(other, Value::One(series) if series.has_arithmetic_error) {
+        if matches!(other, MathValue::One(series) if series.has_arithmetic_error) {
             result.series_mut().iter_mut().for_each(|series| series.has_arithmetic_error = true);
         }
         Ok(result)
     }
 
-    pub(super) fn call(&mut self, function: &str, operands: &[Value]) -> Outcome<Value> {
-        use Value::{Keyword, Many, One, Scalar};
+    pub(super) fn call(&mut self, function: &str, operands: &[MathValue]) -> Outcome<MathValue> {
+        use MathValue::{Keyword, Many, One, Scalar};
         match (function, operands) {
             ("ABS", [value]) => self.binary(|a, _| a.abs(), &[value.clone(), Scalar(0.0)]),
             ("CEIL", [value]) => self.binary(|a, _| a.ceil(), &[value.clone(), Scalar(0.0)]),
@@ -153,7 +159,8 @@ impl Evaluator {
                 Ok(points)
             }),
             ("TIME_SERIES", [value @ Scalar(_)]) => {
-                let empty = Series { period_seconds: self.period_seconds, ..Series::default() };
+                let empty =
+                    MathSeries { period_seconds: self.period_seconds, ..MathSeries::default() };
                 self.map(&One(empty), |this, series| this.fill(series, value))
             }
             ("METRIC_COUNT", [value]) => Ok(Scalar(value.series()?.len() as f64)),
@@ -178,7 +185,7 @@ impl Evaluator {
                 self.map(value, |this, series| this.fill(series, filler))
             }
             ("IF", [condition, then, otherwise @ ..])
-                if otherwise.len() <= 1 && operands.iter().all(Value::is_single) =>
+                if otherwise.len() <= 1 && operands.iter().all(MathValue::is_single) =>
             {
                 self.choose(condition, then, otherwise.first().unwrap_or(&Scalar(f64::NAN)))
             }
@@ -190,7 +197,7 @@ impl Evaluator {
     }
 
     /// Computes each point from the change since the point before, and the seconds between them.
-    fn changes(&mut self, value: &Value, operator: Operator) -> Outcome<Value> {
+    fn changes(&mut self, value: &MathValue, operator: MathOperator) -> Outcome<MathValue> {
         let between = |pair: &[(u64, f64)]| {
             (pair[1].0, operator(pair[1].1 - pair[0].1, (pair[1].0 - pair[0].0) as f64))
         };
@@ -198,9 +205,9 @@ impl Evaluator {
     }
 
     /// A part of the time in UTC, for every period of the window.
-    fn time_part(&mut self, value: &Value, format: &str) -> Outcome<Value> {
+    fn time_part(&mut self, value: &MathValue, format: &str) -> Outcome<MathValue> {
         self.map(value, |this, series| {
-            let mut points = this.fill(series, &Value::Scalar(0.0))?;
+            let mut points = this.fill(series, &MathValue::Scalar(0.0))?;
             for (time, value) in &mut points {
                 let part = utc(time.saturating_mul(1000)).format(format).to_string();
                 *value = part.parse().unwrap_or(f64::NAN);
@@ -210,72 +217,72 @@ impl Evaluator {
     }
 
     /// Sorts by `sign` times the result of a function. Series without points come last.
-    fn sort(&mut self, value: &Value, by: &str, sign: f64, limit: usize) -> Outcome<Value> {
+    fn sort(&mut self, value: &MathValue, by: &str, sign: f64, limit: usize) -> Outcome<MathValue> {
         let mut ranked = Vec::new();
         for series in value.series()? {
-            let rank = self.call(by, &[Value::One(series.clone())])?.at(0);
+            let rank = self.call(by, &[MathValue::One(series.clone())])?.at(0);
             let rank = rank.filter(|rank| !rank.is_nan()).map_or(f64::INFINITY, |rank| sign * rank);
             ranked.push((rank, series.clone()));
         }
         ranked.sort_by(|left, right| left.0.total_cmp(&right.0));
-        Ok(Value::Many(ranked.into_iter().take(limit).map(|(_, series)| series).collect()))
+        Ok(MathValue::Many(ranked.into_iter().take(limit).map(|(_, series)| series).collect()))
     }
 
     /// Replaces the points of each series. Drops undefined ones, as after a division by zero.
     fn map(
         &mut self,
-        value: &Value,
-        compute: impl Fn(&mut Self, &Series) -> Outcome<Vec<(u64, f64)>>,
-    ) -> Outcome<Value> {
-        let mut one = |series: &Series| {
+        value: &MathValue,
+        compute: impl Fn(&mut Self, &MathSeries) -> Outcome<Vec<(u64, f64)>>,
+    ) -> Outcome<MathValue> {
+        let mut one = |series: &MathSeries| {
             let mut points = compute(self, series)?;
             self.charge(points.len(), POINT_BYTES)?;
             let has_arithmetic_error =
                 series.has_arithmetic_error || points.iter().any(|point| point.1.is_infinite());
             points.retain(|point| point.1.is_finite());
-            Ok(Series { points: points.into(), has_arithmetic_error, ..series.clone() })
+            Ok(MathSeries { points: points.into(), has_arithmetic_error, ..series.clone() })
         };
         match value {
-            Value::One(series) => one(series).map(Value::One),
-            _ => value.series()?.iter().map(one).collect::<Outcome<_>>().map(Value::Many),
+            MathValue::One(series) => one(series).map(MathValue::One),
+            _ => value.series()?.iter().map(one).collect::<Outcome<_>>().map(MathValue::Many),
         }
     }
 
     /// Reduces a series to a scalar, or an array to a series.
-    fn reduce(&mut self, operator: Operator, value: &Value) -> Outcome<Value> {
+    fn reduce(&mut self, operator: MathOperator, value: &MathValue) -> Outcome<MathValue> {
         let all = value.series()?;
         self.charge(all.iter().map(|series| series.points.len()).sum(), 1)?;
         let points = all.iter().flat_map(|series| series.points.iter().copied());
         if value.is_single() {
             let result = points.map(|point| point.1).reduce(operator);
-            return Ok(Value::Scalar(result.unwrap_or(f64::NAN)));
+            return Ok(MathValue::Scalar(result.unwrap_or(f64::NAN)));
         }
         let mut by_time = BTreeMap::new();
         for (time, value) in points {
             by_time.entry(time).and_modify(|old| *old = operator(*old, value)).or_insert(value);
         }
         self.charge(by_time.len(), POINT_BYTES)?;
-        Ok(Value::One(Series {
+        Ok(MathValue::One(MathSeries {
             points: by_time.into_iter().filter(|point| point.1.is_finite()).collect(),
             period_seconds: all.iter().map(|series| series.period_seconds).min().unwrap_or(60),
             has_arithmetic_error: all.iter().any(|series| series.has_arithmetic_error),
-            ..Series::default()
+            ..MathSeries::default()
         }))
     }
 
-    fn fill(&self, series: &Series, filler: &Value) -> Outcome<Vec<(u64, f64)>> {
+    fn fill(&self, series: &MathSeries, filler: &MathValue) -> Outcome<Vec<(u64, f64)>> {
         let (known, period) = (&series.points, series.period_seconds);
         // The caller charges for the points. This rejects too many before they are allocated.
         let periods = usize::try_from(self.window.periods(period)).unwrap_or(usize::MAX);
-        Evaluator { ..*self }.charge(periods, POINT_BYTES)?;
+        MathEvaluator { ..*self }.charge(periods, POINT_BYTES)?;
         let mut points = known.to_vec();
         for time in (self.window.first(period)..self.window.end_seconds).step_by(period as usize) {
             let Err(next) = known.binary_search_by_key(&time, |point| point.0) else {
                 continue;
             };
             let value = match (filler, known[..next].last(), known.get(next)) {
-                (Value::Keyword("REPEAT"), Some(before), _) => before.1,
-                (Value::Keyword("LINEAR"), Some(before), Some(after)) => {
+                (MathValue::Keyword("REPEAT"), Some(before), _) => before.1,
+                (MathValue::Keyword("LINEAR"), Some(before), Some(after)) => {
                     let share = (time - before.0) as f64 / (after.0 - before.0) as f64;
                     before.1 + (after.1 - before.1) * share
                 }
@@ -288,8 +295,13 @@ impl Evaluator {
     }
 
     /// `IF`. As on AWS, a missing point is 0 in the first branch and stays missing in the second.
-    fn choose(&mut self, condition: &Value, then: &Value, otherwise: &Value) -> Outcome<Value> {
-        let Value::Scalar(condition) = *condition else {
+    fn choose(
+        &mut self,
+        condition: &MathValue,
+        then: &MathValue,
+        otherwise: &MathValue,
+    ) -> Outcome<MathValue> {
+        let MathValue::Scalar(condition) = *condition else {
             let pick = |&(time, condition): &(u64, f64)| match condition != 0.0 {
                 true => (time, then.at(time).unwrap_or(0.0)),
                 false => (time, otherwise.at(time).unwrap_or(f64::NAN)),
@@ -298,19 +310,20 @@ impl Evaluator {
         };
         let is_true = condition != 0.0 && condition.is_finite();
         match if is_true { (then, otherwise) } else { (otherwise, then) } {
-            (Value::Scalar(value), other @ Value::One(_)) => self.map(other, |_, series| {
-                Ok(series.points.iter().map(|point| (point.0, *value)).collect())
-            }),
+            (MathValue::Scalar(value), other @ MathValue::One(_)) => self
+                .map(other, |_, series| {
+                    Ok(series.points.iter().map(|point| (point.0, *value)).collect())
+                }),
             (chosen, _) => Ok(chosen.clone()),
         }
     }
 }
 
 /// The optional last operand of `SLICE` and `SORT`.
-fn bound(operands: &[Value]) -> Outcome<usize> {
+fn bound(operands: &[MathValue]) -> Outcome<usize> {
     match operands {
         [] => Ok(usize::MAX),
-        [Value::Scalar(bound)] => Ok(*bound as usize),
+        [MathValue::Scalar(bound)] => Ok(*bound as usize),
         _ => Err("The last operand must be one number".into()),
     }
 }

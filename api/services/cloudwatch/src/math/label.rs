@@ -6,8 +6,8 @@ use std::sync::Arc;
 use api_wire::text::prefix;
 use api_wire::timestamp::utc;
 
-use super::Fetched;
-use super::evaluate::Series;
+use super::FetchedMetrics;
+use super::evaluate::MathSeries;
 
 /// Longer labels are cut.
 const BYTES_MAX: usize = 2048;
@@ -24,7 +24,7 @@ pub struct LabelContext {
 }
 
 /// A label for each metric: the parts that tell it from the others, or else its name.
-pub(super) fn defaults(fetched: &Fetched) -> Vec<Arc<str>> {
+pub(super) fn defaults(fetched: &FetchedMetrics) -> Vec<Arc<str>> {
     let Some((first, _)) = fetched.first() else {
         return Vec::new();
     };
@@ -46,7 +46,7 @@ pub(super) fn defaults(fetched: &Fetched) -> Vec<Arc<str>> {
 }
 
 /// Replaces the placeholders of a template. Unknown ones stay as they are.
-pub(super) fn render(template: &str, series: &Series, context: &LabelContext) -> Arc<str> {
+pub(super) fn render(template: &str, series: &MathSeries, context: &LabelContext) -> Arc<str> {
     let (mut label, mut rest) = (String::new(), template);
     while label.len() < BYTES_MAX
         && let Some((before, inside)) = rest.split_once("${")
@@ -60,7 +60,7 @@ pub(super) fn render(template: &str, series: &Series, context: &LabelContext) ->
 }
 
 /// The text of a known placeholder. It is empty if the series has no such value.
-fn placeholder(name: &str, series: &Series, context: &LabelContext) -> Option<String> {
+fn placeholder(name: &str, series: &MathSeries, context: &LabelContext) -> Option<String> {
     let (points, origin) = (&series.points, series.origin.as_ref());
     let sum = || points.iter().map(|point| point.1).reduce(|a, b| a + b);
     let text = match name {

@@ -1,7 +1,7 @@
 //! Metric math: lists of `MetricDataQuery`, as `GetMetricData` and alarms have them.
 //!
-//! A [`Plan`] is a validated list. Its caller reads the plan's [`Source`]s and passes their points
-//! to [`Plan::evaluate`]. The rules are those of "Using metric math" in CloudWatch's user guide.
+//! A [`QueryPlan`] is a validated list. Its caller reads the plan's [`MetricSource`]s and passes their points
+//! to [`QueryPlan::evaluate`]. The rules are those of "Using metric math" in CloudWatch's user guide.
 
 mod evaluate;
 mod label;
@@ -16,21 +16,21 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub use label::LabelContext;
-pub use plan::Plan;
-pub use search::Search;
+pub use plan::QueryPlan;
+pub use search::MetricSearch;
 
-use crate::stat::Stat;
+use crate::stat::MetricStatistic;
 use crate::{Dimension, StandardUnit};
 
 /// Pairs of a time in seconds since 1970 and a finite value, oldest first.
-pub type Points = Arc<[(u64, f64)]>;
+pub type TimedValues = Arc<[(u64, f64)]>;
 
 /// The error is a reason, which the plan turns into a `ValidationError` that names the query.
 type Outcome<T> = Result<T, String>;
 
 /// The value of one period, as an alarm sees it.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Point {
+pub struct PeriodValue {
     /// The period's start, in seconds since 1970.
     pub at_seconds: u64,
     /// A finite number.
@@ -70,39 +70,39 @@ impl MetricKey {
 
 /// Stored data that a plan needs.
 #[derive(Debug)]
-pub struct Source {
+pub struct MetricSource {
     /// The metrics to read.
-    pub selector: Selector,
+    pub selector: MetricSelector,
     /// The statistic of each period.
-    pub stat: Stat,
+    pub stat: MetricStatistic,
     /// The length of a period.
     pub period_seconds: u32,
     /// Only samples of this unit count. Without it, all do.
     pub unit: Option<StandardUnit>,
 }
 
-/// The metrics of a [`Source`].
+/// The metrics of a [`MetricSource`].
 #[derive(Debug)]
-pub enum Selector {
+pub enum MetricSelector {
     /// One metric, which need not exist.
     Metric(Arc<MetricKey>),
     /// All metrics that match.
-    Search(Arc<Search>),
+    Search(Arc<MetricSearch>),
 }
 
-/// The data of a [`Source`]: each of its metrics with its points.
-pub type Fetched = Vec<(Arc<MetricKey>, Points)>;
+/// The data of a [`MetricSource`]: each of its metrics with its points.
+pub type FetchedMetrics = Vec<(Arc<MetricKey>, TimedValues)>;
 
 /// A range of time in seconds since 1970.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Window {
+pub struct QueryWindow {
     /// Inclusive.
     pub start_seconds: u64,
     /// Exclusive.
     pub end_seconds: u64,
 }
 
-impl Window {
+impl QueryWindow {
     /// The start of the first period: a whole minute, or a whole period if that is shorter.
     pub fn first(self, period_seconds: u32) -> u64 {
         self.start_seconds - self.start_seconds % u64::from(period_seconds.min(60))
@@ -117,13 +117,13 @@ impl Window {
 
 /// A time series that a query returns.
 #[derive(Debug)]
-pub struct Output {
+pub struct QueryResult {
     /// The query's id. Several series can share it.
     pub id: String,
     /// The query's label with its placeholders replaced, or a default.
     pub label: String,
     /// The values.
-    pub points: Points,
+    pub points: TimedValues,
     /// Whether points were dropped because they had no finite value, as after a division by zero.
     pub has_arithmetic_error: bool,
 }

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::scanner::{Scanner, deeper, is_word};
-use super::{Outcome, Search, Selector, Source};
-use crate::stat::Stat;
+use super::scanner::{ExpressionScanner, deeper, is_word};
+use super::{MetricSearch, MetricSelector, MetricSource, Outcome};
+use crate::stat::MetricStatistic;
 
-pub(super) type Operator = fn(f64, f64) -> f64;
+pub(super) type MathOperator = fn(f64, f64) -> f64;
 
 /// Takes its operands from a stack, and pushes one value.
 #[derive(Debug)]
-pub(super) enum Step {
+pub(super) enum MathInstruction {
     Number(f64),
     /// One of [`KEYWORDS`].
     Keyword(&'static str),
@@ -21,7 +21,7 @@ pub(super) enum Step {
     Query(usize),
     /// The `MetricStat` queries whose id contains this.
     Metrics(String),
-    Binary(Operator),
+    Binary(MathOperator),
     /// An array of this many operands.
     Array(usize),
     /// A function, and the number of its operands.
@@ -37,7 +37,7 @@ const FUNCTIONS: &str = "ABS AVG CEIL DATE DAY DIFF DIFF_TIME EPOCH FILL FLOOR H
 /// The precedence of `^`. It binds tighter than a sign, and groups from the right.
 const POWER: u8 = 6;
 /// Each operator with its precedence. A symbol comes before its own prefix.
-const OPERATORS: &[(&str, u8, Operator)] = &[
+const OPERATORS: &[(&str, u8, MathOperator)] = &[
     ("OR", 1, |a, b| (a != 0.0 || b != 0.0).into()),
     ("||", 1, |a, b| (a != 0.0 || b != 0.0).into()),
     ("AND", 2, |a, b| (a != 0.0 && b != 0.0).into()),
@@ -61,9 +61,9 @@ pub(super) fn compile(
     text: &str,
     ids: &BTreeMap<&str, usize>,
     period_seconds: Option<u32>,
-    sources: &mut Vec<Source>,
-) -> Outcome<Vec<Step>> {
-    let (text, steps) = (Scanner::new(text), Vec::new());
+    sources: &mut Vec<MetricSource>,
+) -> Outcome<Vec<MathInstruction>> {
+    let (text, steps) = (ExpressionScanner::new(text), Vec::new());
     let mut parser = Parser { text, ids, period_seconds, sources, steps };
     parser.expression(0, 0)?;
     parser.text.expect_end()?;
@@ -71,11 +71,11 @@ pub(super) fn compile(
 }
 
 struct Parser<'a> {
-    text: Scanner<'a>,
+    text: ExpressionScanner<'a>,
     ids: &'a BTreeMap<&'a str, usize>,
     period_seconds: Option<u32>,
-    sources: &'a mut Vec<Source>,
-    steps: Vec<Step>,
+    sources: &'a mut Vec<MetricSource>,
+    steps: Vec<MathInstruction>,
 }
 
 impl Parser<'_> {
@@ -87,7 +87,7 @@ impl Parser<'_> {
             OPERATORS.iter().find(|(symbol, own, _)| *own >= min && self.text.eat(symbol))
         {
             self.expression(POWER.min(precedence + 1), depth)?;
-            self.steps.push(Step::Binary(*operator));
+            self.steps.push(MathInstruction::Binary(*operator));
         }
         Ok(())
     }
@@ -97,13 +97,13 @@ impl Parser<'_> {
             self.expression(0, depth)?;
             return self.text.expect(")");
         } else if self.text.eat("-") {
-            self.steps.push(Step::Number(0.0));
+            self.steps.push(MathInstruction::Number(0.0));
             self.expression(POWER, depth)?;
-            Step::Binary(|a, b| a - b)
+            MathInstruction::Binary(|a, b| a - b)
         } else if self.text.eat("[") {
-            Step::Array(self.list("]", depth)?)
+            MathInstruction::Array(self.list("]", depth)?)
         } else if self.text.rest.starts_with(|c: char| c.is_ascii_digit() || c == '.') {
-            Step::Number(self.number()?)
+            MathInstruction::Number(self.number()?)
         } else {
             self.named(depth)?
         };
@@ -111,23 +111,24 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn named(&mut self, depth: usize) -> Outcome<Step> {
+    fn named(&mut self, depth: usize) -> Outcome<MathInstruction> {
         let name = self.text.take(is_word)?;
         match (name, self.text.eat("(")) {
             ("SELECT", _) => Err("Metrics Insights queries are not supported".into()),
             (_, false) => {
-                let keyword = KEYWORDS.split(' ').find(|known| *known == name).map(Step::Keyword);
-                let step = keyword.or(self.ids.get(name).copied().map(Step::Query));
+                let keyword =
+                    KEYWORDS.split(' ').find(|known| *known == name).map(MathInstruction::Keyword);
+                let step = keyword.or(self.ids.get(name).copied().map(MathInstruction::Query));
                 step.ok_or_else(|| format!("No query has the id '{name}'"))
             }
             ("SEARCH", true) => self.search(),
-            ("METRICS", true) if self.text.eat(")") => Ok(Step::Metrics(String::new())),
+            ("METRICS", true) if self.text.eat(")") => Ok(MathInstruction::Metrics(String::new())),
             ("METRICS", true) => {
                 let part = self.text.quoted()?;
-                self.text.expect(")").map(|()| Step::Metrics(part.to_owned()))
+                self.text.expect(")").map(|()| MathInstruction::Metrics(part.to_owned()))
             }
             (_, true) => match FUNCTIONS.split(' ').find(|known| *known == name) {
-                Some(function) => Ok(Step::Call(function, self.list(")", depth)?)),
+                Some(function) => Ok(MathInstruction::Call(function, self.list(")", depth)?)),
                 None => Err(format!("The function {name} is not supported")),
             },
         }
@@ -152,18 +153,19 @@ impl Parser<'_> {
         digits.parse().map_err(|_| format!("Invalid number '{digits}'"))
     }
 
-    fn search(&mut self) -> Outcome<Step> {
-        let search = Search::parse(self.text.quoted()?)?;
+    fn search(&mut self) -> Outcome<MathInstruction> {
+        let search = MetricSearch::parse(self.text.quoted()?)?;
         self.text.expect(",")?;
         let name = self.text.quoted()?;
-        let stat = Stat::parse(name).ok_or(format!("The statistic {name} is not supported"))?;
+        let stat =
+            MetricStatistic::parse(name).ok_or(format!("The statistic {name} is not supported"))?;
         let period_seconds = match self.text.eat(",") {
             true => self.number()?,
             false => self.period_seconds.ok_or("SEARCH needs a period")?,
         };
         self.text.expect(")")?;
-        let selector = Selector::Search(Arc::new(search));
-        self.sources.push(Source { selector, stat, period_seconds, unit: None });
-        Ok(Step::Source(self.sources.len() - 1))
+        let selector = MetricSelector::Search(Arc::new(search));
+        self.sources.push(MetricSource { selector, stat, period_seconds, unit: None });
+        Ok(MathInstruction::Source(self.sources.len() - 1))
     }
 }

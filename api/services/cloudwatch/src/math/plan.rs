@@ -5,12 +5,15 @@ use std::sync::Arc;
 
 use api_wire::error::ApiError;
 
-use super::evaluate::{Evaluator, Series, Value};
-use super::parse::{Step, compile};
+use super::evaluate::{MathEvaluator, MathSeries, MathValue};
+use super::parse::{MathInstruction, compile};
 use super::scanner::is_word;
-use super::{Fetched, LabelContext, MetricKey, Outcome, Output, Selector, Source, Window, label};
+use super::{
+    FetchedMetrics, LabelContext, MetricKey, MetricSelector, MetricSource, Outcome, QueryResult,
+    QueryWindow, label,
+};
 use crate::errors::{self, validation};
-use crate::stat::{Stat, check_period};
+use crate::stat::{MetricStatistic, check_period};
 use crate::{MetricDataQuery, MetricStat};
 
 /// AWS's limits of one request.
@@ -26,9 +29,9 @@ const OUTPUT_COST: u64 = 1024;
 
 /// A valid list of queries. Cloning it is cheap.
 #[derive(Clone, Debug)]
-pub struct Plan {
+pub struct QueryPlan {
     queries: Arc<[Query]>,
-    sources: Arc<[Source]>,
+    sources: Arc<[MetricSource]>,
     /// The indexes of the queries, in the order of evaluation.
     order: Arc<[usize]>,
     period_seconds: u32,
@@ -41,16 +44,16 @@ struct Query {
     period_seconds: Option<u32>,
     is_metric: bool,
     is_returned: bool,
-    steps: Vec<Step>,
+    steps: Vec<MathInstruction>,
 }
 
-impl Plan {
+impl QueryPlan {
     /// Checks the queries of `GetMetricData`, except for their `AccountId`.
     ///
     /// # Errors
     /// `ValidationError` for ids, syntax, types, cycles and sizes. `InvalidParameterValue` for a
     /// period or a statistic. `MissingParameter` for a metric without a name or a namespace.
-    pub fn new(given: &[MetricDataQuery]) -> Result<Plan, ApiError> {
+    pub fn new(given: &[MetricDataQuery]) -> Result<QueryPlan, ApiError> {
         if !(1..=QUERIES_MAX).contains(&given.len()) {
             return Err(validation(format!("There must be 1 to {QUERIES_MAX} queries.")));
         }
@@ -72,10 +75,11 @@ impl Plan {
         }
         sources.iter().try_for_each(|source| check_period(source.period_seconds))?;
         let order = order(&queries)?.into();
-        tell_apart(&mut queries, &sources);
+        disambiguate_labels(&mut queries, &sources);
         let first = sources.first().map(|source| source.period_seconds);
         let period_seconds = first.or(given.iter().find_map(|query| query.period)).unwrap_or(60);
-        let plan = Plan { queries: queries.into(), sources: sources.into(), order, period_seconds };
+        let plan =
+            QueryPlan { queries: queries.into(), sources: sources.into(), order, period_seconds };
         plan.returned_types()?;
         Ok(plan)
     }
@@ -83,15 +87,15 @@ impl Plan {
     /// Checks the queries of an alarm, except for their `AccountId`.
     ///
     /// # Errors
-    /// Those of [`Plan::new`]. `ValidationError` unless they return exactly one time series, have
+    /// Those of [`QueryPlan::new`]. `ValidationError` unless they return exactly one time series, have
     /// one period, and do not use `SEARCH`.
-    pub(crate) fn for_alarm(given: &[MetricDataQuery]) -> Result<Plan, ApiError> {
+    pub(crate) fn for_alarm(given: &[MetricDataQuery]) -> Result<QueryPlan, ApiError> {
         let metrics = given.iter().filter(|query| query.metric_stat.is_some()).count();
         if metrics.max(given.len() - metrics) > ALARM_QUERIES_MAX {
             let limit = format!("{ALARM_QUERIES_MAX} metrics and as many expressions");
             return Err(validation(format!("An alarm can have at most {limit}.")));
         }
-        let plan = Plan::new(given)?;
+        let plan = QueryPlan::new(given)?;
         let periods = plan.sources.iter().map(|source| source.period_seconds);
         let mut periods = periods.chain(given.iter().filter_map(|query| query.period));
         Err(validation(if plan.sources.len() > metrics {
@@ -100,7 +104,7 @@ impl Plan {
             "An alarm needs a metric, or an expression with a Period."
         } else if periods.any(|period| period != plan.period_seconds()) {
             "All metrics and expressions of an alarm must have the same period."
-        } else if !matches!(plan.returned_types()?[..], [Value::One(_)]) {
+        } else if !matches!(plan.returned_types()?[..], [MathValue::One(_)]) {
             "Exactly one element of the metrics list should return data, as a single time series."
         } else {
             return Ok(plan);
@@ -113,12 +117,12 @@ impl Plan {
     }
 
     /// Whether the plan is one metric, without math.
-    pub fn is_plain(&self) -> bool {
+    pub fn is_single_metric(&self) -> bool {
         matches!(&*self.queries, [query] if query.is_metric)
     }
 
-    /// The data that [`Plan::evaluate`] needs.
-    pub fn sources(&self) -> &[Source] {
+    /// The data that [`QueryPlan::evaluate`] needs.
+    pub fn sources(&self) -> &[MetricSource] {
         &self.sources
     }
 
@@ -129,13 +133,13 @@ impl Plan {
     /// `ValidationError` if the expressions compute more than about 600,000 points together.
     pub fn evaluate(
         &self,
-        window: Window,
-        data: &[Fetched],
+        window: QueryWindow,
+        data: &[FetchedMetrics],
         labels: &LabelContext,
-    ) -> Result<Vec<Output>, ApiError> {
+    ) -> Result<Vec<QueryResult>, ApiError> {
         let mut outputs = Vec::new();
         for (query, value) in self.returned(window, data, labels)? {
-            outputs.extend(value.series().into_iter().flatten().map(|series| Output {
+            outputs.extend(value.series().into_iter().flatten().map(|series| QueryResult {
                 id: query.id.clone(),
                 label: series.label.to_string(),
                 points: series.points.clone(),
@@ -146,24 +150,25 @@ impl Plan {
     }
 
     /// Evaluates without data, which checks all types.
-    fn returned_types(&self) -> Result<Vec<Value>, ApiError> {
+    fn returned_types(&self) -> Result<Vec<MathValue>, ApiError> {
         let empty = self.sources.iter().map(|source| match &source.selector {
-            Selector::Metric(metric) => vec![(metric.clone(), Arc::default())],
-            Selector::Search(_) => Vec::new(),
+            MetricSelector::Metric(metric) => vec![(metric.clone(), Arc::default())],
+            MetricSelector::Search(_) => Vec::new(),
         });
         let (data, labels) = (Vec::from_iter(empty), LabelContext::default());
-        let returned = self.returned(Window::default(), &data, &labels)?;
+        let returned = self.returned(QueryWindow::default(), &data, &labels)?;
         Ok(returned.into_iter().map(|(_, value)| value).collect())
     }
 
     fn returned(
         &self,
-        window: Window,
-        data: &[Fetched],
+        window: QueryWindow,
+        data: &[FetchedMetrics],
         labels: &LabelContext,
-    ) -> Result<Vec<(&Query, Value)>, ApiError> {
-        let evaluator = &mut Evaluator { window, work: 0, period_seconds: self.period_seconds };
-        let mut values = vec![Value::Scalar(f64::NAN); self.queries.len()];
+    ) -> Result<Vec<(&Query, MathValue)>, ApiError> {
+        let evaluator =
+            &mut MathEvaluator { window, work_units: 0, period_seconds: self.period_seconds };
+        let mut values = vec![MathValue::Scalar(f64::NAN); self.queries.len()];
         for &index in self.order.iter() {
             let query = &self.queries[index];
             evaluator.period_seconds = query.period_seconds.unwrap_or(self.period_seconds);
@@ -176,28 +181,30 @@ impl Plan {
 
     fn run(
         &self,
-        steps: &[Step],
-        evaluator: &mut Evaluator,
-        data: &[Fetched],
-        values: &[Value],
-    ) -> Outcome<Value> {
-        let mut stack: Vec<Value> = Vec::new();
+        steps: &[MathInstruction],
+        evaluator: &mut MathEvaluator,
+        data: &[FetchedMetrics],
+        values: &[MathValue],
+    ) -> Outcome<MathValue> {
+        let mut stack: Vec<MathValue> = Vec::new();
         for step in steps {
             let mut pop = |count: usize| stack.split_off(stack.len() - count);
             let value = match step {
-                Step::Number(number) => Value::Scalar(*number),
-                Step::Keyword(word) => Value::Keyword(word),
-                Step::Source(index) => source_value(&self.sources[*index], &data[*index]),
-                Step::Query(index) => values[*index].clone(),
-                Step::Metrics(part) => {
+                MathInstruction::Number(number) => MathValue::Scalar(*number),
+                MathInstruction::Keyword(word) => MathValue::Keyword(word),
+                MathInstruction::Source(index) => {
+                    source_value(&self.sources[*index], &data[*index])
+                }
+                MathInstruction::Query(index) => values[*index].clone(),
+                MathInstruction::Metrics(part) => {
                     evaluator.charge(values.len(), 16)?;
                     let all = self.queries.iter().zip(values);
                     let found = all.filter(|(query, _)| query.is_metric && query.id.contains(part));
                     array(found.map(|(_, value)| value))?
                 }
-                Step::Array(count) => array(pop(*count).iter())?,
-                Step::Binary(operator) => evaluator.binary(*operator, &pop(2))?,
-                Step::Call(function, count) => evaluator.call(function, &pop(*count))?,
+                MathInstruction::Array(count) => array(pop(*count).iter())?,
+                MathInstruction::Binary(operator) => evaluator.binary(*operator, &pop(2))?,
+                MathInstruction::Call(function, count) => evaluator.call(function, &pop(*count))?,
             };
             evaluator.charge(value.series().map_or(0, <[_]>::len), SERIES_COST)?;
             stack.push(value);
@@ -210,7 +217,7 @@ impl Query {
     fn new(
         given: &MetricDataQuery,
         ids: &BTreeMap<&str, usize>,
-        sources: &mut Vec<Source>,
+        sources: &mut Vec<MetricSource>,
     ) -> Result<Query, ApiError> {
         let mut query = Query {
             id: given.id.clone(),
@@ -228,7 +235,7 @@ impl Query {
             }
             (Some(stat), None) => {
                 sources.push(source(stat)?);
-                Ok(vec![Step::Source(sources.len() - 1)])
+                Ok(vec![MathInstruction::Source(sources.len() - 1)])
             }
             (None, Some(text)) => compile(text, ids, given.period, sources),
             _ => Err("Exactly one of MetricStat and Expression is required".into()),
@@ -240,14 +247,14 @@ impl Query {
     /// Labels the series of the query's value. A returned value must not be a scalar.
     fn labelled(
         &self,
-        mut value: Value,
-        evaluator: &mut Evaluator,
+        mut value: MathValue,
+        evaluator: &mut MathEvaluator,
         context: &LabelContext,
-    ) -> Outcome<Value> {
+    ) -> Outcome<MathValue> {
         if self.is_returned {
             evaluator.charge(value.series()?.len(), OUTPUT_COST)?;
         }
-        let is_computed = !self.is_metric && matches!(value, Value::One(_));
+        let is_computed = !self.is_metric && matches!(value, MathValue::One(_));
         let all = value.series_mut();
         let template = match &self.label {
             Some(label) if all.len() > 1 && !label.contains("${") => &format!("{label} ${{LABEL}}"),
@@ -270,14 +277,15 @@ impl Query {
     }
 }
 
-fn source(given: &MetricStat) -> Result<Source, ApiError> {
+fn source(given: &MetricStat) -> Result<MetricSource, ApiError> {
     let metric = &given.metric;
     let namespace = metric.namespace.as_ref().ok_or_else(|| errors::missing("Metric.Namespace"))?;
     let name = metric.metric_name.as_ref().ok_or_else(|| errors::missing("Metric.MetricName"))?;
     let key = MetricKey::new(namespace, name, metric.dimensions.as_deref());
-    Ok(Source {
-        selector: Selector::Metric(Arc::new(key)),
-        stat: Stat::parse(&given.stat).ok_or_else(|| errors::invalid("Stat", &given.stat))?,
+    Ok(MetricSource {
+        selector: MetricSelector::Metric(Arc::new(key)),
+        stat: MetricStatistic::parse(&given.stat)
+            .ok_or_else(|| errors::invalid("Stat", &given.stat))?,
         period_seconds: given.period,
         unit: given.unit,
     })
@@ -285,11 +293,11 @@ fn source(given: &MetricStat) -> Result<Source, ApiError> {
 
 /// Where queries read the same metric, their default labels name the statistic and the period if
 /// those differ.
-fn tell_apart(queries: &mut [Query], sources: &[Source]) {
-    let mut by_metric: BTreeMap<&MetricKey, Vec<(&mut Query, &Source)>> = BTreeMap::new();
+fn disambiguate_labels(queries: &mut [Query], sources: &[MetricSource]) {
+    let mut by_metric: BTreeMap<&MetricKey, Vec<(&mut Query, &MetricSource)>> = BTreeMap::new();
     for query in queries.iter_mut().filter(|query| query.is_metric) {
-        if let [Step::Source(index)] = query.steps[..]
-            && let Selector::Metric(metric) = &sources[index].selector
+        if let [MathInstruction::Source(index)] = query.steps[..]
+            && let MetricSelector::Metric(metric) = &sources[index].selector
         {
             by_metric.entry(metric.as_ref()).or_default().push((query, &sources[index]));
         }
@@ -312,7 +320,7 @@ fn order(queries: &[Query]) -> Result<Vec<usize>, ApiError> {
     let mut is_done = Vec::from_iter(queries.iter().map(|query| query.is_metric));
     let (mut order, mut left): (Vec<_>, Vec<_>) = (0..queries.len()).partition(|at| is_done[*at]);
     while let Some(&first) = left.first() {
-        let waits = |step: &Step| matches!(step, Step::Query(other) if !is_done[*other]);
+        let waits = |step: &MathInstruction| matches!(step, MathInstruction::Query(other) if !is_done[*other]);
         let ready = left.iter().position(|index| !queries[*index].steps.iter().any(waits));
         let cycle = || queries[first].error("Its references form a cycle".into());
         let index = left.remove(ready.ok_or_else(cycle)?);
@@ -322,9 +330,9 @@ fn order(queries: &[Query]) -> Result<Vec<usize>, ApiError> {
     Ok(order)
 }
 
-fn source_value(source: &Source, fetched: &Fetched) -> Value {
+fn source_value(source: &MetricSource, fetched: &FetchedMetrics) -> MathValue {
     let labelled = fetched.iter().zip(label::defaults(fetched));
-    let mut all = labelled.map(|((metric, points), label)| Series {
+    let mut all = labelled.map(|((metric, points), label)| MathSeries {
         points: points.clone(),
         period_seconds: source.period_seconds,
         label,
@@ -332,11 +340,13 @@ fn source_value(source: &Source, fetched: &Fetched) -> Value {
         has_arithmetic_error: false,
     });
     match source.selector {
-        Selector::Metric(_) => Value::One(all.next().expect("a metric is fetched as one series")),
-        Selector::Search(_) => Value::Many(all.collect()),
+        MetricSelector::Metric(_) => {
+            MathValue::One(all.next().expect("a metric is fetched as one series"))
+        }
+        MetricSelector::Search(_) => MathValue::Many(all.collect()),
     }
 }
 
-fn array<'a>(items: impl Iterator<Item = &'a Value>) -> Outcome<Value> {
-    Ok(Value::Many(items.map(Value::series).collect::<Outcome<Vec<_>>>()?.concat()))
+fn array<'a>(items: impl Iterator<Item = &'a MathValue>) -> Outcome<MathValue> {
+    Ok(MathValue::Many(items.map(MathValue::series).collect::<Outcome<Vec<_>>>()?.concat()))
 }

@@ -5,14 +5,14 @@ use super::Outcome;
 /// Both parsers are recursive, so this bounds their stack.
 const DEPTH_MAX: usize = 64;
 
-pub(super) struct Scanner<'a> {
+pub(super) struct ExpressionScanner<'a> {
     /// The unread text. It never starts with a space.
     pub(super) rest: &'a str,
 }
 
-impl<'a> Scanner<'a> {
-    pub(super) fn new(text: &'a str) -> Scanner<'a> {
-        Scanner { rest: text.trim_start() }
+impl<'a> ExpressionScanner<'a> {
+    pub(super) fn new(text: &'a str) -> ExpressionScanner<'a> {
+        ExpressionScanner { rest: text.trim_start() }
     }
 
     /// Consumes `token` if it is next. A keyword does not match the start of a longer word.

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::scanner::{Scanner, deeper};
+use super::scanner::{ExpressionScanner, deeper};
 use super::{MetricKey, Outcome};
 
 /// A condition on the namespace, name and dimensions of metrics.
 #[derive(Debug)]
-pub struct Search {
+pub struct MetricSearch {
     /// A namespace, and the names of all dimensions.
     schema: Option<(String, BTreeSet<String>)>,
     term: Term,
@@ -27,9 +27,9 @@ enum Term {
     Partial(String),
 }
 
-impl Search {
-    pub(super) fn parse(expression: &str) -> Outcome<Search> {
-        let (text, mut schema) = (&mut Scanner::new(expression), None);
+impl MetricSearch {
+    pub(super) fn parse(expression: &str) -> Outcome<MetricSearch> {
+        let (text, mut schema) = (&mut ExpressionScanner::new(expression), None);
         if text.eat("{") {
             let (_, dimensions) = schema.insert((name(text)?, BTreeSet::new()));
             while text.eat(",") {
@@ -43,7 +43,7 @@ impl Search {
             false => alternatives(text, 0)?,
         };
         text.expect_end()?;
-        Ok(Search { schema, term, bytes: expression.len() })
+        Ok(MetricSearch { schema, term, bytes: expression.len() })
     }
 
     /// Whether the search finds this metric.
@@ -54,7 +54,7 @@ impl Search {
         fits && self.term.matches(metric, None)
     }
 
-    /// An upper bound of the bytes that [`Search::matches`] compares.
+    /// An upper bound of the bytes that [`MetricSearch::matches`] compares.
     pub fn cost(&self, metric: &MetricKey) -> usize {
         self.bytes * metric.parts().map(String::len).sum::<usize>()
     }
@@ -106,7 +106,7 @@ impl Term {
     }
 }
 
-fn alternatives(text: &mut Scanner<'_>, depth: usize) -> Outcome<Term> {
+fn alternatives(text: &mut ExpressionScanner<'_>, depth: usize) -> Outcome<Term> {
     let (mut any, mut all) = (Vec::new(), vec![term(text, depth)?]);
     while !text.rest.is_empty() && !text.rest.starts_with(')') {
         if !text.eat("AND") && text.eat("OR") {
@@ -118,7 +118,7 @@ fn alternatives(text: &mut Scanner<'_>, depth: usize) -> Outcome<Term> {
     Ok(Term::Any(any))
 }
 
-fn term(text: &mut Scanner<'_>, depth: usize) -> Outcome<Term> {
+fn term(text: &mut ExpressionScanner<'_>, depth: usize) -> Outcome<Term> {
     let depth = deeper(depth)?;
     if text.eat("NOT") {
         return Ok(Term::Not(Box::new(term(text, depth)?)));
@@ -137,7 +137,7 @@ fn term(text: &mut Scanner<'_>, depth: usize) -> Outcome<Term> {
     })
 }
 
-fn name(text: &mut Scanner<'_>) -> Outcome<String> {
+fn name(text: &mut ExpressionScanner<'_>) -> Outcome<String> {
     if !text.rest.starts_with('"') {
         let is_plain = |char: char| !char.is_whitespace() && !"{}(),=\"".contains(char);
         return text.take(is_plain).map(str::to_owned);

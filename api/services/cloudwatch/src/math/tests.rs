@@ -4,7 +4,7 @@ use crate::{Metric, MetricDataQuery, MetricStat};
 /// Five minutes of each metric. `-` is a missing point.
 const METRICS: [(&str, &str); 4] =
     [("m1", "8 - 2 0 -"), ("m2", "4 3 0 - -"), ("flag", "1 1 0 0 -"), ("empty", "- - - - -")];
-const WINDOW: Window = Window { start_seconds: 0, end_seconds: 300 };
+const WINDOW: QueryWindow = QueryWindow { start_seconds: 0, end_seconds: 300 };
 
 /// The metrics, and the expressions `e0`, `e1` and so on. Only `e0` is returned.
 fn queries(expressions: &str) -> Vec<MetricDataQuery> {
@@ -32,10 +32,10 @@ fn queries(expressions: &str) -> Vec<MetricDataQuery> {
     expressions.chain(metrics).collect()
 }
 
-fn outputs(queries: &[MetricDataQuery], window: Window) -> Result<Vec<Output>, String> {
-    let plan = Plan::new(queries).map_err(|error| error.message().to_owned())?;
+fn outputs(queries: &[MetricDataQuery], window: QueryWindow) -> Result<Vec<QueryResult>, String> {
+    let plan = QueryPlan::new(queries).map_err(|error| error.message().to_owned())?;
     let data = plan.sources().iter().zip(METRICS).map(|(source, (_, values))| {
-        let Selector::Metric(metric) = &source.selector else { panic!("{source:?}") };
+        let MetricSelector::Metric(metric) = &source.selector else { panic!("{source:?}") };
         let points = (0..).step_by(60).zip(values.split(' '));
         let points = points.filter_map(|(time, value)| Some((time, value.parse().ok()?)));
         vec![(metric.clone(), points.collect())]
@@ -45,7 +45,7 @@ fn outputs(queries: &[MetricDataQuery], window: Window) -> Result<Vec<Output>, S
     outputs.map_err(|error| error.message().to_owned())
 }
 
-fn shown(output: &Output) -> String {
+fn shown(output: &QueryResult) -> String {
     let mut values = vec!["-".to_owned(); 5];
     for (time, value) in output.points.iter() {
         values[*time as usize / 60] = value.to_string();
@@ -124,14 +124,14 @@ fn bad_expressions_are_rejected_before_any_read() {
         (&format!("m1{};", "+1".repeat(1000)).repeat(5), "10000 terms"),
         (&(doubling + "m1"), "Too many"),
     ] {
-        let error = Plan::new(&queries(expression)).unwrap_err();
+        let error = QueryPlan::new(&queries(expression)).unwrap_err();
         assert!(error.message().contains(reason), "{expression}: {error}");
     }
 }
 
 #[test]
 fn an_endless_range_is_not_filled() {
-    let window = Window { end_seconds: u64::MAX, ..WINDOW };
+    let window = QueryWindow { end_seconds: u64::MAX, ..WINDOW };
     assert!(outputs(&queries("FILL(m1, 0)"), window).unwrap_err().contains("Too many"));
 }
 
@@ -140,9 +140,9 @@ fn an_alarm_watches_one_series_of_one_period() {
     let reason = |expression, change: fn(&mut [MetricDataQuery])| {
         let mut queries = queries(expression);
         change(&mut queries);
-        Plan::for_alarm(&queries).unwrap_err().message().to_owned()
+        QueryPlan::for_alarm(&queries).unwrap_err().message().to_owned()
     };
-    assert_eq!(Plan::for_alarm(&queries("SUM(METRICS())")).unwrap().period_seconds(), 60);
+    assert_eq!(QueryPlan::for_alarm(&queries("SUM(METRICS())")).unwrap().period_seconds(), 60);
     assert!(reason("METRICS('m1')", |_| ()).contains("single time series"));
     assert!(reason("SUM(SEARCH('a', 'Sum', 60))", |_| ()).contains("SEARCH"));
     assert!(reason("m1", |all| all[1].return_data = None).contains("Exactly one"));
@@ -190,7 +190,7 @@ fn searches_match_schemas_tokens_and_exact_names() {
         ("(sns OR sqs) NOT eu", false),
         ("sns eu OR QueueName=jobs", true),
     ] {
-        let search = Search::parse(text).unwrap();
+        let search = MetricSearch::parse(text).unwrap();
         assert_eq!(search.matches(&metric), is_match, "{text}");
         assert!(search.metric_name().is_none_or(|name| name == metric.name), "{text}");
     }

@@ -7,49 +7,49 @@ use std::collections::BTreeMap;
 use api_wire::error::ApiError;
 use serde::Deserialize;
 
-use super::condition::{Comparison, Condition, Operand};
-use super::path::Path;
-use super::update::{Source, Update};
+use super::condition::{ComparisonKind, ConditionOperand, ItemCondition};
+use super::path::DocumentPath;
+use super::update::{UpdateExpression, UpdateOperand};
 use crate::errors::{invalid_parameters, not_in_enum};
 use crate::value::AttributeValue;
-use crate::value::wire::{self, Wire};
+use crate::value::wire::{self, UncheckedAttributeValue};
 
 /// A legacy condition on one attribute.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
-pub(crate) struct Expectation {
-    value: Option<Wire>,
+pub(crate) struct LegacyCondition {
+    value: Option<UncheckedAttributeValue>,
     exists: Option<bool>,
     comparison_operator: Option<String>,
-    attribute_value_list: Option<Vec<Wire>>,
+    attribute_value_list: Option<Vec<UncheckedAttributeValue>>,
 }
 
 /// A legacy update of one attribute.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
-pub(crate) struct AttributeUpdate {
-    value: Option<Wire>,
+pub(crate) struct LegacyUpdate {
+    value: Option<UncheckedAttributeValue>,
     action: Option<String>,
 }
 
 /// The condition that all attributes are as expected, or one is if `operator` is `OR`.
 pub(crate) fn condition(
-    expected: BTreeMap<String, Expectation>,
+    expected: BTreeMap<String, LegacyCondition>,
     operator: Option<&str>,
-) -> Result<Condition, ApiError> {
+) -> Result<ItemCondition, ApiError> {
     let conditions = expected.into_iter();
     let conditions = conditions.map(|(name, expectation)| expectation.condition(&name));
-    let conditions: Vec<Condition> = conditions.collect::<Result<_, _>>()?;
+    let conditions: Vec<ItemCondition> = conditions.collect::<Result<_, _>>()?;
     match operator {
-        None | Some("AND") => Ok(Condition::All(conditions)),
-        Some("OR") => Ok(Condition::Any(conditions)),
+        None | Some("AND") => Ok(ItemCondition::All(conditions)),
+        Some("OR") => Ok(ItemCondition::Any(conditions)),
         Some(other) => Err(not_in_enum(other, "conditionalOperator", "OR, AND")),
     }
 }
 
-impl Expectation {
-    fn condition(self, name: &str) -> Result<Condition, ApiError> {
-        let path = Path::attribute(name);
+impl LegacyCondition {
+    fn condition(self, name: &str) -> Result<ItemCondition, ApiError> {
+        let path = DocumentPath::attribute(name);
         if let Some(operator) = &self.comparison_operator {
             if self.exists.is_some() || self.value.is_some() && self.attribute_value_list.is_some()
             {
@@ -62,10 +62,14 @@ impl Expectation {
             return compare(path, operator, list.collect::<Result<_, _>>()?);
         }
         match (self.exists, self.value) {
-            (Some(false), None) => Ok(Condition::Not(Box::new(Condition::Exists(path)))),
+            (Some(false), None) => Ok(ItemCondition::Not(Box::new(ItemCondition::Exists(path)))),
             (None | Some(true), Some(value)) => {
-                let value = Operand::Value(wire::value(value)?);
-                Ok(Condition::Compare(Operand::Path(path), Comparison::Equal, value))
+                let value = ConditionOperand::Value(wire::value(value)?);
+                Ok(ItemCondition::Compare(
+                    ConditionOperand::Path(path),
+                    ComparisonKind::Equal,
+                    value,
+                ))
             }
             (Some(false), Some(_)) => Err(invalid_parameters(format!(
                 "Value cannot be used when Exists is set to false for Attribute: {name}"
@@ -78,43 +82,47 @@ impl Expectation {
     }
 }
 
-fn compare(path: Path, operator: &str, values: Vec<AttributeValue>) -> Result<Condition, ApiError> {
+fn compare(
+    path: DocumentPath,
+    operator: &str,
+    values: Vec<AttributeValue>,
+) -> Result<ItemCondition, ApiError> {
     let count = values.len();
-    let wrong_count = || {
+    let count_error = || {
         invalid_parameters(format!(
             "Invalid number of argument(s) for the {operator} ComparisonOperator"
         ))
     };
-    let mut values = values.into_iter().map(Operand::Value);
-    let left = Operand::Path(path.clone());
-    let exists = Condition::Exists(path);
+    let mut values = values.into_iter().map(ConditionOperand::Value);
+    let left = ConditionOperand::Path(path.clone());
+    let exists = ItemCondition::Exists(path);
     if operator == "IN" && count > 0 {
-        return Ok(Condition::In(left, values.collect()));
+        return Ok(ItemCondition::In(left, values.collect()));
     }
     let (first, second) = (values.next(), values.next());
     let comparison = match operator {
-        "NULL" if count == 0 => return Ok(Condition::Not(Box::new(exists))),
+        "NULL" if count == 0 => return Ok(ItemCondition::Not(Box::new(exists))),
         "NOT_NULL" if count == 0 => return Ok(exists),
         "BETWEEN" if count == 2 => {
-            let bounds = first.zip(second).ok_or_else(wrong_count)?;
-            return Ok(Condition::Between(left, bounds.0, bounds.1));
+            let bounds = first.zip(second).ok_or_else(count_error)?;
+            return Ok(ItemCondition::Between(left, bounds.0, bounds.1));
         }
-        "EQ" => Comparison::Equal,
-        "NE" => Comparison::NotEqual,
-        "LT" => Comparison::Less,
-        "LE" => Comparison::AtMost,
-        "GT" => Comparison::Greater,
-        "GE" => Comparison::AtLeast,
+        "EQ" => ComparisonKind::Equal,
+        "NE" => ComparisonKind::NotEqual,
+        "LT" => ComparisonKind::Less,
+        "LE" => ComparisonKind::AtMost,
+        "GT" => ComparisonKind::Greater,
+        "GE" => ComparisonKind::AtLeast,
         "BEGINS_WITH" | "CONTAINS" | "NOT_CONTAINS" if count == 1 => {
-            let value = first.ok_or_else(wrong_count)?;
+            let value = first.ok_or_else(count_error)?;
             return Ok(match operator {
-                "BEGINS_WITH" => Condition::BeginsWith(left, value),
-                "CONTAINS" => Condition::Contains(left, value),
-                _ => Condition::Not(Box::new(Condition::Contains(left, value))),
+                "BEGINS_WITH" => ItemCondition::BeginsWith(left, value),
+                "CONTAINS" => ItemCondition::Contains(left, value),
+                _ => ItemCondition::Not(Box::new(ItemCondition::Contains(left, value))),
             });
         }
         "NULL" | "NOT_NULL" | "BETWEEN" | "IN" | "BEGINS_WITH" | "CONTAINS" | "NOT_CONTAINS" => {
-            return Err(wrong_count());
+            return Err(count_error());
         }
         _ => {
             return Err(not_in_enum(
@@ -125,19 +133,21 @@ fn compare(path: Path, operator: &str, values: Vec<AttributeValue>) -> Result<Co
         }
     };
     match (first, second) {
-        (Some(value), None) => Ok(Condition::Compare(left, comparison, value)),
-        _ => Err(wrong_count()),
+        (Some(value), None) => Ok(ItemCondition::Compare(left, comparison, value)),
+        _ => Err(count_error()),
     }
 }
 
 /// The update that does all of these.
-pub(crate) fn update(updates: BTreeMap<String, AttributeUpdate>) -> Result<Update, ApiError> {
-    let mut update = Update::default();
-    for (name, AttributeUpdate { value, action }) in updates {
-        let path = Path::attribute(&name);
+pub(crate) fn update(
+    updates: BTreeMap<String, LegacyUpdate>,
+) -> Result<UpdateExpression, ApiError> {
+    let mut update = UpdateExpression::default();
+    for (name, LegacyUpdate { value, action }) in updates {
+        let path = DocumentPath::attribute(&name);
         let value = value.map(wire::value).transpose()?;
         match (action.as_deref().unwrap_or("PUT"), value) {
-            ("PUT", Some(value)) => update.set.push((path, Source::Value(value))),
+            ("PUT", Some(value)) => update.set.push((path, UpdateOperand::Value(value))),
             ("ADD", Some(value)) => update.add.push((path, value)),
             ("DELETE", Some(value)) => update.delete.push((path, value)),
             ("DELETE", None) => update.remove.push(path),

@@ -2,20 +2,20 @@
 
 use std::fmt;
 
-use crate::value::{AttributeValue, Item};
+use crate::value::{AttributeValue, ItemAttributes};
 
 /// The location of a value in an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Path {
+pub struct DocumentPath {
     /// The attribute of the item.
     pub(crate) root: String,
     /// The steps from that attribute.
-    pub(crate) steps: Vec<Step>,
+    pub(crate) steps: Vec<PathStep>,
 }
 
 /// A step of a path.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Step {
+pub(crate) enum PathStep {
     /// To a member of a map.
     Member(String),
     /// To a member of a list.
@@ -26,33 +26,37 @@ pub(crate) enum Step {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MissingParent;
 
-impl Path {
+impl DocumentPath {
     /// The attribute of this name.
-    pub(crate) fn attribute(name: &str) -> Path {
-        Path { root: name.to_owned(), steps: Vec::new() }
+    pub(crate) fn attribute(name: &str) -> DocumentPath {
+        DocumentPath { root: name.to_owned(), steps: Vec::new() }
     }
 
     /// The value there, if there is one.
-    pub(crate) fn get<'a>(&self, item: &'a Item) -> Option<&'a AttributeValue> {
+    pub(crate) fn get<'a>(&self, item: &'a ItemAttributes) -> Option<&'a AttributeValue> {
         let mut steps = self.steps.iter();
         steps.try_fold(item.get(&self.root)?, |value, step| match (value, step) {
-            (AttributeValue::M(map), Step::Member(name)) => map.get(name),
-            (AttributeValue::L(list), Step::Index(index)) => list.get(*index),
+            (AttributeValue::M(map), PathStep::Member(name)) => map.get(name),
+            (AttributeValue::L(list), PathStep::Index(index)) => list.get(*index),
             _ => None,
         })
     }
 
     /// Sets the value at this path. An index past the end of a list appends.
-    pub(crate) fn set(&self, item: &mut Item, value: AttributeValue) -> Result<(), MissingParent> {
+    pub(crate) fn set(
+        &self,
+        item: &mut ItemAttributes,
+        value: AttributeValue,
+    ) -> Result<(), MissingParent> {
         let Some((last, before)) = self.steps.split_last() else {
             item.insert(self.root.clone(), value);
             return Ok(());
         };
         match (self.parent(item, before).ok_or(MissingParent)?, last) {
-            (AttributeValue::M(map), Step::Member(name)) => {
+            (AttributeValue::M(map), PathStep::Member(name)) => {
                 map.insert(name.clone(), value);
             }
-            (AttributeValue::L(list), Step::Index(index)) => match list.get_mut(*index) {
+            (AttributeValue::L(list), PathStep::Index(index)) => match list.get_mut(*index) {
                 Some(place) => *place = value,
                 None => list.push(value),
             },
@@ -62,16 +66,16 @@ impl Path {
     }
 
     /// Removes the value, if there is one.
-    pub(crate) fn remove(&self, item: &mut Item) -> Result<(), MissingParent> {
+    pub(crate) fn remove(&self, item: &mut ItemAttributes) -> Result<(), MissingParent> {
         let Some((last, before)) = self.steps.split_last() else {
             item.remove(&self.root);
             return Ok(());
         };
         match (self.parent(item, before).ok_or(MissingParent)?, last) {
-            (AttributeValue::M(map), Step::Member(name)) => {
+            (AttributeValue::M(map), PathStep::Member(name)) => {
                 map.remove(name);
             }
-            (AttributeValue::L(list), Step::Index(index)) => {
+            (AttributeValue::L(list), PathStep::Index(index)) => {
                 if *index < list.len() {
                     list.remove(*index);
                 }
@@ -81,30 +85,34 @@ impl Path {
         Ok(())
     }
 
-    fn parent<'a>(&self, item: &'a mut Item, steps: &[Step]) -> Option<&'a mut AttributeValue> {
+    fn parent<'a>(
+        &self,
+        item: &'a mut ItemAttributes,
+        steps: &[PathStep],
+    ) -> Option<&'a mut AttributeValue> {
         let mut steps = steps.iter();
         steps.try_fold(item.get_mut(&self.root)?, |value, step| match (value, step) {
-            (AttributeValue::M(map), Step::Member(name)) => map.get_mut(name),
-            (AttributeValue::L(list), Step::Index(index)) => list.get_mut(*index),
+            (AttributeValue::M(map), PathStep::Member(name)) => map.get_mut(name),
+            (AttributeValue::L(list), PathStep::Index(index)) => list.get_mut(*index),
             _ => None,
         })
     }
 
     /// Whether one path is a prefix of the other, or they are equal.
-    pub(crate) fn overlaps(&self, other: &Path) -> bool {
+    pub(crate) fn overlaps(&self, other: &DocumentPath) -> bool {
         let both = self.steps.iter().zip(&other.steps);
         self.root == other.root && both.into_iter().all(|(own, other)| own == other)
     }
 }
 
-impl fmt::Display for Path {
+impl fmt::Display for DocumentPath {
     /// As AWS shows paths in errors: `[shards, [2], name]`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "[{}", self.root)?;
         for step in &self.steps {
             match step {
-                Step::Member(name) => write!(f, ", {name}")?,
-                Step::Index(index) => write!(f, ", [{index}]")?,
+                PathStep::Member(name) => write!(f, ", {name}")?,
+                PathStep::Index(index) => write!(f, ", [{index}]")?,
             }
         }
         f.write_str("]")

@@ -6,28 +6,28 @@ use api_wire::error::ApiError;
 
 use crate::errors::invalid;
 use crate::value::AttributeValue;
-use crate::value::wire::{self, WireItem};
+use crate::value::wire::{self, UncheckedItem};
 
 /// `ExpressionAttributeNames` and `ExpressionAttributeValues`. Each has to be used.
 #[derive(Debug, Default)]
-pub(crate) struct Placeholders {
+pub(crate) struct ExpressionPlaceholders {
     names: BTreeMap<String, String>,
     values: BTreeMap<String, AttributeValue>,
     used: BTreeSet<String>,
 }
 
-impl Placeholders {
+impl ExpressionPlaceholders {
     /// Checks those of a request. `has_expressions` says whether it has anything to use them in.
     pub(crate) fn of(
         names: Option<BTreeMap<String, String>>,
-        values: Option<WireItem>,
+        values: Option<UncheckedItem>,
         has_expressions: bool,
-    ) -> Result<Placeholders, ApiError> {
-        for (member, is_there, is_empty) in [
+    ) -> Result<ExpressionPlaceholders, ApiError> {
+        for (member, is_present, is_empty) in [
             ("Names", names.is_some(), names.as_ref().is_some_and(BTreeMap::is_empty)),
             ("Values", values.is_some(), values.as_ref().is_some_and(BTreeMap::is_empty)),
         ] {
-            if is_there && !has_expressions {
+            if is_present && !has_expressions {
                 return Err(invalid(format!(
                     "ExpressionAttribute{member} can only be specified when using expressions"
                 )));
@@ -36,7 +36,7 @@ impl Placeholders {
                 return Err(invalid(format!("ExpressionAttribute{member} must not be empty")));
             }
         }
-        Ok(Placeholders {
+        Ok(ExpressionPlaceholders {
             names: names.unwrap_or_default(),
             values: wire::item(values.unwrap_or_default())?,
             used: BTreeSet::new(),

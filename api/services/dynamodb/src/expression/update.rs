@@ -2,53 +2,56 @@
 
 use api_wire::error::ApiError;
 
-use super::parser::Parser;
-use super::path::{MissingParent, Path};
-use super::placeholders::Placeholders;
+use super::parser::ExpressionParser;
+use super::path::{DocumentPath, MissingParent};
+use super::placeholders::ExpressionPlaceholders;
 use crate::errors::invalid;
-use crate::value::{AttributeValue, Item, check_memory, check_size};
+use crate::value::{AttributeValue, ItemAttributes, check_memory, check_size};
 
 const MEMBER: &str = "UpdateExpression";
 
 /// The changes to an item. No two paths overlap.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Update {
+pub struct UpdateExpression {
     /// Attributes that get a value.
-    pub(crate) set: Vec<(Path, Source)>,
+    pub(crate) set: Vec<(DocumentPath, UpdateOperand)>,
     /// Attributes to remove.
-    pub(crate) remove: Vec<Path>,
+    pub(crate) remove: Vec<DocumentPath>,
     /// Numbers to increment, and sets to extend.
-    pub(crate) add: Vec<(Path, AttributeValue)>,
+    pub(crate) add: Vec<(DocumentPath, AttributeValue)>,
     /// Sets that lose members.
-    pub(crate) delete: Vec<(Path, AttributeValue)>,
+    pub(crate) delete: Vec<(DocumentPath, AttributeValue)>,
 }
 
 /// The source of a new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Source {
+pub(crate) enum UpdateOperand {
     Value(AttributeValue),
-    Path(Path),
-    IfNotExists(Path, Box<Source>),
-    ListAppend(Box<Source>, Box<Source>),
-    Plus(Box<Source>, Box<Source>),
-    Minus(Box<Source>, Box<Source>),
+    Path(DocumentPath),
+    IfNotExists(DocumentPath, Box<UpdateOperand>),
+    ListAppend(Box<UpdateOperand>, Box<UpdateOperand>),
+    Plus(Box<UpdateOperand>, Box<UpdateOperand>),
+    Minus(Box<UpdateOperand>, Box<UpdateOperand>),
 }
 
-impl Update {
+impl UpdateExpression {
     /// Reads an update.
-    pub(crate) fn read(text: &str, placeholders: &mut Placeholders) -> Result<Update, ApiError> {
-        Parser::read(MEMBER, text, placeholders, sections)
+    pub(crate) fn read(
+        text: &str,
+        placeholders: &mut ExpressionPlaceholders,
+    ) -> Result<UpdateExpression, ApiError> {
+        ExpressionParser::read(MEMBER, text, placeholders, sections)
     }
 
     /// All paths that the update changes.
-    pub(crate) fn paths(&self) -> impl Iterator<Item = &Path> {
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &DocumentPath> {
         let set = self.set.iter().map(|(path, _)| path);
         let changed = self.add.iter().chain(&self.delete).map(|(path, _)| path);
         set.chain(&self.remove).chain(changed)
     }
 
     /// The item after the update. Expressions read the values from before it.
-    pub(crate) fn apply(&self, before: &Item) -> Result<Item, ApiError> {
+    pub(crate) fn apply(&self, before: &ItemAttributes) -> Result<ItemAttributes, ApiError> {
         let no_place = |MissingParent| {
             invalid("The document path provided in the update expression is invalid for update")
         };
@@ -73,7 +76,7 @@ impl Update {
             }
         }
         // Remove later list elements first, so the other indexes stay valid.
-        let mut removed: Vec<&Path> = self.remove.iter().collect();
+        let mut removed: Vec<&DocumentPath> = self.remove.iter().collect();
         removed.sort_by(|left, right| right.steps.cmp(&left.steps));
         for path in removed {
             path.remove(&mut after).map_err(no_place)?;
@@ -82,26 +85,26 @@ impl Update {
     }
 }
 
-impl Source {
+impl UpdateOperand {
     /// Its value. `memory` sums up the copies, which all end up in the item.
-    fn of(&self, item: &Item, memory: &mut usize) -> Result<AttributeValue, ApiError> {
+    fn of(&self, item: &ItemAttributes, memory: &mut usize) -> Result<AttributeValue, ApiError> {
         let mut copy = |value: &AttributeValue| {
             check_size(value.bytes())?;
             *memory += value.memory_bytes();
             check_memory(*memory).map(|()| value.clone())
         };
         match self {
-            Source::Value(value) => copy(value),
-            Source::Path(path) => copy(path.get(item).ok_or_else(|| {
+            UpdateOperand::Value(value) => copy(value),
+            UpdateOperand::Path(path) => copy(path.get(item).ok_or_else(|| {
                 invalid(
                     "The provided expression refers to an attribute that does not exist in the item",
                 )
             })?),
-            Source::IfNotExists(path, other) => match path.get(item) {
+            UpdateOperand::IfNotExists(path, other) => match path.get(item) {
                 Some(value) => copy(value),
                 None => other.of(item, memory),
             },
-            Source::ListAppend(first, second) => match (first.of(item, memory)?, second.of(item, memory)?) {
+            UpdateOperand::ListAppend(first, second) => match (first.of(item, memory)?, second.of(item, memory)?) {
                 (AttributeValue::L(mut list), AttributeValue::L(more)) => {
                     list.extend(more);
                     let list = AttributeValue::L(list);
@@ -109,13 +112,13 @@ impl Source {
                 }
                 _ => Err(wrong_type()),
             },
-            Source::Plus(left, right) => match (left.of(item, memory)?, right.of(item, memory)?) {
+            UpdateOperand::Plus(left, right) => match (left.of(item, memory)?, right.of(item, memory)?) {
                 (AttributeValue::N(left), AttributeValue::N(right)) => {
                     Ok(AttributeValue::N(left.plus(&right)?))
                 }
                 _ => Err(wrong_type()),
             },
-            Source::Minus(left, right) => match (left.of(item, memory)?, right.of(item, memory)?) {
+            UpdateOperand::Minus(left, right) => match (left.of(item, memory)?, right.of(item, memory)?) {
                 (AttributeValue::N(left), AttributeValue::N(right)) => {
                     Ok(AttributeValue::N(left.minus(&right)?))
                 }
@@ -190,27 +193,27 @@ fn difference<T: Ord + Clone>(members: &[T], gone: &[T]) -> Option<Vec<T>> {
 }
 
 /// `SET …`, `REMOVE …`, `ADD …` and `DELETE …`, each at most once.
-fn sections(parser: &mut Parser<'_>) -> Result<Update, ApiError> {
-    let (mut update, mut seen) = (Update::default(), Vec::new());
+fn sections(parser: &mut ExpressionParser<'_>) -> Result<UpdateExpression, ApiError> {
+    let (mut update, mut seen) = (UpdateExpression::default(), Vec::new());
     let keywords = ["SET", "REMOVE", "ADD", "DELETE"];
-    while let Some(keyword) = keywords.into_iter().find(|word| parser.takes_keyword(word)) {
+    while let Some(keyword) = keywords.into_iter().find(|word| parser.eat_keyword(word)) {
         if seen.contains(&keyword) {
-            return Err(parser.wrong(format!(
+            return Err(parser.error(format!(
                 "The \"{keyword}\" section can only be used once in an update expression;"
             )));
         }
         seen.push(keyword);
         match keyword {
             "SET" => update.set = parser.list(assignment)?,
-            "REMOVE" => update.remove = parser.list(Parser::path)?,
+            "REMOVE" => update.remove = parser.list(ExpressionParser::path)?,
             "ADD" => update.add = parser.list(|parser| change(parser, keyword))?,
             _ => update.delete = parser.list(|parser| change(parser, keyword))?,
         }
     }
-    let paths: Vec<&Path> = update.paths().collect();
+    let paths: Vec<&DocumentPath> = update.paths().collect();
     for (at, path) in paths.iter().enumerate() {
         if let Some(other) = paths[..at].iter().find(|other| other.overlaps(path)) {
-            return Err(parser.wrong(format!(
+            return Err(parser.error(format!(
                 "Two document paths overlap with each other; must remove or rewrite one of these paths; path one: {other}, path two: {path}"
             )));
         }
@@ -221,45 +224,50 @@ fn sections(parser: &mut Parser<'_>) -> Result<Update, ApiError> {
     }
 }
 
-fn assignment(parser: &mut Parser<'_>) -> Result<(Path, Source), ApiError> {
+fn assignment(
+    parser: &mut ExpressionParser<'_>,
+) -> Result<(DocumentPath, UpdateOperand), ApiError> {
     let path = parser.path()?;
-    parser.symbol("=")?;
+    parser.expect_symbol("=")?;
     let left = source(parser)?;
-    let join = if parser.takes_symbol("+") {
-        Source::Plus
-    } else if parser.takes_symbol("-") {
-        Source::Minus
+    let join = if parser.eat_symbol("+") {
+        UpdateOperand::Plus
+    } else if parser.eat_symbol("-") {
+        UpdateOperand::Minus
     } else {
         return Ok((path, left));
     };
     Ok((path, join(Box::new(left), Box::new(source(parser)?))))
 }
 
-fn source(parser: &mut Parser<'_>) -> Result<Source, ApiError> {
+fn source(parser: &mut ExpressionParser<'_>) -> Result<UpdateOperand, ApiError> {
     if let Some(value) = parser.value()? {
-        return Ok(Source::Value(value));
+        return Ok(UpdateOperand::Value(value));
     }
     match parser.function() {
         Some("if_not_exists") => {
             let [first, second] = parser.arguments("if_not_exists", source)?;
             match first {
-                Source::Path(path) => Ok(Source::IfNotExists(path, Box::new(second))),
-                _ => Err(parser.wrong(
+                UpdateOperand::Path(path) => Ok(UpdateOperand::IfNotExists(path, Box::new(second))),
+                _ => Err(parser.error(
                     "Operator or function requires a document path; operator or function: if_not_exists",
                 )),
             }
         }
         Some("list_append") => {
             let [first, second] = parser.arguments("list_append", source)?;
-            Ok(Source::ListAppend(Box::new(first), Box::new(second)))
+            Ok(UpdateOperand::ListAppend(Box::new(first), Box::new(second)))
         }
-        Some(name) => Err(parser.wrong(format!("Invalid function name; function: {name}"))),
-        None => Ok(Source::Path(parser.path()?)),
+        Some(name) => Err(parser.error(format!("Invalid function name; function: {name}"))),
+        None => Ok(UpdateOperand::Path(parser.path()?)),
     }
 }
 
 /// A path and the value to add or delete there.
-fn change(parser: &mut Parser<'_>, keyword: &str) -> Result<(Path, AttributeValue), ApiError> {
+fn change(
+    parser: &mut ExpressionParser<'_>,
+    keyword: &str,
+) -> Result<(DocumentPath, AttributeValue), ApiError> {
     let path = parser.path()?;
     let value = parser.value()?.ok_or_else(|| parser.syntax_error())?;
     match (&value, keyword) {
@@ -267,7 +275,7 @@ fn change(parser: &mut Parser<'_>, keyword: &str) -> Result<(Path, AttributeValu
         | (AttributeValue::SS(_) | AttributeValue::NS(_) | AttributeValue::BS(_), _) => {
             Ok((path, value))
         }
-        _ => Err(parser.wrong(format!(
+        _ => Err(parser.error(format!(
             "Incorrect operand type for operator or function; operator: {keyword}, operand type: {}",
             value.type_name()
         ))),

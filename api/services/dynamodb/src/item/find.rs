@@ -6,88 +6,88 @@ use api_wire::error::ApiError;
 use serde::Deserialize;
 
 use super::parameters::check_mix;
-use super::reports::{Reports, WireReports};
+use super::reports::{CapacityReportMembers, RequestedReports};
 use crate::errors::{invalid, invalid_parameters, not_in_enum, violation};
-use crate::expression::condition::{Comparison, Condition, Operand};
-use crate::expression::legacy::{self, Expectation};
-use crate::expression::path::Path;
-use crate::expression::placeholders::Placeholders;
+use crate::expression::condition::{ComparisonKind, ConditionOperand, ItemCondition};
+use crate::expression::legacy::{self, LegacyCondition};
+use crate::expression::path::DocumentPath;
+use crate::expression::placeholders::ExpressionPlaceholders;
 use crate::expression::projection;
-use crate::table::{Keys, Place, TableSettings};
-use crate::value::wire::{self, WireItem};
-use crate::value::{AttributeValue, Item};
+use crate::table::{ItemPosition, KeyAttributes, TableSettings};
+use crate::value::wire::{self, UncheckedItem};
+use crate::value::{AttributeValue, ItemAttributes};
 
 /// The wire form of the shared members.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
-pub(crate) struct WireFind {
+pub(crate) struct ItemSearchMembers {
     index_name: Option<String>,
     select: Option<String>,
     attributes_to_get: Option<Vec<String>>,
     limit: Option<i64>,
     consistent_read: Option<bool>,
     conditional_operator: Option<String>,
-    exclusive_start_key: Option<WireItem>,
+    exclusive_start_key: Option<UncheckedItem>,
     projection_expression: Option<String>,
     filter_expression: Option<String>,
     key_condition_expression: Option<String>,
     expression_attribute_names: Option<BTreeMap<String, String>>,
-    expression_attribute_values: Option<WireItem>,
+    expression_attribute_values: Option<UncheckedItem>,
     /// The legacy filter, which has a different name in each operation.
     #[serde(alias = "ScanFilter")]
-    query_filter: Option<BTreeMap<String, Expectation>>,
-    key_conditions: Option<BTreeMap<String, Expectation>>,
+    query_filter: Option<BTreeMap<String, LegacyCondition>>,
+    key_conditions: Option<BTreeMap<String, LegacyCondition>>,
     #[serde(flatten)]
-    reports: WireReports,
+    reports: CapacityReportMembers,
 }
 
 /// The parameters of a query or scan.
 #[derive(Debug)]
-pub struct Find {
+pub struct ItemSearch {
     /// The index to read, or `None` for the table itself.
     pub index: Option<String>,
     /// The key condition. Only queries have one.
-    pub(crate) keys: Option<Condition>,
-    pub(crate) filter: Option<Condition>,
+    pub(crate) keys: Option<ItemCondition>,
+    pub(crate) filter: Option<ItemCondition>,
     /// None for all attributes.
-    pub(crate) projection: Option<Vec<Path>>,
+    pub(crate) projection: Option<Vec<DocumentPath>>,
     pub(crate) only_counts: bool,
     /// The maximum number of items to evaluate.
     pub(crate) limit: Option<usize>,
-    pub(crate) after: Option<Item>,
+    pub(crate) after: Option<ItemAttributes>,
     pub(crate) is_consistent: bool,
     pub(crate) is_backward: bool,
     /// A parallel scan's segment and total number of segments.
     pub(crate) segment: Option<(u32, u32)>,
-    pub(crate) reports: Reports,
+    pub(crate) reports: RequestedReports,
 }
 
 /// The range of places to search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Places {
+pub struct ItemPositionRange {
     /// The first one.
-    pub first: Place,
+    pub first: ItemPosition,
     /// The last one.
-    pub last: Place,
+    pub last: ItemPosition,
 }
 
-impl Places {
+impl ItemPositionRange {
     /// The part of the range after `place`.
-    pub fn after(self, place: Place) -> Option<Places> {
-        let next = u128::from_be_bytes(place).checked_add(1)?;
+    pub fn after(self, position: ItemPosition) -> Option<ItemPositionRange> {
+        let next = u128::from_be_bytes(position).checked_add(1)?;
         let first = self.first.max(next.to_be_bytes());
-        (first <= self.last).then_some(Places { first, ..self })
+        (first <= self.last).then_some(ItemPositionRange { first, ..self })
     }
 }
 
-impl WireFind {
-    pub(crate) fn check(self) -> Result<Find, ApiError> {
-        let keys_in_older_words = self.key_conditions.is_some();
+impl ItemSearchMembers {
+    pub(crate) fn check(self) -> Result<ItemSearch, ApiError> {
+        let has_legacy_keys = self.key_conditions.is_some();
         check_mix(
             &[
                 ("AttributesToGet", self.attributes_to_get.is_some()),
                 ("QueryFilter", self.query_filter.is_some()),
-                ("KeyConditions", keys_in_older_words),
+                ("KeyConditions", has_legacy_keys),
             ],
             &[
                 ("ProjectionExpression", self.projection_expression.is_some()),
@@ -99,20 +99,25 @@ impl WireFind {
             || self.filter_expression.is_some()
             || self.key_condition_expression.is_some();
         let (names, values) = (self.expression_attribute_names, self.expression_attribute_values);
-        let mut placeholders = Placeholders::of(names, values, has_expressions)?;
-        let mut condition = |member, text: Option<String>, older, operator| match (text, older) {
-            (Some(text), _) => Condition::read(member, &text, &mut placeholders).map(Some),
-            (None, Some(older)) => legacy::condition(older, operator).map(Some),
-            (None, None) => Ok(None),
-        };
+        let mut placeholders = ExpressionPlaceholders::of(names, values, has_expressions)?;
+        let mut condition =
+            |member, text: Option<String>, legacy_members, operator| match (text, legacy_members) {
+                (Some(text), _) => ItemCondition::read(member, &text, &mut placeholders).map(Some),
+                (None, Some(legacy_members)) => {
+                    legacy::condition(legacy_members, operator).map(Some)
+                }
+                (None, None) => Ok(None),
+            };
         let operator = self.conditional_operator.as_deref();
-        let (text, older) = (self.key_condition_expression, self.key_conditions);
-        let keys = condition("KeyConditionExpression", text, older, None)?;
-        let (text, older) = (self.filter_expression, self.query_filter);
-        let filter = condition("FilterExpression", text, older, operator)?;
+        let (text, legacy_members) = (self.key_condition_expression, self.key_conditions);
+        let keys = condition("KeyConditionExpression", text, legacy_members, None)?;
+        let (text, legacy_members) = (self.filter_expression, self.query_filter);
+        let filter = condition("FilterExpression", text, legacy_members, operator)?;
         let projection = match (self.projection_expression, self.attributes_to_get) {
             (Some(text), _) => Some(projection::read(&text, &mut placeholders)?),
-            (None, Some(names)) => Some(names.iter().map(|name| Path::attribute(name)).collect()),
+            (None, Some(names)) => {
+                Some(names.iter().map(|name| DocumentPath::attribute(name)).collect())
+            }
             (None, None) => None,
         };
         placeholders.finish()?;
@@ -130,7 +135,7 @@ impl WireFind {
             Ok(limit @ 1..) => Ok(limit),
             _ => Err(violation(limit, "limit", "have value greater than or equal to 1")),
         });
-        Ok(Find {
+        Ok(ItemSearch {
             index: self.index_name,
             keys,
             filter,
@@ -146,7 +151,7 @@ impl WireFind {
     }
 }
 
-impl Find {
+impl ItemSearch {
     /// The maximum number of items in a page.
     pub fn limit(&self) -> Option<usize> {
         self.limit
@@ -159,7 +164,7 @@ impl Find {
     }
 
     /// The keys to search by: the table's or the index's.
-    pub(crate) fn keys_in(&self, settings: &TableSettings) -> Result<Keys, ApiError> {
+    pub(crate) fn keys_in(&self, settings: &TableSettings) -> Result<KeyAttributes, ApiError> {
         let Some(name) = &self.index else {
             return settings.keys();
         };
@@ -175,7 +180,10 @@ impl Find {
     ///
     /// # Errors
     /// If it does not fit the table.
-    pub fn places(&self, settings: &TableSettings) -> Result<Option<Places>, ApiError> {
+    pub fn position_range(
+        &self,
+        settings: &TableSettings,
+    ) -> Result<Option<ItemPositionRange>, ApiError> {
         let keys = self.keys_in(settings)?;
         let table_keys = settings.keys()?;
         let (mut first, mut last) = ([0; 16], [u8::MAX; 16]);
@@ -185,7 +193,7 @@ impl Find {
                 check_filter(filter, &keys)?;
             }
             if self.index.is_none() {
-                (first, last) = table_keys.places_of_partition(partition);
+                (first, last) = table_keys.partition_range(partition);
             }
         }
         if let Some((segment, segments)) = self.segment {
@@ -207,53 +215,61 @@ impl Find {
             let key = key.ok_or_else(|| invalid("The provided starting key is invalid"))?;
             // A query has its own order, in which the rest may be anywhere.
             if self.keys.is_none() {
-                return Ok(Places { first, last }.after(table_keys.place(&key)));
+                return Ok(ItemPositionRange { first, last }.after(table_keys.position(&key)));
             }
         }
-        Ok((first <= last).then_some(Places { first, last }))
+        Ok((first <= last).then_some(ItemPositionRange { first, last }))
     }
 }
 
 /// A query's partition key value. The query may also have one condition on the sort key.
-fn partition<'a>(condition: &'a Condition, keys: &Keys) -> Result<&'a AttributeValue, ApiError> {
+fn partition<'a>(
+    condition: &'a ItemCondition,
+    keys: &KeyAttributes,
+) -> Result<&'a AttributeValue, ApiError> {
     let conditions = match condition {
-        Condition::All(conditions) => &conditions[..],
+        ItemCondition::All(conditions) => &conditions[..],
         one => std::slice::from_ref(one),
     };
     let (mut partition, mut sort) = (None, false);
     for condition in conditions {
-        let (Condition::Compare(Operand::Path(path), _, Operand::Value(_))
-        | Condition::Between(Operand::Path(path), Operand::Value(_), Operand::Value(_))
-        | Condition::BeginsWith(Operand::Path(path), Operand::Value(_))) = condition
+        let (ItemCondition::Compare(ConditionOperand::Path(path), _, ConditionOperand::Value(_))
+        | ItemCondition::Between(
+            ConditionOperand::Path(path),
+            ConditionOperand::Value(_),
+            ConditionOperand::Value(_),
+        )
+        | ItemCondition::BeginsWith(ConditionOperand::Path(path), ConditionOperand::Value(_))) =
+            condition
         else {
             return Err(invalid("Query key condition not supported"));
         };
         let is_plain = path.steps.is_empty();
         match condition {
-            Condition::Compare(_, Comparison::Equal, Operand::Value(value))
+            ItemCondition::Compare(_, ComparisonKind::Equal, ConditionOperand::Value(value))
                 if is_plain && path.root == keys.partition() && partition.is_none() =>
             {
                 partition = Some(value);
             }
-            Condition::Compare(_, Comparison::NotEqual, _) => {
+            ItemCondition::Compare(_, ComparisonKind::NotEqual, _) => {
                 return Err(invalid("Query key condition not supported"));
             }
             _ if is_plain && Some(path.root.as_str()) == keys.sort() && !sort => sort = true,
             _ if is_plain && path.root == keys.partition() => {
                 return Err(invalid("Query key condition not supported"));
             }
-            _ => return Err(missed(keys, partition.is_some())),
+            _ => return Err(missing_key_error(keys, partition.is_some())),
         }
     }
-    let value = partition.ok_or_else(|| missed(keys, false))?;
-    let key = Item::from([(keys.partition().to_owned(), value.clone())]);
+    let value = partition.ok_or_else(|| missing_key_error(keys, false))?;
+    let key = ItemAttributes::from([(keys.partition().to_owned(), value.clone())]);
     match keys.has_partition_of(&key) {
         true => Ok(value),
         false => Err(invalid_parameters("Condition parameter type does not match schema type")),
     }
 }
 
-fn missed(keys: &Keys, has_partition: bool) -> ApiError {
+fn missing_key_error(keys: &KeyAttributes, has_partition: bool) -> ApiError {
     let name = match (has_partition, keys.sort()) {
         (true, Some(sort)) => sort,
         _ => keys.partition(),
@@ -262,7 +278,7 @@ fn missed(keys: &Keys, has_partition: bool) -> ApiError {
 }
 
 /// A query's filter may not refer to key attributes.
-fn check_filter(filter: &Condition, keys: &Keys) -> Result<(), ApiError> {
+fn check_filter(filter: &ItemCondition, keys: &KeyAttributes) -> Result<(), ApiError> {
     match keys.names().find(|name| filter.depends_on(name)) {
         Some(name) => Err(invalid(format!(
             "Filter Expression can only contain non-primary key attributes: Primary key attribute: {name}"

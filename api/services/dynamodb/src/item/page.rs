@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 
 use api_wire::error::ApiError;
-use api_wire::json::Json;
+use api_wire::json::JsonFragment;
 use serde::Serialize;
 
-use super::find::Find;
-use super::reports::Report;
-use crate::expression::path::Path;
+use super::find::ItemSearch;
+use super::reports::CapacityReport;
+use crate::expression::path::DocumentPath;
 use crate::expression::projection::project;
-use crate::table::{Keys, Place, TableRef, TableSettings};
-use crate::value::number::Number;
-use crate::value::{AttributeValue, Item, item_bytes};
+use crate::table::{ItemPosition, KeyAttributes, TableRef, TableSettings};
+use crate::value::number::DecimalNumber;
+use crate::value::{AttributeValue, ItemAttributes, item_bytes};
 
 /// `Query` and `Scan` stop after reading 1 MiB of items, as on AWS.
 const BYTES_MAX: usize = 1 << 20;
@@ -22,45 +22,45 @@ const JSON_BYTES_MAX: usize = 4 << 20;
 /// The output of `Query` and `Scan`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Page {
+pub struct ItemPage {
     /// None if only their number was asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
-    items: Option<Vec<Json>>,
+    items: Option<Vec<JsonFragment>>,
     count: usize,
     scanned_count: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
-    last_evaluated_key: Option<Json>,
+    last_evaluated_key: Option<JsonFragment>,
     #[serde(flatten)]
-    report: Report,
+    report: CapacityReport,
 }
 
 /// Builds a page from items that come one at a time, in any order. It keeps only those that are
 /// first in the page's order, and none of them decoded.
 #[derive(Debug)]
-pub struct Pager<'a> {
-    find: &'a Find,
+pub struct ItemPageBuilder<'a> {
+    find: &'a ItemSearch,
     settings: &'a TableSettings,
     now_seconds: u64,
     /// The keys of the index, or else of the table.
-    keys: Keys,
-    table_keys: Keys,
+    keys: KeyAttributes,
+    table_keys: KeyAttributes,
     /// The attributes that the index has. None for all.
-    projected: Option<Vec<Path>>,
-    entries: BTreeMap<Position, Entry>,
+    projected: Option<Vec<DocumentPath>>,
+    entries: BTreeMap<PageOrder, Entry>,
     /// The sums of [`Entry::bytes`] and [`Entry::json_bytes`].
     bytes: usize,
     json_bytes: usize,
     /// Whether an item was left for a later page.
-    is_cut: bool,
+    is_truncated: bool,
 }
 
 /// A query is ordered by the sort key, then by the place in the table. A scan has no sort key.
-type Position = (Option<SortKey>, Place);
+type PageOrder = (Option<SortKey>, ItemPosition);
 
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum SortKey {
     String(String),
-    Number(Number),
+    Number(DecimalNumber),
     Binary(Vec<u8>),
 }
 
@@ -68,37 +68,39 @@ enum SortKey {
 #[derive(Debug)]
 struct Entry {
     /// Its `LastEvaluatedKey`.
-    key: Json,
+    key: JsonFragment,
     /// Its size as AWS counts it.
     bytes: usize,
     is_scanned: bool,
     is_match: bool,
     /// None if it is not returned.
-    shown: Option<Json>,
+    returned: Option<JsonFragment>,
 }
 
 impl Entry {
     fn json_bytes(&self) -> usize {
-        self.key.bytes() + self.shown.as_ref().map_or(0, Json::bytes)
+        self.key.bytes() + self.returned.as_ref().map_or(0, JsonFragment::bytes)
     }
 }
 
-impl Find {
+impl ItemSearch {
     /// Begins a page. `now_seconds` is the time since the Unix epoch.
     ///
     /// # Errors
     /// If the request does not fit the table.
-    pub fn pager<'a>(
+    pub fn page_builder<'a>(
         &'a self,
         settings: &'a TableSettings,
         now_seconds: u64,
-    ) -> Result<Pager<'a>, ApiError> {
+    ) -> Result<ItemPageBuilder<'a>, ApiError> {
         let (keys, table_keys) = (self.keys_in(settings)?, settings.keys()?);
         let projected = match &self.index {
-            Some(name) => settings.index(name)?.shown(table_keys.names().chain(keys.names())),
+            Some(name) => {
+                settings.index(name)?.projected_paths(table_keys.names().chain(keys.names()))
+            }
             None => None,
         };
-        Ok(Pager {
+        Ok(ItemPageBuilder {
             find: self,
             settings,
             now_seconds,
@@ -108,19 +110,19 @@ impl Find {
             entries: BTreeMap::new(),
             bytes: 0,
             json_bytes: 0,
-            is_cut: false,
+            is_truncated: false,
         })
     }
 }
 
-impl Pager<'_> {
+impl ItemPageBuilder<'_> {
     /// Whether it has no item yet, from which the next page could continue.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
     /// Takes an item, which may have expired. Each item is added at most once.
-    pub fn add(&mut self, item: Item) {
+    pub fn add(&mut self, item: ItemAttributes) {
         let position = self.position(&item);
         if self.matches_key_condition(&item, &position) {
             let entry = self.entry(item);
@@ -132,23 +134,23 @@ impl Pager<'_> {
     }
 
     /// The page. `more` says whether there are items after those that were added.
-    pub fn finish(self, table: &TableRef, more: bool) -> Page {
+    pub fn finish(self, table: &TableRef, more: bool) -> ItemPage {
         let mut entries: Vec<Entry> = self.entries.into_values().collect();
         if self.find.is_backward {
             entries.reverse();
         }
-        let last = entries.last().filter(|_| more || self.is_cut);
-        Page {
+        let last = entries.last().filter(|_| more || self.is_truncated);
+        ItemPage {
             count: entries.iter().filter(|entry| entry.is_match).count(),
             scanned_count: entries.iter().filter(|entry| entry.is_scanned).count(),
             last_evaluated_key: last.map(|last| last.key.clone()),
             report: self.find.reports.of_read(table, self.bytes),
             items: (!self.find.only_counts)
-                .then(|| entries.into_iter().filter_map(|entry| entry.shown).collect()),
+                .then(|| entries.into_iter().filter_map(|entry| entry.returned).collect()),
         }
     }
 
-    fn position(&self, item: &Item) -> Position {
+    fn position(&self, item: &ItemAttributes) -> PageOrder {
         let name = self.keys.sort().filter(|_| self.find.keys.is_some());
         let sort_key = match name.and_then(|name| item.get(name)) {
             Some(AttributeValue::S(text)) => Some(SortKey::String(text.clone())),
@@ -156,15 +158,15 @@ impl Pager<'_> {
             Some(AttributeValue::B(bytes)) => Some(SortKey::Binary(bytes.clone())),
             _ => None,
         };
-        (sort_key, self.table_keys.place(item))
+        (sort_key, self.table_keys.position(item))
     }
 
     /// A scan asks for every item at its places, a query only for some.
-    fn matches_key_condition(&self, item: &Item, position: &Position) -> bool {
+    fn matches_key_condition(&self, item: &ItemAttributes, position: &PageOrder) -> bool {
         let Some(condition) = &self.find.keys else {
             return true;
         };
-        let is_behind = |after: &Item| match self.find.is_backward {
+        let is_behind = |after: &ItemAttributes| match self.find.is_backward {
             true => *position < self.position(after),
             false => *position > self.position(after),
         };
@@ -173,7 +175,7 @@ impl Pager<'_> {
             && self.find.after.as_ref().is_none_or(is_behind)
     }
 
-    fn entry(&self, item: Item) -> Entry {
+    fn entry(&self, item: ItemAttributes) -> Entry {
         let index_key = self.keys.of_item(&item);
         // An index does not have the items that lack its keys.
         let is_scanned = index_key.is_some() && !self.settings.has_expired(&item, self.now_seconds);
@@ -183,12 +185,13 @@ impl Pager<'_> {
         key.extend(index_key.unwrap_or_default());
         let projections = [&self.projected, &self.find.projection].into_iter().flatten();
         Entry {
-            key: Json::of(&key),
+            key: JsonFragment::of(&key),
             bytes: item_bytes(&item),
             is_scanned,
             is_match,
-            shown: (is_match && !self.find.only_counts)
-                .then(|| Json::of(&projections.fold(item, |item, paths| project(&item, paths)))),
+            returned: (is_match && !self.find.only_counts).then(|| {
+                JsonFragment::of(&projections.fold(item, |item, paths| project(&item, paths)))
+            }),
         }
     }
 
@@ -208,7 +211,7 @@ impl Pager<'_> {
                 return;
             }
             last.remove();
-            (self.bytes, self.json_bytes, self.is_cut) = (bytes, json_bytes, true);
+            (self.bytes, self.json_bytes, self.is_truncated) = (bytes, json_bytes, true);
         }
     }
 }

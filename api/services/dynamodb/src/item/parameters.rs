@@ -8,35 +8,35 @@ use serde::Deserialize;
 
 use super::write::ReturnValues;
 use crate::errors::{invalid, not_in_enum};
-use crate::expression::condition::Condition;
-use crate::expression::legacy::{self, AttributeUpdate, Expectation};
-use crate::expression::placeholders::Placeholders;
-use crate::expression::update::Update;
-use crate::value::wire::WireItem;
+use crate::expression::condition::ItemCondition;
+use crate::expression::legacy::{self, LegacyCondition, LegacyUpdate};
+use crate::expression::placeholders::ExpressionPlaceholders;
+use crate::expression::update::UpdateExpression;
+use crate::value::wire::UncheckedItem;
 
 /// The wire form of the shared members.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
-pub(crate) struct Parameters {
+pub(crate) struct WriteMembers {
     condition_expression: Option<String>,
     update_expression: Option<String>,
     expression_attribute_names: Option<BTreeMap<String, String>>,
-    expression_attribute_values: Option<WireItem>,
-    expected: Option<BTreeMap<String, Expectation>>,
+    expression_attribute_values: Option<UncheckedItem>,
+    expected: Option<BTreeMap<String, LegacyCondition>>,
     conditional_operator: Option<String>,
-    attribute_updates: Option<BTreeMap<String, AttributeUpdate>>,
+    attribute_updates: Option<BTreeMap<String, LegacyUpdate>>,
     return_values_on_condition_check_failure: Option<String>,
 }
 
 /// The parsed members.
-pub(crate) struct Checked {
-    pub(crate) condition: Option<Condition>,
-    pub(crate) update: Option<Update>,
+pub(crate) struct CheckedWriteMembers {
+    pub(crate) condition: Option<ItemCondition>,
+    pub(crate) update: Option<UpdateExpression>,
     pub(crate) shows_item: bool,
 }
 
-impl Parameters {
-    pub(crate) fn check(self) -> Result<Checked, ApiError> {
+impl WriteMembers {
+    pub(crate) fn check(self) -> Result<CheckedWriteMembers, ApiError> {
         check_mix(
             &[
                 ("AttributeUpdates", self.attribute_updates.is_some()),
@@ -49,20 +49,20 @@ impl Parameters {
         )?;
         let has_expressions =
             self.condition_expression.is_some() || self.update_expression.is_some();
-        let mut placeholders = Placeholders::of(
+        let mut placeholders = ExpressionPlaceholders::of(
             self.expression_attribute_names,
             self.expression_attribute_values,
             has_expressions,
         )?;
         let update = match (self.update_expression, self.attribute_updates) {
-            (Some(text), _) => Some(Update::read(&text, &mut placeholders)?),
+            (Some(text), _) => Some(UpdateExpression::read(&text, &mut placeholders)?),
             (None, Some(updates)) => Some(legacy::update(updates)?),
             (None, None) => None,
         };
         let condition = match (self.condition_expression, self.expected) {
             (Some(text), _) => {
                 let member = "ConditionExpression";
-                Some(Condition::read(member, &text, &mut placeholders)?)
+                Some(ItemCondition::read(member, &text, &mut placeholders)?)
             }
             (None, Some(expected)) if !expected.is_empty() => {
                 Some(legacy::condition(expected, self.conditional_operator.as_deref())?)
@@ -81,21 +81,24 @@ impl Parameters {
                 ));
             }
         };
-        Ok(Checked { condition, update, shows_item })
+        Ok(CheckedWriteMembers { condition, update, shows_item })
     }
 }
 
 /// Rejects a request that mixes legacy parameters and expressions.
-pub(crate) fn check_mix(older: &[(&str, bool)], newer: &[(&str, bool)]) -> Result<(), ApiError> {
+pub(crate) fn check_mix(
+    legacy_names: &[(&str, bool)],
+    expression_names: &[(&str, bool)],
+) -> Result<(), ApiError> {
     let used = |members: &[(&str, bool)]| {
         let used = members.iter().filter(|(_, is_used)| *is_used);
         used.map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
     };
-    let (older, newer) = (used(older), used(newer));
-    match older.is_empty() || newer.is_empty() {
+    let (legacy_names, expression_names) = (used(legacy_names), used(expression_names));
+    match legacy_names.is_empty() || expression_names.is_empty() {
         true => Ok(()),
         false => Err(invalid(format!(
-            "Can not use both expression and non-expression parameters in the same request: Non-expression parameters: {{{older}}} Expression parameters: {{{newer}}}"
+            "Can not use both expression and non-expression parameters in the same request: Non-expression parameters: {{{legacy_names}}} Expression parameters: {{{expression_names}}}"
         ))),
     }
 }

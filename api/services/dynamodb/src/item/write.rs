@@ -3,34 +3,34 @@
 use api_wire::error::ApiError;
 
 use crate::errors::{self, invalid_parameters};
-use crate::expression::condition::Condition;
+use crate::expression::condition::ItemCondition;
 use crate::expression::projection::project;
-use crate::expression::update::Update;
-use crate::table::{Keys, TableSettings};
-use crate::value::Item;
+use crate::expression::update::UpdateExpression;
+use crate::table::{KeyAttributes, TableSettings};
+use crate::value::ItemAttributes;
 
 /// A write of one item.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Write {
+pub struct ConditionalWrite {
     /// The action.
-    pub action: Action,
+    pub action: ItemAction,
     /// The condition that the item must satisfy.
-    pub condition: Option<Condition>,
+    pub condition: Option<ItemCondition>,
     /// Whether to return the item if the condition fails.
     pub shows_item: bool,
 }
 
 /// The action of a write.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Action {
+pub enum ItemAction {
     /// Replaces the item with this one.
-    Put(Item),
+    Put(ItemAttributes),
     /// Updates or creates the item with this key.
-    Update(Item, Update),
+    Update(ItemAttributes, UpdateExpression),
     /// Deletes the item with this key.
-    Delete(Item),
+    Delete(ItemAttributes),
     /// Only checks the item with this key.
-    Check(Item),
+    Check(ItemAttributes),
 }
 
 /// The attributes that a write returns.
@@ -49,15 +49,15 @@ pub enum ReturnValues {
     UpdatedNew,
 }
 
-impl Write {
+impl ConditionalWrite {
     /// Checks and returns the item's key.
     ///
     /// # Errors
     /// If it does not fit the table.
-    pub fn key(&self, keys: &Keys) -> Result<Item, ApiError> {
+    pub fn key(&self, keys: &KeyAttributes) -> Result<ItemAttributes, ApiError> {
         match &self.action {
-            Action::Put(item) => keys.check_item(item),
-            Action::Update(key, _) | Action::Delete(key) | Action::Check(key) => {
+            ItemAction::Put(item) => keys.check_item(item),
+            ItemAction::Update(key, _) | ItemAction::Delete(key) | ItemAction::Check(key) => {
                 keys.check_key(key)?;
                 Ok(key.clone())
             }
@@ -71,15 +71,17 @@ impl Write {
     pub fn apply(
         &self,
         settings: &TableSettings,
-        before: Option<&Item>,
-    ) -> Result<Option<Item>, ApiError> {
+        before: Option<&ItemAttributes>,
+    ) -> Result<Option<ItemAttributes>, ApiError> {
         let condition = self.condition.as_ref();
-        if condition.is_some_and(|condition| !condition.holds(before.unwrap_or(&Item::new()))) {
+        if condition
+            .is_some_and(|condition| !condition.holds(before.unwrap_or(&ItemAttributes::new())))
+        {
             return Err(errors::condition_failed(before.filter(|_| self.shows_item)));
         }
         let after = match &self.action {
-            Action::Put(item) => item.clone(),
-            Action::Update(key, update) => {
+            ItemAction::Put(item) => item.clone(),
+            ItemAction::Update(key, update) => {
                 let keys = settings.keys()?;
                 let mut names = keys.names();
                 if let Some(name) = names.find(|name| update.paths().any(|path| path.root == *name))
@@ -90,31 +92,31 @@ impl Write {
                 }
                 update.apply(before.unwrap_or(key))?
             }
-            Action::Delete(_) => return Ok(None),
-            Action::Check(_) => return Ok(before.cloned()),
+            ItemAction::Delete(_) => return Ok(None),
+            ItemAction::Check(_) => return Ok(before.cloned()),
         };
         settings.check_item(&after)?;
         Ok(Some(after))
     }
 
     /// The attributes that the caller wants to see. None if there are none.
-    pub fn answer(
+    pub fn returned_attributes(
         &self,
         values: ReturnValues,
-        before: Option<&Item>,
-        after: Option<&Item>,
-    ) -> Option<Item> {
-        let updated = |item: Option<&Item>| match &self.action {
-            Action::Update(_, update) => item.map(|item| project(item, update.paths())),
+        before: Option<&ItemAttributes>,
+        after: Option<&ItemAttributes>,
+    ) -> Option<ItemAttributes> {
+        let updated = |item: Option<&ItemAttributes>| match &self.action {
+            ItemAction::Update(_, update) => item.map(|item| project(item, update.paths())),
             _ => None,
         };
-        let answer = match values {
+        let returned_attributes = match values {
             ReturnValues::None => None,
             ReturnValues::AllOld => before.cloned(),
             ReturnValues::AllNew => after.cloned(),
             ReturnValues::UpdatedOld => updated(before),
             ReturnValues::UpdatedNew => updated(after),
         };
-        answer.filter(|item| !item.is_empty())
+        returned_attributes.filter(|item| !item.is_empty())
     }
 }

@@ -4,18 +4,18 @@ use std::collections::BTreeMap;
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::json::Json;
+use api_wire::json::JsonFragment;
 use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
-use super::items::{Shown, WireShown};
+use super::items::{ItemProjection, ProjectionMembers};
 use crate::errors::{invalid, missing};
-use crate::item::reports::WireReports;
-use crate::item::{Action, Reports, Totals, Write};
+use crate::item::reports::CapacityReportMembers;
+use crate::item::{CapacityTotals, ConditionalWrite, ItemAction, RequestedReports};
 use crate::table::TableRef;
-use crate::value::wire::{self, WireItem};
-use crate::value::{Item, item_bytes};
+use crate::value::wire::{self, UncheckedItem};
+use crate::value::{ItemAttributes, item_bytes};
 
 /// Items that one request may ask for.
 const KEYS_MAX: usize = 100;
@@ -26,20 +26,20 @@ const BYTES_MAX: usize = 16 << 20;
 #[derive(Debug)]
 pub struct BatchGetItem {
     /// By table.
-    pub tables: Vec<Asked>,
+    pub tables: Vec<BatchTableRead>,
 }
 
 /// The requested items of one table.
 #[derive(Debug)]
-pub struct Asked {
+pub struct BatchTableRead {
     pub table: TableRef,
     /// The items' keys.
-    pub keys: Vec<Item>,
+    pub keys: Vec<ItemAttributes>,
     /// The table's name as the request gives it.
     name: String,
-    shown: Shown,
-    options: Options,
-    reports: Reports,
+    shown: ItemProjection,
+    options: BatchReadOptions,
+    reports: RequestedReports,
 }
 
 #[derive(Debug, Deserialize)]
@@ -47,50 +47,50 @@ pub struct Asked {
 pub struct BatchGetItemRequest {
     request_items: Option<BTreeMap<String, WireKeysAndAttributes>>,
     #[serde(flatten)]
-    reports: WireReports,
+    reports: CapacityReportMembers,
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct WireKeysAndAttributes {
-    keys: Vec<WireItem>,
+    keys: Vec<UncheckedItem>,
     #[serde(flatten)]
-    options: Options,
+    options: BatchReadOptions,
 }
 
 /// The members beside a table's keys. `UnprocessedKeys` repeats them.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(rename_all = "PascalCase")]
-struct Options {
+struct BatchReadOptions {
     #[serde(skip_serializing_if = "Option::is_none")]
     consistent_read: Option<bool>,
     #[serde(flatten)]
-    shown: WireShown,
+    shown: ProjectionMembers,
 }
 
-impl protocol::Input for BatchGetItem {
+impl protocol::OperationInput for BatchGetItem {
     type Wire = BatchGetItemRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
         let reports = request.reports.check()?;
         let tables = request.request_items.ok_or_else(|| missing("requestItems"))?;
-        let tables = tables.into_iter().map(|(name, asked)| {
-            let keys = asked.keys.into_iter().map(wire::item);
-            let keys: Vec<Item> = keys.collect::<Result<_, _>>()?;
+        let tables = tables.into_iter().map(|(name, read)| {
+            let keys = read.keys.into_iter().map(wire::item);
+            let keys: Vec<ItemAttributes> = keys.collect::<Result<_, _>>()?;
             if (1..keys.len()).any(|at| keys[..at].contains(&keys[at])) {
                 return Err(invalid("Provided list of item keys contains duplicates"));
             }
-            Ok(Asked {
+            Ok(BatchTableRead {
                 table: TableRef::read(Some(name.clone()), caller)?,
                 keys,
                 name,
-                shown: asked.options.shown.clone().check()?,
-                options: asked.options,
+                shown: read.options.shown.clone().check()?,
+                options: read.options,
                 reports,
             })
         });
-        let tables: Vec<Asked> = tables.collect::<Result<_, _>>()?;
-        match tables.iter().map(|asked| asked.keys.len()).sum() {
+        let tables: Vec<BatchTableRead> = tables.collect::<Result<_, _>>()?;
+        match tables.iter().map(|read| read.keys.len()).sum() {
             0 => Err(missing("requestItems.member.keys")),
             1..=KEYS_MAX => Ok(BatchGetItem { tables }),
             _ => Err(invalid("Too many items requested for the BatchGetItem call")),
@@ -106,10 +106,10 @@ impl protocol::Input for BatchGetItem {
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct BatchGetItemOutput {
-    responses: BTreeMap<String, Vec<Json>>,
+    responses: BTreeMap<String, Vec<JsonFragment>>,
     unprocessed_keys: BTreeMap<String, Unprocessed>,
     #[serde(flatten)]
-    totals: Totals,
+    totals: CapacityTotals,
     /// The length of the items that were added, including one that did not fit.
     #[serde(skip)]
     bytes: usize,
@@ -119,9 +119,9 @@ pub struct BatchGetItemOutput {
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 struct Unprocessed {
-    keys: Vec<Item>,
+    keys: Vec<ItemAttributes>,
     #[serde(flatten)]
-    options: Options,
+    options: BatchReadOptions,
 }
 
 impl BatchGetItemOutput {
@@ -131,18 +131,23 @@ impl BatchGetItemOutput {
     }
 
     /// Adds the item of a key, if there is one. The key stays unprocessed if the reply is full.
-    pub fn add(&mut self, asked: &Asked, key: &Item, item: Option<Item>) {
-        let report = asked.reports.of_read(&asked.table, item.as_ref().map_or(0, item_bytes));
-        let item = item.map(|item| Json::of(&asked.shown.of(item)));
-        self.bytes += item.as_ref().map_or(0, Json::bytes);
+    pub fn add(
+        &mut self,
+        read: &BatchTableRead,
+        key: &ItemAttributes,
+        item: Option<ItemAttributes>,
+    ) {
+        let report = read.reports.of_read(&read.table, item.as_ref().map_or(0, item_bytes));
+        let item = item.map(|item| JsonFragment::of(&read.shown.of(item)));
+        self.bytes += item.as_ref().map_or(0, JsonFragment::bytes);
         if !self.is_full() {
-            self.responses.entry(asked.name.clone()).or_default().extend(item);
-            self.totals.add(&asked.table, report);
+            self.responses.entry(read.name.clone()).or_default().extend(item);
+            self.totals.add(&read.table, report);
             return;
         }
-        let unprocessed = self.unprocessed_keys.entry(asked.name.clone());
+        let unprocessed = self.unprocessed_keys.entry(read.name.clone());
         let unprocessed = unprocessed
-            .or_insert_with(|| Unprocessed { keys: Vec::new(), options: asked.options.clone() });
+            .or_insert_with(|| Unprocessed { keys: Vec::new(), options: read.options.clone() });
         unprocessed.keys.push(key.clone());
     }
 }
@@ -154,8 +159,8 @@ const WRITES_MAX: usize = 25;
 #[derive(Debug)]
 pub struct BatchWriteItem {
     /// By table.
-    pub tables: Vec<(TableRef, Vec<Write>)>,
-    pub reports: Reports,
+    pub tables: Vec<(TableRef, Vec<ConditionalWrite>)>,
+    pub reports: RequestedReports,
 }
 
 #[derive(Debug, Deserialize)]
@@ -163,22 +168,22 @@ pub struct BatchWriteItem {
 pub struct BatchWriteItemRequest {
     request_items: Option<BTreeMap<String, Vec<BatchWriteRequest>>>,
     #[serde(flatten)]
-    reports: WireReports,
+    reports: CapacityReportMembers,
 }
 
 #[derive(Debug, Deserialize)]
 enum BatchWriteRequest {
     PutRequest {
         #[serde(rename = "Item")]
-        item: WireItem,
+        item: UncheckedItem,
     },
     DeleteRequest {
         #[serde(rename = "Key")]
-        key: WireItem,
+        key: UncheckedItem,
     },
 }
 
-impl protocol::Input for BatchWriteItem {
+impl protocol::OperationInput for BatchWriteItem {
     type Wire = BatchWriteItemRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
@@ -186,11 +191,13 @@ impl protocol::Input for BatchWriteItem {
         let tables = request.request_items.ok_or_else(|| missing("requestItems"))?;
         let tables = tables.into_iter().map(|(name, writes)| {
             let writes = writes.into_iter().map(|write| {
-                Ok(Write {
+                Ok(ConditionalWrite {
                     action: match write {
-                        BatchWriteRequest::PutRequest { item } => Action::Put(wire::item(item)?),
+                        BatchWriteRequest::PutRequest { item } => {
+                            ItemAction::Put(wire::item(item)?)
+                        }
                         BatchWriteRequest::DeleteRequest { key } => {
-                            Action::Delete(wire::item(key)?)
+                            ItemAction::Delete(wire::item(key)?)
                         }
                     },
                     condition: None,
@@ -199,7 +206,8 @@ impl protocol::Input for BatchWriteItem {
             });
             Ok((TableRef::read(Some(name), caller)?, writes.collect::<Result<_, ApiError>>()?))
         });
-        let tables: Vec<(TableRef, Vec<Write>)> = tables.collect::<Result<_, ApiError>>()?;
+        let tables: Vec<(TableRef, Vec<ConditionalWrite>)> =
+            tables.collect::<Result<_, ApiError>>()?;
         match tables.iter().map(|(_, writes)| writes.len()).sum() {
             0 => Err(missing("requestItems.member")),
             1..=WRITES_MAX => Ok(BatchWriteItem { tables, reports }),
@@ -220,5 +228,5 @@ pub struct BatchWriteItemOutput {
     unprocessed_items: BTreeMap<String, ()>,
     /// The reports on all writes.
     #[serde(flatten)]
-    pub totals: Totals,
+    pub totals: CapacityTotals,
 }

@@ -9,41 +9,41 @@ use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
 use crate::errors::missing;
-use crate::expression::path::Path;
-use crate::expression::placeholders::Placeholders;
+use crate::expression::path::DocumentPath;
+use crate::expression::placeholders::ExpressionPlaceholders;
 use crate::expression::projection::{self, project};
-use crate::expression::update::Update;
-use crate::item::parameters::{Parameters, check_mix, return_values};
-use crate::item::reports::WireReports;
-use crate::item::{Action, Report, Reports, Write, WriteInput};
+use crate::expression::update::UpdateExpression;
+use crate::item::parameters::{WriteMembers, check_mix, return_values};
+use crate::item::reports::CapacityReportMembers;
+use crate::item::{CapacityReport, ConditionalWrite, ItemAction, RequestedReports, WriteItemInput};
 use crate::table::TableRef;
-use crate::value::wire::{self, WireItem};
-use crate::value::{Item, item_bytes};
+use crate::value::wire::{self, UncheckedItem};
+use crate::value::{ItemAttributes, item_bytes};
 
 /// A read of one item.
 #[derive(Debug)]
 pub struct GetTableItem {
     pub table: TableRef,
-    pub key: Item,
-    shown: Shown,
-    reports: Reports,
+    pub key: ItemAttributes,
+    shown: ItemProjection,
+    reports: RequestedReports,
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct GetItemRequest {
     table_name: Option<String>,
-    key: Option<WireItem>,
+    key: Option<UncheckedItem>,
     #[serde(flatten)]
-    shown: WireShown,
+    shown: ProjectionMembers,
     #[serde(flatten)]
-    reports: WireReports,
+    reports: CapacityReportMembers,
 }
 
 /// The wire form of the projection.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 #[serde(rename_all = "PascalCase", default)]
-pub(crate) struct WireShown {
+pub(crate) struct ProjectionMembers {
     #[serde(skip_serializing_if = "Option::is_none")]
     attributes_to_get: Option<Vec<String>>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -54,30 +54,32 @@ pub(crate) struct WireShown {
 
 /// The attributes to return, or `None` for all.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Shown(Option<Vec<Path>>);
+pub(crate) struct ItemProjection(Option<Vec<DocumentPath>>);
 
-impl WireShown {
-    pub(crate) fn check(self) -> Result<Shown, ApiError> {
+impl ProjectionMembers {
+    pub(crate) fn check(self) -> Result<ItemProjection, ApiError> {
         check_mix(
             &[("AttributesToGet", self.attributes_to_get.is_some())],
             &[("ProjectionExpression", self.projection_expression.is_some())],
         )?;
         let has_expressions = self.projection_expression.is_some();
         let names = self.expression_attribute_names;
-        let mut placeholders = Placeholders::of(names, None, has_expressions)?;
+        let mut placeholders = ExpressionPlaceholders::of(names, None, has_expressions)?;
         let paths = match (self.projection_expression, self.attributes_to_get) {
             (Some(text), _) => Some(projection::read(&text, &mut placeholders)?),
-            (None, Some(names)) => Some(names.iter().map(|name| Path::attribute(name)).collect()),
+            (None, Some(names)) => {
+                Some(names.iter().map(|name| DocumentPath::attribute(name)).collect())
+            }
             (None, None) => None,
         };
         placeholders.finish()?;
-        Ok(Shown(paths))
+        Ok(ItemProjection(paths))
     }
 }
 
-impl Shown {
+impl ItemProjection {
     /// The part of an item that is asked for.
-    pub(crate) fn of(&self, item: Item) -> Item {
+    pub(crate) fn of(&self, item: ItemAttributes) -> ItemAttributes {
         match &self.0 {
             Some(paths) => project(&item, paths),
             None => item,
@@ -85,7 +87,7 @@ impl Shown {
     }
 }
 
-impl protocol::Input for GetTableItem {
+impl protocol::OperationInput for GetTableItem {
     type Wire = GetItemRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
@@ -107,14 +109,14 @@ impl protocol::Input for GetTableItem {
 #[serde(rename_all = "PascalCase")]
 pub struct GetItemOutput {
     #[serde(skip_serializing_if = "Option::is_none")]
-    item: Option<Item>,
+    item: Option<ItemAttributes>,
     #[serde(flatten)]
-    report: Report,
+    report: CapacityReport,
 }
 
 impl GetItemOutput {
     /// Builds the output from the item, if one was found.
-    pub fn new(input: &GetTableItem, item: Option<Item>) -> GetItemOutput {
+    pub fn new(input: &GetTableItem, item: Option<ItemAttributes>) -> GetItemOutput {
         let bytes = item.as_ref().map_or(0, item_bytes);
         GetItemOutput {
             item: item.map(|item| input.shown.of(item)),
@@ -125,26 +127,26 @@ impl GetItemOutput {
 
 /// A write that creates or replaces an item.
 #[derive(Debug)]
-pub struct PutTableItem(pub WriteInput);
+pub struct PutTableItem(pub WriteItemInput);
 
 /// A write that changes attributes of an item, and creates the item if it does not exist.
 #[derive(Debug)]
-pub struct UpdateTableItem(pub WriteInput);
+pub struct UpdateTableItem(pub WriteItemInput);
 
 /// A write that deletes an item.
 #[derive(Debug)]
-pub struct DeleteTableItem(pub WriteInput);
+pub struct DeleteTableItem(pub WriteItemInput);
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct PutItemRequest {
     table_name: Option<String>,
-    item: Option<WireItem>,
+    item: Option<UncheckedItem>,
     return_values: Option<String>,
     #[serde(flatten)]
-    parameters: Parameters,
+    parameters: WriteMembers,
     #[serde(flatten)]
-    reports: WireReports,
+    reports: CapacityReportMembers,
 }
 
 /// The request of `UpdateItem` and `DeleteItem`.
@@ -152,12 +154,12 @@ pub struct PutItemRequest {
 #[serde(rename_all = "PascalCase")]
 pub struct KeyedWriteRequest {
     table_name: Option<String>,
-    key: Option<WireItem>,
+    key: Option<UncheckedItem>,
     return_values: Option<String>,
     #[serde(flatten)]
-    parameters: Parameters,
+    parameters: WriteMembers,
     #[serde(flatten)]
-    reports: WireReports,
+    reports: CapacityReportMembers,
 }
 
 impl KeyedWriteRequest {
@@ -166,31 +168,35 @@ impl KeyedWriteRequest {
         self,
         member: &str,
         caller: &Caller,
-        action: fn(Item, Option<Update>) -> Action,
-    ) -> Result<WriteInput, ApiError> {
+        action: fn(ItemAttributes, Option<UpdateExpression>) -> ItemAction,
+    ) -> Result<WriteItemInput, ApiError> {
         let key = wire::item(self.key.ok_or_else(|| missing(member))?)?;
         let checked = self.parameters.check()?;
         let action = action(key, checked.update);
-        Ok(WriteInput {
+        Ok(WriteItemInput {
             table: TableRef::read(self.table_name, caller)?,
             returns: return_values(
                 self.return_values.as_deref(),
-                matches!(action, Action::Update(..)),
+                matches!(action, ItemAction::Update(..)),
             )?,
-            write: Write { action, condition: checked.condition, shows_item: checked.shows_item },
+            write: ConditionalWrite {
+                action,
+                condition: checked.condition,
+                shows_item: checked.shows_item,
+            },
             reports: self.reports.check()?,
         })
     }
 }
 
-impl protocol::Input for PutTableItem {
+impl protocol::OperationInput for PutTableItem {
     type Wire = PutItemRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
         let PutItemRequest { table_name, item, return_values, parameters, reports } = request;
         let request =
             KeyedWriteRequest { table_name, key: item, return_values, parameters, reports };
-        request.check("item", caller, |item, _| Action::Put(item)).map(PutTableItem)
+        request.check("item", caller, |item, _| ItemAction::Put(item)).map(PutTableItem)
     }
 
     fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -198,11 +204,13 @@ impl protocol::Input for PutTableItem {
     }
 }
 
-impl protocol::Input for UpdateTableItem {
+impl protocol::OperationInput for UpdateTableItem {
     type Wire = KeyedWriteRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
-        let action = |key, update: Option<Update>| Action::Update(key, update.unwrap_or_default());
+        let action = |key, update: Option<UpdateExpression>| {
+            ItemAction::Update(key, update.unwrap_or_default())
+        };
         request.check("key", caller, action).map(UpdateTableItem)
     }
 
@@ -211,11 +219,11 @@ impl protocol::Input for UpdateTableItem {
     }
 }
 
-impl protocol::Input for DeleteTableItem {
+impl protocol::OperationInput for DeleteTableItem {
     type Wire = KeyedWriteRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
-        request.check("key", caller, |key, _| Action::Delete(key)).map(DeleteTableItem)
+        request.check("key", caller, |key, _| ItemAction::Delete(key)).map(DeleteTableItem)
     }
 
     fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

@@ -2,21 +2,21 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::integer::Integer;
+use api_wire::integer::WireInteger;
 use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::Deserialize;
 
 use crate::errors::{invalid, missing, within};
-use crate::item::Find;
-use crate::item::find::WireFind;
+use crate::item::ItemSearch;
+use crate::item::find::ItemSearchMembers;
 use crate::table::TableRef;
 
 /// A query for the items of one partition key.
 #[derive(Debug)]
 pub struct QueryTable {
     pub table: TableRef,
-    pub find: Find,
+    pub find: ItemSearch,
 }
 
 #[derive(Debug, Deserialize)]
@@ -25,10 +25,10 @@ pub struct QueryRequest {
     table_name: Option<String>,
     scan_index_forward: Option<bool>,
     #[serde(flatten)]
-    find: WireFind,
+    find: ItemSearchMembers,
 }
 
-impl protocol::Input for QueryTable {
+impl protocol::OperationInput for QueryTable {
     type Wire = QueryRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
@@ -52,20 +52,20 @@ const SEGMENTS_MAX: u32 = 1_000_000;
 #[derive(Debug)]
 pub struct ScanTable {
     pub table: TableRef,
-    pub find: Find,
+    pub find: ItemSearch,
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct ScanRequest {
     table_name: Option<String>,
-    segment: Option<Integer>,
-    total_segments: Option<Integer>,
+    segment: Option<WireInteger>,
+    total_segments: Option<WireInteger>,
     #[serde(flatten)]
-    find: WireFind,
+    find: ItemSearchMembers,
 }
 
-impl protocol::Input for ScanTable {
+impl protocol::OperationInput for ScanTable {
     type Wire = ScanRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
@@ -82,8 +82,8 @@ impl protocol::Input for ScanTable {
 }
 
 fn segment(
-    segment: Option<Integer>,
-    total: Option<Integer>,
+    segment: Option<WireInteger>,
+    total: Option<WireInteger>,
 ) -> Result<Option<(u32, u32)>, ApiError> {
     let segment = within(segment, "segment", 0, SEGMENTS_MAX - 1)?;
     let total = within(total, "totalSegments", 1, SEGMENTS_MAX)?;

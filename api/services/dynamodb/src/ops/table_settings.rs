@@ -19,13 +19,13 @@ use crate::{
 #[derive(Debug)]
 pub struct UpdateTimeToLive {
     pub table: TableRef,
-    specification: Specification,
+    specification: TimeToLiveSpecification,
 }
 
 /// The model's `TimeToLiveSpecification`, in requests and responses.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Specification {
+pub struct TimeToLiveSpecification {
     attribute_name: String,
     enabled: bool,
 }

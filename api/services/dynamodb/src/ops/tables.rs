@@ -6,7 +6,7 @@ use api_wire::sigv4::Caller;
 use api_wire::validation::FromRequest;
 
 use crate::errors::{invalid, invalid_parameters, missing, not_in_enum, not_served, within};
-use crate::table::capacity::{OnDemand, Throughput};
+use crate::table::capacity::{OnDemandCapacity, ProvisionedCapacity};
 use crate::table::{TableRef, TableSettings};
 use crate::tags::{self, Tags};
 use crate::{
@@ -49,12 +49,12 @@ impl FromRequest for CreateTable {
             has_kms_key: request
                 .sse_specification
                 .as_ref()
-                .map_or(Ok(false), SseSpecification::asks_for_key)?,
+                .map_or(Ok(false), SseSpecification::requests_key)?,
             table_class: request.table_class,
             deletion_protection_enabled: request.deletion_protection_enabled == Some(true),
             ..TableSettings::default()
         };
-        OnDemand::change(&mut settings.on_demand_throughput, request.on_demand_throughput);
+        OnDemandCapacity::change(&mut settings.on_demand_throughput, request.on_demand_throughput);
         settings.check()?;
         let mut definitions = settings.attribute_definitions.iter();
         if definitions.any(|definition| !settings.uses(&definition.attribute_name)) {
@@ -80,8 +80,8 @@ impl StreamSpecification {
 /// The capacity of a table; `None` if it is billed per request.
 pub(crate) fn throughput(
     billing_mode: Option<&str>,
-    throughput: Option<Throughput>,
-) -> Result<Option<Throughput>, ApiError> {
+    throughput: Option<ProvisionedCapacity>,
+) -> Result<Option<ProvisionedCapacity>, ApiError> {
     match (billing_mode, throughput) {
         (None | Some("PROVISIONED"), Some(units)) => Ok(Some(units)),
         (None | Some("PROVISIONED"), None) => Err(invalid_parameters(

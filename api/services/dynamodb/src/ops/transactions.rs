@@ -2,20 +2,20 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::json::Json;
+use api_wire::json::JsonFragment;
 use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
-use super::items::{Shown, WireShown};
+use super::items::{ItemProjection, ProjectionMembers};
 use crate::errors::{invalid, invalid_parameters, length_not_within, missing};
-use crate::item::parameters::Parameters;
-use crate::item::reports::WireReports;
-use crate::item::{Action, Reports, Totals, Write};
+use crate::item::parameters::WriteMembers;
+use crate::item::reports::CapacityReportMembers;
+use crate::item::{CapacityTotals, ConditionalWrite, ItemAction, RequestedReports};
 use crate::table::TableRef;
 use crate::transaction::check_total;
-use crate::value::wire::{self, WireItem};
-use crate::value::{Item, item_bytes};
+use crate::value::wire::{self, UncheckedItem};
+use crate::value::{ItemAttributes, item_bytes};
 
 /// The most reads or writes in one transaction.
 const ITEMS_MAX: usize = 100;
@@ -23,16 +23,16 @@ const ITEMS_MAX: usize = 100;
 /// The items to read from one consistent snapshot.
 #[derive(Debug)]
 pub struct TransactGetItems {
-    pub items: Vec<Asked>,
+    pub items: Vec<TransactionRead>,
 }
 
 /// A requested item.
 #[derive(Debug)]
-pub struct Asked {
+pub struct TransactionRead {
     pub table: TableRef,
-    pub key: Item,
-    shown: Shown,
-    reports: Reports,
+    pub key: ItemAttributes,
+    shown: ItemProjection,
+    reports: RequestedReports,
 }
 
 #[derive(Debug, Deserialize)]
@@ -40,7 +40,7 @@ pub struct Asked {
 pub struct TransactGetItemsRequest {
     transact_items: Option<Vec<TransactGetItem>>,
     #[serde(flatten)]
-    reports: WireReports,
+    reports: CapacityReportMembers,
 }
 
 #[derive(Debug, Deserialize)]
@@ -53,12 +53,12 @@ struct TransactGetItem {
 #[serde(rename_all = "PascalCase")]
 struct GetRequest {
     table_name: Option<String>,
-    key: Option<WireItem>,
+    key: Option<UncheckedItem>,
     #[serde(flatten)]
-    shown: WireShown,
+    shown: ProjectionMembers,
 }
 
-impl protocol::Input for TransactGetItems {
+impl protocol::OperationInput for TransactGetItems {
     type Wire = TransactGetItemsRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
@@ -69,7 +69,7 @@ impl protocol::Input for TransactGetItems {
         }
         let items = items.into_iter().map(|TransactGetItem { get }| {
             let key = get.key.ok_or_else(|| missing("transactItems.member.get.key"))?;
-            Ok(Asked {
+            Ok(TransactionRead {
                 table: TableRef::read(get.table_name, caller)?,
                 key: wire::item(key)?,
                 shown: get.shown.check()?,
@@ -90,7 +90,7 @@ impl protocol::Input for TransactGetItems {
 pub struct TransactGetItemsOutput {
     responses: Vec<ItemResponse>,
     #[serde(flatten)]
-    totals: Totals,
+    totals: CapacityTotals,
     #[serde(skip)]
     bytes: usize,
 }
@@ -100,7 +100,7 @@ pub struct TransactGetItemsOutput {
 struct ItemResponse {
     /// None if there is no such item.
     #[serde(skip_serializing_if = "Option::is_none")]
-    item: Option<Json>,
+    item: Option<JsonFragment>,
 }
 
 impl TransactGetItemsOutput {
@@ -108,11 +108,15 @@ impl TransactGetItemsOutput {
     ///
     /// # Errors
     /// `ValidationException` if the items are too large for one transaction.
-    pub fn add(&mut self, asked: &Asked, item: Option<Item>) -> Result<(), ApiError> {
-        let report = asked.reports.of_read(&asked.table, item.as_ref().map_or(0, item_bytes));
-        self.totals.add(&asked.table, report.times(4.0));
-        let item = item.map(|item| Json::of(&asked.shown.of(item)));
-        self.bytes += item.as_ref().map_or(0, Json::bytes);
+    pub fn add(
+        &mut self,
+        read: &TransactionRead,
+        item: Option<ItemAttributes>,
+    ) -> Result<(), ApiError> {
+        let report = read.reports.of_read(&read.table, item.as_ref().map_or(0, item_bytes));
+        self.totals.add(&read.table, report.times(4.0));
+        let item = item.map(|item| JsonFragment::of(&read.shown.of(item)));
+        self.bytes += item.as_ref().map_or(0, JsonFragment::bytes);
         self.responses.push(ItemResponse { item });
         check_total(self.bytes)
     }
@@ -122,10 +126,10 @@ impl TransactGetItemsOutput {
 #[derive(Debug)]
 pub struct TransactWriteItems {
     /// Each with its table.
-    pub writes: Vec<(TableRef, Write)>,
+    pub writes: Vec<(TableRef, ConditionalWrite)>,
     /// Requests with the same token take effect once.
     pub token: Option<String>,
-    pub reports: Reports,
+    pub reports: RequestedReports,
 }
 
 #[derive(Debug, Deserialize)]
@@ -133,7 +137,7 @@ pub struct TransactWriteItems {
 pub struct TransactWriteItemsRequest {
     transact_items: Option<Vec<TransactWriteItem>>,
     #[serde(flatten)]
-    reports: WireReports,
+    reports: CapacityReportMembers,
     client_request_token: Option<String>,
 }
 
@@ -151,13 +155,13 @@ struct TransactWriteItem {
 #[serde(rename_all = "PascalCase")]
 struct WriteRequest {
     table_name: Option<String>,
-    item: Option<WireItem>,
-    key: Option<WireItem>,
+    item: Option<UncheckedItem>,
+    key: Option<UncheckedItem>,
     #[serde(flatten)]
-    parameters: Parameters,
+    parameters: WriteMembers,
 }
 
-impl protocol::Input for TransactWriteItems {
+impl protocol::OperationInput for TransactWriteItems {
     type Wire = TransactWriteItemsRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
@@ -180,7 +184,7 @@ impl protocol::Input for TransactWriteItems {
 }
 
 impl TransactWriteItem {
-    fn check(self, caller: &Caller) -> Result<(TableRef, Write), ApiError> {
+    fn check(self, caller: &Caller) -> Result<(TableRef, ConditionalWrite), ApiError> {
         let one = "TransactItems can only contain one of Check, Put, Update or Delete";
         let kinds = [self.condition_check, self.put, self.delete, self.update];
         let mut given = kinds.into_iter().enumerate();
@@ -190,24 +194,28 @@ impl TransactWriteItem {
         };
         let checked = request.parameters.check()?;
         let named =
-            |item: Option<WireItem>, member| wire::item(item.ok_or_else(|| missing(member))?);
+            |item: Option<UncheckedItem>, member| wire::item(item.ok_or_else(|| missing(member))?);
         let update = checked.update;
         let action = match kind {
             0 if checked.condition.is_none() => {
                 return Err(missing("transactItems.member.conditionCheck.conditionExpression"));
             }
-            0 => Action::Check(named(request.key, "transactItems.member.conditionCheck.key")?),
-            1 => Action::Put(named(request.item, "transactItems.member.put.item")?),
-            2 => Action::Delete(named(request.key, "transactItems.member.delete.key")?),
+            0 => ItemAction::Check(named(request.key, "transactItems.member.conditionCheck.key")?),
+            1 => ItemAction::Put(named(request.item, "transactItems.member.put.item")?),
+            2 => ItemAction::Delete(named(request.key, "transactItems.member.delete.key")?),
             _ => {
                 let key = named(request.key, "transactItems.member.update.key")?;
                 let update = update.ok_or_else(|| {
                     invalid_parameters("An update of a transaction needs an UpdateExpression")
                 })?;
-                Action::Update(key, update)
+                ItemAction::Update(key, update)
             }
         };
-        let write = Write { action, condition: checked.condition, shows_item: checked.shows_item };
+        let write = ConditionalWrite {
+            action,
+            condition: checked.condition,
+            shows_item: checked.shows_item,
+        };
         Ok((TableRef::read(request.table_name, caller)?, write))
     }
 }

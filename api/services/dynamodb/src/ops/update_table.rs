@@ -9,8 +9,8 @@ use serde::de::IgnoredAny;
 
 use super::tables::throughput;
 use crate::errors::{invalid, invalid_parameters, not_served};
-use crate::table::capacity::{OnDemand, Throughput, Warm};
-use crate::table::index::Index;
+use crate::table::capacity::{OnDemandCapacity, ProvisionedCapacity, WarmCapacity};
+use crate::table::index::SecondaryIndex;
 use crate::table::keys::AttributeDefinition;
 use crate::table::{TableRef, TableSettings};
 use crate::{SseSpecification, StreamSpecification};
@@ -19,7 +19,7 @@ use crate::{SseSpecification, StreamSpecification};
 #[derive(Debug)]
 pub struct UpdateTable {
     pub table: TableRef,
-    changes: Changes,
+    changes: TableChanges,
 }
 
 #[derive(Debug, Deserialize)]
@@ -34,19 +34,19 @@ pub struct UpdateTableRequest {
     global_table_settings_replication_mode: Option<String>,
     disassociation_protection_enabled: Option<bool>,
     #[serde(flatten)]
-    changes: Changes,
+    changes: TableChanges,
 }
 
 /// The changes. Omitted settings stay unchanged.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Changes {
+struct TableChanges {
     #[serde(default)]
     attribute_definitions: Vec<AttributeDefinition>,
     billing_mode: Option<String>,
-    provisioned_throughput: Option<Throughput>,
-    on_demand_throughput: Option<OnDemand>,
-    warm_throughput: Option<Warm>,
+    provisioned_throughput: Option<ProvisionedCapacity>,
+    on_demand_throughput: Option<OnDemandCapacity>,
+    warm_throughput: Option<WarmCapacity>,
     #[serde(rename = "SSESpecification")]
     sse_specification: Option<SseSpecification>,
     #[serde(default)]
@@ -58,7 +58,7 @@ struct Changes {
 /// The change to one index.
 #[derive(Clone, Debug, Deserialize)]
 enum IndexUpdate {
-    Create(Index),
+    Create(SecondaryIndex),
     Update(IndexThroughput),
     Delete(IndexName),
 }
@@ -67,9 +67,9 @@ enum IndexUpdate {
 #[serde(rename_all = "PascalCase")]
 struct IndexThroughput {
     index_name: String,
-    provisioned_throughput: Option<Throughput>,
-    on_demand_throughput: Option<OnDemand>,
-    warm_throughput: Option<Warm>,
+    provisioned_throughput: Option<ProvisionedCapacity>,
+    on_demand_throughput: Option<OnDemandCapacity>,
+    warm_throughput: Option<WarmCapacity>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -78,7 +78,7 @@ struct IndexName {
     index_name: String,
 }
 
-impl protocol::Input for UpdateTable {
+impl protocol::OperationInput for UpdateTable {
     type Wire = UpdateTableRequest;
 
     fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
@@ -129,10 +129,10 @@ impl UpdateTable {
         } else if units.is_some() {
             settings.provisioned_throughput = units;
         }
-        OnDemand::change(&mut settings.on_demand_throughput, changes.on_demand_throughput);
-        Warm::change(&mut settings.warm_throughput, changes.warm_throughput);
+        OnDemandCapacity::change(&mut settings.on_demand_throughput, changes.on_demand_throughput);
+        WarmCapacity::change(&mut settings.warm_throughput, changes.warm_throughput);
         if let Some(specification) = &changes.sse_specification {
-            settings.has_kms_key = specification.asks_for_key()?;
+            settings.has_kms_key = specification.requests_key()?;
         }
         if let Some(class) = &changes.table_class {
             settings.table_class = Some(class.clone());
@@ -157,7 +157,7 @@ impl UpdateTable {
     }
 }
 
-fn change_index(indexes: &mut Vec<Index>, update: IndexUpdate) -> Result<(), ApiError> {
+fn change_index(indexes: &mut Vec<SecondaryIndex>, update: IndexUpdate) -> Result<(), ApiError> {
     let at = |name: &str| {
         let at = indexes.iter().position(|index| index.index_name == name);
         at.ok_or_else(|| {
@@ -179,8 +179,8 @@ fn change_index(indexes: &mut Vec<Index>, update: IndexUpdate) -> Result<(), Api
             let index = &mut indexes[at];
             index.provisioned_throughput =
                 update.provisioned_throughput.or(index.provisioned_throughput);
-            OnDemand::change(&mut index.on_demand_throughput, update.on_demand_throughput);
-            Warm::change(&mut index.warm_throughput, update.warm_throughput);
+            OnDemandCapacity::change(&mut index.on_demand_throughput, update.on_demand_throughput);
+            WarmCapacity::change(&mut index.warm_throughput, update.warm_throughput);
         }
         IndexUpdate::Delete(name) => {
             let at = at(&name.index_name)?;

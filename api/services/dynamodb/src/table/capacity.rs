@@ -13,7 +13,7 @@ const NO_MAXIMUM: i64 = -1;
 /// Provisioned capacity units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Throughput {
+pub struct ProvisionedCapacity {
     /// For reads.
     pub read_capacity_units: i64,
     /// For writes.
@@ -23,7 +23,7 @@ pub struct Throughput {
 /// `OnDemandThroughput`: the most that an on-demand table is to serve.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct OnDemand {
+pub struct OnDemandCapacity {
     #[serde(skip_serializing_if = "Option::is_none")]
     max_read_request_units: Option<i64>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -33,31 +33,31 @@ pub struct OnDemand {
 /// `WarmThroughput` as requested: what a table is to serve without scaling first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Warm {
+pub struct WarmCapacity {
     read_units_per_second: Option<i64>,
     write_units_per_second: Option<i64>,
 }
 
-impl OnDemand {
+impl OnDemandCapacity {
     /// Applies a change. A member that the change omits stays.
-    pub(crate) fn change(current: &mut Option<OnDemand>, change: Option<OnDemand>) {
+    pub(crate) fn change(current: &mut Option<OnDemandCapacity>, change: Option<OnDemandCapacity>) {
         let (old, new) = (current.unwrap_or_default(), change.unwrap_or_default());
         let pick = |new: Option<i64>, old| new.or(old).filter(|units| *units != NO_MAXIMUM);
-        let changed = OnDemand {
+        let changed = OnDemandCapacity {
             max_read_request_units: pick(new.max_read_request_units, old.max_read_request_units),
             max_write_request_units: pick(new.max_write_request_units, old.max_write_request_units),
         };
-        *current = (changed != OnDemand::default()).then_some(changed);
+        *current = (changed != OnDemandCapacity::default()).then_some(changed);
     }
 }
 
-impl Warm {
+impl WarmCapacity {
     /// Applies a change. A member that the change omits stays.
-    pub(crate) fn change(current: &mut Option<Warm>, change: Option<Warm>) {
+    pub(crate) fn change(current: &mut Option<WarmCapacity>, change: Option<WarmCapacity>) {
         let (old, Some(new)) = (current.unwrap_or_default(), change) else {
             return;
         };
-        *current = Some(Warm {
+        *current = Some(WarmCapacity {
             read_units_per_second: new.read_units_per_second.or(old.read_units_per_second),
             write_units_per_second: new.write_units_per_second.or(old.write_units_per_second),
         });
@@ -66,7 +66,10 @@ impl Warm {
 
 /// The warm read and write units of checked settings. They are the requested units, but at least
 /// the provisioned ones, or those of an on-demand table.
-pub(super) fn warm_units(warm: Option<Warm>, provisioned: Option<Throughput>) -> (u64, u64) {
+pub(super) fn warm_units(
+    warm: Option<WarmCapacity>,
+    provisioned: Option<ProvisionedCapacity>,
+) -> (u64, u64) {
     let (read, write) = provisioned
         .map_or(ON_DEMAND_WARM, |units| (units.read_capacity_units, units.write_capacity_units));
     let warm = warm.unwrap_or_default();
@@ -78,9 +81,9 @@ pub(super) fn warm_units(warm: Option<Warm>, provisioned: Option<Throughput>) ->
 
 /// Rejects negative units with a `ValidationException`.
 pub(super) fn check(
-    provisioned: Option<Throughput>,
-    on_demand: Option<OnDemand>,
-    warm: Option<Warm>,
+    provisioned: Option<ProvisionedCapacity>,
+    on_demand: Option<OnDemandCapacity>,
+    warm: Option<WarmCapacity>,
 ) -> Result<(), ApiError> {
     let (on_demand, warm) = (on_demand.unwrap_or_default(), warm.unwrap_or_default());
     let maximum = |units: Option<i64>| units.filter(|units| *units != NO_MAXIMUM);

@@ -2,8 +2,8 @@
 
 use api_wire::timestamp::Timestamp;
 
-use super::capacity::{Throughput, warm_units};
-use super::index::Index;
+use super::capacity::{ProvisionedCapacity, warm_units};
+use super::index::SecondaryIndex;
 use super::name::TableRef;
 use super::settings::TableSettings;
 use crate::{
@@ -15,7 +15,7 @@ use crate::{
 
 /// The item count and size of a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Contents {
+pub struct TableSize {
     pub items: u64,
     pub bytes: u64,
 }
@@ -26,7 +26,7 @@ impl TableDescription {
         table: &TableRef,
         settings: TableSettings,
         created_ms: u64,
-        contents: Contents,
+        contents: TableSize,
     ) -> TableDescription {
         let arn = table.arn().to_string();
         let provisioned = settings.provisioned_throughput;
@@ -71,7 +71,7 @@ impl TableDescription {
     }
 }
 
-fn local_index(table_arn: &str, index: Index) -> LocalSecondaryIndexDescription {
+fn local_index(table_arn: &str, index: SecondaryIndex) -> LocalSecondaryIndexDescription {
     LocalSecondaryIndexDescription {
         index_arn: Some(format!("{table_arn}/index/{}", index.index_name)),
         index_name: Some(index.index_name),
@@ -81,7 +81,7 @@ fn local_index(table_arn: &str, index: Index) -> LocalSecondaryIndexDescription 
     }
 }
 
-fn global_index(table_arn: &str, index: Index) -> GlobalSecondaryIndexDescription {
+fn global_index(table_arn: &str, index: SecondaryIndex) -> GlobalSecondaryIndexDescription {
     let (read, write) = warm_units(index.warm_throughput, index.provisioned_throughput);
     GlobalSecondaryIndexDescription {
         index_arn: Some(format!("{table_arn}/index/{}", index.index_name)),
@@ -101,7 +101,7 @@ fn global_index(table_arn: &str, index: Index) -> GlobalSecondaryIndexDescriptio
 }
 
 /// The units of checked settings are never negative.
-fn throughput(units: Option<Throughput>) -> ProvisionedThroughputDescription {
+fn throughput(units: Option<ProvisionedCapacity>) -> ProvisionedThroughputDescription {
     let (read, write) =
         units.map_or((0, 0), |units| (units.read_capacity_units, units.write_capacity_units));
     ProvisionedThroughputDescription {

@@ -13,7 +13,7 @@ const DEFAULT_KEY: &str = "alias/aws/dynamodb";
 
 impl SseSpecification {
     /// Whether the table is to have a KMS key.
-    pub(crate) fn asks_for_key(&self) -> Result<bool, ApiError> {
+    pub(crate) fn requests_key(&self) -> Result<bool, ApiError> {
         if self.sse_type.as_ref().is_some_and(|kind| kind != "KMS" && self.enabled == Some(true)) {
             return Err(invalid_parameters("SSEType must be KMS"));
         }

@@ -5,36 +5,36 @@ use std::collections::BTreeSet;
 use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};
 
-use super::capacity::{self, OnDemand, Throughput, Warm};
+use super::capacity::{self, OnDemandCapacity, ProvisionedCapacity, WarmCapacity};
 use super::keys::KeySchemaElement;
-use crate::expression::path::Path;
+use crate::expression::path::DocumentPath;
 
 /// An index, as requests declare it and as the catalog keeps it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Index {
+pub struct SecondaryIndex {
     /// Its name.
     pub index_name: String,
     /// The index's key attributes.
     pub key_schema: Vec<KeySchemaElement>,
     /// The projected attributes.
     #[serde(default)]
-    pub projection: Projection,
+    pub projection: IndexProjection,
     /// Only stored and returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub provisioned_throughput: Option<Throughput>,
+    pub provisioned_throughput: Option<ProvisionedCapacity>,
     /// Only stored and returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) on_demand_throughput: Option<OnDemand>,
+    pub(crate) on_demand_throughput: Option<OnDemandCapacity>,
     /// Only stored and returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) warm_throughput: Option<Warm>,
+    pub(crate) warm_throughput: Option<WarmCapacity>,
 }
 
 /// The attributes that an index projects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Projection {
+pub struct IndexProjection {
     /// `ALL`, `KEYS_ONLY` or `INCLUDE`; `ALL` if it is missing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub projection_type: Option<String>,
@@ -43,7 +43,7 @@ pub struct Projection {
     pub non_key_attributes: Option<Vec<String>>,
 }
 
-impl Index {
+impl SecondaryIndex {
     pub(super) fn check(&self) -> Result<(), ApiError> {
         super::name::check_name("indexName", &self.index_name)?;
         capacity::check(
@@ -63,13 +63,16 @@ impl Index {
     }
 
     /// The projected attributes, given the names of all keys. `None` means all attributes.
-    pub(crate) fn shown<'a>(&'a self, keys: impl Iterator<Item = &'a str>) -> Option<Vec<Path>> {
+    pub(crate) fn projected_paths<'a>(
+        &'a self,
+        keys: impl Iterator<Item = &'a str>,
+    ) -> Option<Vec<DocumentPath>> {
         let others = match self.projection.projection_type.as_deref() {
             Some("KEYS_ONLY") => &[][..],
             Some("INCLUDE") => self.projection.non_key_attributes.as_deref().unwrap_or_default(),
             _ => return None,
         };
         let names: BTreeSet<&str> = keys.chain(others.iter().map(String::as_str)).collect();
-        Some(names.into_iter().map(Path::attribute).collect())
+        Some(names.into_iter().map(DocumentPath::attribute).collect())
     }
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use crate::errors::{invalid, invalid_parameters, length_not_within};
-use crate::value::{AttributeValue, Item};
+use crate::value::{AttributeValue, ItemAttributes};
 
 /// The maximum size of a partition key's value, and of a sort key's, in bytes.
 const VALUE_BYTES_MAX: [usize; 2] = [2_048, 1_024];
@@ -34,17 +34,17 @@ pub struct KeySchemaElement {
 
 /// The key of a table or an index: the partition key, and perhaps a sort key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Keys(Vec<AttributeDefinition>);
+pub struct KeyAttributes(Vec<AttributeDefinition>);
 
 /// An item's position in its table. Items with the same partition key are adjacent.
-pub type Place = [u8; 16];
+pub type ItemPosition = [u8; 16];
 
-impl Keys {
+impl KeyAttributes {
     /// Checks a schema.
     pub(super) fn of(
         schema: &[KeySchemaElement],
         definitions: &[AttributeDefinition],
-    ) -> Result<Keys, ApiError> {
+    ) -> Result<KeyAttributes, ApiError> {
         let types: Vec<&str> = schema.iter().map(|part| part.key_type.as_str()).collect();
         match types[..] {
             ["HASH"] | ["HASH", "RANGE"] => {}
@@ -78,7 +78,7 @@ impl Keys {
                 ))
             })
         });
-        Ok(Keys(parts.collect::<Result<_, _>>()?))
+        Ok(KeyAttributes(parts.collect::<Result<_, _>>()?))
     }
 
     /// The attributes: the partition key's first.
@@ -98,7 +98,7 @@ impl Keys {
 
     /// The key of an item. `None` if a key attribute is missing, as for items that are not in an
     /// index.
-    pub(crate) fn of_item(&self, item: &Item) -> Option<Item> {
+    pub(crate) fn of_item(&self, item: &ItemAttributes) -> Option<ItemAttributes> {
         let parts = self.0.iter().map(|part| {
             let value = item.get(&part.attribute_name)?;
             let is_valid = value.type_name() == part.attribute_type;
@@ -108,13 +108,13 @@ impl Keys {
     }
 
     /// Whether an item has a partition key of the right type.
-    pub(crate) fn has_partition_of(&self, item: &Item) -> bool {
+    pub(crate) fn has_partition_of(&self, item: &ItemAttributes) -> bool {
         let value = item.get(self.partition());
         value.is_some_and(|value| value.type_name() == self.0[0].attribute_type)
     }
 
     /// Checks the key of an item that is to be written.
-    pub(crate) fn check_item(&self, item: &Item) -> Result<Item, ApiError> {
+    pub(crate) fn check_item(&self, item: &ItemAttributes) -> Result<ItemAttributes, ApiError> {
         for part in &self.0 {
             let name = &part.attribute_name;
             let value = item.get(name);
@@ -137,14 +137,14 @@ impl Keys {
     ///
     /// # Errors
     /// If it does not fit the table.
-    pub fn check_key(&self, key: &Item) -> Result<(), ApiError> {
+    pub fn check_key(&self, key: &ItemAttributes) -> Result<(), ApiError> {
         if key.len() != self.0.len() || self.of_item(key).is_none() {
             return Err(invalid("The provided key element does not match the schema"));
         }
         self.check_values(key)
     }
 
-    fn check_values(&self, key: &Item) -> Result<(), ApiError> {
+    fn check_values(&self, key: &ItemAttributes) -> Result<(), ApiError> {
         for (name, (kind, bytes_max)) in
             self.names().zip(["hashkey", "rangekey"].into_iter().zip(VALUE_BYTES_MAX))
         {
@@ -168,7 +168,7 @@ impl Keys {
     }
 
     /// Checks the types of an item's index key attributes. Each may be absent.
-    pub(super) fn check_index(&self, index: &str, item: &Item) -> Result<(), ApiError> {
+    pub(super) fn check_index(&self, index: &str, item: &ItemAttributes) -> Result<(), ApiError> {
         for part in &self.0 {
             let name = &part.attribute_name;
             let found = item.get(name).map(AttributeValue::type_name);
@@ -183,8 +183,8 @@ impl Keys {
     }
 
     /// The place of the item with this valid key.
-    pub fn place(&self, key: &Item) -> Place {
-        let mut place = Place::default();
+    pub fn position(&self, key: &ItemAttributes) -> ItemPosition {
+        let mut position = ItemPosition::default();
         let mut digest = Sha256::new();
         for (at, name) in self.names().enumerate() {
             let text = key.get(name).map(|value| match value {
@@ -198,21 +198,21 @@ impl Keys {
             digest.update(&text);
             if at == 0 {
                 let partition = digest.clone().finalize();
-                place[..PARTITION_BYTES].copy_from_slice(&partition[..PARTITION_BYTES]);
+                position[..PARTITION_BYTES].copy_from_slice(&partition[..PARTITION_BYTES]);
             }
         }
-        let rest = place.len() - PARTITION_BYTES;
-        place[PARTITION_BYTES..].copy_from_slice(&digest.finalize()[..rest]);
-        place
+        let rest = position.len() - PARTITION_BYTES;
+        position[PARTITION_BYTES..].copy_from_slice(&digest.finalize()[..rest]);
+        position
     }
 
     /// The first and the last place that items with this partition key may have.
-    pub(crate) fn places_of_partition(&self, value: &AttributeValue) -> (Place, Place) {
-        let key = Item::from([(self.partition().to_owned(), value.clone())]);
-        let place = self.place(&key);
+    pub(crate) fn partition_range(&self, value: &AttributeValue) -> (ItemPosition, ItemPosition) {
+        let key = ItemAttributes::from([(self.partition().to_owned(), value.clone())]);
+        let position = self.position(&key);
         let (mut first, mut last) = ([0; 16], [u8::MAX; 16]);
-        first[..PARTITION_BYTES].copy_from_slice(&place[..PARTITION_BYTES]);
-        last[..PARTITION_BYTES].copy_from_slice(&place[..PARTITION_BYTES]);
+        first[..PARTITION_BYTES].copy_from_slice(&position[..PARTITION_BYTES]);
+        last[..PARTITION_BYTES].copy_from_slice(&position[..PARTITION_BYTES]);
         (first, last)
     }
 }
@@ -220,9 +220,9 @@ impl Keys {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::value::read_item;
+    use crate::value::decode_item;
 
-    fn keys(schema: &[(&str, &str)]) -> Result<Keys, ApiError> {
+    fn keys(schema: &[(&str, &str)]) -> Result<KeyAttributes, ApiError> {
         let schema: Vec<_> = schema
             .iter()
             .map(|(name, kind)| KeySchemaElement {
@@ -234,11 +234,11 @@ mod tests {
             attribute_name: name.to_owned(),
             attribute_type: kind.to_owned(),
         });
-        Keys::of(&schema, &definitions)
+        KeyAttributes::of(&schema, &definitions)
     }
 
-    fn item(text: &str) -> Item {
-        read_item(text.as_bytes()).unwrap()
+    fn item(text: &str) -> ItemAttributes {
+        decode_item(text.as_bytes()).unwrap()
     }
 
     #[test]
@@ -259,14 +259,14 @@ mod tests {
     #[test]
     fn items_of_a_partition_are_side_by_side() {
         let keys = keys(&[("a", "HASH"), ("b", "RANGE")]).unwrap();
-        let place = |text| keys.place(&item(text));
-        let one = place(r#"{"a":{"S":"x"},"b":{"N":"1"}}"#);
-        let same = place(r#"{"a":{"S":"x"},"b":{"N":"1.0"},"c":{"S":""}}"#);
-        let other = place(r#"{"a":{"S":"x"},"b":{"N":"2"}}"#);
+        let position = |text| keys.position(&item(text));
+        let one = position(r#"{"a":{"S":"x"},"b":{"N":"1"}}"#);
+        let same = position(r#"{"a":{"S":"x"},"b":{"N":"1.0"},"c":{"S":""}}"#);
+        let other = position(r#"{"a":{"S":"x"},"b":{"N":"2"}}"#);
         assert!(one == same && one != other);
-        let (first, last) = keys.places_of_partition(&AttributeValue::S("x".to_owned()));
+        let (first, last) = keys.partition_range(&AttributeValue::S("x".to_owned()));
         assert!(first < one && one < last && first < other && other < last);
-        let elsewhere = place(r#"{"a":{"S":"y"},"b":{"N":"1"}}"#);
+        let elsewhere = position(r#"{"a":{"S":"y"},"b":{"N":"1"}}"#);
         assert!(elsewhere < first || elsewhere > last);
     }
 

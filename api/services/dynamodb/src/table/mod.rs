@@ -8,7 +8,7 @@ pub(crate) mod keys;
 pub(crate) mod name;
 pub(crate) mod settings;
 
-pub use description::Contents;
-pub use keys::{Keys, Place};
+pub use description::TableSize;
+pub use keys::{ItemPosition, KeyAttributes};
 pub use name::TableRef;
 pub use settings::TableSettings;

@@ -70,13 +70,13 @@ impl TableRef {
 
 /// Checks the name of a table or an index: 3 to 255 letters, digits, `_`, `-` and `.`.
 pub(super) fn check_name(member: &str, name: &str) -> Result<(), ApiError> {
-    let wrong = |rule: &str| Err(violation(name, member, rule));
+    let error = |rule: &str| Err(violation(name, member, rule));
     let is_valid = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte);
     match name.len() {
-        0..3 => wrong("have length greater than or equal to 3"),
-        256.. => wrong("have length less than or equal to 255"),
+        0..3 => error("have length greater than or equal to 3"),
+        256.. => error("have length less than or equal to 255"),
         _ if !name.bytes().all(is_valid) => {
-            wrong("satisfy regular expression pattern: [a-zA-Z0-9_.-]+")
+            error("satisfy regular expression pattern: [a-zA-Z0-9_.-]+")
         }
         _ => Ok(()),
     }

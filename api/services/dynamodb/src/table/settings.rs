@@ -7,11 +7,11 @@ use api_wire::types::MessageId;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::capacity::{self, OnDemand, Throughput, Warm};
-use super::index::Index;
-use super::keys::{AttributeDefinition, KeySchemaElement, Keys};
+use super::capacity::{self, OnDemandCapacity, ProvisionedCapacity, WarmCapacity};
+use super::index::SecondaryIndex;
+use super::keys::{AttributeDefinition, KeyAttributes, KeySchemaElement};
 use crate::errors::{invalid, invalid_parameters, not_in_enum};
-use crate::value::{AttributeValue, Item, check_limits};
+use crate::value::{AttributeValue, ItemAttributes, check_limits};
 
 /// Indexes that a table may have.
 const INDEXES_MAX: usize = 20;
@@ -34,19 +34,19 @@ pub struct TableSettings {
     pub key_schema: Vec<KeySchemaElement>,
     /// Indexes with the table's partition key.
     #[serde(default)]
-    pub local_secondary_indexes: Vec<Index>,
+    pub local_secondary_indexes: Vec<SecondaryIndex>,
     /// Indexes with any keys.
     #[serde(default)]
-    pub global_secondary_indexes: Vec<Index>,
+    pub global_secondary_indexes: Vec<SecondaryIndex>,
     /// Only stored and returned. None if the table is billed per request.
     #[serde(default)]
-    pub provisioned_throughput: Option<Throughput>,
+    pub provisioned_throughput: Option<ProvisionedCapacity>,
     /// Only stored and returned.
     #[serde(default)]
-    pub(crate) on_demand_throughput: Option<OnDemand>,
+    pub(crate) on_demand_throughput: Option<OnDemandCapacity>,
     /// Only stored and returned.
     #[serde(default)]
-    pub(crate) warm_throughput: Option<Warm>,
+    pub(crate) warm_throughput: Option<WarmCapacity>,
     /// Whether it names the KMS key that AWS manages. Only stored and returned.
     #[serde(default)]
     pub(crate) has_kms_key: bool,
@@ -107,7 +107,7 @@ impl TableSettings {
             self.on_demand_throughput,
             self.warm_throughput,
         )?;
-        let indexes: Vec<&Index> = self.indexes().collect();
+        let indexes: Vec<&SecondaryIndex> = self.indexes().collect();
         if indexes.len() > INDEXES_MAX {
             return Err(invalid_parameters(format!(
                 "Number of indexes exceeds the limit of {INDEXES_MAX}"
@@ -142,12 +142,12 @@ impl TableSettings {
     }
 
     /// All indexes.
-    pub(crate) fn indexes(&self) -> impl Iterator<Item = &Index> {
+    pub(crate) fn indexes(&self) -> impl Iterator<Item = &SecondaryIndex> {
         self.local_secondary_indexes.iter().chain(&self.global_secondary_indexes)
     }
 
     /// An index that a request names.
-    pub(crate) fn index(&self, name: &str) -> Result<&Index, ApiError> {
+    pub(crate) fn index(&self, name: &str) -> Result<&SecondaryIndex, ApiError> {
         let found = self.indexes().find(|index| index.index_name == name);
         found.ok_or_else(|| invalid(format!("The table does not have the specified index: {name}")))
     }
@@ -156,17 +156,17 @@ impl TableSettings {
     ///
     /// # Errors
     /// If the key schema is invalid.
-    pub fn keys(&self) -> Result<Keys, ApiError> {
-        Keys::of(&self.key_schema, &self.attribute_definitions)
+    pub fn keys(&self) -> Result<KeyAttributes, ApiError> {
+        KeyAttributes::of(&self.key_schema, &self.attribute_definitions)
     }
 
     /// The key of an index.
-    pub(crate) fn keys_of(&self, index: &Index) -> Result<Keys, ApiError> {
-        Keys::of(&index.key_schema, &self.attribute_definitions)
+    pub(crate) fn keys_of(&self, index: &SecondaryIndex) -> Result<KeyAttributes, ApiError> {
+        KeyAttributes::of(&index.key_schema, &self.attribute_definitions)
     }
 
     /// Checks an item that is to be written.
-    pub(crate) fn check_item(&self, item: &Item) -> Result<(), ApiError> {
+    pub(crate) fn check_item(&self, item: &ItemAttributes) -> Result<(), ApiError> {
         for index in self.indexes() {
             self.keys_of(index)?.check_index(&index.index_name, item)?;
         }
@@ -174,7 +174,7 @@ impl TableSettings {
     }
 
     /// Whether an item counts as deleted, because its time to live passed long enough ago.
-    pub fn has_expired(&self, item: &Item, now_seconds: u64) -> bool {
+    pub fn has_expired(&self, item: &ItemAttributes, now_seconds: u64) -> bool {
         let ends = self.time_to_live.as_ref().and_then(|name| item.get(name));
         match ends {
             Some(AttributeValue::N(seconds)) => {

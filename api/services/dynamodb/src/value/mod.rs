@@ -10,7 +10,7 @@ use crate::errors::invalid;
 pub(crate) mod number;
 pub(crate) mod wire;
 
-use number::Number;
+use number::DecimalNumber;
 
 /// The maximum nesting depth of maps and lists.
 const DEPTH_MAX: usize = 32;
@@ -29,17 +29,17 @@ pub enum AttributeValue {
     /// A string.
     S(String),
     /// A number.
-    N(Number),
+    N(DecimalNumber),
     /// Bytes.
     B(Vec<u8>),
     /// A set of strings.
     SS(Vec<String>),
     /// A set of numbers.
-    NS(Vec<Number>),
+    NS(Vec<DecimalNumber>),
     /// A set of byte strings.
     BS(Vec<Vec<u8>>),
     /// A map.
-    M(Item),
+    M(ItemAttributes),
     /// A list.
     L(Vec<AttributeValue>),
     /// True or false.
@@ -49,7 +49,7 @@ pub enum AttributeValue {
 }
 
 /// Attributes by their names.
-pub type Item = BTreeMap<String, AttributeValue>;
+pub type ItemAttributes = BTreeMap<String, AttributeValue>;
 
 impl AttributeValue {
     /// The type's name on the wire.
@@ -104,7 +104,7 @@ impl AttributeValue {
             AttributeValue::N(number) => number.bytes(),
             AttributeValue::B(bytes) => bytes.len(),
             AttributeValue::SS(texts) => texts.iter().map(String::len).sum(),
-            AttributeValue::NS(numbers) => numbers.iter().map(Number::bytes).sum(),
+            AttributeValue::NS(numbers) => numbers.iter().map(DecimalNumber::bytes).sum(),
             AttributeValue::BS(all) => all.iter().map(Vec::len).sum(),
             AttributeValue::M(map) => 3 + map.len() + item_bytes(map),
             AttributeValue::L(list) => {
@@ -116,7 +116,7 @@ impl AttributeValue {
 }
 
 /// The size of an item: that of its names and values.
-pub(crate) fn item_bytes(item: &Item) -> usize {
+pub(crate) fn item_bytes(item: &ItemAttributes) -> usize {
     let attributes = item.iter();
     attributes.map(|(name, value)| name.len() + value.bytes()).sum()
 }
@@ -140,15 +140,15 @@ pub(crate) fn check_memory(bytes: usize) -> Result<(), ApiError> {
 }
 
 /// Checks all limits of an item that is to be stored.
-pub(crate) fn check_limits(item: &Item) -> Result<(), ApiError> {
+pub(crate) fn check_limits(item: &ItemAttributes) -> Result<(), ApiError> {
     check_size(item_bytes(item))?;
     check_memory(item.values().map(AttributeValue::memory_bytes).sum())?;
     // `1e125` counts as two bytes, and is written with all its digits.
-    check_memory(2 * item_text(item).len())
+    check_memory(2 * encode_item(item).len())
 }
 
-/// Serializes an item for [`read_item`].
-pub fn item_text(item: &Item) -> Vec<u8> {
+/// Serializes an item for [`decode_item`].
+pub fn encode_item(item: &ItemAttributes) -> Vec<u8> {
     // Names are strings, so every item serializes to JSON.
     serde_json::to_vec(item).unwrap_or_default()
 }
@@ -157,7 +157,7 @@ pub fn item_text(item: &Item) -> Vec<u8> {
 ///
 /// # Errors
 /// If the input is not an item.
-pub fn read_item(text: &[u8]) -> Result<Item, ApiError> {
+pub fn decode_item(text: &[u8]) -> Result<ItemAttributes, ApiError> {
     let read = serde_json::from_slice(text);
     let read =
         read.map_err(|error| ApiError::new(&api_wire::error::SERIALIZATION, error.to_string()));
@@ -168,8 +168,8 @@ pub fn read_item(text: &[u8]) -> Result<Item, ApiError> {
 mod tests {
     use super::*;
 
-    fn item(text: &str) -> Result<Item, ApiError> {
-        read_item(text.as_bytes())
+    fn item(text: &str) -> Result<ItemAttributes, ApiError> {
+        decode_item(text.as_bytes())
     }
 
     #[test]
@@ -180,7 +180,7 @@ mod tests {
             r#""ns":{"NS":["2","10"]},"null":{"NULL":true},"s":{"S":"é"},"ss":{"SS":["a","b"]}}"#,
         );
         let read = item(text).unwrap();
-        assert_eq!(String::from_utf8(item_text(&read)).unwrap(), text);
+        assert_eq!(String::from_utf8(encode_item(&read)).unwrap(), text);
         // The order of a set says nothing.
         let other = text.replace(r#"["2","10"]"#, r#"["10.0","2"]"#);
         assert_eq!(item(&other).unwrap(), read);

@@ -18,7 +18,7 @@ const TEXT_BYTES_MAX: usize = 512;
 
 /// A number. Equal ones are the same, however they were written.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Number {
+pub struct DecimalNumber {
     is_negative: bool,
     /// The digits without leading and trailing zeros. Empty if the number is 0.
     digits: Vec<u8>,
@@ -26,12 +26,12 @@ pub struct Number {
     exponent: i64,
 }
 
-impl Number {
+impl DecimalNumber {
     /// Reads a number such as `-12`, `0.5` or `1.5E+10`.
     ///
     /// # Errors
     /// `ValidationException` if the string is not a number, or the number is out of range.
-    pub(crate) fn parse(text: &str) -> Result<Number, ApiError> {
+    pub(crate) fn parse(text: &str) -> Result<DecimalNumber, ApiError> {
         let none =
             || invalid(format!("The parameter cannot be converted to a numeric value: {text}"));
         if text.len() > TEXT_BYTES_MAX {
@@ -50,18 +50,22 @@ impl Number {
         }
         let point = i64::from(exponent) + whole.len() as i64;
         let digits = digits().map(|digit| digit - b'0').collect();
-        Number::of(is_negative, digits, point)
+        DecimalNumber::of(is_negative, digits, point)
     }
 
     /// The number with these digits, which may begin and end with zeros.
-    fn of(is_negative: bool, mut digits: Vec<u8>, exponent: i64) -> Result<Number, ApiError> {
+    fn of(
+        is_negative: bool,
+        mut digits: Vec<u8>,
+        exponent: i64,
+    ) -> Result<DecimalNumber, ApiError> {
         while digits.last() == Some(&0) {
             digits.pop();
         }
         let zeros = digits.iter().take_while(|digit| **digit == 0).count();
         digits.drain(..zeros);
         if digits.is_empty() {
-            return Ok(Number::default());
+            return Ok(DecimalNumber::default());
         }
         let exponent = exponent - zeros as i64;
         if digits.len() > DIGITS_MAX {
@@ -77,14 +81,14 @@ impl Number {
                 "Number underflow. Attempting to store a number with magnitude smaller than supported range",
             ));
         }
-        Ok(Number { is_negative, digits, exponent })
+        Ok(DecimalNumber { is_negative, digits, exponent })
     }
 
     /// The sum of two numbers.
     ///
     /// # Errors
     /// `ValidationException` if it has too many digits, or is out of range.
-    pub(crate) fn plus(&self, other: &Number) -> Result<Number, ApiError> {
+    pub(crate) fn plus(&self, other: &DecimalNumber) -> Result<DecimalNumber, ApiError> {
         if self.digits.is_empty() || other.digits.is_empty() {
             let both = [self, other];
             let sum = both.into_iter().find(|number| !number.digits.is_empty());
@@ -96,7 +100,7 @@ impl Number {
         };
         // One extra digit for the carry.
         let point = greater.exponent + 1;
-        let end = |number: &Number| number.exponent - number.digits.len() as i64;
+        let end = |number: &DecimalNumber| number.exponent - number.digits.len() as i64;
         let len = (point - end(greater).min(end(less))) as usize;
         let mut sum = greater.padded(point, len);
         let sign = if greater.is_negative == less.is_negative { 1 } else { -1 };
@@ -106,16 +110,16 @@ impl Number {
             carried = whole.div_euclid(10);
             *digit = whole.rem_euclid(10) as u8;
         }
-        Number::of(greater.is_negative, sum, point)
+        DecimalNumber::of(greater.is_negative, sum, point)
     }
 
     /// The difference of two numbers.
     ///
     /// # Errors
-    /// As for [`Number::plus`].
-    pub(crate) fn minus(&self, other: &Number) -> Result<Number, ApiError> {
+    /// As for [`DecimalNumber::plus`].
+    pub(crate) fn minus(&self, other: &DecimalNumber) -> Result<DecimalNumber, ApiError> {
         let is_negative = !other.is_negative && !other.digits.is_empty();
-        self.plus(&Number { is_negative, ..other.clone() })
+        self.plus(&DecimalNumber { is_negative, ..other.clone() })
     }
 
     /// The digits padded with zeros to `len`, aligned to the exponent `point`.
@@ -126,8 +130,8 @@ impl Number {
         digits
     }
 
-    fn compare_magnitude(&self, other: &Number) -> Ordering {
-        let exponent = |number: &Number| match number.digits.is_empty() {
+    fn compare_magnitude(&self, other: &DecimalNumber) -> Ordering {
+        let exponent = |number: &DecimalNumber| match number.digits.is_empty() {
             true => i64::MIN,
             false => number.exponent,
         };
@@ -148,8 +152,8 @@ impl Number {
     }
 }
 
-impl Ord for Number {
-    fn cmp(&self, other: &Number) -> Ordering {
+impl Ord for DecimalNumber {
+    fn cmp(&self, other: &DecimalNumber) -> Ordering {
         match (self.is_negative, other.is_negative) {
             (false, true) => Ordering::Greater,
             (true, false) => Ordering::Less,
@@ -159,13 +163,13 @@ impl Ord for Number {
     }
 }
 
-impl PartialOrd for Number {
-    fn partial_cmp(&self, other: &Number) -> Option<Ordering> {
+impl PartialOrd for DecimalNumber {
+    fn partial_cmp(&self, other: &DecimalNumber) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl fmt::Display for Number {
+impl fmt::Display for DecimalNumber {
     /// Without an exponent, as DynamoDB shows numbers.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.digits.is_empty() {
@@ -188,8 +192,8 @@ impl fmt::Display for Number {
 mod tests {
     use super::*;
 
-    fn number(text: &str) -> Number {
-        Number::parse(text).unwrap()
+    fn number(text: &str) -> DecimalNumber {
+        DecimalNumber::parse(text).unwrap()
     }
 
     #[test]
@@ -228,11 +232,11 @@ mod tests {
             ("1e2147483647", "overflow"),
             ("123456789012345678901234567890123456789", "38 significant digits"),
         ] {
-            let error = Number::parse(text).unwrap_err();
+            let error = DecimalNumber::parse(text).unwrap_err();
             assert!(error.message().contains(message), "{text}: {error}");
         }
         let zeros = "0".repeat(600);
-        assert!(Number::parse(&zeros).is_err());
+        assert!(DecimalNumber::parse(&zeros).is_err());
     }
 
     #[test]

@@ -8,23 +8,23 @@ use base64::engine::general_purpose::STANDARD;
 use serde::ser::SerializeMap;
 use serde::{Deserialize, Serialize, Serializer};
 
-use super::number::Number;
-use super::{AttributeValue, DEPTH_MAX, Item};
+use super::number::DecimalNumber;
+use super::{AttributeValue, DEPTH_MAX, ItemAttributes};
 use crate::errors::{invalid, invalid_parameters};
 
-/// An unchecked attribute value. It is a sixth the size of its [`Members`], so that long lists fit
+/// An unchecked attribute value. It is a sixth the size of its [`AttributeValueMembers`], so that long lists fit
 /// the budget of a request.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(from = "Members")]
-pub(crate) enum Wire {
+pub(crate) enum UncheckedAttributeValue {
     Text(String),
     Number(String),
     Binary(String),
     Texts(Vec<String>),
     Numbers(Vec<String>),
     Binaries(Vec<String>),
-    Map(WireItem),
-    List(Vec<Wire>),
+    Map(UncheckedItem),
+    List(Vec<UncheckedAttributeValue>),
     Boolean(bool),
     Null(bool),
     /// An object that names no type.
@@ -36,7 +36,7 @@ pub(crate) enum Wire {
 /// The object that holds an attribute value.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Members {
+struct AttributeValueMembers {
     #[serde(rename = "S")]
     text: Option<String>,
     #[serde(rename = "N")]
@@ -50,85 +50,87 @@ struct Members {
     #[serde(rename = "BS")]
     binaries: Option<Vec<String>>,
     #[serde(rename = "M")]
-    map: Option<WireItem>,
+    map: Option<UncheckedItem>,
     #[serde(rename = "L")]
-    list: Option<Vec<Wire>>,
+    list: Option<Vec<UncheckedAttributeValue>>,
     #[serde(rename = "BOOL")]
     boolean: Option<bool>,
     #[serde(rename = "NULL")]
     null: Option<bool>,
 }
 
-impl From<Members> for Wire {
-    fn from(members: Members) -> Wire {
+impl From<AttributeValueMembers> for UncheckedAttributeValue {
+    fn from(members: AttributeValueMembers) -> UncheckedAttributeValue {
         let given = [
-            members.text.map(Wire::Text),
-            members.number.map(Wire::Number),
-            members.binary.map(Wire::Binary),
-            members.texts.map(Wire::Texts),
-            members.numbers.map(Wire::Numbers),
-            members.binaries.map(Wire::Binaries),
-            members.map.map(Wire::Map),
-            members.list.map(Wire::List),
-            members.boolean.map(Wire::Boolean),
-            members.null.map(Wire::Null),
+            members.text.map(UncheckedAttributeValue::Text),
+            members.number.map(UncheckedAttributeValue::Number),
+            members.binary.map(UncheckedAttributeValue::Binary),
+            members.texts.map(UncheckedAttributeValue::Texts),
+            members.numbers.map(UncheckedAttributeValue::Numbers),
+            members.binaries.map(UncheckedAttributeValue::Binaries),
+            members.map.map(UncheckedAttributeValue::Map),
+            members.list.map(UncheckedAttributeValue::List),
+            members.boolean.map(UncheckedAttributeValue::Boolean),
+            members.null.map(UncheckedAttributeValue::Null),
         ];
         let mut given = given.into_iter().flatten();
         match (given.next(), given.next()) {
             (Some(value), None) => value,
-            (None, _) => Wire::Empty,
-            (Some(_), Some(_)) => Wire::Ambiguous,
+            (None, _) => UncheckedAttributeValue::Empty,
+            (Some(_), Some(_)) => UncheckedAttributeValue::Ambiguous,
         }
     }
 }
 
 /// Unchecked attributes.
-pub(crate) type WireItem = BTreeMap<String, Wire>;
+pub(crate) type UncheckedItem = BTreeMap<String, UncheckedAttributeValue>;
 
 /// Checks attributes.
-pub(crate) fn item(wire: WireItem) -> Result<Item, ApiError> {
+pub(crate) fn item(wire: UncheckedItem) -> Result<ItemAttributes, ApiError> {
     attributes(wire, 0)
 }
 
 /// Checks a value.
-pub(crate) fn value(wire: Wire) -> Result<AttributeValue, ApiError> {
+pub(crate) fn value(wire: UncheckedAttributeValue) -> Result<AttributeValue, ApiError> {
     nested(wire, 0)
 }
 
-fn attributes(wire: WireItem, depth: usize) -> Result<Item, ApiError> {
+fn attributes(wire: UncheckedItem, depth: usize) -> Result<ItemAttributes, ApiError> {
     let attributes = wire.into_iter();
     attributes.map(|(name, wire)| Ok((name, nested(wire, depth)?))).collect()
 }
 
-fn nested(wire: Wire, depth: usize) -> Result<AttributeValue, ApiError> {
+fn nested(wire: UncheckedAttributeValue, depth: usize) -> Result<AttributeValue, ApiError> {
     if depth > DEPTH_MAX {
         return Err(invalid(
             "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit",
         ));
     }
     match wire {
-        Wire::Text(text) => Ok(AttributeValue::S(text)),
-        Wire::Number(text) => Number::parse(&text).map(AttributeValue::N),
-        Wire::Binary(text) => binary(&text).map(AttributeValue::B),
-        Wire::Texts(all) => set("string", all, Ok).map(AttributeValue::SS),
-        Wire::Numbers(all) => {
-            set("number", all, |text| Number::parse(&text)).map(AttributeValue::NS)
+        UncheckedAttributeValue::Text(text) => Ok(AttributeValue::S(text)),
+        UncheckedAttributeValue::Number(text) => DecimalNumber::parse(&text).map(AttributeValue::N),
+        UncheckedAttributeValue::Binary(text) => binary(&text).map(AttributeValue::B),
+        UncheckedAttributeValue::Texts(all) => set("string", all, Ok).map(AttributeValue::SS),
+        UncheckedAttributeValue::Numbers(all) => {
+            set("number", all, |text| DecimalNumber::parse(&text)).map(AttributeValue::NS)
         }
-        Wire::Binaries(all) => set("binary", all, |text| binary(&text)).map(AttributeValue::BS),
-        Wire::Map(map) => attributes(map, depth + 1).map(AttributeValue::M),
-        Wire::List(list) => {
+        UncheckedAttributeValue::Binaries(all) => {
+            set("binary", all, |text| binary(&text)).map(AttributeValue::BS)
+        }
+        UncheckedAttributeValue::Map(map) => attributes(map, depth + 1).map(AttributeValue::M),
+        UncheckedAttributeValue::List(list) => {
             let list = list.into_iter().map(|value| nested(value, depth + 1));
             list.collect::<Result<_, _>>().map(AttributeValue::L)
         }
-        Wire::Boolean(value) => Ok(AttributeValue::Bool(value)),
-        Wire::Null(true) => Ok(AttributeValue::Null),
-        Wire::Null(false) => {
+        UncheckedAttributeValue::Boolean(value) => Ok(AttributeValue::Bool(value)),
+        UncheckedAttributeValue::Null(true) => Ok(AttributeValue::Null),
+        UncheckedAttributeValue::Null(false) => {
             Err(invalid_parameters("Null attribute value types must have the value of true"))
         }
-        Wire::Empty => Err(invalid(
+        UncheckedAttributeValue::Empty => Err(invalid(
             "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes",
         )),
-        Wire::Ambiguous => Err(invalid(
+        UncheckedAttributeValue::Ambiguous => Err(invalid(
             "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the supported datatypes",
         )),
     }
@@ -168,7 +170,7 @@ impl Serialize for AttributeValue {
             AttributeValue::B(bytes) => object.serialize_entry(name, &STANDARD.encode(bytes)),
             AttributeValue::SS(texts) => object.serialize_entry(name, texts),
             AttributeValue::NS(numbers) => {
-                let numbers: Vec<String> = numbers.iter().map(Number::to_string).collect();
+                let numbers: Vec<String> = numbers.iter().map(DecimalNumber::to_string).collect();
                 object.serialize_entry(name, &numbers)
             }
             AttributeValue::BS(all) => {

@@ -8,23 +8,23 @@ use serde_json::Value;
 
 use super::members::{LARGE_BUFFER_BYTES, MIB, is_enabled, items, required, text};
 use crate::errors::{ensure, invalid};
-use crate::formats::{Codec, Compression, JsonReader, ParquetOptions, TableFormat};
-use crate::settings::{Conversion, Settings};
+use crate::formats::{ColumnCodec, JsonReader, ObjectCompression, ParquetOptions, TableFormat};
+use crate::settings::{DeliverySettings, FormatConversion};
 
-impl Settings {
+impl DeliverySettings {
     /// The tag that chooses `parquet`, `avro` or `csv`. AWS's requests have no member for it.
     pub const FORMAT_TAG: &str = "millrace:format";
 
-    /// Replaces Parquet by the format that [`Settings::FORMAT_TAG`] names, if `tags` have it.
+    /// Replaces Parquet by the format that [`DeliverySettings::FORMAT_TAG`] names, if `tags` have it.
     ///
     /// # Errors
     /// If the format is unknown, or records are not converted. Then nothing changes.
     pub fn apply_tags(&mut self, tags: &Tags) -> Result<(), ApiError> {
-        let tag = Settings::FORMAT_TAG;
+        let tag = DeliverySettings::FORMAT_TAG;
         let Some(name) = tags.get(tag) else {
             return Ok(());
         };
-        let Some(Conversion { format, .. }) = &mut self.conversion else {
+        let Some(FormatConversion { format, .. }) = &mut self.conversion else {
             return Err(invalid(format!("The tag {tag} needs data format conversion.")));
         };
         *format = match (name.as_str(), *format) {
@@ -37,7 +37,7 @@ impl Settings {
     }
 }
 
-pub(super) fn parse(part: &Value, stream_arn: &str) -> Result<Option<Conversion>, ApiError> {
+pub(super) fn parse(part: &Value, stream_arn: &str) -> Result<Option<FormatConversion>, ApiError> {
     if !is_enabled(part) {
         return Ok(None);
     }
@@ -45,7 +45,7 @@ pub(super) fn parse(part: &Value, stream_arn: &str) -> Result<Option<Conversion>
     let schema = &part["SchemaConfiguration"];
     let version = text(&schema["VersionId"]).filter(|version| version != "LATEST");
     let version = version.map(|version| version.parse()).transpose();
-    Ok(Some(Conversion {
+    Ok(Some(FormatConversion {
         table: TableRef {
             account: schema["CatalogId"].as_str().unwrap_or(stream.account).to_owned(),
             region: schema["Region"].as_str().unwrap_or(stream.region).to_owned(),
@@ -60,7 +60,7 @@ pub(super) fn parse(part: &Value, stream_arn: &str) -> Result<Option<Conversion>
 }
 
 /// What conversion demands of the other settings.
-pub(super) fn check(settings: &Settings) -> Result<(), ApiError> {
+pub(super) fn check(settings: &DeliverySettings) -> Result<(), ApiError> {
     if settings.conversion.is_none() {
         return Ok(());
     }
@@ -69,7 +69,7 @@ pub(super) fn check(settings: &Settings) -> Result<(), ApiError> {
         "BufferingHints.SizeInMBs must be at least 64 when data format conversion is enabled.",
     )?;
     ensure(
-        settings.bucket.compression == Compression::None,
+        settings.bucket.compression == ObjectCompression::None,
         "CompressionFormat must be UNCOMPRESSED when data format conversion is enabled.",
     )
 }
@@ -95,9 +95,9 @@ fn format(serializer: &Value) -> Result<TableFormat, ApiError> {
     ensure(own.is_object(), "Serializer must have ParquetSerDe.")?;
     Ok(TableFormat::Parquet(ParquetOptions {
         codec: match own["Compression"].as_str() {
-            Some("UNCOMPRESSED") => Codec::None,
-            Some("GZIP") => Codec::Gzip,
-            _ => Codec::Snappy,
+            Some("UNCOMPRESSED") => ColumnCodec::None,
+            Some("GZIP") => ColumnCodec::Gzip,
+            _ => ColumnCodec::Snappy,
         },
         page_bytes: own["PageSizeBytes"].as_u64().unwrap_or(MIB) as usize,
         dictionary: own["EnableDictionaryCompression"] == true,

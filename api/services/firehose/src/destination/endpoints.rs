@@ -1,19 +1,19 @@
 //! The destinations that are servers outside the cluster: HTTP endpoints and OpenSearch.
 
 use api_wire::error::ApiError;
-use api_wire::foreign::Credentials;
+use api_wire::foreign::UserPassword;
 use http::Uri;
 use serde_json::Value;
 
 use super::CLUSTER;
 use super::members::{items, required, retry_seconds, text};
 use crate::errors::ensure;
-use crate::settings::{Endpoint, SearchIndex};
+use crate::settings::{EndpointDestination, SearchIndex};
 
 /// What descriptions show instead of a password.
 const HIDDEN: &str = "****";
 
-pub(super) fn http(all: &Value) -> Result<Endpoint, ApiError> {
+pub(super) fn http(all: &Value) -> Result<EndpointDestination, ApiError> {
     let (own, request) = (&all["EndpointConfiguration"], &all["RequestConfiguration"]);
     let (url, access_key) = (required(own, "Url")?, text(&own["AccessKey"]));
     ensure(
@@ -27,7 +27,7 @@ pub(super) fn http(all: &Value) -> Result<Endpoint, ApiError> {
     let attributes = items(&request["CommonAttributes"]).map(|pair| {
         ["AttributeName", "AttributeValue"].map(|name| text(&pair[name]).unwrap_or_default()).into()
     });
-    Ok(Endpoint {
+    Ok(EndpointDestination {
         url,
         access_key,
         gzip: request["ContentEncoding"] == "GZIP",
@@ -39,7 +39,7 @@ pub(super) fn http(all: &Value) -> Result<Endpoint, ApiError> {
 
 /// AWS signs its requests with the role, which only its own domains can verify. So a cluster's user
 /// and password are part of its URL, and are sent as Basic authentication.
-pub(super) fn open_search(all: &Value) -> Result<Endpoint, ApiError> {
+pub(super) fn open_search(all: &Value) -> Result<EndpointDestination, ApiError> {
     ensure(
         all["DomainARN"].is_null(),
         "DomainARN is not supported. Set ClusterEndpoint to the URL of your OpenSearch cluster.",
@@ -64,13 +64,13 @@ pub(super) fn open_search(all: &Value) -> Result<Endpoint, ApiError> {
         user_info(&given).is_none() || hide_password(&given) != given,
         "ClusterEndpoint has a hidden password. A new URL needs the password again.",
     )?;
-    let basic = uri.and_then(|uri| Credentials::of(&uri)?.basic());
-    Ok(Endpoint {
+    let basic = uri.and_then(|uri| UserPassword::of(&uri)?.basic());
+    Ok(EndpointDestination {
         url: url.trim_end_matches('/').to_owned(),
         access_key: basic.and_then(|header| Some(header.to_str().ok()?.to_owned())),
         retry_seconds: retry_seconds(all),
         index: Some(index(all)?),
-        ..Endpoint::default()
+        ..EndpointDestination::default()
     })
 }
 

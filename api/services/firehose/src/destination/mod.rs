@@ -1,4 +1,4 @@
-//! A stream's destination as its user wrote it, and the checks that turn it into [`Settings`].
+//! A stream's destination as its user wrote it, and the checks that turn it into [`DeliverySettings`].
 //!
 //! AWS's model has three nearly equal structures for a destination: to create, to update and to
 //! describe it. All three are one JSON document here. The generated code has checked its types.
@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::errors::{ensure, invalid};
-use crate::formats::Compression;
-use crate::settings::{Bucket, Buffering, ErrorLog, Settings};
+use crate::formats::ObjectCompression;
+use crate::settings::{BucketDestination, BufferLimits, DeliverySettings, ErrorLog};
 use members::{MIB, is_enabled, required, text};
 
 mod conversion;
@@ -29,7 +29,7 @@ const VPC: &str = "VpcConfigurationDescription";
 
 /// A destination, or an update of one. It has no `Debug`, because it may hold a secret.
 #[derive(Clone, Serialize, Deserialize)]
-pub struct Destination {
+pub struct DeliveryDestination {
     kind: Kind,
     /// The members that were given, under the names that they have in a description.
     given: Value,
@@ -42,12 +42,12 @@ enum Kind {
     OpenSearch,
 }
 
-impl Destination {
+impl DeliveryDestination {
     /// The destination in the input of `CreateDeliveryStream` or `UpdateDestination`.
     ///
     /// # Errors
     /// Unless there is exactly one, for S3, an HTTP endpoint or OpenSearch.
-    pub fn of_request(input: &impl Serialize) -> Result<Destination, ApiError> {
+    pub fn of_request(input: &impl Serialize) -> Result<DeliveryDestination, ApiError> {
         let input = json!(input);
         let members = input.as_object().into_iter().flatten();
         let mut all = Vec::new();
@@ -89,14 +89,14 @@ impl Destination {
         for part in own.into_iter().chain([&renamed[BACKUP], &renamed[PLAIN_S3]]) {
             check_part(part)?;
         }
-        Ok(Destination { kind, given: renamed })
+        Ok(DeliveryDestination { kind, given: renamed })
     }
 
     /// This destination after an update. An update of another type replaces it.
     ///
     /// # Errors
     /// If a new URL would get the old access key, which the caller need not know.
-    pub fn updated(&self, update: &Destination) -> Result<Destination, ApiError> {
+    pub fn updated(&self, update: &DeliveryDestination) -> Result<DeliveryDestination, ApiError> {
         let [old, given] = [self, update].map(|own| &own.given["EndpointConfiguration"]);
         let moves = given.is_object() && given["Url"] != old["Url"];
         ensure(
@@ -152,7 +152,7 @@ impl Destination {
     ///
     /// # Errors
     /// `InvalidArgumentException` if options are missing, unsupported or in conflict.
-    pub fn settings(&self, stream: Settings) -> Result<Settings, ApiError> {
+    pub fn settings(&self, stream: DeliverySettings) -> Result<DeliverySettings, ApiError> {
         let all = self.complete();
         let main = bucket(if self.kind == Kind::S3 { &all } else { &all[PLAIN_S3] })?;
         let role = all["RoleARN"].as_str().unwrap_or(&main.role_arn);
@@ -161,7 +161,7 @@ impl Destination {
             Kind::Http => Some(endpoints::http(&all)?),
             Kind::OpenSearch => Some(endpoints::open_search(&all)?),
         };
-        let settings = Settings {
+        let settings = DeliverySettings {
             buffering: buffering(&all),
             processing: processors::parse(&all[PROCESSING], &all[PARTITIONING], role)?,
             log: match &endpoint {
@@ -270,14 +270,14 @@ fn check_part(part: &Value) -> Result<(), ApiError> {
     )
 }
 
-fn buffering(part: &Value) -> Buffering {
+fn buffering(part: &Value) -> BufferLimits {
     let hint = |name| part["BufferingHints"][name].as_u64().unwrap_or_default();
-    Buffering { bytes: hint("SizeInMBs") * MIB, interval_seconds: hint("IntervalInSeconds") }
+    BufferLimits { bytes: hint("SizeInMBs") * MIB, interval_seconds: hint("IntervalInSeconds") }
 }
 
-fn bucket(part: &Value) -> Result<Bucket, ApiError> {
+fn bucket(part: &Value) -> Result<BucketDestination, ApiError> {
     let (arn, role_arn) = (required(part, "BucketARN")?, required(part, "RoleARN")?);
-    let bucket = Bucket {
+    let bucket = BucketDestination {
         name: arn.rsplit(':').next().unwrap_or_default().to_owned(),
         log: log(part, &role_arn, arn)?,
         role_arn,
@@ -285,11 +285,11 @@ fn bucket(part: &Value) -> Result<Bucket, ApiError> {
         error_prefix: text(&part["ErrorOutputPrefix"]).unwrap_or_default(),
         buffering: buffering(part),
         compression: match part["CompressionFormat"].as_str() {
-            Some("GZIP") => Compression::Gzip,
-            Some("ZIP") => Compression::Zip,
-            Some("Snappy") => Compression::Snappy,
-            Some("HADOOP_SNAPPY") => Compression::HadoopSnappy,
-            _ => Compression::None,
+            Some("GZIP") => ObjectCompression::Gzip,
+            Some("ZIP") => ObjectCompression::Zip,
+            Some("Snappy") => ObjectCompression::Snappy,
+            Some("HADOOP_SNAPPY") => ObjectCompression::HadoopSnappy,
+            _ => ObjectCompression::None,
         },
         extension: text(&part["FileExtension"]),
         time_zone: text(&part["CustomTimeZone"]),
@@ -304,8 +304,9 @@ fn log(part: &Value, role_arn: &str, destination: String) -> Result<Option<Error
     if !is_enabled(own) {
         return Ok(None);
     }
-    let missing =
-        |what| invalid(format!("CloudWatch {what} is required if CloudWatch Logging is enabled"));
+    let missing = |setting| {
+        invalid(format!("CloudWatch {setting} is required if CloudWatch Logging is enabled"))
+    };
     let group = text(&own["LogGroupName"]).ok_or_else(|| missing("Log Group Name"))?;
     let stream = text(&own["LogStreamName"]).ok_or_else(|| missing("Log Stream Name"))?;
     Ok(Some(ErrorLog { group, stream, role_arn: role_arn.to_owned(), destination }))

@@ -12,7 +12,10 @@ use serde_json::{Value, json};
 use super::members::{LARGE_BUFFER_BYTES, MIB, is_enabled, items, retry_seconds};
 use crate::errors::{ensure, invalid};
 use crate::keys::{FROM_FUNCTION, FROM_QUERY};
-use crate::settings::{Bucket, Buffering, Deaggregation, Function, Processing, Settings};
+use crate::settings::{
+    BucketDestination, BufferLimits, Deaggregation, DeliverySettings, ProcessingSteps,
+    TransformFunction,
+};
 
 /// Adds the parameters that AWS always shows, in AWS's order. `role` is the destination's.
 pub(super) fn complete(part: &mut Value, role: Option<&str>) {
@@ -42,8 +45,9 @@ pub(super) fn parse(
     part: &Value,
     partitioning: &Value,
     role: &str,
-) -> Result<Processing, ApiError> {
-    let mut all = Processing { partitioned: is_enabled(partitioning), ..Processing::default() };
+) -> Result<ProcessingSteps, ApiError> {
+    let mut all =
+        ProcessingSteps { partitioned: is_enabled(partitioning), ..ProcessingSteps::default() };
     if all.partitioned {
         all.partition_retry_seconds = retry_seconds(partitioning);
     }
@@ -80,10 +84,10 @@ pub(super) fn parse(
 }
 
 /// Checks that the processors, the prefixes and the buffer agree about dynamic partitioning.
-pub(super) fn check(settings: &Settings) -> Result<(), ApiError> {
-    let Settings { processing, bucket, .. } = settings;
+pub(super) fn check(settings: &DeliverySettings) -> Result<(), ApiError> {
+    let DeliverySettings { processing, bucket, .. } = settings;
     ensure(
-        !settings.backup.as_ref().is_some_and(Bucket::has_keys),
+        !settings.backup.as_ref().is_some_and(BucketDestination::has_keys),
         "The prefix of a backup cannot contain partition keys.",
     )?;
     if !processing.partitioned {
@@ -139,7 +143,7 @@ impl<'a> Parameters<'a> {
         }
     }
 
-    fn function(&mut self, role: &'a str) -> Result<Function, ApiError> {
+    fn function(&mut self, role: &'a str) -> Result<TransformFunction, ApiError> {
         let arn = self.required("LambdaArn")?;
         let parsed = Arn::parse(arn).filter(|arn| arn.service == "lambda");
         let name = parsed.and_then(|arn| arn.resource.strip_prefix("function:"));
@@ -149,11 +153,11 @@ impl<'a> Parameters<'a> {
             "LambdaArn must be the ARN of a function.",
         )?;
         let size = self.number::<f64>("BufferSizeInMBs", 0.2, 3.0)?;
-        Ok(Function {
+        Ok(TransformFunction {
             arn: arn.to_owned(),
             role_arn: self.0.remove("RoleArn").unwrap_or(role).to_owned(),
             retries: self.number("NumberOfRetries", 0, 300)?,
-            buffering: Buffering {
+            buffering: BufferLimits {
                 bytes: (size * MIB as f64) as u64,
                 interval_seconds: self.number("BufferIntervalInSeconds", 0, 900)?,
             },

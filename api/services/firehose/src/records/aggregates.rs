@@ -7,7 +7,7 @@ use md5::{Digest, Md5};
 use prost::Message;
 use serde_json::value::RawValue;
 
-use super::{Failure, KinesisOrigin, Record};
+use super::{DeliveryRecord, KinesisOrigin, RecordFailure};
 use crate::settings::Deaggregation;
 
 /// AWS's limit for `RecordDeAggregation`.
@@ -36,12 +36,12 @@ struct UserRecord {
 }
 
 /// Whether a record comes from Kinesis and starts like a KPL aggregate.
-pub fn looks_like_kpl(record: &Record) -> bool {
+pub fn looks_like_kpl(record: &DeliveryRecord) -> bool {
     record.kinesis.is_some() && record.data.starts_with(KPL_MAGIC)
 }
 
 /// The records in a KPL aggregate. Returns `None` for other data, including damaged aggregates.
-pub fn split_kpl(record: &Record) -> Option<Vec<Record>> {
+pub fn split_kpl(record: &DeliveryRecord) -> Option<Vec<DeliveryRecord>> {
     let origin = record.kinesis.as_deref()?;
     let (body, digest) = record.data.strip_prefix(KPL_MAGIC)?.split_last_chunk::<16>()?;
     if body.len() > KPL_BYTES_MAX || Md5::digest(body)[..] != digest[..] {
@@ -56,7 +56,7 @@ pub fn split_kpl(record: &Record) -> Option<Vec<Record>> {
         let origin = origins[index].get_or_insert_with(|| {
             Arc::new(KinesisOrigin { partition_key: key.clone(), ..origin.clone() })
         });
-        parts.push(Record {
+        parts.push(DeliveryRecord {
             data: part.data?,
             kinesis: Some(origin.clone()),
             subsequence,
@@ -70,8 +70,9 @@ pub fn split_kpl(record: &Record) -> Option<Vec<Record>> {
 ///
 /// # Errors
 /// If there are more than 500 parts, or JSON parts are not objects.
-pub fn split(data: &Bytes, rule: &Deaggregation) -> Result<Vec<Bytes>, Failure> {
-    let failure = |message: &str| Failure::new("DynamicPartitioning.DeaggregationFailed", message);
+pub fn split(data: &Bytes, rule: &Deaggregation) -> Result<Vec<Bytes>, RecordFailure> {
+    let failure =
+        |message: &str| RecordFailure::new("DynamicPartitioning.DeaggregationFailed", message);
     let parts: Vec<&[u8]> = match rule {
         Deaggregation::Json => {
             let values = serde_json::Deserializer::from_slice(data).into_iter::<&RawValue>();

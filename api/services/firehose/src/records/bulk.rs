@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;
 
-use super::{Attempts, Failure, Record, line};
+use super::{DeliveryAttempts, DeliveryRecord, RecordFailure, line};
 use crate::keys::format_time;
 use crate::settings::SearchIndex;
 
@@ -20,7 +20,7 @@ pub const ERROR_TYPE: &str = "AmazonOpenSearchService-failed";
 /// Makes documents of a stream's records. A record has the same index and id in each attempt, so a
 /// repetition replaces its document.
 #[derive(Clone, Debug, Default)]
-pub struct Documents {
+pub struct DocumentBuilder {
     /// The names of the indexes.
     pub index: SearchIndex,
     /// When the delivery stream was created, in milliseconds since the epoch.
@@ -29,9 +29,9 @@ pub struct Documents {
 
 /// Why a record was not indexed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Rejection {
+pub struct IndexRejection {
     /// What the error log shows.
-    pub failure: Failure,
+    pub failure: RecordFailure,
     cause: Cause,
 }
 
@@ -45,10 +45,10 @@ enum Cause {
     Request,
 }
 
-impl Rejection {
+impl IndexRejection {
     /// The rejection of each record in a request that failed.
-    pub fn of_request(failure: Failure) -> Rejection {
-        Rejection { failure, cause: Cause::Request }
+    pub fn of_request(failure: RecordFailure) -> IndexRejection {
+        IndexRejection { failure, cause: Cause::Request }
     }
 
     /// Whether the record itself is at fault. As on AWS, all other rejections are retried.
@@ -57,14 +57,14 @@ impl Rejection {
     }
 }
 
-impl Documents {
+impl DocumentBuilder {
     /// The body of a request, and for each record the rejection that keeps it out of the body.
-    pub fn request(&self, records: &[Record]) -> (Vec<u8>, Vec<Option<Rejection>>) {
+    pub fn request(&self, records: &[DeliveryRecord]) -> (Vec<u8>, Vec<Option<IndexRejection>>) {
         let mut body = Vec::new();
         let rejections = Vec::from_iter(records.iter().map(|record| {
             let source = match source(&record.data) {
                 Ok(source) => source,
-                Err(failure) => return Some(Rejection { failure, cause: Cause::Record }),
+                Err(failure) => return Some(IndexRejection { failure, cause: Cause::Record }),
             };
             // The conflict of a repeated `create` would not prove that the document is durable.
             let mut action = json!({"index": {"_index": self.index_of(record)}});
@@ -80,14 +80,21 @@ impl Documents {
     }
 
     /// A line of [`ERROR_TYPE`].
-    pub fn error_line(&self, record: &Record, rejection: &Rejection, attempts: Attempts) -> Bytes {
+    pub fn error_line(
+        &self,
+        record: &DeliveryRecord,
+        rejection: &IndexRejection,
+        attempts: DeliveryAttempts,
+    ) -> Bytes {
         let mut members = json!({
             "errorCode": rejection.failure.code,
             "errorMessage": rejection.failure.message,
             "subsequenceNumber": record.subsequence,
         });
         match rejection.cause {
-            Cause::Record => return line(record, Attempts { made: 0, ..attempts }, members),
+            Cause::Record => {
+                return line(record, DeliveryAttempts { made: 0, ..attempts }, members);
+            }
             Cause::Item(400) | Cause::Request => {}
             Cause::Item(status) => members["errorCode"] = status.to_string().into(),
         }
@@ -97,14 +104,14 @@ impl Documents {
         line(record, attempts, members)
     }
 
-    fn index_of(&self, record: &Record) -> String {
+    fn index_of(&self, record: &DeliveryRecord) -> String {
         let suffix = format_time(&self.index.rotation, utc(record.arrival_ms).naive_utc());
         format!("{}{}", self.index.name, suffix.unwrap_or_default())
     }
 
     /// Another cluster, or this one after a restore, gives a record's id to another record. The
     /// times keep that one from replacing the document.
-    fn id_of(&self, record: &Record) -> Option<String> {
+    fn id_of(&self, record: &DeliveryRecord) -> Option<String> {
         let id = || format!("{:x}.{}.{:x}", self.created_ms, record.id, record.arrival_ms);
         self.index.has_ids.then(id)
     }
@@ -118,7 +125,7 @@ pub fn rejections(
     count: usize,
     status: StatusCode,
     body: &[u8],
-) -> Result<Vec<Option<Rejection>>, Failure> {
+) -> Result<Vec<Option<IndexRejection>>, RecordFailure> {
     let answer: Answer = serde_json::from_slice(body).unwrap_or_default();
     if status != StatusCode::OK {
         let (code, error) = match status.as_u16() {
@@ -128,15 +135,15 @@ pub fn rejections(
             _ => ("OS.ServiceException", answer.error),
         };
         let message = format!("OpenSearch responded with {status}. {}", quote(error));
-        return Err(Failure::new(code, message.trim_end()));
+        return Err(RecordFailure::new(code, message.trim_end()));
     }
     if answer.items.len() != count {
         let message = format!("The response must be JSON with the status of {count} documents.");
-        return Err(Failure::new("OS.ResponseEntryCountMismatch", &message));
+        return Err(RecordFailure::new("OS.ResponseEntryCountMismatch", &message));
     }
     let rejection = |Item { index: Outcome { status, error } }| {
-        (!matches!(status, 200 | 201) || error.is_some()).then(|| Rejection {
-            failure: Failure::new("OS.ServiceException", quote(error)),
+        (!matches!(status, 200 | 201) || error.is_some()).then(|| IndexRejection {
+            failure: RecordFailure::new("OS.ServiceException", quote(error)),
             cause: Cause::Item(status),
         })
     };
@@ -169,15 +176,21 @@ fn quote(error: Option<&RawValue>) -> &str {
 }
 
 /// A record without the space around it. If it has a newline, that can become a space.
-fn source(data: &[u8]) -> Result<&[u8], Failure> {
+fn source(data: &[u8]) -> Result<&[u8], RecordFailure> {
     let data = data.trim_ascii();
     if data.is_empty() {
-        Err(Failure::new("EmptyRecordException", "The record did not contain any JSON documents"))
+        Err(RecordFailure::new(
+            "EmptyRecordException",
+            "The record did not contain any JSON documents",
+        ))
     } else if str::from_utf8(data).is_err() {
-        Err(Failure::new("InvalidEncodingException", "The data could not be decoded as UTF-8"))
+        Err(RecordFailure::new(
+            "InvalidEncodingException",
+            "The data could not be decoded as UTF-8",
+        ))
     } else if data.contains(&b'\n') && serde_json::from_slice::<&RawValue>(data).is_err() {
         // OpenSearch would read a second line as an action, such as `delete`.
-        Err(Failure::new("OS.MalformedData", "The record must be a single JSON object."))
+        Err(RecordFailure::new("OS.MalformedData", "The record must be a single JSON object."))
     } else {
         Ok(data)
     }

@@ -11,11 +11,15 @@ use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;
 
-use super::{BASE64, Failure};
-use crate::settings::Endpoint;
+use super::{BASE64, RecordFailure};
+use crate::settings::EndpointDestination;
 
 /// The headers of a request. Returns `None` if the access key cannot be a header.
-pub fn headers(endpoint: &Endpoint, stream_arn: &str, request_id: &str) -> Option<HeaderMap> {
+pub fn headers(
+    endpoint: &EndpointDestination,
+    stream_arn: &str,
+    request_id: &str,
+) -> Option<HeaderMap> {
     let attributes = ascii(&json!({"commonAttributes": endpoint.attributes}).to_string());
     let attributes = (!endpoint.attributes.is_empty()).then_some(attributes.as_str());
     let mut headers = HeaderMap::new();
@@ -40,7 +44,7 @@ pub fn headers(endpoint: &Endpoint, stream_arn: &str, request_id: &str) -> Optio
 /// # Errors
 /// If compression fails.
 pub fn body(
-    endpoint: &Endpoint,
+    endpoint: &EndpointDestination,
     request_id: &str,
     now_ms: u64,
     records: &[Bytes],
@@ -66,7 +70,11 @@ pub fn body(
 ///
 /// # Errors
 /// Unless it is 200 with a JSON object that has the request's id and a timestamp.
-pub fn acknowledged(request_id: &str, status: StatusCode, body: &[u8]) -> Result<(), Failure> {
+pub fn acknowledged(
+    request_id: &str,
+    status: StatusCode,
+    body: &[u8],
+) -> Result<(), RecordFailure> {
     #[derive(Default, Deserialize)]
     #[serde(rename_all = "camelCase")]
     struct Answer<'a> {
@@ -82,12 +90,12 @@ pub fn acknowledged(request_id: &str, status: StatusCode, body: &[u8]) -> Result
     if status != StatusCode::OK {
         let reason = answer.error_message.unwrap_or_default();
         let message = format!("The endpoint responded with {status}. {reason}");
-        return Err(Failure::new("HttpEndpoint.DestinationException", message.trim_end()));
+        return Err(RecordFailure::new("HttpEndpoint.DestinationException", message.trim_end()));
     }
     let timestamp = answer.timestamp.map_or("", |raw| raw.get().trim_matches('"'));
     if answer.request_id.as_deref() != Some(request_id) || timestamp.parse::<f64>().is_err() {
         let message = "The response must be a JSON object with the requestId and a timestamp.";
-        return Err(Failure::new("HttpEndpoint.InvalidResponseFromDestination", message));
+        return Err(RecordFailure::new("HttpEndpoint.InvalidResponseFromDestination", message));
     }
     Ok(())
 }

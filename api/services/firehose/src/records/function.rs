@@ -9,7 +9,7 @@ use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;
 
-use super::{BASE64, Failure, Record};
+use super::{BASE64, DeliveryRecord, RecordFailure};
 
 /// Lambda's limit for an event and for an answer.
 pub const PAYLOAD_BYTES_MAX: usize = 6 << 20;
@@ -18,17 +18,17 @@ const METADATA_BYTES_MAX: usize = 16 << 10;
 
 /// What a function has decided for one record.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum TransformResult {
     /// The new data and its partition keys.
     Ok(Bytes, BTreeMap<String, String>),
     /// The record is not delivered.
     Dropped,
     /// The record goes to the error prefix.
-    Failed(Failure),
+    Failed(RecordFailure),
 }
 
 /// How many of the first records go into one event: at least one, and up to `data_bytes_max`.
-pub fn event_length(records: &[Record], data_bytes_max: u64) -> usize {
+pub fn event_length(records: &[DeliveryRecord], data_bytes_max: u64) -> usize {
     let (mut data_bytes, mut event_bytes) = (0, 1_024);
     let fitting = records.iter().take_while(|record| {
         // JSON may need six bytes for one byte of a key.
@@ -46,7 +46,7 @@ pub fn event(
     stream_arn: &str,
     source_arn: Option<&str>,
     invocation_id: &str,
-    records: &[Record],
+    records: &[DeliveryRecord],
 ) -> Bytes {
     let entries = records.iter().map(|record| {
         let mut entry = json!({
@@ -82,21 +82,24 @@ pub fn event(
 /// # Errors
 /// If the call failed and may be retried. A malformed result is final, so it is in the verdicts.
 pub fn verdicts(
-    records: &[Record],
+    records: &[DeliveryRecord],
     status: StatusCode,
     headers: &HeaderMap,
     body: &[u8],
-) -> Result<Vec<Verdict>, Failure> {
+) -> Result<Vec<TransformResult>, RecordFailure> {
     if !status.is_success() {
         let code = match status {
             StatusCode::NOT_FOUND => "Lambda.ResourceNotFound",
             StatusCode::TOO_MANY_REQUESTS => "Lambda.InvokeLimitExceeded",
             _ => "Lambda.FunctionError",
         };
-        return Err(Failure::new(code, &format!("Lambda responded with {status}.")));
+        return Err(RecordFailure::new(code, &format!("Lambda responded with {status}.")));
     }
     if let Some(error) = foreign::function_error(headers, body) {
-        return Err(Failure::new("Lambda.FunctionError", &format!("The function failed: {error}")));
+        return Err(RecordFailure::new(
+            "Lambda.FunctionError",
+            &format!("The function failed: {error}"),
+        ));
     }
     let Ok(answer) = serde_json::from_slice::<Answer>(body) else {
         let verdict = malformed("The function's result is malformed or larger than 6 MiB.");
@@ -139,14 +142,14 @@ struct Entry<'a> {
 }
 
 impl Entry<'_> {
-    fn verdict(&self) -> Option<Verdict> {
+    fn verdict(&self) -> Option<TransformResult> {
         match string(self.result?)?.as_str() {
             "Ok" => {
                 let data = BASE64.decode_to_vec(string(self.data?)?).ok()?;
                 let keys = self.metadata.map_or(Some(BTreeMap::new()), partition_keys)?;
-                Some(Verdict::Ok(data.into(), keys))
+                Some(TransformResult::Ok(data.into(), keys))
             }
-            "Dropped" => Some(Verdict::Dropped),
+            "Dropped" => Some(TransformResult::Dropped),
             "ProcessingFailed" => Some(failed(
                 "Lambda.ProcessingFailedStatus",
                 "The function returned the result ProcessingFailed.",
@@ -177,14 +180,14 @@ fn string(value: &RawValue) -> Option<String> {
     serde_json::from_str(value.get()).ok()
 }
 
-fn record_id(record: &Record) -> String {
+fn record_id(record: &DeliveryRecord) -> String {
     format!("{}{:07}", record.id, record.subsequence)
 }
 
-fn failed(code: &'static str, message: &str) -> Verdict {
-    Verdict::Failed(Failure::new(code, message))
+fn failed(code: &'static str, message: &str) -> TransformResult {
+    TransformResult::Failed(RecordFailure::new(code, message))
 }
 
-fn malformed(message: &str) -> Verdict {
+fn malformed(message: &str) -> TransformResult {
     failed("Lambda.JsonProcessingException", message)
 }

@@ -16,7 +16,7 @@ pub mod function;
 
 /// A record, or a part of an aggregate.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Record {
+pub struct DeliveryRecord {
     /// The payload.
     pub data: Bytes,
     /// The arrival time, in milliseconds since the epoch.
@@ -42,24 +42,24 @@ pub struct KinesisOrigin {
 
 /// Why a record was given up.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failure {
+pub struct RecordFailure {
     /// `errorCode`.
     pub code: &'static str,
     /// `errorMessage`.
     pub message: String,
 }
 
-impl Failure {
+impl RecordFailure {
     /// Shortens `message`, which may quote a record or a foreign server.
-    pub fn new(code: &'static str, message: &str) -> Failure {
+    pub fn new(code: &'static str, message: &str) -> RecordFailure {
         let message = api_wire::foreign::excerpt(message);
-        Failure { code, message }
+        RecordFailure { code, message }
     }
 }
 
 /// The attempts that preceded an error line.
 #[derive(Clone, Copy, Debug)]
-pub struct Attempts {
+pub struct DeliveryAttempts {
     /// Their number.
     pub made: u32,
     /// The end of the last one, in milliseconds since the epoch.
@@ -68,10 +68,10 @@ pub struct Attempts {
 
 /// A line of `processing-failed` or `metadata-extraction-failed`.
 pub fn error_line(
-    record: &Record,
-    failure: &Failure,
+    record: &DeliveryRecord,
+    failure: &RecordFailure,
     function_arn: Option<&str>,
-    attempts: Attempts,
+    attempts: DeliveryAttempts,
 ) -> Bytes {
     let mut members = json!({"errorCode": failure.code, "errorMessage": failure.message});
     if let Some(arn) = function_arn {
@@ -81,7 +81,11 @@ pub fn error_line(
 }
 
 /// A line of `http-endpoint-failed`.
-pub fn http_error_line(record: &Record, failure: &Failure, attempts: Attempts) -> Bytes {
+pub fn http_error_line(
+    record: &DeliveryRecord,
+    failure: &RecordFailure,
+    attempts: DeliveryAttempts,
+) -> Bytes {
     let members = json!({
         "errorCode": failure.code,
         "errorMessage": failure.message,
@@ -93,7 +97,7 @@ pub fn http_error_line(record: &Record, failure: &Failure, attempts: Attempts) -
 
 /// A line of `format-conversion-failed`.
 pub fn conversion_error_line(
-    record: &Record,
+    record: &DeliveryRecord,
     failure: &ConversionFailure,
     table: &api_glue::TableRef,
     ended_ms: u64,
@@ -112,10 +116,10 @@ pub fn conversion_error_line(
             "versionId": table.version.map_or("LATEST".to_owned(), |id| id.to_string()),
         },
     });
-    line(record, Attempts { made: 1, ended_ms }, members)
+    line(record, DeliveryAttempts { made: 1, ended_ms }, members)
 }
 
-fn line(record: &Record, attempts: Attempts, mut members: Value) -> Bytes {
+fn line(record: &DeliveryRecord, attempts: DeliveryAttempts, mut members: Value) -> Bytes {
     members["attemptsMade"] = attempts.made.into();
     members["arrivalTimestamp"] = record.arrival_ms.into();
     members["attemptEndingTimestamp"] = attempts.ended_ms.into();

@@ -1,20 +1,20 @@
 use http::{HeaderMap, StatusCode};
 use md5::{Digest, Md5};
 
-use super::function::Verdict;
+use super::function::TransformResult;
 use super::*;
-use crate::destination::Destination;
-use crate::settings::{Deaggregation, Settings};
+use crate::destination::DeliveryDestination;
+use crate::settings::{Deaggregation, DeliverySettings};
 
-fn kpl(body: &[u8], digested: &[u8]) -> Record {
-    Record {
+fn kpl(body: &[u8], digested: &[u8]) -> DeliveryRecord {
+    DeliveryRecord {
         data: [b"\xF3\x89\x9A\xC2", body, &Md5::digest(digested)].concat().into(),
         kinesis: Some(Arc::new(KinesisOrigin {
             shard_id: "shardId-000000000000".to_owned(),
             partition_key: "outer".to_owned(),
             sequence_number: "1".to_owned(),
         })),
-        ..Record::default()
+        ..DeliveryRecord::default()
     }
 }
 
@@ -53,13 +53,14 @@ fn an_event_of_tiny_records_keeps_lambdas_limit() {
 
 #[test]
 fn a_malformed_entry_fails_only_its_record() {
-    let records = [0, 1].map(|subsequence| Record { subsequence, ..Record::default() });
+    let records =
+        [0, 1].map(|subsequence| DeliveryRecord { subsequence, ..DeliveryRecord::default() });
     let body = br#"{"records": [{"recordId": "0000001", "result": "Ok", "data": 7},
         {"recordId": "unknown"}, {"recordId": "0000000", "result": "Ok", "data": "YQ==",
         "metadata": {"partitionKeys": {"a": 1, "b": null}}}]}"#;
     let verdicts = function::verdicts(&records, StatusCode::OK, &HeaderMap::new(), body).unwrap();
-    assert_eq!(verdicts[0], Verdict::Ok("a".into(), [("a".into(), "1".into())].into()));
-    assert!(matches!(verdicts[1], Verdict::Failed(_)));
+    assert_eq!(verdicts[0], TransformResult::Ok("a".into(), [("a".into(), "1".into())].into()));
+    assert!(matches!(verdicts[1], TransformResult::Failed(_)));
 }
 
 #[test]
@@ -68,13 +69,15 @@ fn a_week_belongs_to_the_year_of_its_saturday() {
         "ClusterEndpoint": "https://a.invalid", "IndexName": "a", "IndexRotationPeriod": "OneWeek",
         "RoleARN": "role", "S3Configuration": {"BucketARN": "bucket", "RoleARN": "role"},
     }});
-    let settings = Destination::of_request(&destination).unwrap().settings(Settings::default());
+    let settings = DeliveryDestination::of_request(&destination)
+        .unwrap()
+        .settings(DeliverySettings::default());
     let index = settings.unwrap().endpoint.unwrap().index.unwrap();
-    let documents = bulk::Documents { index, created_ms: 0 };
+    let documents = bulk::DocumentBuilder { index, created_ms: 0 };
     // The last moment of Saturday, 2026-12-26, and the next one.
     for (arrival_ms, name) in [(1_798_329_599_999, "a-2026-w52"), (1_798_329_600_000, "a-2027-w01")]
     {
-        let record = Record { data: "{}".into(), arrival_ms, ..Record::default() };
+        let record = DeliveryRecord { data: "{}".into(), arrival_ms, ..DeliveryRecord::default() };
         let body = String::from_utf8(documents.request(&[record]).0).unwrap();
         assert!(body.contains(name), "{body}");
     }

@@ -5,7 +5,9 @@ use std::fmt::Display;
 use api_wire::error::ApiError;
 
 use super::streams::named;
-use super::{INVALID_ARGUMENT, LIMIT_EXCEEDED, RESOURCE_IN_USE, RESOURCE_NOT_FOUND, one_of_needed};
+use super::{
+    INVALID_ARGUMENT, LIMIT_EXCEEDED, RESOURCE_IN_USE, RESOURCE_NOT_FOUND, one_of_required,
+};
 use crate::consumer_ref::ConsumerRef;
 use crate::shard_id::ShardId;
 use crate::stream_ref::StreamRef;
@@ -52,7 +54,7 @@ pub fn subscription_in_use(consumer: &ConsumerRef, shard: ShardId) -> ApiError {
 
 /// [`INVALID_ARGUMENT`]: the request names no consumer.
 pub(crate) fn no_consumer_named() -> ApiError {
-    one_of_needed("ConsumerARN or both StreamARN and ConsumerName")
+    one_of_required("ConsumerARN or both StreamARN and ConsumerName")
 }
 
 /// [`INVALID_ARGUMENT`]: the request names two consumers.

@@ -33,12 +33,12 @@ fn invalid(message: String) -> ApiError {
 }
 
 /// [`INVALID_ARGUMENT`]: two members exclude each other.
-pub(super) fn not_together(one: &str, other: &str) -> ApiError {
+pub(super) fn mutually_exclusive(one: &str, other: &str) -> ApiError {
     invalid(format!("{one} and {other} cannot be provided together."))
 }
 
 /// [`INVALID_ARGUMENT`]: one of these members is required.
-pub(super) fn one_of_needed(members: &str) -> ApiError {
+pub(super) fn one_of_required(members: &str) -> ApiError {
     invalid(format!("Either {members} should be provided."))
 }
 
@@ -56,6 +56,6 @@ pub fn dry_run() -> ApiError {
 }
 
 /// The account has reached a quota. `what` is the plural of what is counted.
-pub fn too_many_streams(limit: u64, what: &str) -> ApiError {
-    ApiError::new(&LIMIT_EXCEEDED, api_wire::error::quota_reached(limit, what))
+pub fn too_many_streams(limit: u64, resources: &str) -> ApiError {
+    ApiError::new(&LIMIT_EXCEEDED, api_wire::error::quota_reached(limit, resources))
 }

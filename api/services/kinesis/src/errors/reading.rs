@@ -49,11 +49,11 @@ pub(crate) fn sequence_number_unwanted(kind: ShardIteratorType) -> ApiError {
     position_mismatch(kind, "also a StartingSequenceNumber")
 }
 
-fn position_mismatch(kind: ShardIteratorType, what: &str) -> ApiError {
+fn position_mismatch(kind: ShardIteratorType, member_name: &str) -> ApiError {
     invalid(format!(
         "Must either specify (1) AT_SEQUENCE_NUMBER or AFTER_SEQUENCE_NUMBER and \
          StartingSequenceNumber or (2) TRIM_HORIZON or LATEST and no StartingSequenceNumber. \
-         Request specified {kind} and {what}."
+         Request specified {kind} and {member_name}."
     ))
 }
 

@@ -3,7 +3,7 @@
 use api_wire::error::ApiError;
 
 use super::{INVALID_ARGUMENT, RESOURCE_NOT_FOUND};
-use crate::Resource;
+use crate::KinesisResource;
 
 /// [`RESOURCE_NOT_FOUND`]: the ARN names neither a stream nor a consumer.
 pub(crate) fn resource_not_found(arn: &str) -> ApiError {
@@ -11,7 +11,7 @@ pub(crate) fn resource_not_found(arn: &str) -> ApiError {
 }
 
 /// [`RESOURCE_NOT_FOUND`]: the stream or consumer has no policy to delete.
-pub fn no_policy(resource: &Resource) -> ApiError {
+pub fn no_policy(resource: &KinesisResource) -> ApiError {
     let message = format!("No resource policy found for resource ARN {}.", resource.arn());
     ApiError::new(&RESOURCE_NOT_FOUND, message)
 }

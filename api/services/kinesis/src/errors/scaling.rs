@@ -47,9 +47,9 @@ pub(crate) fn less_than_half(open: usize, target: usize) -> ApiError {
     cannot_scale("down below half", open, target)
 }
 
-fn cannot_scale(how: &str, open: usize, target: usize) -> ApiError {
+fn cannot_scale(direction: &str, open: usize, target: usize) -> ApiError {
     invalid(format!(
-        "UpdateShardCount cannot scale {how} your current open shard count. Current open shard \
+        "UpdateShardCount cannot scale {direction} your current open shard count. Current open shard \
          count: {open} Target shard count: {target}"
     ))
 }

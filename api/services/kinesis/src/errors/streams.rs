@@ -15,7 +15,7 @@ pub(super) fn named(stream: &StreamRef) -> String {
 
 /// [`INVALID_ARGUMENT`]: the request names no stream.
 pub(crate) fn no_stream_named() -> ApiError {
-    super::one_of_needed("StreamName or StreamARN")
+    super::one_of_required("StreamName or StreamARN")
 }
 
 /// [`INVALID_ARGUMENT`]: the request names two streams.

@@ -5,22 +5,22 @@ use std::cmp::Ordering::{self, Equal, Greater, Less};
 use regex::Regex;
 use serde_json::Value;
 
-use super::tokens::{Token, Tokens};
+use super::tokens::{PatternToken, PatternTokens};
 
 /// Turns a selector into the names and indexes that lead to a member. `*` stands for all.
 type PathOf<'a> = &'a dyn Fn(&str) -> Option<Vec<String>>;
 
 #[derive(Debug)]
-pub(super) enum Condition {
-    Any(Vec<Condition>),
-    All(Vec<Condition>),
+pub(super) enum LogCondition {
+    Any(Vec<LogCondition>),
+    All(Vec<LogCondition>),
     /// Some member at this path passes the test.
-    Has(Vec<String>, Test),
+    Has(Vec<String>, FieldTest),
     Lacks(Vec<String>),
 }
 
 #[derive(Debug)]
-pub(super) enum Test {
+pub(super) enum FieldTest {
     Is(Value),
     /// The orderings that match, and the value as a string and as a number.
     Compare(&'static [Ordering], String, Option<f64>),
@@ -28,39 +28,39 @@ pub(super) enum Test {
     Regex(Regex, bool),
 }
 
-impl Condition {
-    pub(super) fn parse(tokens: &mut Tokens, path_of: PathOf<'_>) -> Option<Condition> {
+impl LogCondition {
+    pub(super) fn parse(tokens: &mut PatternTokens, path_of: PathOf<'_>) -> Option<LogCondition> {
         let mut any = Vec::new();
         while any.is_empty() || tokens.take("||") {
             let mut all = Vec::new();
             while all.is_empty() || tokens.take("&&") {
                 all.push(if tokens.take("(") {
-                    Condition::parse(tokens, path_of).filter(|_| tokens.take(")"))?
+                    LogCondition::parse(tokens, path_of).filter(|_| tokens.take(")"))?
                 } else {
-                    Condition::on_member(tokens, path_of)?
+                    LogCondition::on_member(tokens, path_of)?
                 });
             }
-            any.push(Condition::All(all));
+            any.push(LogCondition::All(all));
         }
-        Some(Condition::Any(any))
+        Some(LogCondition::Any(any))
     }
 
-    fn on_member(tokens: &mut Tokens, path_of: PathOf<'_>) -> Option<Condition> {
+    fn on_member(tokens: &mut PatternTokens, path_of: PathOf<'_>) -> Option<LogCondition> {
         let path = path_of(tokens.peek_text()?)?;
         tokens.pop();
         if tokens.take_word("NOT") {
-            return tokens.take_word("EXISTS").then_some(Condition::Lacks(path));
+            return tokens.take_word("EXISTS").then_some(LogCondition::Lacks(path));
         }
         if tokens.take_word("IS") {
             let constants = [Value::Null, Value::Bool(true), Value::Bool(false)];
             let constant = constants.into_iter().find(|one| tokens.take_word(&one.to_string()))?;
-            return Some(Condition::Has(path, Test::Is(constant)));
+            return Some(LogCondition::Has(path, FieldTest::Is(constant)));
         }
         let test = match (tokens.pop()?, tokens.pop()?) {
-            (Token::Operator(operator @ ("=" | "!=")), Token::Regex(regex)) => {
-                Test::Regex(regex, operator == "=")
+            (PatternToken::Operator(operator @ ("=" | "!=")), PatternToken::Regex(regex)) => {
+                FieldTest::Regex(regex, operator == "=")
             }
-            (Token::Operator(operator), Token::Text(value)) => {
+            (PatternToken::Operator(operator), PatternToken::Text(value)) => {
                 let number = value.parse::<f64>().ok();
                 let orderings: &'static [Ordering] = match (operator, number) {
                     ("=", _) => &[Equal],
@@ -71,24 +71,24 @@ impl Condition {
                     (">=", Some(_)) => &[Greater, Equal],
                     _ => return None,
                 };
-                Test::Compare(orderings, value, number)
+                FieldTest::Compare(orderings, value, number)
             }
             _ => return None,
         };
-        Some(Condition::Has(path, test))
+        Some(LogCondition::Has(path, test))
     }
 
-    pub(super) fn holds(&self, event: &Value) -> bool {
+    pub(super) fn matches_event(&self, event: &Value) -> bool {
         match self {
-            Condition::Any(any) => any.iter().any(|one| one.holds(event)),
-            Condition::All(all) => all.iter().all(|one| one.holds(event)),
-            Condition::Has(path, test) => has(event, path, &|found| test.passes(found)),
-            Condition::Lacks(path) => !has(event, path, &|_| true),
+            LogCondition::Any(any) => any.iter().any(|one| one.matches_event(event)),
+            LogCondition::All(all) => all.iter().all(|one| one.matches_event(event)),
+            LogCondition::Has(path, test) => has(event, path, &|found| test.passes(found)),
+            LogCondition::Lacks(path) => !has(event, path, &|_| true),
         }
     }
 }
 
-impl Test {
+impl FieldTest {
     fn passes(&self, found: &Value) -> bool {
         let text = || match found {
             Value::String(text) => Some(text.clone()),
@@ -96,18 +96,20 @@ impl Test {
             _ => None,
         };
         match self {
-            Test::Is(constant) => found == constant,
-            Test::Regex(regex, wanted) => {
+            FieldTest::Is(constant) => found == constant,
+            FieldTest::Regex(regex, wanted) => {
                 text().is_some_and(|text| regex.is_match(&text) == *wanted)
             }
-            Test::Compare(orderings, value, number) => match (found.as_f64(), number, *orderings) {
-                (Some(left), Some(right), _) => {
-                    left.partial_cmp(right).is_some_and(|order| orderings.contains(&order))
+            FieldTest::Compare(orderings, value, number) => {
+                match (found.as_f64(), number, *orderings) {
+                    (Some(left), Some(right), _) => {
+                        left.partial_cmp(right).is_some_and(|order| orderings.contains(&order))
+                    }
+                    (_, _, [Equal]) => text().is_some_and(|text| is_like(&text, value)),
+                    (_, _, [Less, Greater]) => text().is_some_and(|text| !is_like(&text, value)),
+                    _ => false,
                 }
-                (_, _, [Equal]) => text().is_some_and(|text| is_like(&text, value)),
-                (_, _, [Less, Greater]) => text().is_some_and(|text| !is_like(&text, value)),
-                _ => false,
-            },
+            }
         }
     }
 }

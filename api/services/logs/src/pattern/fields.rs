@@ -4,21 +4,21 @@ use std::collections::VecDeque;
 
 use serde_json::{Map, Value};
 
-use super::condition::Condition;
-use super::tokens::Tokens;
+use super::condition::LogCondition;
+use super::tokens::PatternTokens;
 
 #[derive(Debug)]
-pub(super) struct Fields {
+pub(super) struct DelimitedFields {
     /// A field without a name has an empty one.
     names: Vec<String>,
     /// The number of names before `...`. The others name a message's last fields.
     gap: Option<usize>,
-    conditions: Vec<Condition>,
+    conditions: Vec<LogCondition>,
 }
 
-impl Fields {
-    pub(super) fn parse(mut tokens: Tokens) -> Option<Fields> {
-        let mut fields = Fields { names: Vec::new(), gap: None, conditions: Vec::new() };
+impl DelimitedFields {
+    pub(super) fn parse(mut tokens: PatternTokens) -> Option<DelimitedFields> {
+        let mut fields = DelimitedFields { names: Vec::new(), gap: None, conditions: Vec::new() };
         while !tokens.is_empty() {
             if tokens.take(",") {
                 fields.names.push(String::new());
@@ -31,7 +31,7 @@ impl Fields {
                 fields.names.push(name.to_owned());
                 if !tokens.take_lone_text() {
                     let path_of = |name: &str| Some(vec![name.to_owned()]);
-                    fields.conditions.push(Condition::parse(&mut tokens, &path_of)?);
+                    fields.conditions.push(LogCondition::parse(&mut tokens, &path_of)?);
                 }
             }
             if !tokens.is_empty() && !tokens.take(",") {
@@ -61,7 +61,7 @@ impl Fields {
         let value = |field: &str| field.parse().map_or_else(|_| field.into(), Value::Number);
         let members = self.names.iter().cloned().zip(found.into_iter().map(value));
         let event = Value::Object(members.collect::<Map<String, Value>>());
-        self.conditions.iter().all(|condition| condition.holds(&event))
+        self.conditions.iter().all(|condition| condition.matches_event(&event))
     }
 }
 

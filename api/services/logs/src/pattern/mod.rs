@@ -11,18 +11,18 @@ mod condition;
 mod fields;
 mod tokens;
 
-use condition::Condition;
-use fields::Fields;
-use tokens::{REGEXES_MAX, TOKENS_MAX, Token, Tokens};
+use condition::LogCondition;
+use fields::DelimitedFields;
+use tokens::{PatternToken, PatternTokens, REGEXES_MAX, TOKENS_MAX};
 
 /// A parsed pattern. The default matches every event.
 #[derive(Debug, Default)]
-pub struct Pattern {
+pub struct LogFilterPattern {
     required: Vec<Term>,
     excluded: Vec<Term>,
     optional: Vec<Term>,
-    json: Option<Condition>,
-    fields: Option<Fields>,
+    json: Option<LogCondition>,
+    fields: Option<DelimitedFields>,
 }
 
 #[derive(Debug)]
@@ -31,13 +31,13 @@ enum Term {
     Regex(Regex),
 }
 
-impl Pattern {
+impl LogFilterPattern {
     /// Parses a pattern.
     ///
     /// # Errors
     /// If it is malformed or too long.
-    pub fn parse(text: &str) -> Result<Pattern, ApiError> {
-        Pattern::of_any_kind(text.trim()).ok_or_else(|| {
+    pub fn parse(text: &str) -> Result<LogFilterPattern, ApiError> {
+        LogFilterPattern::of_any_kind(text.trim()).ok_or_else(|| {
             invalid(format!(
                 "Invalid filter pattern. Use terms, {{ $.key = value }} or [field, ...], with up \
                  to {TOKENS_MAX} tokens and {REGEXES_MAX} regular expressions."
@@ -51,7 +51,7 @@ impl Pattern {
             // Runtimes put the time and the request's id before a function's line.
             let object = message.trim_start_matches(|c: char| c != '{');
             let event = parsing::json::<Value>(message).or_else(|_| parsing::json(object));
-            return event.is_ok_and(|event| condition.holds(&event));
+            return event.is_ok_and(|event| condition.matches_event(&event));
         }
         if let Some(fields) = &self.fields {
             return fields.matches(message);
@@ -67,17 +67,22 @@ impl Pattern {
         self.required.iter().all(has) && !self.excluded.iter().any(has)
     }
 
-    fn of_any_kind(text: &str) -> Option<Pattern> {
+    fn of_any_kind(text: &str) -> Option<LogFilterPattern> {
         if let Some(rest) = text.strip_prefix('{') {
-            let mut tokens = Tokens::of_conditions(rest.strip_suffix('}')?)?;
-            let json = Some(Condition::parse(&mut tokens, &condition::json_path)?);
-            return tokens.is_empty().then(|| Pattern { json, ..Pattern::default() });
+            let mut tokens = PatternTokens::of_conditions(rest.strip_suffix('}')?)?;
+            let json = Some(LogCondition::parse(&mut tokens, &condition::json_path)?);
+            return tokens
+                .is_empty()
+                .then(|| LogFilterPattern { json, ..LogFilterPattern::default() });
         }
         if let Some(rest) = text.strip_prefix('[') {
-            let fields = Some(Fields::parse(Tokens::of_conditions(rest.strip_suffix(']')?)?)?);
-            return Some(Pattern { fields, ..Pattern::default() });
+            let fields = Some(DelimitedFields::parse(PatternTokens::of_conditions(
+                rest.strip_suffix(']')?,
+            )?)?);
+            return Some(LogFilterPattern { fields, ..LogFilterPattern::default() });
         }
-        let (mut pattern, mut tokens) = (Pattern::default(), Tokens::of_terms(text)?);
+        let (mut pattern, mut tokens) =
+            (LogFilterPattern::default(), PatternTokens::of_terms(text)?);
         while !tokens.is_empty() {
             let terms = if tokens.take("?") {
                 &mut pattern.optional
@@ -88,10 +93,10 @@ impl Pattern {
             };
             match tokens.pop()? {
                 // AWS documents `" "` as matching everything.
-                Token::Text(text) if text == " " => {}
-                Token::Text(text) => terms.push(Term::Text(text)),
-                Token::Regex(regex) => terms.push(Term::Regex(regex)),
-                Token::Operator(_) => return None,
+                PatternToken::Text(text) if text == " " => {}
+                PatternToken::Text(text) => terms.push(Term::Text(text)),
+                PatternToken::Regex(regex) => terms.push(Term::Regex(regex)),
+                PatternToken::Operator(_) => return None,
             }
         }
         Some(pattern)

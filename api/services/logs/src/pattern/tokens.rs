@@ -10,61 +10,61 @@ pub(super) const REGEXES_MAX: usize = 2;
 const REGEX_BYTES_MAX: usize = 64 << 10;
 const OPERATORS: [&str; 11] = ["&&", "||", "!=", "<=", ">=", "=", "<", ">", "(", ")", ","];
 
-pub(super) enum Token {
+pub(super) enum PatternToken {
     Operator(&'static str),
     Text(String),
     Regex(Regex),
 }
 
 /// The tokens that are left, last first.
-pub(super) struct Tokens(Vec<Token>);
+pub(super) struct PatternTokens(Vec<PatternToken>);
 
-impl Tokens {
-    pub(super) fn of_terms(text: &str) -> Option<Tokens> {
-        Tokens::split(text, &["?", "-"], "_-.:/@=")
+impl PatternTokens {
+    pub(super) fn of_terms(text: &str) -> Option<PatternTokens> {
+        PatternTokens::split(text, &["?", "-"], "_-.:/@=")
     }
 
-    pub(super) fn of_conditions(text: &str) -> Option<Tokens> {
-        Tokens::split(text, &OPERATORS, "_-.:/@$[]*+'")
+    pub(super) fn of_conditions(text: &str) -> Option<PatternTokens> {
+        PatternTokens::split(text, &OPERATORS, "_-.:/@$[]*+'")
     }
 
     /// An unquoted word has letters, digits and `symbols`.
-    fn split(text: &str, operators: &[&'static str], symbols: &str) -> Option<Tokens> {
+    fn split(text: &str, operators: &[&'static str], symbols: &str) -> Option<PatternTokens> {
         let (mut tokens, mut rest, mut regexes) = (Vec::new(), text.trim(), 0);
         while !rest.is_empty() {
             let operator = operators.iter().copied().find(|one| rest.starts_with(one));
             let (token, length) = if let Some(operator) = operator {
-                (Token::Operator(operator), operator.len())
+                (PatternToken::Operator(operator), operator.len())
             } else if rest.starts_with('"') {
                 let mut strings = serde_json::Deserializer::from_str(rest).into_iter();
-                (Token::Text(strings.next()?.ok()?), strings.byte_offset())
+                (PatternToken::Text(strings.next()?.ok()?), strings.byte_offset())
             } else if let Some(after) = rest.strip_prefix('%') {
                 regexes += 1;
                 let (source, _) = after.split_once('%').filter(|_| regexes <= REGEXES_MAX)?;
-                (Token::Regex(compile(source)?), source.len() + 2)
+                (PatternToken::Regex(compile(source)?), source.len() + 2)
             } else {
                 let mut words = rest.split(|c: char| !c.is_alphanumeric() && !symbols.contains(c));
                 let word = words.next().filter(|word| !word.is_empty())?;
-                (Token::Text(word.to_owned()), word.len())
+                (PatternToken::Text(word.to_owned()), word.len())
             };
             tokens.push(token);
             rest = rest[length..].trim_start();
         }
         tokens.reverse();
-        (tokens.len() <= TOKENS_MAX).then_some(Tokens(tokens))
+        (tokens.len() <= TOKENS_MAX).then_some(PatternTokens(tokens))
     }
 
     pub(super) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(super) fn pop(&mut self) -> Option<Token> {
+    pub(super) fn pop(&mut self) -> Option<PatternToken> {
         self.0.pop()
     }
 
     /// The next token's text, if it is a word or a phrase.
     pub(super) fn peek_text(&self) -> Option<&str> {
-        let Token::Text(text) = self.0.last()? else {
+        let PatternToken::Text(text) = self.0.last()? else {
             return None;
         };
         Some(text)
@@ -72,7 +72,9 @@ impl Tokens {
 
     /// Removes the next token if it is this operator.
     pub(super) fn take(&mut self, operator: &str) -> bool {
-        self.0.pop_if(|next| matches!(next, Token::Operator(one) if *one == operator)).is_some()
+        self.0
+            .pop_if(|next| matches!(next, PatternToken::Operator(one) if *one == operator))
+            .is_some()
     }
 
     /// Removes the next token if it is this word, in any case.
@@ -82,8 +84,10 @@ impl Tokens {
 
     /// Removes the next token if it is a word or a phrase that a comma or the end follows.
     pub(super) fn take_lone_text(&mut self) -> bool {
-        matches!(self.0[..], [Token::Text(_)] | [.., Token::Operator(","), Token::Text(_)])
-            && self.pop().is_some()
+        matches!(
+            self.0[..],
+            [PatternToken::Text(_)] | [.., PatternToken::Operator(","), PatternToken::Text(_)]
+        ) && self.pop().is_some()
     }
 }
 

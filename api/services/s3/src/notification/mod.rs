@@ -2,7 +2,7 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::json::Json;
+use api_wire::json::JsonFragment;
 use serde::{Deserialize, Serialize};
 
 use crate::Operation;
@@ -13,7 +13,7 @@ mod record;
 mod tests;
 mod wire;
 
-pub use record::{Record, SUBJECT, encode_key};
+pub use record::{S3EventRecord, SUBJECT, encode_key};
 pub use wire::{document, parse};
 
 /// A kind of write to an object.
@@ -77,7 +77,7 @@ impl EventType {
 
 /// One validated rule. The catalog stores a bucket's rules as JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Rule {
+pub struct NotificationRule {
     /// Its name, which records show as `configurationId`.
     pub id: String,
     /// The ARN of a queue or topic.
@@ -90,7 +90,7 @@ pub struct Rule {
 
 /// What a rule sends its events to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum NotificationTargetKind {
     /// A standard queue.
     Queue,
     /// A standard topic.
@@ -99,7 +99,7 @@ pub enum Kind {
     Function,
 }
 
-impl Rule {
+impl NotificationRule {
     /// Its filter for people, such as `images/*.png`.
     pub fn key_pattern(&self) -> Option<String> {
         let ends = [&self.prefix, &self.suffix].map(|end| end.as_deref().unwrap_or_default());
@@ -113,11 +113,11 @@ impl Rule {
     }
 
     /// The kind of its destination.
-    pub fn kind(&self) -> Kind {
+    pub fn kind(&self) -> NotificationTargetKind {
         match Arn::parse(&self.destination).map(|arn| arn.service) {
-            Some("sqs") => Kind::Queue,
-            Some("lambda") => Kind::Function,
-            _ => Kind::Topic,
+            Some("sqs") => NotificationTargetKind::Queue,
+            Some("lambda") => NotificationTargetKind::Function,
+            _ => NotificationTargetKind::Topic,
         }
     }
 
@@ -130,7 +130,7 @@ impl Rule {
     }
 
     /// Fails if the rules have one name, or if one write could match both. The messages are AWS's.
-    fn check_beside(&self, other: &Rule) -> Result<(), ApiError> {
+    fn check_no_conflict(&self, other: &NotificationRule) -> Result<(), ApiError> {
         if self.id == other.id {
             return Err(invalid_argument(
                 "Same ID used for multiple configurations. IDs must be unique.",
@@ -168,8 +168,9 @@ pub fn invalid_destinations(failures: &[(&str, String)]) -> ApiError {
         ("ArgumentName3", "ArgumentValue3"),
     ];
     let members = MEMBERS.into_iter().zip(failures);
-    let members = members
-        .flat_map(|((name, value), (arn, why))| [(name, Json::of(arn)), (value, Json::of(why))]);
+    let members = members.flat_map(|((name, value), (arn, reason))| {
+        [(name, JsonFragment::of(arn)), (value, JsonFragment::of(reason))]
+    });
     invalid_argument("Unable to validate the following destination configurations")
         .with_members(members.collect())
 }

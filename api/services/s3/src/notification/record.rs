@@ -15,7 +15,7 @@ pub const SUBJECT: &str = "Amazon S3 Notification";
 /// An event without its bucket, key and sequencer. Logs store it as JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Record {
+pub struct S3EventRecord {
     /// `None` is the test event.
     pub kind: Option<EventType>,
     /// The name of the rule that matched.
@@ -42,7 +42,7 @@ pub struct Record {
     pub version: String,
 }
 
-impl Record {
+impl S3EventRecord {
     /// The ARN of the record's bucket.
     pub fn bucket_arn(&self, bucket: &str) -> String {
         format!("arn:{}:s3:::{bucket}", partition_of(&self.region))

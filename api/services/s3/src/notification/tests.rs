@@ -15,7 +15,7 @@ fn rule(words: &str) -> String {
     )
 }
 
-fn parsed(rules: &[String]) -> Result<Vec<Rule>, ApiError> {
+fn parsed(rules: &[String]) -> Result<Vec<NotificationRule>, ApiError> {
     let body = format!("<NotificationConfiguration>{}</NotificationConfiguration>", rules.concat());
     let mut ids = 1..;
     parse(body.as_bytes(), || ids.next().unwrap().to_string())

@@ -2,11 +2,11 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::json::Json;
+use api_wire::json::JsonFragment;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
-use super::{Kind, NAMES, Rule, covers};
+use super::{NAMES, NotificationRule, NotificationTargetKind, covers};
 use crate::errors::{invalid_argument, malformed_xml};
 use crate::xml;
 
@@ -77,7 +77,10 @@ struct FilterRule {
 ///
 /// # Errors
 /// `MalformedXML`, or `InvalidArgument` for a rule that is invalid, not served or ambiguous.
-pub fn parse(body: &[u8], mut new_id: impl FnMut() -> String) -> Result<Vec<Rule>, ApiError> {
+pub fn parse(
+    body: &[u8],
+    mut new_id: impl FnMut() -> String,
+) -> Result<Vec<NotificationRule>, ApiError> {
     let Document { elements } = xml::parse(body)?;
     if elements.len() > RULES_MAX {
         return Err(invalid_argument(format!("A bucket can have at most {RULES_MAX} rules.")));
@@ -102,14 +105,14 @@ pub fn parse(body: &[u8], mut new_id: impl FnMut() -> String) -> Result<Vec<Rule
         }
         rules.push(rule(destination, wire)?);
     }
-    for (place, rule) in rules.iter().enumerate() {
-        rules[..place].iter().try_for_each(|earlier| rule.check_beside(earlier))?;
+    for (position, rule) in rules.iter().enumerate() {
+        rules[..position].iter().try_for_each(|earlier| rule.check_no_conflict(earlier))?;
     }
     Ok(rules)
 }
 
 /// The reply to `GetBucketNotificationConfiguration`.
-pub fn document(rules: Vec<Rule>) -> Bytes {
+pub fn document(rules: Vec<NotificationRule>) -> Bytes {
     let elements = rules.into_iter().map(|rule| {
         let kind = rule.kind();
         let filters = [("Prefix", rule.prefix), ("Suffix", rule.suffix)].into_iter();
@@ -118,16 +121,17 @@ pub fn document(rules: Vec<Rule>) -> Bytes {
             .collect();
         let wire = RuleWire {
             id: rule.id,
-            queue: (kind == Kind::Queue).then(|| rule.destination.clone()),
-            topic: (kind == Kind::Topic).then(|| rule.destination.clone()),
-            cloud_function: (kind == Kind::Function).then(|| rule.destination.clone()),
+            queue: (kind == NotificationTargetKind::Queue).then(|| rule.destination.clone()),
+            topic: (kind == NotificationTargetKind::Topic).then(|| rule.destination.clone()),
+            cloud_function: (kind == NotificationTargetKind::Function)
+                .then(|| rule.destination.clone()),
             event: rule.events,
             filter: (!rules.is_empty()).then_some(Filter { key: KeyFilter { rules } }),
         };
         match kind {
-            Kind::Queue => Element::Queue(wire),
-            Kind::Topic => Element::Topic(wire),
-            Kind::Function => Element::Function(wire),
+            NotificationTargetKind::Queue => Element::Queue(wire),
+            NotificationTargetKind::Topic => Element::Topic(wire),
+            NotificationTargetKind::Function => Element::Function(wire),
         }
     });
     let elements = elements.collect();
@@ -145,7 +149,7 @@ fn destination(arn: Option<String>, member: &str, service: &str) -> Result<Strin
     }
 }
 
-fn rule(destination: String, wire: RuleWire) -> Result<Rule, ApiError> {
+fn rule(destination: String, wire: RuleWire) -> Result<NotificationRule, ApiError> {
     if !(1..=EVENTS_MAX).contains(&wire.event.len()) {
         return Err(malformed_xml());
     }
@@ -156,7 +160,12 @@ fn rule(destination: String, wire: RuleWire) -> Result<Rule, ApiError> {
     if let Some(event) = wire.event.iter().find(is_unknown) {
         return Err(invalid("The event is not supported for notifications", "Event", event));
     }
-    let mut rule = Rule { id: wire.id, destination, events: wire.event, ..Rule::default() };
+    let mut rule = NotificationRule {
+        id: wire.id,
+        destination,
+        events: wire.event,
+        ..NotificationRule::default()
+    };
     for FilterRule { name, value } in wire.filter.unwrap_or_default().key.rules {
         let reject = |message| Err(invalid(message, "FilterRule.Name", &name));
         let filter = match name.to_ascii_lowercase().as_str() {
@@ -175,6 +184,7 @@ fn rule(destination: String, wire: RuleWire) -> Result<Rule, ApiError> {
 }
 
 fn invalid(message: &'static str, name: &str, value: &str) -> ApiError {
-    let members = [("ArgumentName", Json::of(&name)), ("ArgumentValue", Json::of(&value))];
+    let members =
+        [("ArgumentName", JsonFragment::of(&name)), ("ArgumentValue", JsonFragment::of(&value))];
     invalid_argument(message).with_members(members.into())
 }

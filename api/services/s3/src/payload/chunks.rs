@@ -8,7 +8,7 @@ use bytes::Bytes;
 use ring::digest::{Context, SHA256};
 
 use crate::errors::incomplete_body;
-use crate::signature::Chain;
+use crate::signature::SignatureChain;
 
 /// The limit on a chunk's first line, and on the whole trailer.
 const TEXT_BYTES_MAX: usize = 1024;
@@ -23,18 +23,18 @@ enum Expects {
 }
 
 /// A decoder. It holds no data.
-pub(super) struct Chunks {
+pub(super) struct ChunkDecoder {
     expects: Expects,
     text: Vec<u8>,
-    chain: Option<Chain>,
+    chain: Option<SignatureChain>,
     /// The current chunk's hash and claimed signature.
     hash: Context,
     signature: String,
 }
 
-impl Chunks {
-    pub(super) fn new(chain: Option<Chain>) -> Chunks {
-        Chunks {
+impl ChunkDecoder {
+    pub(super) fn new(chain: Option<SignatureChain>) -> ChunkDecoder {
+        ChunkDecoder {
             expects: Expects::Size,
             text: Vec::new(),
             chain,

@@ -8,55 +8,58 @@ use md5::Digest as _;
 
 use crate::errors::{self, incomplete_body, invalid_argument, not_implemented};
 use crate::input::{header, set_header};
-use crate::signature::{Chain, PAYLOAD_HASH, UNSIGNED};
+use crate::signature::{PAYLOAD_HASH, SignatureChain, UNSIGNED};
 
 mod chunks;
 mod digest;
 #[cfg(test)]
 mod tests;
 
-use chunks::Chunks;
-pub use digest::Digest;
+use chunks::ChunkDecoder;
+pub use digest::RunningChecksum;
 
 /// S3's limit on one upload or part: 5 GiB.
 pub const UPLOAD_BYTES_MAX: u64 = 5 << 30;
 const CHECKSUM: &str = "x-amz-checksum-";
 
-/// A body in progress. Its data is unverified until [`Payload::finish`] succeeds.
-pub struct Payload {
+/// A body in progress. Its data is unverified until [`UploadPayload::finish`] succeeds.
+pub struct UploadPayload {
     left: Option<u64>,
-    chunks: Option<Chunks>,
+    chunks: Option<ChunkDecoder>,
     checks: Vec<Check>,
 }
 
 struct Check {
     header: String,
-    digest: Digest,
+    digest: RunningChecksum,
     /// `None` if the trailer has it.
     expected: Option<String>,
 }
 
-impl Payload {
+impl UploadPayload {
     /// The body that `headers` announce. Without a chain, signatures of chunks are not verified.
     ///
     /// # Errors
     /// If the encoding or an algorithm is unknown.
-    pub fn new(headers: &HeaderMap, chain: Option<Chain>) -> Result<Payload, ApiError> {
+    pub fn new(
+        headers: &HeaderMap,
+        chain: Option<SignatureChain>,
+    ) -> Result<UploadPayload, ApiError> {
         let mut checks = Vec::new();
         let mut check = |name: &str, algorithm: &str, expected: Option<&str>| {
             let unknown = || not_implemented(format_args!("the checksum {algorithm}"));
             checks.push(Check {
                 header: name.to_owned(),
-                digest: Digest::named(algorithm).ok_or_else(unknown)?,
+                digest: RunningChecksum::named(algorithm).ok_or_else(unknown)?,
                 expected: expected.map(str::to_owned),
             });
             Ok::<_, ApiError>(())
         };
         let chunks = match header(headers, PAYLOAD_HASH).unwrap_or(UNSIGNED) {
             UNSIGNED => None,
-            "STREAMING-UNSIGNED-PAYLOAD-TRAILER" => Some(Chunks::new(None)),
+            "STREAMING-UNSIGNED-PAYLOAD-TRAILER" => Some(ChunkDecoder::new(None)),
             "STREAMING-AWS4-HMAC-SHA256-PAYLOAD" | "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER" => {
-                Some(Chunks::new(chain))
+                Some(ChunkDecoder::new(chain))
             }
             hash => {
                 let hash = hex::decode(hash)
@@ -81,7 +84,7 @@ impl Payload {
             None => header(headers, "content-length"),
         };
         let left = length.and_then(|length| length.parse().ok());
-        Ok(Payload { left, chunks, checks })
+        Ok(UploadPayload { left, chunks, checks })
     }
 
     /// The bytes of data that are still to come, if the length was declared.

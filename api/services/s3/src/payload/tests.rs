@@ -7,7 +7,7 @@ fn decode(body: &str, piece_bytes: usize) -> Result<Vec<u8>, ApiError> {
     set_header(&mut headers, PAYLOAD_HASH, "STREAMING-UNSIGNED-PAYLOAD-TRAILER")?;
     set_header(&mut headers, "x-amz-trailer", "x-amz-checksum-crc32")?;
     set_header(&mut headers, "x-amz-decoded-content-length", "9")?;
-    let (mut payload, mut data) = (Payload::new(&headers, None)?, Vec::new());
+    let (mut payload, mut data) = (UploadPayload::new(&headers, None)?, Vec::new());
     for mut piece in body.as_bytes().chunks(piece_bytes).map(Bytes::copy_from_slice) {
         while !piece.is_empty() {
             data.extend(payload.decode(&mut piece)?);
@@ -39,7 +39,7 @@ fn crcs_have_their_published_values() {
     for (name, value) in
         [("crc32", "cbf43926"), ("crc32c", "e3069283"), ("crc64nvme", "ae8b14860a799888")]
     {
-        let mut digest = Digest::named(name).unwrap();
+        let mut digest = RunningChecksum::named(name).unwrap();
         digest.update(b"1234");
         digest.update(b"56789");
         assert_eq!(hex::encode(digest.finish()), value);

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::parse::{InvalidPolicy, Members};
+use super::parse::{InvalidDeliveryPolicy, UnreadMembers};
 
 const ANY_FRAMING: [&str; 2] = ["application/json", "text/plain"];
 const RAW_ONLY: [&str; 10] = [
@@ -20,7 +20,7 @@ const RAW_ONLY: [&str; 10] = [
 
 /// Whether a delivery has an envelope.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Framing {
+pub enum DeliveryFraming {
     /// The body is JSON that contains the message.
     Envelope,
     /// The body is the message: `RawMessageDelivery` is on.
@@ -44,16 +44,17 @@ impl Default for RequestPolicy {
 impl RequestPolicy {
     /// `rejection` is the error text for a type that is not allowed.
     pub(super) fn read(
-        mut members: Members,
-        framing: Framing,
+        mut members: UnreadMembers,
+        framing: DeliveryFraming,
         rejection: &str,
-    ) -> Result<RequestPolicy, InvalidPolicy> {
+    ) -> Result<RequestPolicy, InvalidDeliveryPolicy> {
         let name = "headerContentType";
         let text = members.text(name)?.ok_or_else(|| members.missing(name))?;
         // Parameters may follow, such as a character set. They go into a header, too.
         let essence = text.split(';').next().unwrap_or_default().trim();
         let is_one_of = |types: &[&str]| types.iter().any(|t| t.eq_ignore_ascii_case(essence));
-        let is_known = is_one_of(&ANY_FRAMING) || framing == Framing::Raw && is_one_of(&RAW_ONLY);
+        let is_known =
+            is_one_of(&ANY_FRAMING) || framing == DeliveryFraming::Raw && is_one_of(&RAW_ONLY);
         if !is_known || text.bytes().any(|byte| !matches!(byte, b' '..=b'~')) {
             return Err(members.reject(rejection));
         }

@@ -4,7 +4,7 @@
 use serde::Serialize;
 
 use super::backoff::BackoffFunction;
-use super::parse::{InvalidPolicy, Members};
+use super::parse::{InvalidDeliveryPolicy, UnreadMembers};
 use super::retry::RetryPolicy;
 
 /// How a document shows an optional member that was not given.
@@ -42,9 +42,9 @@ pub struct GivenRetryPolicy {
 impl GivenRetryPolicy {
     /// Reads and checks a policy, if there is one.
     pub(super) fn read(
-        members: Option<Members>,
+        members: Option<UnreadMembers>,
         absent: AbsentStyle,
-    ) -> Result<Option<GivenRetryPolicy>, InvalidPolicy> {
+    ) -> Result<Option<GivenRetryPolicy>, InvalidDeliveryPolicy> {
         let Some(members) = members else {
             return Ok(None);
         };

@@ -19,18 +19,18 @@ mod subscription;
 mod topic;
 
 pub use backoff::BackoffFunction;
-pub use content_type::{Framing, RequestPolicy};
+pub use content_type::{DeliveryFraming, RequestPolicy};
 pub use effective::EffectivePolicy;
 pub use given::GivenRetryPolicy;
-pub use outcome::Outcome;
-pub use parse::InvalidPolicy;
+pub use outcome::DeliveryOutcome;
+pub use parse::InvalidDeliveryPolicy;
 pub use retry::RetryPolicy;
 pub use subscription::SubscriptionPolicy;
 pub use topic::TopicPolicy;
 
 use serde::Serialize;
 
-use parse::Members;
+use parse::UnreadMembers;
 
 /// Limits the rate of deliveries to a subscription.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -41,7 +41,7 @@ pub struct ThrottlePolicy {
 }
 
 impl ThrottlePolicy {
-    fn read(mut members: Members) -> Result<ThrottlePolicy, InvalidPolicy> {
+    fn read(mut members: UnreadMembers) -> Result<ThrottlePolicy, InvalidDeliveryPolicy> {
         let name = "maxReceivesPerSecond";
         let rate = members.integer(name)?.ok_or_else(|| members.missing(name))?;
         if rate.value < 1 {

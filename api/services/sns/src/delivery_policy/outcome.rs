@@ -1,9 +1,9 @@
 //! Maps an endpoint's response status to a delivery outcome.
 
 /// The result of one attempt to deliver to an HTTP(S) endpoint. A timeout or a broken connection
-/// counts as [`Outcome::Retry`].
+/// counts as [`DeliveryOutcome::Retry`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum DeliveryOutcome {
     /// The endpoint accepted the message.
     Delivered,
     /// The failure may be temporary. Follow the retry policy.
@@ -12,15 +12,15 @@ pub enum Outcome {
     Rejected,
 }
 
-impl Outcome {
+impl DeliveryOutcome {
     /// AWS documents that it retries 5xx and 429, and that other errors are permanent. Recordings
     /// show that it counts 3xx and the other 4xx as delivered. We follow the documentation, so that
     /// a dead-letter queue keeps the message.
-    pub fn of_status(status: http::StatusCode) -> Outcome {
+    pub fn of_status(status: http::StatusCode) -> DeliveryOutcome {
         match status.as_u16() {
-            200..=299 => Outcome::Delivered,
-            429 | 500..=599 => Outcome::Retry,
-            _ => Outcome::Rejected,
+            200..=299 => DeliveryOutcome::Delivered,
+            429 | 500..=599 => DeliveryOutcome::Retry,
+            _ => DeliveryOutcome::Rejected,
         }
     }
 }

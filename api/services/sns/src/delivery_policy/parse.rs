@@ -8,35 +8,35 @@ use serde_json::{Map, Value};
 /// The reason why a policy is rejected. AWS puts `Invalid parameter: ` before the text, and
 /// `Invalid parameter: Attributes Reason: ` in `CreateTopic` and `Subscribe`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InvalidPolicy(String);
+pub struct InvalidDeliveryPolicy(String);
 
-impl Display for InvalidPolicy {
+impl Display for InvalidDeliveryPolicy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "DeliveryPolicy: {}", self.0)
     }
 }
 
-impl std::error::Error for InvalidPolicy {}
+impl std::error::Error for InvalidDeliveryPolicy {}
 
 /// The unread members of an object.
-pub(super) struct Members {
+pub(super) struct UnreadMembers {
     /// The object's path, such as `http.defaultHealthyRetryPolicy`. Empty for the whole policy.
     path: String,
     map: Map<String, Value>,
 }
 
 /// A whole number and its path.
-pub(super) struct Integer {
+pub(super) struct PolicyInteger {
     path: String,
     pub(super) value: i64,
 }
 
-impl Members {
+impl UnreadMembers {
     /// The members of a whole policy.
-    pub(super) fn parse(text: &str) -> Result<Members, InvalidPolicy> {
+    pub(super) fn parse(text: &str) -> Result<UnreadMembers, InvalidDeliveryPolicy> {
         let map = parsing::json(text);
-        let map = map.map_err(|error| InvalidPolicy(format!("Invalid JSON: {error}")))?;
-        Ok(Members { path: String::new(), map })
+        let map = map.map_err(|error| InvalidDeliveryPolicy(format!("Invalid JSON: {error}")))?;
+        Ok(UnreadMembers { path: String::new(), map })
     }
 
     /// Whether a member is unread and not `null`.
@@ -49,16 +49,22 @@ impl Members {
         self.map.remove(name).filter(|value| !value.is_null())
     }
 
-    pub(super) fn object(&mut self, name: &str) -> Result<Option<Members>, InvalidPolicy> {
+    pub(super) fn object(
+        &mut self,
+        name: &str,
+    ) -> Result<Option<UnreadMembers>, InvalidDeliveryPolicy> {
         let path = self.path_of(name);
         match self.take(name) {
             None => Ok(None),
-            Some(Value::Object(map)) => Ok(Some(Members { path, map })),
+            Some(Value::Object(map)) => Ok(Some(UnreadMembers { path, map })),
             Some(other) => Err(mismatch(&path, "object", &other)),
         }
     }
 
-    pub(super) fn integer(&mut self, name: &str) -> Result<Option<Integer>, InvalidPolicy> {
+    pub(super) fn integer(
+        &mut self,
+        name: &str,
+    ) -> Result<Option<PolicyInteger>, InvalidDeliveryPolicy> {
         let path = self.path_of(name);
         let Some(value) = self.take(name) else {
             return Ok(None);
@@ -66,10 +72,10 @@ impl Members {
         let Some(value) = value.as_i64() else {
             return Err(mismatch(&path, "integer", &value));
         };
-        Ok(Some(Integer { path, value }))
+        Ok(Some(PolicyInteger { path, value }))
     }
 
-    pub(super) fn text(&mut self, name: &str) -> Result<Option<String>, InvalidPolicy> {
+    pub(super) fn text(&mut self, name: &str) -> Result<Option<String>, InvalidDeliveryPolicy> {
         let path = self.path_of(name);
         match self.take(name) {
             None => Ok(None),
@@ -78,7 +84,7 @@ impl Members {
         }
     }
 
-    pub(super) fn boolean(&mut self, name: &str) -> Result<bool, InvalidPolicy> {
+    pub(super) fn boolean(&mut self, name: &str) -> Result<bool, InvalidDeliveryPolicy> {
         let path = self.path_of(name);
         match self.take(name) {
             None => Ok(false),
@@ -88,30 +94,30 @@ impl Members {
     }
 
     /// Rejects members that are still unread.
-    pub(super) fn finish(self) -> Result<(), InvalidPolicy> {
+    pub(super) fn finish(self) -> Result<(), InvalidDeliveryPolicy> {
         match self.map.keys().next() {
             None => Ok(()),
             Some(name) => {
                 let path = self.path_of(name);
-                Err(InvalidPolicy(format!("Unexpected JSON member: {path}")))
+                Err(InvalidDeliveryPolicy(format!("Unexpected JSON member: {path}")))
             }
         }
     }
 
     /// Rejects the object as a whole.
-    pub(super) fn reject(&self, reason: &str) -> InvalidPolicy {
-        InvalidPolicy(format!("{}: {reason}", self.path))
+    pub(super) fn reject(&self, reason: &str) -> InvalidDeliveryPolicy {
+        InvalidDeliveryPolicy(format!("{}: {reason}", self.path))
     }
 
-    pub(super) fn missing(&self, name: &str) -> InvalidPolicy {
-        InvalidPolicy(format!("{} must be specified", self.path_of(name)))
+    pub(super) fn missing(&self, name: &str) -> InvalidDeliveryPolicy {
+        InvalidDeliveryPolicy(format!("{} must be specified", self.path_of(name)))
     }
 
     /// Rejects the text of a member.
-    pub(super) fn bad_value(&self, name: &str, value: &str, reason: &str) -> InvalidPolicy {
+    pub(super) fn bad_value(&self, name: &str, value: &str, reason: &str) -> InvalidDeliveryPolicy {
         let path = self.path_of(name);
         let reason = format!("Invalid JSON member value [{path}]: the value [{value}] {reason}");
-        InvalidPolicy(reason)
+        InvalidDeliveryPolicy(reason)
     }
 
     fn path_of(&self, name: &str) -> String {
@@ -122,14 +128,14 @@ impl Members {
     }
 }
 
-impl Integer {
+impl PolicyInteger {
     /// Rejects the number. `reason` follows its path.
-    pub(super) fn reject(&self, reason: impl Display) -> InvalidPolicy {
-        InvalidPolicy(format!("{} {reason}", self.path))
+    pub(super) fn reject(&self, reason: impl Display) -> InvalidDeliveryPolicy {
+        InvalidDeliveryPolicy(format!("{} {reason}", self.path))
     }
 
     /// The number, if it lies between two bounds.
-    pub(super) fn within(self, min: u32, max: u32) -> Result<u32, InvalidPolicy> {
+    pub(super) fn within(self, min: u32, max: u32) -> Result<u32, InvalidDeliveryPolicy> {
         if self.value < i64::from(min) {
             return Err(self.reject(format_args!("must be greater than or equal to {min}")));
         }
@@ -139,7 +145,7 @@ impl Integer {
     }
 }
 
-fn mismatch(path: &str, expected: &str, value: &Value) -> InvalidPolicy {
+fn mismatch(path: &str, expected: &str, value: &Value) -> InvalidDeliveryPolicy {
     let received = match value {
         Value::Null => "null",
         Value::Bool(_) => "a boolean",
@@ -148,5 +154,7 @@ fn mismatch(path: &str, expected: &str, value: &Value) -> InvalidPolicy {
         Value::Array(_) => "an array",
         Value::Object(_) => "an object",
     };
-    InvalidPolicy(format!("{path} type mismatch, expecting {expected}, received {received}"))
+    InvalidDeliveryPolicy(format!(
+        "{path} type mismatch, expecting {expected}, received {received}"
+    ))
 }

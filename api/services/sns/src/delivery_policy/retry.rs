@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::backoff::BackoffFunction;
-use super::parse::{Integer, InvalidPolicy, Members};
-use crate::endpoint::Protocol;
+use super::parse::{InvalidDeliveryPolicy, PolicyInteger, UnreadMembers};
+use crate::endpoint::DeliveryProtocol;
 
 const RETRIES_MAX: u32 = 100;
 const DELAY_MAX_S: u32 = 3600;
@@ -51,29 +51,32 @@ impl Default for RetryPolicy {
 impl RetryPolicy {
     /// AWS's fixed policy for endpoints without delivery policies. AWS-managed services, such as
     /// Lambda, get 100,015 retries in 23 days. External servers get 50 retries in 6 hours.
-    pub fn of(protocol: Protocol) -> RetryPolicy {
+    pub fn of(protocol: DeliveryProtocol) -> RetryPolicy {
         match protocol {
-            Protocol::Http | Protocol::Https => RetryPolicy::default(),
-            Protocol::Lambda | Protocol::Firehose | Protocol::Sqs => RetryPolicy {
-                min_delay_target: 1,
-                max_delay_target: 20,
-                num_retries: 100_015,
-                num_max_delay_retries: 100_000,
-                num_no_delay_retries: 3,
-                num_min_delay_retries: 2,
-                backoff_function: BackoffFunction::Exponential,
-            },
-            Protocol::Application | Protocol::Email | Protocol::EmailJson | Protocol::Sms => {
+            DeliveryProtocol::Http | DeliveryProtocol::Https => RetryPolicy::default(),
+            DeliveryProtocol::Lambda | DeliveryProtocol::Firehose | DeliveryProtocol::Sqs => {
                 RetryPolicy {
-                    min_delay_target: 10,
-                    max_delay_target: 600,
-                    num_retries: 50,
-                    num_max_delay_retries: 38,
-                    num_no_delay_retries: 0,
+                    min_delay_target: 1,
+                    max_delay_target: 20,
+                    num_retries: 100_015,
+                    num_max_delay_retries: 100_000,
+                    num_no_delay_retries: 3,
                     num_min_delay_retries: 2,
                     backoff_function: BackoffFunction::Exponential,
                 }
             }
+            DeliveryProtocol::Application
+            | DeliveryProtocol::Email
+            | DeliveryProtocol::EmailJson
+            | DeliveryProtocol::Sms => RetryPolicy {
+                min_delay_target: 10,
+                max_delay_target: 600,
+                num_retries: 50,
+                num_max_delay_retries: 38,
+                num_no_delay_retries: 0,
+                num_min_delay_retries: 2,
+                backoff_function: BackoffFunction::Exponential,
+            },
         }
     }
 
@@ -119,7 +122,7 @@ impl RetryPolicy {
     }
 
     /// Reads a policy. AWS demands the number of retries and both delays, in this order.
-    pub(super) fn read(mut members: Members) -> Result<RetryPolicy, InvalidPolicy> {
+    pub(super) fn read(mut members: UnreadMembers) -> Result<RetryPolicy, InvalidDeliveryPolicy> {
         let [retries, min, max] = ["numRetries", "minDelayTarget", "maxDelayTarget"]
             .map(|name| members.integer(name)?.ok_or_else(|| members.missing(name)));
         let (retries, min, max) = (retries?, min?, max?);
@@ -155,11 +158,11 @@ impl RetryPolicy {
     }
 }
 
-fn phase(retries: Option<Integer>) -> Result<u32, InvalidPolicy> {
+fn phase(retries: Option<PolicyInteger>) -> Result<u32, InvalidDeliveryPolicy> {
     retries.map_or(Ok(0), |retries| retries.within(0, RETRIES_MAX))
 }
 
-fn backoff_function(members: &mut Members) -> Result<BackoffFunction, InvalidPolicy> {
+fn backoff_function(members: &mut UnreadMembers) -> Result<BackoffFunction, InvalidDeliveryPolicy> {
     let name = "backoffFunction";
     let Some(text) = members.text(name)? else {
         return Ok(BackoffFunction::Linear);
@@ -174,7 +177,7 @@ mod tests {
 
     #[test]
     fn attempts_by_time_agree_with_the_delays() {
-        for protocol in [Protocol::Http, Protocol::Lambda, Protocol::Sms] {
+        for protocol in [DeliveryProtocol::Http, DeliveryProtocol::Lambda, DeliveryProtocol::Sms] {
             let (policy, mut time) = (RetryPolicy::of(protocol), Duration::ZERO);
             for attempt in 2..=policy.num_retries + 1 {
                 let delay = policy.delay_before(attempt).unwrap();

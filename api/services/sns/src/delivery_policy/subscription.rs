@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use super::ThrottlePolicy;
-use super::content_type::{Framing, RequestPolicy};
+use super::content_type::{DeliveryFraming, RequestPolicy};
 use super::given::{AbsentStyle, GivenRetryPolicy};
-use super::parse::{InvalidPolicy, Members};
+use super::parse::{InvalidDeliveryPolicy, UnreadMembers};
 
 const BAD_TYPE: &str = "If RawMessageDelivery is disabled the Content-Type can only be set to \
                         application/json or text/plain.";
@@ -29,12 +29,15 @@ pub struct SubscriptionPolicy {
 
 impl SubscriptionPolicy {
     /// Reads and checks the attribute's value. Raw deliveries may use more content types.
-    pub fn parse(text: &str, framing: Framing) -> Result<SubscriptionPolicy, InvalidPolicy> {
+    pub fn parse(
+        text: &str,
+        framing: DeliveryFraming,
+    ) -> Result<SubscriptionPolicy, InvalidDeliveryPolicy> {
         let rejection = match framing {
-            Framing::Envelope => BAD_TYPE,
-            Framing::Raw => BAD_RAW_TYPE,
+            DeliveryFraming::Envelope => BAD_TYPE,
+            DeliveryFraming::Raw => BAD_RAW_TYPE,
         };
-        let mut members = Members::parse(text)?;
+        let mut members = UnreadMembers::parse(text)?;
         let healthy = members.object("healthyRetryPolicy")?;
         let sickly = members.object("sicklyRetryPolicy")?;
         let throttle = members.object("throttlePolicy")?;

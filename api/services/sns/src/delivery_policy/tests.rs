@@ -9,8 +9,8 @@ fn seconds(policy: &RetryPolicy) -> Vec<u64> {
     delays.map(|delay| delay.as_secs()).collect()
 }
 
-fn subscription(text: &str) -> Result<SubscriptionPolicy, InvalidPolicy> {
-    SubscriptionPolicy::parse(text, Framing::Envelope)
+fn subscription(text: &str) -> Result<SubscriptionPolicy, InvalidDeliveryPolicy> {
+    SubscriptionPolicy::parse(text, DeliveryFraming::Envelope)
 }
 
 /// Published recordings of AWS, less the second that each gap exceeded its delay. They have 63 as
@@ -135,10 +135,10 @@ fn a_topic_names_the_whole_path() {
 #[test]
 fn policies_are_shown_as_on_aws() {
     let text = r#"{"requestPolicy":{"headerContentType":"text/csv"}}"#;
-    let policy = SubscriptionPolicy::parse(text, Framing::Raw).unwrap();
+    let policy = SubscriptionPolicy::parse(text, DeliveryFraming::Raw).unwrap();
     let shown = r#"{"healthyRetryPolicy":null,"sicklyRetryPolicy":null,"throttlePolicy":null,"requestPolicy":{"headerContentType":"text/csv"},"guaranteed":false}"#;
     assert_eq!(policy.to_json(), shown);
-    assert_eq!(SubscriptionPolicy::parse(shown, Framing::Raw), Ok(policy));
+    assert_eq!(SubscriptionPolicy::parse(shown, DeliveryFraming::Raw), Ok(policy));
 
     let topic =
         TopicPolicy::parse(&format!(r#"{{"http":{{"defaultHealthyRetryPolicy":{FULL}}}}}"#));
@@ -198,15 +198,15 @@ fn a_subscription_overrides_its_topic_unless_the_topic_forbids_it() {
 #[test]
 fn only_problems_that_may_pass_are_worth_a_retry() {
     for (status, outcome) in [
-        (200, Outcome::Delivered),
-        (204, Outcome::Delivered),
-        (302, Outcome::Rejected),
-        (404, Outcome::Rejected),
-        (429, Outcome::Retry),
-        (500, Outcome::Retry),
-        (503, Outcome::Retry),
+        (200, DeliveryOutcome::Delivered),
+        (204, DeliveryOutcome::Delivered),
+        (302, DeliveryOutcome::Rejected),
+        (404, DeliveryOutcome::Rejected),
+        (429, DeliveryOutcome::Retry),
+        (500, DeliveryOutcome::Retry),
+        (503, DeliveryOutcome::Retry),
     ] {
         let status = http::StatusCode::from_u16(status).unwrap();
-        assert_eq!(Outcome::of_status(status), outcome, "{status}");
+        assert_eq!(DeliveryOutcome::of_status(status), outcome, "{status}");
     }
 }

@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use super::ThrottlePolicy;
-use super::content_type::{Framing, RequestPolicy};
+use super::content_type::{DeliveryFraming, RequestPolicy};
 use super::given::{AbsentStyle, GivenRetryPolicy};
-use super::parse::{InvalidPolicy, Members};
+use super::parse::{InvalidDeliveryPolicy, UnreadMembers};
 
 const BAD_TYPE: &str = "Content-Type set at the Topic DeliveryPolicy level can only be \
                         application/json or text/plain.";
@@ -37,19 +37,20 @@ struct Document<'a> {
 
 impl TopicPolicy {
     /// Reads and checks the attribute's value.
-    pub fn parse(text: &str) -> Result<TopicPolicy, InvalidPolicy> {
-        let mut document = Members::parse(text)?;
+    pub fn parse(text: &str) -> Result<TopicPolicy, InvalidDeliveryPolicy> {
+        let mut document = UnreadMembers::parse(text)?;
         let http = document.object("http")?;
         document.finish()?;
         http.map_or_else(|| Ok(TopicPolicy::default()), TopicPolicy::read)
     }
 
-    fn read(mut http: Members) -> Result<TopicPolicy, InvalidPolicy> {
+    fn read(mut http: UnreadMembers) -> Result<TopicPolicy, InvalidDeliveryPolicy> {
         let healthy = http.object("defaultHealthyRetryPolicy")?;
         let sickly = http.object("defaultSicklyRetryPolicy")?;
         let throttle = http.object("defaultThrottlePolicy")?;
         let request = http.object("defaultRequestPolicy")?;
-        let request = request.map(|it| RequestPolicy::read(it, Framing::Envelope, BAD_TYPE));
+        let request =
+            request.map(|it| RequestPolicy::read(it, DeliveryFraming::Envelope, BAD_TYPE));
         let policy = TopicPolicy {
             default_healthy_retry_policy: GivenRetryPolicy::read(healthy, AbsentStyle::Omitted)?,
             default_sickly_retry_policy: GivenRetryPolicy::read(sickly, AbsentStyle::Omitted)?,

@@ -10,11 +10,11 @@
 
 use std::collections::BTreeMap;
 
-use super::fields::{Element, ElementId, ROOT};
+use super::fields::{ArrayElement, ElementId, ROOT};
 use super::limits::KEYS_MAX;
 
 /// The location at which a condition matches a message.
-pub(super) struct Place {
+pub(super) struct MatchLocation {
     /// The position of the condition in its branch, which is sorted by keys.
     pub(super) condition: usize,
     /// The element that has a value which the condition looks for.
@@ -48,29 +48,29 @@ struct Coverage {
 /// A value does not count as present if it is in another element than values that fulfil earlier
 /// conditions. Later ones do not matter: event-ruler visits keys in their order.
 pub(super) fn agree(
-    elements: &[Element],
+    elements: &[ArrayElement],
     wanted: Set,
-    places: impl Iterator<Item = Place>,
+    locations: impl Iterator<Item = MatchLocation>,
 ) -> bool {
     let mut direct = BTreeMap::from([(ROOT, 0)]);
-    for place in places {
+    for place in locations {
         *direct.entry(place.element).or_default() |= 1 << place.condition;
     }
     // Arrays with visited elements, whose parents are still to come. The innermost is on top.
-    let mut arrays: Vec<(Element, Coverage)> = Vec::new();
+    let mut arrays: Vec<(ArrayElement, Coverage)> = Vec::new();
     while let Some((id, conditions)) = direct.pop_last() {
-        let mut ability = Coverage::of_values(conditions, wanted);
+        let mut coverage = Coverage::of_values(conditions, wanted);
         while let Some((_, array)) = arrays.pop_if(|(array, _)| array.parent == id) {
-            ability = ability.and(array.of_array(wanted));
+            coverage = coverage.and(array.of_array(wanted));
         }
         if id == ROOT {
-            return ability.sets & (1 << wanted) != 0;
+            return coverage.sets & (1 << wanted) != 0;
         }
         let element = elements[id];
         direct.entry(element.parent).or_default();
         match arrays.last_mut() {
-            Some((array, others)) if array.array == element.array => *others = others.or(ability),
-            _ => arrays.push((element, ability)),
+            Some((array, others)) if array.array == element.array => *others = others.or(coverage),
+            _ => arrays.push((element, coverage)),
         }
     }
     false

@@ -3,10 +3,10 @@
 use api_sqs::message_attributes::MessageAttribute;
 use api_wire::parsing;
 
-use super::fields::{Field, Fields, Keys, ROOT};
-use super::json::Node;
-use super::matcher::Unmatched;
-use super::value::{Number, Value};
+use super::fields::{FilterField, FilterFields, FilterKeys, ROOT};
+use super::json::FilterJsonNode;
+use super::matcher::FilterMismatch;
+use super::value::{FilterNumber, FilterValue};
 
 /// The fields, and the reason to report for a policy that does not match them.
 ///
@@ -14,53 +14,53 @@ use super::value::{Number, Value};
 /// A message without attributes matches no policy, not even one that asks for absence.
 pub(super) fn read<'a>(
     attributes: &'a [MessageAttribute],
-    keys: &Keys,
-) -> Result<(Fields<'a>, Unmatched), Unmatched> {
+    keys: &FilterKeys,
+) -> Result<(FilterFields<'a>, FilterMismatch), FilterMismatch> {
     if attributes.is_empty() {
-        return Err(Unmatched::NoAttributes);
+        return Err(FilterMismatch::NoAttributes);
     }
-    let mut fields = Fields::default();
-    let mut unmatched = Unmatched::ByAttributes;
+    let mut fields = FilterFields::default();
+    let mut unmatched = FilterMismatch::ByAttributes;
     for attribute in attributes {
         let Some(key) = keys.find(&attribute.name) else {
             continue;
         };
         let values = values(attribute).unwrap_or_else(|| {
-            unmatched = Unmatched::InvalidAttributes;
-            vec![Value::Opaque]
+            unmatched = FilterMismatch::InvalidAttributes;
+            vec![FilterValue::Opaque]
         });
-        let field = |value| Field { key, value, element: ROOT };
+        let field = |value| FilterField { key, value, element: ROOT };
         fields.values.extend(values.into_iter().map(field));
     }
     Ok((fields, unmatched))
 }
 
 /// The values of an attribute, unless it is malformed.
-fn values(attribute: &MessageAttribute) -> Option<Vec<Value<'_>>> {
+fn values(attribute: &MessageAttribute) -> Option<Vec<FilterValue<'_>>> {
     let text = || std::str::from_utf8(&attribute.value).ok();
     let data_type = attribute.data_type.as_str();
     match data_type.split('.').next() {
-        Some("Binary") => Some(vec![Value::Opaque]),
-        Some("Number") => Some(vec![Value::Number(number(text()?)?)]),
+        Some("Binary") => Some(vec![FilterValue::Opaque]),
+        Some("Number") => Some(vec![FilterValue::Number(number(text()?)?)]),
         _ if data_type == "String.Array" => {
-            let Ok(Node::Array(elements)) = parsing::json(&attribute.value) else {
+            let Ok(FilterJsonNode::Array(elements)) = parsing::json(&attribute.value) else {
                 return None;
             };
             let value = |element| match element {
-                Node::Value(value) => Some(value),
-                Node::Array(_) | Node::Object(_) => None,
+                FilterJsonNode::Value(value) => Some(value),
+                FilterJsonNode::Array(_) | FilterJsonNode::Object(_) => None,
             };
             elements.into_iter().map(value).collect()
         }
-        _ => Some(vec![Value::String(text()?.into())]),
+        _ => Some(vec![FilterValue::String(text()?.into())]),
     }
 }
 
 /// Reads a number like those of policies, and also spellings that JSON does not have, such as `+1`.
-fn number(text: &str) -> Option<Number> {
-    if let Ok(Node::Value(Value::Number(number))) = parsing::json(text) {
+fn number(text: &str) -> Option<FilterNumber> {
+    if let Ok(FilterJsonNode::Value(FilterValue::Number(number))) = parsing::json(text) {
         return Some(number);
     }
     let double = text.parse::<f64>().ok().filter(|double| double.is_finite());
-    double.map(Number::from)
+    double.map(FilterNumber::from)
 }

@@ -7,8 +7,8 @@ use serde::de::{
     DeserializeSeed, Deserializer, Error as _, IgnoredAny, MapAccess, SeqAccess, Visitor,
 };
 
-use super::fields::{Element, ElementId, Field, Fields, Keys, ROOT};
-use super::value::{Number, Value};
+use super::fields::{ArrayElement, ElementId, FilterField, FilterFields, FilterKeys, ROOT};
+use super::value::{FilterNumber, FilterValue};
 
 /// Values and array elements under the keys that policies name. Each takes about 50 bytes.
 const FIELDS_MAX: usize = 1 << 16;
@@ -18,11 +18,12 @@ const FIELDS_MAX: usize = 1 << 16;
 ///
 /// Keys of nested objects are joined by dots, as in policies: `{"a": {"b": 1}}` and `{"a.b": 1}`
 /// are the same. Empty arrays and objects make no field.
-pub(super) fn read<'a>(body: &'a [u8], keys: &Keys) -> Option<Fields<'a>> {
+pub(super) fn read<'a>(body: &'a [u8], keys: &FilterKeys) -> Option<FilterFields<'a>> {
     if !body.trim_ascii_start().starts_with(b"{") {
         return None;
     }
-    let mut reader = Reader { keys, path: String::new(), fields: Fields::default(), arrays: 0 };
+    let mut reader =
+        Reader { keys, path: String::new(), fields: FilterFields::default(), arrays: 0 };
     let mut json = serde_json::Deserializer::from_slice(body);
     let root = ValueReader { reader: &mut reader, element: ROOT, array: None };
     root.deserialize(&mut json).ok()?;
@@ -31,10 +32,10 @@ pub(super) fn read<'a>(body: &'a [u8], keys: &Keys) -> Option<Fields<'a>> {
 }
 
 struct Reader<'k, 'a> {
-    keys: &'k Keys,
+    keys: &'k FilterKeys,
     /// The keys that lead to the current value.
     path: String,
-    fields: Fields<'a>,
+    fields: FilterFields<'a>,
     /// The number of arrays so far.
     arrays: usize,
 }
@@ -56,16 +57,16 @@ impl<'a> ValueReader<'_, '_, 'a> {
         };
         let parent = self.element;
         let elements = &mut self.reader.fields.elements;
-        elements.push(Element { array, parent });
+        elements.push(ArrayElement { array, parent });
         elements.len() - 1
     }
 
-    fn field(self, value: Value<'a>) {
+    fn field(self, value: FilterValue<'a>) {
         let Some(key) = self.reader.keys.find(&self.reader.path) else {
             return;
         };
         let element = self.element;
-        self.reader.fields.values.push(Field { key, value, element });
+        self.reader.fields.values.push(FilterField { key, value, element });
     }
 }
 
@@ -85,37 +86,37 @@ impl<'de> Visitor<'de> for ValueReader<'_, '_, 'de> {
     }
 
     fn visit_unit<E>(self) -> Result<(), E> {
-        self.field(Value::Null);
+        self.field(FilterValue::Null);
         Ok(())
     }
 
     fn visit_bool<E>(self, flag: bool) -> Result<(), E> {
-        self.field(Value::Bool(flag));
+        self.field(FilterValue::Bool(flag));
         Ok(())
     }
 
     fn visit_i64<E>(self, number: i64) -> Result<(), E> {
-        self.field(Value::Number(Number::from(i128::from(number))));
+        self.field(FilterValue::Number(FilterNumber::from(i128::from(number))));
         Ok(())
     }
 
     fn visit_u64<E>(self, number: u64) -> Result<(), E> {
-        self.field(Value::Number(Number::from(i128::from(number))));
+        self.field(FilterValue::Number(FilterNumber::from(i128::from(number))));
         Ok(())
     }
 
     fn visit_f64<E>(self, number: f64) -> Result<(), E> {
-        self.field(Value::Number(number.into()));
+        self.field(FilterValue::Number(number.into()));
         Ok(())
     }
 
     fn visit_borrowed_str<E>(self, text: &'de str) -> Result<(), E> {
-        self.field(Value::String(Cow::Borrowed(text)));
+        self.field(FilterValue::String(Cow::Borrowed(text)));
         Ok(())
     }
 
     fn visit_str<E>(self, text: &str) -> Result<(), E> {
-        self.field(Value::String(Cow::Owned(text.to_owned())));
+        self.field(FilterValue::String(Cow::Owned(text.to_owned())));
         Ok(())
     }
 

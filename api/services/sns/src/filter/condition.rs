@@ -2,77 +2,77 @@
 
 use std::collections::BTreeSet;
 
-use super::operators::{Network, Range, Wildcard};
-use super::subject::Subject;
-use super::value::Value;
+use super::operators::{IpRange, NumericRange, WildcardPattern};
+use super::subject::TestedValue;
+use super::value::FilterValue;
 
 /// A policy's requirement on one key.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Condition {
+pub(super) struct FilterCondition {
     /// The key. In a nested policy, the keys that lead to it, joined by dots.
     pub(super) path: String,
     /// The requirement on the key's values.
-    pub(super) wants: Requirement,
+    pub(super) requirement: KeyRequirement,
 }
 
-impl Condition {
+impl FilterCondition {
     /// Whether a value at the key is one that the condition looks for: a wanted one, or any if
     /// there must be none.
-    pub(super) fn finds(&self, value: &Value<'_>) -> bool {
-        let subject = Subject::new(value);
-        match &self.wants {
-            Requirement::Value(tests) => tests.iter().any(|test| test.passes(&subject)),
-            Requirement::Absence => true,
+    pub(super) fn finds(&self, value: &FilterValue<'_>) -> bool {
+        let subject = TestedValue::new(value);
+        match &self.requirement {
+            KeyRequirement::Value(tests) => tests.iter().any(|test| test.passes(&subject)),
+            KeyRequirement::Absence => true,
         }
     }
 }
 
 /// A requirement on the values at a key.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Requirement {
+pub(super) enum KeyRequirement {
     /// A value that passes one of these tests.
-    Value(Vec<Test>),
+    Value(Vec<ValueTest>),
     /// No value at all.
     Absence,
 }
 
 /// One test of a value. String tests fail for other types.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Test {
+pub(super) enum ValueTest {
     /// Any value at all.
     Anything,
     /// Any value but `null`.
     Exists,
     /// Exactly this value.
-    Equal(Value<'static>),
+    Equal(FilterValue<'static>),
     /// A whole string, a prefix or a suffix.
-    Text(Text),
+    Text(TextPattern),
     /// A string pattern with wildcards.
-    Wildcard(Wildcard),
+    Wildcard(WildcardPattern),
     /// A number within bounds.
-    Numeric(Range),
+    Numeric(NumericRange),
     /// An IP address of a network.
-    Network(Network),
+    Network(IpRange),
     /// Any value but these.
-    NoneOf(BTreeSet<Value<'static>>),
+    NoneOf(BTreeSet<FilterValue<'static>>),
     /// Any value that fails all of these tests.
-    Not(Vec<Test>),
+    Not(Vec<ValueTest>),
 }
 
 /// A string to match as a whole, as a prefix or as a suffix.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Text {
+pub(super) struct TextPattern {
     /// The part of the string to match.
-    pub(super) part: Part,
+    pub(super) part: TextPart,
     /// Whether the match is case-sensitive.
-    pub(super) case: Case,
+    pub(super) case: CaseSensitivity,
     /// The string, in lower case if case is ignored.
     pub(super) text: String,
 }
 
 /// A part of a string.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Part {
+pub(super) enum TextPart {
     /// All of it.
     Whole,
     /// Its beginning.
@@ -83,57 +83,61 @@ pub(super) enum Part {
 
 /// Whether upper and lower case differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Case {
+pub(super) enum CaseSensitivity {
     /// They differ.
     Sensitive,
     /// They are the same.
     Ignored,
 }
 
-impl Test {
+impl ValueTest {
     /// Whether a value passes.
-    pub(super) fn passes(&self, subject: &Subject<'_>) -> bool {
+    pub(super) fn passes(&self, subject: &TestedValue<'_>) -> bool {
         let value = subject.value;
         match self {
-            Test::Anything => true,
-            Test::Exists => *value != Value::Null,
-            Test::Equal(wanted) => value == wanted,
-            Test::Text(text) => text.passes(subject),
-            Test::Wildcard(wildcard) => value.as_str().is_some_and(|text| wildcard.matches(text)),
-            Test::Numeric(range) => matches!(value, Value::Number(n) if range.contains(*n)),
-            Test::Network(network) => subject.address().is_some_and(|ip| network.contains(ip)),
-            Test::NoneOf(values) => *value != Value::Opaque && !contains(values, value),
-            Test::Not(tests) => {
-                *value != Value::Opaque && !tests.iter().any(|test| test.passes(subject))
+            ValueTest::Anything => true,
+            ValueTest::Exists => *value != FilterValue::Null,
+            ValueTest::Equal(wanted) => value == wanted,
+            ValueTest::Text(text) => text.passes(subject),
+            ValueTest::Wildcard(wildcard) => {
+                value.as_str().is_some_and(|text| wildcard.matches(text))
+            }
+            ValueTest::Numeric(range) => {
+                matches!(value, FilterValue::Number(n) if range.contains(*n))
+            }
+            ValueTest::Network(network) => subject.address().is_some_and(|ip| network.contains(ip)),
+            ValueTest::NoneOf(values) => *value != FilterValue::Opaque && !contains(values, value),
+            ValueTest::Not(tests) => {
+                *value != FilterValue::Opaque && !tests.iter().any(|test| test.passes(subject))
             }
         }
     }
 }
 
 /// The signature allows looking up a borrowed value in a set of owned ones.
-fn contains<'a>(values: &BTreeSet<Value<'a>>, value: &Value<'a>) -> bool {
+fn contains<'a>(values: &BTreeSet<FilterValue<'a>>, value: &FilterValue<'a>) -> bool {
     values.contains(value)
 }
 
-impl Text {
+impl TextPattern {
     /// A string to look for.
-    pub(super) fn new(part: Part, case: Case, text: &str) -> Text {
+    pub(super) fn new(part: TextPart, case: CaseSensitivity, text: &str) -> TextPattern {
         let text = match case {
-            Case::Sensitive => text.to_owned(),
-            Case::Ignored => text.to_lowercase(),
+            CaseSensitivity::Sensitive => text.to_owned(),
+            CaseSensitivity::Ignored => text.to_lowercase(),
         };
-        Text { part, case, text }
+        TextPattern { part, case, text }
     }
 
-    fn passes(&self, subject: &Subject<'_>) -> bool {
+    fn passes(&self, subject: &TestedValue<'_>) -> bool {
         let found = match self.case {
-            Case::Sensitive => subject.value.as_str(),
-            Case::Ignored => subject.lower_case(),
+            CaseSensitivity::Sensitive => subject.value.as_str(),
+            CaseSensitivity::Ignored => subject.lower_case(),
         };
         found.is_some_and(|found| match self.part {
-            Part::Whole => found == self.text,
-            Part::Prefix => found.starts_with(&self.text),
-            Part::Suffix => found.ends_with(&self.text),
+            TextPart::Whole => found == self.text,
+            TextPart::Prefix => found.starts_with(&self.text),
+            TextPart::Suffix => found.ends_with(&self.text),
         })
     }
 }

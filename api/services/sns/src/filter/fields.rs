@@ -2,24 +2,24 @@
 
 use std::collections::BTreeMap;
 
-use super::value::Value;
+use super::value::FilterValue;
 
 /// The id of a key that some policy names.
-pub(super) type KeyId = usize;
+pub(super) type FilterKeyId = usize;
 
 /// The keys that policies name. The rest of a message is ignored.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Keys(BTreeMap<String, KeyId>);
+pub(super) struct FilterKeys(BTreeMap<String, FilterKeyId>);
 
-impl Keys {
+impl FilterKeys {
     /// Returns a key's id, adding the key if it is new.
-    pub(super) fn add(&mut self, path: &str) -> KeyId {
+    pub(super) fn add(&mut self, path: &str) -> FilterKeyId {
         let next = self.0.len();
         *self.0.entry(path.to_owned()).or_insert(next)
     }
 
     /// The id of a key, if it has one.
-    pub(super) fn find(&self, path: &str) -> Option<KeyId> {
+    pub(super) fn find(&self, path: &str) -> Option<FilterKeyId> {
         self.0.get(path).copied()
     }
 
@@ -33,11 +33,11 @@ impl Keys {
 
 /// A value at a key.
 #[derive(Debug)]
-pub(super) struct Field<'a> {
+pub(super) struct FilterField<'a> {
     /// The key.
-    pub(super) key: KeyId,
+    pub(super) key: FilterKeyId,
     /// The value. An array gives a field for each of its elements.
-    pub(super) value: Value<'a>,
+    pub(super) value: FilterValue<'a>,
     /// The innermost element of an array that has the field.
     pub(super) element: ElementId,
 }
@@ -51,7 +51,7 @@ pub(super) const ROOT: ElementId = 0;
 
 /// An element of an array.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Element {
+pub(super) struct ArrayElement {
     /// The number of its array.
     pub(super) array: usize,
     /// The element that has the array.
@@ -60,14 +60,14 @@ pub(super) struct Element {
 
 /// The parts of a message that policies can inspect.
 #[derive(Debug)]
-pub(super) struct Fields<'a> {
+pub(super) struct FilterFields<'a> {
     /// The values.
-    pub(super) values: Vec<Field<'a>>,
+    pub(super) values: Vec<FilterField<'a>>,
     /// The elements of arrays, by number. The first stands for [`ROOT`].
-    pub(super) elements: Vec<Element>,
+    pub(super) elements: Vec<ArrayElement>,
 }
 
-impl<'a> Fields<'a> {
+impl<'a> FilterFields<'a> {
     /// Whether an array has several elements, so that conditions must agree on one.
     pub(super) fn has_multiple_elements(&self) -> bool {
         let elements = self.elements.iter().skip(1);
@@ -76,22 +76,22 @@ impl<'a> Fields<'a> {
         arrays.windows(2).any(|pair| pair[0] == pair[1])
     }
 
-    /// Sorts the values by key, for [`Fields::at`].
+    /// Sorts the values by key, for [`FilterFields::at`].
     pub(super) fn sort(&mut self) {
         self.values.sort_by_key(|field| field.key);
     }
 
     /// The values at a key, once they are sorted.
-    pub(super) fn at(&self, key: KeyId) -> &[Field<'a>] {
+    pub(super) fn at(&self, key: FilterKeyId) -> &[FilterField<'a>] {
         let from = self.values.partition_point(|field| field.key < key);
         let to = self.values.partition_point(|field| field.key <= key);
         &self.values[from..to]
     }
 }
 
-impl Default for Fields<'_> {
+impl Default for FilterFields<'_> {
     fn default() -> Self {
-        let root = Element { array: 0, parent: ROOT };
-        Fields { values: Vec::new(), elements: vec![root] }
+        let root = ArrayElement { array: 0, parent: ROOT };
+        FilterFields { values: Vec::new(), elements: vec![root] }
     }
 }

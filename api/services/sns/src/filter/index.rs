@@ -7,12 +7,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::arrays::{self, Place};
-use super::condition::{Condition, Requirement, Test};
-use super::fields::{Fields, KeyId, Keys};
-use super::policy::Branch;
-use super::subject::Subject;
-use super::value::Value;
+use super::arrays::{self, MatchLocation};
+use super::condition::{FilterCondition, KeyRequirement, ValueTest};
+use super::fields::{FilterFields, FilterKeyId, FilterKeys};
+use super::policy::FilterBranch;
+use super::subject::TestedValue;
+use super::value::FilterValue;
 
 type ConditionId = usize;
 type BranchId = usize;
@@ -21,14 +21,14 @@ pub(super) type PolicyId = usize;
 
 /// The policies of one scope.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Index {
-    keys: Keys,
+pub(super) struct FilterIndex {
+    keys: FilterKeys,
     /// The tests of each key.
     tests: Vec<KeyTests>,
     /// The conditions, each with its key.
-    conditions: Vec<(KeyId, Arc<Condition>)>,
+    conditions: Vec<(FilterKeyId, Arc<FilterCondition>)>,
     /// The number of each condition.
-    ids: BTreeMap<Arc<Condition>, ConditionId>,
+    ids: BTreeMap<Arc<FilterCondition>, ConditionId>,
     /// For each condition on values, the branches that have it.
     users: Vec<Vec<BranchId>>,
     branches: Vec<Compiled>,
@@ -42,9 +42,9 @@ pub(super) struct Index {
 #[derive(Clone, Debug, Default)]
 struct KeyTests {
     /// Tests for one exact value are looked up.
-    equal: BTreeMap<Value<'static>, Vec<ConditionId>>,
+    equal: BTreeMap<FilterValue<'static>, Vec<ConditionId>>,
     /// Others are tried.
-    others: BTreeMap<Test, Vec<ConditionId>>,
+    others: BTreeMap<ValueTest, Vec<ConditionId>>,
 }
 
 /// A branch of a policy.
@@ -56,20 +56,20 @@ struct Compiled {
     on_values: u8,
 }
 
-impl Index {
+impl FilterIndex {
     /// The keys that the policies name.
-    pub(super) fn keys(&self) -> &Keys {
+    pub(super) fn keys(&self) -> &FilterKeys {
         &self.keys
     }
 
     /// Adds a branch of a policy.
-    pub(super) fn add(&mut self, policy: PolicyId, branch: &Branch) {
+    pub(super) fn add(&mut self, policy: PolicyId, branch: &FilterBranch) {
         let id = self.branches.len();
         let mut compiled = Compiled { policy, conditions: Vec::new(), on_values: 0 };
         for (position, condition) in branch.iter().enumerate() {
             let condition_id = self.condition(condition);
             compiled.conditions.push(condition_id);
-            if let Requirement::Value(_) = condition.wants {
+            if let KeyRequirement::Value(_) = condition.requirement {
                 compiled.on_values |= 1 << position;
                 self.users[condition_id].push(id);
             }
@@ -83,7 +83,7 @@ impl Index {
     }
 
     /// Returns a condition's id, adding the condition if it is new.
-    fn condition(&mut self, condition: &Arc<Condition>) -> ConditionId {
+    fn condition(&mut self, condition: &Arc<FilterCondition>) -> ConditionId {
         if let Some(id) = self.ids.get(condition) {
             return *id;
         }
@@ -92,12 +92,12 @@ impl Index {
         if key == self.tests.len() {
             self.tests.push(KeyTests::default());
         }
-        match &condition.wants {
-            Requirement::Value(tests) => {
+        match &condition.requirement {
+            KeyRequirement::Value(tests) => {
                 tests.iter().for_each(|test| self.tests[key].add(test, id))
             }
             // An absence condition is marked as met when it is violated.
-            Requirement::Absence => self.tests[key].add(&Test::Anything, id),
+            KeyRequirement::Absence => self.tests[key].add(&ValueTest::Anything, id),
         }
         self.ids.insert(Arc::clone(condition), id);
         self.conditions.push((key, Arc::clone(condition)));
@@ -106,7 +106,7 @@ impl Index {
     }
 
     /// The policies that a message matches, in ascending order.
-    pub(super) fn matching(&self, mut fields: Fields<'_>) -> Vec<PolicyId> {
+    pub(super) fn matching(&self, mut fields: FilterFields<'_>) -> Vec<PolicyId> {
         let met = self.meet(&fields);
         let must_agree = fields.has_multiple_elements();
         if must_agree {
@@ -128,7 +128,7 @@ impl Index {
     }
 
     /// Determines which conditions the values of a message meet.
-    fn meet(&self, fields: &Fields<'_>) -> MatchedConditions {
+    fn meet(&self, fields: &FilterFields<'_>) -> MatchedConditions {
         let mut met = MatchedConditions {
             conditions: vec![false; self.conditions.len()],
             missing: self.wanted.clone(),
@@ -137,11 +137,11 @@ impl Index {
         for field in &fields.values {
             let tests = &self.tests[field.key];
             // The type allows looking up a borrowed value in a map of owned ones.
-            let equal: &BTreeMap<Value<'_>, _> = &tests.equal;
+            let equal: &BTreeMap<FilterValue<'_>, _> = &tests.equal;
             if let Some(conditions) = equal.get(&field.value) {
                 met.add(conditions, &self.users);
             }
-            let subject = Subject::new(&field.value);
+            let subject = TestedValue::new(&field.value);
             for (test, conditions) in &tests.others {
                 let is_open = conditions.iter().any(|&condition| !met.conditions[condition]);
                 if is_open && test.passes(&subject) {
@@ -153,14 +153,14 @@ impl Index {
     }
 
     /// Whether the conditions of a branch hold for the same elements of arrays.
-    fn agree(&self, branch: &Compiled, fields: &Fields<'_>) -> bool {
-        let places = branch.conditions.iter().enumerate().flat_map(|(position, id)| {
+    fn agree(&self, branch: &Compiled, fields: &FilterFields<'_>) -> bool {
+        let locations = branch.conditions.iter().enumerate().flat_map(|(position, id)| {
             let (key, condition) = &self.conditions[*id];
             let values = fields.at(*key).iter();
             let found = values.filter(|field| condition.finds(&field.value));
-            found.map(move |field| Place { condition: position, element: field.element })
+            found.map(move |field| MatchLocation { condition: position, element: field.element })
         });
-        arrays::agree(&fields.elements, branch.on_values, places)
+        arrays::agree(&fields.elements, branch.on_values, locations)
     }
 }
 
@@ -200,9 +200,9 @@ impl MatchedConditions {
 }
 
 impl KeyTests {
-    fn add(&mut self, test: &Test, condition: ConditionId) {
+    fn add(&mut self, test: &ValueTest, condition: ConditionId) {
         let conditions = match test {
-            Test::Equal(value) => self.equal.entry(value.clone()).or_default(),
+            ValueTest::Equal(value) => self.equal.entry(value.clone()).or_default(),
             _ => self.others.entry(test.clone()).or_default(),
         };
         conditions.push(condition);

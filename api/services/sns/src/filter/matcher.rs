@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 use api_sqs::message_attributes::MessageAttribute;
 
-use super::fields::Fields;
-use super::index::Index;
+use super::fields::FilterFields;
+use super::index::FilterIndex;
 use super::policy::FilterPolicy;
-use super::scope::Scope;
+use super::scope::FilterScope;
 use super::{attributes, body};
 
 /// The parts of a published message that policies inspect.
 #[derive(Clone, Copy, Debug)]
-pub struct Published<'a> {
+pub struct FilterInput<'a> {
     /// Its attributes.
     pub attributes: &'a [MessageAttribute],
     /// Its body, as subscribers would get it.
@@ -23,7 +23,7 @@ pub struct Published<'a> {
 ///
 /// AWS has a metric for each: `NumberOfNotificationsFilteredOut` with one of these endings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Unmatched {
+pub enum FilterMismatch {
     /// `-MessageAttributes`: the attributes do not match the policy.
     ByAttributes,
     /// `-NoMessageAttributes`: there are none.
@@ -39,18 +39,18 @@ pub enum Unmatched {
 
 /// The result of filtering a message with a topic's policies.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Filtered<T> {
+pub struct FilterOutcome<T> {
     /// The subscriptions that get it, in ascending order.
     pub matching: Vec<T>,
     /// The number of other subscriptions for each reason. Every count is greater than 0.
-    pub unmatched: BTreeMap<Unmatched, usize>,
+    pub unmatched: BTreeMap<FilterMismatch, usize>,
 }
 
 /// The filter policies of a topic, compiled together. `T` identifies a subscription.
 ///
 /// Subscriptions with equal policies cost as much as one.
 #[derive(Clone, Debug)]
-pub struct Matcher<T> {
+pub struct FilterMatcher<T> {
     by_attributes: Group<T>,
     by_body: Group<T>,
 }
@@ -58,40 +58,40 @@ pub struct Matcher<T> {
 /// The policies of one scope.
 #[derive(Clone, Debug)]
 struct Group<T> {
-    index: Index,
+    index: FilterIndex,
     /// The subscriptions of each policy.
     subscriptions: Vec<Vec<T>>,
     /// How many subscriptions there are.
     size: usize,
 }
 
-impl<T: Copy + Ord> Matcher<T> {
+impl<T: Copy + Ord> FilterMatcher<T> {
     /// Compiles the policies of subscriptions. Each subscription has one.
-    pub fn new<'a>(policies: impl IntoIterator<Item = (T, &'a FilterPolicy)>) -> Matcher<T> {
+    pub fn new<'a>(policies: impl IntoIterator<Item = (T, &'a FilterPolicy)>) -> FilterMatcher<T> {
         let (by_attributes, by_body) = policies
             .into_iter()
-            .partition::<Vec<_>, _>(|(_, policy)| policy.scope() == Scope::MessageAttributes);
-        Matcher { by_attributes: Group::new(&by_attributes), by_body: Group::new(&by_body) }
+            .partition::<Vec<_>, _>(|(_, policy)| policy.scope() == FilterScope::MessageAttributes);
+        FilterMatcher { by_attributes: Group::new(&by_attributes), by_body: Group::new(&by_body) }
     }
 
     /// The subscriptions that get a message, in ascending order.
-    pub fn matching(&self, message: &Published<'_>) -> Vec<T> {
+    pub fn matching(&self, message: &FilterInput<'_>) -> Vec<T> {
         self.filter(message).matching
     }
 
     /// The subscriptions that get a message, and why the others do not.
     ///
     /// The body is parsed once, and only if there is a policy of scope `MessageBody`.
-    pub fn filter(&self, message: &Published<'_>) -> Filtered<T> {
-        let mut filtered = Filtered { matching: Vec::new(), unmatched: BTreeMap::new() };
+    pub fn filter(&self, message: &FilterInput<'_>) -> FilterOutcome<T> {
+        let mut filtered = FilterOutcome { matching: Vec::new(), unmatched: BTreeMap::new() };
         if self.by_attributes.size > 0 {
             let fields = attributes::read(message.attributes, self.by_attributes.index.keys());
             self.by_attributes.filter(fields, &mut filtered);
         }
         if self.by_body.size > 0 {
             let fields = body::read(message.body, self.by_body.index.keys());
-            let fields = fields.map(|fields| (fields, Unmatched::ByBody));
-            self.by_body.filter(fields.ok_or(Unmatched::InvalidBody), &mut filtered);
+            let fields = fields.map(|fields| (fields, FilterMismatch::ByBody));
+            self.by_body.filter(fields.ok_or(FilterMismatch::InvalidBody), &mut filtered);
         }
         filtered.matching.sort_unstable();
         filtered
@@ -104,7 +104,7 @@ impl<T: Copy> Group<T> {
         for (subscription, policy) in policies {
             different.entry(policy.branches()).or_default().push(*subscription);
         }
-        let mut index = Index::default();
+        let mut index = FilterIndex::default();
         for (id, branches) in different.keys().enumerate() {
             branches.iter().for_each(|branch| index.add(id, branch));
         }
@@ -114,8 +114,8 @@ impl<T: Copy> Group<T> {
     /// Adds the results of this scope's policies. A message without fields matches nothing.
     fn filter(
         &self,
-        fields: Result<(Fields<'_>, Unmatched), Unmatched>,
-        filtered: &mut Filtered<T>,
+        fields: Result<(FilterFields<'_>, FilterMismatch), FilterMismatch>,
+        filtered: &mut FilterOutcome<T>,
     ) {
         let (policies, reason) = match fields {
             Ok((fields, reason)) => (self.index.matching(fields), reason),

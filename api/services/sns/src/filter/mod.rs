@@ -1,6 +1,6 @@
 //! Filter policies of subscriptions: which messages of a topic a subscription gets.
 //!
-//! [`FilterPolicy::parse`] checks a policy when a client sets it. A [`Matcher`] compiles all
+//! [`FilterPolicy::parse`] checks a policy when a client sets it. A [`FilterMatcher`] compiles all
 //! policies of a topic together, so that a message costs little more with a thousand policies than
 //! with one.
 //!
@@ -41,8 +41,8 @@ mod subject;
 mod tests;
 mod value;
 
-pub use error::PolicyError;
-pub use matcher::{Filtered, Matcher, Published, Unmatched};
-pub use pattern::{Alternative, EventPattern};
+pub use error::FilterPolicyError;
+pub use matcher::{FilterInput, FilterMatcher, FilterMismatch, FilterOutcome};
+pub use pattern::{EventPattern, PatternAlternative};
 pub use policy::FilterPolicy;
-pub use scope::{Scope, UnknownScope};
+pub use scope::{FilterScope, UnknownScope};

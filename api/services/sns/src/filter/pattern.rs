@@ -5,10 +5,10 @@
 
 use std::sync::Arc;
 
-use super::condition::Condition;
-use super::error::PolicyError;
+use super::condition::FilterCondition;
+use super::error::FilterPolicyError;
 use super::limits::{KEYS_MAX, PATTERN_VALUES_MAX};
-use super::policy::{FilterPolicy, Reader};
+use super::policy::{FilterPolicy, FilterPolicyReader};
 
 /// EventBridge's limit on the combinations of `$or`.
 const BRANCHES_MAX: usize = 1_000;
@@ -16,13 +16,13 @@ const BRANCHES_MAX: usize = 1_000;
 /// A validated pattern. It matches if one of its alternatives does.
 pub struct EventPattern {
     /// There is at least one.
-    pub alternatives: Vec<Alternative>,
+    pub alternatives: Vec<PatternAlternative>,
     /// The most comparisons that one value of an event can cause.
     pub values: usize,
 }
 
 /// One way to match a pattern.
-pub struct Alternative {
+pub struct PatternAlternative {
     /// Policies for bodies, which must all match.
     pub policies: Vec<FilterPolicy>,
     /// The keys that they name. Nested ones are joined by dots.
@@ -34,17 +34,17 @@ impl EventPattern {
     ///
     /// # Errors
     /// The first fault.
-    pub fn parse(text: &str) -> Result<EventPattern, PolicyError> {
-        let reader = Reader::read(text, usize::MAX, BRANCHES_MAX);
-        let reader = reader.map_err(PolicyError::without_parameter)?;
+    pub fn parse(text: &str) -> Result<EventPattern, FilterPolicyError> {
+        let reader = FilterPolicyReader::read(text, usize::MAX, BRANCHES_MAX);
+        let reader = reader.map_err(FilterPolicyError::without_parameter)?;
         let values = reader.values();
         if values > PATTERN_VALUES_MAX {
-            return Err(PolicyError::unnamed(&format!(
+            return Err(FilterPolicyError::unnamed(&format!(
                 "Its alternatives may have at most {BRANCHES_MAX} combinations, with \
                  {PATTERN_VALUES_MAX} values in all"
             )));
         }
-        let alternatives = reader.into_branches().into_iter().map(|branch| Alternative {
+        let alternatives = reader.into_branches().into_iter().map(|branch| PatternAlternative {
             policies: split(&branch),
             paths: branch.iter().map(|condition| condition.path.clone()).collect(),
         });
@@ -53,7 +53,7 @@ impl EventPattern {
 }
 
 /// Divides conditions at the first key in which their paths differ. Paths are sorted and distinct.
-fn split(conditions: &[Arc<Condition>]) -> Vec<FilterPolicy> {
+fn split(conditions: &[Arc<FilterCondition>]) -> Vec<FilterPolicy> {
     if conditions.len() <= KEYS_MAX {
         return vec![FilterPolicy::of_branch(conditions.to_vec())];
     }
@@ -64,6 +64,6 @@ fn split(conditions: &[Arc<Condition>]) -> Vec<FilterPolicy> {
 }
 
 /// The part of a path from the offset `from` to the next dot, inclusive.
-fn key(condition: &Condition, from: usize) -> Option<&[u8]> {
+fn key(condition: &FilterCondition, from: usize) -> Option<&[u8]> {
     condition.path.as_bytes()[from..].split_inclusive(|byte| *byte == b'.').next()
 }

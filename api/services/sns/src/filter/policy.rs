@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::condition::Condition;
-use super::error::PolicyError;
-use super::json::Node;
-use super::leaf::Leaf;
+use super::condition::FilterCondition;
+use super::error::FilterPolicyError;
+use super::json::FilterJsonNode;
+use super::leaf::FilterLeaf;
 use super::limits;
-use super::scope::Scope;
+use super::scope::FilterScope;
 
 /// The names that event-ruler reserves for operators inside `$or`.
 const RESERVED: [&str; 24] = [
@@ -39,13 +39,13 @@ const RESERVED: [&str; 24] = [
 ];
 
 /// Conditions that must hold together, in the order of their paths. There is one for each key.
-pub(super) type Branch = Vec<Arc<Condition>>;
+pub(super) type FilterBranch = Vec<Arc<FilterCondition>>;
 
 /// A validated filter policy. Equivalent policies compare equal, however they are written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FilterPolicy {
-    scope: Scope,
-    branches: BTreeSet<Branch>,
+    scope: FilterScope,
+    branches: BTreeSet<FilterBranch>,
 }
 
 impl FilterPolicy {
@@ -53,26 +53,26 @@ impl FilterPolicy {
     ///
     /// # Errors
     /// The first fault that AWS would find.
-    pub fn parse(text: &str, scope: Scope) -> Result<FilterPolicy, PolicyError> {
-        let reader = Reader::read(text, limits::KEYS_MAX, limits::COMBINATIONS_MAX)?;
+    pub fn parse(text: &str, scope: FilterScope) -> Result<FilterPolicy, FilterPolicyError> {
+        let reader = FilterPolicyReader::read(text, limits::KEYS_MAX, limits::COMBINATIONS_MAX)?;
         reader.check(scope)?;
         Ok(FilterPolicy { scope, branches: reader.into_branches() })
     }
 
     /// A policy for bodies with one branch, of at most [`limits::KEYS_MAX`] conditions.
-    pub(super) fn of_branch(branch: Branch) -> FilterPolicy {
-        FilterPolicy { scope: Scope::MessageBody, branches: BTreeSet::from([branch]) }
+    pub(super) fn of_branch(branch: FilterBranch) -> FilterPolicy {
+        FilterPolicy { scope: FilterScope::MessageBody, branches: BTreeSet::from([branch]) }
     }
 
     /// The part of a message that the policy inspects.
-    pub fn scope(&self) -> Scope {
+    pub fn scope(&self) -> FilterScope {
         self.scope
     }
 
     /// The keys that a message fails, in the alternative of the policy that has the fewest.
     /// `matches` tests the message against a policy of one key.
     pub fn failed_keys(&self, matches: impl Fn(&FilterPolicy) -> bool) -> Vec<&str> {
-        let mut failed: BTreeSet<&Arc<Condition>> = self.branches.iter().flatten().collect();
+        let mut failed: BTreeSet<&Arc<FilterCondition>> = self.branches.iter().flatten().collect();
         failed.retain(|&condition| {
             let branches = BTreeSet::from([vec![condition.clone()]]);
             !matches(&FilterPolicy { scope: self.scope, branches })
@@ -86,18 +86,18 @@ impl FilterPolicy {
 
     /// The branches, of which one must match: one if the policy has neither `$or` nor keys that may
     /// be absent or have a value.
-    pub(super) fn branches(&self) -> &BTreeSet<Branch> {
+    pub(super) fn branches(&self) -> &BTreeSet<FilterBranch> {
         &self.branches
     }
 }
 
 /// Walks a policy and collects its branches.
 #[derive(Default)]
-pub(super) struct Reader {
+pub(super) struct FilterPolicyReader {
     /// Leaves are not collected beyond this many keys.
     keys_max: usize,
     branches_max: usize,
-    leaves: Vec<Leaf>,
+    leaves: Vec<FilterLeaf>,
     /// The leaves of each branch, by their place in `leaves`. None is left once there are too many.
     branches: Vec<Vec<usize>>,
     keys: BTreeSet<String>,
@@ -109,7 +109,7 @@ pub(super) struct Reader {
 
 /// The position of an object in a policy.
 #[derive(Clone, Copy, Default)]
-struct Place<'a> {
+struct PolicyPosition<'a> {
     /// The keys that lead there, joined by dots.
     path: &'a str,
     /// How many there are.
@@ -117,91 +117,99 @@ struct Place<'a> {
     is_in_or: bool,
 }
 
-impl Reader {
+impl FilterPolicyReader {
     pub(super) fn read(
         text: &str,
         keys_max: usize,
         branches_max: usize,
-    ) -> Result<Reader, PolicyError> {
+    ) -> Result<FilterPolicyReader, FilterPolicyError> {
         limits::check_length(text)?;
         // The length bounds the tree. A budget would hide the faults that AWS names.
         let document = serde_json::from_str(text);
         let Ok(document) = document else {
-            return Err(PolicyError::new("failed to parse JSON."));
+            return Err(FilterPolicyError::new("failed to parse JSON."));
         };
-        let Node::Object(members) = document else {
-            return Err(PolicyError::new("Filter is not an object"));
+        let FilterJsonNode::Object(members) = document else {
+            return Err(FilterPolicyError::new("Filter is not an object"));
         };
-        let mut reader = Reader { keys_max, branches_max, ..Reader::default() };
+        let mut reader =
+            FilterPolicyReader { keys_max, branches_max, ..FilterPolicyReader::default() };
         reader.branches.push(Vec::new());
-        reader.object(&members, Place::default())?;
+        reader.object(&members, PolicyPosition::default())?;
         Ok(reader)
     }
 
     /// Adds the members of an object to all branches.
     fn object(
         &mut self,
-        members: &[(String, Node<'_>)],
-        place: Place<'_>,
-    ) -> Result<(), PolicyError> {
+        members: &[(String, FilterJsonNode<'_>)],
+        position: PolicyPosition<'_>,
+    ) -> Result<(), FilterPolicyError> {
         for (key, node) in members {
             if key == "$or" {
-                self.or(node, place)?;
+                self.or(node, position)?;
                 continue;
             }
-            if place.is_in_or && RESERVED.contains(&key.as_str()) {
-                return Err(PolicyError::new(format!(
+            if position.is_in_or && RESERVED.contains(&key.as_str()) {
+                return Err(FilterPolicyError::new(format!(
                     "{key} is Ruler reserved fieldName which cannot be used inside $or."
                 )));
             }
-            let path =
-                if place.path.is_empty() { key.clone() } else { format!("{}.{key}", place.path) };
+            let path = if position.path.is_empty() {
+                key.clone()
+            } else {
+                format!("{}.{key}", position.path)
+            };
             self.path_bytes += path.len();
             limits::check_paths(self.path_bytes)?;
-            let depth = place.depth + 1;
+            let depth = position.depth + 1;
             match node {
-                Node::Array(array) => self.leaf(Leaf::read(path, depth, array)?),
-                Node::Object(members) => {
+                FilterJsonNode::Array(array) => self.leaf(FilterLeaf::read(path, depth, array)?),
+                FilterJsonNode::Object(members) => {
                     self.is_nested = true;
                     let path = &path;
-                    self.object(members, Place { path, depth, ..place })?;
+                    self.object(members, PolicyPosition { path, depth, ..position })?;
                 }
-                Node::Value(_) => {
+                FilterJsonNode::Value(_) => {
                     let reason = format!("\"{key}\" must be an object or an array");
-                    return Err(PolicyError::new(reason));
+                    return Err(FilterPolicyError::new(reason));
                 }
             }
         }
         if members.is_empty() {
-            return Err(PolicyError::new("Empty objects are not allowed"));
+            return Err(FilterPolicyError::new("Empty objects are not allowed"));
         }
         Ok(())
     }
 
     /// Continues all branches with each of the objects of an `$or`.
-    fn or(&mut self, node: &Node<'_>, place: Place<'_>) -> Result<(), PolicyError> {
-        let Node::Array(objects) = node else {
+    fn or(
+        &mut self,
+        node: &FilterJsonNode<'_>,
+        position: PolicyPosition<'_>,
+    ) -> Result<(), FilterPolicyError> {
+        let FilterJsonNode::Array(objects) = node else {
             let reason = "It must be an Array followed with $or.";
-            return Err(PolicyError::new(reason));
+            return Err(FilterPolicyError::new(reason));
         };
         let before = std::mem::take(&mut self.branches);
         let mut after = Vec::new();
         for object in objects {
-            let Node::Object(members) = object else {
+            let FilterJsonNode::Object(members) = object else {
                 let reason = "Only JSON object is allowed in array of $or relationship.";
-                return Err(PolicyError::new(reason));
+                return Err(FilterPolicyError::new(reason));
             };
             if !self.has_too_many_branches {
                 self.branches.clone_from(&before);
             }
             let is_in_or = true;
-            self.object(members, Place { is_in_or, ..place })?;
+            self.object(members, PolicyPosition { is_in_or, ..position })?;
             after.append(&mut self.branches);
             self.has_too_many_branches |= after.len() > self.branches_max;
         }
         if objects.len() < 2 {
             let reason = "There must have at least 2 Objects in $or relationship.";
-            return Err(PolicyError::new(reason));
+            return Err(FilterPolicyError::new(reason));
         }
         if !self.has_too_many_branches {
             self.branches = after;
@@ -210,7 +218,7 @@ impl Reader {
     }
 
     /// Adds a leaf to all branches. It replaces an earlier one of the same key.
-    fn leaf(&mut self, leaf: Leaf) {
+    fn leaf(&mut self, leaf: FilterLeaf) {
         self.keys.insert(leaf.path.clone());
         if self.keys.len() > self.keys_max {
             return;
@@ -241,9 +249,9 @@ impl Reader {
     }
 
     /// Checks SNS's limits.
-    fn check(&self, scope: Scope) -> Result<(), PolicyError> {
-        if self.is_nested && scope == Scope::MessageAttributes {
-            return Err(PolicyError::unnamed(
+    fn check(&self, scope: FilterScope) -> Result<(), FilterPolicyError> {
+        if self.is_nested && scope == FilterScope::MessageAttributes {
+            return Err(FilterPolicyError::unnamed(
                 "Filter policy scope MessageAttributes does not support nested filter policy",
             ));
         }
@@ -261,8 +269,8 @@ impl Reader {
     }
 
     /// Makes the conditions. The caller must have checked a limit on their number.
-    pub(super) fn into_branches(self) -> BTreeSet<Branch> {
-        let conditions = self.leaves.into_iter().map(Leaf::into_alternatives);
+    pub(super) fn into_branches(self) -> BTreeSet<FilterBranch> {
+        let conditions = self.leaves.into_iter().map(FilterLeaf::into_alternatives);
         let conditions = conditions.collect::<Vec<_>>();
         let expand = |branch: Vec<usize>| expand(branch.iter().map(|&leaf| &conditions[leaf]));
         self.branches.into_iter().flat_map(expand).collect()
@@ -271,10 +279,10 @@ impl Reader {
 
 /// Expands a branch into one branch for each choice of alternatives. The result is bounded by the
 /// branch's combinations.
-fn expand<'a>(leaves: impl Iterator<Item = &'a Vec<Arc<Condition>>>) -> Vec<Branch> {
-    let mut branches = vec![Branch::new()];
+fn expand<'a>(leaves: impl Iterator<Item = &'a Vec<Arc<FilterCondition>>>) -> Vec<FilterBranch> {
+    let mut branches = vec![FilterBranch::new()];
     for alternatives in leaves {
-        let with_each = |branch: Branch| {
+        let with_each = |branch: FilterBranch| {
             alternatives.iter().map(move |condition| {
                 let mut branch = branch.clone();
                 branch.push(Arc::clone(condition));

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 /// The subscription attribute `FilterPolicyScope`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Scope {
+pub enum FilterScope {
     /// The attributes of a message.
     #[default]
     MessageAttributes,
@@ -13,27 +13,27 @@ pub enum Scope {
     MessageBody,
 }
 
-impl Scope {
+impl FilterScope {
     /// The value of the subscription attribute.
     pub fn as_str(self) -> &'static str {
         match self {
-            Scope::MessageAttributes => "MessageAttributes",
-            Scope::MessageBody => "MessageBody",
+            FilterScope::MessageAttributes => "MessageAttributes",
+            FilterScope::MessageBody => "MessageBody",
         }
     }
 }
 
-impl Display for Scope {
+impl Display for FilterScope {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
 }
 
-impl FromStr for Scope {
+impl FromStr for FilterScope {
     type Err = UnknownScope;
 
-    fn from_str(text: &str) -> Result<Scope, UnknownScope> {
-        let scopes = [Scope::MessageAttributes, Scope::MessageBody];
+    fn from_str(text: &str) -> Result<FilterScope, UnknownScope> {
+        let scopes = [FilterScope::MessageAttributes, FilterScope::MessageBody];
         let named = scopes.into_iter().find(|scope| scope.as_str() == text);
         named.ok_or_else(|| UnknownScope(text.to_owned()))
     }

@@ -2,21 +2,21 @@
 
 use std::cell::OnceCell;
 
-use super::operators::Address;
-use super::value::Value;
+use super::operators::IpBytes;
+use super::value::FilterValue;
 
 /// A value under test. Each derived form is made once, however many tests need it.
-pub(super) struct Subject<'a> {
+pub(super) struct TestedValue<'a> {
     /// The value itself.
-    pub(super) value: &'a Value<'a>,
+    pub(super) value: &'a FilterValue<'a>,
     lower_case: OnceCell<Option<String>>,
-    address: OnceCell<Option<Address>>,
+    address: OnceCell<Option<IpBytes>>,
 }
 
-impl<'a> Subject<'a> {
+impl<'a> TestedValue<'a> {
     /// Puts a value under test.
-    pub(super) fn new(value: &'a Value<'a>) -> Subject<'a> {
-        Subject { value, lower_case: OnceCell::new(), address: OnceCell::new() }
+    pub(super) fn new(value: &'a FilterValue<'a>) -> TestedValue<'a> {
+        TestedValue { value, lower_case: OnceCell::new(), address: OnceCell::new() }
     }
 
     /// A string's text in lower case.
@@ -26,8 +26,8 @@ impl<'a> Subject<'a> {
     }
 
     /// The string as an IP address.
-    pub(super) fn address(&self) -> Option<&Address> {
-        let make = || self.value.as_str().and_then(Address::parse);
+    pub(super) fn address(&self) -> Option<&IpBytes> {
+        let make = || self.value.as_str().and_then(IpBytes::parse);
         self.address.get_or_init(make).as_ref()
     }
 }

@@ -8,36 +8,36 @@ const INTEGER_MAX: u128 = 1 << 53;
 
 /// One value. Values of different types are never equal: `"1"` is not `1`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Value<'a> {
+pub(super) enum FilterValue<'a> {
     /// `null`.
     Null,
     /// `true` or `false`.
     Bool(bool),
     /// A number.
-    Number(Number),
+    Number(FilterNumber),
     /// A string.
     String(Cow<'a, str>),
     /// A value that only `exists` sees: a binary attribute, or a malformed array.
     Opaque,
 }
 
-impl Value<'_> {
+impl FilterValue<'_> {
     /// The text of a string.
     pub(super) fn as_str(&self) -> Option<&str> {
         match self {
-            Value::String(text) => Some(text),
+            FilterValue::String(text) => Some(text),
             _ => None,
         }
     }
 
     /// The value, independent of the text that it was read from.
-    pub(super) fn into_owned(self) -> Value<'static> {
+    pub(super) fn into_owned(self) -> FilterValue<'static> {
         match self {
-            Value::Null => Value::Null,
-            Value::Bool(flag) => Value::Bool(flag),
-            Value::Number(number) => Value::Number(number),
-            Value::String(text) => Value::String(Cow::Owned(text.into_owned())),
-            Value::Opaque => Value::Opaque,
+            FilterValue::Null => FilterValue::Null,
+            FilterValue::Bool(flag) => FilterValue::Bool(flag),
+            FilterValue::Number(number) => FilterValue::Number(number),
+            FilterValue::String(text) => FilterValue::String(Cow::Owned(text.into_owned())),
+            FilterValue::Opaque => FilterValue::Opaque,
         }
     }
 }
@@ -47,51 +47,51 @@ impl Value<'_> {
 /// AWS also refuses to compare decimals with more digits than a double holds. They are rounded
 /// here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Number {
+pub(super) enum FilterNumber {
     /// The bits of a double, changed so that they sort like the numbers.
     Double(i64),
     /// An integer that no double holds, such as 2^53 + 1. It equals only itself.
     Integer(i128),
 }
 
-impl Number {
+impl FilterNumber {
     /// The place of a number among all doubles. Neighbours differ by one.
     pub(super) fn rank(self) -> Option<i64> {
         match self {
-            Number::Double(rank) => Some(rank),
-            Number::Integer(_) => None,
+            FilterNumber::Double(rank) => Some(rank),
+            FilterNumber::Integer(_) => None,
         }
     }
 }
 
-impl From<f64> for Number {
-    fn from(double: f64) -> Number {
+impl From<f64> for FilterNumber {
+    fn from(double: f64) -> FilterNumber {
         // The sum turns -0 into 0.
         let bits = (double + 0.0).to_bits().cast_signed();
-        Number::Double(flip_if_negative(bits))
+        FilterNumber::Double(flip_if_negative(bits))
     }
 }
 
-impl From<i128> for Number {
-    fn from(integer: i128) -> Number {
+impl From<i128> for FilterNumber {
+    fn from(integer: i128) -> FilterNumber {
         let double = integer as f64;
         // A larger integer is comparable if it is how its double prints.
         if integer.unsigned_abs() <= INTEGER_MAX || double.to_string() == integer.to_string() {
             double.into()
         } else {
-            Number::Integer(integer)
+            FilterNumber::Integer(integer)
         }
     }
 }
 
-impl Display for Number {
+impl Display for FilterNumber {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            Number::Double(rank) => {
+            FilterNumber::Double(rank) => {
                 let bits = flip_if_negative(*rank);
                 f64::from_bits(bits.cast_unsigned()).fmt(f)
             }
-            Number::Integer(integer) => integer.fmt(f),
+            FilterNumber::Integer(integer) => integer.fmt(f),
         }
     }
 }

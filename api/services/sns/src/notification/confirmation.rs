@@ -5,15 +5,15 @@ use api_wire::types::MessageId;
 use bytes::Bytes;
 
 use super::MessageType;
-use super::json::Object;
-use super::signature::{Signer, StringToSign};
+use super::json::JsonObjectWriter;
+use super::signature::{NotificationSigner, StringToSign};
 
 const FRAME_BYTES: usize = 3072;
 
 /// Asks an endpoint to confirm a subscription, or offers to restore one. The endpoint agrees by
 /// visiting `SubscribeURL`.
 #[derive(Clone, Copy, Debug)]
-pub struct Confirmation<'a> {
+pub struct SubscriptionConfirmation<'a> {
     /// The kind of confirmation.
     pub kind: ConfirmationKind<'a>,
     /// The id of this message.
@@ -28,7 +28,7 @@ pub struct Confirmation<'a> {
     pub timestamp: Timestamp,
 }
 
-/// The event that a [`Confirmation`] is about.
+/// The event that a [`SubscriptionConfirmation`] is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConfirmationKind<'a> {
     /// A new subscription.
@@ -40,7 +40,7 @@ pub enum ConfirmationKind<'a> {
     },
 }
 
-impl Confirmation<'_> {
+impl SubscriptionConfirmation<'_> {
     /// Its kind, for the headers.
     pub fn message_type(&self) -> MessageType {
         match self.kind {
@@ -50,8 +50,8 @@ impl Confirmation<'_> {
     }
 
     /// The signed body.
-    pub fn body(&self, signer: &Signer<'_>) -> Bytes {
-        let mut object = Object::with_capacity(FRAME_BYTES);
+    pub fn body(&self, signer: &NotificationSigner<'_>) -> Bytes {
+        let mut object = JsonObjectWriter::with_capacity(FRAME_BYTES);
         object.member("Type", self.message_type().as_str());
         object.display("MessageId", self.message_id);
         object.member("Token", self.token);

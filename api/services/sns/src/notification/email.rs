@@ -1,23 +1,23 @@
 //! Emails to subscribers of the protocol `email`: plain text for people.
 
-use super::{Confirmation, ConfirmationKind, Notification};
+use super::{ConfirmationKind, SubscriptionConfirmation, TopicNotification};
 
 /// AWS's email subject for a message that has none.
 const SUBJECT: &str = "AWS Notification Message";
 
 /// An email to one subscriber.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Email {
+pub struct NotificationEmail {
     /// Its subject.
     pub subject: String,
     /// Its text.
     pub text: String,
 }
 
-impl Notification<'_> {
+impl TopicNotification<'_> {
     /// The message, with a link that ends the subscription.
-    pub fn email(&self, unsubscribe_url: &str) -> Email {
-        Email {
+    pub fn email(&self, unsubscribe_url: &str) -> NotificationEmail {
+        NotificationEmail {
             subject: self.subject.unwrap_or(SUBJECT).to_owned(),
             text: format!(
                 "{}\n\n--\nTo stop receiving emails from this topic, open this \
@@ -28,10 +28,10 @@ impl Notification<'_> {
     }
 }
 
-impl Confirmation<'_> {
+impl SubscriptionConfirmation<'_> {
     /// The email that asks to confirm a subscription or reports its end. Its link confirms or
     /// restores the subscription.
-    pub fn email(&self) -> Email {
+    pub fn email(&self) -> NotificationEmail {
         let (topic, url) = (self.topic_arn, self.subscribe_url);
         let (subject, text) = match self.kind {
             ConfirmationKind::Subscribe => (
@@ -50,6 +50,6 @@ impl Confirmation<'_> {
                 ),
             ),
         };
-        Email { subject: subject.to_owned(), text }
+        NotificationEmail { subject: subject.to_owned(), text }
     }
 }

@@ -1,13 +1,13 @@
 //! The JSON around a message, for subscribers without raw delivery.
 
-use api_sqs::message_attributes::{MessageAttribute, Transport};
+use api_sqs::message_attributes::{AttributeTransport, MessageAttribute};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 
-use super::json::{Object, push_string};
-use super::signature::{Signer, StringToSign};
-use super::{MessageType, Notification};
+use super::json::{JsonObjectWriter, push_string};
+use super::signature::{NotificationSigner, StringToSign};
+use super::{MessageType, TopicNotification};
 
 /// Enough for all members except the message and its attributes.
 const FRAME_BYTES: usize = 2048;
@@ -15,18 +15,18 @@ const FRAME_BYTES: usize = 2048;
 /// A signed notification without its `UnsubscribeURL`, the one member that differs between
 /// subscribers.
 #[derive(Clone, Debug)]
-pub struct Envelope {
+pub struct NotificationEnvelope {
     /// Everything before the URL.
     head: Bytes,
     /// Everything after the URL.
     tail: Bytes,
 }
 
-impl Notification<'_> {
+impl TopicNotification<'_> {
     /// Writes what all subscribers share. Signs it if there is a signer, unless the topic is a FIFO
     /// topic.
-    pub fn envelope(&self, signer: Option<&Signer<'_>>) -> Envelope {
-        let mut object = Object::with_capacity(FRAME_BYTES + self.message.len());
+    pub fn envelope(&self, signer: Option<&NotificationSigner<'_>>) -> NotificationEnvelope {
+        let mut object = JsonObjectWriter::with_capacity(FRAME_BYTES + self.message.len());
         object.member("Type", MessageType::Notification.as_str());
         object.display("MessageId", self.message_id);
         if let Some(number) = self.sequence_number {
@@ -45,7 +45,7 @@ impl Notification<'_> {
             signer.write(&self.string_to_sign(), &mut object);
         }
         object.name("UnsubscribeURL");
-        Envelope { head: object.into_open().into(), tail: tail(self.attributes).into() }
+        NotificationEnvelope { head: object.into_open().into(), tail: tail(self.attributes).into() }
     }
 
     /// The string to sign.
@@ -63,7 +63,7 @@ impl Notification<'_> {
     }
 }
 
-impl Envelope {
+impl NotificationEnvelope {
     /// The body for one subscriber.
     pub fn for_subscriber(&self, unsubscribe_url: &str) -> Bytes {
         let quotes = 2;
@@ -109,8 +109,8 @@ fn push_attribute(text: &mut Vec<u8>, attribute: &MessageAttribute) {
     push_string(text, &attribute.data_type);
     text.extend_from_slice(b",\"Value\":");
     match attribute.transport() {
-        Transport::Text => push_string(text, &String::from_utf8_lossy(&attribute.value)),
-        Transport::Binary => push_string(text, &STANDARD.encode(&attribute.value)),
+        AttributeTransport::Text => push_string(text, &String::from_utf8_lossy(&attribute.value)),
+        AttributeTransport::Binary => push_string(text, &STANDARD.encode(&attribute.value)),
     }
     text.push(b'}');
 }

@@ -33,7 +33,7 @@ impl MessageType {
 
 /// The fields of a request's headers.
 #[derive(Clone, Copy, Debug)]
-pub struct Headers<'a> {
+pub struct NotificationHeaders<'a> {
     /// Its kind.
     pub message_type: MessageType,
     /// Its id.
@@ -49,7 +49,7 @@ pub struct Headers<'a> {
     pub content_type: Option<&'a str>,
 }
 
-impl Headers<'_> {
+impl NotificationHeaders<'_> {
     /// All headers except `Host` and `Content-Length`. Valid ARNs and checked delivery policies
     /// never fail.
     pub fn to_map(&self) -> Result<HeaderMap, InvalidHeaderValue> {

@@ -5,16 +5,16 @@ use std::fmt::Display;
 use api_sqs::body::bad_character;
 
 /// An object that is being written.
-pub(super) struct Object {
+pub(super) struct JsonObjectWriter {
     text: Vec<u8>,
 }
 
-impl Object {
+impl JsonObjectWriter {
     /// Room for `bytes` without growing.
-    pub(super) fn with_capacity(bytes: usize) -> Object {
+    pub(super) fn with_capacity(bytes: usize) -> JsonObjectWriter {
         let mut text = Vec::with_capacity(bytes);
         text.push(b'{');
-        Object { text }
+        JsonObjectWriter { text }
     }
 
     /// Writes a string member.

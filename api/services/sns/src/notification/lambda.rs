@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use api_sqs::message_attributes::{MessageAttribute, Transport};
+use api_sqs::message_attributes::{AttributeTransport, MessageAttribute};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use serde::Serialize;
 
-use super::{MessageType, Notification, Signer};
+use super::{MessageType, NotificationSigner, TopicNotification};
 
 #[derive(Serialize)]
 #[serde(rename_all = "PascalCase")]
@@ -52,11 +52,11 @@ struct Attribute<'a> {
     value: String,
 }
 
-impl Notification<'_> {
+impl TopicNotification<'_> {
     /// The event for a function that has subscribed, as JSON.
     pub fn lambda_event(
         &self,
-        signer: &Signer<'_>,
+        signer: &NotificationSigner<'_>,
         subscription_arn: &str,
         unsubscribe_url: &str,
     ) -> Bytes {
@@ -88,8 +88,8 @@ impl Notification<'_> {
 
 fn attribute(attribute: &MessageAttribute) -> (&str, Attribute<'_>) {
     let value = match attribute.transport() {
-        Transport::Text => String::from_utf8_lossy(&attribute.value).into_owned(),
-        Transport::Binary => STANDARD.encode(&attribute.value),
+        AttributeTransport::Text => String::from_utf8_lossy(&attribute.value).into_owned(),
+        AttributeTransport::Binary => STANDARD.encode(&attribute.value),
     };
     let data_type = &attribute.data_type;
     (&attribute.name, Attribute { data_type, value })

@@ -22,11 +22,11 @@ mod lambda;
 mod signature;
 mod urls;
 
-pub use confirmation::{Confirmation, ConfirmationKind};
-pub use email::Email;
-pub use envelope::Envelope;
-pub use headers::{Headers, MessageType};
-pub use signature::{SignatureVersion, Signer};
+pub use confirmation::{ConfirmationKind, SubscriptionConfirmation};
+pub use email::NotificationEmail;
+pub use envelope::NotificationEnvelope;
+pub use headers::{MessageType, NotificationHeaders};
+pub use signature::{NotificationSigner, SignatureVersion};
 pub use urls::{subscribe_url, unsubscribe_url};
 
 use api_sqs::message_attributes::MessageAttribute;
@@ -36,7 +36,7 @@ use api_wire::types::MessageId;
 
 /// A published message, as subscribers of one protocol see it.
 #[derive(Clone, Copy, Debug)]
-pub struct Notification<'a> {
+pub struct TopicNotification<'a> {
     /// The message id, which is the same for all subscribers and retries.
     pub message_id: MessageId,
     /// The topic that it was published to.

@@ -6,7 +6,7 @@
 
 use std::fmt::Write;
 
-use super::json::Object;
+use super::json::JsonObjectWriter;
 
 /// The topic's attribute `SignatureVersion`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -39,8 +39,8 @@ impl SignatureVersion {
 
 /// Signs messages.
 #[derive(Clone, Copy)]
-pub struct Signer<'a> {
-    /// The hash that [`Signer::sign`] uses.
+pub struct NotificationSigner<'a> {
+    /// The hash that [`NotificationSigner::sign`] uses.
     pub version: SignatureVersion,
     /// The URL of the signing key's certificate.
     pub certificate_url: &'a str,
@@ -48,9 +48,9 @@ pub struct Signer<'a> {
     pub sign: &'a dyn Fn(&str) -> String,
 }
 
-impl Signer<'_> {
+impl NotificationSigner<'_> {
     /// Appends the signature and the members that describe it.
-    pub(super) fn write(&self, text: &str, object: &mut Object) {
+    pub(super) fn write(&self, text: &str, object: &mut JsonObjectWriter) {
         object.member("SignatureVersion", self.version.as_str());
         object.member("Signature", &(self.sign)(text));
         object.member("SigningCertURL", self.certificate_url);

@@ -12,8 +12,8 @@ const SUBSCRIBE: &str = "https://sns.us-west-2.amazonaws.com/?Action=ConfirmSubs
 const CERTIFICATE: &str =
     "https://sns.us-west-2.amazonaws.com/SimpleNotificationService-f3ecfb72.pem";
 
-fn notification(attributes: &[MessageAttribute]) -> Notification<'_> {
-    Notification {
+fn notification(attributes: &[MessageAttribute]) -> TopicNotification<'_> {
+    TopicNotification {
         message_id: id(),
         topic_arn: TOPIC,
         subject: Some("My First Message"),
@@ -33,8 +33,8 @@ fn attribute(name: &str, data_type: &str, value: &'static [u8]) -> MessageAttrib
     MessageAttribute { name: name.to_owned(), data_type: data_type.to_owned(), value: value.into() }
 }
 
-fn signer(sign: &dyn Fn(&str) -> String) -> Signer<'_> {
-    Signer { version: SignatureVersion::Sha1, certificate_url: CERTIFICATE, sign }
+fn signer(sign: &dyn Fn(&str) -> String) -> NotificationSigner<'_> {
+    NotificationSigner { version: SignatureVersion::Sha1, certificate_url: CERTIFICATE, sign }
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn a_notification_is_laid_out_as_on_aws() {
 #[test]
 fn fifo_topics_number_their_messages_and_do_not_sign_them() {
     let signer = signer(&|_| panic!("nothing is to be signed"));
-    let notification = Notification {
+    let notification = TopicNotification {
         subject: None,
         sequence_number: Some(SequenceNumber(3000)),
         ..notification(&[])
@@ -85,7 +85,7 @@ fn the_signed_text_of_a_notification_has_its_subject_if_there_is_one() {
         TopicArn\narn:aws:sns:us-west-2:123456789012:MyTopic\n\
         Type\nNotification\n";
     assert_eq!(with.string_to_sign(), signed);
-    let without = Notification { subject: None, ..with };
+    let without = TopicNotification { subject: None, ..with };
     let signed = signed.replace("Subject\nMy First Message\n", "");
     assert_eq!(without.string_to_sign(), signed);
 }
@@ -98,7 +98,7 @@ fn confirmations_are_laid_out_as_on_aws() {
         (subscribe, include_str!("golden/subscription_confirmation.json")),
         (unsubscribe, include_str!("golden/unsubscribe_confirmation.json")),
     ] {
-        let confirmation = Confirmation {
+        let confirmation = SubscriptionConfirmation {
             kind,
             message_id: id(),
             topic_arn: TOPIC,
@@ -118,7 +118,7 @@ fn confirmations_are_laid_out_as_on_aws() {
 
 #[test]
 fn headers_describe_the_message() {
-    let headers = Headers {
+    let headers = NotificationHeaders {
         message_type: MessageType::Notification,
         message_id: id(),
         topic_arn: TOPIC,
@@ -137,7 +137,8 @@ fn headers_describe_the_message() {
     assert_eq!(map["connection"], "Keep-Alive");
     assert!(!map.contains_key("x-amz-sns-rawdelivery"));
 
-    let raw = Headers { is_raw: true, content_type: Some("application/json"), ..headers };
+    let raw =
+        NotificationHeaders { is_raw: true, content_type: Some("application/json"), ..headers };
     let map = raw.to_map().unwrap();
     assert_eq!(map["x-amz-sns-rawdelivery"], "true");
     assert_eq!(map["content-type"], "application/json");

@@ -1,6 +1,6 @@
 //! `Publish` and `PublishBatch`.
 
-use api_sqs::batch::{Entry, EntryId, ID_LENGTH_MAX};
+use api_sqs::batch::{BatchRequestEntry, EntryId, ID_LENGTH_MAX};
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
@@ -8,13 +8,13 @@ use api_wire::types::MessageId;
 use api_wire::validation::FromRequest;
 
 use super::topics::parse_topic;
-use crate::endpoint::Protocol;
+use crate::endpoint::DeliveryProtocol;
 use crate::errors::{
     BATCH_ENTRY_IDS_NOT_DISTINCT, EMPTY_BATCH_REQUEST, INVALID_BATCH_ENTRY_ID,
     TOO_MANY_ENTRIES_IN_BATCH_REQUEST, batch_request_too_long, invalid, invalid_because, no_value,
 };
 use crate::generated::{PublishBatchInput, PublishBatchRequestEntry, PublishInput, PublishOutput};
-use crate::message::{Published, UncheckedPublishMessage, invalid_subject};
+use crate::message::{PublishedMessage, UncheckedPublishMessage, invalid_subject};
 use crate::platform::EndpointRef;
 use crate::sms::PhoneNumber;
 use crate::topic_arn::{TopicRef, parts};
@@ -40,7 +40,7 @@ impl PublishTarget {
         match self {
             PublishTarget::Topic(_) => None,
             PublishTarget::Endpoint(endpoint) => Some(endpoint.application.platform.as_str()),
-            PublishTarget::Phone(_) => Some(Protocol::Sms.as_str()),
+            PublishTarget::Phone(_) => Some(DeliveryProtocol::Sms.as_str()),
         }
     }
 }
@@ -49,8 +49,8 @@ impl PublishTarget {
 #[derive(Debug)]
 pub struct Publication {
     pub target: PublishTarget,
-    /// A message for a topic still has to be [prepared](Published::prepare).
-    pub message: Published,
+    /// A message for a topic still has to be [prepared](PublishedMessage::prepare).
+    pub message: PublishedMessage,
 }
 
 impl FromRequest for Publication {
@@ -68,7 +68,7 @@ impl FromRequest for Publication {
             message_group_id: request.message_group_id,
             only_key: target.only_key(),
         };
-        Ok(Publication { target, message: Published::check(message, "")? })
+        Ok(Publication { target, message: PublishedMessage::check(message, "")? })
     }
 
     fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -127,7 +127,7 @@ impl PublishOutput {
 pub struct BatchPublication {
     pub topic: TopicRef,
     /// Valid messages still have to be [prepared](Self::prepare).
-    pub entries: Vec<Entry<Published>>,
+    pub entries: Vec<BatchRequestEntry<PublishedMessage>>,
 }
 
 impl BatchPublication {
@@ -136,17 +136,20 @@ impl BatchPublication {
     /// # Errors
     /// If the topic rejects one of them, or if they are too long together. It accepts all valid
     /// entries or none.
-    pub fn prepare(self, topic: &TopicSettings) -> Result<Vec<Entry<Published>>, ApiError> {
+    pub fn prepare(
+        self,
+        topic: &TopicSettings,
+    ) -> Result<Vec<BatchRequestEntry<PublishedMessage>>, ApiError> {
         let messages = self.entries.iter().flat_map(|entry| &entry.content);
-        if messages.map(Published::size).sum::<usize>() > topic.message_bytes_max {
+        if messages.map(PublishedMessage::size).sum::<usize>() > topic.message_bytes_max {
             return Err(batch_request_too_long());
         }
-        let prepare = |Entry { id, content }: Entry<Published>| {
+        let prepare = |BatchRequestEntry { id, content }: BatchRequestEntry<PublishedMessage>| {
             let content = match content {
                 Ok(message) => Ok(message.prepare(topic)?),
                 Err(error) => Err(error),
             };
-            Ok(Entry { id, content })
+            Ok(BatchRequestEntry { id, content })
         };
         self.entries.into_iter().map(prepare).collect()
     }
@@ -166,7 +169,7 @@ impl FromRequest for BatchPublication {
             let message = "The batch request contains more entries than permissible.";
             return Err(ApiError::new(&TOO_MANY_ENTRIES_IN_BATCH_REQUEST, message));
         }
-        let mut entries: Vec<Entry<Published>> = Vec::with_capacity(given.len());
+        let mut entries: Vec<BatchRequestEntry<PublishedMessage>> = Vec::with_capacity(given.len());
         for (number, entry) in (1..).zip(given) {
             let entry =
                 check_entry(entry, &format!("publishBatchRequestEntries.{number}.member."))?;
@@ -185,7 +188,10 @@ impl FromRequest for BatchPublication {
 }
 
 /// Checks an entry. Only an invalid subject fails the entry without failing the batch.
-fn check_entry(entry: PublishBatchRequestEntry, path: &str) -> Result<Entry<Published>, ApiError> {
+fn check_entry(
+    entry: PublishBatchRequestEntry,
+    path: &str,
+) -> Result<BatchRequestEntry<PublishedMessage>, ApiError> {
     let id = check_id(required(entry.id, &format!("{path}id"))?)?;
     let message = UncheckedPublishMessage {
         message: entry.message,
@@ -196,11 +202,11 @@ fn check_entry(entry: PublishBatchRequestEntry, path: &str) -> Result<Entry<Publ
         deduplication_id: entry.message_deduplication_id,
         message_group_id: entry.message_group_id,
     };
-    let content = match Published::check(message, path) {
+    let content = match PublishedMessage::check(message, path) {
         Err(error) if error != invalid_subject() => return Err(error),
         content => content,
     };
-    Ok(Entry { id, content })
+    Ok(BatchRequestEntry { id, content })
 }
 
 fn check_id(id: String) -> Result<EntryId, ApiError> {

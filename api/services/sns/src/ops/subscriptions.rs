@@ -7,12 +7,12 @@ use api_wire::types::AccountId;
 use api_wire::validation::FromRequest;
 
 use super::topics::parse_topic;
-use crate::endpoint::{Endpoint, hide_password};
+use crate::endpoint::{SubscriptionEndpoint, hide_password};
 use crate::errors::{self, INVALID_PARAMETER};
 use crate::generated::*;
-use crate::page::{AccountListRequest, Page};
+use crate::page::{AccountListRequest, SnsPage};
 use crate::subscription_arn::SubscriptionRef;
-use crate::subscription_attributes::{self, Change};
+use crate::subscription_attributes::{self, SubscriptionAttributeChange};
 use crate::topic_arn::TopicRef;
 use crate::topic_attributes::TopicSettings;
 use crate::wire::{Map, on_resource, required};
@@ -35,7 +35,7 @@ on_resource! {
 #[derive(Debug)]
 pub struct NewSubscription {
     pub topic: TopicRef,
-    pub endpoint: Endpoint,
+    pub endpoint: SubscriptionEndpoint,
     /// The attributes that the caller set.
     pub attributes: Map,
     /// Whether the reply has the ARN of a subscription that still has to be confirmed.
@@ -54,7 +54,8 @@ impl FromRequest for NewSubscription {
 
     fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
         let topic = parse_topic(request.topic_arn.as_deref(), caller)?;
-        let endpoint = Endpoint::check(request.protocol, request.endpoint, &topic.name)?;
+        let endpoint =
+            SubscriptionEndpoint::check(request.protocol, request.endpoint, &topic.name)?;
         let (given, fifo) = (request.attributes.unwrap_or_default(), topic.name.is_fifo());
         let attributes = subscription_attributes::of_new_subscription(given, &endpoint, fifo)?;
         let return_arn = is_true(request.return_subscription_arn);
@@ -111,8 +112,8 @@ impl FromRequest for ConfirmationAttempt {
 #[derive(Debug)]
 pub struct SubscriptionUpdate {
     pub subscription: SubscriptionRef,
-    /// The change, which still has to be [applied](Change::apply_to) to the subscription.
-    pub change: Change,
+    /// The change, which still has to be [applied](SubscriptionAttributeChange::apply_to) to the subscription.
+    pub change: SubscriptionAttributeChange,
 }
 
 impl FromRequest for SubscriptionUpdate {
@@ -121,7 +122,11 @@ impl FromRequest for SubscriptionUpdate {
     fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
         let subscription = parse_subscription(request.subscription_arn.as_deref(), caller)?;
         let fifo = subscription.topic.name.is_fifo();
-        let change = Change::check(request.attribute_name, request.attribute_value, fifo)?;
+        let change = SubscriptionAttributeChange::check(
+            request.attribute_name,
+            request.attribute_value,
+            fifo,
+        )?;
         Ok(SubscriptionUpdate { subscription, change })
     }
 
@@ -133,13 +138,13 @@ impl FromRequest for SubscriptionUpdate {
 impl AccountListRequest for ListSubscriptionsInput {
     type Key = SubscriptionRef;
 
-    fn page(self, caller: &Caller) -> Result<Page<SubscriptionRef>, ApiError> {
+    fn page(self, caller: &Caller) -> Result<SnsPage<SubscriptionRef>, ApiError> {
         // Anyone can compute a token, and the listing resumes at its topic.
         let is_own = |last: &SubscriptionRef| {
             last.topic.account == caller.account && last.topic.region == caller.region
         };
         let read = |arn: &str| SubscriptionRef::read(arn).filter(is_own);
-        Page::of_account("ListSubscriptions", self.next_token, caller, read)
+        SnsPage::of_account("ListSubscriptions", self.next_token, caller, read)
     }
 }
 
@@ -147,7 +152,7 @@ impl AccountListRequest for ListSubscriptionsInput {
 #[derive(Debug)]
 pub struct TopicSubscriptionListing {
     pub topic: TopicRef,
-    pub page: Page<SubscriptionRef>,
+    pub page: SnsPage<SubscriptionRef>,
 }
 
 impl FromRequest for TopicSubscriptionListing {
@@ -156,7 +161,7 @@ impl FromRequest for TopicSubscriptionListing {
     fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
         let topic = parse_topic(request.topic_arn.as_deref(), caller)?;
         let list = ["ListSubscriptionsByTopic", &topic.to_string()];
-        let page = Page::check(request.next_token, &list, SubscriptionRef::read)?;
+        let page = SnsPage::check(request.next_token, &list, SubscriptionRef::read)?;
         Ok(TopicSubscriptionListing { topic, page })
     }
 
@@ -171,7 +176,7 @@ pub struct ListedSubscription {
     pub subscription: SubscriptionRef,
     /// The account that subscribed.
     pub owner: AccountId,
-    pub endpoint: Endpoint,
+    pub endpoint: SubscriptionEndpoint,
     /// Whether it awaits confirmation. If so, the list omits its ARN.
     pub pending: bool,
 }
@@ -191,9 +196,9 @@ impl From<ListedSubscription> for SubscriptionSummary {
 }
 
 impl ListSubscriptionsOutput {
-    /// Fills the page from subscriptions that are sorted and all after [`Page::after`].
+    /// Fills the page from subscriptions that are sorted and all after [`SnsPage::after`].
     pub fn new(
-        page: &Page<SubscriptionRef>,
+        page: &SnsPage<SubscriptionRef>,
         subscriptions: impl Iterator<Item = ListedSubscription>,
     ) -> Self {
         let (listed, next_token) = page.fill(subscriptions, |listed| listed.subscription.clone());
@@ -218,7 +223,7 @@ fn is_true(flag: Option<String>) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use api_wire::page::List;
+    use api_wire::page::ListIdentity;
     use api_wire::sigv4::Signature;
 
     use super::*;
@@ -226,7 +231,7 @@ mod tests {
     #[test]
     fn a_forged_token_cannot_name_another_accounts_topic() {
         let caller = Caller::of(&Signature::of(None, None)).unwrap();
-        let list = List::of(&["ListSubscriptions", "us-east-1", "000000000000"]);
+        let list = ListIdentity::of(&["ListSubscriptions", "us-east-1", "000000000000"]);
         let is_accepted = |account| {
             let id = "00000000-0000-0000-0000-000000000000";
             let token = list.token(&format!("arn:aws:sns:us-east-1:{account}:topic:{id}"));

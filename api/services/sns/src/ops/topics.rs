@@ -8,11 +8,11 @@ use api_wire::validation::FromRequest;
 
 use crate::errors::{invalid, invalid_because};
 use crate::generated::*;
-use crate::page::{AccountListRequest, Page};
+use crate::page::{AccountListRequest, SnsPage};
 use crate::policy;
 use crate::tags::{self, Tags};
 use crate::topic_arn::{TopicRef, topic_arn};
-use crate::topic_attributes::{self, Change, NewAttributes};
+use crate::topic_attributes::{self, NewAttributes, TopicAttributeChange};
 use crate::topic_name::TopicName;
 use crate::wire::{on_resource, required};
 
@@ -72,14 +72,14 @@ impl FromRequest for NewTopic {
 impl AccountListRequest for ListTopicsInput {
     type Key = TopicName;
 
-    fn page(self, caller: &Caller) -> Result<Page<TopicName>, ApiError> {
-        Page::of_account("ListTopics", self.next_token, caller, TopicName::parse)
+    fn page(self, caller: &Caller) -> Result<SnsPage<TopicName>, ApiError> {
+        SnsPage::of_account("ListTopics", self.next_token, caller, TopicName::parse)
     }
 }
 
 impl ListTopicsOutput {
-    /// Fills the page from topics that are sorted by name and all after [`Page::after`].
-    pub fn new(page: &Page<TopicName>, topics: impl Iterator<Item = TopicRef>) -> Self {
+    /// Fills the page from topics that are sorted by name and all after [`SnsPage::after`].
+    pub fn new(page: &SnsPage<TopicName>, topics: impl Iterator<Item = TopicRef>) -> Self {
         let (topics, next_token) = page.fill(topics, |topic| topic.name.clone());
         let entry = |topic: &TopicRef| TopicArnEntry { topic_arn: Some(topic.to_string()) };
         Self { topics: Some(topics.iter().map(entry).collect()), next_token }
@@ -90,8 +90,8 @@ impl ListTopicsOutput {
 #[derive(Debug)]
 pub struct TopicUpdate {
     pub topic: TopicRef,
-    /// The change, which still has to be [applied](Change::apply_to) to the topic.
-    pub change: Change,
+    /// The change, which still has to be [applied](TopicAttributeChange::apply_to) to the topic.
+    pub change: TopicAttributeChange,
 }
 
 impl FromRequest for TopicUpdate {
@@ -99,7 +99,8 @@ impl FromRequest for TopicUpdate {
 
     fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
         let topic = parse_topic(request.topic_arn.as_deref(), caller)?;
-        let change = Change::check(request.attribute_name, request.attribute_value, &topic)?;
+        let change =
+            TopicAttributeChange::check(request.attribute_name, request.attribute_value, &topic)?;
         Ok(TopicUpdate { topic, change })
     }
 

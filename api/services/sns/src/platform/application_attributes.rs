@@ -13,9 +13,9 @@ use super::super::errors::invalid_because;
 use super::super::feedback;
 use super::super::topic_arn::TopicRef;
 use super::application_ref::ApplicationRef;
-use super::credentials::Credentials;
-use super::events::EventType;
-use super::platforms::Platform;
+use super::credentials::PushCredentials;
+use super::events::EndpointEventType;
+use super::platforms::PushPlatform;
 use crate::wire::Map;
 
 pub(super) const CREDENTIAL: &str = "PlatformCredential";
@@ -80,12 +80,12 @@ impl fmt::Debug for ApplicationAttributes {
     /// Hides the credentials.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let hidden = |name: &str| matches!(name, CREDENTIAL | PRINCIPAL);
-        let shown = |(name, value)| {
+        let visible_attributes = |(name, value)| {
             if hidden(name) { (name, "...") } else { (name, value) }
         };
         let attributes = self.0.iter();
         let attributes = attributes.map(|(name, value)| (name.as_str(), value.as_str()));
-        f.debug_map().entries(attributes.map(shown)).finish()
+        f.debug_map().entries(attributes.map(visible_attributes)).finish()
     }
 }
 
@@ -101,7 +101,7 @@ fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, A
     let reject = |reason: String| Err(invalid_because("Attributes", reason));
     let checked = match name {
         _ if CREDENTIALS.contains(&name) => return Ok(value),
-        _ if EventType::ALL.iter().any(|event| event.attribute() == name) => {
+        _ if EndpointEventType::ALL.iter().any(|event| event.attribute() == name) => {
             // Events have no message group, which a FIFO topic needs.
             if value.is_empty() || TopicRef::read(&value).is_some_and(|topic| !topic.name.is_fifo())
             {
@@ -143,13 +143,13 @@ fn check_credentials(attributes: &Map, application: &ApplicationRef) -> Result<(
             "Missing one or more of the required attributes: PlatformPrincipal, PlatformCredential."
         }
         (false, true) => "PlatformPrincipal attribute provided without PlatformCredential",
-        (true, false) if platform != Platform::Gcm => {
+        (true, false) if platform != PushPlatform::Gcm => {
             "PlatformCredential attribute provided without PlatformPrincipal"
         }
         // AWS accepts any principal and credential for these.
         (true, _) if !platform.is_reachable() => return Ok(()),
         (true, _) => {
-            let credentials = Credentials::of(attributes);
+            let credentials = PushCredentials::of(attributes);
             if credentials.is_some_and(|credentials| credentials.fit(platform)) {
                 return Ok(());
             }
@@ -163,17 +163,17 @@ const MISSING_OF_KEY: &str = "Missing one or more of the required attributes: Pl
                               PlatformCredential, ApplePlatformTeamID, ApplePlatformBundleID.";
 
 /// The attributes that `GetPlatformApplicationAttributes` and `ListPlatformApplications` show.
-pub(super) fn shown(attributes: &Map) -> Map {
-    let mut shown = attributes.clone();
-    shown.retain(|name, _| !matches!(name.as_str(), CREDENTIAL | PRINCIPAL));
-    if let Some(credentials) = Credentials::of(attributes) {
+pub(super) fn visible_attributes(attributes: &Map) -> Map {
+    let mut visible_attributes = attributes.clone();
+    visible_attributes.retain(|name, _| !matches!(name.as_str(), CREDENTIAL | PRINCIPAL));
+    if let Some(credentials) = PushCredentials::of(attributes) {
         let method = credentials.method().to_owned();
-        shown.insert("AuthenticationMethod".to_owned(), method);
+        visible_attributes.insert("AuthenticationMethod".to_owned(), method);
         if let Some(expires) = credentials.expires() {
-            shown.insert("AppleCertificateExpirationDate".to_owned(), expires);
+            visible_attributes.insert("AppleCertificateExpirationDate".to_owned(), expires);
         }
     }
-    shown
+    visible_attributes
 }
 
 /// The settings that govern delivery.
@@ -182,7 +182,7 @@ pub struct ApplicationSettings {
     /// Whether its endpoints get notifications.
     pub enabled: bool,
     /// The sender's credentials for the push service. `None` if Millrace cannot use them.
-    pub credentials: Option<Credentials>,
+    pub credentials: Option<PushCredentials>,
 }
 
 impl ApplicationSettings {
@@ -190,7 +190,7 @@ impl ApplicationSettings {
     pub fn of(attributes: &Map) -> ApplicationSettings {
         ApplicationSettings {
             enabled: attributes.get(ENABLED).is_none_or(|enabled| enabled == "true"),
-            credentials: Credentials::of(attributes),
+            credentials: PushCredentials::of(attributes),
         }
     }
 }
@@ -294,7 +294,7 @@ mod tests {
             ("EventDeliveryFailure", TOPIC),
             ("SuccessFeedbackRoleArn", ROLE),
         ]);
-        assert_eq!(shown(&attributes), expected);
+        assert_eq!(visible_attributes(&attributes), expected);
         assert!(ApplicationSettings::of(&attributes).enabled);
     }
 
@@ -316,11 +316,11 @@ mod tests {
         let disabled = change(&[(ENABLED, "False"), ("EventDeliveryFailure", "")], &current);
         let settings = ApplicationSettings::of(&disabled);
         assert!(!settings.enabled);
-        assert!(matches!(settings.credentials, Some(Credentials::SigningKey { .. })));
+        assert!(matches!(settings.credentials, Some(PushCredentials::SigningKey { .. })));
         assert!(!disabled.contains_key("EventDeliveryFailure"));
         let certificate = change(&[(CREDENTIAL, KEY), (PRINCIPAL, CERTIFICATE)], &disabled);
         let settings = ApplicationSettings::of(&certificate);
-        assert!(matches!(settings.credentials, Some(Credentials::Certificate { .. })));
+        assert!(matches!(settings.credentials, Some(PushCredentials::Certificate { .. })));
         assert!(!certificate.contains_key(TEAM_ID));
     }
 }

@@ -9,7 +9,7 @@ use api_wire::types::{AccountId, Region, text};
 
 use super::super::errors::{invalid, invalid_because};
 use super::super::topic_arn::{check_region, parts};
-use super::platforms::Platform;
+use super::platforms::PushPlatform;
 
 const NAME_LENGTH_MAX: usize = 256;
 
@@ -59,7 +59,7 @@ pub struct ApplicationRef {
     /// The application's owner.
     pub account: AccountId,
     /// The push service that delivers its notifications.
-    pub platform: Platform,
+    pub platform: PushPlatform,
     /// Its name, which is unique per platform.
     pub name: ApplicationName,
     /// The resource part of its ARN.
@@ -71,7 +71,7 @@ impl ApplicationRef {
     pub fn new(
         region: Region,
         account: AccountId,
-        platform: Platform,
+        platform: PushPlatform,
         name: ApplicationName,
     ) -> ApplicationRef {
         ApplicationRef {
@@ -84,7 +84,7 @@ impl ApplicationRef {
     }
 
     /// The caller's own application of that name.
-    pub fn own(caller: &Caller, platform: Platform, name: ApplicationName) -> ApplicationRef {
+    pub fn own(caller: &Caller, platform: PushPlatform, name: ApplicationName) -> ApplicationRef {
         let (region, account) = (caller.region.clone(), caller.account.clone());
         ApplicationRef::new(region, account, platform, name)
     }
@@ -116,7 +116,7 @@ impl ApplicationRef {
         let application = ApplicationRef::new(
             Region::parse(arn.region)?,
             AccountId::parse(arn.account)?,
-            Platform::named(platform)?,
+            PushPlatform::named(platform)?,
             ApplicationName::parse(name)?,
         );
         // The same parts may name another service's resource.
@@ -161,7 +161,8 @@ mod tests {
             region: Region::default_region(),
             access_key: Some("test".to_owned()),
         };
-        let own = ApplicationRef::own(&caller, Platform::Gcm, ApplicationName("my.app".to_owned()));
+        let own =
+            ApplicationRef::own(&caller, PushPlatform::Gcm, ApplicationName("my.app".to_owned()));
         let arn = "arn:aws:sns:us-east-1:000000000000:app/GCM/my.app";
         assert_eq!(own.to_string(), arn);
         assert_eq!(ApplicationRef::read(arn).as_ref(), Some(&own));

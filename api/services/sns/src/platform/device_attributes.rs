@@ -4,7 +4,7 @@
 use api_wire::error::ApiError;
 
 use super::super::errors::{invalid_because, missing};
-use super::platforms::Platform;
+use super::platforms::PushPlatform;
 use crate::wire::Map;
 
 const TOKEN: &str = "Token";
@@ -45,7 +45,7 @@ impl DeviceAttributes {
     /// The attributes of a new endpoint. Entries in `attributes` override the request's dedicated
     /// members.
     pub(super) fn of_new(
-        platform: Platform,
+        platform: PushPlatform,
         token: Option<String>,
         user_data: Option<String>,
         attributes: Option<Map>,
@@ -90,14 +90,14 @@ impl DeviceAttributes {
 impl DeviceChange {
     /// The change that `SetEndpointAttributes` asks for.
     pub(super) fn check(
-        platform: Platform,
+        platform: PushPlatform,
         attributes: Option<Map>,
     ) -> Result<DeviceChange, ApiError> {
         let attributes = attributes.filter(|attributes| !attributes.is_empty());
         DeviceChange::read(platform, attributes.ok_or_else(|| missing("attributes"))?)
     }
 
-    fn read(platform: Platform, attributes: Map) -> Result<DeviceChange, ApiError> {
+    fn read(platform: PushPlatform, attributes: Map) -> Result<DeviceChange, ApiError> {
         let mut change = DeviceChange::default();
         for (name, value) in attributes {
             let value_error = |reason: &str| {
@@ -112,7 +112,7 @@ impl DeviceChange {
                     let enabled = value.to_ascii_lowercase().parse();
                     change.enabled = Some(enabled.map_err(|_| value_error(""))?);
                 }
-                "ChannelId" | "UserId" if platform == Platform::Baidu => {
+                "ChannelId" | "UserId" if platform == PushPlatform::Baidu => {
                     let id = check_user_data(value).map_err(because)?;
                     change.baidu.insert(name, id);
                 }
@@ -127,7 +127,7 @@ impl DeviceChange {
 }
 
 /// Apple's tokens are hexadecimal, and AWS returns them in lower case.
-fn check_token(platform: Platform, token: String) -> Result<String, &'static str> {
+fn check_token(platform: PushPlatform, token: String) -> Result<String, &'static str> {
     if token.is_empty() {
         return Err("cannot be empty");
     }
@@ -160,7 +160,7 @@ mod tests {
         Some(attributes.iter().map(own).collect())
     }
 
-    fn new(platform: Platform, token: &str, data: &str) -> Result<DeviceAttributes, String> {
+    fn new(platform: PushPlatform, token: &str, data: &str) -> Result<DeviceAttributes, String> {
         let (token, data) = (Some(token.to_owned()), Some(data.to_owned()));
         let new = DeviceAttributes::of_new(platform, token, data, None);
         new.map_err(|error| error.message().replace("Invalid parameter: ", ""))
@@ -172,20 +172,20 @@ mod tests {
                      characters";
         let (long, longer) = ("a".repeat(401), "a".repeat(8193));
         for (platform, token, rejection) in [
-            (Platform::Gcm, "", "Token Reason: cannot be empty"),
+            (PushPlatform::Gcm, "", "Token Reason: cannot be empty"),
             (
-                Platform::Gcm,
+                PushPlatform::Gcm,
                 &longer,
                 "Token Reason: must be at most 8192 bytes long in UTF-8 encoding",
             ),
-            (Platform::Apns, &long, apple),
-            (Platform::Apns, "../x", apple),
+            (PushPlatform::Apns, &long, apple),
+            (PushPlatform::Apns, "../x", apple),
         ] {
             assert_eq!(new(platform, token, ""), Err(rejection.to_owned()));
         }
-        assert_eq!(new(Platform::Apns, "0A1b", "").unwrap().token, "0a1b");
-        assert_eq!(new(Platform::Gcm, "A:b-_", "").unwrap().token, "A:b-_");
-        let none = DeviceAttributes::of_new(Platform::Gcm, None, None, None);
+        assert_eq!(new(PushPlatform::Apns, "0A1b", "").unwrap().token, "0a1b");
+        assert_eq!(new(PushPlatform::Gcm, "A:b-_", "").unwrap().token, "A:b-_");
+        let none = DeviceAttributes::of_new(PushPlatform::Gcm, None, None, None);
         assert_eq!(none, Err(missing("token")));
     }
 
@@ -194,10 +194,10 @@ mod tests {
         let long = "é".repeat(1025);
         let reason = "must be at most 2048 bytes long in UTF-8 encoding";
         let rejection = format!("CustomUserData Reason: {reason}");
-        assert_eq!(new(Platform::Gcm, "t", &long), Err(rejection));
-        assert!(new(Platform::Gcm, "t", &long[2..]).is_ok());
+        assert_eq!(new(PushPlatform::Gcm, "t", &long), Err(rejection));
+        assert!(new(PushPlatform::Gcm, "t", &long[2..]).is_ok());
         let both = DeviceAttributes::of_new(
-            Platform::Gcm,
+            PushPlatform::Gcm,
             Some("t".to_owned()),
             Some("member".to_owned()),
             map(&[(USER_DATA, "attribute"), (ENABLED, "False")]),
@@ -220,13 +220,13 @@ mod tests {
                  UTF-8 encoding",
             ),
         ] {
-            let rejected = DeviceChange::check(Platform::Gcm, map(&[(name, value)]));
+            let rejected = DeviceChange::check(PushPlatform::Gcm, map(&[(name, value)]));
             assert_eq!(rejected, Err(invalid_because("Attributes", reason)));
         }
-        let none = DeviceChange::check(Platform::Gcm, Some(Map::new()));
+        let none = DeviceChange::check(PushPlatform::Gcm, Some(Map::new()));
         assert_eq!(none, Err(missing("attributes")));
-        let before = new(Platform::Gcm, "t", "data").unwrap();
-        let change = DeviceChange::check(Platform::Gcm, map(&[(USER_DATA, "")])).unwrap();
+        let before = new(PushPlatform::Gcm, "t", "data").unwrap();
+        let change = DeviceChange::check(PushPlatform::Gcm, map(&[(USER_DATA, "")])).unwrap();
         let after = before.changed(change);
         assert_eq!(Some(after.to_map()), map(&[(TOKEN, "t"), (ENABLED, "true")]));
     }

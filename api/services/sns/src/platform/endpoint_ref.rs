@@ -11,7 +11,7 @@ use api_wire::types::{AccountId, MessageId, Region};
 use super::super::errors::{invalid, invalid_because};
 use super::super::topic_arn::{check_region, parts};
 use super::application_ref::{ApplicationName, ApplicationRef, check_slashes};
-use super::platforms::Platform;
+use super::platforms::PushPlatform;
 
 /// The prefix of the resource part of such an ARN.
 const KIND: &str = "endpoint/";
@@ -72,7 +72,7 @@ impl EndpointRef {
         let application = ApplicationRef::new(
             Region::parse(arn.region)?,
             AccountId::parse(arn.account)?,
-            Platform::named(parts.next()?)?,
+            PushPlatform::named(parts.next()?)?,
             ApplicationName::parse(parts.next()?)?,
         );
         let endpoint = EndpointRef::new(application, MessageId::parse(parts.next()?)?);

@@ -11,7 +11,7 @@ const SUBJECT_MIDDLE: &str = " event for app ";
 
 /// What happened to an endpoint. The numbers are stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EventType {
+pub enum EndpointEventType {
     /// It was added to its application.
     EndpointCreated = 1,
     /// `DeleteEndpoint` removed it.
@@ -22,7 +22,7 @@ pub enum EventType {
     DeliveryFailure = 4,
 }
 
-/// The details of [`EventType::DeliveryFailure`].
+/// The details of [`EndpointEventType::DeliveryFailure`].
 #[derive(Clone, Copy, Debug)]
 pub struct FailedPush {
     /// The id that `Publish` returned.
@@ -55,13 +55,13 @@ impl PushFailure {
     }
 }
 
-impl EventType {
+impl EndpointEventType {
     /// All types.
-    pub const ALL: [EventType; 4] = [
-        EventType::EndpointCreated,
-        EventType::EndpointDeleted,
-        EventType::EndpointUpdated,
-        EventType::DeliveryFailure,
+    pub const ALL: [EndpointEventType; 4] = [
+        EndpointEventType::EndpointCreated,
+        EndpointEventType::EndpointDeleted,
+        EndpointEventType::EndpointUpdated,
+        EndpointEventType::DeliveryFailure,
     ];
 
     /// The ARN of the topic that an application with these attributes has for such events.
@@ -100,10 +100,10 @@ impl EventType {
 
     pub(super) fn attribute(self) -> &'static str {
         match self {
-            EventType::EndpointCreated => "EventEndpointCreated",
-            EventType::EndpointDeleted => "EventEndpointDeleted",
-            EventType::EndpointUpdated => "EventEndpointUpdated",
-            EventType::DeliveryFailure => "EventDeliveryFailure",
+            EndpointEventType::EndpointCreated => "EventEndpointCreated",
+            EndpointEventType::EndpointDeleted => "EventEndpointDeleted",
+            EndpointEventType::EndpointUpdated => "EventEndpointUpdated",
+            EndpointEventType::DeliveryFailure => "EventDeliveryFailure",
         }
     }
 

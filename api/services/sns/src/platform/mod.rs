@@ -12,9 +12,9 @@ mod platforms;
 
 pub use application_attributes::{ApplicationAttributes, ApplicationSettings};
 pub use application_ref::{ApplicationName, ApplicationRef};
-pub use credentials::Credentials;
+pub use credentials::PushCredentials;
 pub use device_attributes::{DeviceAttributes, DeviceChange};
 pub use endpoint_ref::EndpointRef;
-pub use events::{EventType, FailedPush, PushFailure};
+pub use events::{EndpointEventType, FailedPush, PushFailure};
 pub use ops::*;
-pub use platforms::Platform;
+pub use platforms::PushPlatform;

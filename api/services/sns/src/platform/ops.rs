@@ -8,13 +8,13 @@ use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::validation::FromRequest;
 
-use super::application_attributes::{ApplicationAttributes, shown};
+use super::application_attributes::{ApplicationAttributes, visible_attributes};
 use super::application_ref::{ApplicationName, ApplicationRef};
 use super::device_attributes::{DeviceAttributes, DeviceChange};
 use super::endpoint_ref::EndpointRef;
-use super::platforms::Platform;
+use super::platforms::PushPlatform;
 use crate::generated::*;
-use crate::page::{AccountListRequest, Page};
+use crate::page::{AccountListRequest, SnsPage};
 use crate::wire::{Map, on_resource, required, required_attributes};
 
 /// A request whose only checked member names a platform application.
@@ -60,7 +60,7 @@ impl FromRequest for NewPlatformApplication {
         let platform = required(request.platform, "platform")?;
         let attributes = required_attributes(request.attributes)?;
         let name = ApplicationName::check(&name)?;
-        let application = ApplicationRef::own(caller, Platform::of_new(&platform)?, name);
+        let application = ApplicationRef::own(caller, PushPlatform::of_new(&platform)?, name);
         let attributes = ApplicationAttributes::of_new(attributes, &application)?;
         Ok(NewPlatformApplication { application, attributes })
     }
@@ -73,22 +73,27 @@ impl FromRequest for NewPlatformApplication {
 impl AccountListRequest for ListPlatformApplicationsInput {
     type Key = ApplicationRef;
 
-    fn page(self, caller: &Caller) -> Result<Page<ApplicationRef>, ApiError> {
-        Page::of_account("ListPlatformApplications", self.next_token, caller, ApplicationRef::read)
+    fn page(self, caller: &Caller) -> Result<SnsPage<ApplicationRef>, ApiError> {
+        SnsPage::of_account(
+            "ListPlatformApplications",
+            self.next_token,
+            caller,
+            ApplicationRef::read,
+        )
     }
 }
 
 impl ListPlatformApplicationsOutput {
-    /// Fills the page from applications that are sorted and all after [`Page::after`]. Their
+    /// Fills the page from applications that are sorted and all after [`SnsPage::after`]. Their
     /// credentials are left out.
     pub fn new(
-        page: &Page<ApplicationRef>,
+        page: &SnsPage<ApplicationRef>,
         applications: impl Iterator<Item = (ApplicationRef, Map)>,
     ) -> Self {
         let (listed, next_token) = page.fill(applications, |(arn, _)| arn.clone());
         let summaries = listed.iter().map(|(arn, attributes)| PlatformApplicationSummary {
             platform_application_arn: Some(arn.to_string()),
-            attributes: Some(shown(attributes)),
+            attributes: Some(visible_attributes(attributes)),
         });
         Self { platform_applications: Some(summaries.collect()), next_token }
     }
@@ -97,7 +102,7 @@ impl ListPlatformApplicationsOutput {
 impl GetPlatformApplicationAttributesOutput {
     /// Takes all of an application's attributes, and leaves out its credentials.
     pub fn new(attributes: &Map) -> Self {
-        Self { attributes: Some(shown(attributes)) }
+        Self { attributes: Some(visible_attributes(attributes)) }
     }
 }
 
@@ -168,7 +173,7 @@ impl FromRequest for NewPlatformEndpoint {
 pub struct PlatformEndpointListing {
     pub application: ApplicationRef,
     /// The page, by the endpoints' numbers, which count from the application's first one.
-    pub page: Page<u64>,
+    pub page: SnsPage<u64>,
 }
 
 impl FromRequest for PlatformEndpointListing {
@@ -177,7 +182,7 @@ impl FromRequest for PlatformEndpointListing {
     fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
         let application = parse_application(request.platform_application_arn.as_deref(), caller)?;
         let list = ["ListEndpointsByPlatformApplication", &application.to_string()];
-        let page = Page::check(request.next_token, &list, |number| number.parse().ok())?;
+        let page = SnsPage::check(request.next_token, &list, |number| number.parse().ok())?;
         Ok(PlatformEndpointListing { application, page })
     }
 
@@ -187,9 +192,9 @@ impl FromRequest for PlatformEndpointListing {
 }
 
 impl ListEndpointsByPlatformApplicationOutput {
-    /// Fills the page from endpoints that are sorted by their numbers, all after [`Page::after`].
+    /// Fills the page from endpoints that are sorted by their numbers, all after [`SnsPage::after`].
     pub fn new(
-        page: &Page<u64>,
+        page: &SnsPage<u64>,
         endpoints: impl Iterator<Item = (u64, EndpointRef, DeviceAttributes)>,
     ) -> Self {
         let (listed, next_token) = page.fill(endpoints, |(number, ..)| *number);

@@ -7,7 +7,7 @@ use super::super::errors::invalid_because;
 
 /// A push service, as AWS names it. They sort as their names do.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Platform {
+pub enum PushPlatform {
     /// Amazon Device Messaging.
     Adm,
     /// Apple's service, for apps from the App Store.
@@ -32,71 +32,71 @@ pub enum Platform {
     Wns,
 }
 
-impl Platform {
+impl PushPlatform {
     /// All platforms.
-    pub const ALL: [Platform; 11] = [
-        Platform::Adm,
-        Platform::Apns,
-        Platform::ApnsSandbox,
-        Platform::ApnsVoip,
-        Platform::ApnsVoipSandbox,
-        Platform::Baidu,
-        Platform::Gcm,
-        Platform::Macos,
-        Platform::MacosSandbox,
-        Platform::Mpns,
-        Platform::Wns,
+    pub const ALL: [PushPlatform; 11] = [
+        PushPlatform::Adm,
+        PushPlatform::Apns,
+        PushPlatform::ApnsSandbox,
+        PushPlatform::ApnsVoip,
+        PushPlatform::ApnsVoipSandbox,
+        PushPlatform::Baidu,
+        PushPlatform::Gcm,
+        PushPlatform::Macos,
+        PushPlatform::MacosSandbox,
+        PushPlatform::Mpns,
+        PushPlatform::Wns,
     ];
 
     /// Its name in requests and ARNs, and its key in a message with per-protocol bodies.
     pub fn as_str(self) -> &'static str {
         match self {
-            Platform::Adm => "ADM",
-            Platform::Apns => "APNS",
-            Platform::ApnsSandbox => "APNS_SANDBOX",
-            Platform::ApnsVoip => "APNS_VOIP",
-            Platform::ApnsVoipSandbox => "APNS_VOIP_SANDBOX",
-            Platform::Baidu => "BAIDU",
-            Platform::Gcm => "GCM",
-            Platform::Macos => "MACOS",
-            Platform::MacosSandbox => "MACOS_SANDBOX",
-            Platform::Mpns => "MPNS",
-            Platform::Wns => "WNS",
+            PushPlatform::Adm => "ADM",
+            PushPlatform::Apns => "APNS",
+            PushPlatform::ApnsSandbox => "APNS_SANDBOX",
+            PushPlatform::ApnsVoip => "APNS_VOIP",
+            PushPlatform::ApnsVoipSandbox => "APNS_VOIP_SANDBOX",
+            PushPlatform::Baidu => "BAIDU",
+            PushPlatform::Gcm => "GCM",
+            PushPlatform::Macos => "MACOS",
+            PushPlatform::MacosSandbox => "MACOS_SANDBOX",
+            PushPlatform::Mpns => "MPNS",
+            PushPlatform::Wns => "WNS",
         }
     }
 
     /// The platform of that name.
-    pub fn named(name: &str) -> Option<Platform> {
-        let mut all = Platform::ALL.into_iter();
+    pub fn named(name: &str) -> Option<PushPlatform> {
+        let mut all = PushPlatform::ALL.into_iter();
         all.find(|platform| platform.as_str() == name)
     }
 
     /// Whether it is one of Apple's.
     pub(crate) fn is_apple(self) -> bool {
-        use Platform::{Apns, ApnsSandbox, ApnsVoip, ApnsVoipSandbox, Macos, MacosSandbox};
+        use PushPlatform::{Apns, ApnsSandbox, ApnsVoip, ApnsVoipSandbox, Macos, MacosSandbox};
         matches!(self, Apns | ApnsSandbox | ApnsVoip | ApnsVoipSandbox | Macos | MacosSandbox)
     }
 
     /// Whether its apps are under development. Apple has another host for them.
     pub(crate) fn is_sandbox(self) -> bool {
-        use Platform::{ApnsSandbox, ApnsVoipSandbox, MacosSandbox};
+        use PushPlatform::{ApnsSandbox, ApnsVoipSandbox, MacosSandbox};
         matches!(self, ApnsSandbox | ApnsVoipSandbox | MacosSandbox)
     }
 
     /// Whether Millrace can reach its push service. The other platforms have applications and
     /// endpoints, too, but `Publish` and `Subscribe` reject those.
     pub fn is_reachable(self) -> bool {
-        self == Platform::Gcm || self.is_apple()
+        self == PushPlatform::Gcm || self.is_apple()
     }
 
     /// The platform of a new application.
-    pub(super) fn of_new(name: &str) -> Result<Platform, ApiError> {
+    pub(super) fn of_new(name: &str) -> Result<PushPlatform, ApiError> {
         let unknown = || invalid_because("Platform", format_args!("{name} is not supported"));
-        Platform::named(name).ok_or_else(unknown)
+        PushPlatform::named(name).ok_or_else(unknown)
     }
 }
 
-text!(Platform);
+text!(PushPlatform);
 
 #[cfg(test)]
 mod tests {
@@ -104,19 +104,19 @@ mod tests {
 
     #[test]
     fn platforms_sort_as_their_names_do() {
-        let names = Platform::ALL.map(Platform::as_str);
+        let names = PushPlatform::ALL.map(PushPlatform::as_str);
         assert!(names.is_sorted());
-        assert!(Platform::ALL.is_sorted());
-        assert_eq!(names.map(Platform::named), Platform::ALL.map(Some));
-        assert_eq!(Platform::named("gcm"), None);
+        assert!(PushPlatform::ALL.is_sorted());
+        assert_eq!(names.map(PushPlatform::named), PushPlatform::ALL.map(Some));
+        assert_eq!(PushPlatform::named("gcm"), None);
     }
 
     #[test]
     fn applications_are_for_every_platform() {
-        for platform in Platform::ALL {
-            assert_eq!(Platform::of_new(platform.as_str()), Ok(platform));
+        for platform in PushPlatform::ALL {
+            assert_eq!(PushPlatform::of_new(platform.as_str()), Ok(platform));
         }
-        let error = Platform::of_new("AAA").unwrap_err();
+        let error = PushPlatform::of_new("AAA").unwrap_err();
         assert_eq!(error.message(), "Invalid parameter: Platform Reason: AAA is not supported");
     }
 }

@@ -4,8 +4,8 @@ use api_wire::timestamp::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::super::platform::Platform;
-use super::{Message, PushOutcome, is_retryable};
+use super::super::platform::PushPlatform;
+use super::{PushMessage, PushOutcome, is_retryable};
 
 /// The default time for which a push service retries: four weeks.
 const TTL_SECONDS_DEFAULT: u64 = 28 * 24 * 3600;
@@ -13,7 +13,7 @@ const TTL_SECONDS_DEFAULT: u64 = 28 * 24 * 3600;
 const NOTICED: [&str; 3] = ["alert", "badge", "sound"];
 
 /// The host that takes a platform's notifications.
-pub fn host(platform: Platform) -> &'static str {
+pub fn host(platform: PushPlatform) -> &'static str {
     match platform.is_sandbox() {
         true => "api.sandbox.push.apple.com",
         false => "api.push.apple.com",
@@ -34,13 +34,13 @@ pub struct ApnsRequest {
 /// Makes the request for one device. `bundle_id` is the app's, which the message may override. A
 /// plain text becomes an alert.
 pub fn request(
-    platform: Platform,
+    platform: PushPlatform,
     bundle_id: Option<&str>,
     token: &str,
     published: Timestamp,
-    message: &Message<'_>,
+    message: &PushMessage<'_>,
 ) -> ApnsRequest {
-    let is_call = matches!(platform, Platform::ApnsVoip | Platform::ApnsVoipSandbox);
+    let is_call = matches!(platform, PushPlatform::ApnsVoip | PushPlatform::ApnsVoipSandbox);
     let payload = message.payload().map(Value::Object);
     let push_type = match &payload {
         _ if is_call => "voip",
@@ -73,7 +73,7 @@ pub fn request(
     }
 }
 
-pub(super) fn body(message: &Message<'_>, is_payload: bool) -> String {
+pub(super) fn body(message: &PushMessage<'_>, is_payload: bool) -> String {
     if is_payload {
         return message.text.to_owned();
     }
@@ -89,7 +89,7 @@ fn is_silent(payload: &Value) -> bool {
 }
 
 /// The time until which Apple retries, in seconds since 1970. Zero means a single attempt.
-fn expiration(platform: Platform, published: Timestamp, message: &Message<'_>) -> u64 {
+fn expiration(platform: PushPlatform, published: Timestamp, message: &PushMessage<'_>) -> u64 {
     match message.ttl_seconds(platform).unwrap_or(TTL_SECONDS_DEFAULT) {
         0 => 0,
         ttl => (published.as_millis() / 1000).saturating_add(ttl),
@@ -143,12 +143,12 @@ mod tests {
     use super::*;
 
     fn send(
-        platform: Platform,
+        platform: PushPlatform,
         text: &str,
         structured: bool,
         attributes: &[MessageAttribute],
     ) -> ApnsRequest {
-        let message = Message { text, structured, attributes };
+        let message = PushMessage { text, structured, attributes };
         let published = Timestamp::from_millis(1_000_500).unwrap();
         request(platform, Some("com.example.shop"), "0a1b", published, &message)
     }
@@ -161,14 +161,14 @@ mod tests {
 
     #[test]
     fn a_plain_text_is_an_alert() {
-        let sent = send(Platform::Apns, "Hello \"you\"", false, &[]);
+        let sent = send(PushPlatform::Apns, "Hello \"you\"", false, &[]);
         assert_eq!(sent.path, "/3/device/0a1b");
         assert_eq!(sent.body, r#"{"aps":{"alert":"Hello \"you\""}}"#);
         assert_eq!(
             headers(&sent),
             "topic=com.example.shop priority=10 push-type=alert expiration=2420200"
         );
-        let broken = send(Platform::Apns, "{", true, &[]);
+        let broken = send(PushPlatform::Apns, "{", true, &[]);
         assert_eq!(broken.body, r#"{"aps":{"alert":"{"}}"#);
     }
 
@@ -181,13 +181,13 @@ mod tests {
             (r#"{"aps":{"content-available":1,"sound":"a"}}"#, "alert"),
             (r#"{"aps":{"alert":"a"}}"#, "alert"),
         ] {
-            let sent = send(Platform::MacosSandbox, payload, true, &[]);
+            let sent = send(PushPlatform::MacosSandbox, payload, true, &[]);
             assert_eq!(sent.body, payload);
             let priority = if push_type == "alert" { 10 } else { 5 };
             let expected = format!("priority={priority} push-type={push_type} ");
             assert!(headers(&sent).contains(&expected), "{payload}");
         }
-        let call = send(Platform::ApnsVoip, "{}", true, &[]);
+        let call = send(PushPlatform::ApnsVoip, "{}", true, &[]);
         let expected = "topic=com.example.shop.voip priority=10 push-type=voip ";
         assert!(headers(&call).starts_with(expected), "{call:?}");
     }
@@ -201,14 +201,14 @@ mod tests {
             attribute("APNS.COLLAPSE_ID", "deals"),
             attribute("APNS_SANDBOX.TTL", "0"),
         ];
-        let sent = send(Platform::ApnsSandbox, "a", false, &attributes);
+        let sent = send(PushPlatform::ApnsSandbox, "a", false, &attributes);
         assert_eq!(
             headers(&sent),
             "topic=com.example.other priority=1 push-type=background expiration=0 \
              collapse-id=deals"
         );
         let broken = [attribute("APNS.COLLAPSE_ID", "a\r\nb"), attribute("APNS.TTL", "60")];
-        let sent = send(Platform::Apns, "a", false, &broken);
+        let sent = send(PushPlatform::Apns, "a", false, &broken);
         assert!(headers(&sent).ends_with("expiration=1060"), "{sent:?}");
     }
 
@@ -248,7 +248,7 @@ mod tests {
         let now = Timestamp::from_millis(1_769_860_800_999).unwrap();
         let claims = serde_json::to_value(claims("TEAM456789", now)).unwrap();
         assert_eq!(claims, json!({ "iss": "TEAM456789", "iat": 1_769_860_800 }));
-        assert_eq!(host(Platform::MacosSandbox), "api.sandbox.push.apple.com");
-        assert_eq!(host(Platform::ApnsVoip), "api.push.apple.com");
+        assert_eq!(host(PushPlatform::MacosSandbox), "api.sandbox.push.apple.com");
+        assert_eq!(host(PushPlatform::ApnsVoip), "api.push.apple.com");
     }
 }

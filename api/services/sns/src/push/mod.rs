@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 
 use super::errors::invalid_because;
 use super::message_attributes::MessageAttribute;
-use super::platform::{Platform, PushFailure};
+use super::platform::{PushFailure, PushPlatform};
 
 pub mod apns;
 pub mod fcm;
@@ -21,7 +21,7 @@ const VOIP_PAYLOAD_BYTES_MAX: usize = 5_120;
 
 /// A message for the endpoints of one platform.
 #[derive(Clone, Copy, Debug)]
-pub struct Message<'a> {
+pub struct PushMessage<'a> {
     /// The body for the platform.
     pub text: &'a str,
     /// Whether the body is specific to the platform. If so, it is the push service's payload.
@@ -72,18 +72,18 @@ impl PushOutcome {
     }
 }
 
-impl<'a> Message<'a> {
+impl<'a> PushMessage<'a> {
     /// Checks the size of the payload that the push service would get.
     ///
     /// # Errors
     /// `InvalidParameter` with AWS's text, on which programs match.
-    pub fn check_size(&self, platform: Platform) -> Result<(), ApiError> {
+    pub fn check_size(&self, platform: PushPlatform) -> Result<(), ApiError> {
         let (bytes, reason) = match platform {
-            Platform::Gcm => (fcm::payload_bytes(self), "data is larger than allowed limit"),
+            PushPlatform::Gcm => (fcm::payload_bytes(self), "data is larger than allowed limit"),
             _ => (apns::body(self, self.payload().is_some()).len(), "is too long"),
         };
         let bytes_max = match platform {
-            Platform::ApnsVoip | Platform::ApnsVoipSandbox => VOIP_PAYLOAD_BYTES_MAX,
+            PushPlatform::ApnsVoip | PushPlatform::ApnsVoipSandbox => VOIP_PAYLOAD_BYTES_MAX,
             _ => PAYLOAD_BYTES_MAX,
         };
         if bytes <= bytes_max {
@@ -95,13 +95,13 @@ impl<'a> Message<'a> {
 
     /// How long a push service is to keep trying, counted from the publication. After that AWS does
     /// not send it at all.
-    pub fn ttl_seconds(&self, platform: Platform) -> Option<u64> {
+    pub fn ttl_seconds(&self, platform: PushPlatform) -> Option<u64> {
         let own = self.attribute(&format!("AWS.SNS.MOBILE.{platform}.TTL"));
-        let former = || match platform {
-            Platform::Gcm => self.attribute("AWS.SNS.MOBILE.FCM.TTL"),
+        let legacy = || match platform {
+            PushPlatform::Gcm => self.attribute("AWS.SNS.MOBILE.FCM.TTL"),
             _ => None,
         };
-        own.or_else(former)?.trim().parse().ok()
+        own.or_else(legacy)?.trim().parse().ok()
     }
 
     fn attribute(&self, name: &str) -> Option<&'a str> {
@@ -142,17 +142,17 @@ mod tests {
             attribute("APNS_SANDBOX.TTL", "soon"),
             attribute("FCM.TTL", "30"),
         ];
-        let message = Message { text: "a", structured: false, attributes: &attributes };
+        let message = PushMessage { text: "a", structured: false, attributes: &attributes };
         for (platform, ttl) in [
-            (Platform::Apns, Some(60)),
-            (Platform::ApnsSandbox, None),
-            (Platform::ApnsVoip, None),
-            (Platform::Gcm, Some(30)),
+            (PushPlatform::Apns, Some(60)),
+            (PushPlatform::ApnsSandbox, None),
+            (PushPlatform::ApnsVoip, None),
+            (PushPlatform::Gcm, Some(30)),
         ] {
             assert_eq!(message.ttl_seconds(platform), ttl, "{platform}");
         }
         let both = [attribute("FCM.TTL", "30"), attribute("GCM.TTL", "20")];
-        let message = Message { attributes: &both, ..message };
-        assert_eq!(message.ttl_seconds(Platform::Gcm), Some(20));
+        let message = PushMessage { attributes: &both, ..message };
+        assert_eq!(message.ttl_seconds(PushPlatform::Gcm), Some(20));
     }
 }

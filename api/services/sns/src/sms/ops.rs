@@ -11,7 +11,7 @@ use super::phone_number::PhoneNumber;
 use super::sandbox::{LanguageCode, OneTimePassword, SandboxNumber};
 use super::sms_attributes::{SPEND_LIMIT, SmsAttributes, SmsSettings};
 use crate::generated::*;
-use crate::page::{AccountListRequest, Page};
+use crate::page::{AccountListRequest, SnsPage};
 use crate::wire::{Map, on_resource, required_attributes};
 
 const ORIGINATION_PAGE_LENGTH_MAX: u32 = 30;
@@ -74,16 +74,16 @@ impl FromRequest for SmsAttributeUpdate {
 impl AccountListRequest for ListOriginationNumbersInput {
     type Key = PhoneNumber;
 
-    fn page(self, caller: &Caller) -> Result<Page<PhoneNumber>, ApiError> {
-        Page::of_account("ListOriginationNumbers", self.next_token, caller, PhoneNumber::parse)?
+    fn page(self, caller: &Caller) -> Result<SnsPage<PhoneNumber>, ApiError> {
+        SnsPage::of_account("ListOriginationNumbers", self.next_token, caller, PhoneNumber::parse)?
             .of_length(self.max_results, ORIGINATION_PAGE_LENGTH_MAX)
     }
 }
 
 impl ListOriginationNumbersOutput {
-    /// Fills the page from numbers that are sorted and all after [`Page::after`].
+    /// Fills the page from numbers that are sorted and all after [`SnsPage::after`].
     pub fn new(
-        page: &Page<PhoneNumber>,
+        page: &SnsPage<PhoneNumber>,
         numbers: impl Iterator<Item = PhoneNumberInformation>,
     ) -> Self {
         let (numbers, next_token) = page.fill(numbers, |listed| listed.phone_number.clone());
@@ -94,14 +94,14 @@ impl ListOriginationNumbersOutput {
 impl AccountListRequest for ListPhoneNumbersOptedOutInput {
     type Key = PhoneNumber;
 
-    fn page(self, caller: &Caller) -> Result<Page<PhoneNumber>, ApiError> {
-        Page::of_account("ListPhoneNumbersOptedOut", self.next_token, caller, PhoneNumber::parse)
+    fn page(self, caller: &Caller) -> Result<SnsPage<PhoneNumber>, ApiError> {
+        SnsPage::of_account("ListPhoneNumbersOptedOut", self.next_token, caller, PhoneNumber::parse)
     }
 }
 
 impl ListPhoneNumbersOptedOutOutput {
-    /// Fills the page from numbers that are sorted and all after [`Page::after`].
-    pub fn new(page: &Page<PhoneNumber>, numbers: impl Iterator<Item = PhoneNumber>) -> Self {
+    /// Fills the page from numbers that are sorted and all after [`SnsPage::after`].
+    pub fn new(page: &SnsPage<PhoneNumber>, numbers: impl Iterator<Item = PhoneNumber>) -> Self {
         let (numbers, next_token) = page.fill(numbers, PhoneNumber::clone);
         Self { phone_numbers: Some(numbers), next_token }
     }
@@ -151,15 +151,20 @@ impl FromRequest for SandboxVerification {
 impl AccountListRequest for ListSmsSandboxPhoneNumbersInput {
     type Key = PhoneNumber;
 
-    fn page(self, caller: &Caller) -> Result<Page<PhoneNumber>, ApiError> {
-        Page::of_account("ListSMSSandboxPhoneNumbers", self.next_token, caller, PhoneNumber::parse)?
-            .of_length(self.max_results, SANDBOX_PAGE_LENGTH_MAX)
+    fn page(self, caller: &Caller) -> Result<SnsPage<PhoneNumber>, ApiError> {
+        SnsPage::of_account(
+            "ListSMSSandboxPhoneNumbers",
+            self.next_token,
+            caller,
+            PhoneNumber::parse,
+        )?
+        .of_length(self.max_results, SANDBOX_PAGE_LENGTH_MAX)
     }
 }
 
 impl ListSmsSandboxPhoneNumbersOutput {
-    /// Fills the page from numbers that are sorted and all after [`Page::after`].
-    pub fn new(page: &Page<PhoneNumber>, numbers: impl Iterator<Item = SandboxNumber>) -> Self {
+    /// Fills the page from numbers that are sorted and all after [`SnsPage::after`].
+    pub fn new(page: &SnsPage<PhoneNumber>, numbers: impl Iterator<Item = SandboxNumber>) -> Self {
         use SmsSandboxPhoneNumberVerificationStatus::{Pending, Verified};
         let (listed, next_token) = page.fill(numbers, |listed| listed.number.clone());
         let numbers = listed.into_iter().map(|listed| SmsSandboxPhoneNumber {

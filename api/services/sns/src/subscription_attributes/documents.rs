@@ -6,13 +6,16 @@ use api_wire::timestamp::Timestamp;
 use serde_json::Value;
 
 use super::super::attribute_error::AttributeError;
-use super::super::delivery_policy::{Framing, SubscriptionPolicy};
-use super::super::filter::{FilterPolicy, Scope};
+use super::super::delivery_policy::{DeliveryFraming, SubscriptionPolicy};
+use super::super::filter::{FilterPolicy, FilterScope};
 use super::super::json_text::{compact, object};
-use super::Replay;
+use super::ReplayRange;
 
 /// Checks a filter policy for that scope. Returns its canonical form.
-pub(super) fn check_filter_policy(text: &str, scope: Scope) -> Result<String, AttributeError> {
+pub(super) fn check_filter_policy(
+    text: &str,
+    scope: FilterScope,
+) -> Result<String, AttributeError> {
     let checked = FilterPolicy::parse(text, scope);
     checked.map_err(|error| AttributeError::Value(error.to_string()))?;
     Ok(compact(text))
@@ -21,7 +24,7 @@ pub(super) fn check_filter_policy(text: &str, scope: Scope) -> Result<String, At
 /// Checks a delivery policy and returns its canonical form. The allowed content types depend on
 /// whether delivery is raw.
 pub(super) fn check_delivery_policy(text: &str, raw: bool) -> Result<String, AttributeError> {
-    let framing = if raw { Framing::Raw } else { Framing::Envelope };
+    let framing = if raw { DeliveryFraming::Raw } else { DeliveryFraming::Envelope };
     let policy = SubscriptionPolicy::parse(text, framing);
     let policy = policy.map_err(|error| AttributeError::Value(error.to_string()))?;
     Ok(policy.to_json())
@@ -70,10 +73,10 @@ pub(super) fn check_replay_policy(text: String) -> Result<String, AttributeError
 }
 
 /// Parses a replay policy.
-pub(super) fn replay(policy: &str) -> Option<Replay> {
+pub(super) fn replay(policy: &str) -> Option<ReplayRange> {
     let document = object(policy)?;
     let time = |name| Some(document.get(name)?.as_str().and_then(Timestamp::parse));
-    Some(Replay {
+    Some(ReplayRange {
         from: time("StartingPoint")??,
         until: match time("EndingPoint") {
             Some(time) => Some(time?),

@@ -9,9 +9,9 @@ use api_wire::error::ApiError;
 use api_wire::types::AccountId;
 
 use super::attribute_error::AttributeError;
-use super::endpoint::{Endpoint, Protocol};
+use super::endpoint::{DeliveryProtocol, SubscriptionEndpoint};
 use super::errors::{invalid, missing};
-use super::filter::Scope;
+use super::filter::FilterScope;
 use super::json_text::object;
 use super::subscription_arn::SubscriptionRef;
 use super::topic_attributes::{TopicSettings, check_large_messages};
@@ -21,7 +21,7 @@ mod settings;
 #[cfg(test)]
 mod tests;
 
-pub use settings::{Replay, SubscriptionSettings};
+pub use settings::{ReplayRange, SubscriptionSettings};
 
 const DELIVERY_POLICY: &str = "DeliveryPolicy";
 const FILTER_POLICY: &str = "FilterPolicy";
@@ -39,7 +39,7 @@ pub type Map = BTreeMap<String, String>;
 /// Checks the attributes of a new subscription.
 pub(super) fn of_new_subscription(
     given: Map,
-    endpoint: &Endpoint,
+    endpoint: &SubscriptionEndpoint,
     fifo_topic: bool,
 ) -> Result<Map, ApiError> {
     let canonical = |(name, value): (String, String)| {
@@ -55,7 +55,7 @@ pub(super) fn of_new_subscription(
 /// Checks a new subscription against its topic.
 pub(super) fn check_with_topic(
     attributes: &Map,
-    endpoint: &Endpoint,
+    endpoint: &SubscriptionEndpoint,
     topic: &TopicSettings,
 ) -> Result<(), ApiError> {
     check_archive(attributes, topic).map_err(AttributeError::of_new)?;
@@ -74,17 +74,17 @@ fn check_archive(attributes: &Map, topic: &TopicSettings) -> Result<(), Attribut
 
 /// A change of one attribute, as far as it can be checked without the subscription.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
+pub struct SubscriptionAttributeChange {
     name: String,
     value: String,
 }
 
-impl Change {
+impl SubscriptionAttributeChange {
     pub(super) fn check(
         name: Option<String>,
         value: Option<String>,
         fifo_topic: bool,
-    ) -> Result<Change, ApiError> {
+    ) -> Result<SubscriptionAttributeChange, ApiError> {
         let name = name.ok_or_else(|| missing("attributeName"))?;
         let value = match value {
             // AWS removes the policy if the call has no value, and rejects an empty string.
@@ -92,11 +92,11 @@ impl Change {
             value => canonical(&name, value.unwrap_or_default(), fifo_topic),
         };
         let value = value.map_err(AttributeError::of_change)?;
-        Ok(Change { name, value })
+        Ok(SubscriptionAttributeChange { name, value })
     }
 
     /// The replay that it begins.
-    pub fn replay(&self) -> Option<Replay> {
+    pub fn replay(&self) -> Option<ReplayRange> {
         let is_replay = self.name == REPLAY_POLICY;
         is_replay.then(|| documents::replay(&self.value)).flatten()
     }
@@ -105,7 +105,7 @@ impl Change {
     pub fn apply_to(
         self,
         current: &Map,
-        endpoint: &Endpoint,
+        endpoint: &SubscriptionEndpoint,
         topic: &TopicSettings,
     ) -> Result<Map, ApiError> {
         let is_replay = self.name == REPLAY_POLICY;
@@ -131,8 +131,8 @@ fn canonical(name: &str, value: String, fifo_topic: bool) -> Result<String, Attr
         }
         // These two depend on other attributes, which may come with them.
         FILTER_POLICY | DELIVERY_POLICY => Ok(value),
-        FILTER_SCOPE => match value.parse::<Scope>() {
-            Ok(scope) if scope == Scope::default() => Ok(String::new()),
+        FILTER_SCOPE => match value.parse::<FilterScope>() {
+            Ok(scope) if scope == FilterScope::default() => Ok(String::new()),
             Ok(_) => Ok(value),
             Err(error) => reject(error.to_string()),
         },
@@ -159,7 +159,7 @@ fn is_role(arn: &str) -> bool {
 /// the attributes in canonical form.
 fn check_together(
     mut attributes: Map,
-    endpoint: &Endpoint,
+    endpoint: &SubscriptionEndpoint,
     fifo_topic: bool,
 ) -> Result<Map, AttributeError> {
     let reject = |reason: String| Err(AttributeError::Value(reason));
@@ -170,7 +170,7 @@ fn check_together(
             "Delivery protocol [{protocol}] does not support raw message delivery."
         ));
     }
-    if protocol == Protocol::Firehose && settings.role.is_none() {
+    if protocol == DeliveryProtocol::Firehose && settings.role.is_none() {
         let reason = "Delivery protocol firehose can only be subscribed with subscription role arn";
         return Err(AttributeError::Same(invalid(reason)));
     }
@@ -203,7 +203,7 @@ pub struct SubscriptionInfo {
     /// The ARN of the principal that subscribed. If it is unknown, the account's root is shown.
     pub principal: Option<String>,
     /// The subscribed endpoint.
-    pub endpoint: Endpoint,
+    pub endpoint: SubscriptionEndpoint,
     /// Whether it waits for a confirmation.
     pub pending: bool,
     /// Whether the confirmation was signed, so that only its owner can end the subscription.
@@ -215,18 +215,18 @@ pub struct SubscriptionInfo {
 }
 
 /// All attributes that a subscription shows.
-pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
-    let mut shown = attributes.clone();
-    shown.retain(|name, value| !value.is_empty() && name != CREATED_FUNCTION);
-    if shown.contains_key(FILTER_POLICY) {
-        let scope = Scope::default().as_str();
-        shown.entry(FILTER_SCOPE.to_owned()).or_insert_with(|| scope.to_owned());
+pub fn visible_attributes(attributes: &Map, described: &SubscriptionInfo) -> Map {
+    let mut visible_attributes = attributes.clone();
+    visible_attributes.retain(|name, value| !value.is_empty() && name != CREATED_FUNCTION);
+    if visible_attributes.contains_key(FILTER_POLICY) {
+        let scope = FilterScope::default().as_str();
+        visible_attributes.entry(FILTER_SCOPE.to_owned()).or_insert_with(|| scope.to_owned());
     } else {
         // A scope without a policy is stored for a later policy, but not shown.
-        shown.remove(FILTER_SCOPE);
+        visible_attributes.remove(FILTER_SCOPE);
     }
     let mut show = |name: &str, value: String| {
-        shown.entry(name.to_owned()).or_insert(value);
+        visible_attributes.entry(name.to_owned()).or_insert(value);
     };
     let owner = &described.owner;
     show(RAW_DELIVERY, "false".to_owned());
@@ -249,5 +249,5 @@ pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
     if let Some(policy) = &described.effective_delivery_policy {
         show("EffectiveDeliveryPolicy", policy.clone());
     }
-    shown
+    visible_attributes
 }

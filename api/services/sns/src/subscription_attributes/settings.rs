@@ -8,8 +8,8 @@ use super::{
     DELIVERY_POLICY, FILTER_POLICY, FILTER_SCOPE, Map, RAW_DELIVERY, REDRIVE_POLICY, REPLAY_POLICY,
     ROLE,
 };
-use crate::delivery_policy::{EffectivePolicy, Framing, SubscriptionPolicy, TopicPolicy};
-use crate::filter::Scope;
+use crate::delivery_policy::{DeliveryFraming, EffectivePolicy, SubscriptionPolicy, TopicPolicy};
+use crate::filter::FilterScope;
 
 /// A subscription's parsed attributes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub struct SubscriptionSettings {
     /// Whether messages come without the envelope around them.
     pub raw: bool,
     /// The filter policy and its scope, if any.
-    pub filter: Option<(String, Scope)>,
+    pub filter: Option<(String, FilterScope)>,
     /// The queue for undeliverable messages.
     pub dead_letters: Option<QueueArn>,
     /// The policy for retrying deliveries.
@@ -25,12 +25,12 @@ pub struct SubscriptionSettings {
     /// The role that writes to a delivery stream.
     pub role: Option<String>,
     /// The part of the topic's archive to replay.
-    pub replay: Option<Replay>,
+    pub replay: Option<ReplayRange>,
 }
 
 /// The time range of a topic's archive to replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Replay {
+pub struct ReplayRange {
     /// The start time.
     pub from: Timestamp,
     /// The end time. Without one, the subscription also gets messages published afterwards.
@@ -61,8 +61,8 @@ impl EffectivePolicy {
     pub fn of_attributes(topic: &Map, subscription: &Map) -> EffectivePolicy {
         // A raw delivery may have more content types.
         let framing = match SubscriptionSettings::of(subscription).raw {
-            true => Framing::Raw,
-            false => Framing::Envelope,
+            true => DeliveryFraming::Raw,
+            false => DeliveryFraming::Envelope,
         };
         let topic = topic.get(DELIVERY_POLICY).and_then(|text| TopicPolicy::parse(text).ok());
         let own = subscription.get(DELIVERY_POLICY);

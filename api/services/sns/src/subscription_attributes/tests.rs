@@ -4,12 +4,12 @@ use super::*;
 
 const DEAD: &str = r#"{"deadLetterTargetArn": "arn:aws:sqs:us-east-1:000000000000:dead"}"#;
 
-fn endpoint(protocol: Protocol, address: &str) -> Endpoint {
-    Endpoint { protocol, address: address.to_owned() }
+fn endpoint(protocol: DeliveryProtocol, address: &str) -> SubscriptionEndpoint {
+    SubscriptionEndpoint { protocol, address: address.to_owned() }
 }
 
-fn queue(name: &str) -> Endpoint {
-    endpoint(Protocol::Sqs, &format!("arn:aws:sqs:us-east-1:000000000000:{name}"))
+fn queue(name: &str) -> SubscriptionEndpoint {
+    endpoint(DeliveryProtocol::Sqs, &format!("arn:aws:sqs:us-east-1:000000000000:{name}"))
 }
 
 fn map(attributes: &[(&str, &str)]) -> Map {
@@ -19,7 +19,7 @@ fn map(attributes: &[(&str, &str)]) -> Map {
 
 fn set(name: &str, value: &str) -> Result<Map, String> {
     let topic = TopicSettings::of(&Map::new());
-    let change = Change::check(Some(name.into()), Some(value.into()), false);
+    let change = SubscriptionAttributeChange::check(Some(name.into()), Some(value.into()), false);
     let after = change.and_then(|change| change.apply_to(&Map::new(), &queue("orders"), &topic));
     after.map_err(|error| error.message().replacen("Invalid parameter: ", "", 1))
 }
@@ -58,9 +58,9 @@ fn rejections_are_those_of_aws() {
 
 #[test]
 fn of_a_new_subscription_aws_says_that_it_is_an_attribute() {
-    let email = endpoint(Protocol::Email, "a@example.com");
+    let email = endpoint(DeliveryProtocol::Email, "a@example.com");
     let stream = "arn:aws:firehose:us-east-1:000000000000:deliverystream/s";
-    let stream = endpoint(Protocol::Firehose, stream);
+    let stream = endpoint(DeliveryProtocol::Firehose, stream);
     for (endpoint, attributes, rejection) in [
         (
             &email,
@@ -110,7 +110,7 @@ fn a_change_without_a_value_removes_a_policy() {
         ("FilterPolicy", r#"{"a":["b"]}"#),
         ("DeliveryPolicy", r#"{"guaranteed":false}"#),
     ] {
-        let change = Change::check(Some(name.into()), None, false).unwrap();
+        let change = SubscriptionAttributeChange::check(Some(name.into()), None, false).unwrap();
         let after = change.apply_to(&map(&[(name, value)]), &queue("orders"), &topic);
         assert_eq!(after, Ok(Map::new()), "{name}");
     }
@@ -172,7 +172,7 @@ fn a_scope_is_shown_with_its_policy() {
         effective_delivery_policy: None,
     };
     let scope = |attributes: &[(&str, &str)]| {
-        let shown = shown(&map(attributes), &described);
+        let shown = visible_attributes(&map(attributes), &described);
         shown.get("FilterPolicyScope").cloned()
     };
     assert_eq!(scope(&[("FilterPolicyScope", "MessageBody")]), None);

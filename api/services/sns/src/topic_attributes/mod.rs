@@ -8,7 +8,7 @@ use api_wire::timestamp::Timestamp;
 use api_wire::types::AccountId;
 
 use super::attribute_error::AttributeError;
-use super::endpoint::Protocol;
+use super::endpoint::DeliveryProtocol;
 use super::errors::{invalid, missing};
 use super::policy::default_policy;
 use super::topic_arn::TopicRef;
@@ -41,8 +41,8 @@ pub struct NewAttributes {
 
 /// Whether the attributes of a new topic ask for a FIFO topic.
 pub(super) fn requests_fifo(given: &Map) -> bool {
-    let asked = given.get(FIFO_TOPIC);
-    asked.is_some_and(|value| value.eq_ignore_ascii_case("true"))
+    let requested = given.get(FIFO_TOPIC);
+    requested.is_some_and(|value| value.eq_ignore_ascii_case("true"))
 }
 
 /// Checks the attributes of a new topic and completes them.
@@ -72,24 +72,24 @@ pub(super) fn of_new_topic(
 
 /// A validated change of one attribute. An empty value removes the attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
+pub struct TopicAttributeChange {
     name: String,
     value: String,
 }
 
-impl Change {
+impl TopicAttributeChange {
     pub(super) fn check(
         name: Option<String>,
         value: Option<String>,
         topic: &TopicRef,
-    ) -> Result<Change, ApiError> {
+    ) -> Result<TopicAttributeChange, ApiError> {
         let name = name.ok_or_else(|| missing("attributeName"))?;
         // A topic keeps its type.
         let row = row(&name, topic.name.is_fifo()).filter(|row| row.name != FIFO_TOPIC);
         let row = row.ok_or_else(|| AttributeError::Unknown(name.clone()).of_change())?;
         let value = row.canonical(value.unwrap_or_default(), &topic.account);
         let value = value.map_err(AttributeError::of_change)?;
-        Ok(Change { name, value })
+        Ok(TopicAttributeChange { name, value })
     }
 
     /// The attribute with its new value.
@@ -112,7 +112,7 @@ impl Change {
     pub fn apply_to(
         self,
         current: &Map,
-        subscribed: impl IntoIterator<Item = Protocol>,
+        subscribed: impl IntoIterator<Item = DeliveryProtocol>,
     ) -> Result<Map, ApiError> {
         let before = current.get(&self.name).map(String::as_str);
         if self.name == THROUGHPUT_SCOPE && before == Some("MessageGroup") && self.value == "Topic"
@@ -137,7 +137,7 @@ impl Change {
 /// Checks that all subscriptions can take the topic's largest messages.
 pub(crate) fn check_large_messages(
     topic: &TopicSettings,
-    subscribed: impl IntoIterator<Item = Protocol>,
+    subscribed: impl IntoIterator<Item = DeliveryProtocol>,
 ) -> Result<(), ApiError> {
     if topic.message_bytes_max <= MESSAGE_BYTES_DEFAULT {
         return Ok(());
@@ -145,7 +145,7 @@ pub(crate) fn check_large_messages(
     let mut unfit: Vec<&str> = subscribed
         .into_iter()
         .filter(|protocol| !protocol.takes_large_messages())
-        .map(Protocol::as_str)
+        .map(DeliveryProtocol::as_str)
         .collect();
     unfit.sort_unstable();
     unfit.dedup();
@@ -161,7 +161,7 @@ pub(crate) fn check_large_messages(
 
 /// How many subscriptions a topic has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct SubscriptionCounts {
+pub struct SubscriptionTotals {
     /// Those that get messages.
     pub confirmed: u64,
     /// Those that wait for a confirmation.
@@ -172,15 +172,15 @@ pub struct SubscriptionCounts {
 
 /// All attributes that a topic shows. `archive_begin` is the time of the oldest message in its
 /// archive.
-pub fn shown(
+pub fn visible_attributes(
     topic: &TopicRef,
     attributes: &Map,
-    subscriptions: SubscriptionCounts,
+    subscriptions: SubscriptionTotals,
     archive_begin: Option<Timestamp>,
 ) -> Map {
-    let mut shown = attributes.clone();
+    let mut visible_attributes = attributes.clone();
     let mut show = |name: &str, value: String| {
-        shown.entry(name.to_owned()).or_insert(value);
+        visible_attributes.entry(name.to_owned()).or_insert(value);
     };
     show("TopicArn", topic.to_string());
     show("Owner", topic.account.to_string());
@@ -193,5 +193,5 @@ pub fn shown(
     if let Some(begin) = archive_begin {
         show("BeginningArchiveTime", begin.to_string());
     }
-    shown
+    visible_attributes
 }

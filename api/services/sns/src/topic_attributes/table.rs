@@ -21,7 +21,7 @@ const MESSAGE_BYTES_MAX: u32 = 1_048_576;
 
 /// One attribute.
 #[derive(Debug)]
-pub(super) struct Row {
+pub(super) struct TopicAttributeRow {
     pub(super) name: &'static str,
     values: Values,
     /// Whether only FIFO topics have it.
@@ -47,20 +47,20 @@ enum Values {
     Document(fn(&str) -> Result<String, AttributeError>),
 }
 
-const fn standard(name: &'static str, values: Values) -> Row {
-    Row { name, values, fifo_only: false, clearable: false }
+const fn standard(name: &'static str, values: Values) -> TopicAttributeRow {
+    TopicAttributeRow { name, values, fifo_only: false, clearable: false }
 }
 
-const fn clearable(name: &'static str, values: Values) -> Row {
-    Row { clearable: true, ..standard(name, values) }
+const fn clearable(name: &'static str, values: Values) -> TopicAttributeRow {
+    TopicAttributeRow { clearable: true, ..standard(name, values) }
 }
 
-const fn fifo(name: &'static str, values: Values) -> Row {
-    Row { fifo_only: true, ..standard(name, values) }
+const fn fifo(name: &'static str, values: Values) -> TopicAttributeRow {
+    TopicAttributeRow { fifo_only: true, ..standard(name, values) }
 }
 
 /// Attributes and bounds as the API reference of `SetTopicAttributes` has them.
-static TABLE: [Row; 26] = [
+static TABLE: [TopicAttributeRow; 26] = [
     fifo(ARCHIVE_POLICY, Values::Document(archive::canonical)),
     fifo(CONTENT_BASED, Values::Bool),
     clearable(DELIVERY_POLICY, Values::Document(delivery::canonical)),
@@ -96,12 +96,12 @@ static TABLE: [Row; 26] = [
 ];
 
 /// The row of an attribute that topics of the type have.
-pub(super) fn row(name: &str, fifo: bool) -> Option<&'static Row> {
+pub(super) fn row(name: &str, fifo: bool) -> Option<&'static TopicAttributeRow> {
     let mut rows = TABLE.iter();
     rows.find(|row| row.name == name && (fifo || !row.fifo_only))
 }
 
-impl Row {
+impl TopicAttributeRow {
     /// The canonical form of a value for a topic of that account. An empty one removes the
     /// attribute.
     pub(super) fn canonical(

@@ -11,8 +11,9 @@ fn map(attributes: &[(&str, &str)]) -> Map {
     attributes.iter().map(own).collect()
 }
 
-fn set(topic_name: &str, name: &str, value: &str) -> Result<Change, String> {
-    let change = Change::check(Some(name.into()), Some(value.into()), &topic(topic_name));
+fn set(topic_name: &str, name: &str, value: &str) -> Result<TopicAttributeChange, String> {
+    let change =
+        TopicAttributeChange::check(Some(name.into()), Some(value.into()), &topic(topic_name));
     change.map_err(|error| error.message().replacen("Invalid parameter: ", "", 1))
 }
 
@@ -89,7 +90,7 @@ fn a_topic_keeps_what_was_set() {
 
 #[test]
 fn a_change_fits_the_topic() {
-    let change = |name, value, current: &[(&str, &str)], subscribed: &[Protocol]| {
+    let change = |name, value, current: &[(&str, &str)], subscribed: &[DeliveryProtocol]| {
         let change = set("news.fifo", name, value).unwrap();
         let after = change.apply_to(&map(current), subscribed.iter().copied());
         after.map_err(|error| error.message().to_owned())
@@ -98,9 +99,9 @@ fn a_change_fits_the_topic() {
     assert!(change("FifoThroughputScope", "Topic", &grouped, &[]).is_err());
     assert_eq!(change("KmsMasterKeyId", "", &[("KmsMasterKeyId", "k")], &[]), Ok(Map::new()));
     let large = |protocol| change("MaximumMessageSize", "300000", &[], &[protocol]);
-    assert!(large(Protocol::Sqs).is_ok());
+    assert!(large(DeliveryProtocol::Sqs).is_ok());
     assert_eq!(
-        large(Protocol::Email).unwrap_err(),
+        large(DeliveryProtocol::Email).unwrap_err(),
         "Invalid parameter: MaximumMessageSize greater than 262144 bytes is not supported for the \
          following protocol: [email]"
     );
@@ -124,8 +125,8 @@ fn settings_are_read_from_the_attributes() {
 
 #[test]
 fn a_new_topic_shows_what_aws_shows() {
-    let counts = SubscriptionCounts::default();
-    let shown = shown(&topic("news"), &Map::new(), counts, None);
+    let counts = SubscriptionTotals::default();
+    let shown = visible_attributes(&topic("news"), &Map::new(), counts, None);
     let names: Vec<&str> = shown.keys().map(String::as_str).collect();
     let expected = [
         "DisplayName",

@@ -87,8 +87,8 @@ pub(super) fn check_sources(text: &str, region: &Region) -> Result<(), ApiError>
     if !sources.iter().any(is_elsewhere) {
         return Ok(());
     }
-    let wrong = "All source queue ARNs must be in the same region as the current SQS queue.";
-    Err(invalid_value(text, ALLOW_POLICY, format!("{REJECTED}. {wrong}")))
+    let error = "All source queue ARNs must be in the same region as the current SQS queue.";
+    Err(invalid_value(text, ALLOW_POLICY, format!("{REJECTED}. {error}")))
 }
 
 /// Checks a redrive allow policy, which lists the queues that may send dead letters here.
@@ -100,7 +100,7 @@ pub(super) fn redrive_allow_policy(text: &str) -> Result<String, ApiError> {
     })?;
     let by_queue = policy.redrive_permission == RedrivePermission::ByQueue;
     let sources = policy.source_queue_arns.as_ref().map(Vec::len);
-    let wrong = match sources {
+    let error = match sources {
         Some(_) if !by_queue => {
             "To specify one or more source queue ARNs, you must set redrivePermission to byQueue."
         }
@@ -115,5 +115,5 @@ pub(super) fn redrive_allow_policy(text: &str) -> Result<String, ApiError> {
             return Ok(serde_json::to_string(&policy).expect("strings have a form in JSON"));
         }
     };
-    Err(invalid_value(text, ALLOW_POLICY, format!("{REJECTED}. {wrong}")))
+    Err(invalid_value(text, ALLOW_POLICY, format!("{REJECTED}. {error}")))
 }

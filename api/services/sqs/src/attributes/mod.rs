@@ -18,7 +18,7 @@ mod table;
 
 pub(crate) use policy::expand_principals;
 pub use policy::{POLICY_BYTES_MAX, STATEMENTS_MAX};
-pub use redrive::Redrive;
+pub use redrive::QueueRedrivePolicy;
 pub use settings::QueueSettings;
 pub use table::{REDRIVE_POLICY, is_settable};
 
@@ -28,37 +28,37 @@ use table::{
 };
 
 /// Attributes by name.
-pub type Map = BTreeMap<String, String>;
+pub type QueueAttributeMap = BTreeMap<String, String>;
 
 /// The attributes of a queue to be created.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewAttributes {
     /// The caller's attributes in canonical form. An existing queue is compared with these.
-    pub given: Map,
+    pub given: QueueAttributeMap,
     /// The given attributes merged over the defaults. The new queue gets these.
-    pub complete: Map,
+    pub complete: QueueAttributeMap,
 }
 
 /// Whether the attributes of a new queue ask for a FIFO queue. Many programs send Python's `True`.
-pub(crate) fn requests_fifo(given: &Map) -> bool {
-    let asked = given.get(FIFO_QUEUE);
-    asked.is_some_and(|value| value.eq_ignore_ascii_case("true"))
+pub(crate) fn requests_fifo(given: &QueueAttributeMap) -> bool {
+    let requested = given.get(FIFO_QUEUE);
+    requested.is_some_and(|value| value.eq_ignore_ascii_case("true"))
 }
 
 /// Checks that an otherwise valid redrive allow policy names only queues in this region.
-pub(crate) fn check_region(given: &Map, region: &Region) -> Result<(), ApiError> {
+pub(crate) fn check_region(given: &QueueAttributeMap, region: &Region) -> Result<(), ApiError> {
     let policy = given.get(documents::ALLOW_POLICY);
     policy.map_or(Ok(()), |policy| documents::check_sources(policy, region))
 }
 
 /// The attributes that clients see. The data key reuse period is shown only if there is a key.
-pub fn shown(attributes: &Map) -> impl Iterator<Item = (&String, &String)> {
+pub fn shown(attributes: &QueueAttributeMap) -> impl Iterator<Item = (&String, &String)> {
     let has_key = attributes.contains_key(KMS_KEY);
     attributes.iter().filter(move |(name, _)| has_key || *name != KMS_REUSE)
 }
 
 /// Checks the attributes of a new queue and completes them.
-pub fn of_new_queue(given: Map, fifo: bool) -> Result<NewAttributes, ApiError> {
+pub fn of_new_queue(given: QueueAttributeMap, fifo: bool) -> Result<NewAttributes, ApiError> {
     // A standard queue must omit the attribute instead of setting it to false.
     if !fifo && given.contains_key(FIFO_QUEUE) {
         return Err(errors::unknown_attribute(FIFO_QUEUE));
@@ -71,10 +71,10 @@ pub fn of_new_queue(given: Map, fifo: bool) -> Result<NewAttributes, ApiError> {
 }
 
 /// The given attributes, already canonical, over the defaults of a queue's type.
-pub fn complete(given: &Map, fifo: bool) -> Map {
+pub fn complete(given: &QueueAttributeMap, fifo: bool) -> QueueAttributeMap {
     let rows = TABLE.iter().filter(|row| fifo || !row.fifo_only);
     let defaults = rows.filter_map(|row| Some((row.name.to_owned(), row.default?.to_owned())));
-    let mut complete: Map = defaults.collect();
+    let mut complete: QueueAttributeMap = defaults.collect();
     complete.extend(given.clone());
     if given.contains_key(KMS_KEY) {
         complete.insert(MANAGED_SSE.to_owned(), "false".to_owned());
@@ -85,21 +85,21 @@ pub fn complete(given: &Map, fifo: bool) -> Map {
 
 /// Individually validated changes to a queue's attributes. An empty value removes an attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Changes(Map);
+pub struct QueueAttributeChanges(QueueAttributeMap);
 
 /// Checks attribute changes, knowing only the queue's type from its name.
-pub fn changes(given: Map, fifo: bool) -> Result<Changes, ApiError> {
+pub fn changes(given: QueueAttributeMap, fifo: bool) -> Result<QueueAttributeChanges, ApiError> {
     // Standard queues do not even know the attribute.
     if fifo && given.contains_key(FIFO_QUEUE) && !requests_fifo(&given) {
         let reason = "Modifying queue type is not supported.";
         return Err(errors::invalid_attribute_value_because(FIFO_QUEUE, reason));
     }
-    canonical(given, fifo).map(Changes)
+    canonical(given, fifo).map(QueueAttributeChanges)
 }
 
-impl Changes {
+impl QueueAttributeChanges {
     /// The changes to make to a queue with the attributes `current`, including implied ones.
-    pub fn apply_to(self, current: &Map) -> Result<Map, ApiError> {
+    pub fn apply_to(self, current: &QueueAttributeMap) -> Result<QueueAttributeMap, ApiError> {
         let mut changes = self.0;
         let mut after = current.clone();
         after.extend(changes.clone());
@@ -126,12 +126,12 @@ impl Changes {
 }
 
 /// Whether an attribute has a new value.
-fn is_new(after: &Map, current: &Map, name: &str) -> bool {
+fn is_new(after: &QueueAttributeMap, current: &QueueAttributeMap, name: &str) -> bool {
     after.get(name).is_some_and(|value| current.get(name) != Some(value))
 }
 
 /// Checks names and values one by one.
-fn canonical(given: Map, fifo: bool) -> Result<Map, ApiError> {
+fn canonical(given: QueueAttributeMap, fifo: bool) -> Result<QueueAttributeMap, ApiError> {
     let check = |(name, value): (String, String)| {
         let row = row(&name).ok_or_else(|| errors::unknown_attribute(&name))?;
         if row.fifo_only && !fifo {
@@ -147,8 +147,10 @@ fn canonical(given: Map, fifo: bool) -> Result<Map, ApiError> {
 }
 
 /// Checks constraints that involve several attributes.
-fn check_together(given: &Map, after: &Map) -> Result<(), ApiError> {
-    let is = |map: &Map, name: &str, value: &str| map.get(name).is_some_and(|v| v == value);
+fn check_together(given: &QueueAttributeMap, after: &QueueAttributeMap) -> Result<(), ApiError> {
+    let is = |map: &QueueAttributeMap, name: &str, value: &str| {
+        map.get(name).is_some_and(|v| v == value)
+    };
     if is(after, THROUGHPUT, "perMessageGroupId") && !is(after, CONTENT_SCOPE, "messageGroup") {
         let reason = "To set FifoThroughputLimit to perMessageGroupId, the DeduplicationScope must be messageGroup.";
         return Err(errors::invalid_attribute_value_because(THROUGHPUT, reason));

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use api_policy::{Document, one_or_more};
-use api_policy_engine::{Policy, PolicyKind};
+use api_policy::{PolicyJson, one_or_more};
+use api_policy_engine::{CompiledPolicy, PolicyKind};
 use api_wire::error::ApiError;
 use api_wire::parsing;
 use api_wire::types::Region;
@@ -35,7 +35,7 @@ pub(super) fn canonical(text: &str) -> Result<String, ApiError> {
 
 /// Replaces account ids in the policy among `attributes` by ARNs of the region's partition. An
 /// invalid policy stays as it is: it is rejected in its turn, with the other attributes.
-pub(crate) fn expand_principals(attributes: &mut super::Map, region: &Region) {
+pub(crate) fn expand_principals(attributes: &mut super::QueueAttributeMap, region: &Region) {
     if let Some(policy) = attributes.get_mut(NAME)
         && let Ok(expanded) = canonical_in(policy, region)
     {
@@ -45,7 +45,7 @@ pub(crate) fn expand_principals(attributes: &mut super::Map, region: &Region) {
 
 fn canonical_in(text: &str, region: &Region) -> Result<String, ApiError> {
     let invalid = || invalid_attribute_value(NAME);
-    let mut document = parsing::json(text).ok().and_then(Document::new).ok_or_else(invalid)?;
+    let mut document = parsing::json(text).ok().and_then(PolicyJson::new).ok_or_else(invalid)?;
     document.normalize(region.as_str());
     let what = "statements were found in the submitted policy";
     bound(document.statements().len(), what, STATEMENTS_MAX as usize)?;
@@ -56,7 +56,7 @@ fn canonical_in(text: &str, region: &Region) -> Result<String, ApiError> {
     if canonical.len() > POLICY_BYTES_MAX as usize {
         return Err(ApiError::new(&OVER_LIMIT, "Submitted policy is over max allowed size."));
     }
-    Policy::parse(NAME, text, PolicyKind::Resource).map_err(|_| invalid())?;
+    CompiledPolicy::parse(NAME, text, PolicyKind::Resource).map_err(|_| invalid())?;
     Ok(canonical)
 }
 

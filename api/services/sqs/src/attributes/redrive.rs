@@ -3,12 +3,12 @@
 use api_wire::parsing;
 use serde_json::Value;
 
-use super::{Map, REDRIVE_POLICY};
+use super::{QueueAttributeMap, REDRIVE_POLICY};
 use crate::queue_arn::QueueArn;
 
 /// The threshold and destination for dead letters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Redrive {
+pub struct QueueRedrivePolicy {
     /// After this many receives, a message is dead-lettered instead of delivered again
     /// (`maxReceiveCount`).
     pub receives_max: u32,
@@ -16,19 +16,19 @@ pub struct Redrive {
     pub target: QueueArn,
 }
 
-impl Redrive {
+impl QueueRedrivePolicy {
     /// Reads the policy from a queue's attributes, if there is one.
-    pub fn of(attributes: &Map) -> Option<Redrive> {
-        Redrive::read(attributes.get(REDRIVE_POLICY)?)
+    pub fn of(attributes: &QueueAttributeMap) -> Option<QueueRedrivePolicy> {
+        QueueRedrivePolicy::read(attributes.get(REDRIVE_POLICY)?)
     }
 
     /// Reads a policy.
-    pub fn read(policy: &str) -> Option<Redrive> {
+    pub fn read(policy: &str) -> Option<QueueRedrivePolicy> {
         let policy: Value = parsing::json(policy).ok()?;
         let count = &policy["maxReceiveCount"];
         let count = count.as_u64().or_else(|| count.as_str()?.parse().ok())?;
         let target = QueueArn::read(policy["deadLetterTargetArn"].as_str()?)?;
-        Some(Redrive {
+        Some(QueueRedrivePolicy {
             receives_max: u32::try_from(count).ok().filter(|count| *count > 0)?,
             target,
         })
@@ -39,8 +39,11 @@ impl Redrive {
 mod tests {
     use super::*;
 
-    fn read(policy: &str) -> Option<Redrive> {
-        Redrive::of(&Map::from([("RedrivePolicy".to_owned(), policy.to_owned())]))
+    fn read(policy: &str) -> Option<QueueRedrivePolicy> {
+        QueueRedrivePolicy::of(&QueueAttributeMap::from([(
+            "RedrivePolicy".to_owned(),
+            policy.to_owned(),
+        )]))
     }
 
     #[test]
@@ -50,7 +53,7 @@ mod tests {
                 r#"{{"deadLetterTargetArn":"arn:aws:sqs:eu-west-1:000000000000:dead","maxReceiveCount":{count}}}"#
             )
         };
-        let expected = Redrive {
+        let expected = QueueRedrivePolicy {
             receives_max: 3,
             target: QueueArn::read("arn:aws:sqs:eu-west-1:000000000000:dead")
                 .expect("a queue's ARN"),
@@ -62,7 +65,7 @@ mod tests {
 
     #[test]
     fn without_a_readable_policy_nothing_leaves() {
-        assert_eq!(Redrive::of(&Map::new()), None);
+        assert_eq!(QueueRedrivePolicy::of(&QueueAttributeMap::new()), None);
         assert_eq!(read(""), None);
         assert_eq!(
             read(r#"{"deadLetterTargetArn":"arn:aws:sns:a:b:c","maxReceiveCount":1}"#),

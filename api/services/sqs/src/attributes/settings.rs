@@ -1,6 +1,6 @@
 //! The queue settings that govern sends and receives, parsed from strings.
 
-use super::Map;
+use super::QueueAttributeMap;
 use super::table::{
     CONTENT_BASED, CONTENT_SCOPE, DELAY, FIFO_QUEUE, MESSAGE_SIZE, RETENTION, THROUGHPUT,
     VISIBILITY, WAIT, row,
@@ -32,7 +32,7 @@ pub struct QueueSettings {
 impl QueueSettings {
     /// Reads a queue's canonical attributes. One that is missing, because the queue is older than
     /// the attribute, has its default.
-    pub fn of(attributes: &Map) -> QueueSettings {
+    pub fn of(attributes: &QueueAttributeMap) -> QueueSettings {
         let text = |name| attributes.get(name).map(String::as_str);
         let number = |name| {
             let default =
@@ -69,6 +69,6 @@ mod tests {
             QueueSettings::of(&attributes.into())
         };
         assert_eq!(of(u64::MAX.to_string()).retention_ms, u64::MAX);
-        assert_eq!(of("none".to_owned()), QueueSettings::of(&Map::new()));
+        assert_eq!(of("none".to_owned()), QueueSettings::of(&QueueAttributeMap::new()));
     }
 }

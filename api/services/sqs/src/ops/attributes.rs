@@ -7,7 +7,7 @@ use api_wire::error::{ApiError, missing_parameter};
 use api_wire::sigv4::Caller;
 use api_wire::validation::FromRequest;
 
-use crate::attributes::{self, Changes, is_settable};
+use crate::attributes::{self, QueueAttributeChanges, is_settable};
 use crate::generated::{
     GetQueueAttributesInput, GetQueueAttributesOutput, SetQueueAttributesInput,
 };
@@ -98,8 +98,8 @@ impl GetQueueAttributes {
 #[derive(Debug)]
 pub struct SetQueueAttributes {
     pub queue: QueueRef,
-    /// The attributes, yet to be [applied](Changes::apply_to) to the queue's present ones.
-    pub changes: Changes,
+    /// The attributes, yet to be [applied](QueueAttributeChanges::apply_to) to the queue's present ones.
+    pub changes: QueueAttributeChanges,
     /// The new redrive policy as the caller wrote it, which rejections quote.
     pub redrive_policy: Option<String>,
 }

@@ -5,7 +5,7 @@ use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::validation::FromRequest;
 
-use crate::batch::{self, Entry};
+use crate::batch::{self, BatchRequestEntry};
 use crate::generated::{DeleteMessageBatchInput, DeleteMessageInput};
 use crate::queue_url::QueueRef;
 use crate::receipt::ReceiptHandle;
@@ -42,7 +42,7 @@ const ENTRY: &str = "DeleteMessageBatchRequestEntry";
 pub struct DeleteMessageBatch {
     pub queue: QueueRef,
     /// Deliveries of the messages.
-    pub entries: Vec<Entry<ReceiptHandle>>,
+    pub entries: Vec<BatchRequestEntry<ReceiptHandle>>,
 }
 
 impl FromRequest for DeleteMessageBatch {

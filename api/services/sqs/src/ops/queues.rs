@@ -13,7 +13,7 @@ use crate::errors::{self, OVER_LIMIT};
 use crate::generated::{
     CreateQueueInput, GetQueueUrlInput, ListDeadLetterSourceQueuesInput, ListQueuesInput,
 };
-use crate::page::{Page, PageRequest};
+use crate::page::{PageRequest, QueueListPage};
 use crate::queue_name::QueueName;
 use crate::queue_url::{QueueRef, queue_arn};
 use crate::tags::{self, Tags};
@@ -121,7 +121,7 @@ impl FromRequest for ListQueues {
 
 impl ListQueues {
     /// The requested page. Fails if the token is invalid or belongs to another list.
-    pub fn page(&self, caller: &Caller) -> Result<Page, ApiError> {
+    pub fn page(&self, caller: &Caller) -> Result<QueueListPage, ApiError> {
         let (account, region) = (caller.account.as_str(), caller.region.as_str());
         self.page.of(&["ListQueues", account, region, &self.prefix])
     }
@@ -152,7 +152,7 @@ impl FromRequest for ListDeadLetterSourceQueues {
 
 impl ListDeadLetterSourceQueues {
     /// The requested page. Fails if the token is invalid or belongs to another list.
-    pub fn page(&self) -> Result<Page, ApiError> {
+    pub fn page(&self) -> Result<QueueListPage, ApiError> {
         self.page.of(&["ListDeadLetterSourceQueues", &self.queue.arn().to_string()])
     }
 }

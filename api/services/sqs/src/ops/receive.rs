@@ -3,7 +3,7 @@
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
-use api_wire::text::Text;
+use api_wire::text::SharedText;
 use api_wire::types::MessageId;
 use api_wire::validation::FromRequest;
 use bytes::Bytes;
@@ -30,7 +30,7 @@ pub struct ReceiveMessage {
     /// The id that identifies retries of this call on FIFO queues. SQS ignores it on other queues.
     pub attempt_id: Option<String>,
     /// The attributes to return with each message.
-    pub selection: Selection,
+    pub selection: AttributeSelection,
 }
 
 impl FromRequest for ReceiveMessage {
@@ -67,7 +67,7 @@ impl FromRequest for ReceiveMessage {
             visibility_timeout_seconds: visibility,
             wait_seconds: wait,
             attempt_id: check_id(request.receive_request_attempt_id, "ReceiveRequestAttemptId")?,
-            selection: Selection {
+            selection: AttributeSelection {
                 system: select_system(system_names.flatten()),
                 message: request.message_attribute_names.unwrap_or_default(),
             },
@@ -131,7 +131,7 @@ fn non_empty(text: &str) -> Option<String> {
 
 /// The attributes that a receiver requests for each message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Selection {
+pub struct AttributeSelection {
     /// Bit i stands for row i of [`SYSTEM_ATTRIBUTES`].
     system: u16,
     /// Names of message attributes, prefixes that end in `*`, `All`.
@@ -149,7 +149,7 @@ fn select_system(names: impl Iterator<Item = String>) -> u16 {
     bits.fold(0, |selected, bit| selected | bit)
 }
 
-impl Selection {
+impl AttributeSelection {
     /// Whether a message attribute is selected by name, by `All`, or by prefix. The dot in `foo.*`
     /// is part of the wildcard, so it also matches `food`.
     fn wants(&self, name: &str) -> bool {
@@ -162,7 +162,7 @@ impl Selection {
 
 impl ReceiveMessageOutput {
     /// Builds the output with the attributes that the receiver requested.
-    pub fn new(delivered: Vec<DeliveredMessage>, selection: &Selection) -> Self {
+    pub fn new(delivered: Vec<DeliveredMessage>, selection: &AttributeSelection) -> Self {
         Self {
             messages: delivered
                 .into_iter()
@@ -173,7 +173,7 @@ impl ReceiveMessageOutput {
 }
 
 impl ReceiveMessageResultEntry {
-    fn new(mut message: DeliveredMessage, selection: &Selection) -> Self {
+    fn new(mut message: DeliveredMessage, selection: &AttributeSelection) -> Self {
         let mut chosen = std::mem::take(&mut message.attributes);
         chosen.retain(|attribute| selection.wants(&attribute.name));
         let rows = SYSTEM_ATTRIBUTES
@@ -187,7 +187,7 @@ impl ReceiveMessageResultEntry {
             attributes: rows
                 .filter_map(|(_, (name, value))| Some((*name, value(&message)?)))
                 .collect(),
-            body: Text(message.body),
+            body: SharedText(message.body),
             // The digest covers only returned attributes, because the receiver can verify only
             // those.
             md5_of_message_attributes: Md5Hex::of_attributes(chosen.iter()),

@@ -7,12 +7,14 @@ use api_wire::types::MessageId;
 use api_wire::validation::FromRequest;
 
 use crate::attributes::QueueSettings;
-use crate::batch::{self, Entry, EntryId};
+use crate::batch::{self, BatchRequestEntry, EntryId};
 use crate::generated::{
     SendMessageBatchInput, SendMessageBatchRequestEntry, SendMessageBatchResultEntry,
     SendMessageInput, SendMessageOutput,
 };
-use crate::message::{BYTES_MAX, Digests, MessageWire, OutgoingMessage, PreparedMessage, SentBy};
+use crate::message::{
+    BYTES_MAX, MessageDigests, OutgoingMessage, PreparedMessage, SentBy, UncheckedMessage,
+};
 use crate::queue_url::QueueRef;
 use crate::sequence_number::SequenceNumber;
 use crate::{errors, wire};
@@ -29,7 +31,7 @@ impl FromRequest for SendMessage {
     type Request = SendMessageInput;
 
     fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
-        let message = MessageWire {
+        let message = UncheckedMessage {
             body: request.message_body,
             delay_seconds: request.delay_seconds,
             attributes: request.message_attributes,
@@ -51,7 +53,7 @@ impl FromRequest for SendMessage {
 impl SendMessageOutput {
     /// Only FIFO queues have a sequence number.
     pub fn new(
-        digests: Digests,
+        digests: MessageDigests,
         message_id: MessageId,
         sequence_number: Option<SequenceNumber>,
     ) -> Self {
@@ -73,7 +75,7 @@ const ENTRY: &str = "SendMessageBatchRequestEntry";
 pub struct SendMessageBatch {
     pub queue: QueueRef,
     /// The messages. Valid ones still have to be [prepared](OutgoingMessage::prepare).
-    pub entries: Vec<Entry<OutgoingMessage>>,
+    pub entries: Vec<BatchRequestEntry<OutgoingMessage>>,
 }
 
 impl SendMessageBatch {
@@ -83,14 +85,14 @@ impl SendMessageBatch {
         self,
         queue: &QueueSettings,
         trace: Option<&str>,
-    ) -> Result<Vec<Entry<PreparedMessage>>, ApiError> {
-        let prepare = |entry: Entry<OutgoingMessage>| {
+    ) -> Result<Vec<BatchRequestEntry<PreparedMessage>>, ApiError> {
+        let prepare = |entry: BatchRequestEntry<OutgoingMessage>| {
             let prepare =
                 |message: OutgoingMessage| message.traced(trace).prepare(queue, SentBy::Batch);
-            let Entry { id, content } = entry;
+            let BatchRequestEntry { id, content } = entry;
             match content.and_then(prepare) {
                 Err(error) if queue.fifo => Err(errors::as_batch_error(error)),
-                content => Ok(Entry { id, content }),
+                content => Ok(BatchRequestEntry { id, content }),
             }
         };
         self.entries.into_iter().map(prepare).collect()
@@ -98,8 +100,8 @@ impl SendMessageBatch {
 }
 
 /// Splits an entry into its id and its message.
-fn split(entry: SendMessageBatchRequestEntry) -> (Option<String>, MessageWire) {
-    let message = MessageWire {
+fn split(entry: SendMessageBatchRequestEntry) -> (Option<String>, UncheckedMessage) {
+    let message = UncheckedMessage {
         body: entry.message_body,
         delay_seconds: entry.delay_seconds,
         attributes: entry.message_attributes,
@@ -123,14 +125,16 @@ impl FromRequest for SendMessageBatch {
         if bytes > BYTES_MAX {
             return Err(errors::batch_request_too_long(bytes, BYTES_MAX));
         }
-        let check = |(position, entry): (usize, Entry<(usize, MessageWire)>)| Entry {
-            id: entry.id,
-            content: entry.content.and_then(|(_, message)| {
-                if message.body.as_ref().is_none_or(|text| text.0.is_empty()) {
-                    return Err(errors::empty_value(ENTRY, position, "MessageBody"));
-                }
-                OutgoingMessage::check(message)
-            }),
+        let check = |(position, entry): (usize, BatchRequestEntry<(usize, UncheckedMessage)>)| {
+            BatchRequestEntry {
+                id: entry.id,
+                content: entry.content.and_then(|(_, message)| {
+                    if message.body.as_ref().is_none_or(|text| text.0.is_empty()) {
+                        return Err(errors::empty_value(ENTRY, position, "MessageBody"));
+                    }
+                    OutgoingMessage::check(message)
+                }),
+            }
         };
         Ok(Self { queue, entries: (1..).zip(entries).map(check).collect() })
     }
@@ -144,7 +148,7 @@ impl SendMessageBatchResultEntry {
     /// Only FIFO queues have a sequence number.
     pub fn new(
         id: EntryId,
-        digests: Digests,
+        digests: MessageDigests,
         message_id: MessageId,
         sequence_number: Option<SequenceNumber>,
     ) -> Self {

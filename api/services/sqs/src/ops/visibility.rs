@@ -5,7 +5,7 @@ use api_wire::error::{ApiError, missing_parameter};
 use api_wire::sigv4::Caller;
 use api_wire::validation::FromRequest;
 
-use crate::batch::{self, Entry};
+use crate::batch::{self, BatchRequestEntry};
 use crate::generated::{ChangeMessageVisibilityBatchInput, ChangeMessageVisibilityInput};
 use crate::queue_url::QueueRef;
 use crate::receipt::ReceiptHandle;
@@ -17,32 +17,32 @@ pub struct ChangeMessageVisibility {
     pub queue: QueueRef,
     /// The change, or the receipt handle's parse error. Report the error only after finding the
     /// queue, because a missing queue takes precedence.
-    pub change: Result<Change, ApiError>,
+    pub change: Result<VisibilityTimeoutChange, ApiError>,
 }
 
 /// A delivery and its new timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Change {
+pub struct VisibilityTimeoutChange {
     /// The delivery.
     pub receipt: ReceiptHandle,
     /// How long the message is invisible from now on, 0 to 43,200 seconds.
     pub visibility_timeout_seconds: u32,
 }
 
-impl Change {
+impl VisibilityTimeoutChange {
     /// Fails at once if a member is missing or the timeout out of range; the inner result is
     /// about the handle.
     fn check(
         handle: Option<String>,
-        timeout: Option<wire::Integer>,
-    ) -> Result<Result<Change, ApiError>, ApiError> {
+        timeout: Option<wire::WireInteger>,
+    ) -> Result<Result<VisibilityTimeoutChange, ApiError>, ApiError> {
         let handle = wire::required(handle, "ReceiptHandle")?;
-        let visibility_timeout_seconds = Change::timeout(timeout)?;
+        let visibility_timeout_seconds = VisibilityTimeoutChange::timeout(timeout)?;
         Ok(ReceiptHandle::parse(&handle)
-            .map(|receipt| Change { receipt, visibility_timeout_seconds }))
+            .map(|receipt| VisibilityTimeoutChange { receipt, visibility_timeout_seconds }))
     }
 
-    fn timeout(timeout: Option<wire::Integer>) -> Result<u32, ApiError> {
+    fn timeout(timeout: Option<wire::WireInteger>) -> Result<u32, ApiError> {
         let reason = "VisibilityTimeout must be an integer between 0 and 43200.";
         let timeout = wire::ranged(timeout, "VisibilityTimeout", 0, 43_200, reason)?;
         timeout.ok_or_else(|| missing_parameter("VisibilityTimeout"))
@@ -56,7 +56,10 @@ impl FromRequest for ChangeMessageVisibility {
         let queue = wire::queue(request.queue_url, caller)?;
         Ok(Self {
             queue,
-            change: Change::check(request.receipt_handle, request.visibility_timeout)?,
+            change: VisibilityTimeoutChange::check(
+                request.receipt_handle,
+                request.visibility_timeout,
+            )?,
         })
     }
 
@@ -73,7 +76,7 @@ const ENTRY: &str = "ChangeMessageVisibilityBatchRequestEntry";
 pub struct ChangeMessageVisibilityBatch {
     pub queue: QueueRef,
     /// Deliveries and their new timeouts.
-    pub entries: Vec<Entry<Change>>,
+    pub entries: Vec<BatchRequestEntry<VisibilityTimeoutChange>>,
 }
 
 impl FromRequest for ChangeMessageVisibilityBatch {
@@ -82,10 +85,10 @@ impl FromRequest for ChangeMessageVisibilityBatch {
     fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
         let queue = wire::queue(request.queue_url, caller)?;
         let entries = batch::check(request.entries, ENTRY, |position, entry| {
-            let timeout = Change::timeout(entry.visibility_timeout);
+            let timeout = VisibilityTimeoutChange::timeout(entry.visibility_timeout);
             let change = timeout.and_then(|visibility_timeout_seconds| {
                 let receipt = batch::receipt(entry.receipt_handle, ENTRY, position)?;
-                Ok(Change { receipt, visibility_timeout_seconds })
+                Ok(VisibilityTimeoutChange { receipt, visibility_timeout_seconds })
             });
             (entry.id, change)
         })?;

@@ -32,7 +32,7 @@ pub fn key_set_url(issuer: &str, document: &[u8]) -> Option<String> {
 /// A signature algorithm. `none` and those with a shared secret must never be added.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(rename_all = "UPPERCASE")]
-pub(super) enum Algorithm {
+pub(super) enum SignatureAlgorithm {
     Rs256,
     Es256,
 }
@@ -65,15 +65,15 @@ impl KeySet {
     pub(super) fn verifies(
         &self,
         id: Option<&str>,
-        algorithm: Algorithm,
+        algorithm: SignatureAlgorithm,
         message: &[u8],
         signature: &[u8],
     ) -> bool {
         self.candidates(id).any(|key| match (key, algorithm) {
-            (Key::Rsa { n, e }, Algorithm::Rs256) => RsaPublicKeyComponents { n, e }
+            (Key::Rsa { n, e }, SignatureAlgorithm::Rs256) => RsaPublicKeyComponents { n, e }
                 .verify(&RSA_PKCS1_2048_8192_SHA256, message, signature)
                 .is_ok(),
-            (Key::P256(point), Algorithm::Es256) => {
+            (Key::P256(point), SignatureAlgorithm::Es256) => {
                 UnparsedPublicKey::new(&ECDSA_P256_SHA256_FIXED, point)
                     .verify(message, signature)
                     .is_ok()

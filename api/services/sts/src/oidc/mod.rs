@@ -8,4 +8,4 @@ mod tests;
 mod token;
 
 pub use keys::{KeySet, discovery_url, key_set_url};
-pub use token::{Token, WebIdentity};
+pub use token::{UnverifiedToken, WebIdentity};

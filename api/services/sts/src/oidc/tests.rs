@@ -21,7 +21,7 @@ fn verdict(part: &str, member: &str, value: Value) -> String {
     let signed = ["header", "claims"].map(|part| BASE64.encode(parts[part].to_string())).join(".");
     let signature = BASE64.encode(pair.sign(&random, signed.as_bytes()).unwrap());
     let keys = KeySet::parse(json!({"keys": [7, parts["key"]]}).to_string().as_bytes()).unwrap();
-    Token::parse(&format!("{signed}.{signature}\n"))
+    UnverifiedToken::parse(&format!("{signed}.{signature}\n"))
         .and_then(|token| token.verify(&keys, &["a".to_owned()], 1_000_000))
         .map_or_else(|error| error.to_string(), |identity| identity.subject)
 }

@@ -6,9 +6,9 @@ use api_wire::error::ApiError;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::keys::{Algorithm, KeySet, decode, json};
+use super::keys::{KeySet, SignatureAlgorithm, decode, json};
 use crate::generated::{Tag, specs};
-use crate::session::Attributes;
+use crate::session::SessionAttributes;
 
 /// How far a provider's clock may be ahead. An expired token gets no such allowance.
 const SKEW_SECONDS: f64 = 300.0;
@@ -16,7 +16,7 @@ const SKEW_SECONDS: f64 = 300.0;
 const SUBJECT_BYTES_MAX: usize = 255;
 
 /// A well-formed token that is not verified yet. It is a secret, so it has no `Debug`.
-pub struct Token<'a> {
+pub struct UnverifiedToken<'a> {
     header: Header,
     claims: Claims,
     signed: &'a str,
@@ -33,12 +33,12 @@ pub struct WebIdentity {
     /// The claim `amr`: how the holder was authenticated.
     pub methods: Vec<String>,
     /// The contents of AWS's own claims.
-    pub attributes: Attributes,
+    pub attributes: SessionAttributes,
 }
 
 #[derive(Deserialize)]
 struct Header {
-    alg: Algorithm,
+    alg: SignatureAlgorithm,
     kid: Option<String>,
     /// Extensions that a verifier must understand. This one knows none.
     crit: Option<Value>,
@@ -67,13 +67,13 @@ struct TagsClaim {
     transitive_tag_keys: Vec<String>,
 }
 
-impl<'a> Token<'a> {
+impl<'a> UnverifiedToken<'a> {
     /// Parses a token. White space around it is ignored, because tokens often come from files.
     ///
     /// # Errors
     /// `InvalidIdentityToken`. The message never quotes the token.
-    pub fn parse(text: &'a str) -> Result<Token<'a>, ApiError> {
-        Token::read(text.trim()).ok_or_else(|| {
+    pub fn parse(text: &'a str) -> Result<UnverifiedToken<'a>, ApiError> {
+        UnverifiedToken::read(text.trim()).ok_or_else(|| {
             invalid(
                 "The ID Token provided is not a valid JWT. It needs the algorithm RS256 or ES256, \
                  and the claims iss, sub, aud and exp.",
@@ -81,7 +81,7 @@ impl<'a> Token<'a> {
         })
     }
 
-    fn read(text: &'a str) -> Option<Token<'a>> {
+    fn read(text: &'a str) -> Option<UnverifiedToken<'a>> {
         let (signed, signature) = text.rsplit_once('.')?;
         let (header, claims) = signed.split_once('.')?;
         let (header, claims): (Header, Claims) = (json(&decode(header)?)?, json(&decode(claims)?)?);
@@ -89,7 +89,12 @@ impl<'a> Token<'a> {
             && (1..=SUBJECT_BYTES_MAX).contains(&claims.sub.len())
             && !claims.sub.contains(char::is_control)
             && claims.iss.bytes().all(|byte| byte.is_ascii_graphic());
-        is_valid.then_some(Token { header, claims, signed, signature: decode(signature)? })
+        is_valid.then_some(UnverifiedToken {
+            header,
+            claims,
+            signed,
+            signature: decode(signature)?,
+        })
     }
 
     /// The URL of the provider that the token claims to come from.
@@ -130,7 +135,7 @@ impl<'a> Token<'a> {
         }
         let tags = claims.tags.principal_tags.clone().into_iter();
         let tags: Vec<Tag> = tags.map(|(key, [value])| Tag { key, value }).collect();
-        let attributes = Attributes::new(
+        let attributes = SessionAttributes::new(
             &tags,
             &claims.tags.transitive_tag_keys,
             claims.source_identity.clone(),

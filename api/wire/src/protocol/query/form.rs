@@ -75,16 +75,17 @@ type Pair<'a> = (Cow<'a, str>, Cow<'a, str>);
 
 /// The pairs of a form.
 #[derive(Debug, Default)]
-pub(in crate::protocol) struct Form<'a>(Vec<Pair<'a>>);
+pub(in crate::protocol) struct QueryForm<'a>(Vec<Pair<'a>>);
 
-impl<'a> Form<'a> {
+impl<'a> QueryForm<'a> {
     /// Adds the pairs of one form; the first value of a key counts.
     pub(in crate::protocol) fn read(
         &mut self,
         form: &'a [u8],
         charset: Charset,
     ) -> Result<(), QueryError> {
-        let not_utf8 = |what: &str| QueryError::malformed(format_args!("The {what} is not UTF-8."));
+        let not_utf8 =
+            |subject: &str| QueryError::malformed(format_args!("The {subject} is not UTF-8."));
         for (key, value) in pairs(form) {
             if !budget::charge(PAIR_BYTES) {
                 return Err(QueryError(budget::too_many_values()));
@@ -110,16 +111,16 @@ impl<'a> Form<'a> {
     }
 
     /// The root of the tree.
-    pub(in crate::protocol) fn root(&mut self) -> Node<'_> {
+    pub(in crate::protocol) fn root(&mut self) -> FormNode<'_> {
         // A stable sort keeps the first value of a key first.
         self.0.sort_by(|left, right| left.0.cmp(&right.0));
-        Node { value: None, below: &self.0, path_bytes: 0 }
+        FormNode { value: None, below: &self.0, path_bytes: 0 }
     }
 }
 
 /// A node of the tree that a form's dotted keys make.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::protocol) struct Node<'a> {
+pub(in crate::protocol) struct FormNode<'a> {
     pub(super) value: Option<&'a str>,
     /// The sorted pairs whose keys continue this node's path.
     below: &'a [Pair<'a>],
@@ -127,9 +128,9 @@ pub(in crate::protocol) struct Node<'a> {
     path_bytes: usize,
 }
 
-impl<'a> Node<'a> {
+impl<'a> FormNode<'a> {
     /// The child of this name, if a key leads to it or through it.
-    pub(super) fn child(&self, name: &str) -> Option<Node<'a>> {
+    pub(super) fn child(&self, name: &str) -> Option<FormNode<'a>> {
         let start = self.below.partition_point(|pair| self.rest(pair) < name);
         let named = &self.below[start..];
         let named = &named[..named.partition_point(|pair| self.rest(pair).starts_with(name))];
@@ -138,7 +139,7 @@ impl<'a> Node<'a> {
         let own = named.first().filter(|pair| next(pair).is_none());
         let start = named.partition_point(|pair| next(pair) < Some(b'.'));
         let end = named.partition_point(|pair| next(pair) <= Some(b'.'));
-        (own.is_some() || start < end).then(|| Node {
+        (own.is_some() || start < end).then(|| FormNode {
             value: own.map(|(_, value)| value.as_ref()),
             below: &named[start..end],
             path_bytes: self.path_bytes + name.len() + 1,
@@ -146,7 +147,7 @@ impl<'a> Node<'a> {
     }
 
     /// The children whose names are numbers, in the numbers' order.
-    pub(super) fn numbered(&self) -> Vec<Node<'a>> {
+    pub(super) fn numbered(&self) -> Vec<FormNode<'a>> {
         let names = self.below.iter().filter_map(|pair| self.rest(pair).split('.').next());
         let names = names.filter_map(|name| Some((name.parse().ok()?, name)));
         let mut names: Vec<(u32, &str)> = names.collect();
@@ -175,7 +176,7 @@ mod tests {
 
     #[test]
     fn keys_that_share_a_prefix_stay_apart() {
-        let mut form = Form::default();
+        let mut form = QueryForm::default();
         let pairs = b"a.10=ten&ab=other&a-=dash&a.2.x=two&a=first&a.2-=no&a=second&a.2.y=&a.1=one";
         form.read(pairs, Charset::Utf8).unwrap();
         let root = form.root();

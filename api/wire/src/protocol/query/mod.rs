@@ -11,12 +11,12 @@ use serde::de::{self, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visit
 
 use crate::error::{self, ApiError};
 use crate::parsing::Guarded;
-use crate::protocol::members::{Kind, Member, Members};
+use crate::protocol::members::{CollectionKind, CollectionMember, CollectionMembers};
 
 mod form;
 
-use form::Node;
-pub(super) use form::{Charset, Form, value_of, values_of};
+use form::FormNode;
+pub(super) use form::{Charset, QueryForm, value_of, values_of};
 
 /// A form cannot be read: it is malformed, or a value is of another type.
 #[derive(Debug)]
@@ -44,8 +44,8 @@ impl de::Error for QueryError {
 
 /// Reads a whole form as an operation's input.
 pub(super) fn from_form<'de, T: de::Deserialize<'de>>(
-    form: Node<'de>,
-    members: Members,
+    form: FormNode<'de>,
+    members: CollectionMembers,
 ) -> Result<T, QueryError> {
     let root = Value { form, members, name: "", member: None };
     <Guarded<T, false> as de::Deserialize>::deserialize(root).map(|input| input.0)
@@ -54,12 +54,12 @@ pub(super) fn from_form<'de, T: de::Deserialize<'de>>(
 /// One value of the tree.
 #[derive(Clone, Copy)]
 struct Value<'de> {
-    form: Node<'de>,
-    members: Members,
+    form: FormNode<'de>,
+    members: CollectionMembers,
     /// The member's name, for error messages.
     name: &'de str,
     /// The table's row for it, if it is a list or a map.
-    member: Option<&'static Member>,
+    member: Option<&'static CollectionMember>,
 }
 
 impl<'de> Value<'de> {
@@ -70,15 +70,15 @@ impl<'de> Value<'de> {
     }
 
     /// The items of a list or a map, in the order of their numbers.
-    fn items(&self) -> Vec<Node<'de>> {
+    fn items(&self) -> Vec<FormNode<'de>> {
         let items = match self.member {
             Some(member) if member.wrapped => self.form.child(member.item),
             _ => Some(self.form),
         };
-        items.as_ref().map(Node::numbered).unwrap_or_default()
+        items.as_ref().map(FormNode::numbered).unwrap_or_default()
     }
 
-    fn item(&self, form: Node<'de>) -> Value<'de> {
+    fn item(&self, form: FormNode<'de>) -> Value<'de> {
         Value { form, member: None, ..*self }
     }
 }
@@ -132,7 +132,8 @@ impl<'de> Deserializer<'de> for Value<'de> {
 
     /// A member that the table does not list as a map is read as it was given, with dotted keys.
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, QueryError> {
-        let Some(Member { kind: Kind::Map { key, value }, .. }) = self.member else {
+        let Some(CollectionMember { kind: CollectionKind::Map { key, value }, .. }) = self.member
+        else {
             let pairs = self.form.descendants().into_iter();
             return visitor.visit_map(MapDeserializer::<_, QueryError>::new(pairs));
         };
@@ -170,7 +171,7 @@ impl<'de> MapAccess<'de> for Fields<'de> {
     ) -> Result<Option<K::Value>, QueryError> {
         for name in self.fields.by_ref() {
             let member = self.of.members.get(name);
-            let wire_name = member.map_or(*name, Member::form_name);
+            let wire_name = member.map_or(*name, CollectionMember::form_name);
             if let Some(form) = self.of.form.child(wire_name) {
                 self.current = Some(Value { form, members: self.of.members, name, member });
                 return seed.deserialize(BorrowedStrDeserializer::new(name)).map(Some);
@@ -190,7 +191,7 @@ impl<'de> MapAccess<'de> for Fields<'de> {
 /// The items of a list.
 struct Items<'de> {
     list: Value<'de>,
-    items: std::vec::IntoIter<Node<'de>>,
+    items: std::vec::IntoIter<FormNode<'de>>,
 }
 
 impl<'de> SeqAccess<'de> for Items<'de> {
@@ -207,10 +208,10 @@ impl<'de> SeqAccess<'de> for Items<'de> {
 /// The pairs of a map.
 struct Pairs<'de> {
     map: Value<'de>,
-    items: std::vec::IntoIter<Node<'de>>,
+    items: std::vec::IntoIter<FormNode<'de>>,
     key: &'static str,
     value: &'static str,
-    current: Option<Node<'de>>,
+    current: Option<FormNode<'de>>,
 }
 
 impl<'de> MapAccess<'de> for Pairs<'de> {

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use serde::Serialize;
 
 use super::framing::Framing;
-use super::service::{OperationSpec, Service};
+use super::service::{OperationSpec, ServiceSpec};
 use crate::error::{ApiError, UNKNOWN_OPERATION};
 
 mod ser;
@@ -36,7 +36,7 @@ pub(super) fn reply<T: Serialize>(
 
 /// An `<ErrorResponse>`. It is shorter if the request named no operation, because that error does
 /// not come from the service.
-pub(super) fn error(service: &Service, error: &ApiError, request_id: &str) -> Vec<u8> {
+pub(super) fn error(service: &ServiceSpec, error: &ApiError, request_id: &str) -> Vec<u8> {
     let spec = error.spec();
     if error.is(&UNKNOWN_OPERATION) {
         return format!("<{}/>\n", spec.shape).into_bytes();
@@ -61,7 +61,7 @@ pub(super) fn error(service: &Service, error: &ApiError, request_id: &str) -> Ve
 
 /// EC2's `<XResponse>`. Returns `None` unless the output is a string, which holds its elements.
 pub(super) fn ec2_reply<T: Serialize>(
-    service: &Service,
+    service: &ServiceSpec,
     operation: &OperationSpec,
     output: &T,
     request_id: &str,

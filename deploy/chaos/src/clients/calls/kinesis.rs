@@ -4,13 +4,13 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use sim_tests::history::Outcome;
-use sim_tests::run::attempt::{Written, conclude};
-use sim_tests::services::Request;
+use sim_tests::history::CallOutcome;
+use sim_tests::run::attempt::{EncodedCall, conclude};
+use sim_tests::services::ClientRequest;
 use tokio::net::TcpStream;
 
 use super::not_sent;
-use crate::clients::terms::Terms;
+use crate::clients::call_options::CallOptions;
 use crate::record::unix_ms;
 
 const OPERATIONS: &[&str] = &[
@@ -33,24 +33,28 @@ const PAUSE_MS: u64 = 100;
 
 /// Gives each call an invocation id that no other call has, in this run or in an earlier one. It
 /// has the digits of a UUID, because nodes pass over any other.
-pub(super) struct Client {
+pub(super) struct KinesisClient {
     began_unix_ms: u64,
     calls: AtomicUsize,
 }
 
-impl Client {
-    pub(super) fn new() -> Client {
-        Client { began_unix_ms: unix_ms(), calls: AtomicUsize::new(0) }
+impl KinesisClient {
+    pub(super) fn new() -> KinesisClient {
+        KinesisClient { began_unix_ms: unix_ms(), calls: AtomicUsize::new(0) }
     }
 
-    pub(super) async fn perform(&self, terms: Terms, request: &Request<'_>) -> Outcome {
+    pub(super) async fn perform(
+        &self,
+        terms: CallOptions,
+        request: &ClientRequest<'_>,
+    ) -> CallOutcome {
         if !OPERATIONS.contains(&request.operation) {
             return not_sent(request.operation);
         }
         let call = self.calls.fetch_add(1, Ordering::Relaxed);
-        let written = Written::new(request, format!("{:016x}{call:016x}", self.began_unix_ms));
-        let written = written.listening(terms.manner.listens);
-        let limit = terms.manner.limit + terms.manner.listens;
+        let written = EncodedCall::new(request, format!("{:016x}{call:016x}", self.began_unix_ms));
+        let written = written.listening(terms.style.listen_time);
+        let limit = terms.style.timeout + terms.style.listen_time;
         loop {
             terms.attempts.add();
             let number = terms.attempts.count();
@@ -60,14 +64,14 @@ impl Client {
                 let stream = TcpStream::connect(host).await?;
                 written.send(stream, host, number).await
             };
-            let why = match conclude(limit, attempt).await {
+            let error = match conclude(limit, attempt).await {
                 Ok(outcome) => return outcome,
-                Err(why) => why,
+                Err(error) => error,
             };
-            if number >= terms.manner.attempts {
-                return Outcome::Unknown(why);
+            if number >= terms.style.attempts {
+                return CallOutcome::Unknown(error);
             }
-            let pause_ms = (PAUSE_MS << number).min(terms.manner.pause_max_ms);
+            let pause_ms = (PAUSE_MS << number).min(terms.style.pause_max_ms);
             tokio::time::sleep(Duration::from_millis(pause_ms)).await;
         }
     }

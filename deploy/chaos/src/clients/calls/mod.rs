@@ -3,17 +3,17 @@
 
 use aws_sdk_sqs::config::{BehaviorVersion, Credentials, Region};
 use serde_json::{Value, json};
-use sim_tests::history::Outcome;
-use sim_tests::services::Request;
+use sim_tests::history::CallOutcome;
+use sim_tests::services::ClientRequest;
 
-use super::terms::Terms;
+use super::call_options::CallOptions;
 use crate::record::OPERATIONS;
 
 /// Sends what was built, and makes the reply JSON.
 macro_rules! send {
     ($how:ident, $call:expr, $reply:expr) => {
         match $call.customize().config_override($how.config).send().await {
-            Ok(reply) => sim_tests::history::Outcome::Done($reply(reply)),
+            Ok(reply) => sim_tests::history::CallOutcome::Done($reply(reply)),
             Err(error) => $crate::clients::failure::outcome(error),
         }
     };
@@ -24,14 +24,14 @@ mod sns;
 mod sqs;
 
 /// A client of each service.
-pub(super) struct Clients {
-    kinesis: kinesis::Client,
+pub(super) struct ServiceClients {
+    kinesis: kinesis::KinesisClient,
     sqs: aws_sdk_sqs::Client,
     sns: aws_sdk_sns::Client,
 }
 
-impl Clients {
-    pub(super) fn new() -> Clients {
+impl ServiceClients {
+    pub(super) fn new() -> ServiceClients {
         let region = Region::new("us-east-1");
         let credentials = Credentials::new("test", "test", None, None, "chaos");
         let sqs = aws_sdk_sqs::Config::builder()
@@ -44,8 +44,8 @@ impl Clients {
             .http_client(aws_smithy_http_client::Builder::new().build_http())
             .region(region)
             .credentials_provider(credentials);
-        Clients {
-            kinesis: kinesis::Client::new(),
+        ServiceClients {
+            kinesis: kinesis::KinesisClient::new(),
             sqs: aws_sdk_sqs::Client::from_conf(sqs.build()),
             sns: aws_sdk_sns::Client::from_conf(sns.build()),
         }
@@ -59,7 +59,11 @@ struct How<'a, Client, Config> {
 }
 
 /// Makes a call. One that the judge would not know is rejected, too.
-pub(super) async fn perform(clients: &Clients, terms: Terms, request: &Request<'_>) -> Outcome {
+pub(super) async fn perform(
+    clients: &ServiceClients,
+    terms: CallOptions,
+    request: &ClientRequest<'_>,
+) -> CallOutcome {
     let (operation, input) = (request.operation, &request.input);
     if !OPERATIONS.contains(&operation) {
         return not_sent(operation);
@@ -79,11 +83,11 @@ pub(super) async fn perform(clients: &Clients, terms: Terms, request: &Request<'
 }
 
 /// Nothing here can make this call. The rule that nobody is rejected what is right says so.
-fn not_sent(what: &str) -> Outcome {
-    Outcome::Rejected(json!({"__type": "not sent", "message": what}))
+fn not_sent(description: &str) -> CallOutcome {
+    CallOutcome::Rejected(json!({"__type": "not sent", "message": description}))
 }
 
-fn nothing<T>(_: T) -> Value {
+fn empty_output<T>(_: T) -> Value {
     Value::Null
 }
 

@@ -2,34 +2,34 @@
 
 use std::time::Duration;
 
-use sim_tests::services::{Manner, SERVICES, Service};
+use sim_tests::services::{CallStyle, SERVICES, SimService};
 
 use super::*;
-use crate::clients::terms::Endpoints;
+use crate::clients::call_options::EndpointRotation;
 
-static ANOTHER: Service = Service { name: "another", ..SERVICES[0] };
+static ANOTHER: SimService = SimService { name: "another", ..SERVICES[0] };
 
 /// Calls an operation where nobody answers.
-async fn call(service: &'static Service, operation: &'static str) -> Outcome {
-    counted(service, operation, json!({})).await.0
+async fn call(service: &'static SimService, operation: &'static str) -> CallOutcome {
+    call_counting_attempts(service, operation, json!({})).await.0
 }
 
 /// The same with an input, and how often the SDK tried.
-async fn counted(
-    service: &'static Service,
+async fn call_counting_attempts(
+    service: &'static SimService,
     operation: &'static str,
     input: Value,
-) -> (Outcome, usize) {
-    let manner = Manner { attempts: 1, ..Manner::PATIENT };
-    let nobody = Endpoints::of(&["http://127.0.0.1:1".to_owned()], 0);
-    let terms = Terms::of(&manner, Duration::ZERO, nobody);
-    let request = Request { service, label: "x", operation, input };
+) -> (CallOutcome, usize) {
+    let style = CallStyle { attempts: 1, ..CallStyle::SDK_DEFAULT };
+    let nobody = EndpointRotation::new(&["http://127.0.0.1:1".to_owned()], 0);
+    let terms = CallOptions::new(&style, Duration::ZERO, nobody);
+    let request = ClientRequest { service, label: "x", operation, input };
     let attempts = terms.attempts.clone();
-    let outcome = perform(&Clients::new(), terms, &request).await;
+    let outcome = perform(&ServiceClients::new(), terms, &request).await;
     (outcome, attempts.count())
 }
 
-fn named(name: &str) -> &'static Service {
+fn named(name: &str) -> &'static SimService {
     let mut all = SERVICES.iter();
     all.find(|service| service.name == name).expect("there is one")
 }
@@ -64,8 +64,8 @@ async fn attempts_are_counted_whatever_the_service() {
         ("sns", "CreateTopic", json!({"Name": "t"})),
         ("kinesis", "CreateStream", json!({"StreamName": "s"})),
     ] {
-        let (outcome, attempts) = counted(named(service), operation, input).await;
-        assert!(matches!(outcome, Outcome::Unknown(_)), "{outcome:?}");
+        let (outcome, attempts) = call_counting_attempts(named(service), operation, input).await;
+        assert!(matches!(outcome, CallOutcome::Unknown(_)), "{outcome:?}");
         assert_eq!(attempts, 1, "{operation}");
     }
 }

@@ -12,18 +12,18 @@ use anyhow::{Context, ensure};
 use sim_tests::rng::Rng;
 use tokio::process::Command;
 
-use super::{Status, unsupported};
+use super::{ObservedStatus, unsupported};
 
 mod forward;
 
 /// For what takes long: a roll-out, a drain.
-const LONG: &str = "--timeout=300s";
-const LOOK: Duration = Duration::from_millis(500);
-const ASK: &str = "--request-timeout=2s";
+const LONG_TIMEOUT: &str = "--timeout=300s";
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
+const REQUEST_TIMEOUT: &str = "--request-timeout=2s";
 
 /// What the user says about a release.
 #[derive(Clone, Debug)]
-pub struct Release {
+pub struct HelmRelease {
     /// The StatefulSet's name.
     pub name: String,
     /// Its namespace.
@@ -36,26 +36,26 @@ pub struct Release {
 }
 
 /// A release.
-pub struct Kubernetes {
-    release: Release,
+pub struct KubernetesTarget {
+    release: HelmRelease,
     first: u64,
     replicas: Cell<u64>,
 }
 
-impl Kubernetes {
+impl KubernetesTarget {
     /// Finds it.
     ///
     /// # Errors
     /// If there is no such StatefulSet, or it is not whole.
-    pub async fn find(release: Release) -> anyhow::Result<Kubernetes> {
+    pub async fn find(release: HelmRelease) -> anyhow::Result<KubernetesTarget> {
         let set = format!("statefulset/{}", release.name);
-        let this = Kubernetes { release, first: 0, replicas: Cell::new(0) };
+        let this = KubernetesTarget { release, first: 0, replicas: Cell::new(0) };
         let number = |text: String| text.trim().parse::<u64>();
         let replicas = this.kubectl(&["get", &set, "-o", "jsonpath={.spec.replicas}"]).await?;
         let ready = this.kubectl(&["get", &set, "-o", "jsonpath={.status.readyReplicas}"]).await?;
         ensure!(replicas == ready, "{ready} of {replicas} pods are ready");
         let first = this.kubectl(&["get", &set, "-o", "jsonpath={.spec.ordinals.start}"]).await?;
-        Ok(Kubernetes {
+        Ok(KubernetesTarget {
             first: number(first).unwrap_or(0),
             replicas: Cell::new(number(replicas)?),
             ..this
@@ -83,16 +83,17 @@ impl Kubernetes {
         (self.first..self.first + self.replicas.get()).collect()
     }
 
-    pub(super) async fn status(&self, node: u64) -> Option<Status> {
+    pub(super) async fn status(&self, node: u64) -> Option<ObservedStatus> {
         let (namespace, pod) = (&self.release.namespace, self.pod(node));
         let path = format!("/api/v1/namespaces/{namespace}/pods/{pod}:4568/proxy/status");
-        serde_json::from_str(&self.kubectl(&["get", ASK, "--raw", &path]).await.ok()?).ok()
+        serde_json::from_str(&self.kubectl(&["get", REQUEST_TIMEOUT, "--raw", &path]).await.ok()?)
+            .ok()
     }
 
     pub(super) async fn await_ready(&self, node: u64) {
         let (pod, condition) = (format!("pod/{}", self.pod(node)), "--for=condition=Ready");
         while self.kubectl(&["wait", condition, "--timeout=5s", &pod]).await.is_err() {
-            tokio::time::sleep(LOOK).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 
@@ -106,7 +107,7 @@ impl Kubernetes {
     }
 
     pub(super) async fn restart(&self, node: u64) -> anyhow::Result<()> {
-        self.kubectl(&["delete", "pod", &self.pod(node), LONG]).await.map(drop)
+        self.kubectl(&["delete", "pod", &self.pod(node), LONG_TIMEOUT]).await.map(drop)
     }
 
     pub(super) fn begin_upgrade(&self) -> anyhow::Result<String> {
@@ -126,7 +127,7 @@ impl Kubernetes {
                 self.kubectl(&["rollout", "restart", &self.set()]).await?;
             }
         }
-        self.kubectl(&["rollout", "status", &self.set(), LONG]).await.map(drop)
+        self.kubectl(&["rollout", "status", &self.set(), LONG_TIMEOUT]).await.map(drop)
     }
 
     async fn scale(&self, replicas: u64) -> anyhow::Result<()> {
@@ -147,7 +148,7 @@ impl Kubernetes {
     }
 
     /// A StatefulSet takes away the pod with the highest number.
-    pub(super) fn leaver(&self, _: &mut Rng, _: Option<u64>) -> u64 {
+    pub(super) fn node_to_remove(&self, _: &mut Rng, _: Option<u64>) -> u64 {
         self.first + self.replicas.get() - 1
     }
 
@@ -155,26 +156,27 @@ impl Kubernetes {
     pub(super) async fn leave(&self, node: u64) -> anyhow::Result<()> {
         self.scale(self.replicas.get() - 1).await?;
         let pod = format!("pod/{}", self.pod(node));
-        self.kubectl(&["wait", "--for=delete", LONG, &pod]).await.map(drop)
+        self.kubectl(&["wait", "--for=delete", LONG_TIMEOUT, &pod]).await.map(drop)
     }
 
     pub(super) async fn cut(&self, from: u64, to: u64) -> anyhow::Result<()> {
         self.hook("cut", from, to).await
     }
 
-    pub(super) async fn mend(&self, from: u64, to: u64) -> anyhow::Result<()> {
+    pub(super) async fn heal(&self, from: u64, to: u64) -> anyhow::Result<()> {
         self.hook("mend", from, to).await
     }
 
-    async fn hook(&self, what: &str, from: u64, to: u64) -> anyhow::Result<()> {
+    async fn hook(&self, description: &str, from: u64, to: u64) -> anyhow::Result<()> {
         let Some(hook) = &self.release.partition_hook else {
             return unsupported(
                 "kubectl makes no partitions: --partition-hook names a command that does",
             );
         };
-        let status = Command::new(hook).args([what, &self.pod(from), &self.pod(to)]).status().await;
+        let status =
+            Command::new(hook).args([description, &self.pod(from), &self.pod(to)]).status().await;
         let status = status.with_context(|| format!("{hook} cannot be run"))?;
-        ensure!(status.success(), "{hook} {what}: {status}");
+        ensure!(status.success(), "{hook} {description}: {status}");
         Ok(())
     }
 
@@ -183,11 +185,12 @@ impl Kubernetes {
     }
 
     pub(super) async fn drain_machine(&self, machine: &str) -> anyhow::Result<()> {
-        let words = ["drain", machine, "--ignore-daemonsets", "--delete-emptydir-data", LONG];
+        let words =
+            ["drain", machine, "--ignore-daemonsets", "--delete-emptydir-data", LONG_TIMEOUT];
         self.kubectl(&words).await.map(drop)
     }
 
-    pub(super) async fn give_back(&self, machine: &str) -> anyhow::Result<()> {
+    pub(super) async fn uncordon_machine(&self, machine: &str) -> anyhow::Result<()> {
         self.kubectl(&["uncordon", machine]).await.map(drop)
     }
 

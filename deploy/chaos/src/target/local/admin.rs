@@ -5,18 +5,18 @@ use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-use super::{Local, net};
-use crate::target::Status;
+use super::{LocalTarget, net};
+use crate::target::ObservedStatus;
 
 /// Who does not answer so soon does not answer.
 const TIMEOUT: Duration = Duration::from_secs(1);
 /// Longest answer.
-const ANSWER_BYTES_MAX: u64 = 16 << 20;
+const RESPONSE_BYTES_MAX: u64 = 16 << 20;
 /// Between two looks whether a node is ready.
-const LOOK: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-impl Local {
-    pub(in crate::target) async fn status(&self, node: u64) -> Option<Status> {
+impl LocalTarget {
+    pub(in crate::target) async fn status(&self, node: u64) -> Option<ObservedStatus> {
         serde_json::from_str(&get(&net::address(node), "/status").await?).ok()
     }
 
@@ -28,7 +28,7 @@ impl Local {
 
     pub(in crate::target) async fn await_ready(&self, node: u64) {
         while get(&net::address(node), "/health/ready").await.is_none() {
-            tokio::time::sleep(LOOK).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 
@@ -49,7 +49,7 @@ async fn exchange(host: &str, path: &str) -> std::io::Result<Option<String>> {
     let request = format!("GET {path} HTTP/1.0\r\nHost: {host}\r\nConnection: close\r\n\r\n");
     stream.write_all(request.as_bytes()).await?;
     let mut answer = String::new();
-    stream.take(ANSWER_BYTES_MAX).read_to_string(&mut answer).await?;
+    stream.take(RESPONSE_BYTES_MAX).read_to_string(&mut answer).await?;
     let is_ok = answer.split(' ').nth(1) == Some("200");
     let body = answer.split_once("\r\n\r\n").map(|(_, body)| body.to_owned());
     Ok(body.filter(|_| is_ok))

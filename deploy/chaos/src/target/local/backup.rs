@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use anyhow::{Context, ensure};
 
-use super::{Local, net};
+use super::{LocalTarget, net};
 
 /// How long a backup or a restore may take.
 const LIMIT: Duration = Duration::from_secs(600);
 
-impl Local {
+impl LocalTarget {
     /// Takes a backup through node 1.
     pub(crate) async fn backup(&self) -> anyhow::Result<()> {
         self.with_backups("backup", &["--keep", "1"]).await

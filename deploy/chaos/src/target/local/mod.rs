@@ -10,32 +10,32 @@ use std::time::Duration;
 
 use anyhow::{Context, ensure};
 
-use crate::journal::Journal;
-use crate::plan::Plan;
+use crate::journal::ChaosLog;
+use crate::plan::ChaosPlan;
 
 mod admin;
 mod backup;
 mod data;
 mod disk;
-mod life;
+mod lifecycle;
 mod net;
 mod operators;
 mod process;
 mod rot;
 
-pub use net::Net;
-use process::Process;
+pub use net::LocalNetwork;
+use process::ChaosProcess;
 
 /// Nodes that the network has addresses for.
 const NODES_MAX: u64 = 200;
 
 /// The cluster.
-pub struct Local {
+pub struct LocalTarget {
     /// What connects the nodes.
-    pub net: Net,
+    pub net: LocalNetwork,
     directory: PathBuf,
-    journal: Rc<Journal>,
-    nodes: RefCell<BTreeMap<u64, Rc<Process>>>,
+    journal: Rc<ChaosLog>,
+    nodes: RefCell<BTreeMap<u64, Rc<ChaosProcess>>>,
     /// What new processes run.
     binary: RefCell<PathBuf>,
     /// What they run after an upgrade.
@@ -48,20 +48,20 @@ pub struct Local {
     has_renumbered: Cell<bool>,
 }
 
-impl Local {
+impl LocalTarget {
     /// Makes the network, starts the nodes and waits until all are ready.
     ///
     /// # Errors
     /// If that does not come about.
     pub async fn launch(
-        plan: &Plan,
+        plan: &ChaosPlan,
         directory: PathBuf,
-        journal: Rc<Journal>,
+        journal: Rc<ChaosLog>,
         binary: PathBuf,
         before: Option<PathBuf>,
         more_flags: &[String],
-    ) -> anyhow::Result<Local> {
-        let net = Net::create(journal.clone())?;
+    ) -> anyhow::Result<LocalTarget> {
+        let net = LocalNetwork::create(journal.clone())?;
         let mut flags = Vec::new();
         let seeds: Vec<String> =
             (1..=plan.nodes).map(|node| format!("{}:4567", net::address(node))).collect();
@@ -76,7 +76,7 @@ impl Local {
             flags.extend([flag.to_owned(), value]);
         }
         flags.extend_from_slice(more_flags);
-        let local = Local {
+        let local = LocalTarget {
             net,
             directory,
             journal,
@@ -128,7 +128,7 @@ impl Local {
         }
         arguments.extend_from_slice(&self.flags);
         let log = self.directory.join(format!("node-{node}.log"));
-        let process = Process::new(node, arguments, data, log, self.journal.clone());
+        let process = ChaosProcess::new(node, arguments, data, log, self.journal.clone());
         if self.has_renumbered.get() {
             process.renumber();
         }
@@ -137,7 +137,7 @@ impl Local {
         Ok(())
     }
 
-    fn node(&self, node: u64) -> anyhow::Result<Rc<Process>> {
+    fn node(&self, node: u64) -> anyhow::Result<Rc<ChaosProcess>> {
         let nodes = self.nodes.borrow();
         nodes.get(&node).cloned().with_context(|| format!("there is no node {node}"))
     }
@@ -158,8 +158,8 @@ impl Local {
         self.net.cut(from, to)
     }
 
-    pub(super) async fn mend(&self, from: u64, to: u64) -> anyhow::Result<()> {
-        self.net.mend(from, to)
+    pub(super) async fn heal(&self, from: u64, to: u64) -> anyhow::Result<()> {
+        self.net.heal(from, to)
     }
 
     /// Ends all nodes politely, and looks into what they said.
@@ -173,7 +173,7 @@ impl Local {
             let log = std::fs::read(self.directory.join(format!("node-{node}.log")))?;
             let log = String::from_utf8_lossy(&log);
             if let Some(line) = log.lines().find(|line| line.contains("panicked at")) {
-                self.journal.wrong("no panic", format!("node {node}: {line}"));
+                self.journal.add_violation("no panic", format!("node {node}: {line}"));
             }
         }
         Ok(())

@@ -14,8 +14,8 @@ use std::rc::Rc;
 
 use anyhow::{Context, ensure};
 
-use crate::journal::Journal;
-use crate::target::{CLIENTS, Shape, unsupported};
+use crate::journal::ChaosLog;
+use crate::target::{CLIENTS, LinkImpairment, unsupported};
 
 /// The end of the address of the bridge, where clients are.
 const BRIDGE: u64 = 254;
@@ -23,11 +23,11 @@ const BRIDGE: u64 = 254;
 const NOWHERE: &str = "02:00:00:00:ff:ff";
 
 /// The network.
-pub struct Net {
+pub struct LocalNetwork {
     /// How often each direction is cut.
     cuts: RefCell<BTreeMap<(u64, u64), usize>>,
     abilities: Cell<Option<Abilities>>,
-    journal: Rc<Journal>,
+    journal: Rc<ChaosLog>,
 }
 
 #[derive(Clone, Copy)]
@@ -52,17 +52,17 @@ fn hardware(node: u64) -> String {
     format!("02:00:00:00:00:{end:02x}")
 }
 
-impl Net {
+impl LocalNetwork {
     /// The network without a node.
     ///
     /// # Errors
     /// If the kernel rejects it.
-    pub fn create(journal: Rc<Journal>) -> anyhow::Result<Net> {
+    pub fn create(journal: Rc<ChaosLog>) -> anyhow::Result<LocalNetwork> {
         ip("link set lo up")?;
         ip(&format!("link add br0 address {} type bridge", hardware(CLIENTS)))?;
         ip(&format!("addr add {}/24 dev br0", address(CLIENTS)))?;
         ip("link set br0 up")?;
-        Ok(Net { cuts: RefCell::default(), abilities: Cell::new(None), journal })
+        Ok(LocalNetwork { cuts: RefCell::default(), abilities: Cell::new(None), journal })
     }
 
     /// Adds a node's namespace.
@@ -78,7 +78,7 @@ impl Net {
             ip(&format!("-n node{node} {line}"))?;
         }
         if self.abilities.get().is_none() {
-            self.abilities.set(Some(self.try_out(node)));
+            self.abilities.set(Some(self.check_support(node)));
         }
         Ok(())
     }
@@ -90,7 +90,7 @@ impl Net {
     }
 
     /// Everything passes again, unless somebody else cut it as well.
-    pub(super) fn mend(&self, from: u64, to: u64) -> anyhow::Result<()> {
+    pub(super) fn heal(&self, from: u64, to: u64) -> anyhow::Result<()> {
         let mut cuts = self.cuts.borrow_mut();
         if let Some(times) = cuts.get_mut(&(from, to)) {
             *times -= 1;
@@ -103,22 +103,24 @@ impl Net {
     }
 
     /// Makes a node's link worse, in both directions.
-    pub(crate) fn shape(&self, node: u64, shape: Shape) -> anyhow::Result<()> {
+    pub(crate) fn shape(&self, node: u64, shape: LinkImpairment) -> anyhow::Result<()> {
         let can = self.abilities.get().context("there is no node yet")?;
         match shape {
-            Shape::Loss { permille } if can.netem => {
+            LinkImpairment::Loss { permille } if can.netem => {
                 self.both(node, &format!("netem loss {}%", permille as f64 / 10.0))
             }
-            Shape::Loss { permille } if can.nft => self.drop_some(node, permille),
-            Shape::Loss { .. } => unsupported("this kernel has no netem, and there is no nftables"),
-            Shape::Delay { ms } if can.netem => {
+            LinkImpairment::Loss { permille } if can.nft => self.drop_packets(node, permille),
+            LinkImpairment::Loss { .. } => {
+                unsupported("this kernel has no netem, and there is no nftables")
+            }
+            LinkImpairment::Delay { ms } if can.netem => {
                 self.both(node, &format!("netem delay {ms}ms limit 10000"))
             }
-            Shape::Delay { .. } => unsupported("this kernel has no netem"),
-            Shape::Rate { kbit } if can.tbf => {
+            LinkImpairment::Delay { .. } => unsupported("this kernel has no netem"),
+            LinkImpairment::Rate { kbit } if can.tbf => {
                 self.both(node, &format!("tbf rate {kbit}kbit burst 32kb latency 400ms"))
             }
-            Shape::Rate { .. } => unsupported("this kernel has no token bucket filter"),
+            LinkImpairment::Rate { .. } => unsupported("this kernel has no token bucket filter"),
         }
     }
 
@@ -136,7 +138,7 @@ impl Net {
         run(&format!("tc qdisc replace dev veth{node} root {discipline}"))
     }
 
-    fn drop_some(&self, node: u64, permille: u64) -> anyhow::Result<()> {
+    fn drop_packets(&self, node: u64, permille: u64) -> anyhow::Result<()> {
         inside(node, "nft add table inet chaos")?;
         for (chain, device) in [("input", "iifname"), ("output", "oifname")] {
             let hook = format!("{{ type filter hook {chain} priority 0 ; }}");
@@ -147,7 +149,7 @@ impl Net {
         Ok(())
     }
 
-    fn try_out(&self, node: u64) -> Abilities {
+    fn check_support(&self, node: u64) -> Abilities {
         let shaped = |discipline: &str| {
             let works =
                 inside(node, &format!("tc qdisc replace dev eth0 root {discipline}")).is_ok();
@@ -157,7 +159,7 @@ impl Net {
         let can = Abilities {
             netem: shaped("netem loss 1%"),
             tbf: shaped("tbf rate 1mbit burst 32kb latency 400ms"),
-            nft: self.drop_some(node, 1).is_ok(),
+            nft: self.drop_packets(node, 1).is_ok(),
         };
         let _ = inside(node, "nft delete table inet chaos");
         let say = |works| if works { "works" } else { "does not work" };

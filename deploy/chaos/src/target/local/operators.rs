@@ -5,15 +5,15 @@ use std::time::Duration;
 use anyhow::{Context, ensure};
 use sim_tests::rng::Rng;
 
-use super::{Local, net};
+use super::{LocalTarget, net};
 use crate::target::unsupported;
 
 /// How long a drained node may take to give away what it has.
-const DRAIN_LIMIT: Duration = Duration::from_secs(120);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(120);
 /// Before queues are recovered once more.
 const RECOVER_PAUSE: Duration = Duration::from_secs(1);
 
-impl Local {
+impl LocalTarget {
     /// Runs `millrace cluster …` on a node that stays.
     pub(super) async fn cluster(&self, at: u64, words: &[&str]) -> anyhow::Result<()> {
         let server = format!("{}:4567", net::address(at));
@@ -24,7 +24,7 @@ impl Local {
     async fn operate(&self, words: &[&str]) -> anyhow::Result<()> {
         let mut command = tokio::process::Command::new(self.binary.borrow().as_path());
         command.arg("cluster").args(words).kill_on_drop(true);
-        let output = tokio::time::timeout(DRAIN_LIMIT, command.output());
+        let output = tokio::time::timeout(DRAIN_TIMEOUT, command.output());
         let output =
             output.await.with_context(|| format!("cluster {words:?} takes too long"))??;
         let error = String::from_utf8_lossy(&output.stderr).trim().to_owned();
@@ -41,7 +41,7 @@ impl Local {
 
     /// Prefers nodes that joined later, because clients only know the founders. The node with the
     /// small disk stays: that disk is filled again.
-    pub(in crate::target) fn leaver(&self, rng: &mut Rng, joined: Option<u64>) -> u64 {
+    pub(in crate::target) fn node_to_remove(&self, rng: &mut Rng, joined: Option<u64>) -> u64 {
         let members = self.members();
         let may = |node: &&u64| Some(**node) != joined && **node != self.small;
         let later: Vec<u64> =
@@ -81,7 +81,7 @@ impl Local {
                 tokio::time::sleep(RECOVER_PAUSE).await;
             }
         };
-        let recovered = tokio::time::timeout(DRAIN_LIMIT, recover).await;
+        let recovered = tokio::time::timeout(DRAIN_TIMEOUT, recover).await;
         recovered.with_context(|| format!("queues do not go on with node {node} alone"))
     }
 }

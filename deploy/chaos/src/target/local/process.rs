@@ -13,7 +13,7 @@ use tokio::process::{Child, Command};
 use tokio::sync::watch;
 
 use super::net;
-use crate::journal::Journal;
+use crate::journal::ChaosLog;
 
 /// As small as may be: the log goes through many files, and needs room on the disk soon after it is
 /// full.
@@ -23,19 +23,19 @@ const PAUSE: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(16);
 
 /// One node, running or not.
-pub(super) struct Process {
+pub(super) struct ChaosProcess {
     node: u64,
     arguments: Vec<String>,
     /// Where its data directory is.
     pub(super) data: PathBuf,
     log: PathBuf,
-    journal: Rc<Journal>,
+    journal: Rc<ChaosLog>,
     binary: RefCell<PathBuf>,
     pid: watch::Sender<Option<Pid>>,
     /// Whether it is to run.
-    wanted: Cell<bool>,
+    should_run: Cell<bool>,
     /// Whether it has a reason to end by itself.
-    may_end: Cell<bool>,
+    may_exit: Cell<bool>,
     /// How often it has ended by itself since it was last told to start.
     failures: Cell<u32>,
     /// The number that it has in the cluster, as far as faults have asked.
@@ -46,15 +46,15 @@ pub(super) struct Process {
     pub(super) awaits_restore: Cell<bool>,
 }
 
-impl Process {
+impl ChaosProcess {
     pub(super) fn new(
         node: u64,
         arguments: Vec<String>,
         data: PathBuf,
         log: PathBuf,
-        journal: Rc<Journal>,
-    ) -> Rc<Process> {
-        Rc::new(Process {
+        journal: Rc<ChaosLog>,
+    ) -> Rc<ChaosProcess> {
+        Rc::new(ChaosProcess {
             node,
             arguments,
             data,
@@ -62,8 +62,8 @@ impl Process {
             journal,
             binary: RefCell::default(),
             pid: watch::Sender::new(None),
-            wanted: Cell::new(false),
-            may_end: Cell::new(false),
+            should_run: Cell::new(false),
+            may_exit: Cell::new(false),
             failures: Cell::new(0),
             number: Cell::new(node),
             renumber: Cell::new(false),
@@ -72,14 +72,14 @@ impl Process {
     }
 
     /// Starts it, its output appended to its log.
-    pub(super) fn start(self: &Rc<Process>, binary: &Path) -> anyhow::Result<()> {
+    pub(super) fn start(self: &Rc<ChaosProcess>, binary: &Path) -> anyhow::Result<()> {
         binary.clone_into(&mut self.binary.borrow_mut());
-        self.wanted.set(true);
+        self.should_run.set(true);
         self.failures.set(0);
         self.begin(binary)
     }
 
-    fn begin(self: &Rc<Process>, binary: &Path) -> anyhow::Result<()> {
+    fn begin(self: &Rc<ChaosProcess>, binary: &Path) -> anyhow::Result<()> {
         if self.pid.borrow().is_some() {
             return Ok(());
         }
@@ -111,27 +111,30 @@ impl Process {
         Ok(())
     }
 
-    async fn watch(self: Rc<Process>, mut child: Child) {
+    async fn watch(self: Rc<ChaosProcess>, mut child: Child) {
         let status = child.wait().await;
         self.pid.send_replace(None);
         let status =
             status.map_or_else(|error| error.to_string(), |status: ExitStatus| status.to_string());
-        if !self.wanted.get() {
+        if !self.should_run.get() {
             return;
         }
-        let what = format!("node {} ended by itself: {status}; it is started again", self.node);
+        let description =
+            format!("node {} ended by itself: {status}; it is started again", self.node);
         let failures = self.failures.replace(self.failures.get() + 1);
-        if self.may_end.get() || failures > 0 {
+        if self.may_exit.get() || failures > 0 {
             // The first time says what is wrong.
-            self.journal.note(what);
+            self.journal.note(description);
         } else {
-            self.journal.wrong("nodes stay up", format!("{what}\n{}", self.last_words()));
+            self.journal
+                .add_violation("nodes stay up", format!("{description}\n{}", self.log_tail()));
         }
         tokio::time::sleep((PAUSE * 2_u32.pow(failures.min(8))).min(PAUSE_MAX)).await;
-        if self.wanted.get() {
+        if self.should_run.get() {
             let binary = self.binary.borrow().clone();
             if let Err(error) = self.begin(&binary) {
-                self.journal.wrong("nodes stay up", format!("node {}: {error:#}", self.node));
+                self.journal
+                    .add_violation("nodes stay up", format!("node {}: {error:#}", self.node));
             }
         }
     }
@@ -142,7 +145,7 @@ impl Process {
     }
 
     /// The end of its log.
-    pub(super) fn last_words(&self) -> String {
+    pub(super) fn log_tail(&self) -> String {
         const LINES: usize = 3;
         let log = std::fs::read(&self.log).unwrap_or_default();
         let log = String::from_utf8_lossy(&log);
@@ -152,12 +155,12 @@ impl Process {
 
     /// From now on it may end.
     pub(super) fn forget(&self) {
-        self.wanted.set(false);
+        self.should_run.set(false);
     }
 
     /// Whether it has a reason to end by itself.
-    pub(super) fn may_end(&self, may: bool) {
-        self.may_end.set(may);
+    pub(super) fn may_exit(&self, may: bool) {
+        self.may_exit.set(may);
     }
 
     /// Sends it a signal, if it runs.
@@ -170,7 +173,7 @@ impl Process {
     }
 
     /// Returns once it does not run.
-    pub(super) async fn gone(&self) {
+    pub(super) async fn wait_for_exit(&self) {
         // Its sender lives as long as we do.
         let _ = self.pid.subscribe().wait_for(Option::is_none).await;
     }

@@ -17,7 +17,7 @@ const FLIPS: usize = 16;
 const CUT_BYTES_MAX: u64 = 64 << 10;
 
 /// Flips some bits of one file, or cuts off its end. Returns what was done.
-pub(super) fn harm(data: &Path, rng: &mut Rng) -> anyhow::Result<String> {
+pub(super) fn corrupt_file(data: &Path, rng: &mut Rng) -> anyhow::Result<String> {
     let mut files = Vec::new();
     for directory in DIRECTORIES {
         collect(&data.join(directory), &mut files)?;
@@ -38,7 +38,7 @@ pub(super) fn harm(data: &Path, rng: &mut Rng) -> anyhow::Result<String> {
     let file = OpenOptions::new().read(true).write(true).open(path)?;
     let name = path.strip_prefix(data).unwrap_or(path).display();
     let length = file.metadata()?.len();
-    let what = match rng.below(3) {
+    let description = match rng.below(3) {
         0 => {
             let cut = 1 + rng.below(length.min(CUT_BYTES_MAX) as usize) as u64;
             file.set_len(length - cut)?;
@@ -48,7 +48,7 @@ pub(super) fn harm(data: &Path, rng: &mut Rng) -> anyhow::Result<String> {
             .map(|at| format!("{name} has {FLIPS} bits flipped from byte {at}"))?,
     };
     file.sync_all()?;
-    Ok(what)
+    Ok(description)
 }
 
 /// All files below, with the directory that they are in. Empty files have nothing to lose.
@@ -115,16 +115,16 @@ mod tests {
     fn a_seed_harms_one_file_and_never_the_identity() {
         for seed in 0..60 {
             let (one, other) = (directory(), directory());
-            let said = harm(one.path(), &mut Rng::new(seed)).unwrap();
-            assert_eq!(said, harm(other.path(), &mut Rng::new(seed)).unwrap());
+            let description = corrupt_file(one.path(), &mut Rng::new(seed)).unwrap();
+            assert_eq!(description, corrupt_file(other.path(), &mut Rng::new(seed)).unwrap());
             let mut files = Vec::new();
             collect(one.path(), &mut files).unwrap();
-            let harmed = |(_, path): &&(PathBuf, PathBuf)| {
+            let is_corrupted = |(_, path): &&(PathBuf, PathBuf)| {
                 let bytes = std::fs::read(path).unwrap();
                 let whole = [9_000, 50, 5_000].contains(&bytes.len());
                 !path.ends_with("identity") && (!whole || bytes.iter().any(|byte| *byte != 7))
             };
-            assert!(files.iter().filter(harmed).count() <= 1, "{said}");
+            assert!(files.iter().filter(is_corrupted).count() <= 1, "{description}");
             assert_eq!(std::fs::read(one.path().join("identity")).unwrap(), b"mine");
         }
     }

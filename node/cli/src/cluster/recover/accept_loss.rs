@@ -14,11 +14,11 @@ use node_cluster::admin::{names, pb};
 use raft::group::epoch;
 use raft::types::GroupId;
 
-use super::describe::{holder, why_not};
-use super::judge::{Verdict, damaged, judge, log_of, members, quarantined};
-use super::plan::meant;
-use super::{ALL, Consent};
-use crate::cluster::admin_client::{AdminClient, POLL_INTERVAL, said};
+use super::describe::{holder, rejection_reason};
+use super::judge::{RecoveryVerdict, damaged, judge, log_of, members, quarantined};
+use super::plan::select_groups;
+use super::{ALL, ConsentFlags};
+use crate::cluster::admin_client::{AdminClient, POLL_INTERVAL, operator_error};
 
 const WARNING: &str = "\nWhat is listed as lost is gone for good, even if it was acknowledged.";
 /// How often the command looks whether replicas that it has closed know what they lack.
@@ -26,7 +26,7 @@ const POLLS_MAX: usize = 240;
 
 /// Flags of `accept-loss`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct AcceptLossFlags {
     /// A group id, the name of a queue, topic, stream or table, or `all` for every group with
     /// damage.
     pub what: String,
@@ -35,7 +35,7 @@ pub struct Flags {
     pub without: Vec<u64>,
     /// Whether to ask first.
     #[command(flatten)]
-    pub consent: Consent,
+    pub consent: ConsentFlags,
 }
 
 /// What lets one group go on.
@@ -48,21 +48,24 @@ enum Remedy {
 ///
 /// # Errors
 /// If there is no loss, the operator declines, or a group was left out. The others still go on.
-pub(in crate::cluster) async fn run(asker: &mut AdminClient, flags: &Flags) -> anyhow::Result<()> {
+pub(in crate::cluster) async fn run(
+    admin_client: &mut AdminClient,
+    flags: &AcceptLossFlags,
+) -> anyhow::Result<()> {
     ensure!(
         names::number(&flags.what) != Some(GroupId::CATALOG.0),
         "for the catalog, stop the node and run `millrace cluster unsafe-recover catalog \
          --data-dir DIR`"
     );
-    let status = asker.status().await?;
+    let status = admin_client.status().await?;
     let (mut plan, mut failed) = (Vec::new(), Vec::new());
-    for group in meant(&flags.what, &status.groups)? {
+    for group in select_groups(&flags.what, &status.groups)? {
         let planned = match judge(group, &status) {
-            Verdict::HasMajority if !is_unrepaired(&status, group.id) => continue,
-            Verdict::HasMajority => plan_giving_up(asker, group, flags).await,
-            Verdict::Damaged(_) => plan_recovery(group, &status, flags),
+            RecoveryVerdict::HasMajority if !is_unrepaired(&status, group.id) => continue,
+            RecoveryVerdict::HasMajority => plan_giving_up(admin_client, group, flags).await,
+            RecoveryVerdict::Damaged(_) => plan_recovery(group, &status, flags),
             _ if flags.what == ALL => continue,
-            verdict => Err(anyhow::anyhow!(why_not(group, &verdict))),
+            verdict => Err(anyhow::anyhow!(rejection_reason(group, &verdict))),
         };
         match planned {
             Ok((remedy, cost)) => plan.push((group.id, remedy, cost)),
@@ -74,8 +77,8 @@ pub(in crate::cluster) async fn run(asker: &mut AdminClient, flags: &Flags) -> a
     if !plan.is_empty() && flags.consent.is_given(&flags.what, &(costs + WARNING))? {
         for (id, remedy, cost) in plan {
             let done = match remedy {
-                Remedy::GiveUp(request) => give_up(asker, request, flags).await,
-                Remedy::Recover(request) => recover(asker, request, &cost, flags).await,
+                Remedy::GiveUp(request) => give_up(admin_client, request, flags).await,
+                Remedy::Recover(request) => recover(admin_client, request, &cost, flags).await,
             };
             match done {
                 Ok(()) => eprintln!("Group {id} goes on. Check with `millrace status --wait`."),
@@ -89,25 +92,25 @@ pub(in crate::cluster) async fn run(asker: &mut AdminClient, flags: &Flags) -> a
 
 /// The nodes check again that the listed payloads are lost.
 async fn give_up(
-    asker: &mut AdminClient,
+    admin_client: &mut AdminClient,
     request: pb::AcceptLossRequest,
-    flags: &Flags,
+    flags: &AcceptLossFlags,
 ) -> anyhow::Result<()> {
     let (id, closes) = (request.group, request.closes);
-    asker.0.accept_loss(request).await.map_err(said)?;
+    admin_client.0.accept_loss(request).await.map_err(operator_error)?;
     if !closes {
         return Ok(());
     }
     for _ in 0..POLLS_MAX {
         tokio::time::sleep(POLL_INTERVAL).await;
-        let status = asker.status().await?;
+        let status = admin_client.status().await?;
         let group = find(&status, id)?;
-        if judge(group, &status) == Verdict::HasMajority && !is_unrepaired(&status, id) {
+        if judge(group, &status) == RecoveryVerdict::HasMajority && !is_unrepaired(&status, id) {
             return Ok(());
         }
         if let Ok((Remedy::Recover(request), cost)) = plan_recovery(group, &status, flags) {
             flags.consent.is_given(&flags.what, &(cost.clone() + WARNING))?;
-            return recover(asker, request, &cost, flags).await;
+            return recover(admin_client, request, &cost, flags).await;
         }
     }
     bail!("its replicas have closed; if they do not reopen, run this command again")
@@ -115,15 +118,15 @@ async fn give_up(
 
 /// Checks again what was listed, because the operator may have taken a long time to confirm.
 async fn recover(
-    asker: &mut AdminClient,
+    admin_client: &mut AdminClient,
     request: pb::UnsafeRecoverRequest,
     cost: &str,
-    flags: &Flags,
+    flags: &AcceptLossFlags,
 ) -> anyhow::Result<()> {
-    let status = asker.status().await?;
+    let status = admin_client.status().await?;
     let (_, now) = plan_recovery(find(&status, request.group)?, &status, flags)?;
     ensure!(now == cost, "its replicas have changed in the meantime; try again");
-    asker.unsafe_recover(request).await
+    admin_client.unsafe_recover(request).await
 }
 
 fn find(status: &pb::ClusterStatus, id: u64) -> anyhow::Result<&pb::Group> {
@@ -135,13 +138,14 @@ fn is_unrepaired(status: &pb::ClusterStatus, id: u64) -> bool {
 }
 
 async fn plan_giving_up(
-    asker: &mut AdminClient,
+    admin_client: &mut AdminClient,
     group: &pb::Group,
-    flags: &Flags,
+    flags: &AcceptLossFlags,
 ) -> anyhow::Result<(Remedy, String)> {
     let without = flags.without.clone();
     let mut request = pb::AcceptLossRequest { group: group.id, without, ..Default::default() };
-    let lost = asker.0.accept_loss(request.clone()).await.map_err(said)?.into_inner();
+    let lost =
+        admin_client.0.accept_loss(request.clone()).await.map_err(operator_error)?.into_inner();
     if !lost.waiting_to_close.is_empty() {
         let cost = format!(
             "group {} of the {} has lost a payload file or its list on nodes {:?}\n  -> all its \
@@ -187,11 +191,11 @@ fn list(group: &pb::Group, lost: &BTreeMap<u64, pb::LostPayload>) -> String {
 fn plan_recovery(
     group: &pb::Group,
     status: &pb::ClusterStatus,
-    flags: &Flags,
+    flags: &AcceptLossFlags,
 ) -> anyhow::Result<(Remedy, String)> {
     match judge(group, status) {
-        Verdict::Damaged(_) => {}
-        verdict => bail!("{}", why_not(group, &verdict)),
+        RecoveryVerdict::Damaged(_) => {}
+        verdict => bail!("{}", rejection_reason(group, &verdict)),
     }
     let members = members(group);
     let open = group.replica_states.iter().filter(|replica| members.contains(&replica.node));
@@ -259,8 +263,9 @@ mod tests {
             let damage =
                 pb::Damage { last_index, last_term: 3, lacks_checkpoint, ..Default::default() };
             status.quarantined[0].damage = Some(damage);
-            let consent = Consent { dry_run: false, yes: true };
-            let flags = Flags { what: "q".to_owned(), without: without.to_vec(), consent };
+            let consent = ConsentFlags { dry_run: false, yes: true };
+            let flags =
+                AcceptLossFlags { what: "q".to_owned(), without: without.to_vec(), consent };
             match plan_recovery(&status.groups[0], &status, &flags) {
                 Ok((Remedy::Recover(request), _)) => Some(request.survivor),
                 _ => None,

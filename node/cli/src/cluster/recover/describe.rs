@@ -4,11 +4,11 @@ use std::fmt::Write as _;
 
 use node_cluster::admin::pb;
 
-use super::judge::{Verdict, log_of, members, quarantined};
-use super::plan::Plan;
+use super::judge::{RecoveryVerdict, log_of, members, quarantined};
+use super::plan::RecoveryPlan;
 
 /// Describes what remains of each group, the chosen survivor, and what is lost.
-pub(super) fn cost(plan: &Plan, status: &pb::ClusterStatus, now_ms: u64) -> String {
+pub(super) fn cost(plan: &RecoveryPlan, status: &pb::ClusterStatus, now_ms: u64) -> String {
     let mut text = String::new();
     for request in &plan.requests {
         let group = status.groups.iter().find(|group| group.id == request.group);
@@ -24,10 +24,10 @@ pub(super) fn cost(plan: &Plan, status: &pb::ClusterStatus, now_ms: u64) -> Stri
 }
 
 /// Why a group cannot be recovered, and what to do.
-pub(super) fn why_not(group: &pb::Group, verdict: &Verdict) -> String {
+pub(super) fn rejection_reason(group: &pb::Group, verdict: &RecoveryVerdict) -> String {
     let id = group.id;
     match verdict {
-        Verdict::NotOpen(nodes) => {
+        RecoveryVerdict::NotOpen(nodes) => {
             let each = nodes.iter().map(|node| {
                 format!(
                     "node {node} is reachable, but its replica of group {id} is not open yet; \
@@ -36,21 +36,21 @@ pub(super) fn why_not(group: &pb::Group, verdict: &Verdict) -> String {
             });
             each.collect::<Vec<_>>().join("\n")
         }
-        Verdict::Quarantined(nodes) => format!(
+        RecoveryVerdict::Quarantined(nodes) => format!(
             "replicas of group {id} are quarantined on nodes {nodes:?}, not lost; reopen them \
              with `millrace cluster retry {id}`"
         ),
-        Verdict::Damaged(nodes) => format!(
+        RecoveryVerdict::Damaged(nodes) => format!(
             "replicas of group {id} are damaged on nodes {nodes:?}, not lost; see what \
              `millrace cluster accept-loss {id} --dry-run` would lose"
         ),
-        Verdict::Gone => format!(
+        RecoveryVerdict::NoReplicaLeft => format!(
             "no replica of group {id} is reachable, so there is nothing to recover from; restart \
              it empty with --empty, or delete the {}",
             holder(group)
         ),
-        Verdict::HasMajority => format!("group {id} has a majority"),
-        Verdict::Lost => format!(
+        RecoveryVerdict::HasMajority => format!("group {id} has a majority"),
+        RecoveryVerdict::Lost => format!(
             "group {id} has no majority; see `millrace cluster unsafe-recover {id} --dry-run`"
         ),
     }
@@ -112,12 +112,12 @@ fn seconds_since(replica: &pb::ReplicaState, now_ms: u64) -> Option<u64> {
 
 /// The resource that a group belongs to, as its owner names it.
 pub(super) fn holder(group: &pb::Group) -> String {
-    let what = match &*group.kind {
+    let noun = match &*group.kind {
         "shard" => "stream",
         "items" => "table",
         kind => kind,
     };
-    format!("{what} {}", group.queue.as_deref().unwrap_or("-"))
+    format!("{noun} {}", group.queue.as_deref().unwrap_or("-"))
 }
 
 #[cfg(test)]
@@ -132,7 +132,8 @@ mod tests {
         let mut status = with(&[1, 2, 3, 5], vec![group]);
         quarantine(&mut status, 5, 7);
         let request = pb::UnsafeRecoverRequest { group: 7, survivor: 3, ..Default::default() };
-        let plan = Plan { requests: vec![request], left_out: vec!["group 9 is gone".to_owned()] };
+        let plan =
+            RecoveryPlan { requests: vec![request], left_out: vec!["group 9 is gone".to_owned()] };
         let text = cost(&plan, &status, 72_000);
         for part in [
             "node 1: log up to entry 50 of term 3",
@@ -152,7 +153,7 @@ mod tests {
         parked.applied_ms = 0;
         let status = with(&[1], vec![group(7, "0/r/q", &[1, 2, 3], vec![parked])]);
         let request = pb::UnsafeRecoverRequest { group: 7, survivor: 1, ..Default::default() };
-        let plan = Plan { requests: vec![request], left_out: Vec::new() };
+        let plan = RecoveryPlan { requests: vec![request], left_out: Vec::new() };
         let text = cost(&plan, &status, 72_000);
         assert!(text.contains("50 entries applied, parked\n"), "{text}");
         assert!(text.contains("acknowledged since it was parked there"), "{text}");

@@ -32,7 +32,7 @@ const ALL: &str = "all";
 
 /// Flags of `unsafe-recover`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct RecoverFlags {
     /// A group id, the name of a queue, topic, stream or table, `all` for every such group without
     /// a majority, or `catalog`.
     ///
@@ -56,12 +56,12 @@ pub struct Flags {
     pub master_key_file: Option<PathBuf>,
     /// Whether to ask first.
     #[command(flatten)]
-    pub consent: Consent,
+    pub consent: ConsentFlags,
 }
 
 /// Flags of the commands that may lose data.
 #[derive(Args, Debug)]
-pub struct Consent {
+pub struct ConsentFlags {
     /// Show the plan and the possible data loss, and change nothing.
     #[arg(long)]
     pub dry_run: bool,
@@ -70,14 +70,14 @@ pub struct Consent {
     pub yes: bool,
 }
 
-impl Flags {
+impl RecoverFlags {
     /// Whether the catalog is to be recovered.
     pub(crate) fn is_of_catalog(&self) -> bool {
         names::number(&self.what) == Some(GroupId::CATALOG.0)
     }
 }
 
-impl Consent {
+impl ConsentFlags {
     /// Prints `cost` and returns whether the operator confirms, by typing `what`.
     pub(super) fn is_given(&self, what: &str, cost: &str) -> anyhow::Result<bool> {
         // Use standard error, because standard output holds the command's result.
@@ -106,20 +106,20 @@ impl Consent {
 /// groups are still recovered.
 pub(super) async fn recover(
     env: &Env,
-    asker: &mut AdminClient,
-    flags: &Flags,
+    admin_client: &mut AdminClient,
+    flags: &RecoverFlags,
 ) -> anyhow::Result<()> {
-    let status = asker.status().await?;
+    let status = admin_client.status().await?;
     let plan = plan::plan(flags, &status)?;
     if !flags.consent.is_given(&flags.what, &describe::cost(&plan, &status, env.clock.now().0))? {
         return Ok(());
     }
     // The operator may have taken a long time to confirm.
-    let status = asker.status().await?;
+    let status = admin_client.status().await?;
     let mut failed = Vec::new();
     for decided in &plan.requests {
         let ordered = match plan::confirm(flags, decided, &status) {
-            Ok(()) => asker.unsafe_recover(*decided).await,
+            Ok(()) => admin_client.unsafe_recover(*decided).await,
             changed => changed,
         };
         if let Err(error) = ordered {

@@ -11,7 +11,7 @@ use std::time::Duration;
 use anyhow::Context;
 use clap::Args;
 use node_cluster::admin::status;
-use node_core::http_client::ApiServer;
+use node_core::http_client::KubernetesApi;
 use raft::env::Env;
 
 use super::scale::{PodOutcome, StatefulSet, split_pod_name};
@@ -21,7 +21,7 @@ use crate::operator_tls::OperatorTls;
 
 /// Flags of `kubernetes leave`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct LeaveFlags {
     /// The pod's certificate, which must also have the role operate.
     #[command(flatten)]
     pub proof: OperatorTls,
@@ -51,16 +51,16 @@ pub struct Flags {
 ///
 /// # Errors
 /// If the node should have left the cluster, and could not.
-pub(super) async fn run(env: &Env, flags: &Flags) -> anyhow::Result<()> {
+pub(super) async fn run(env: &Env, flags: &LeaveFlags) -> anyhow::Result<()> {
     // Without its certificate the node cannot leave, but clients still get time to move elsewhere.
-    let env = &flags.proof.bring(env).unwrap_or_else(|error| {
+    let env = &flags.proof.with_certificate(env).unwrap_or_else(|error| {
         tracing::error!(error = format!("{error:#}"), "cannot load the certificate");
         env.clone()
     });
-    let left = match fate(env, &flags.pod).await {
-        PodOutcome::Dismissed if flags.drain_on_scale_down => depart(env, flags).await,
-        PodOutcome::EndsWithAll => Ok(()),
-        PodOutcome::Dismissed | PodOutcome::Returns => {
+    let left = match pod_outcome(env, &flags.pod).await {
+        PodOutcome::ScaledAway if flags.drain_on_scale_down => leave_cluster(env, flags).await,
+        PodOutcome::StopsWithAll => Ok(()),
+        PodOutcome::ScaledAway | PodOutcome::Restarts => {
             spare::wait(env, &flags.admin, Duration::from_secs(flags.patience_seconds)).await;
             Ok(())
         }
@@ -69,34 +69,35 @@ pub(super) async fn run(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     left
 }
 
-async fn fate(env: &Env, pod: &str) -> PodOutcome {
-    let asked = async { ask(&ApiServer::of_this_pod(env)?, pod).await };
-    asked.await.unwrap_or_else(|error| {
+async fn pod_outcome(env: &Env, pod: &str) -> PodOutcome {
+    let lookup = async { query_outcome(&KubernetesApi::of_this_pod(env)?, pod).await };
+    lookup.await.unwrap_or_else(|error| {
         let error = format!("{error:#}");
         tracing::warn!(error, "cannot read the StatefulSet; this node remains a member");
-        PodOutcome::Returns
+        PodOutcome::Restarts
     })
 }
 
 /// Looks up this pod's outcome in its StatefulSet.
-async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<PodOutcome> {
+async fn query_outcome(api: &KubernetesApi, pod: &str) -> anyhow::Result<PodOutcome> {
     let (name, ordinal) =
         split_pod_name(pod).with_context(|| format!("{pod} is not a StatefulSet pod"))?;
     let namespace = api.namespace()?;
     let path = format!("/apis/apps/v1/namespaces/{namespace}/statefulsets/{name}");
     let set: Option<StatefulSet> = api.get(&path).await?;
-    Ok(set.map_or(PodOutcome::EndsWithAll, |set| set.fate_of(ordinal)))
+    Ok(set.map_or(PodOutcome::StopsWithAll, |set| set.outcome_of(ordinal)))
 }
 
 /// Drains this node and removes it from its cluster. Its node id may differ from the pod's ordinal.
-async fn depart(env: &Env, flags: &Flags) -> anyhow::Result<()> {
-    let me = status::fetch_node(env, &flags.admin).await.context("this node does not respond")?;
-    if me.cluster.is_empty() {
+async fn leave_cluster(env: &Env, flags: &LeaveFlags) -> anyhow::Result<()> {
+    let own_status =
+        status::fetch_node(env, &flags.admin).await.context("this node does not respond")?;
+    if own_status.cluster.is_empty() {
         tracing::info!("this node has not joined a cluster");
         return Ok(());
     }
-    tracing::info!(node = me.node, "the StatefulSet was scaled down: leaving the cluster");
-    cluster::command::leave(env, &flags.server, me.node).await
+    tracing::info!(node = own_status.node, "the StatefulSet was scaled down: leaving the cluster");
+    cluster::command::leave(env, &flags.server, own_status.node).await
 }
 
 #[cfg(test)]

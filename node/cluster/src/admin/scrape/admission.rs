@@ -1,15 +1,15 @@
 //! Admission metrics: whether this node has space for more messages.
 
-use node_core::admission::{Accounts, Admission, LimitUse, Watched};
-use node_core::metrics::Page;
+use node_core::admission::{AccountLimiter, Admission, LatestMeasurements, LimitUse};
+use node_core::metrics::MetricsPage;
 
 use crate::metrics::{
     ACCOUNT_LIMIT, ACCOUNT_USED, ADMISSION_FULL, ADMISSION_REJECTED, CALLS_REMEMBERED_LIMIT,
     MEMORY_LIMIT, MEMORY_STORED, VIDEO_DISK, VIDEO_DISK_FULL, VIDEO_DISK_LIMIT,
 };
 
-pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page) {
-    let full = admission.own();
+pub(super) fn collect(admission: &Admission, watched: &LatestMeasurements, page: &mut MetricsPage) {
+    let full = admission.full_parts();
     page.gauge(&ADMISSION_FULL, ["disk".into()], full.disk);
     page.gauge(&ADMISSION_FULL, ["memory".into()], full.memory);
     page.counter(&ADMISSION_REJECTED, [], admission.rejected());
@@ -31,7 +31,7 @@ pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page)
 const ACCOUNTS_MAX: usize = 1_000;
 
 /// The active accounts with their use. Those nearest to a limit come first.
-pub fn accounts_by_use(accounts: &Accounts) -> Vec<([LimitUse; 4], String)> {
+pub fn accounts_by_use(accounts: &AccountLimiter) -> Vec<([LimitUse; 4], String)> {
     let ids = accounts.active().into_iter();
     let mut all = Vec::from_iter(ids.map(|id| (accounts.usage(&id), id)));
     all.sort_by_key(|(uses, _)| {
@@ -41,7 +41,7 @@ pub fn accounts_by_use(accounts: &Accounts) -> Vec<([LimitUse; 4], String)> {
     all
 }
 
-pub(super) fn collect_accounts(accounts: &Accounts, page: &mut Page) {
+pub(super) fn collect_accounts(accounts: &AccountLimiter, page: &mut MetricsPage) {
     for (uses, id) in accounts_by_use(accounts).iter().take(ACCOUNTS_MAX) {
         for it in uses {
             let labels = || [id.clone().into(), it.name.name().into()];
@@ -57,19 +57,19 @@ pub(super) fn collect_accounts(accounts: &Accounts, page: &mut Page) {
 mod tests {
     use super::*;
     use crate::metrics::METRICS;
-    use node_core::admission::Full;
+    use node_core::admission::FullParts;
 
     #[test]
     fn what_is_full_is_reported_by_resource() {
         let admission = Admission::new();
         let lines = || {
-            let mut page = Page::new(METRICS);
-            collect(&admission, &Watched::default(), &mut page);
+            let mut page = MetricsPage::new(METRICS);
+            collect(&admission, &LatestMeasurements::default(), &mut page);
             page.lines(&ADMISSION_FULL)
         };
-        let full = Full { disk: true, memory: false };
+        let full = FullParts { disk: true, memory: false };
         assert_eq!(lines(), ["{resource=\"disk\"} 0", "{resource=\"memory\"} 0"]);
-        admission.set_own(full);
+        admission.set_full_parts(full);
         assert_eq!(lines(), ["{resource=\"disk\"} 1", "{resource=\"memory\"} 0"]);
     }
 }

@@ -1,13 +1,13 @@
 //! Clock metrics: this node's offset from the agreed time.
 
 use node_core::clock::ClockStatus;
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 
 use crate::metrics::{CLOCK_AGREED, CLOCK_OFFSET};
 
-pub(super) fn collect(standing: ClockStatus, page: &mut Page) {
-    page.gauge(&CLOCK_AGREED, [], standing.agreed);
-    if let Some(offset) = standing.offset_ms {
+pub(super) fn collect(status: ClockStatus, page: &mut MetricsPage) {
+    page.gauge(&CLOCK_AGREED, [], status.agreed);
+    if let Some(offset) = status.offset_ms {
         page.gauge(&CLOCK_OFFSET, [], offset as f64 / 1000.0);
     }
 }
@@ -20,7 +20,7 @@ mod tests {
     #[test]
     fn an_offset_has_a_sign_and_none_is_told_while_the_time_is_unknown() {
         let page = |offset_ms, agreed| {
-            let mut page = Page::new(METRICS);
+            let mut page = MetricsPage::new(METRICS);
             collect(ClockStatus { offset_ms, agreed }, &mut page);
             page
         };

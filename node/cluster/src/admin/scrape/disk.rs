@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use parking_lot::Mutex;
-use raft::env::{Env, Host, Space};
+use raft::env::{DiskSpace, Env, HostResources};
 use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
-use super::Live;
+use super::LiveMetrics;
 use crate::metrics::{DISK_FREE, DISK_SIZE, DISK_USED};
 
 /// Interval between measurements.
@@ -26,7 +26,7 @@ pub struct DiskUsage(Arc<Mutex<Found>>);
 #[derive(Clone, Default)]
 struct Found {
     parts: Vec<(&'static str, u64)>,
-    space: Option<Space>,
+    space: Option<DiskSpace>,
 }
 
 /// Measures disk usage and samples the load until `stop`. Does nothing if the host does not report
@@ -35,7 +35,7 @@ struct Found {
 /// # Errors
 /// Never fails.
 pub(crate) async fn watch(
-    live: Arc<Live>,
+    live: Arc<LiveMetrics>,
     env: Env,
     data_dir: PathBuf,
     stop: CancellationToken,
@@ -45,11 +45,11 @@ pub(crate) async fn watch(
         return Ok(());
     }
     let workers = env.workers.clone();
-    let look = move || {
-        live.disk.look(&*env.host, &data_dir);
+    let measure = move || {
+        live.disk.measure(&*env.host, &data_dir);
         live.history.sample(&env, &live.requests, live.disk.used_bytes());
     };
-    let worker = workers.run("disk usage", Box::new(look));
+    let worker = workers.run("disk usage", Box::new(measure));
     let mut interval = tokio::time::interval(INTERVAL);
     interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
@@ -59,7 +59,7 @@ pub(crate) async fn watch(
 }
 
 impl DiskUsage {
-    fn look(&self, host: &dyn Host, data_dir: &Path) {
+    fn measure(&self, host: &dyn HostResources, data_dir: &Path) {
         // A missing directory counts as empty.
         let parts = PARTS.map(|part| (part, host.occupied(&data_dir.join(part)).unwrap_or(0)));
         let found = Found { parts: parts.to_vec(), space: host.space(data_dir) };
@@ -70,11 +70,11 @@ impl DiskUsage {
         self.0.lock().parts.iter().map(|(_, bytes)| bytes).sum()
     }
 
-    pub(crate) fn space(&self) -> Option<Space> {
+    pub(crate) fn space(&self) -> Option<DiskSpace> {
         self.0.lock().space
     }
 
-    pub(super) fn collect(&self, page: &mut Page) {
+    pub(super) fn collect(&self, page: &mut MetricsPage) {
         let found = self.0.lock().clone();
         for (part, bytes) in found.parts {
             page.gauge(&DISK_USED, [part.into()], bytes);
@@ -95,13 +95,13 @@ mod tests {
 
     struct Made;
 
-    impl Host for Made {
+    impl HostResources for Made {
         fn process(&self) -> Option<ProcessUsage> {
             None
         }
 
-        fn space(&self, _: &Path) -> Option<Space> {
-            Some(Space { total_bytes: 100, free_bytes: 60 })
+        fn space(&self, _: &Path) -> Option<DiskSpace> {
+            Some(DiskSpace { total_bytes: 100, free_bytes: 60 })
         }
 
         fn memory_limit(&self) -> Option<u64> {
@@ -117,10 +117,10 @@ mod tests {
         }
     }
 
-    fn page(host: &dyn Host) -> Page {
+    fn page(host: &dyn HostResources) -> MetricsPage {
         let usage = DiskUsage::default();
-        usage.look(host, Path::new("data"));
-        let mut page = Page::new(METRICS);
+        usage.measure(host, Path::new("data"));
+        let mut page = MetricsPage::new(METRICS);
         usage.collect(&mut page);
         page
     }

@@ -1,6 +1,6 @@
 //! Per-replica metrics, for investigating the totals.
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
 use raft::group::Group;
 use raft::groups::Groups;
@@ -14,8 +14,12 @@ use crate::metrics::{
 };
 
 /// Reports the log space that each group holds, whether or not its replica is open.
-pub(super) fn holds(groups: &Groups, catalog: Option<&CatalogView>, page: &mut Page) {
-    for (group, bytes) in groups.wal().holds() {
+pub(super) fn collect_log_space(
+    groups: &Groups,
+    catalog: Option<&CatalogView>,
+    page: &mut MetricsPage,
+) {
+    for (group, bytes) in groups.wal().pinned_bytes() {
         let labels = [group.0.to_string().into(), queue_of(group, catalog).into()];
         page.gauge(&GROUP_LOG_HOLDS, labels, bytes);
     }
@@ -26,7 +30,12 @@ fn queue_of(group: GroupId, catalog: Option<&CatalogView>) -> String {
     key.map_or_else(String::new, |key| key.to_string())
 }
 
-pub(super) fn look(group: &Group, groups: &Groups, catalog: Option<&CatalogView>, page: &mut Page) {
+pub(super) fn collect_group(
+    group: &Group,
+    groups: &Groups,
+    catalog: Option<&CatalogView>,
+    page: &mut MetricsPage,
+) {
     let id = group.id().0.to_string();
     let queue = queue_of(group.id(), catalog);
     let labels = || [id.clone().into(), queue.clone().into()];
@@ -47,8 +56,8 @@ pub(super) fn look(group: &Group, groups: &Groups, catalog: Option<&CatalogView>
         if let Some(lag) = follower.lag {
             page.gauge(&GROUP_FOLLOWER_LAG, labels(), lag);
         }
-        if let Some(heard) = follower.heard {
-            page.gauge(&GROUP_FOLLOWER_HEARD, labels(), heard);
+        if let Some(since_response) = follower.last_contact {
+            page.gauge(&GROUP_FOLLOWER_HEARD, labels(), since_response);
         }
     }
 }

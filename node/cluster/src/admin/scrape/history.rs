@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
-use node_core::metrics::{METRICS, Page, Requests};
+use node_core::metrics::{METRICS, MetricsPage, RequestMetrics};
 use parking_lot::Mutex;
 use raft::env::Env;
 use serde::{Deserialize, Serialize};
@@ -66,7 +66,7 @@ struct Totals {
 
 impl LoadHistory {
     /// Takes a sample. It can block.
-    pub(super) fn sample(&self, env: &Env, requests: &Requests, disk_bytes: u64) {
+    pub(super) fn sample(&self, env: &Env, requests: &RequestMetrics, disk_bytes: u64) {
         let process = env.host.process();
         let (uptime, cpu) = (env.uptime.uptime(), process.map(|it| it.cpu));
         let memory_bytes = process.map(|it| it.resident_bytes);
@@ -101,8 +101,8 @@ impl LoadHistory {
 
 impl Totals {
     /// Reads the requests' metrics as Prometheus does, so that the graphs of both agree.
-    fn of(requests: &Requests) -> Totals {
-        let mut page = Page::new(METRICS);
+    fn of(requests: &RequestMetrics) -> Totals {
+        let mut page = MetricsPage::new(METRICS);
         requests.collect(0, 0, &mut page);
         let mut totals = Totals::default();
         for line in page.render().lines() {
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn a_sample_covers_only_the_time_since_the_last() {
-        let (history, requests) = (LoadHistory::default(), Requests::default());
+        let (history, requests) = (LoadHistory::default(), RequestMetrics::default());
         let answer = |count, operation, code, ms| {
             let (took, status) = (Duration::from_millis(ms), Option::map_or(code, 200, |_| 400));
             (0..count)

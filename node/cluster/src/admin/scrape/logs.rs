@@ -1,7 +1,7 @@
 //! Metrics for the log, checkpoints and proposals.
 
-use node_core::metrics::Page;
-use raft::group::Proposals;
+use node_core::metrics::MetricsPage;
+use raft::group::ProposalStats;
 use raft::groups::Groups;
 use raft::machine::WindowStats;
 use raft::store::CheckpointStats;
@@ -15,7 +15,7 @@ use crate::metrics::{
     WAL_BUDGET, WAL_NEEDED, WAL_QUEUED, WAL_SEGMENTS, WAL_SPACE, WAL_SYNC,
 };
 
-pub(super) fn collect(groups: &Groups, page: &mut Page) {
+pub(super) fn collect(groups: &Groups, page: &mut MetricsPage) {
     let wal = groups.wal();
     log(&wal.stats(), &wal.batches(), page);
     page.gauge(&WAL_NEEDED, [], wal.used_bytes());
@@ -36,13 +36,13 @@ pub(super) fn collect(groups: &Groups, page: &mut Page) {
     page.counter(&SNAPSHOT_SENT, [], groups.snapshot_bytes_sent());
     page.gauge(&SNAPSHOT_NO_ROOM, [], groups.snapshot_bytes_without_room());
     proposals(&groups.proposals(), page);
-    remembered(&groups.remembered(), page);
+    collect_reply_cache(&groups.reply_cache_stats(), page);
     page.counter(&FOLLOWERS_REVERTED, [], groups.followers_reverted());
 }
 
-fn remembered(calls: &WindowStats, page: &mut Page) {
+fn collect_reply_cache(calls: &WindowStats, page: &mut MetricsPage) {
     page.gauge(&CALLS_REMEMBERED, [], calls.bytes);
-    page.counter(&CALLS_FORGOTTEN, [], calls.forgotten_early);
+    page.counter(&CALLS_FORGOTTEN, [], calls.evicted_early);
 }
 
 fn diverged(groups: &Groups) -> usize {
@@ -51,7 +51,7 @@ fn diverged(groups: &Groups) -> usize {
     diverged.count()
 }
 
-fn log(stats: &WalStats, batches: &WalBatches, page: &mut Page) {
+fn log(stats: &WalStats, batches: &WalBatches, page: &mut MetricsPage) {
     page.histogram(&WAL_SYNC, [], &batches.sync_ns);
     page.histogram(&WAL_BATCH_RECORDS, [], &batches.records);
     page.histogram(&WAL_BATCH_BYTES, [], &batches.bytes);
@@ -59,15 +59,15 @@ fn log(stats: &WalStats, batches: &WalBatches, page: &mut Page) {
     page.gauge(&WAL_SEGMENTS, [], stats.live_segments);
 }
 
-fn checkpoints(stats: &CheckpointStats, page: &mut Page) {
+fn checkpoints(stats: &CheckpointStats, page: &mut MetricsPage) {
     page.histogram(&CHECKPOINT, [], &stats.written_ns);
     page.counter(&CHECKPOINTS_FAILED, [], stats.failed);
     page.gauge(&CHECKPOINTS_WAITING, [], stats.waiting);
-    page.gauge(&CHECKPOINTS_PUT_ASIDE, [], stats.put_aside);
+    page.gauge(&CHECKPOINTS_PUT_ASIDE, [], stats.damaged);
     page.counter(&SNAPSHOTS_INSTALLED, [], stats.installed);
 }
 
-fn proposals(proposals: &Proposals, page: &mut Page) {
+fn proposals(proposals: &ProposalStats, page: &mut MetricsPage) {
     page.counter(&BATCHES, [], proposals.batches);
     page.counter(&COMMANDS, [], proposals.commands);
     page.counter(&COMMANDS_REJECTED, [], proposals.rejected);
@@ -98,15 +98,15 @@ mod tests {
             failed: 2,
             installed: 1,
             waiting: 4,
-            put_aside: 7,
+            damaged: 7,
         };
-        let through = Proposals { in_flight: 1, batches: 5, commands: 50, rejected: 6 };
-        let mut page = Page::new(METRICS);
+        let through = ProposalStats { in_flight: 1, batches: 5, commands: 50, rejected: 6 };
+        let mut page = MetricsPage::new(METRICS);
         log(&stats, &batches, &mut page);
         checkpoints(&checkpoint, &mut page);
         proposals(&through, &mut page);
-        let calls = WindowStats { bytes: 70, forgotten_early: 8, shrinks_at: None };
-        remembered(&calls, &mut page);
+        let calls = WindowStats { bytes: 70, evicted_early: 8, shrinks_at: None };
+        collect_reply_cache(&calls, &mut page);
         let text = page.render();
         for line in [
             "millrace_wal_sync_duration_seconds_sum 0.002",

@@ -3,14 +3,14 @@
 //! Call latency is not reported, because a forwarded receive can wait on the peer for a long time.
 //! Unanswered calls are reported: a paused or slow node answers heartbeats too late.
 
-use node_core::metrics::Page;
-use raft::peers::{Peers, Unanswered};
+use node_core::metrics::MetricsPage;
+use raft::peers::{Peers, UnansweredCalls};
 use raft::types::NodeId;
 
 use crate::metrics::{PEER_CONNECTED, PEER_UNANSWERED, PEERS_CONNECTED};
 
 /// `is_member` filters out links to removed nodes, which need no attention.
-pub(super) fn collect(peers: &Peers, is_member: impl Fn(NodeId) -> bool, page: &mut Page) {
+pub(super) fn collect(peers: &Peers, is_member: impl Fn(NodeId) -> bool, page: &mut MetricsPage) {
     let links = peers.links().into_iter().filter(|(node, _)| is_member(*node));
     let mut connected = 0_usize;
     for (node, (is_connected, unanswered)) in links {
@@ -20,7 +20,7 @@ pub(super) fn collect(peers: &Peers, is_member: impl Fn(NodeId) -> bool, page: &
     page.gauge(&PEERS_CONNECTED, [], connected);
 }
 
-fn show(node: NodeId, is_connected: bool, unanswered: Unanswered, page: &mut Page) {
+fn show(node: NodeId, is_connected: bool, unanswered: UnansweredCalls, page: &mut MetricsPage) {
     page.gauge(&PEER_CONNECTED, [node.0.to_string().into()], is_connected);
     for (reason, calls) in [
         ("unreachable", unanswered.unreachable),
@@ -51,7 +51,7 @@ mod tests {
         let limit = std::time::Duration::from_secs(1);
         assert!(link.call(raft::types::GroupId(1), body, limit).await.is_err());
         let page = || {
-            let mut page = Page::new(METRICS);
+            let mut page = MetricsPage::new(METRICS);
             collect(&peers, |node| node != NodeId(3), &mut page);
             page
         };

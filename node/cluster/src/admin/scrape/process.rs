@@ -1,6 +1,6 @@
 //! Process metrics: resource usage and build information.
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use raft::command::catalog::NodeRecord;
 use raft::env::{Env, ProcessUsage};
 
@@ -10,20 +10,25 @@ use crate::metrics::{
 };
 
 /// Collects metrics for runtime threads and disk reader threads.
-pub(super) fn collect_threads(env: &Env, page: &mut Page) {
+pub(super) fn collect_threads(env: &Env, page: &mut MetricsPage) {
     let reads = env.io.stats();
     page.histogram(&DISK_READ, [], &reads.read_ns);
     page.gauge(&DISK_READS_WAITING, [], reads.waiting);
-    if let Some(still) = env.host.standstills() {
-        page.histogram(&STANDSTILL, [], &still.lasted_ns);
-        page.gauge(&STANDSTILL_LONGEST, [], still.longest);
-        page.gauge(&STANDSTILL_NOW, [], still.now);
+    if let Some(stalls) = env.host.stalls() {
+        page.histogram(&STANDSTILL, [], &stalls.lasted_ns);
+        page.gauge(&STANDSTILL_LONGEST, [], stalls.longest);
+        page.gauge(&STANDSTILL_NOW, [], stalls.now);
     }
 }
 
-pub(super) fn collect(me: &NodeRecord, ready: bool, usage: Option<&ProcessUsage>, page: &mut Page) {
+pub(super) fn collect(
+    this_node: &NodeRecord,
+    ready: bool,
+    usage: Option<&ProcessUsage>,
+    page: &mut MetricsPage,
+) {
     page.gauge(&READY, [], ready);
-    let build = [me.node_version().release.into(), me.node_id.to_string().into()];
+    let build = [this_node.node_version().release.into(), this_node.node_id.to_string().into()];
     page.gauge(&BUILD, build, 1_u64);
     let Some(usage) = usage else {
         return;
@@ -48,7 +53,7 @@ mod tests {
 
     #[test]
     fn a_process_is_told_as_other_programs_tell_it() {
-        let me =
+        let this_node =
             NodeRecord { node_id: 3, version: "1.2.3+level.1".to_owned(), ..Default::default() };
         let usage = ProcessUsage {
             cpu: Duration::from_millis(1_500),
@@ -56,8 +61,8 @@ mod tests {
             started: Duration::from_secs(1_700_000_000),
             ..Default::default()
         };
-        let mut page = Page::new(METRICS);
-        collect(&me, true, Some(&usage), &mut page);
+        let mut page = MetricsPage::new(METRICS);
+        collect(&this_node, true, Some(&usage), &mut page);
         let text = page.render();
         for line in [
             "millrace_ready 1",

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use parking_lot::Mutex;
-use raft::group::{Follower, Group, Leadership, Progress};
+use raft::group::{FollowerProgress, Group, Leadership, ReplicaProgress};
 use raft::machine::Machine;
 use raft::types::GroupId;
 
@@ -23,7 +23,7 @@ const BEHIND_ENTRIES: u64 = 10_000;
 /// State kept between scrapes. Terms only increase, so every term is counted however rare the
 /// scrapes are.
 #[derive(Default)]
-pub struct Seen(Mutex<History>);
+pub struct PreviousScrape(Mutex<History>);
 
 #[derive(Default)]
 struct History {
@@ -31,17 +31,17 @@ struct History {
     terms: u64,
     leaderships: u64,
     /// The number of the current scrape. Each group records the last one that saw it.
-    look: u64,
+    scrape_number: u64,
 }
 
 struct Known {
     term: u64,
     led_in: u64,
-    look: u64,
+    scrape_number: u64,
 }
 
 /// The totals of one pass over all groups.
-pub(super) struct State {
+pub(super) struct RaftTotals {
     silent_after: Duration,
     open: usize,
     led: usize,
@@ -57,10 +57,10 @@ pub(super) struct State {
     uncheckpointed: u64,
 }
 
-impl State {
+impl RaftTotals {
     /// Followers count as silent after a multiple of `election_timeout`.
-    pub(super) fn new(election_timeout: Duration) -> State {
-        State {
+    pub(super) fn new(election_timeout: Duration) -> RaftTotals {
+        RaftTotals {
             silent_after: election_timeout * SILENT_TIMEOUTS,
             open: 0,
             led: 0,
@@ -78,7 +78,7 @@ impl State {
     }
 
     /// Adds a group to the totals.
-    pub(super) fn look(&mut self, group: &Group, seen: &Seen) {
+    pub(super) fn add_group(&mut self, group: &Group, seen: &PreviousScrape) {
         let leadership = group.leadership();
         seen.0.lock().note(group.id(), leadership);
         self.bytes += group.replica().read(Machine::message_bytes);
@@ -87,7 +87,12 @@ impl State {
         self.count(leadership, group.progress(), &group.followers());
     }
 
-    fn count(&mut self, leadership: Leadership, progress: Progress, followers: &[Follower]) {
+    fn count(
+        &mut self,
+        leadership: Leadership,
+        progress: ReplicaProgress,
+        followers: &[FollowerProgress],
+    ) {
         self.open += 1;
         self.leaderless += usize::from(leadership.leader.is_none());
         self.apply_lag = self.apply_lag.max(progress.last.saturating_sub(progress.applied));
@@ -96,8 +101,10 @@ impl State {
             return;
         }
         self.led += 1;
-        let is_silent = |f: &&Follower| f.heard.is_none_or(|heard| heard > self.silent_after);
-        let is_behind = |f: &&Follower| f.lag.is_none_or(|lag| lag > BEHIND_ENTRIES);
+        let is_silent = |f: &&FollowerProgress| {
+            f.last_contact.is_none_or(|since_response| since_response > self.silent_after)
+        };
+        let is_behind = |f: &&FollowerProgress| f.lag.is_none_or(|lag| lag > BEHIND_ENTRIES);
         self.silent += followers.iter().filter(is_silent).count();
         let lag = followers.iter().filter_map(|follower| follower.lag).max();
         self.follower_lag = self.follower_lag.max(lag.unwrap_or(0));
@@ -109,7 +116,7 @@ impl State {
         self.critical += usize::from(fit < all && fit <= all / 2 + 1);
     }
 
-    pub(super) fn collect(self, seen: &Seen, page: &mut Page) {
+    pub(super) fn collect(self, seen: &PreviousScrape, page: &mut MetricsPage) {
         page.gauge(&GROUPS, [], self.open);
         page.gauge(&GROUPS_LED, [], self.led);
         page.gauge(&GROUPS_QUIET, [], self.quiet);
@@ -123,7 +130,7 @@ impl State {
         page.gauge(&UNCHECKPOINTED, [], self.uncheckpointed);
         page.gauge(&COMMANDS_WAITING, [], self.waiting);
         let mut history = seen.0.lock();
-        history.end_look();
+        history.end_scrape();
         page.counter(&TERMS, [], history.terms);
         page.counter(&LEADERSHIPS, [], history.leaderships);
     }
@@ -131,10 +138,13 @@ impl State {
 
 impl History {
     fn note(&mut self, group: GroupId, leadership: Leadership) {
-        let look = self.look;
-        let known =
-            self.groups.entry(group).or_insert(Known { term: leadership.term, led_in: 0, look });
-        known.look = look;
+        let look = self.scrape_number;
+        let known = self.groups.entry(group).or_insert(Known {
+            term: leadership.term,
+            led_in: 0,
+            scrape_number: look,
+        });
+        known.scrape_number = look;
         self.terms += leadership.term.saturating_sub(known.term);
         known.term = known.term.max(leadership.term);
         if leadership.leads && leadership.term > known.led_in {
@@ -144,10 +154,10 @@ impl History {
     }
 
     /// Forgets groups that neither this scrape nor the previous one saw.
-    fn end_look(&mut self) {
-        let look = self.look;
-        self.groups.retain(|_, known| known.look + 1 >= look);
-        self.look += 1;
+    fn end_scrape(&mut self) {
+        let look = self.scrape_number;
+        self.groups.retain(|_, known| known.scrape_number + 1 >= look);
+        self.scrape_number += 1;
     }
 }
 
@@ -164,18 +174,18 @@ mod tests {
         Leadership { term, leader: leader.map(NodeId), leads: leader == Some(1) }
     }
 
-    fn follower(node: u64, lag: u64, heard_ms: u64) -> Follower {
-        Follower {
+    fn follower(node: u64, lag: u64, since_response_ms: u64) -> FollowerProgress {
+        FollowerProgress {
             node: NodeId(node),
             votes: true,
             lag: Some(lag),
-            heard: Some(Duration::from_millis(heard_ms)),
+            last_contact: Some(Duration::from_millis(since_response_ms)),
         }
     }
 
-    fn counted(groups: &[(Leadership, &[Follower])]) -> State {
-        let progress = Progress { last: 10, applied: 8, checkpointed: 5, first: 1 };
-        let mut state = State::new(TIMEOUT);
+    fn counted(groups: &[(Leadership, &[FollowerProgress])]) -> RaftTotals {
+        let progress = ReplicaProgress { last: 10, applied: 8, checkpointed: 5, first: 1 };
+        let mut state = RaftTotals::new(TIMEOUT);
         for (leadership, followers) in groups {
             state.count(*leadership, progress, followers);
         }
@@ -187,9 +197,9 @@ mod tests {
         let led = leadership(3, Some(1));
         let (fit, silent, behind) =
             (follower(2, 0, 50), follower(3, 0, 600), follower(3, 20_000, 50));
-        let learner = Follower { votes: false, ..behind };
-        let unknown = Follower { lag: None, heard: None, ..fit };
-        let noticed = |followers: &[Follower]| {
+        let learner = FollowerProgress { votes: false, ..behind };
+        let unknown = FollowerProgress { lag: None, last_contact: None, ..fit };
+        let noticed = |followers: &[FollowerProgress]| {
             let state = counted(&[(led, followers)]);
             (state.degraded, state.critical)
         };
@@ -210,8 +220,8 @@ mod tests {
             (leadership(1, Some(2)), &[]),
             (leadership(1, None), &[]),
         ]);
-        let mut page = Page::new(METRICS);
-        state.collect(&Seen::default(), &mut page);
+        let mut page = MetricsPage::new(METRICS);
+        state.collect(&PreviousScrape::default(), &mut page);
         let text = page.render();
         for line in [
             "millrace_raft_groups 3",
@@ -233,7 +243,7 @@ mod tests {
             for (group, leadership) in groups {
                 history.note(GroupId(*group), *leadership);
             }
-            history.end_look();
+            history.end_scrape();
             (history.terms, history.leaderships, history.groups.len())
         };
         assert_eq!(look(&[(1, leadership(7, Some(1))), (2, leadership(1, Some(2)))]), (0, 1, 2));

@@ -5,14 +5,14 @@ use std::time::Duration;
 use anyhow::{Context, ensure};
 use bytes::Bytes;
 use http::Request;
-use node_core::http_client::{Connection, read_body};
+use node_core::http_client::{HttpConnection, read_body};
 use raft::env::Env;
 use serde::de::DeserializeOwned;
 
 use super::{NodeStatus, TIMED_OUT};
 use crate::admin::pb;
 use crate::admin::port::CERTIFICATE_NEEDED;
-use crate::cluster::handshake_client::plain;
+use crate::cluster::handshake_client::root_cause;
 
 const NODE_TIMEOUT: Duration = Duration::from_secs(2);
 const CLUSTER_TIMEOUT: Duration = Duration::from_secs(30);
@@ -45,9 +45,9 @@ async fn fetch<T: DeserializeOwned>(
 ) -> anyhow::Result<T> {
     let fetching = async {
         let stream = env.net.connect_node(address).await;
-        let stream = stream.map_err(|error| anyhow::anyhow!(plain(&error)))?;
+        let stream = stream.map_err(|error| anyhow::anyhow!(root_cause(&error)))?;
         let request = Request::get(path).header("host", address).body(Bytes::new())?;
-        let mut connection = Connection::open(stream).await?;
+        let mut connection = HttpConnection::open(stream).await?;
         let response = connection.send(request).await;
         let body = response.ok().context(WRONG_PORT)?.into_body();
         let body = read_body(body, STATUS_BYTES_MAX).await?;

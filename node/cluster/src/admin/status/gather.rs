@@ -5,14 +5,14 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use node_core::routing::catalog::CatalogView;
-use node_core::routing::router::{Question, Router};
+use node_core::routing::router::{NodeQuestion, Router};
 use raft::feature_level::NodeVersion;
 use raft::types::NodeId;
 
 use super::unserved::unserved;
-use super::{Member, NodeStatus, Page, Replica, of_node};
+use super::{MemberStatus, NodeStatus, ReplicaPage, ReplicaSummary, of_node};
 use crate::admin::placed::complete;
-use crate::admin::{Admin, pb};
+use crate::admin::{AdminState, pb};
 
 /// Replicas per page. Listing them blocks one of the node's threads.
 const PAGE_REPLICAS: usize = 2_000;
@@ -26,7 +26,7 @@ pub async fn of_cluster(
 ) -> Option<pb::ClusterStatus> {
     let replies = join_all(router.members().into_iter().map(|node| of_member(router, node))).await;
     let answers = BTreeMap::from_iter(replies.into_iter().flatten().map(|it| (it.node, it)));
-    let own = answers.get(&router.me().0)?;
+    let own = answers.get(&router.node_id().0)?;
     let (cluster, members) = (own.cluster.clone(), own.members.clone());
     let groups = group_lines(&answers);
     let level = answers.values().map(|answer| answer.level).max().unwrap_or(0);
@@ -48,8 +48,8 @@ pub async fn of_cluster(
     Some(status)
 }
 
-fn node_lines(members: Vec<Member>, answers: &BTreeMap<u64, NodeStatus>) -> Vec<pb::Node> {
-    let line = |member: Member| {
+fn node_lines(members: Vec<MemberStatus>, answers: &BTreeMap<u64, NodeStatus>) -> Vec<pb::Node> {
+    let line = |member: MemberStatus| {
         let answer = answers.get(&member.id);
         let Ok(version) = member.version.parse::<NodeVersion>();
         pb::Node {
@@ -147,7 +147,7 @@ fn group_lines(answers: &BTreeMap<u64, NodeStatus>) -> Vec<pb::Group> {
     groups.into_values().collect()
 }
 
-fn replica_state(node: u64, replica: &Replica) -> pb::ReplicaState {
+fn replica_state(node: u64, replica: &ReplicaSummary) -> pb::ReplicaState {
     pb::ReplicaState {
         node,
         last_index: replica.last_entry.map(|(index, _)| index),
@@ -161,10 +161,10 @@ fn replica_state(node: u64, replica: &Replica) -> pb::ReplicaState {
 
 /// Fetches one node's status with all its replicas.
 async fn of_member(router: &Router, node: NodeId) -> Option<NodeStatus> {
-    let first = Page::first(PAGE_REPLICAS);
+    let first = ReplicaPage::first(PAGE_REPLICAS);
     let mut status = router.ask(node, &first).await?;
     while let Some(from) = status.next {
-        let page = router.ask(node, &Page { from, ..first }).await?;
+        let page = router.ask(node, &ReplicaPage { from, ..first }).await?;
         status.replicas.extend(page.replicas);
         status.quarantined.extend(page.quarantined);
         status.closed = status.closed.zip(page.closed).map(|(one, other)| [one, other].concat());
@@ -173,13 +173,13 @@ async fn of_member(router: &Router, node: NodeId) -> Option<NodeStatus> {
     Some(status)
 }
 
-impl Question for Page {
+impl NodeQuestion for ReplicaPage {
     const NAME: &'static str = "status";
     const TIMEOUT: Duration = Duration::from_secs(2);
-    type Answerer = Admin;
+    type Answerer = AdminState;
     type Answer = NodeStatus;
 
-    async fn answer(self, admin: &Admin) -> Option<NodeStatus> {
+    async fn answer(self, admin: &AdminState) -> Option<NodeStatus> {
         Some(of_node(admin, admin.catalog.get(), self).await)
     }
 }

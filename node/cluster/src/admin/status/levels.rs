@@ -27,14 +27,14 @@ pub(super) fn level_line(status: &pb::ClusterStatus) -> String {
     let level = status.level;
     let held: Vec<u64> = status.nodes.iter().filter(|n| n.held).map(|n| n.id).collect();
     let highest = status.nodes.iter().map(|n| n.level).max().unwrap_or(level);
-    let lacking: Vec<u64> =
+    let lagging: Vec<u64> =
         status.nodes.iter().filter(|n| n.level < highest).map(|n| n.id).collect();
     let mut line = format!("level {level}");
     if !held.is_empty() {
         let _ = write!(line, ", held by nodes {held:?}");
     }
-    if !lacking.is_empty() {
-        let _ = write!(line, "; nodes {lacking:?} do not support level {highest} yet");
+    if !lagging.is_empty() {
+        let _ = write!(line, "; nodes {lagging:?} do not support level {highest} yet");
     }
     if status.groups_below > 0 {
         let _ = write!(line, "; {} groups are still below it", status.groups_below);

@@ -7,23 +7,23 @@ use std::time::Duration;
 
 use node_core::routing::catalog::CatalogView;
 use raft::command::catalog::{GroupRecord, NodeRecord};
-use raft::group::{Damage, Group, Loss};
+use raft::group::{Group, ReplicaDamage, ReplicaLoss};
 use raft::groups::Groups;
 use raft::machine::{Machine, MachineKind};
 use raft::quarantine::Quarantine;
 use raft::types::{GroupId, NodeId};
 
-use super::{Member, NodeStatus, Page, QuarantinedReplica, Replica};
-use crate::admin::{Admin, pb, tier};
+use super::{MemberStatus, NodeStatus, QuarantinedReplica, ReplicaPage, ReplicaSummary};
+use crate::admin::{AdminState, pb, tier};
 
 /// Timeout for listing the groups on disk. A checkpoint write can block the listing.
 const DISK_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Returns one page of this node's status.
 pub(crate) async fn of_node(
-    admin: &Admin,
+    admin: &AdminState,
     catalog: Option<&Arc<CatalogView>>,
-    page: Page,
+    page: ReplicaPage,
 ) -> NodeStatus {
     let members = catalog.map_or_else(Vec::new, |catalog| members(catalog));
     let is_first = page.from == 0 && page.limit > 0;
@@ -44,15 +44,15 @@ pub(crate) async fn of_node(
         closed.into_iter().collect()
     });
     let replicas = replicas(&admin.node.groups, catalog, listed);
-    let clock = admin.node.clock.standing();
-    let full = admin.node.admission.own();
+    let clock = admin.node.clock.status();
+    let full = admin.node.admission.full_parts();
     let space = admin.node.live.disk.space();
     NodeStatus {
-        node: admin.node.me.node_id,
+        node: admin.node.this_node.node_id,
         cluster: admin.node.peers.cluster(),
         ready: admin.node.readiness.is_ready(),
-        waits: admin.node.readiness.waits().reason().unwrap_or_default(),
-        strangers: admin.node.readiness.strangers(),
+        waits: admin.node.readiness.blockers().reason().unwrap_or_default(),
+        strangers: admin.node.readiness.foreign_seeds(),
         members,
         replicas,
         next,
@@ -61,22 +61,22 @@ pub(crate) async fn of_node(
         disk_full: full.disk,
         memory_full: full.memory,
         throttles: admin.node.watched.throttles_accounts()
-            || admin.node.groups.shortages().of(admin.node.groups.me()).is_some(),
+            || admin.node.groups.shortages().of(admin.node.groups.node_id()).is_some(),
         tier: is_first.then(|| tier::state(&admin.node.groups)).flatten(),
         disk_total_bytes: space.map(|space| space.total_bytes),
         disk_free_bytes: space.map(|space| space.free_bytes),
         certificates: certificates(admin),
-        planned: is_first.then(|| admin.node.outlook.planned()).flatten(),
-        stuck: admin.node.outlook.stuck(),
+        planned: is_first.then(|| admin.node.planner_status.planned()).flatten(),
+        stuck: admin.node.planner_status.stuck(),
         quarantined,
-        put_aside: put_aside(&admin.node.groups),
+        put_aside: damaged_checkpoints(&admin.node.groups),
         level: catalog.map_or(0, |catalog| catalog.read(|c| c.level().0)),
         closed,
         unrepaired: admin.node.groups.unrepaired(),
     }
 }
 
-fn certificates(admin: &Admin) -> BTreeMap<String, u64> {
+fn certificates(admin: &AdminState) -> BTreeMap<String, u64> {
     let expiries = [
         ("peer", admin.node.env.net.certificate_expiry()),
         ("api", admin.node.api_tls.given_expiry()),
@@ -89,12 +89,12 @@ fn certificates(admin: &Admin) -> BTreeMap<String, u64> {
 type Listed = BTreeMap<GroupId, Option<Arc<Group>>>;
 
 /// The groups of a page, and the first group of the next one.
-fn listed(groups: &Groups, page: Page) -> (Listed, Option<u64>) {
+fn listed(groups: &Groups, page: ReplicaPage) -> (Listed, Option<u64>) {
     let count = page.limit.saturating_add(1);
     // The catalog, group 0, is never parked.
-    let asleep = groups.parked_after(GroupId(page.from.saturating_sub(1)), count);
+    let parked_ids = groups.parked_after(GroupId(page.from.saturating_sub(1)), count);
     let open = groups.list_from(GroupId(page.from), count).into_iter();
-    let mut listed: Listed = asleep.into_iter().map(|(id, _)| (id, None)).collect();
+    let mut listed: Listed = parked_ids.into_iter().map(|(id, _)| (id, None)).collect();
     listed.extend(open.map(|group| (group.id(), Some(group))));
     let next = listed.keys().nth(page.limit).copied();
     if let Some(next) = next {
@@ -103,21 +103,25 @@ fn listed(groups: &Groups, page: Page) -> (Listed, Option<u64>) {
     (listed, next.map(|id| id.0))
 }
 
-fn replicas(groups: &Groups, catalog: Option<&Arc<CatalogView>>, listed: Listed) -> Vec<Replica> {
+fn replicas(
+    groups: &Groups,
+    catalog: Option<&Arc<CatalogView>>,
+    listed: Listed,
+) -> Vec<ReplicaSummary> {
     let replicas = listed.into_iter().filter_map(|(id, open)| match open {
-        Some(group) => Some(replica(groups.me().0, &group, catalog)),
+        Some(group) => Some(replica(groups.node_id().0, &group, catalog)),
         None => parked(groups, catalog?, id),
     });
     replicas.collect()
 }
 
 /// Describes a parked replica.
-fn parked(groups: &Groups, catalog: &CatalogView, id: GroupId) -> Option<Replica> {
+fn parked(groups: &Groups, catalog: &CatalogView, id: GroupId) -> Option<ReplicaSummary> {
     catalog.read(|c| {
         let replica = |record: &GroupRecord| {
             let last = groups.last_parked(id);
             let end = last.map_or(0, |last| last.index + 1);
-            Replica {
+            ReplicaSummary {
                 group: record.group_id,
                 kind: MachineKind::of_group(record).name().to_owned(),
                 queue: record.resource.as_ref().map(ToString::to_string),
@@ -131,15 +135,15 @@ fn parked(groups: &Groups, catalog: &CatalogView, id: GroupId) -> Option<Replica
                 bytes: groups.parked_messages(id).unwrap_or_default().bytes,
                 voters: vec![record.members.clone()],
                 parked: true,
-                ..Replica::default()
+                ..ReplicaSummary::default()
             }
         };
         c.group(id).map(replica)
     })
 }
 
-fn members(catalog: &CatalogView) -> Vec<Member> {
-    let member = |n: NodeRecord| Member {
+fn members(catalog: &CatalogView) -> Vec<MemberStatus> {
+    let member = |n: NodeRecord| MemberStatus {
         id: n.node_id,
         api: n.api_address,
         peer: n.peer_address,
@@ -151,7 +155,7 @@ fn members(catalog: &CatalogView) -> Vec<Member> {
 }
 
 /// An open replica of this node.
-fn replica(me: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> Replica {
+fn replica(node_id: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> ReplicaSummary {
     let leadership = group.leadership();
     let progress = group.progress();
     let record = catalog.and_then(|c| c.read(|c| c.group(group.id()).cloned()));
@@ -159,7 +163,7 @@ fn replica(me: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> Replic
         Some(record) => record.replicas.clone(),
         None => group.members().0.iter().chain(&group.members().1).map(|n| n.0).collect(),
     };
-    Replica {
+    ReplicaSummary {
         group: group.id().0,
         kind: group.kind().name().to_owned(),
         queue: record.and_then(|r| r.resource).map(|key| key.to_string()),
@@ -172,7 +176,7 @@ fn replica(me: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> Replic
         checkpointed: progress.checkpointed,
         first: progress.first,
         bytes: group.replica().read(Machine::message_bytes),
-        verified: verified(me, group),
+        verified: verified(node_id, group),
         level: group.replica().read(Machine::level).0,
         last_entry: group.last_entry(),
         applied_ms: group.replica().read(Machine::now).0,
@@ -193,12 +197,12 @@ async fn on_disk(groups: &Groups) -> Option<BTreeSet<GroupId>> {
 
 /// The groups in a range that are on the disk, or were placed here when they were created.
 fn expected(
-    admin: &Admin,
+    admin: &AdminState,
     catalog: Option<&Arc<CatalogView>>,
     on_disk: &BTreeSet<GroupId>,
     range: Range<u64>,
 ) -> BTreeSet<u64> {
-    let (me, wal) = (admin.node.me.node_id, admin.node.groups.wal());
+    let (node_id, wal) = (admin.node.this_node.node_id, admin.node.groups.wal());
     let first = GroupId(range.start);
     let on_disk = on_disk.range(first..).take_while(|id| id.0 < range.end);
     // A replica that is waiting for a snapshot has an empty log.
@@ -207,8 +211,9 @@ fn expected(
     if let Some(catalog) = catalog {
         catalog.read(|c| {
             let records = c.groups_from(first).take_while(|group| group.group_id < range.end);
-            let here =
-                records.filter(|group| group.is_initial_member(me) && group.members.contains(&me));
+            let here = records.filter(|group| {
+                group.is_initial_member(node_id) && group.members.contains(&node_id)
+            });
             groups.extend(here.map(|group| group.group_id));
         });
     }
@@ -233,12 +238,15 @@ fn quarantined(groups: &Groups, catalog: Option<&Arc<CatalogView>>) -> Vec<Quara
     groups.quarantined().into_iter().map(replica).collect()
 }
 
-fn damage(damage: &Damage) -> pb::Damage {
+fn damage(damage: &ReplicaDamage) -> pb::Damage {
     pb::Damage {
         last_index: damage.last.0,
         last_term: damage.last.1,
         losses: damage.losses.iter().map(ToString::to_string).collect(),
-        lacks_checkpoint: damage.losses.iter().any(|loss| matches!(loss, Loss::Checkpoint(_))),
+        lacks_checkpoint: damage
+            .losses
+            .iter()
+            .any(|loss| matches!(loss, ReplicaLoss::Checkpoint(_))),
         silent: damage.silent.iter().map(|node| node.0).collect(),
     }
 }
@@ -255,11 +263,12 @@ fn verified(node: u64, group: &Group) -> pb::Verified {
     }
 }
 
-fn put_aside(groups: &Groups) -> Vec<pb::PutAside> {
-    let put_aside = groups.put_aside().into_iter().map(|aside| pb::PutAside {
-        group: aside.group.0,
-        file: aside.path.display().to_string(),
-        reason: aside.reason,
-    });
-    put_aside.collect()
+fn damaged_checkpoints(groups: &Groups) -> Vec<pb::PutAside> {
+    let damaged_checkpoints =
+        groups.damaged_checkpoints().into_iter().map(|checkpoint| pb::PutAside {
+            group: checkpoint.group.0,
+            file: checkpoint.path.display().to_string(),
+            reason: checkpoint.reason,
+        });
+    damaged_checkpoints.collect()
 }

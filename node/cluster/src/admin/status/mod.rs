@@ -16,8 +16,8 @@ mod gather;
 mod levels;
 mod local;
 mod page;
+mod problems;
 mod table;
-mod troubles;
 mod unserved;
 
 pub use at_risk::{at_risk, count_at_risk};
@@ -26,9 +26,9 @@ pub(crate) use gather::TIMED_OUT;
 pub use gather::of_cluster;
 pub use levels::levels;
 pub(crate) use local::of_node;
-pub(crate) use page::Page;
+pub(crate) use page::ReplicaPage;
+pub use problems::{StatusProblem, damaged_objects, describe_damage, problems};
 pub use table::table;
-pub use troubles::{Trouble, damaged_objects, describe_damage, troubles};
 
 /// One node's status.
 #[derive(Debug, Serialize, Deserialize)]
@@ -46,9 +46,9 @@ pub struct NodeStatus {
     #[serde(default)]
     pub strangers: Vec<String>,
     /// The members, from its catalog.
-    pub members: Vec<Member>,
+    pub members: Vec<MemberStatus>,
     /// The replicas on this page.
-    pub replicas: Vec<Replica>,
+    pub replicas: Vec<ReplicaSummary>,
     /// The first group of the next page, if there is one.
     #[serde(default)]
     pub next: Option<u64>,
@@ -129,7 +129,7 @@ pub struct QuarantinedReplica {
 
 /// A member of the cluster.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Member {
+pub struct MemberStatus {
     /// The node id.
     pub id: u64,
     /// `host:port` of its AWS API.
@@ -146,7 +146,7 @@ pub struct Member {
 
 /// One replica.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct Replica {
+pub struct ReplicaSummary {
     /// The group.
     pub group: u64,
     /// `catalog` or `queue`.

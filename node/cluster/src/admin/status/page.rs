@@ -6,35 +6,35 @@ use serde::{Deserialize, Serialize};
 
 /// A range of replicas, ordered by group id. An empty query selects all of them.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct Page {
+pub(crate) struct ReplicaPage {
     /// The lowest group id.
     pub(super) from: u64,
     /// The maximum number of replicas.
     pub(super) limit: usize,
 }
 
-impl Page {
+impl ReplicaPage {
     /// The first page. Only this page reports the number of planned moves.
-    pub(super) fn first(limit: usize) -> Page {
-        Page { from: 0, limit }
+    pub(super) fn first(limit: usize) -> ReplicaPage {
+        ReplicaPage { from: 0, limit }
     }
 }
 
-impl FromStr for Page {
+impl FromStr for ReplicaPage {
     type Err = String;
 
-    fn from_str(query: &str) -> Result<Page, String> {
-        let mut page = Page::first(usize::MAX);
+    fn from_str(query: &str) -> Result<ReplicaPage, String> {
+        let mut page = ReplicaPage::first(usize::MAX);
         for parameter in query.split('&').filter(|parameter| !parameter.is_empty()) {
-            let wrong = || {
+            let invalid = || {
                 format!(
                     "{parameter}: /status accepts only the numeric parameters `from` and `limit`\n"
                 )
             };
             match parameter.split_once('=') {
-                Some(("from", group)) => page.from = group.parse().map_err(|_| wrong())?,
-                Some(("limit", count)) => page.limit = count.parse().map_err(|_| wrong())?,
-                _ => return Err(wrong()),
+                Some(("from", group)) => page.from = group.parse().map_err(|_| invalid())?,
+                Some(("limit", count)) => page.limit = count.parse().map_err(|_| invalid())?,
+                _ => return Err(invalid()),
             }
         }
         Ok(page)

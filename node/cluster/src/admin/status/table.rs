@@ -4,12 +4,12 @@ use std::fmt::Write;
 use std::time::Duration;
 
 use indicatif::{HumanBytes, HumanDuration};
-use node_core::admission::Full;
+use node_core::admission::FullParts;
 use raft::types::GroupId;
 
 use super::at_risk::{advice, at_risk, count_at_risk};
 use super::levels::level_line;
-use super::troubles;
+use super::problems;
 use crate::admin::pb;
 
 /// Formats the cluster status as tables of nodes and groups.
@@ -102,7 +102,7 @@ fn summary(status: &pb::ClusterStatus) -> String {
 
 /// Lists problems that need an operator, and how to fix them.
 fn next_steps(status: &pb::ClusterStatus) -> String {
-    let mut text = advice(status) + &troubles::advice(status);
+    let mut text = advice(status) + &problems::advice(status);
     for node in &status.nodes {
         if node.stuck {
             let _ = writeln!(
@@ -143,7 +143,8 @@ fn quarantined_table(replicas: &[pb::QuarantinedReplica]) -> String {
         ]);
     }
     // The reason of a damaged replica names its own command.
-    let needs_retry = replicas.iter().any(|it| it.cause != raft::quarantine::Cause::Damage.name());
+    let needs_retry =
+        replicas.iter().any(|it| it.cause != raft::quarantine::QuarantineCause::Damage.name());
     let advice = if needs_retry { "See `millrace cluster retry --help`.\n" } else { "" };
     format!("\n{}{advice}", columns(&rows))
 }
@@ -175,8 +176,8 @@ fn clock(node: &pb::Node) -> String {
 
 /// Names the resources of a node that are full.
 fn full(node: &pb::Node) -> String {
-    let full = Full { disk: node.disk_full, memory: node.memory_full };
-    if full == Full::default() {
+    let full = FullParts { disk: node.disk_full, memory: node.memory_full };
+    if full == FullParts::default() {
         return "-".to_owned();
     }
     full.text().to_owned()
@@ -186,12 +187,12 @@ fn full(node: &pb::Node) -> String {
 fn damaged(status: &pb::ClusterStatus) -> String {
     let mut text = String::new();
     for node in &status.nodes {
-        for aside in &node.put_aside {
-            let group = GroupId(aside.group);
+        for checkpoint in &node.put_aside {
+            let group = GroupId(checkpoint.group);
             let _ = writeln!(
                 text,
                 "node {}: the checkpoint of {group} is damaged, and is kept as {} until it is replaced. {}",
-                node.id, aside.file, aside.reason
+                node.id, checkpoint.file, checkpoint.reason
             );
         }
     }

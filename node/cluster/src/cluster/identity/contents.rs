@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use raft::command::catalog::NodeRecord;
 use raft::env::encryption::WrappedKey;
-use raft::feature_level::Level;
+use raft::feature_level::FeatureLevel;
 use raft::types::NodeId;
 use serde::{Deserialize, Serialize};
 
@@ -13,7 +13,7 @@ pub(super) const FORMAT: u32 = 8;
 
 /// The contents of the file.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(super) struct Contents {
+pub(super) struct IdentityRecord {
     pub(super) format: u32,
     pub(super) node_id: u64,
     pub(super) incarnation: String,
@@ -22,9 +22,9 @@ pub(super) struct Contents {
     /// The cluster id. Empty until the node belongs to a cluster.
     pub(super) cluster: String,
     /// The founder that this node has promised to bootstrap with, possibly itself.
-    pub(super) promised_to: Option<Founder>,
+    pub(super) promised_to: Option<BootstrapMember>,
     /// The cluster's bootstrap members. Empty on a node that joined later.
-    pub(super) founders: Vec<Founder>,
+    pub(super) founders: Vec<BootstrapMember>,
     /// The configured node id, if the cluster assigned a different one.
     pub(super) wished: Option<u64>,
     /// The cluster has removed this node. The next start empties the directory.
@@ -41,10 +41,14 @@ pub(super) struct Contents {
     pub(super) data_key: Option<WrappedKey>,
 }
 
-impl Contents {
+impl IdentityRecord {
     /// The contents for a new node.
-    pub(super) fn new(node: NodeId, incarnation: String, data_key: Option<WrappedKey>) -> Contents {
-        Contents {
+    pub(super) fn new(
+        node: NodeId,
+        incarnation: String,
+        data_key: Option<WrappedKey>,
+    ) -> IdentityRecord {
+        IdentityRecord {
             format: FORMAT,
             node_id: node.0,
             incarnation,
@@ -54,7 +58,7 @@ impl Contents {
             founders: Vec::new(),
             wished: None,
             spent: false,
-            level: Level::FIRST.0,
+            level: FeatureLevel::FIRST.0,
             catalog_epoch: 0,
             acquaintances: Vec::new(),
             data_key,
@@ -62,7 +66,7 @@ impl Contents {
     }
 
     /// The configured node id.
-    pub(super) fn started_as(&self) -> NodeId {
+    pub(super) fn configured_node_id(&self) -> NodeId {
         NodeId(self.wished.unwrap_or(self.node_id))
     }
 }
@@ -78,7 +82,7 @@ pub struct KnownPeer {
 
 /// A bootstrap member of a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Founder {
+pub struct BootstrapMember {
     /// The node id.
     pub node_id: u64,
     /// Its incarnation.
@@ -87,10 +91,10 @@ pub struct Founder {
     pub peer_address: String,
 }
 
-impl Founder {
+impl BootstrapMember {
     /// Extracts the identifying fields of a node record.
-    pub fn of(record: &NodeRecord) -> Founder {
-        Founder {
+    pub fn of(record: &NodeRecord) -> BootstrapMember {
+        BootstrapMember {
             node_id: record.node_id,
             incarnation: String::from_utf8_lossy(&record.incarnation).into_owned(),
             peer_address: record.peer_address.clone(),

@@ -11,14 +11,14 @@ use raft::env::Env;
 use super::files::{commit, read, stage};
 
 /// A file and its copy.
-pub(super) struct Copies<'a> {
+pub(super) struct MirroredFile<'a> {
     env: &'a Env,
     directory: &'a Path,
     names: [String; 2],
 }
 
 /// What the two copies hold.
-pub(super) enum Found {
+pub(super) enum MirroredContents {
     /// Neither exists.
     Absent,
     /// The JSON of the first copy with a valid checksum.
@@ -27,25 +27,28 @@ pub(super) enum Found {
     Damaged(Vec<u8>),
 }
 
-impl<'a> Copies<'a> {
-    pub(super) fn new(env: &'a Env, directory: &'a Path, name: &str) -> Copies<'a> {
-        Copies { env, directory, names: [name.to_owned(), format!("{name}.copy")] }
+impl<'a> MirroredFile<'a> {
+    pub(super) fn new(env: &'a Env, directory: &'a Path, name: &str) -> MirroredFile<'a> {
+        MirroredFile { env, directory, names: [name.to_owned(), format!("{name}.copy")] }
     }
 
     /// Fails only if a read fails and the other copy does not help.
-    pub(super) fn read(&self) -> io::Result<Found> {
+    pub(super) fn read(&self) -> io::Result<MirroredContents> {
         let (mut damaged, mut failure) = (None, None);
         for name in &self.names {
             match read(self.env, &self.directory.join(name)) {
                 Ok(Some(bytes)) => match verified(&bytes) {
-                    Some(json) => return Ok(Found::Good(json)),
+                    Some(json) => return Ok(MirroredContents::Good(json)),
                     None => damaged = damaged.or(Some(bytes)),
                 },
                 Ok(None) => {}
                 Err(error) => failure = Some(error),
             }
         }
-        failure.map_or_else(|| Ok(damaged.map_or(Found::Absent, Found::Damaged)), Err)
+        failure.map_or_else(
+            || Ok(damaged.map_or(MirroredContents::Absent, MirroredContents::Damaged)),
+            Err,
+        )
     }
 
     /// Durably replaces both copies with a JSON object. A full disk changes neither.
@@ -57,7 +60,7 @@ impl<'a> Copies<'a> {
 
     /// Rewrites a copy that is damaged, missing, or outdated by a crash between the two renames.
     pub(super) fn repair(&self) -> io::Result<()> {
-        let Found::Good(json) = self.read()? else {
+        let MirroredContents::Good(json) = self.read()? else {
             return Ok(());
         };
         let good = with_checksum(&json);

@@ -9,13 +9,13 @@ use raft::env::Env;
 use raft::env::encryption::{Cipher, MasterKeys};
 use raft::types::NodeId;
 
-use super::contents::Contents;
-use super::{Identity, IdentityError, check_level, find, load};
+use super::contents::IdentityRecord;
+use super::{IdentityError, NodeIdentity, check_level, find, load};
 
 /// Held while a data key is created, so that two processes cannot end up with different ones.
 const CREATION_LOCK: &str = "node.lock";
 
-impl Identity {
+impl NodeIdentity {
     /// Gives a new directory an identity with a data key. An existing identity stays as it is.
     ///
     /// # Errors
@@ -42,7 +42,7 @@ impl Identity {
         if let Some(part) = parts.find(|part| has_files(env, part)) {
             return Err(IdentityError::DataWithoutIdentity(part));
         }
-        Identity::create(env, directory, node, Some(keys.generate())).map_err(io)?;
+        NodeIdentity::create(env, directory, node, Some(keys.generate())).map_err(io)?;
         Ok(())
     }
 
@@ -78,8 +78,8 @@ impl Identity {
             tracing::info!(master_key_id = old.master_key_id, "the data directory is encrypted");
             return Ok(());
         };
-        let rotated = Contents { data_key: Some(new.clone()), ..self.contents.clone() };
-        self.become_durably(rotated).map_err(failed)?;
+        let rotated = IdentityRecord { data_key: Some(new.clone()), ..self.contents.clone() };
+        self.persist(rotated).map_err(failed)?;
         tracing::info!(from = old.master_key_id, to = new.master_key_id, "rotated the master key");
         Ok(())
     }
@@ -89,7 +89,7 @@ impl Identity {
 pub(super) fn check_cipher(
     env: &Env,
     directory: &Path,
-    contents: &Contents,
+    contents: &IdentityRecord,
 ) -> Result<(), IdentityError> {
     let directory = directory.to_owned();
     match (&contents.data_key, env.cipher.is_enabled()) {

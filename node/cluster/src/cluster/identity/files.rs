@@ -47,14 +47,14 @@ pub fn read(env: &Env, path: &Path) -> io::Result<Option<Vec<u8>>> {
 ///
 /// # Errors
 /// Any other error from `write`.
-pub(crate) async fn when_there_is_room<T>(
+pub(crate) async fn retry_while_disk_full<T>(
     mut write: impl FnMut() -> io::Result<T>,
 ) -> io::Result<T> {
-    let mut is_told = false;
+    let mut is_logged = false;
     loop {
         match write() {
             Err(error) if is_no_space(&error) => {
-                if !std::mem::replace(&mut is_told, true) {
+                if !std::mem::replace(&mut is_logged, true) {
                     tracing::warn!(%error, "the disk is full; waiting for space to write node.json");
                 }
                 tokio::time::sleep(PAUSE).await;
@@ -76,9 +76,9 @@ mod tests {
             Err(io::ErrorKind::StorageFull.into()),
             Err(io::ErrorKind::QuotaExceeded.into()),
         ];
-        let written = when_there_is_room(|| answers.pop().expect("nobody asks again")).await;
+        let written = retry_while_disk_full(|| answers.pop().expect("nobody asks again")).await;
         assert_eq!(written.expect("there was room in the end"), 7);
-        let broken = when_there_is_room::<()>(|| Err(io::ErrorKind::Other.into())).await;
+        let broken = retry_while_disk_full::<()>(|| Err(io::ErrorKind::Other.into())).await;
         assert_eq!(broken.expect_err("the disk is broken").kind(), io::ErrorKind::Other);
     }
 }

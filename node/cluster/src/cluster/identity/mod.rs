@@ -9,11 +9,11 @@ use std::path::{Path, PathBuf};
 
 use raft::env::Env;
 use raft::env::encryption::WrappedKey;
-use raft::feature_level::{Level, LevelError};
+use raft::feature_level::{FeatureLevel, LevelError};
 use raft::types::NodeId;
 
-use contents::{Contents, FORMAT};
-use copies::{Copies, Found};
+use contents::{FORMAT, IdentityRecord};
+use copies::{MirroredContents, MirroredFile};
 
 mod contents;
 mod copies;
@@ -22,29 +22,29 @@ mod error;
 mod files;
 mod log;
 
-pub use contents::Founder;
+pub use contents::BootstrapMember;
 pub use contents::KnownPeer;
 pub use error::IdentityError;
-pub(crate) use files::when_there_is_room;
+pub(crate) use files::retry_while_disk_full;
 pub use files::{read, replace};
 
 const FILE: &str = "node.json";
 
 /// The identity of a node; every change is durable before it is used.
-pub struct Identity {
+pub struct NodeIdentity {
     env: Env,
     directory: PathBuf,
-    contents: Contents,
+    contents: IdentityRecord,
 }
 
-impl Identity {
+impl NodeIdentity {
     /// The epoch of the catalog that this node takes part in.
     pub fn catalog_epoch(&self) -> u64 {
         self.contents.catalog_epoch
     }
 
     /// The peer addresses saved on entering that epoch.
-    pub(crate) fn acquaintances(&self) -> &[KnownPeer] {
+    pub(crate) fn known_peers(&self) -> &[KnownPeer] {
         &self.contents.acquaintances
     }
 
@@ -55,11 +55,11 @@ impl Identity {
     pub fn enter_catalog_epoch(
         &mut self,
         epoch: u64,
-        acquaintances: Vec<KnownPeer>,
+        known_peers: Vec<KnownPeer>,
     ) -> io::Result<()> {
-        self.become_durably(Contents {
+        self.persist(IdentityRecord {
             catalog_epoch: epoch.max(self.contents.catalog_epoch),
-            acquaintances,
+            acquaintances: known_peers,
             ..self.contents.clone()
         })
     }
@@ -80,12 +80,12 @@ impl Identity {
     }
 
     /// The cluster's bootstrap members, if this node is one of them.
-    pub fn founders(&self) -> &[Founder] {
+    pub fn bootstrap_members(&self) -> &[BootstrapMember] {
         &self.contents.founders
     }
 
     /// The founder that this node has promised to bootstrap with.
-    pub(crate) fn promised_to(&self) -> Option<&Founder> {
+    pub(crate) fn promised_to(&self) -> Option<&BootstrapMember> {
         self.contents.promised_to.as_ref()
     }
 
@@ -93,10 +93,14 @@ impl Identity {
     ///
     /// # Errors
     /// If the write fails. The node is not a member then.
-    pub(crate) fn belong(&mut self, cluster: &str, founders: Vec<Founder>) -> io::Result<()> {
-        self.become_durably(Contents {
+    pub(crate) fn join_cluster(
+        &mut self,
+        cluster: &str,
+        bootstrap_members: Vec<BootstrapMember>,
+    ) -> io::Result<()> {
+        self.persist(IdentityRecord {
             cluster: cluster.to_owned(),
-            founders,
+            founders: bootstrap_members,
             ..self.contents.clone()
         })
     }
@@ -105,11 +109,11 @@ impl Identity {
     ///
     /// # Errors
     /// If the write fails. The node is not a member then.
-    pub(crate) fn belong_as(&mut self, node: NodeId, cluster: &str) -> io::Result<()> {
-        let wished = self.contents.started_as().0;
-        self.become_durably(Contents {
+    pub(crate) fn join_cluster_as(&mut self, node: NodeId, cluster: &str) -> io::Result<()> {
+        let configured = self.contents.configured_node_id().0;
+        self.persist(IdentityRecord {
             node_id: node.0,
-            wished: Some(wished),
+            wished: Some(configured),
             cluster: cluster.to_owned(),
             founders: Vec::new(),
             ..self.contents.clone()
@@ -121,13 +125,13 @@ impl Identity {
     ///
     /// # Errors
     /// If the write fails. Nothing has changed then.
-    pub(crate) fn spend(&mut self) -> io::Result<()> {
-        self.become_durably(Contents { spent: true, ..self.contents.clone() })
+    pub(crate) fn mark_removed(&mut self) -> io::Result<()> {
+        self.persist(IdentityRecord { spent: true, ..self.contents.clone() })
     }
 
     /// The feature level required to read the directory.
-    pub fn level(&self) -> Level {
-        Level(self.contents.level)
+    pub fn level(&self) -> FeatureLevel {
+        FeatureLevel(self.contents.level)
     }
 
     /// Records that reading the directory requires `level`. Older binaries then refuse to start on
@@ -135,18 +139,18 @@ impl Identity {
     ///
     /// # Errors
     /// If the write fails.
-    pub(crate) fn raise_level(&mut self, level: Level) -> io::Result<()> {
+    pub(crate) fn raise_level(&mut self, level: FeatureLevel) -> io::Result<()> {
         if level <= self.level() {
             return Ok(());
         }
-        self.become_durably(Contents { level: level.0, ..self.contents.clone() })
+        self.persist(IdentityRecord { level: level.0, ..self.contents.clone() })
     }
 
     /// Writes the file before updating memory. The node must not act on state that a restart would
     /// lose.
-    fn become_durably(&mut self, contents: Contents) -> io::Result<()> {
+    fn persist(&mut self, contents: IdentityRecord) -> io::Result<()> {
         let bytes = serde_json::to_vec_pretty(&contents).map_err(io::Error::other)?;
-        Copies::new(&self.env, &self.directory, FILE).write(&bytes)?;
+        MirroredFile::new(&self.env, &self.directory, FILE).write(&bytes)?;
         self.contents = contents;
         Ok(())
     }
@@ -155,35 +159,35 @@ impl Identity {
     ///
     /// # Errors
     /// See [`IdentityError`].
-    pub fn open(env: &Env, directory: &Path, node: NodeId) -> Result<Identity, IdentityError> {
+    pub fn open(env: &Env, directory: &Path, node: NodeId) -> Result<NodeIdentity, IdentityError> {
         let io = |e| IdentityError::Io(directory.to_owned(), e);
         env.disk.create_dir_all(directory).map_err(io)?;
         let Some(contents) = find(env, directory)? else {
             if env.cipher.is_enabled() {
                 return Err(missing(directory));
             }
-            return Identity::create(env, directory, node, None).map_err(io);
+            return NodeIdentity::create(env, directory, node, None).map_err(io);
         };
         check_level(env, directory, &contents)?;
         data_key::check_cipher(env, directory, &contents)?;
         if contents.spent {
             empty(env, directory).map_err(io)?;
             // The journal outlives the identity, so the data key does too.
-            return Identity::create(env, directory, node, contents.data_key).map_err(io);
+            return NodeIdentity::create(env, directory, node, contents.data_key).map_err(io);
         }
-        if contents.started_as() != node {
+        if contents.configured_node_id() != node {
             let owner = NodeId(contents.node_id);
             return Err(IdentityError::Another(directory.to_owned(), owner, node));
         }
-        Ok(Identity { env: env.clone(), directory: directory.to_owned(), contents })
+        Ok(NodeIdentity { env: env.clone(), directory: directory.to_owned(), contents })
     }
 
     /// Opens the identity in a directory, whatever its node id.
     ///
     /// # Errors
     /// See [`IdentityError`]. Also fails if the directory has no identity.
-    pub fn of_directory(env: &Env, directory: &Path) -> Result<Identity, IdentityError> {
-        Identity::open(env, directory, load(env, directory)?.started_as())
+    pub fn of_directory(env: &Env, directory: &Path) -> Result<NodeIdentity, IdentityError> {
+        NodeIdentity::open(env, directory, load(env, directory)?.configured_node_id())
     }
 
     /// Checks that this version can read a directory, and writes nothing. An empty one passes.
@@ -199,15 +203,15 @@ impl Identity {
         directory: &Path,
         node: NodeId,
         data_key: Option<WrappedKey>,
-    ) -> io::Result<Identity> {
+    ) -> io::Result<NodeIdentity> {
         let incarnation = format!("{:016x}{:016x}", env.random.next_u64(), env.random.next_u64());
-        let contents = Contents::new(node, incarnation, data_key);
-        let mut identity = Identity {
+        let contents = IdentityRecord::new(node, incarnation, data_key);
+        let mut identity = NodeIdentity {
             env: env.clone(),
             directory: directory.to_owned(),
             contents: contents.clone(),
         };
-        identity.become_durably(contents)?;
+        identity.persist(contents)?;
         Ok(identity)
     }
 
@@ -215,24 +219,24 @@ impl Identity {
     /// promise.
     ///
     /// A node that is itself a founder yields to a lower id. The promises that it collected are
-    /// then void, because [`Identity::found`] rechecks its own promise.
+    /// then void, because [`NodeIdentity::create_cluster`] rechecks its own promise.
     ///
     /// # Errors
     /// If the write fails. Nothing was promised then.
-    pub(crate) fn promise(&mut self, founder: &Founder) -> io::Result<bool> {
+    pub(crate) fn promise(&mut self, bootstrap_member: &BootstrapMember) -> io::Result<bool> {
         if !self.contents.cluster.is_empty() {
             return Ok(false);
         }
         if let Some(promised) = &self.contents.promised_to {
-            if promised.incarnation == founder.incarnation {
+            if promised.incarnation == bootstrap_member.incarnation {
                 return Ok(true);
             }
             let to_itself = promised.incarnation == self.contents.incarnation;
-            if !to_itself || founder.node_id >= promised.node_id {
+            if !to_itself || bootstrap_member.node_id >= promised.node_id {
                 return Ok(false);
             }
         }
-        self.promise_durably(Some(founder.clone()))?;
+        self.promise_durably(Some(bootstrap_member.clone()))?;
         Ok(true)
     }
 
@@ -240,15 +244,15 @@ impl Identity {
     ///
     /// # Errors
     /// If the write fails. The promise stands then.
-    pub fn release(&mut self, founder: &Founder) -> io::Result<()> {
-        if self.contents.promised_to.as_ref() == Some(founder) {
+    pub fn release(&mut self, bootstrap_member: &BootstrapMember) -> io::Result<()> {
+        if self.contents.promised_to.as_ref() == Some(bootstrap_member) {
             self.promise_durably(None)?;
         }
         Ok(())
     }
 
-    fn promise_durably(&mut self, promised_to: Option<Founder>) -> io::Result<()> {
-        self.become_durably(Contents { promised_to, ..self.contents.clone() })
+    fn promise_durably(&mut self, promised_to: Option<BootstrapMember>) -> io::Result<()> {
+        self.persist(IdentityRecord { promised_to, ..self.contents.clone() })
     }
 
     /// Bootstraps a cluster with `founders`, which have all promised. Returns false if this node
@@ -256,11 +260,16 @@ impl Identity {
     ///
     /// # Errors
     /// If the write fails. No cluster is created then.
-    pub fn found(&mut self, cluster: &str, founders: Vec<Founder>) -> io::Result<bool> {
+    pub fn create_cluster(
+        &mut self,
+        cluster: &str,
+        bootstrap_members: Vec<BootstrapMember>,
+    ) -> io::Result<bool> {
         let promised_to = self.contents.promised_to.as_ref();
-        let still = promised_to.is_some_and(|p| p.incarnation == self.contents.incarnation);
-        if still && self.contents.cluster.is_empty() {
-            self.belong(cluster, founders)?;
+        let is_promised_to_self =
+            promised_to.is_some_and(|p| p.incarnation == self.contents.incarnation);
+        if is_promised_to_self && self.contents.cluster.is_empty() {
+            self.join_cluster(cluster, bootstrap_members)?;
             return Ok(true);
         }
         Ok(false)
@@ -268,18 +277,18 @@ impl Identity {
 }
 
 /// Reads the file, which must exist.
-fn load(env: &Env, directory: &Path) -> Result<Contents, IdentityError> {
+fn load(env: &Env, directory: &Path) -> Result<IdentityRecord, IdentityError> {
     find(env, directory)?.ok_or_else(|| missing(directory))
 }
 
 /// Reads the file or its copy, if there is one.
-fn find(env: &Env, directory: &Path) -> Result<Option<Contents>, IdentityError> {
-    let found = Copies::new(env, directory, FILE).read();
+fn find(env: &Env, directory: &Path) -> Result<Option<IdentityRecord>, IdentityError> {
+    let found = MirroredFile::new(env, directory, FILE).read();
     match found.map_err(|e| IdentityError::Io(directory.to_owned(), e))? {
-        Found::Absent => Ok(None),
-        Found::Good(json) => parse(directory, &json).map(Some),
+        MirroredContents::Absent => Ok(None),
+        MirroredContents::Good(json) => parse(directory, &json).map(Some),
         // Earlier formats have no checksum.
-        Found::Damaged(bytes) => match parse(directory, &bytes) {
+        MirroredContents::Damaged(bytes) => match parse(directory, &bytes) {
             Err(error @ IdentityError::Format(..)) => Err(error),
             _ => Err(IdentityError::Damaged(directory.join(FILE))),
         },
@@ -290,7 +299,7 @@ fn missing(directory: &Path) -> IdentityError {
     malformed(directory, "there is no such file".to_owned())
 }
 
-fn parse(directory: &Path, bytes: &[u8]) -> Result<Contents, IdentityError> {
+fn parse(directory: &Path, bytes: &[u8]) -> Result<IdentityRecord, IdentityError> {
     /// The field that the files of every format have.
     #[derive(serde::Deserialize)]
     struct Format {
@@ -305,9 +314,13 @@ fn parse(directory: &Path, bytes: &[u8]) -> Result<Contents, IdentityError> {
     serde_json::from_slice(bytes).map_err(malformed)
 }
 
-fn check_level(env: &Env, directory: &Path, contents: &Contents) -> Result<(), IdentityError> {
-    let what = || format!("data directory {}", directory.display());
-    Ok(LevelError::check(Level(contents.level), env.level, what)?)
+fn check_level(
+    env: &Env,
+    directory: &Path,
+    contents: &IdentityRecord,
+) -> Result<(), IdentityError> {
+    let context = || format!("data directory {}", directory.display());
+    Ok(LevelError::check(FeatureLevel(contents.level), env.level, context)?)
 }
 
 fn malformed(directory: &Path, reason: String) -> IdentityError {

@@ -4,15 +4,15 @@ use raft::env::encryption::MasterKeys;
 
 use super::*;
 
-const ME: NodeId = NodeId(4);
+const NODE: NodeId = NodeId(4);
 const COPY: &str = "node.json.copy";
 
-fn open(directory: &Path) -> Identity {
-    Identity::open(&Env::real().unwrap(), directory, ME).unwrap()
+fn open(directory: &Path) -> NodeIdentity {
+    NodeIdentity::open(&Env::real().unwrap(), directory, NODE).unwrap()
 }
 
-fn node(node_id: u64, incarnation: &str) -> Founder {
-    Founder {
+fn node(node_id: u64, incarnation: &str) -> BootstrapMember {
+    BootstrapMember {
         node_id,
         incarnation: incarnation.to_owned(),
         peer_address: format!("node-{node_id}:4567"),
@@ -24,12 +24,12 @@ fn what_could_not_be_written_is_not_believed() {
     let directory = tempfile::tempdir().unwrap();
     let mut identity = open(directory.path());
     // A directory in the way of the new file.
-    let obstacle = directory.path().join("node.json.new");
-    std::fs::create_dir(&obstacle).unwrap();
+    let blocking_path = directory.path().join("node.json.new");
+    std::fs::create_dir(&blocking_path).unwrap();
     assert!(identity.promise(&node(2, "a")).is_err());
-    assert!(identity.belong("cluster", Vec::new()).is_err());
+    assert!(identity.join_cluster("cluster", Vec::new()).is_err());
     assert_eq!(identity.cluster(), "");
-    std::fs::remove_dir(&obstacle).unwrap();
+    std::fs::remove_dir(&blocking_path).unwrap();
     assert!(identity.promise(&node(3, "b")).unwrap(), "nothing was promised to a");
 }
 
@@ -42,7 +42,10 @@ fn a_promise_is_exclusive_and_survives() {
     assert!(identity.promise(&a).unwrap(), "a repetition is agreed to");
     assert!(!identity.promise(&smaller).unwrap());
     assert!(!identity.promise(&node(6, "a reborn")).unwrap());
-    assert!(!identity.found("cluster", Vec::new()).unwrap(), "it promised to found nothing itself");
+    assert!(
+        !identity.create_cluster("cluster", Vec::new()).unwrap(),
+        "it promised to found nothing itself"
+    );
 
     identity.release(&smaller).unwrap();
     assert_eq!(identity.promised_to(), Some(&a), "another's word releases nothing");
@@ -54,21 +57,21 @@ fn a_promise_is_exclusive_and_survives() {
 fn a_founder_gives_way_to_a_smaller_number_until_it_has_founded() {
     let directory = tempfile::tempdir().unwrap();
     let mut identity = open(directory.path());
-    let itself = node(ME.0, identity.incarnation());
+    let itself = node(NODE.0, identity.incarnation());
     assert!(identity.promise(&itself).unwrap());
-    assert!(!identity.promise(&node(ME.0 + 1, "larger")).unwrap());
-    assert!(!identity.promise(&node(ME.0, "same number")).unwrap());
-    assert!(identity.promise(&node(ME.0 - 1, "smaller")).unwrap());
-    assert!(!identity.found("cluster", Vec::new()).unwrap(), "it gave way");
+    assert!(!identity.promise(&node(NODE.0 + 1, "larger")).unwrap());
+    assert!(!identity.promise(&node(NODE.0, "same number")).unwrap());
+    assert!(identity.promise(&node(NODE.0 - 1, "smaller")).unwrap());
+    assert!(!identity.create_cluster("cluster", Vec::new()).unwrap(), "it gave way");
     assert!(!identity.promise(&itself).unwrap());
 
     let directory = tempfile::tempdir().unwrap();
     let mut identity = open(directory.path());
-    let itself = node(ME.0, identity.incarnation());
+    let itself = node(NODE.0, identity.incarnation());
     assert!(identity.promise(&itself).unwrap());
-    assert!(identity.found("cluster", vec![itself]).unwrap());
-    assert!(!identity.promise(&node(ME.0 - 1, "smaller")).unwrap());
-    assert!(!identity.found("another", Vec::new()).unwrap());
+    assert!(identity.create_cluster("cluster", vec![itself]).unwrap());
+    assert!(!identity.promise(&node(NODE.0 - 1, "smaller")).unwrap());
+    assert!(!identity.create_cluster("another", Vec::new()).unwrap());
     assert_eq!(open(directory.path()).cluster(), "cluster");
 }
 
@@ -76,24 +79,24 @@ fn a_founder_gives_way_to_a_smaller_number_until_it_has_founded() {
 fn a_log_is_taken_only_by_the_node_that_began_it() {
     let directory = tempfile::tempdir().unwrap();
     let log = directory.path().join("wal");
-    open(directory.path()).own_log(&log).unwrap();
-    open(directory.path()).own_log(&log).unwrap();
+    open(directory.path()).claim_log(&log).unwrap();
+    open(directory.path()).claim_log(&log).unwrap();
 
-    let aside = directory.path().join("aside");
-    std::fs::rename(&log, &aside).unwrap();
-    let lost = open(directory.path()).own_log(&log);
+    let moved_path = directory.path().join("aside");
+    std::fs::rename(&log, &moved_path).unwrap();
+    let lost = open(directory.path()).claim_log(&log);
     assert!(matches!(lost, Err(IdentityError::LogLost(_))), "{lost:?}");
     std::fs::create_dir(&log).unwrap();
-    let emptied = open(directory.path()).own_log(&log);
+    let emptied = open(directory.path()).claim_log(&log);
     assert!(matches!(emptied, Err(IdentityError::LogLost(_))), "{emptied:?}");
     std::fs::remove_dir(&log).unwrap();
-    std::fs::rename(&aside, &log).unwrap();
-    open(directory.path()).own_log(&log).unwrap();
+    std::fs::rename(&moved_path, &log).unwrap();
+    open(directory.path()).claim_log(&log).unwrap();
 
     for name in [FILE, COPY] {
         std::fs::remove_file(directory.path().join(name)).unwrap();
     }
-    let foreign = open(directory.path()).own_log(&log);
+    let foreign = open(directory.path()).claim_log(&log);
     assert!(matches!(foreign, Err(IdentityError::LogOfAnother(_))), "{foreign:?}");
 }
 
@@ -102,11 +105,11 @@ fn any_damage_of_one_copy_is_repaired() {
     let directory = tempfile::tempdir().unwrap();
     let (env, log) = (Env::real().unwrap(), directory.path().join("wal"));
     let mut first = open(directory.path());
-    first.own_log(&log).unwrap();
-    first.belong("cluster", Vec::new()).unwrap();
+    first.claim_log(&log).unwrap();
+    first.join_cluster("cluster", Vec::new()).unwrap();
     let start = || {
-        let mut identity = Identity::open(&env, directory.path(), ME).unwrap();
-        identity.own_log(&log).unwrap();
+        let mut identity = NodeIdentity::open(&env, directory.path(), NODE).unwrap();
+        identity.claim_log(&log).unwrap();
         assert_eq!(format!("{:?}", identity.contents), format!("{:?}", first.contents));
         identity
     };
@@ -135,7 +138,7 @@ fn two_damaged_copies_are_not_taken_for_a_new_directory() {
     open(directory.path());
     std::fs::write(directory.path().join(FILE), "").unwrap();
     std::fs::remove_file(directory.path().join(COPY)).unwrap();
-    let opened = Identity::open(&Env::real().unwrap(), directory.path(), ME);
+    let opened = NodeIdentity::open(&Env::real().unwrap(), directory.path(), NODE);
     assert!(matches!(opened, Err(IdentityError::Damaged(_))));
 }
 
@@ -144,10 +147,10 @@ fn a_newer_format_is_rejected_beside_an_outdated_copy() {
     let directory = tempfile::tempdir().unwrap();
     let mut identity = open(directory.path());
     let outdated = std::fs::read(directory.path().join(COPY)).unwrap();
-    let newer = Contents { format: FORMAT + 1, ..identity.contents.clone() };
-    identity.become_durably(newer).unwrap();
+    let newer = IdentityRecord { format: FORMAT + 1, ..identity.contents.clone() };
+    identity.persist(newer).unwrap();
     std::fs::write(directory.path().join(COPY), outdated).unwrap();
-    let opened = Identity::open(&Env::real().unwrap(), directory.path(), ME);
+    let opened = NodeIdentity::open(&Env::real().unwrap(), directory.path(), NODE);
     assert!(matches!(opened, Err(IdentityError::Format(..))));
 }
 
@@ -158,10 +161,10 @@ fn a_start_that_was_cut_short_is_repeated() {
     let file = directory.path().join(FILE);
     open(directory.path());
     let before = std::fs::read(&file).unwrap();
-    open(directory.path()).own_log(&log).unwrap();
+    open(directory.path()).claim_log(&log).unwrap();
     // As if the power had failed between the two files.
     std::fs::write(&file, before).unwrap();
-    open(directory.path()).own_log(&log).unwrap();
+    open(directory.path()).claim_log(&log).unwrap();
 }
 
 #[test]
@@ -170,20 +173,20 @@ fn a_number_from_the_cluster_stays_until_the_node_is_taken_out() {
     let log = directory.path().join("wal");
     let mut identity = open(directory.path());
     let first = identity.incarnation().to_owned();
-    identity.belong_as(NodeId(9), "cluster").unwrap();
-    identity.own_log(&log).unwrap();
+    identity.join_cluster_as(NodeId(9), "cluster").unwrap();
+    identity.claim_log(&log).unwrap();
     let mut identity = open(directory.path());
     assert_eq!((identity.node(), identity.cluster()), (NodeId(9), "cluster"));
-    let other = Identity::open(&Env::real().unwrap(), directory.path(), NodeId(9));
+    let other = NodeIdentity::open(&Env::real().unwrap(), directory.path(), NodeId(9));
     assert!(matches!(other, Err(IdentityError::Another(..))), "it was started as node 4");
 
-    identity.spend().unwrap();
+    identity.mark_removed().unwrap();
     assert!(log.exists(), "whoever still runs is not disturbed");
     let mut fresh = open(directory.path());
     assert!(!log.exists());
-    assert_eq!((fresh.node(), fresh.cluster()), (ME, ""));
+    assert_eq!((fresh.node(), fresh.cluster()), (NODE, ""));
     assert_ne!(fresh.incarnation(), first);
-    fresh.own_log(&log).unwrap();
+    fresh.claim_log(&log).unwrap();
 }
 
 #[test]
@@ -192,15 +195,18 @@ fn a_directory_of_a_higher_level_is_rejected_and_left_as_it_is() {
     let file = directory.path().join("node.json");
     let text = || std::fs::read_to_string(&file).unwrap();
     let mut identity = open(directory.path());
-    assert_eq!(identity.level(), Level::FIRST);
-    identity.raise_level(Level::NEXT).unwrap();
-    identity.raise_level(Level::FIRST).unwrap();
-    let next = Env { level: Level::NEXT, ..Env::real().unwrap() };
-    assert_eq!(Identity::open(&next, directory.path(), ME).unwrap().level(), Level::NEXT);
+    assert_eq!(identity.level(), FeatureLevel::FIRST);
+    identity.raise_level(FeatureLevel::NEXT).unwrap();
+    identity.raise_level(FeatureLevel::FIRST).unwrap();
+    let next = Env { level: FeatureLevel::NEXT, ..Env::real().unwrap() };
+    assert_eq!(
+        NodeIdentity::open(&next, directory.path(), NODE).unwrap().level(),
+        FeatureLevel::NEXT
+    );
 
     let written = text();
     let old = Env::real().unwrap();
-    let rejected = Identity::open(&old, directory.path(), ME).map(drop).unwrap_err();
+    let rejected = NodeIdentity::open(&old, directory.path(), NODE).map(drop).unwrap_err();
     let expected = format!(
         "data directory {} has level 2, and this node knows levels up to 1",
         directory.path().display()
@@ -209,12 +215,12 @@ fn a_directory_of_a_higher_level_is_rejected_and_left_as_it_is() {
     assert_eq!(text(), written);
 }
 
-fn open_encrypted(directory: &Path, keys: &[u8]) -> Result<Identity, IdentityError> {
+fn open_encrypted(directory: &Path, keys: &[u8]) -> Result<NodeIdentity, IdentityError> {
     let mut env = Env::real().unwrap();
     let keys = MasterKeys::for_tests(keys, env.random.clone());
-    Identity::encrypt_if_new(&env, directory, ME, &keys)?;
-    env.cipher = Identity::unlock(&env, directory, &keys)?;
-    let mut identity = Identity::open(&env, directory, ME)?;
+    NodeIdentity::encrypt_if_new(&env, directory, NODE, &keys)?;
+    env.cipher = NodeIdentity::unlock(&env, directory, &keys)?;
+    let mut identity = NodeIdentity::open(&env, directory, NODE)?;
     identity.rotate_master_key(&keys)?;
     Ok(identity)
 }
@@ -224,11 +230,11 @@ fn a_failed_rotation_is_an_error_and_keeps_the_old_key() {
     let directory = tempfile::tempdir().unwrap();
     let open = |keys: &[u8]| open_encrypted(directory.path(), keys);
     open(&[1]).unwrap();
-    let obstacle = directory.path().join("node.json.new");
-    std::fs::create_dir(&obstacle).unwrap();
+    let blocking_path = directory.path().join("node.json.new");
+    std::fs::create_dir(&blocking_path).unwrap();
     assert!(matches!(open(&[2, 1]), Err(IdentityError::Rotation(..))));
     open(&[1]).unwrap();
-    std::fs::remove_dir(obstacle).unwrap();
+    std::fs::remove_dir(blocking_path).unwrap();
     open(&[2, 1]).unwrap();
     open(&[2]).unwrap();
     assert!(matches!(open(&[1]), Err(IdentityError::Key(..))));
@@ -243,7 +249,7 @@ fn a_failed_rotation_is_an_error_and_keeps_the_old_key() {
 fn a_removed_node_stays_encrypted() {
     let directory = tempfile::tempdir().unwrap();
     let mut before = open_encrypted(directory.path(), &[1]).unwrap();
-    before.spend().unwrap();
+    before.mark_removed().unwrap();
     let after = open_encrypted(directory.path(), &[1]).unwrap();
     assert_ne!(after.incarnation(), before.incarnation());
     assert_eq!(after.contents.data_key, before.contents.data_key);

@@ -6,38 +6,38 @@ fn set(nodes: &[u64]) -> BTreeSet<NodeId> {
 
 /// Who should vote, given the nodes, those that are about to go, who votes, and which learners are
 /// level.
-fn wanted(nodes: &[u64], going: &[u64], voters: &[u64], level: &[u64]) -> Vec<u64> {
-    wanted_in(&[], nodes, going, voters, level)
+fn wanted(nodes: &[u64], leaving: &[u64], voters: &[u64], caught_up: &[u64]) -> Vec<u64> {
+    wanted_in(&[], nodes, leaving, voters, caught_up)
 }
 
 /// The same; the zone of node 1 comes first.
 fn wanted_in(
     zones: &[&str],
     nodes: &[u64],
-    going: &[u64],
+    leaving: &[u64],
     voters: &[u64],
-    level: &[u64],
+    caught_up: &[u64],
 ) -> Vec<u64> {
-    let members = members_in(zones, nodes, going, voters, level);
-    members.wanted().into_iter().map(|node| node.0).collect()
+    let members = members_in(zones, nodes, leaving, voters, caught_up);
+    members.target_voters().into_iter().map(|node| node.0).collect()
 }
 
 fn members_in(
     zones: &[&str],
     nodes: &[u64],
-    going: &[u64],
+    leaving: &[u64],
     voters: &[u64],
-    level: &[u64],
+    caught_up: &[u64],
 ) -> Members {
     let zones = (1..).map(NodeId).zip(zones.iter().map(|zone| (*zone).to_owned()));
     Members {
-        me: NodeId(voters[0]),
+        node_id: NodeId(voters[0]),
         nodes: set(nodes),
-        staying: set(nodes).difference(&set(going)).copied().collect(),
+        staying: set(nodes).difference(&set(leaving)).copied().collect(),
         voters: set(voters),
         learners: set(nodes).difference(&set(voters)).copied().collect(),
-        level: set(level),
-        there: set(nodes).difference(&set(going)).copied().collect(),
+        caught_up: set(caught_up),
+        reachable: set(nodes).difference(&set(leaving)).copied().collect(),
         zones: zones.filter(|(_, zone)| !zone.is_empty()).collect(),
     }
 }
@@ -47,8 +47,8 @@ fn members_in(
 fn votes_stay_with_those_who_are_there() {
     let all = [1, 2, 3, 4, 5];
     let mut members = members_in(&["a", "a", "b", "b", "c"], &all, &[2], &all, &[]);
-    members.there = set(&[1, 2, 4]);
-    let wanted: Vec<u64> = members.wanted().into_iter().map(|node| node.0).collect();
+    members.reachable = set(&[1, 2, 4]);
+    let wanted: Vec<u64> = members.target_voters().into_iter().map(|node| node.0).collect();
     assert_eq!(wanted, [1, 4, 5], "two of three are there");
 }
 
@@ -79,13 +79,16 @@ fn all_voters_can_leave_at_once() {
         let all: Vec<u64> = (1..=old + new).collect();
         let (old, new) = all.split_at(usize::try_from(old).unwrap());
         let mut members = members_in(&[], &all, old, old, new);
-        members.there = set(old);
-        assert!(members.next_voters().len() <= members.wanted().len(), "the new ones are away");
-        members.there = set(&all);
+        members.reachable = set(old);
+        assert!(
+            members.next_voters().len() <= members.target_voters().len(),
+            "the new ones are away"
+        );
+        members.reachable = set(&all);
         for _ in 0..3 {
             let next = members.next_voters();
             assert!(!next.is_disjoint(&members.voters), "no voter could lead {next:?}");
-            members.level = &members.nodes - &next;
+            members.caught_up = &members.nodes - &next;
             members.voters = next;
         }
         assert!(members.voters.is_subset(&set(new)), "{old:?}: {:?}", members.voters);
@@ -113,18 +116,20 @@ fn voters_are_odd_and_at_most_five() {
 
 /// Carries out what is wanted until nothing changes; gives who votes then, and how many changes it
 /// took.
-fn settle(zones: &[&str], going: &[u64], voters: &[u64]) -> (Vec<u64>, usize) {
+fn converge(zones: &[&str], leaving: &[u64], voters: &[u64]) -> (Vec<u64>, usize) {
     let nodes: Vec<u64> = (1..=zones.len() as u64).collect();
     let mut voters = voters.to_vec();
     for changes in 0..10 {
-        let level: Vec<u64> = nodes.iter().copied().filter(|node| !voters.contains(node)).collect();
-        let level: Vec<u64> = level.into_iter().filter(|node| !going.contains(node)).collect();
-        let wanted = wanted_in(zones, &nodes, going, &voters, &level);
+        let caught_up: Vec<u64> =
+            nodes.iter().copied().filter(|node| !voters.contains(node)).collect();
+        let caught_up: Vec<u64> =
+            caught_up.into_iter().filter(|node| !leaving.contains(node)).collect();
+        let wanted = wanted_in(zones, &nodes, leaving, &voters, &caught_up);
         if wanted == voters {
             return (voters, changes);
         }
         let new = wanted.iter().filter(|node| !voters.contains(node)).count();
-        let is_exchange = going.is_empty() && wanted.len() == voters.len();
+        let is_exchange = leaving.is_empty() && wanted.len() == voters.len();
         assert!(!is_exchange || new == 1, "one vote at a time: {voters:?}, {wanted:?}");
         voters = wanted;
     }
@@ -134,8 +139,8 @@ fn settle(zones: &[&str], going: &[u64], voters: &[u64]) -> (Vec<u64>, usize) {
 #[test]
 fn voters_are_spread_over_three_zones() {
     let six = ["a", "a", "b", "b", "c", "c"];
-    assert_eq!(settle(&six, &[], &[1, 2, 3]), (vec![1, 2, 3, 4, 5], 1));
-    let (voters, _) = settle(&["a", "a", "a", "b", "b", "b", "c", "c", "c"], &[], &[1, 2, 3]);
+    assert_eq!(converge(&six, &[], &[1, 2, 3]), (vec![1, 2, 3, 4, 5], 1));
+    let (voters, _) = converge(&["a", "a", "a", "b", "b", "b", "c", "c", "c"], &[], &[1, 2, 3]);
     let in_zone =
         |first: u64| voters.iter().filter(|node| (first..first + 3).contains(node)).count();
     let mut counts = [in_zone(1), in_zone(4), in_zone(7)];
@@ -143,37 +148,37 @@ fn voters_are_spread_over_three_zones() {
     assert_eq!(counts, [1, 2, 2], "{voters:?}: the loss of a zone leaves three of five");
     // Five that vote already in two zones: one vote moves, and no more.
     assert_eq!(
-        settle(&["a", "a", "a", "b", "b", "c"], &[], &[1, 2, 3, 4, 5]),
+        converge(&["a", "a", "a", "b", "b", "c"], &[], &[1, 2, 3, 4, 5]),
         (vec![1, 2, 4, 5, 6], 1)
     );
     // Four nodes have three voters.
-    assert_eq!(settle(&["a", "a", "b", "c"], &[], &[1, 2, 3]), (vec![1, 3, 4], 1));
+    assert_eq!(converge(&["a", "a", "b", "c"], &[], &[1, 2, 3]), (vec![1, 3, 4], 1));
 }
 
 #[test]
 fn one_zone_or_none_changes_nothing() {
-    assert_eq!(settle(&["a"; 6], &[], &[1, 2, 3, 4, 5]), (vec![1, 2, 3, 4, 5], 0));
-    assert_eq!(settle(&[""; 6], &[], &[2, 3, 4, 5, 6]), (vec![2, 3, 4, 5, 6], 0));
+    assert_eq!(converge(&["a"; 6], &[], &[1, 2, 3, 4, 5]), (vec![1, 2, 3, 4, 5], 0));
+    assert_eq!(converge(&[""; 6], &[], &[2, 3, 4, 5, 6]), (vec![2, 3, 4, 5, 6], 0));
     // Some nodes have a zone: the others count as zones of their own.
-    assert_eq!(settle(&["a", "a", "", "", ""], &[], &[1, 2, 3, 4, 5]), (vec![1, 2, 3, 4, 5], 0));
+    assert_eq!(converge(&["a", "a", "", "", ""], &[], &[1, 2, 3, 4, 5]), (vec![1, 2, 3, 4, 5], 0));
 }
 
 #[test]
 fn two_zones_and_uneven_ones_are_as_even_as_can_be() {
-    let (voters, changes) = settle(&["a", "a", "a", "a", "a", "b", "b"], &[], &[1, 2, 3, 4, 5]);
+    let (voters, changes) = converge(&["a", "a", "a", "a", "a", "b", "b"], &[], &[1, 2, 3, 4, 5]);
     assert_eq!((voters, changes), (vec![1, 2, 3, 6, 7], 2));
-    let (voters, changes) = settle(&["a", "a", "a", "a", "a", "b"], &[], &[1, 2, 3, 4, 5]);
+    let (voters, changes) = converge(&["a", "a", "a", "a", "a", "b"], &[], &[1, 2, 3, 4, 5]);
     assert_eq!((voters, changes), (vec![1, 2, 3, 4, 6], 1), "there is no more in zone b");
 }
 
 #[test]
 fn a_lost_zone_is_replaced_and_comes_back_without_to_and_fro() {
     let zones = ["a", "a", "b", "b", "c", "c"];
-    let (voters, _) = settle(&zones, &[], &[1, 2, 3]);
-    let (without, _) = settle(&zones, &[5, 6], &voters);
+    let (voters, _) = converge(&zones, &[], &[1, 2, 3]);
+    let (without, _) = converge(&zones, &[5, 6], &voters);
     assert_eq!(without.len(), 3, "of four that are left: {without:?}");
-    let (back, _) = settle(&zones, &[], &without);
-    let (again, changes) = settle(&zones, &[], &back);
+    let (back, _) = converge(&zones, &[], &without);
+    let (again, changes) = converge(&zones, &[], &back);
     assert_eq!((again, changes), (back.clone(), 0));
     assert!(back.contains(&5) || back.contains(&6), "{back:?}");
 }
@@ -182,34 +187,34 @@ fn a_lost_zone_is_replaced_and_comes_back_without_to_and_fro() {
 fn a_vote_moves_only_to_a_node_that_is_there() {
     let zones = (1..).map(NodeId).zip(["a", "a", "b", "c"].map(str::to_owned));
     let mut members = Members {
-        me: NodeId(1),
+        node_id: NodeId(1),
         nodes: set(&[1, 2, 3, 4]),
         staying: set(&[1, 2, 3, 4]),
         voters: set(&[1, 2, 3]),
         learners: set(&[4]),
-        level: set(&[4]),
-        there: set(&[1, 2, 3]),
+        caught_up: set(&[4]),
+        reachable: set(&[1, 2, 3]),
         zones: zones.collect(),
     };
-    assert_eq!(members.wanted(), set(&[1, 2, 3]));
-    members.there = set(&[1, 2, 3, 4]);
-    assert_eq!(members.wanted(), set(&[1, 3, 4]));
+    assert_eq!(members.target_voters(), set(&[1, 2, 3]));
+    members.reachable = set(&[1, 2, 3, 4]);
+    assert_eq!(members.target_voters(), set(&[1, 3, 4]));
 }
 
 #[test]
 fn the_leader_keeps_its_vote_when_one_of_its_zone_moves() {
     let zones = (1..).map(NodeId).zip(["a", "a", "b", "c"].map(str::to_owned));
     let mut members = Members {
-        me: NodeId(2),
+        node_id: NodeId(2),
         nodes: set(&[1, 2, 3, 4]),
         staying: set(&[1, 2, 3, 4]),
         voters: set(&[1, 2, 3]),
         learners: set(&[4]),
-        level: set(&[4]),
-        there: set(&[1, 2, 3, 4]),
+        caught_up: set(&[4]),
+        reachable: set(&[1, 2, 3, 4]),
         zones: zones.collect(),
     };
-    assert_eq!(members.wanted(), set(&[2, 3, 4]));
-    members.me = NodeId(1);
-    assert_eq!(members.wanted(), set(&[1, 3, 4]));
+    assert_eq!(members.target_voters(), set(&[2, 3, 4]));
+    members.node_id = NodeId(1);
+    assert_eq!(members.target_voters(), set(&[1, 3, 4]));
 }

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use super::state::{State, bytes_of_weight, weight};
-use super::{Placed, replaced, with, without};
+use super::state::{PlanState, bytes_of_weight, weight};
+use super::{PlacedGroup, replaced, with, without};
 
 /// A replica moves only if its weight is at most this fraction of the gap between two nodes. Each
 /// byte sent then narrows the gap by at least half a byte.
-pub(super) const WORTHWHILE: f64 = 0.8;
+pub(super) const GAP_FRACTION_MAX: f64 = 0.8;
 
 /// A group's size, whether the source node leads it, and its id. Among groups of equal size, one
 /// that is led elsewhere moves first.
@@ -16,29 +16,29 @@ type Rank = (u64, bool, u64);
 /// The groups that can move between each pair of nodes. Each list is built once, on first use, so
 /// that a move does not scan all groups.
 #[derive(Default)]
-pub(super) struct Movable<'g>(BTreeMap<(u64, u64), BTreeMap<Rank, &'g Placed>>);
+pub(super) struct MovableGroups<'g>(BTreeMap<(u64, u64), BTreeMap<Rank, &'g PlacedGroup>>);
 
-impl State<'_> {
+impl PlanState<'_> {
     /// Picks a replica to move from the fullest possible node to an emptier one, if that improves
     /// their balance.
     pub(super) fn even<'g>(
         &self,
-        groups: &'g [Placed],
-        movable: &mut Movable<'g>,
-        changes: &BTreeMap<u64, Placed>,
-    ) -> Option<(&'g Placed, Placed)> {
+        groups: &'g [PlacedGroup],
+        movable: &mut MovableGroups<'g>,
+        changes: &BTreeMap<u64, PlacedGroup>,
+    ) -> Option<(&'g PlacedGroup, PlacedGroup)> {
         let mut by_weight: Vec<u64> =
             self.nodes.values().filter(|n| n.is_open).map(|n| n.id).collect();
         by_weight.sort_by(|a, b| self.weights[a].total_cmp(&self.weights[b]).then(a.cmp(b)));
         for &from in by_weight.iter().rev() {
-            for &to in by_weight.iter().filter(|to| self.nodes[to].is_there) {
+            for &to in by_weight.iter().filter(|to| self.nodes[to].is_reachable) {
                 let gap = self.weights[&from] - self.weights[&to];
                 if gap <= self.slack {
                     break;
                 }
                 let ranked = movable.0.entry((from, to));
                 let ranked = ranked.or_insert_with(|| self.movable(groups, from, to));
-                while let Some(rank) = self.most_evening(ranked, gap) {
+                while let Some(rank) = self.best_to_balance(ranked, gap) {
                     let group = ranked
                         .remove(&rank)
                         .filter(|group| !changes.contains_key(&group.id))
@@ -52,15 +52,20 @@ impl State<'_> {
         None
     }
 
-    fn movable<'g>(&self, groups: &'g [Placed], from: u64, to: u64) -> BTreeMap<Rank, &'g Placed> {
-        let can_move = |group: &&Placed| {
+    fn movable<'g>(
+        &self,
+        groups: &'g [PlacedGroup],
+        from: u64,
+        to: u64,
+    ) -> BTreeMap<Rank, &'g PlacedGroup> {
+        let can_move = |group: &&PlacedGroup| {
             let replicas = &group.replicas;
             group.is_settled && replicas.contains(&from) && !replicas.contains(&to) && {
                 let rest = without(replicas, from);
-                self.neighbours(&rest, to) <= self.neighbours(&rest, from)
+                self.count_in_same_zone(&rest, to) <= self.count_in_same_zone(&rest, from)
             }
         };
-        let rank = |group: &Placed| {
+        let rank = |group: &PlacedGroup| {
             let leads = group.replicas.first() == Some(&from);
             (group.bytes.unwrap_or(0), leads, group.id)
         };
@@ -69,26 +74,26 @@ impl State<'_> {
 
     /// Picks the group that best balances two nodes, if it is worth moving. Its weight is about
     /// half of their gap.
-    fn most_evening(&self, ranked: &BTreeMap<Rank, &Placed>, gap: f64) -> Option<Rank> {
+    fn best_to_balance(&self, ranked: &BTreeMap<Rank, &PlacedGroup>, gap: f64) -> Option<Rank> {
         let first_with = |bytes: u64| ranked.range((bytes, false, 0)..).next();
         let half = bytes_of_weight(gap / 2.0);
         let lighter = ranked.range(..(half, false, 0)).next_back();
         let lighter = lighter.and_then(|((bytes, ..), _)| first_with(*bytes));
-        let is_worthwhile =
-            |weight: f64| weight < gap - self.slack / 2.0 && weight <= gap * WORTHWHILE;
-        let unevenness = |group: &Placed| (gap - 2.0 * weight(group)).abs();
+        let is_worth_moving =
+            |weight: f64| weight < gap - self.slack / 2.0 && weight <= gap * GAP_FRACTION_MAX;
+        let unevenness = |group: &PlacedGroup| (gap - 2.0 * weight(group)).abs();
         let nearest = [lighter, first_with(half)].into_iter().flatten();
         let best = nearest
-            .filter(|(_, group)| is_worthwhile(weight(group)))
+            .filter(|(_, group)| is_worth_moving(weight(group)))
             .min_by(|(_, a), (_, b)| unevenness(a).total_cmp(&unevenness(b)));
         best.map(|(rank, _)| *rank)
     }
 
     /// Moves leadership to a node that leads at least two fewer groups than the current leader.
-    pub(super) fn even_leaders<'g>(
+    pub(super) fn balance_leaders<'g>(
         &'g self,
-        groups: &'g [Placed],
-    ) -> impl Iterator<Item = Placed> + 'g {
+        groups: &'g [PlacedGroup],
+    ) -> impl Iterator<Item = PlacedGroup> + 'g {
         let mut leads = self.leads.clone();
         groups.iter().filter(|group| group.is_settled).filter_map(move |group| {
             let leader = *group.replicas.first()?;

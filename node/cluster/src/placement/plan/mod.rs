@@ -17,10 +17,10 @@
 
 use std::collections::BTreeMap;
 
-use even::Movable;
+use even::MovableGroups;
 use raft::group::FreeSpace;
-use room::Room;
-use state::State;
+use room::MoveBudget;
+use state::PlanState;
 
 mod even;
 mod repair;
@@ -28,11 +28,11 @@ mod room;
 mod space;
 mod state;
 
-pub(crate) use room::Bounds;
+pub(crate) use room::MoveLimits;
 
 /// A node that can hold replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Node {
+pub(crate) struct PlanNode {
     /// The node id.
     pub id: u64,
     /// Its zone; without one it is in a zone of its own.
@@ -40,14 +40,14 @@ pub(crate) struct Node {
     /// Whether replicas may stay on it.
     pub is_open: bool,
     /// Whether it is reachable, and so can take more replicas.
-    pub is_there: bool,
+    pub is_reachable: bool,
     /// What its disk can still take.
     pub free: FreeSpace,
 }
 
 /// A group and its placement.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Placed {
+pub(crate) struct PlacedGroup {
     /// The group id.
     pub id: u64,
     /// The version of its placement.
@@ -66,7 +66,7 @@ pub(crate) struct Placed {
     pub bytes: Option<u64>,
 }
 
-impl Placed {
+impl PlacedGroup {
     /// Whether it is moving and making progress.
     pub(crate) fn is_moving(&self) -> bool {
         !self.is_settled && !self.is_stuck
@@ -76,14 +76,14 @@ impl Placed {
 /// Returns the groups that should change, with their new placement. `wanted` is the replication
 /// factor. `bounds` limits concurrent moves, including those already running.
 pub(crate) fn plan(
-    nodes: &[Node],
-    groups: &[Placed],
+    nodes: &[PlanNode],
+    groups: &[PlacedGroup],
     wanted: usize,
-    bounds: Bounds,
-) -> Vec<Placed> {
-    let mut state = State::of(nodes, groups);
-    let mut room = Room::beside(bounds, groups);
-    let mut changes: BTreeMap<u64, Placed> = BTreeMap::new();
+    bounds: MoveLimits,
+) -> Vec<PlacedGroup> {
+    let mut state = PlanState::of(nodes, groups);
+    let mut room = MoveBudget::remaining(bounds, groups);
+    let mut changes: BTreeMap<u64, PlacedGroup> = BTreeMap::new();
     // Groups with a leader come first. The others would only use up the budget until they are found
     // to be stuck.
     let led = groups.iter().filter(|group| group.is_led);
@@ -98,13 +98,13 @@ pub(crate) fn plan(
         }
     }
     // Balance only a healthy cluster. Otherwise the last remaining node would fill up.
-    let is_at_rest = changes.is_empty() && !groups.iter().any(Placed::is_moving);
+    let is_at_rest = changes.is_empty() && !groups.iter().any(PlacedGroup::is_moving);
     let are_known = groups.iter().all(|group| group.bytes.is_some());
-    if is_at_rest && let Some(changed) = state.relieve(groups) {
+    if is_at_rest && let Some(changed) = state.relieve_full_node(groups) {
         return vec![changed];
     }
     if is_at_rest && are_known {
-        let mut movable = Movable::default();
+        let mut movable = MovableGroups::default();
         while let Some((group, changed)) = state.even(groups, &mut movable, &changes)
             && room.take(group)
         {
@@ -113,25 +113,25 @@ pub(crate) fn plan(
         }
     }
     if is_at_rest && changes.is_empty() {
-        changes.extend(state.even_leaders(groups).map(|changed| (changed.id, changed)));
+        changes.extend(state.balance_leaders(groups).map(|changed| (changed.id, changed)));
     }
     changes.into_values().collect()
 }
 
 /// Whether a closed node has a replica that cannot move, because every other node has one already
 /// or is unavailable.
-pub(crate) fn is_stuck(nodes: &[Node], groups: &[Placed], node: u64) -> bool {
-    let takes = |group: &Placed| {
-        let mut others = nodes.iter().filter(|other| other.is_open && other.is_there);
+pub(crate) fn is_stuck(nodes: &[PlanNode], groups: &[PlacedGroup], node: u64) -> bool {
+    let accepts = |group: &PlacedGroup| {
+        let mut others = nodes.iter().filter(|other| other.is_open && other.is_reachable);
         others.any(|other| !group.replicas.contains(&other.id))
     };
     let mut here = groups.iter().filter(|group| group.replicas.contains(&node));
-    here.any(|group| !takes(group))
+    here.any(|group| !accepts(group))
 }
 
 /// Returns the group with a new placement.
-fn with(group: &Placed, replicas: Vec<u64>) -> Placed {
-    Placed { replicas, ..group.clone() }
+fn with(group: &PlacedGroup, replicas: Vec<u64>) -> PlacedGroup {
+    PlacedGroup { replicas, ..group.clone() }
 }
 
 fn without(replicas: &[u64], node: u64) -> Vec<u64> {

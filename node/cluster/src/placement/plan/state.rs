@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Node, Placed};
+use super::{PlacedGroup, PlanNode};
 
 /// This many bytes weigh as much as one empty replica.
 pub(super) const BYTES_WEIGHT: u64 = 64 << 20;
@@ -12,8 +12,8 @@ const EVEN: f64 = 1.0;
 const EVEN_BYTES: f64 = 0.1;
 
 /// The nodes and their load, with the changes planned so far applied.
-pub(super) struct State<'a> {
-    pub(super) nodes: BTreeMap<u64, &'a Node>,
+pub(super) struct PlanState<'a> {
+    pub(super) nodes: BTreeMap<u64, &'a PlanNode>,
     /// Each node's load.
     pub(super) weights: BTreeMap<u64, f64>,
     pub(super) leads: BTreeMap<u64, usize>,
@@ -23,9 +23,9 @@ pub(super) struct State<'a> {
     pub(super) slack: f64,
 }
 
-impl<'a> State<'a> {
-    pub(super) fn of(nodes: &'a [Node], groups: &[Placed]) -> State<'a> {
-        let mut state = State {
+impl<'a> PlanState<'a> {
+    pub(super) fn of(nodes: &'a [PlanNode], groups: &[PlacedGroup]) -> PlanState<'a> {
+        let mut state = PlanState {
             nodes: nodes.iter().map(|node| (node.id, node)).collect(),
             weights: nodes.iter().map(|node| (node.id, 0.0)).collect(),
             leads: nodes.iter().map(|node| (node.id, 0)).collect(),
@@ -40,7 +40,7 @@ impl<'a> State<'a> {
         state
     }
 
-    fn count(&mut self, group: &Placed, by: i8) {
+    fn count(&mut self, group: &PlacedGroup, by: i8) {
         for node in &group.replicas {
             *self.weights.entry(*node).or_default() += f64::from(by) * weight(group);
         }
@@ -50,7 +50,7 @@ impl<'a> State<'a> {
         }
     }
 
-    pub(super) fn replace(&mut self, group: &Placed, changed: &Placed) {
+    pub(super) fn replace(&mut self, group: &PlacedGroup, changed: &PlacedGroup) {
         self.count(group, -1);
         self.count(changed, 1);
         self.reserve(group, changed.replicas.iter().find(|node| !group.replicas.contains(node)));
@@ -62,13 +62,15 @@ impl<'a> State<'a> {
 
     /// Picks the best open node for a replica in addition to `beside`. One without space is the
     /// last resort: the replica then waits there for room.
-    pub(super) fn best(&self, group: &Placed, beside: &[u64]) -> Option<u64> {
+    pub(super) fn best_node(&self, group: &PlacedGroup, existing: &[u64]) -> Option<u64> {
         let free = self
             .nodes
             .values()
-            .filter(|node| node.is_open && node.is_there && !beside.contains(&node.id));
+            .filter(|node| node.is_open && node.is_reachable && !existing.contains(&node.id));
         let best = free.min_by(|a, b| {
-            let key = |node: &Node| (self.neighbours(beside, node.id), self.weights[&node.id]);
+            let key = |node: &PlanNode| {
+                (self.count_in_same_zone(existing, node.id), self.weights[&node.id])
+            };
             let ((zone_a, weight_a), (zone_b, weight_b)) = (key(a), key(b));
             (!self.fits(group, a.id, 1), zone_a)
                 .cmp(&(!self.fits(group, b.id, 1), zone_b))
@@ -79,15 +81,15 @@ impl<'a> State<'a> {
     }
 
     /// How many of these are in the zone of `node`.
-    pub(super) fn neighbours(&self, beside: &[u64], node: u64) -> usize {
+    pub(super) fn count_in_same_zone(&self, existing: &[u64], node: u64) -> usize {
         let zone = |id: &u64| self.nodes.get(id).map_or("", |node| node.zone.as_str());
         let own = zone(&node);
-        let same = beside.iter().filter(|other| !own.is_empty() && zone(other) == own);
+        let same = existing.iter().filter(|other| !own.is_empty() && zone(other) == own);
         same.count()
     }
 }
 
-pub(super) fn weight(group: &Placed) -> f64 {
+pub(super) fn weight(group: &PlacedGroup) -> f64 {
     1.0 + bytes_weight(group)
 }
 
@@ -96,12 +98,12 @@ pub(super) fn bytes_of_weight(weight: f64) -> u64 {
     ((weight - 1.0) * BYTES_WEIGHT as f64) as u64
 }
 
-fn bytes_weight(group: &Placed) -> f64 {
+fn bytes_weight(group: &PlacedGroup) -> f64 {
     group.bytes.unwrap_or(0) as f64 / BYTES_WEIGHT as f64
 }
 
 /// The average weight of the bytes on an open node.
-fn mean_bytes(nodes: &[Node], groups: &[Placed]) -> f64 {
+fn mean_bytes(nodes: &[PlanNode], groups: &[PlacedGroup]) -> f64 {
     let open = nodes.iter().filter(|node| node.is_open).count().max(1);
     let all: f64 =
         groups.iter().map(|group| bytes_weight(group) * group.replicas.len() as f64).sum();

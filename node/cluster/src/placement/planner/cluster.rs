@@ -7,24 +7,24 @@ use node_core::routing::catalog::pages::each_group;
 use raft::command::catalog::{GroupRecord, NodeRecord, ResourceType};
 use raft::types::NodeId;
 
-use crate::placement::plan::{self, Bounds, Node, Placed};
-use crate::placement::survey::Survey;
+use crate::placement::plan::{self, MoveLimits, PlacedGroup, PlanNode};
+use crate::placement::survey::PlacementSurvey;
 
 /// The count of planned changes stops here.
 const PLANNED_MAX: usize = 1_000;
 
 /// The cluster's nodes and groups.
-pub(super) struct Cluster {
-    nodes: Vec<Node>,
-    groups: Vec<Placed>,
+pub(super) struct ClusterLayout {
+    nodes: Vec<PlanNode>,
+    groups: Vec<PlacedGroup>,
     /// The reason why each stuck move is stuck.
     stuck: BTreeMap<u64, String>,
 }
 
 /// The result of one planning pass.
-pub(super) struct Decision {
+pub(super) struct PlannerDecision {
     /// The changes to make now.
-    pub(super) changes: Vec<Placed>,
+    pub(super) changes: Vec<PlacedGroup>,
     /// See [`super::PlannerStatus::planned`].
     pub(super) planned: Option<u64>,
     pub(super) stuck: BTreeMap<u64, String>,
@@ -32,19 +32,19 @@ pub(super) struct Decision {
     pub(super) is_moving: bool,
 }
 
-impl Cluster {
+impl ClusterLayout {
     /// Reads all groups, a page at a time.
     pub(super) async fn read(
         catalog: &CatalogView,
-        nodes: Vec<Node>,
-        survey: &mut Survey,
-    ) -> Cluster {
-        let there = nodes.iter().filter(|node| node.is_there);
-        let there: BTreeSet<NodeId> = there.map(|node| NodeId(node.id)).collect();
+        nodes: Vec<PlanNode>,
+        survey: &mut PlacementSurvey,
+    ) -> ClusterLayout {
+        let reachable = nodes.iter().filter(|node| node.is_reachable);
+        let reachable: BTreeSet<NodeId> = reachable.map(|node| NodeId(node.id)).collect();
         let (mut groups, mut stuck) = (Vec::new(), BTreeMap::new());
         let add = |record: &GroupRecord| {
             let mut group = placed(record);
-            group.bytes = survey.bytes(group.id, &there);
+            group.bytes = survey.bytes(group.id, &reachable);
             group.is_led = survey.is_led(group.id);
             if !group.is_settled
                 && let Some(reason) = survey.stuck(group.id)
@@ -57,20 +57,20 @@ impl Cluster {
         // The catalog rejects a move that was planned for an older version of a group.
         each_group(catalog, add).await;
         survey.keep_only(groups.iter().map(|group| group.id));
-        Cluster { nodes, groups, stuck }
+        ClusterLayout { nodes, groups, stuck }
     }
 
     /// Plans for a replication factor of `replicas`. It is slow with many groups.
-    pub(super) fn decide(self, replicas: u32, bounds: Bounds) -> Decision {
+    pub(super) fn decide(self, replicas: u32, bounds: MoveLimits) -> PlannerDecision {
         let (nodes, groups) = (&self.nodes, &self.groups);
         let wanted = wanted(replicas, nodes, groups);
         let changes = plan::plan(nodes, groups, wanted, bounds);
-        let is_moving = !changes.is_empty() || groups.iter().any(Placed::is_moving);
+        let is_moving = !changes.is_empty() || groups.iter().any(PlacedGroup::is_moving);
         let count = || match is_moving {
-            true => plan::plan(nodes, groups, wanted, Bounds::count(PLANNED_MAX)).len() as u64,
+            true => plan::plan(nodes, groups, wanted, MoveLimits::count(PLANNED_MAX)).len() as u64,
             false => 0,
         };
-        Decision {
+        PlannerDecision {
             changes,
             planned: groups.iter().all(|group| group.bytes.is_some()).then(count),
             stuck: self.stuck,
@@ -81,7 +81,7 @@ impl Cluster {
 
 /// The effective replication factor. A shortage of nodes does not shrink groups: a draining node
 /// then keeps its replicas.
-fn wanted(replicas: u32, nodes: &[Node], groups: &[Placed]) -> usize {
+fn wanted(replicas: u32, nodes: &[PlanNode], groups: &[PlacedGroup]) -> usize {
     let wanted = usize::try_from(replicas).unwrap_or(usize::MAX);
     let open = nodes.iter().filter(|node| node.is_open).count();
     let has = groups.iter().map(|group| group.replicas.len()).max().unwrap_or(0);
@@ -92,14 +92,14 @@ fn wanted(replicas: u32, nodes: &[Node], groups: &[Placed]) -> usize {
 pub(crate) fn nodes(
     catalog: &CatalogView,
     is_dead: impl Fn(NodeId) -> bool,
-    is_there: impl Fn(NodeId) -> bool,
-) -> Vec<Node> {
+    is_reachable: impl Fn(NodeId) -> bool,
+) -> Vec<PlanNode> {
     catalog.read(|c| {
-        let node = |node: &NodeRecord| Node {
+        let node = |node: &NodeRecord| PlanNode {
             id: node.node_id,
             zone: node.zone.clone(),
-            is_open: !c.drains(node.node_id) && !is_dead(NodeId(node.node_id)),
-            is_there: is_there(NodeId(node.node_id)),
+            is_open: !c.is_draining(node.node_id) && !is_dead(NodeId(node.node_id)),
+            is_reachable: is_reachable(NodeId(node.node_id)),
             free: catalog.group().free_space_on(NodeId(node.node_id)),
         };
         c.nodes().map(node).collect()
@@ -107,13 +107,13 @@ pub(crate) fn nodes(
 }
 
 /// The groups as the plan sees them, without a survey.
-pub(crate) fn groups(catalog: &CatalogView) -> Vec<Placed> {
+pub(crate) fn groups(catalog: &CatalogView) -> Vec<PlacedGroup> {
     catalog.read(|c| c.groups().map(placed).collect())
 }
 
 /// A group of unknown size that is led and not stuck.
-fn placed(group: &GroupRecord) -> Placed {
-    Placed {
+fn placed(group: &GroupRecord) -> PlacedGroup {
+    PlacedGroup {
         id: group.group_id,
         version: group.version,
         replicas: group.replicas.clone(),

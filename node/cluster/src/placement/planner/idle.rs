@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use crate::placement::plan::Node;
+use crate::placement::plan::PlanNode;
 
 /// A pass over many groups is slow. While no group moves, the pause is this multiple of its
 /// duration.
@@ -14,8 +14,8 @@ const PAUSE_MAX: Duration = Duration::from_secs(30);
 
 /// The inputs of a plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Inputs {
-    pub(super) nodes: Vec<Node>,
+pub(super) struct PlanInputs {
+    pub(super) nodes: Vec<PlanNode>,
     /// The catalog's version.
     pub(super) version: u64,
     /// See [`Survey::resized`](crate::placement::survey::Survey::resized).
@@ -24,7 +24,7 @@ pub(super) struct Inputs {
 
 /// The idle period after a pass that found nothing to move.
 pub(super) struct IdleCheck {
-    inputs: Inputs,
+    inputs: PlanInputs,
     pause_end: Instant,
     /// Whether the pass knew all sizes, and found no missing node or stuck group. If so, time alone
     /// changes nothing.
@@ -33,7 +33,7 @@ pub(super) struct IdleCheck {
 
 impl IdleCheck {
     /// Starts the idle period after a pass that lasted `took`.
-    pub(super) fn begin(inputs: Inputs, took: Duration, is_final: bool) -> IdleCheck {
+    pub(super) fn begin(inputs: PlanInputs, took: Duration, is_final: bool) -> IdleCheck {
         IdleCheck {
             inputs,
             pause_end: Instant::now() + took.saturating_mul(PAUSE_FACTOR).min(PAUSE_MAX),
@@ -43,7 +43,7 @@ impl IdleCheck {
 
     /// Whether the planner can stay idle. A node change ends the period immediately, and other
     /// changes end it after the pause.
-    pub(super) fn lasts(&self, inputs: &Inputs) -> bool {
+    pub(super) fn can_stay_idle(&self, inputs: &PlanInputs) -> bool {
         let is_pause = Instant::now() < self.pause_end && self.inputs.nodes == inputs.nodes;
         is_pause || (self.is_final && self.inputs == *inputs)
     }
@@ -55,36 +55,36 @@ mod tests {
 
     use super::*;
 
-    const LOOK: Duration = Duration::from_millis(10);
+    const PASS_DURATION: Duration = Duration::from_millis(10);
 
-    fn inputs(is_there: bool, version: u64, resized: u64) -> Inputs {
-        let node = Node {
+    fn inputs(is_reachable: bool, version: u64, resized: u64) -> PlanInputs {
+        let node = PlanNode {
             id: 1,
             zone: String::new(),
             is_open: true,
-            is_there,
+            is_reachable,
             free: raft::group::FreeSpace::UNKNOWN,
         };
-        Inputs { nodes: vec![node], version, resized }
+        PlanInputs { nodes: vec![node], version, resized }
     }
 
     #[tokio::test(start_paused = true)]
     async fn the_planner_rests_until_something_changes() {
-        let rest = IdleCheck::begin(inputs(true, 1, 1), LOOK, true);
-        assert!(rest.lasts(&inputs(true, 2, 2)));
-        assert!(!rest.lasts(&inputs(false, 1, 1)), "a node is gone");
-        advance(LOOK * PAUSE_FACTOR).await;
-        assert!(rest.lasts(&inputs(true, 1, 1)));
-        assert!(!rest.lasts(&inputs(true, 2, 1)));
-        assert!(!rest.lasts(&inputs(true, 1, 2)));
+        let rest = IdleCheck::begin(inputs(true, 1, 1), PASS_DURATION, true);
+        assert!(rest.can_stay_idle(&inputs(true, 2, 2)));
+        assert!(!rest.can_stay_idle(&inputs(false, 1, 1)), "a node is gone");
+        advance(PASS_DURATION * PAUSE_FACTOR).await;
+        assert!(rest.can_stay_idle(&inputs(true, 1, 1)));
+        assert!(!rest.can_stay_idle(&inputs(true, 2, 1)));
+        assert!(!rest.can_stay_idle(&inputs(true, 1, 2)));
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_look_that_stalled_is_followed_by_a_bounded_pause() {
         let rest = IdleCheck::begin(inputs(true, 1, 1), Duration::from_secs(5), false);
-        advance(PAUSE_MAX - LOOK).await;
-        assert!(rest.lasts(&inputs(true, 1, 1)));
-        advance(LOOK).await;
-        assert!(!rest.lasts(&inputs(true, 1, 1)));
+        advance(PAUSE_MAX - PASS_DURATION).await;
+        assert!(rest.can_stay_idle(&inputs(true, 1, 1)));
+        advance(PASS_DURATION).await;
+        assert!(!rest.can_stay_idle(&inputs(true, 1, 1)));
     }
 }

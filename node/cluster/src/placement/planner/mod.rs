@@ -15,18 +15,18 @@ use raft::types::NodeId;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::liveness::Liveness;
-use super::plan::{Bounds, Placed};
-use super::stalls::Stalls;
-use super::survey::Survey;
+use super::liveness::LastResponses;
+use super::plan::{MoveLimits, PlacedGroup};
+use super::stalls::StallTracker;
+use super::survey::PlacementSurvey;
 
 mod cluster;
 mod idle;
 mod status;
 
-use cluster::Cluster;
+use cluster::ClusterLayout;
 pub(crate) use cluster::{groups, nodes};
-use idle::{IdleCheck, Inputs};
+use idle::{IdleCheck, PlanInputs};
 pub(crate) use status::PlannerStatus;
 
 /// Interval between checks of the nodes.
@@ -38,11 +38,11 @@ const MOVES_SPAN: Duration = Duration::from_secs(8);
 /// The bytes of all running moves, if snapshots have no rate limit.
 const MOVES_BYTES: u64 = 256 << 20;
 /// Concurrent commands to the catalog. They share log entries.
-const TOLD_AT_ONCE: usize = 64;
+const COMMANDS_AT_ONCE: usize = 64;
 
 /// The planner's settings.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Policy {
+pub(crate) struct PlannerPolicy {
     /// Replicas of each group.
     pub replicas: u32,
     /// A node that is silent for this long gets no new replicas, and its replicas move elsewhere.
@@ -51,21 +51,21 @@ pub(crate) struct Policy {
     pub snapshot_bytes_per_second: u64,
 }
 
-impl Policy {
+impl PlannerPolicy {
     /// The limits on concurrent moves.
-    fn bounds(&self) -> Bounds {
+    fn bounds(&self) -> MoveLimits {
         let bytes = match self.snapshot_bytes_per_second {
             0 => MOVES_BYTES,
             rate => rate.saturating_mul(MOVES_SPAN.as_secs()),
         };
-        Bounds { few: MOVES_FEW, bytes }
+        MoveLimits { groups_min: MOVES_FEW, bytes }
     }
 }
 
 /// The planner's dependencies.
 pub(crate) struct Planner {
     /// The planner's settings.
-    pub policy: Policy,
+    pub policy: PlannerPolicy,
     /// Provides the nodes and groups.
     pub catalog: Arc<CatalogView>,
     /// Provides the sizes of the groups that this node leads.
@@ -75,16 +75,16 @@ pub(crate) struct Planner {
     /// Sends commands to the catalog.
     pub internal: InternalClient,
     /// The progress of the moves that this node carries out.
-    pub stalls: Arc<Stalls>,
+    pub stalls: Arc<StallTracker>,
     /// Publishes the planner's findings.
-    pub outlook: Arc<PlannerStatus>,
+    pub planner_status: Arc<PlannerStatus>,
 }
 
 /// State gathered since this node became the catalog's leader.
 struct Watch {
-    liveness: Liveness,
-    survey: Survey,
-    rest: Option<IdleCheck>,
+    liveness: LastResponses,
+    survey: PlacementSurvey,
+    idle: Option<IdleCheck>,
 }
 
 /// Runs the planner until `stop`.
@@ -97,14 +97,14 @@ pub(crate) async fn run(planner: Planner, stop: CancellationToken) -> anyhow::Re
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         if !planner.catalog.group().leads_with_lease() {
             watch = None;
-            planner.outlook.clear();
+            planner.planner_status.clear();
             continue;
         }
         planner.enter_epoch().await;
         let watch = watch.get_or_insert_with(|| planner.watch());
-        let inputs = planner.look_at_nodes(watch).await;
-        if watch.rest.as_ref().is_none_or(|rest| !rest.lasts(&inputs)) {
-            stop.run_until_cancelled(planner.look_at_groups(watch, inputs)).await.transpose()?;
+        let inputs = planner.check_nodes(watch).await;
+        if watch.idle.as_ref().is_none_or(|rest| !rest.can_stay_idle(&inputs)) {
+            stop.run_until_cancelled(planner.plan_groups(watch, inputs)).await.transpose()?;
         }
     }
     Ok(())
@@ -113,44 +113,49 @@ pub(crate) async fn run(planner: Planner, stop: CancellationToken) -> anyhow::Re
 impl Planner {
     fn watch(&self) -> Watch {
         Watch {
-            liveness: Liveness::default(),
-            survey: Survey::new(self.groups.clone(), self.peers.clone(), self.stalls.clone()),
-            rest: None,
+            liveness: LastResponses::default(),
+            survey: PlacementSurvey::new(
+                self.groups.clone(),
+                self.peers.clone(),
+                self.stalls.clone(),
+            ),
+            idle: None,
         }
     }
 
-    async fn look_at_nodes(&self, watch: &mut Watch) -> Inputs {
+    async fn check_nodes(&self, watch: &mut Watch) -> PlanInputs {
         let Watch { liveness, survey, .. } = watch;
         let version = self.catalog.read(|c| c.version());
-        liveness.look(&self.catalog);
-        let me = self.catalog.group().me();
+        liveness.update(&self.catalog);
+        let node_id = self.catalog.group().node_id();
         let nodes = nodes(
             &self.catalog,
             |node| liveness.is_dead(node, self.policy.replace_after),
-            |node| node == me || liveness.is_there(node),
+            |node| node == node_id || liveness.is_reachable(node),
         );
         survey.take_answers().await;
-        survey.ask(nodes.iter().map(|node| NodeId(node.id)));
-        Inputs { nodes, version, resized: survey.resized() }
+        survey.start_round(nodes.iter().map(|node| NodeId(node.id)));
+        PlanInputs { nodes, version, resized: survey.resized() }
     }
 
-    async fn look_at_groups(&self, watch: &mut Watch, inputs: Inputs) -> std::io::Result<()> {
+    async fn plan_groups(&self, watch: &mut Watch, inputs: PlanInputs) -> std::io::Result<()> {
         let began = Instant::now();
-        let cluster = Cluster::read(&self.catalog, inputs.nodes.clone(), &mut watch.survey).await;
-        let Policy { replicas, .. } = self.policy;
+        let cluster =
+            ClusterLayout::read(&self.catalog, inputs.nodes.clone(), &mut watch.survey).await;
+        let PlannerPolicy { replicas, .. } = self.policy;
         let bounds = self.policy.bounds();
         // On another thread, so that no request waits for it.
         let decide = move || cluster.decide(replicas, bounds);
         let decision = self.peers.env().io.compute(decide).await?;
         // While a node is missing, groups may lose their majority.
-        let are_there = inputs.nodes.iter().all(|node| node.is_there || !node.is_open);
+        let are_reachable = inputs.nodes.iter().all(|node| node.is_reachable || !node.is_open);
         let is_settled = !decision.is_moving && decision.stuck.is_empty();
-        let is_final = are_there && is_settled && decision.planned.is_some();
+        let is_final = are_reachable && is_settled && decision.planned.is_some();
         watch.survey.include_parked(!is_final);
-        watch.rest =
+        watch.idle =
             (!decision.is_moving).then(|| IdleCheck::begin(inputs, began.elapsed(), is_final));
-        self.outlook.set(decision.planned, decision.stuck);
-        self.tell(decision.changes).await;
+        self.planner_status.set(decision.planned, decision.stuck);
+        self.submit(decision.changes).await;
         Ok(())
     }
 
@@ -168,7 +173,7 @@ impl Planner {
     }
 
     /// Sends the new placements to the catalog.
-    async fn tell(&self, changes: Vec<Placed>) {
+    async fn submit(&self, changes: Vec<PlacedGroup>) {
         let moves = futures::stream::iter(changes).map(async |change| {
             let change = MoveGroup {
                 group_id: change.id,
@@ -181,6 +186,6 @@ impl Planner {
                 tracing::debug!(%error, "the catalog was not told where a group is to live");
             }
         });
-        moves.buffer_unordered(TOLD_AT_ONCE).collect::<()>().await;
+        moves.buffer_unordered(COMMANDS_AT_ONCE).collect::<()>().await;
     }
 }

@@ -44,8 +44,8 @@ impl PlannerStatus {
         if unnamed > 0 {
             tracing::warn!(groups = unnamed, "more moves are stuck");
         }
-        let going = before.keys().filter(|group| !stuck.contains_key(group));
-        for group in going.take(NAMED_MAX) {
+        let unstuck = before.keys().filter(|group| !stuck.contains_key(group));
+        for group in unstuck.take(NAMED_MAX) {
             tracing::info!(group, "a group's move is no longer stuck, or the group was deleted");
         }
         *self.0.lock() = Found { planned, stuck };

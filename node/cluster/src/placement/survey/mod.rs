@@ -13,13 +13,13 @@ use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::{Machine, ParkedMessages};
 use raft::peers::pb::frame::Body;
-use raft::peers::{CallError, Peers, pb};
+use raft::peers::{PeerCallError, Peers, pb};
 use raft::types::{GroupId, NodeId};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::sizes::Sizes;
-use super::stalls::{Stall, Stalls};
+use super::sizes::GroupSizes;
+use super::stalls::{StallReport, StallTracker};
 
 /// How often nodes are asked.
 const INTERVAL: Duration = Duration::from_secs(5);
@@ -29,9 +29,9 @@ const PARKED_INTERVAL: Duration = Duration::from_secs(120);
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A group missing from complete rounds for this long has no leader. This spans several rounds.
-const UNLED: Duration = Duration::from_secs(15);
+const LEADERLESS_AFTER: Duration = Duration::from_secs(15);
 /// A move without progress for this long is stuck.
-const STILL: Duration = Duration::from_secs(30);
+const STUCK_AFTER: Duration = Duration::from_secs(30);
 
 /// How long one answer may take.
 const ANSWER_MAX: Duration = Duration::from_secs(2);
@@ -40,16 +40,16 @@ const ANSWER_MAX: Duration = Duration::from_secs(2);
 const GROUPS_MAX: usize = 1_000;
 
 /// The reports received since this node became the catalog's leader.
-pub(crate) struct Survey {
+pub(crate) struct PlacementSurvey {
     groups: Arc<Groups>,
     peers: Arc<Peers>,
-    stalls: Arc<Stalls>,
-    sizes: Sizes,
+    stalls: Arc<StallTracker>,
+    sizes: GroupSizes,
     /// Each group's latest report and its time.
     led: BTreeMap<u64, (Instant, Report)>,
-    began: Instant,
-    asked: Option<Instant>,
-    asking: JoinSet<(NodeId, Option<Vec<Report>>)>,
+    started_at: Instant,
+    round_started_at: Option<Instant>,
+    requests: JoinSet<(NodeId, Option<Vec<Report>>)>,
     answered: BTreeSet<NodeId>,
     /// The number of changes to effective group sizes.
     resized: u64,
@@ -61,18 +61,22 @@ pub(crate) struct Survey {
     complete: Instant,
 }
 
-impl Survey {
+impl PlacementSurvey {
     /// Creates an empty survey. `stalls` tracks the moves that this node carries out.
-    pub(crate) fn new(groups: Arc<Groups>, peers: Arc<Peers>, stalls: Arc<Stalls>) -> Survey {
-        Survey {
+    pub(crate) fn new(
+        groups: Arc<Groups>,
+        peers: Arc<Peers>,
+        stalls: Arc<StallTracker>,
+    ) -> PlacementSurvey {
+        PlacementSurvey {
             groups,
             peers,
             stalls,
-            sizes: Sizes::default(),
+            sizes: GroupSizes::default(),
             led: BTreeMap::new(),
-            began: Instant::now(),
-            asked: None,
-            asking: JoinSet::new(),
+            started_at: Instant::now(),
+            round_started_at: None,
+            requests: JoinSet::new(),
             answered: BTreeSet::new(),
             resized: 0,
             wants_parked: true,
@@ -84,8 +88,8 @@ impl Survey {
     /// Processes the responses that have arrived.
     pub(crate) async fn take_answers(&mut self) {
         let now = Instant::now();
-        let was_asking = !self.asking.is_empty();
-        while let Some(answer) = self.asking.try_join_next() {
+        let had_requests = !self.requests.is_empty();
+        while let Some(answer) = self.requests.try_join_next() {
             let Ok((node, Some(reports))) = answer else {
                 continue;
             };
@@ -101,7 +105,7 @@ impl Survey {
                 }
             }
         }
-        if was_asking && self.asking.is_empty() && self.complete_since.is_some() {
+        if had_requests && self.requests.is_empty() && self.complete_since.is_some() {
             self.complete = now;
         }
     }
@@ -126,29 +130,30 @@ impl Survey {
     }
 
     /// Starts a new round, if one is due.
-    pub(crate) fn ask(&mut self, nodes: impl Iterator<Item = NodeId>) {
+    pub(crate) fn start_round(&mut self, nodes: impl Iterator<Item = NodeId>) {
         let now = Instant::now();
-        let is_time = self.asked.is_none_or(|asked| now.duration_since(asked) >= INTERVAL);
-        if !is_time || !self.asking.is_empty() {
+        let is_time =
+            self.round_started_at.is_none_or(|request| now.duration_since(request) >= INTERVAL);
+        if !is_time || !self.requests.is_empty() {
             return;
         }
-        self.asked = Some(now);
+        self.round_started_at = Some(now);
         let is_due = now.duration_since(self.complete) >= PARKED_INTERVAL;
         let only_led = !self.wants_parked && !is_due;
         self.complete_since = (!only_led).then(|| self.complete_since.unwrap_or(now));
         for node in nodes {
             let (groups, peers) = (self.groups.clone(), self.peers.clone());
             let stalls = self.stalls.clone();
-            self.asking.spawn(async move {
-                let is_me = node == groups.me();
+            self.requests.spawn(async move {
+                let is_local = node == groups.node_id();
                 let reports = all(|after| {
-                    let asked = pb::Sizes { after, only_led };
+                    let request = pb::Sizes { after, only_led };
                     let (groups, peers, stalls) = (groups.clone(), peers.clone(), stalls.clone());
                     async move {
-                        if is_me {
-                            Ok(tell(&groups, &stalls, &asked))
+                        if is_local {
+                            Ok(local_report(&groups, &stalls, &request))
                         } else {
-                            page(&peers, node, asked).await
+                            page(&peers, node, request).await
                         }
                     }
                 });
@@ -163,31 +168,31 @@ impl Survey {
 
     /// A group's effective size. An unreported group is unknown at first. It counts as empty after
     /// a timeout, once all nodes in `there` have responded.
-    pub(crate) fn bytes(&self, group: u64, there: &BTreeSet<NodeId>) -> Option<u64> {
-        let is_over = self.began.elapsed() >= TIMEOUT && self.answered.is_superset(there);
+    pub(crate) fn bytes(&self, group: u64, reachable: &BTreeSet<NodeId>) -> Option<u64> {
+        let is_over = self.started_at.elapsed() >= TIMEOUT && self.answered.is_superset(reachable);
         self.sizes.bytes(group).or(is_over.then_some(0))
     }
 
     fn is_led_by_leader(&self, group: u64) -> bool {
         let report = self.led.get(&group);
-        report.is_some_and(|(at, report)| !report.is_parked && at.elapsed() < UNLED)
+        report.is_some_and(|(at, report)| !report.is_parked && at.elapsed() < LEADERLESS_AFTER)
     }
 
     /// Whether a leader has reported the group recently, or the group needs no leader.
     pub(crate) fn is_led(&self, group: u64) -> bool {
         let report = self.led.get(&group);
-        report.is_some_and(|(at, _)| self.complete.duration_since(*at) < UNLED)
+        report.is_some_and(|(at, _)| self.complete.duration_since(*at) < LEADERLESS_AFTER)
     }
 
     /// The reason why a group's move is stuck. `None` if it is progressing or it is too early to
     /// say.
     pub(crate) fn stuck(&self, group: u64) -> Option<String> {
         if !self.is_led(group) {
-            let is_over = self.complete.duration_since(self.complete_since?) >= UNLED;
+            let is_over = self.complete.duration_since(self.complete_since?) >= LEADERLESS_AFTER;
             return is_over.then(|| "it has no leader and may have lost its majority".to_owned());
         }
         let (_, report) = self.led.get(&group)?;
-        let stall = report.moving.as_ref().filter(|stall| stall.still >= STILL)?;
+        let stall = report.moving.as_ref().filter(|stall| stall.stalled_for >= STUCK_AFTER)?;
         Some(stall.reason.clone())
     }
 }
@@ -197,7 +202,7 @@ impl Survey {
 struct Report {
     group: u64,
     bytes: u64,
-    moving: Option<Stall>,
+    moving: Option<StallReport>,
     /// Whether the group is parked on the reporting node.
     is_parked: bool,
     /// The index of a parked group's last entry; 0 if it has none, or is not parked.
@@ -207,13 +212,13 @@ struct Report {
 async fn page(
     peers: &Arc<Peers>,
     node: NodeId,
-    asked: pb::Sizes,
-) -> Result<pb::SizesReply, CallError> {
-    let link = peers.control(node).ok_or(CallError::Unreachable(node))?;
-    let answer = link.call(GroupId::CATALOG, Body::Sizes(asked), ANSWER_MAX);
+    request: pb::Sizes,
+) -> Result<pb::SizesReply, PeerCallError> {
+    let link = peers.control(node).ok_or(PeerCallError::Unreachable(node))?;
+    let answer = link.call(GroupId::CATALOG, Body::Sizes(request), ANSWER_MAX);
     match answer.await? {
         Body::SizesReply(reply) => Ok(reply),
-        _ => Err(CallError::Failed(node, "unexpected response".to_owned())),
+        _ => Err(PeerCallError::Failed(node, "unexpected response".to_owned())),
     }
 }
 
@@ -221,7 +226,7 @@ async fn page(
 pub(crate) async fn parked_on(
     peers: &Arc<Peers>,
     node: NodeId,
-) -> Result<Vec<(GroupId, u64)>, CallError> {
+) -> Result<Vec<(GroupId, u64)>, PeerCallError> {
     let only_led = false;
     let reports = all(|after| page(peers, node, pb::Sizes { after, only_led })).await?;
     let parked = reports.into_iter().filter(|report| report.is_parked);
@@ -229,16 +234,16 @@ pub(crate) async fn parked_on(
 }
 
 /// Fetches all pages of reports. `ask` gets the last group of the previous page.
-async fn all<F>(ask: impl Fn(u64) -> F) -> Result<Vec<Report>, CallError>
+async fn all<F>(start_round: impl Fn(u64) -> F) -> Result<Vec<Report>, PeerCallError>
 where
-    F: Future<Output = Result<pb::SizesReply, CallError>>,
+    F: Future<Output = Result<pb::SizesReply, PeerCallError>>,
 {
     let mut reports: Vec<Report> = Vec::new();
     loop {
         let after = reports.last().map_or(0, |report| report.group);
-        let reply = ask(after).await?;
+        let reply = start_round(after).await?;
         let is_last = !reply.more;
-        reports.extend(in_words(reply).skip_while(|report| report.group <= after));
+        reports.extend(reports_of(reply).skip_while(|report| report.group <= after));
         // A response that does not advance would otherwise loop forever.
         if is_last || reports.last().is_none_or(|report| report.group == after) {
             return Ok(reports);
@@ -248,13 +253,13 @@ where
     }
 }
 
-fn in_words(reply: pb::SizesReply) -> impl Iterator<Item = Report> {
+fn reports_of(reply: pb::SizesReply) -> impl Iterator<Item = Report> {
     let moving = reply.moving.into_iter().map(|moving| {
-        let still = Duration::from_millis(moving.still_ms);
+        let stalled_for = Duration::from_millis(moving.still_ms);
         let reason = moving.reason;
-        (moving.group, Stall { still, reason })
+        (moving.group, StallReport { stalled_for, reason })
     });
-    let mut moving: BTreeMap<u64, Stall> = moving.collect();
+    let mut moving: BTreeMap<u64, StallReport> = moving.collect();
     let sized = reply.groups.into_iter().zip(reply.bytes);
     let led = sized.map(|(group, bytes)| (group, bytes, None));
     let parked_bytes = reply.parked_bytes.into_iter().chain(std::iter::repeat(0));
@@ -282,19 +287,23 @@ enum LocalReport {
 }
 
 /// Builds this node's report on the groups that it leads or has parked.
-pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::SizesReply {
+pub(crate) fn local_report(
+    groups: &Groups,
+    stalls: &StallTracker,
+    request: &pb::Sizes,
+) -> pb::SizesReply {
     let now = Instant::now();
     // One more than fits shows that another page follows.
-    let (after, count) = (GroupId(asked.after), GROUPS_MAX + 1);
-    let open = groups.list_from(GroupId(asked.after.saturating_add(1)), usize::MAX);
+    let (after, count) = (GroupId(request.after), GROUPS_MAX + 1);
+    let open = groups.list_from(GroupId(request.after.saturating_add(1)), usize::MAX);
     let led = open.into_iter().filter(|group| group.is_ready_leader());
     let led = led.take(count).map(|group| (group.id(), LocalReport::Led(group)));
-    let parked = if asked.only_led { 0 } else { count };
+    let parked = if request.only_led { 0 } else { count };
     let parked = groups.parked_after(after, parked).into_iter();
     let parked = parked.map(|(id, messages)| (id, LocalReport::Parked(messages)));
-    let mut asked_for = parked.chain(led).collect::<BTreeMap<_, _>>().into_iter();
+    let mut selected = parked.chain(led).collect::<BTreeMap<_, _>>().into_iter();
     let mut reply = pb::SizesReply::default();
-    for (id, here) in asked_for.by_ref().take(GROUPS_MAX) {
+    for (id, here) in selected.by_ref().take(GROUPS_MAX) {
         let group = match here {
             LocalReport::Led(group) => group,
             LocalReport::Parked(messages) => {
@@ -308,11 +317,11 @@ pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::S
         reply.bytes.push(group.replica().read(Machine::message_bytes));
         reply.moving.extend(stalls.of(group.id(), now).map(|stall| pb::Moving {
             group: group.id().0,
-            still_ms: u64::try_from(stall.still.as_millis()).unwrap_or(u64::MAX),
+            still_ms: u64::try_from(stall.stalled_for.as_millis()).unwrap_or(u64::MAX),
             reason: stall.reason,
         }));
     }
-    reply.more = asked_for.next().is_some();
+    reply.more = selected.next().is_some();
     reply
 }
 

@@ -16,7 +16,7 @@ use raft::peers::pb::{self, frame::Body};
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 
-use super::{INTERVAL, Parking};
+use super::{INTERVAL, ParkingWorker};
 use crate::placement::survey::parked_on;
 
 /// Maximum replicas opened per check. Each stays in memory on all its nodes until it is parked
@@ -33,7 +33,7 @@ const WAKE_TIMEOUT: Duration = Duration::from_secs(1);
 /// When each connected peer is asked next, and the pause before that.
 type Schedule = BTreeMap<NodeId, (Instant, Duration)>;
 
-impl Parking {
+impl ParkingWorker {
     pub(super) async fn catch_up(&self) {
         let mut interval = self.groups.cadence().every(INTERVAL);
         let (mut schedule, mut outdated) = (Schedule::new(), BTreeMap::new());
@@ -42,7 +42,9 @@ impl Parking {
             for node in due(&mut schedule, &self.connected(), Instant::now()) {
                 match parked_on(&self.peers, node).await {
                     Ok(theirs) => {
-                        let ahead = theirs.into_iter().filter(|(id, last)| self.lacks(*id, *last));
+                        let ahead = theirs
+                            .into_iter()
+                            .filter(|(id, last)| self.is_missing_entry(*id, *last));
                         outdated.extend(ahead.map(|(id, last)| (id, (last, node))));
                     }
                     Err(error) => {
@@ -53,7 +55,7 @@ impl Parking {
             }
             // A client may have opened some of them meanwhile.
             let next = std::iter::from_fn(|| outdated.pop_first());
-            let next = next.filter(|(id, (last, _))| self.lacks(*id, *last));
+            let next = next.filter(|(id, (last, _))| self.is_missing_entry(*id, *last));
             let woken = next.take(OPENED_MAX).map(|(id, (_, peer))| self.wake(id, peer));
             futures::future::join_all(woken).await;
         }
@@ -63,7 +65,7 @@ impl Parking {
     async fn wake(&self, id: GroupId, peer: NodeId) {
         if self.groups.is_parked(id) {
             tracing::debug!(group = %id, "opening a parked replica that has missed entries");
-            self.groups.open_soon(id);
+            self.groups.request_wake(id);
         } else if let Some(link) = self.peers.control(peer) {
             tracing::debug!(group = %id, %peer, "waking a peer's replica that is ahead");
             // The next comparison retries if the call is lost.
@@ -73,13 +75,13 @@ impl Parking {
 
     fn connected(&self) -> Vec<NodeId> {
         let nodes = self.catalog.nodes().into_iter().map(|node| NodeId(node.node_id));
-        let others = nodes.filter(|node| *node != self.peers.me());
+        let others = nodes.filter(|node| *node != self.peers.node_id());
         let is_connected = |node| self.peers.control(node).is_some_and(|link| link.is_connected());
         others.filter(|node| is_connected(*node)).collect()
     }
 
     /// Whether a group has a replica here, parked or open, without the entry at an index.
-    fn lacks(&self, id: GroupId, index: u64) -> bool {
+    fn is_missing_entry(&self, id: GroupId, index: u64) -> bool {
         if let Some(group) = self.groups.get(id) {
             return group.last_entry().map_or(0, |(own, _term)| own) < index;
         }
@@ -110,11 +112,11 @@ mod tests {
     #[test]
     fn a_peer_is_asked_soon_after_each_connection_and_then_seldom() {
         let (mut schedule, start) = (Schedule::new(), Instant::now());
-        let asked = (0..820).filter(|second| {
+        let requested = (0..820).filter(|second| {
             let peer = (*second != 800).then_some(NodeId(2));
             let now = frame::after(start, Duration::from_secs(*second));
             !due(&mut schedule, peer.as_slice(), now).is_empty()
         });
-        assert_eq!(Vec::from_iter(asked), [2, 10, 42, 170, 470, 770, 803, 811]);
+        assert_eq!(Vec::from_iter(requested), [2, 10, 42, 170, 470, 770, 803, 811]);
     }
 }

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::StreamExt;
-use node_core::admission::Accounts;
+use node_core::admission::AccountLimiter;
 use node_core::routing::catalog::{CatalogView, rank};
-use node_core::workers::frame::{Guard, Sweep};
+use node_core::workers::frame::{PanicGuard, Sweep};
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::env::Env;
 use raft::group::Group;
@@ -21,7 +21,7 @@ use crate::placement::parked::has_work;
 mod candidates;
 mod catch_up;
 
-use candidates::Candidates;
+use candidates::ParkingCandidates;
 
 /// Interval between checks.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -34,10 +34,10 @@ const OPENED_MAX: usize = 64;
 const TURN_MS: u64 = 60_000;
 
 /// A group is parked this many times sooner if others wait for its room.
-const HASTE: u32 = 15;
+const CROWDED_SPEEDUP: u32 = 15;
 
 /// The worker that parks and reopens groups.
-pub(crate) struct Parking {
+pub(crate) struct ParkingWorker {
     /// This node's replicas.
     pub groups: Arc<Groups>,
     /// Shows which nodes are reachable.
@@ -47,39 +47,39 @@ pub(crate) struct Parking {
     /// Shows which groups have pending work.
     pub catalog: Arc<CatalogView>,
     /// Shows whether there is room for open replicas.
-    pub accounts: Arc<Accounts>,
+    pub accounts: Arc<AccountLimiter>,
     /// How long an idle group stays open.
     pub after: Duration,
 }
 
-impl Sweep for Parking {
+impl Sweep for ParkingWorker {
     const NAME: &'static str = "parking";
 
-    async fn sweep(&self, guard: &Guard) {
+    async fn sweep(&self, guard: &PanicGuard) {
         // Separate loops, because parking thousands of groups takes a while.
         futures::future::join3(self.open_overdue(), self.catch_up(), self.park_unused(guard)).await;
     }
 }
 
-impl Parking {
+impl ParkingWorker {
     async fn open_overdue(&self) {
         let mut interval = self.groups.cadence().every(INTERVAL);
         loop {
             interval.tick().await;
             for id in self.overdue() {
                 // The group drops expired messages once it has a leader.
-                self.groups.open_soon(id);
+                self.groups.request_wake(id);
             }
         }
     }
 
-    async fn park_unused(&self, guard: &Guard) {
+    async fn park_unused(&self, guard: &PanicGuard) {
         let mut interval = self.groups.cadence().every(INTERVAL);
-        let mut candidates = Candidates::new(&self.groups);
+        let mut candidates = ParkingCandidates::new(&self.groups);
         loop {
             interval.tick().await;
             let unused = candidates.unused(&self.groups, self.after).into_iter();
-            let unused = unused.map(|group| (group, self.after)).chain(self.in_the_way());
+            let unused = unused.map(|group| (group, self.after)).chain(self.early_candidates());
             let idle = unused.filter(|(group, after)| self.is_idle(group, *after));
             let parked = futures::stream::iter(idle).map(async |(group, _)| {
                 if guard.run(group.id(), self.groups.park(&group)).await == Some(true) {
@@ -91,11 +91,11 @@ impl Parking {
     }
 
     /// The groups that are parked early, each with its idle time.
-    fn in_the_way(&self) -> Vec<(Arc<Group>, Duration)> {
-        let Some(is_crowded) = self.accounts.crowded() else {
+    fn early_candidates(&self) -> Vec<(Arc<Group>, Duration)> {
+        let Some(is_crowded) = self.accounts.crowded_filter() else {
             return Vec::new();
         };
-        let early = self.after / HASTE..self.after;
+        let early = self.after / CROWDED_SPEEDUP..self.after;
         let mut groups = self.groups.list();
         groups.retain(|it| it.leadership().leads && early.contains(&it.unused_for()));
         groups.retain(|it| it.id() != GroupId::CATALOG && is_crowded(it.id()));
@@ -105,14 +105,19 @@ impl Parking {
     /// Parked groups with expired or due messages that this node should open.
     fn overdue(&self) -> Vec<GroupId> {
         let now = self.env.clock.now();
-        let is_there = |node| self.peers.is_connected(node);
-        let is_mine = |since: Millis, id| {
-            let rank = self.catalog.read(|c| rank(c.group(id)?, self.peers.me(), is_there));
+        let is_reachable = |node| self.peers.is_connected(node);
+        let is_assigned_here = |since: Millis, id| {
+            let rank =
+                self.catalog.read(|c| rank(c.group(id)?, self.peers.node_id(), is_reachable));
             rank.is_some_and(|rank| since.0 + rank as u64 * TURN_MS <= now.0)
         };
         let overdue = self.groups.overdue(now).into_iter();
-        let mine = overdue.filter(|(since, id)| is_mine(*since, *id));
-        mine.map(|(_, id)| id).filter(|id| self.accounts.may_open(*id)).take(OPENED_MAX).collect()
+        let assigned = overdue.filter(|(since, id)| is_assigned_here(*since, *id));
+        assigned
+            .map(|(_, id)| id)
+            .filter(|id| self.accounts.may_open(*id))
+            .take(OPENED_MAX)
+            .collect()
     }
 
     /// A client may have used it while other groups were parked.

@@ -15,7 +15,7 @@ use bytes::{Bytes, BytesMut};
 use http_body_util::BodyExt;
 use hyper::body::{Body, Incoming};
 use parking_lot::Mutex;
-use raft::env::Share;
+use raft::env::MemoryShare;
 use tokio::time::Instant;
 
 /// How long a client may take to send a body, and how long it may pause.
@@ -39,7 +39,7 @@ pub(super) enum BodyError {
 pub(super) async fn read(
     body: &mut Incoming,
     bytes_max: usize,
-    share: &mut Share,
+    share: &mut MemoryShare,
 ) -> Result<Bytes, BodyError> {
     if body.size_hint().lower() > bytes_max as u64 {
         return Err(BodyError::TooLong);
@@ -67,7 +67,7 @@ pub(super) async fn read(
         if first.len() + whole.len() + data.len() > bytes_max {
             return Err(BodyError::TooLong);
         }
-        if !share.grow_soon(data.len()).await {
+        if !share.grow_or_wait(data.len()).await {
             return Err(BodyError::NoRoom);
         }
         // Most bodies come in one piece, which is not copied.
@@ -88,18 +88,18 @@ pub(super) async fn read(
 
 /// A body that a service reads as a stream. The edge takes back what the service leaves unread.
 #[derive(Clone)]
-pub(super) struct Lent(Arc<Mutex<Option<Incoming>>>);
+pub(super) struct LentBody(Arc<Mutex<Option<Incoming>>>);
 
-impl Lent {
-    pub(super) fn new(body: Incoming) -> Lent {
-        Lent(Arc::new(Mutex::new(Some(body))))
+impl LentBody {
+    pub(super) fn new(body: Incoming) -> LentBody {
+        LentBody(Arc::new(Mutex::new(Some(body))))
     }
 
     /// The body as a stream. The stream fails if the client aborts or is too slow, and after
     /// [`LentBody::take_back`].
     pub(super) fn stream(&self) -> ByteStream {
-        let next = |(lent, credit): (Lent, Duration)| async move {
-            let asked = Instant::now();
+        let next = |(lent, credit): (LentBody, Duration)| async move {
+            let requested_at = Instant::now();
             let data = poll_fn(|context| lent.poll_data(context));
             let data = match tokio::time::timeout(credit.min(PAUSE_TIMEOUT), data).await {
                 Ok(Some(Ok(data))) => data,
@@ -108,7 +108,7 @@ impl Lent {
             };
             // Each byte earns a millisecond, so a client must keep up 1,000 bytes a second.
             let earned = Duration::from_millis(data.len() as u64);
-            let credit = credit.saturating_sub(asked.elapsed()) + earned;
+            let credit = credit.saturating_sub(requested_at.elapsed()) + earned;
             Ok(Some((data, (lent, credit.min(BODY_TIMEOUT)))))
         };
         Box::pin(futures::stream::try_unfold((self.clone(), BODY_TIMEOUT), next))

@@ -12,32 +12,37 @@ use http::header::CONTENT_ENCODING;
 use http::request::Parts;
 use hyper::body::{Body as _, Incoming};
 use raft::command::catalog::CLUSTER_ACCOUNT;
-use raft::env::{Connection, Share};
+use raft::env::{ConnectionMeter, MemoryShare};
 use tokio::time::Instant;
 
-use super::Frontend;
-use crate::access::Mode;
+use super::ApiFrontend;
+use crate::access::AccessMode;
 
 /// On a verified connection, a body up to this size is charged without a look at its access key.
 const PREPAID_BYTES: u64 = 16 << 10;
 /// Unverified connections together get one response per interval, unless their call succeeds.
-const STRANGER_INTERVAL: Duration = Duration::from_millis(1);
-const STRANGER_PAUSE_MAX: Duration = Duration::from_secs(2);
+const UNVERIFIED_INTERVAL: Duration = Duration::from_millis(1);
+const UNVERIFIED_PAUSE_MAX: Duration = Duration::from_secs(2);
 /// Without a valid signature, a body may grow by this factor when it is decompressed.
 const INFLATION_FACTOR: usize = 16;
 
-impl Frontend {
+impl ApiFrontend {
     /// The request's connection. It is marked as verified if access is not enforced.
-    pub(super) fn connection<'a>(&self, head: &'a Parts) -> &'a Connection {
-        let connection: &Connection = head.extensions.get().expect("`converse` adds it");
+    pub(super) fn connection<'a>(&self, head: &'a Parts) -> &'a ConnectionMeter {
+        let connection: &ConnectionMeter = head.extensions.get().expect("`converse` adds it");
         if !self.is_enforcing() && !connection.is_verified() {
-            connection.verify(CLUSTER_ACCOUNT, &mut Share::default());
+            connection.verify(CLUSTER_ACCOUNT, &mut MemoryShare::default());
         }
         connection
     }
 
     /// An empty memory share for a body, charged to the account whose access key the head names.
-    pub(super) fn share(&self, head: &Parts, body: &Incoming, connection: &Connection) -> Share {
+    pub(super) fn share(
+        &self,
+        head: &Parts,
+        body: &Incoming,
+        connection: &ConnectionMeter,
+    ) -> MemoryShare {
         let is_small = body.size_hint().upper().is_some_and(|bytes| bytes <= PREPAID_BYTES);
         if !self.is_enforcing() || (is_small && connection.is_verified()) {
             return connection.share();
@@ -60,15 +65,15 @@ impl Frontend {
 
     /// Delays the response to an unverified connection. A call that succeeded was admitted by a
     /// policy or a token. Its connection is then verified for the shared account with the empty id.
-    pub(super) async fn pace(&self, has_succeeded: bool, connection: &Connection) {
-        if has_succeeded && connection.verify("", &mut Share::default()) {
+    pub(super) async fn pace(&self, has_succeeded: bool, connection: &ConnectionMeter) {
+        if has_succeeded && connection.verify("", &mut MemoryShare::default()) {
             return;
         }
         let pause = {
-            let (now, mut strangers) = (Instant::now(), self.strangers.lock());
-            let pause = strangers.backlog(now);
-            if pause < STRANGER_PAUSE_MAX {
-                strangers.charge(now, STRANGER_INTERVAL);
+            let (now, mut limiter) = (Instant::now(), self.unverified_limiter.lock());
+            let pause = limiter.backlog(now);
+            if pause < UNVERIFIED_PAUSE_MAX {
+                limiter.charge(now, UNVERIFIED_INTERVAL);
             }
             pause
         };
@@ -78,6 +83,6 @@ impl Frontend {
     }
 
     fn is_enforcing(&self) -> bool {
-        self.services.backend().access.mode() == Mode::Enforce
+        self.services.backend().access.mode() == AccessMode::Enforce
     }
 }

@@ -12,7 +12,7 @@ use http::header::{
 use http::request::Parts;
 use http::{HeaderValue, Method, Response};
 
-use super::Gate;
+use super::RequestGate;
 
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-amzn-requestid");
 const EXPOSED: HeaderValue =
@@ -30,13 +30,13 @@ pub(crate) fn preflight(head: &Parts, request_id: &str) -> Option<Response<Body>
     if let Ok(id) = HeaderValue::from_str(request_id) {
         headers.insert(REQUEST_ID, id);
     }
-    if let Some(asked) = head.headers.get(ACCESS_CONTROL_REQUEST_HEADERS) {
-        headers.insert(ACCESS_CONTROL_ALLOW_HEADERS, asked.clone());
+    if let Some(requested) = head.headers.get(ACCESS_CONTROL_REQUEST_HEADERS) {
+        headers.insert(ACCESS_CONTROL_ALLOW_HEADERS, requested.clone());
     }
-    let asked = head.headers.get(ACCESS_CONTROL_REQUEST_METHOD);
+    let requested = head.headers.get(ACCESS_CONTROL_REQUEST_METHOD);
     let method = ["GET", "HEAD", "PUT", "DELETE"]
         .into_iter()
-        .find(|method| asked.is_some_and(|asked| asked == method))
+        .find(|method| requested.is_some_and(|requested| requested == method))
         .unwrap_or("POST");
     headers.insert(ACCESS_CONTROL_ALLOW_METHODS, HeaderValue::from_static(method));
     headers.insert(ACCESS_CONTROL_MAX_AGE, MAX_AGE);
@@ -44,7 +44,7 @@ pub(crate) fn preflight(head: &Parts, request_id: &str) -> Option<Response<Body>
 }
 
 /// Lets the requesting page read the response, if the gate allows its origin.
-pub(crate) fn share(response: &mut Response<Body>, head: &Parts, gate: &Gate) {
+pub(crate) fn add_cors_headers(response: &mut Response<Body>, head: &Parts, gate: &RequestGate) {
     let Some(origin) = head.headers.get(ORIGIN) else {
         return;
     };
@@ -68,11 +68,15 @@ mod tests {
     use http::Request;
 
     use super::*;
-    use crate::access::Mode;
-    use crate::config::{HttpOptions, Origins};
+    use crate::access::AccessMode;
+    use crate::config::{AllowedOrigins, HttpOptions};
 
-    fn gate(origins: Origins) -> Gate {
-        Gate::new(&HttpOptions { origins, ..HttpOptions::default() }, Mode::Enforce, "node")
+    fn gate(origins: AllowedOrigins) -> RequestGate {
+        RequestGate::new(
+            &HttpOptions { origins, ..HttpOptions::default() },
+            AccessMode::Enforce,
+            "node",
+        )
     }
 
     fn head(method: &str, headers: &[(&str, &str)]) -> Parts {
@@ -82,30 +86,30 @@ mod tests {
         request.body(()).unwrap().into_parts().0
     }
 
-    fn said<'a>(response: &'a Response<Body>, name: &str) -> Option<&'a str> {
+    fn header_value<'a>(response: &'a Response<Body>, name: &str) -> Option<&'a str> {
         response.headers().get(name).map(|value| value.to_str().unwrap())
     }
 
     /// The request and the response were recorded from AWS in 2020. Only the hosts were changed.
     #[test]
     fn a_preflight_is_answered_as_aws_does() {
-        let asked = "Content-Type,X-Amz-Target,Authorization,amz-sdk-invocation-id";
+        let requested = "Content-Type,X-Amz-Target,Authorization,amz-sdk-invocation-id";
         let head = head(
             "OPTIONS",
             &[
                 ("origin", "https://foo.example"),
                 ("access-control-request-method", "POST"),
-                ("access-control-request-headers", asked),
+                ("access-control-request-headers", requested),
             ],
         );
         let mut response = preflight(&head, "an-id").unwrap();
-        share(&mut response, &head, &gate(Origins::Auto));
+        add_cors_headers(&mut response, &head, &gate(AllowedOrigins::Auto));
         assert_eq!(response.status(), 200);
         assert!(response.body().whole().is_some_and(|body| body.is_empty()));
         for (name, value) in [
             ("x-amzn-requestid", "an-id"),
             ("access-control-allow-origin", "*"),
-            ("access-control-allow-headers", asked),
+            ("access-control-allow-headers", requested),
             ("access-control-allow-methods", "POST"),
             (
                 "access-control-expose-headers",
@@ -113,17 +117,17 @@ mod tests {
             ),
             ("access-control-max-age", "172800"),
         ] {
-            assert_eq!(said(&response, name), Some(value), "{name}");
+            assert_eq!(header_value(&response, name), Some(value), "{name}");
         }
     }
 
     #[test]
     fn only_listed_origins_may_read() {
-        let these = gate(Origins::These(vec!["https://app.example".to_owned()]));
+        let these = gate(AllowedOrigins::These(vec!["https://app.example".to_owned()]));
         let allowed = |origin: &[(&str, &str)]| {
             let mut response = Response::new(Body::default());
-            share(&mut response, &head("POST", origin), &these);
-            said(&response, "access-control-allow-origin").map(str::to_owned)
+            add_cors_headers(&mut response, &head("POST", origin), &these);
+            header_value(&response, "access-control-allow-origin").map(str::to_owned)
         };
         let listed = allowed(&[("origin", "https://app.example")]);
         assert_eq!(listed.as_deref(), Some("https://app.example"));

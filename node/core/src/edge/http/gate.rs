@@ -14,7 +14,7 @@
 
 use std::net::IpAddr;
 
-use api_wire::endpoint::{Host, Scheme};
+use api_wire::endpoint::{UrlHost, UrlScheme};
 use api_wire::error::{self, ACCESS_DENIED, ApiError};
 use http::Method;
 use http::header::{
@@ -24,8 +24,8 @@ use http::header::{
 use http::request::Parts;
 use percent_encoding::percent_decode_str;
 
-use crate::access::Mode;
-use crate::config::{Config, HttpOptions, Origins};
+use crate::access::AccessMode;
+use crate::config::{AllowedOrigins, HttpOptions, NodeConfig};
 use crate::http_client::OUTBOUND_HEADER;
 
 /// The actions of links that people open in a browser. Each link holds a secret.
@@ -43,9 +43,9 @@ const ACTION_IN_LINK: &str =
 
 /// Decides which requests may reach a port's routes.
 #[derive(Clone, Debug)]
-pub struct Gate {
+pub struct RequestGate {
     requires_tls: bool,
-    pages: Pages,
+    pages: PagePolicy,
     /// The origins of `--cors-origins`.
     listed: Vec<String>,
     /// The host names that the operator has configured. An attacker cannot rebind them.
@@ -54,7 +54,7 @@ pub struct Gate {
 
 /// Which web pages may call, and which may read responses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Pages {
+enum PagePolicy {
     All,
     /// All may call, because they must sign. Only the listed ones may read responses.
     ListedRead,
@@ -62,29 +62,37 @@ enum Pages {
     Trusted,
 }
 
-impl Gate {
+impl RequestGate {
     /// The gate of the API port. `advertise` is the node's host name.
-    pub fn new(http: &HttpOptions, mode: Mode, advertise: &str) -> Gate {
+    pub fn new(http: &HttpOptions, mode: AccessMode, advertise: &str) -> RequestGate {
         let (pages, listed) = match (&http.origins, mode) {
-            (Origins::All, _) | (Origins::Auto, Mode::Enforce) => (Pages::All, Vec::new()),
-            (Origins::Auto, _) => (Pages::Trusted, Vec::new()),
-            (Origins::These(listed), Mode::Enforce) => (Pages::ListedRead, listed.clone()),
-            (Origins::These(listed), _) => (Pages::Trusted, listed.clone()),
+            (AllowedOrigins::All, _) | (AllowedOrigins::Auto, AccessMode::Enforce) => {
+                (PagePolicy::All, Vec::new())
+            }
+            (AllowedOrigins::Auto, _) => (PagePolicy::Trusted, Vec::new()),
+            (AllowedOrigins::These(listed), AccessMode::Enforce) => {
+                (PagePolicy::ListedRead, listed.clone())
+            }
+            (AllowedOrigins::These(listed), _) => (PagePolicy::Trusted, listed.clone()),
         };
         let urls = listed.iter().cloned().chain(http.public_url.as_ref().map(ToString::to_string));
         let names = urls.filter_map(|url| name_of(split_url(&url)?.1));
         let names = names.chain([advertise.to_ascii_lowercase()]).collect();
-        Gate { requires_tls: http.tls.required, pages, listed, names }
+        RequestGate { requires_tls: http.tls.required, pages, listed, names }
     }
 
     /// The gate of a node's API port.
-    pub fn of_api(config: &Config) -> Gate {
-        Gate::new(&config.http, config.access.mode, &config.advertise)
+    pub fn of_api(config: &NodeConfig) -> RequestGate {
+        RequestGate::new(&config.http, config.access.mode, &config.advertise)
     }
 
     /// The gate of a node's admin port. That port checks no signatures in any mode.
-    pub fn of_admin(config: &Config) -> Gate {
-        Gate { requires_tls: false, pages: Pages::Trusted, ..Gate::of_api(config) }
+    pub fn of_admin(config: &NodeConfig) -> RequestGate {
+        RequestGate {
+            requires_tls: false,
+            pages: PagePolicy::Trusted,
+            ..RequestGate::of_api(config)
+        }
     }
 
     /// Checks a request by its head.
@@ -96,10 +104,10 @@ impl Gate {
         if head.headers.contains_key(OUTBOUND_HEADER) {
             return Err(denied(FROM_A_NODE));
         }
-        if self.requires_tls && head.extensions.get::<Scheme>().is_none() {
+        if self.requires_tls && head.extensions.get::<UrlScheme>().is_none() {
             return Err(error::https_required());
         }
-        if self.pages == Pages::Trusted {
+        if self.pages == PagePolicy::Trusted {
             return self.check_page(head).map_err(denied);
         }
         Ok(())
@@ -107,14 +115,14 @@ impl Gate {
 
     /// Whether the pages of all origins may read responses.
     pub(super) fn allows_all(&self) -> bool {
-        self.pages == Pages::All
+        self.pages == PagePolicy::All
     }
 
     /// Whether the pages of this origin may read responses, if not all may.
     pub(super) fn allows(&self, origin: &str) -> bool {
         let name = split_url(origin).and_then(|(_, host)| name_of(host));
         self.listed.iter().any(|listed| listed == origin)
-            || self.pages == Pages::Trusted && name.is_some_and(|name| is_local(&name))
+            || self.pages == PagePolicy::Trusted && name.is_some_and(|name| is_local(&name))
     }
 
     fn check_page(&self, head: &Parts) -> Result<(), &'static str> {
@@ -141,7 +149,7 @@ impl Gate {
         // A foreign page can learn from a script or an image that it embeds, but not from a
         // navigation.
         let is_own = header(head, FETCH_SITE) == Some("same-origin");
-        if is_own || is_visit(head) || !has_browser_agent(head) {
+        if is_own || is_navigation(head) || !has_browser_agent(head) {
             Ok(())
         } else {
             Err(FOREIGN_PAGE)
@@ -187,7 +195,7 @@ fn has_browser_agent(head: &Parts) -> bool {
 }
 
 /// Whether the browser will show the response as a document.
-fn is_visit(head: &Parts) -> bool {
+fn is_navigation(head: &Parts) -> bool {
     match header(head, "sec-fetch-dest") {
         Some(destination) => destination == "document",
         None => head.headers.contains_key(UPGRADE_INSECURE_REQUESTS),
@@ -220,7 +228,7 @@ fn split_url(url: &str) -> Option<(&str, &str)> {
 }
 
 fn name_of(host: &str) -> Option<String> {
-    Some(Host::parse(host)?.name.to_ascii_lowercase())
+    Some(UrlHost::parse(host)?.name.to_ascii_lowercase())
 }
 
 fn is_local(name: &str) -> bool {

@@ -10,21 +10,22 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use api_wire::error::{self, ApiError, ErrorSpec};
-use api_wire::protocol::{Body, Rejected};
+use api_wire::protocol::{Body, RejectedRequest};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{Request, Response};
 use hyper::body::{Body as _, Incoming};
 use parking_lot::Mutex;
-use raft::env::{Connection, RateLimiter, Share};
-use raft::planted::{Bug, planted};
+use raft::env::{ConnectionMeter, MemoryShare, RateLimiter};
+use raft::planted::{PlantedBug, planted};
 use tokio::time::Instant;
 
-use crate::config::Config;
-use crate::metrics::Requests;
+use crate::config::NodeConfig;
+use crate::metrics::RequestMetrics;
 use crate::service::{
-    self, Arrival, Call, ManagementCall, Proof, Registry, Services, StreamingService, Waited,
+    self, ManagementCall, RunningServices, ServiceApiCall, ServiceRegistry, SignatureProof,
+    StreamingRequest, StreamingService, WaitTime,
 };
 
 mod body;
@@ -39,59 +40,59 @@ mod serve;
 mod two_way;
 
 use body::BodyError;
-pub use gate::Gate;
-pub use port::Port;
-pub use reply::held;
-pub use serve::{Stop, converse, serve};
+pub use gate::RequestGate;
+pub use port::HttpPort;
+pub use reply::charge_bytes;
+pub use serve::{ShutdownSignals, converse, serve};
 
 /// The operation label in metrics for a request that names no operation.
 const UNKNOWN: &str = "Unknown";
 
 /// The state shared by all requests.
-pub struct Frontend {
-    registry: Arc<dyn Registry>,
-    services: Arc<Services>,
-    gate: Gate,
+pub struct ApiFrontend {
+    registry: Arc<dyn ServiceRegistry>,
+    services: Arc<RunningServices>,
+    gate: RequestGate,
     may_serve: Box<dyn Fn() -> bool + Send + Sync>,
-    metrics: Arc<Requests>,
+    metrics: Arc<RequestMetrics>,
     /// Limits the rate of responses to unverified connections.
-    strangers: Mutex<RateLimiter>,
-    stop: Stop,
+    unverified_limiter: Mutex<RateLimiter>,
+    stop: ShutdownSignals,
 }
 
 #[warn(clippy::large_futures, reason = "each request copies these futures")]
-impl Frontend {
+impl ApiFrontend {
     /// Creates a frontend with no connections. It rejects operations while `may_serve` is false.
     pub fn new(
-        registry: Arc<dyn Registry>,
-        services: Arc<Services>,
+        registry: Arc<dyn ServiceRegistry>,
+        services: Arc<RunningServices>,
         may_serve: Box<dyn Fn() -> bool + Send + Sync>,
-        metrics: Arc<Requests>,
-        config: &Config,
-        stop: Stop,
-    ) -> Frontend {
-        Frontend {
+        metrics: Arc<RequestMetrics>,
+        config: &NodeConfig,
+        stop: ShutdownSignals,
+    ) -> ApiFrontend {
+        ApiFrontend {
             registry,
             services,
-            gate: Gate::of_api(config),
+            gate: RequestGate::of_api(config),
             may_serve,
             metrics,
-            strangers: Mutex::default(),
+            unverified_limiter: Mutex::default(),
             stop,
         }
     }
 
-    /// Serves clients until [`Stop::drain`], then finishes requests in progress until
-    /// [`Stop::end`].
+    /// Serves clients until [`ShutdownSignals::drain`], then finishes requests in progress until
+    /// [`ShutdownSignals::end`].
     ///
     /// The future is boxed so that the path of a request is compiled in this crate.
-    pub fn run(self: Arc<Self>, port: Port) -> BoxFuture<'static, ()> {
+    pub fn run(self: Arc<Self>, port: HttpPort) -> BoxFuture<'static, ()> {
         Box::pin(self.serve(port))
     }
 
-    async fn serve(self: Arc<Self>, port: Port) {
+    async fn serve(self: Arc<Self>, port: HttpPort) {
         let service = || {
-            let client = Client::new(self.clone());
+            let client = OpenConnection::new(self.clone());
             move |request| {
                 let frontend = client.0.clone();
                 async move { frontend.answer(request).await }
@@ -119,9 +120,9 @@ impl Frontend {
             simple = Some(responding.await);
         }
         let answered = match simple {
-            Some(response) => Answered {
+            Some(response) => FrontendResponse {
                 unread: Some(body).filter(|it| !it.is_end_stream()),
-                ..Answered::unknown(response)
+                ..FrontendResponse::unknown(response)
             },
             None => self.answer_call(&head, body, connection, &request_id).await,
         };
@@ -137,7 +138,7 @@ impl Frontend {
         if failure.is_some() {
             response.extensions_mut().insert(relay::FailedOperation(answered.operation));
         }
-        cors::share(&mut response, &head, &self.gate);
+        cors::add_cors_headers(&mut response, &head, &self.gate);
         if !connection.is_verified() {
             let has_succeeded = answered.operation != UNKNOWN && response.status().is_success();
             Box::pin(self.pace(has_succeeded, connection)).await;
@@ -154,9 +155,9 @@ impl Frontend {
         &self,
         head: &Parts,
         mut body: Incoming,
-        connection: &Connection,
+        connection: &ConnectionMeter,
         request_id: &str,
-    ) -> Answered {
+    ) -> FrontendResponse {
         if let Some(service) = self.services.streaming(head) {
             return Box::pin(self.answer_streamed(service, head, body, connection, request_id))
                 .await;
@@ -185,9 +186,9 @@ impl Frontend {
         service: &dyn StreamingService,
         head: &Parts,
         body: Incoming,
-        connection: &Connection,
+        connection: &ConnectionMeter,
         request_id: &str,
-    ) -> Answered {
+    ) -> FrontendResponse {
         if !(self.may_serve)() {
             return self.reject(head, body, &error::service_unavailable(), request_id);
         }
@@ -195,8 +196,8 @@ impl Frontend {
         // the next response on the connection.
         let skips_continue =
             body.is_end_stream() && head.headers.contains_key(http::header::EXPECT);
-        let lent = body::Lent::new(body);
-        let arrival = Arrival {
+        let lent = body::LentBody::new(body);
+        let arrival = StreamingRequest {
             head,
             request_id,
             services: &self.services,
@@ -218,10 +219,10 @@ impl Frontend {
         if skips_continue {
             early::close(&mut response, head.version);
         }
-        Answered {
+        FrontendResponse {
             unread: rest,
             operation: arrival.operation.get().unwrap_or(&UNKNOWN),
-            ..Answered::unknown(response)
+            ..FrontendResponse::unknown(response)
         }
     }
 
@@ -237,30 +238,39 @@ impl Frontend {
         &self,
         head: &Parts,
         body: Bytes,
-        mut share: Share,
-        connection: &Connection,
+        mut share: MemoryShare,
+        connection: &ConnectionMeter,
         request_id: &str,
-    ) -> Answered {
+    ) -> FrontendResponse {
         let bytes_max = self.inflated_bytes_max(head, &body).await;
         let (mut call, invocation) = match self.recognise(head, body.clone(), bytes_max, &mut share)
         {
             Ok(recognised) => recognised,
-            Err(rejected) => return Answered::unknown(rejected.respond(request_id)),
+            Err(rejected) => return FrontendResponse::unknown(rejected.respond(request_id)),
         };
         let operation = call.operation.0.name;
-        let at_once =
-            |response| Answered { operation, response, waited: Duration::ZERO, unread: None };
+        let respond_now = |response| FrontendResponse {
+            operation,
+            response,
+            waited: Duration::ZERO,
+            unread: None,
+        };
         if !(self.may_serve)() {
-            return at_once(call.fail(&error::service_unavailable(), request_id));
+            return respond_now(call.fail(&error::service_unavailable(), request_id));
         }
         let Some(service) = self.services.of(call.framing.service) else {
-            return at_once(call.fail(&error::internal_failure(), request_id));
+            return respond_now(call.fail(&error::internal_failure(), request_id));
         };
-        let authenticated =
-            self.services.authenticate(service, &mut call, head, Proof::Body(&body), request_id);
+        let authenticated = self.services.authenticate(
+            service,
+            &mut call,
+            head,
+            SignatureProof::Body(&body),
+            request_id,
+        );
         let (requester, checks) = match authenticated.await {
             Ok(authenticated) => authenticated,
-            Err(error) => return at_once(call.fail(&error, request_id)),
+            Err(error) => return respond_now(call.fail(&error, request_id)),
         };
         drop(body);
         let admitted = self.services.admit(service, &call, &requester, connection, &mut share);
@@ -268,25 +278,25 @@ impl Frontend {
             Ok(turn) => turn,
             Err(error) => {
                 self.metrics.rejected();
-                return at_once(call.fail(&error, request_id));
+                return respond_now(call.fail(&error, request_id));
             }
         };
-        let mut request = service::Request {
+        let mut request = service::ServiceRequest {
             backend: self.services.backend(),
             services: &self.services,
             requester,
             checks,
             management: None,
-            addressee: service,
+            target_service: service,
             call,
             head,
             request_id,
             invocation,
-            waited: Waited::default(),
+            waited: WaitTime::default(),
             body: share,
         };
         let response = self.dispatch(&mut request, connection).await;
-        Answered { operation, response, waited: request.waited.total(), unread: None }
+        FrontendResponse { operation, response, waited: request.waited.total(), unread: None }
     }
 
     /// Decompresses the body, and finds the call and its idempotency key.
@@ -295,19 +305,19 @@ impl Frontend {
         head: &Parts,
         body: Bytes,
         bytes_max: usize,
-        share: &mut Share,
-    ) -> Result<(Call, Bytes), Rejected> {
+        share: &mut MemoryShare,
+    ) -> Result<(ServiceApiCall, Bytes), RejectedRequest> {
         let sent = body.len();
         let body = self.registry.decompress(head, body, bytes_max)?;
         if !share.grow(body.len().saturating_sub(sent)) {
             self.metrics.rejected();
             let framing = self.registry.framing_of(head);
             let error = framing.throttled();
-            return Err(Rejected { framing, error });
+            return Err(RejectedRequest { framing, error });
         }
         let call = self.registry.recognise(head, &body)?;
         let invocation = match call.invocation {
-            Some(id) if !planted(Bug::KeyForgotten) => {
+            Some(id) if !planted(PlantedBug::KeyForgotten) => {
                 service::invocation(id, call.operation.0.name, &body)
             }
             // A call without an invocation id still needs a key for the router's retries.
@@ -319,45 +329,51 @@ impl Frontend {
     /// Runs the operation, and reserves memory for its response.
     async fn dispatch(
         &self,
-        request: &mut service::Request<'_>,
-        connection: &Connection,
+        request: &mut service::ServiceRequest<'_>,
+        connection: &ConnectionMeter,
     ) -> Response<Body> {
         request.bind_invocation();
         request.management = ManagementCall::begin(request);
-        let response = request.addressee.dispatch(request).await;
+        let response = request.target_service.dispatch(request).await;
         request.body.release();
         request.finish(&response);
-        reply::hold(response, connection).unwrap_or_else(|| {
+        reply::charge_response(response, connection).unwrap_or_else(|| {
             self.metrics.rejected();
             request.call.fail(&request.call.framing.throttled(), request.request_id)
         })
     }
 
     /// Answers a request whose body was not read to its end.
-    fn reject(&self, head: &Parts, body: Incoming, error: &ApiError, request_id: &str) -> Answered {
+    fn reject(
+        &self,
+        head: &Parts,
+        body: Incoming,
+        error: &ApiError,
+        request_id: &str,
+    ) -> FrontendResponse {
         let response = self.registry.framing_of(head).fail(error, request_id);
-        Answered { unread: Some(body), ..Answered::unknown(response) }
+        FrontendResponse { unread: Some(body), ..FrontendResponse::unknown(response) }
     }
 }
 
 /// A client connection, counted while it is open.
-struct Client(Arc<Frontend>);
+struct OpenConnection(Arc<ApiFrontend>);
 
-impl Client {
-    fn new(frontend: Arc<Frontend>) -> Client {
+impl OpenConnection {
+    fn new(frontend: Arc<ApiFrontend>) -> OpenConnection {
         frontend.metrics.connections_changed(1);
-        Client(frontend)
+        OpenConnection(frontend)
     }
 }
 
-impl Drop for Client {
+impl Drop for OpenConnection {
     fn drop(&mut self) {
         self.0.metrics.connections_changed(-1);
     }
 }
 
 /// A response and the data for its metrics.
-struct Answered {
+struct FrontendResponse {
     operation: &'static str,
     response: Response<Body>,
     waited: Duration,
@@ -365,9 +381,9 @@ struct Answered {
     unread: Option<Incoming>,
 }
 
-impl Answered {
+impl FrontendResponse {
     /// The response to a request that names no operation.
-    fn unknown(response: Response<Body>) -> Answered {
-        Answered { operation: UNKNOWN, response, waited: Duration::ZERO, unread: None }
+    fn unknown(response: Response<Body>) -> FrontendResponse {
+        FrontendResponse { operation: UNKNOWN, response, waited: Duration::ZERO, unread: None }
     }
 }

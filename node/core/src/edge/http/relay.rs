@@ -13,11 +13,11 @@ use http::Response;
 use hyper::body::Incoming;
 use tokio_util::sync::CancellationToken;
 
-use super::{Frontend, Port, Stop};
-use crate::service::{Backend, Responding, random_id};
+use super::{ApiFrontend, HttpPort, ShutdownSignals};
+use crate::service::{Backend, PendingResponse, random_id};
 
 /// A request whose body has not been read.
-pub type Request = http::Request<Incoming>;
+pub type RelayedRequest = http::Request<Incoming>;
 
 /// The name of the operation, as an extension of an error response.
 #[derive(Clone, Copy)]
@@ -25,9 +25,9 @@ pub struct FailedOperation(pub &'static str);
 
 /// Like [`super::serve`], but compiled in this crate.
 pub fn serve(
-    port: Port,
-    stop: Stop,
-    answer: Arc<dyn Fn(Request) -> Responding<'static> + Send + Sync>,
+    port: HttpPort,
+    stop: ShutdownSignals,
+    answer: Arc<dyn Fn(RelayedRequest) -> PendingResponse<'static> + Send + Sync>,
 ) -> BoxFuture<'static, ()> {
     let service = move || {
         let answer = answer.clone();
@@ -36,7 +36,7 @@ pub fn serve(
     Box::pin(async move { super::serve(&port, stop, service).await })
 }
 
-impl Frontend {
+impl ApiFrontend {
     /// The node's backend, once the node serves operations.
     pub fn serving(&self) -> Option<&Backend> {
         (self.may_serve)().then(|| self.services.backend())
@@ -44,11 +44,15 @@ impl Frontend {
 
     /// Answers a request from another port. When `end` is cancelled, waiting calls fail and streams
     /// end.
-    pub fn relay(self: Arc<Self>, request: Request, end: CancellationToken) -> Responding<'static> {
+    pub fn relay(
+        self: Arc<Self>,
+        request: RelayedRequest,
+        end: CancellationToken,
+    ) -> PendingResponse<'static> {
         Box::pin(async move {
             let (head, body) = request.into_parts();
             let framing = self.registry.framing_of(&head);
-            let answer = self.answer(Request::from_parts(head, body));
+            let answer = self.answer(RelayedRequest::from_parts(head, body));
             let response: Response<Body> =
                 end.run_until_cancelled(answer).await.unwrap_or_else(|| {
                     let request_id = random_id(&self.services.backend().env).to_string();

@@ -9,24 +9,28 @@ use api_wire::protocol::Body;
 use bytes::Bytes;
 use futures::StreamExt;
 use http::Response;
-use raft::env::{Charge, Connection};
+use raft::env::{ConnectionMeter, MemoryCharge};
 
-use crate::service::Resident;
+use crate::service::ResidentBytes;
 
 /// Charges a response's body to the connection. Returns `None` if the budget has no room for it.
 ///
 /// An event stream ends before an event that does not fit. Its client subscribes again from the
 /// last event that it received.
-pub(super) fn hold(response: Response<Body>, connection: &Connection) -> Option<Response<Body>> {
+pub(super) fn charge_response(
+    response: Response<Body>,
+    connection: &ConnectionMeter,
+) -> Option<Response<Body>> {
     let (head, body) = response.into_parts();
     let body = match body {
-        Body::Whole(bytes) => Body::Whole(held(bytes, connection)?),
+        Body::Whole(bytes) => Body::Whole(charge_bytes(bytes, connection)?),
         Body::Events(events) => {
-            let hold = |connection: &mut Connection, event| ready(held(event, connection));
-            Body::Events(Box::pin(events.scan(connection.clone(), hold)))
+            let charge_response =
+                |connection: &mut ConnectionMeter, event| ready(charge_bytes(event, connection));
+            Body::Events(Box::pin(events.scan(connection.clone(), charge_response)))
         }
         Body::Stream(pieces) => match head.extensions.get() {
-            Some(&Resident(bytes)) => {
+            Some(&ResidentBytes(bytes)) => {
                 let charge = connection.charge_reply(bytes)?;
                 Body::Stream(pieces.scan(charge, |_, piece| ready(Some(piece))).boxed())
             }
@@ -39,20 +43,20 @@ pub(super) fn hold(response: Response<Body>, connection: &Connection) -> Option<
 
 /// Charges a reply until its last slice is dropped, which is when it has been written. Returns
 /// `None` if the budget has no room for it.
-pub fn held(reply: Bytes, connection: &Connection) -> Option<Bytes> {
-    if Connection::covers_reply(reply.len()) {
+pub fn charge_bytes(reply: Bytes, connection: &ConnectionMeter) -> Option<Bytes> {
+    if ConnectionMeter::covers_reply(reply.len()) {
         return Some(reply);
     }
     let _charge = connection.charge_reply(reply.len())?;
-    Some(Bytes::from_owner(HeldReply { reply, _charge }))
+    Some(Bytes::from_owner(ChargedReply { reply, _charge }))
 }
 
-struct HeldReply {
+struct ChargedReply {
     reply: Bytes,
-    _charge: Charge,
+    _charge: MemoryCharge,
 }
 
-impl AsRef<[u8]> for HeldReply {
+impl AsRef<[u8]> for ChargedReply {
     fn as_ref(&self) -> &[u8] {
         &self.reply
     }

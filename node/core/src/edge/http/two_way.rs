@@ -10,14 +10,19 @@ use std::sync::Arc;
 use api_wire::error;
 use futures::{FutureExt, StreamExt, stream};
 
-use super::body::Lent;
-use super::{Stop, early};
-use crate::metrics::Requests;
+use super::body::LentBody;
+use super::{ShutdownSignals, early};
+use crate::metrics::RequestMetrics;
 use crate::service::BodyReader;
 
 /// Runs `reader` in a task, so that it can finish its work after the client has left. The request
 /// counts as in progress until then, and a node that stops waits for it.
-pub(super) async fn spawn(reader: BodyReader, body: Lent, stop: Stop, metrics: Arc<Requests>) {
+pub(super) async fn spawn(
+    reader: BodyReader,
+    body: LentBody,
+    stop: ShutdownSignals,
+    metrics: Arc<RequestMetrics>,
+) {
     let lent = body.clone();
     let pieces = stream::poll_fn(move |context| lent.poll_data(context));
     let mut pieces = pieces.map(|piece| piece.map_err(|()| error::request_timeout())).peekable();

@@ -14,7 +14,7 @@ use parking_lot::RwLock;
 use prost::Message as _;
 use raft::command::catalog::{CatalogCommand, CatalogOp, NodeRecord, ResourceKey};
 use raft::command::cluster::EnterEpoch;
-use raft::group::{Group, Prelude, ProposeError};
+use raft::group::{BatchPrelude, Group, ProposeError};
 use raft::machine::Machine;
 use raft::machine::catalog::Catalog;
 use raft::peers::pb::frame::Body;
@@ -22,21 +22,21 @@ use raft::peers::{Peers, pb};
 use raft::types::{GroupId, Millis};
 use tokio::time::Instant;
 
-use views::Views;
+use views::ViewCache;
 
 pub mod pages;
 mod view;
 mod views;
 
-pub use view::{Partition, Resource, View, rank, replicas};
+pub use view::{ParsedResource, Partition, ResourceView, rank, replicas};
 
 /// The timeout for one request to the leader.
-const ASK_TIMEOUT: Duration = Duration::from_secs(1);
+const READ_INDEX_TIMEOUT: Duration = Duration::from_secs(1);
 const RETRY_PAUSE: Duration = Duration::from_millis(20);
 
 /// Converts a resource's attributes into settings for its state machines. Only the services know
 /// the attributes, so they implement this.
-pub(crate) trait Settings: Send + Sync {
+pub(crate) trait SettingsSource: Send + Sync {
     /// The command that gives `machine` the settings of its resource, if it has older ones.
     fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes>;
 }
@@ -45,9 +45,9 @@ pub(crate) trait Settings: Send + Sync {
 pub struct CatalogView {
     group: Arc<Group>,
     peers: Arc<Peers>,
-    views: RwLock<Views>,
+    views: RwLock<ViewCache>,
     /// This reference is weak, because the services hold this view.
-    settings: OnceLock<Weak<dyn Settings>>,
+    settings: OnceLock<Weak<dyn SettingsSource>>,
 }
 
 impl CatalogView {
@@ -57,7 +57,7 @@ impl CatalogView {
     }
 
     /// Sets the source of settings. Only the first call counts.
-    pub(crate) fn set_settings(&self, settings: Weak<dyn Settings>) {
+    pub(crate) fn set_settings(&self, settings: Weak<dyn SettingsSource>) {
         let _ = self.settings.set(settings);
     }
 
@@ -84,20 +84,27 @@ impl CatalogView {
     }
 
     /// Returns a resource if the local replica knows it. The answer may be out of date.
-    pub fn resource_here<R: Resource>(&self, key: &ResourceKey) -> Option<Arc<View<R>>> {
-        let known = self.views.read().get::<View<R>>(key);
+    pub fn local_resource<R: ParsedResource>(
+        &self,
+        key: &ResourceKey,
+    ) -> Option<Arc<ResourceView<R>>> {
+        let known = self.views.read().get::<ResourceView<R>>(key);
         if let Some(view) = known.filter(|view| view.is_current(self)) {
             return Some(view);
         }
-        let view: Arc<View<R>> = Arc::new(self.read(|c| View::of(c, key))?);
+        let view: Arc<ResourceView<R>> = Arc::new(self.read(|c| ResourceView::of(c, key))?);
         let exists = |key: &ResourceKey| self.read(|c| c.resource(key).is_some());
         self.views.write().insert(key.clone(), view.clone(), exists);
         Some(view)
     }
 
     /// The resource `name` in the account and region of `arn`, if the local replica knows it.
-    pub fn resource_at<R: Resource>(&self, arn: Arn<'_>, name: &str) -> Option<Arc<View<R>>> {
-        self.resource_here(&ResourceKey::new(R::TYPE, arn.account, arn.region, name))
+    pub fn resource_at<R: ParsedResource>(
+        &self,
+        arn: Arn<'_>,
+        name: &str,
+    ) -> Option<Arc<ResourceView<R>>> {
+        self.local_resource(&ResourceKey::new(R::TYPE, arn.account, arn.region, name))
     }
 
     /// Looks up a resource for an operation on its partitions. The local replica catches up first
@@ -106,17 +113,17 @@ impl CatalogView {
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] if the catalog has no leader within `timeout`.
-    pub async fn resource<R: Resource>(
+    pub async fn resource<R: ParsedResource>(
         &self,
         key: &ResourceKey,
         timeout: Duration,
-    ) -> Result<Option<Arc<View<R>>>, ProposeError> {
-        if let Some(view) = self.resource_here(key) {
+    ) -> Result<Option<Arc<ResourceView<R>>>, ProposeError> {
+        if let Some(view) = self.local_resource(key) {
             return Ok(Some(view));
         }
         self.views.write().remove(key);
         self.catch_up(timeout).await?;
-        Ok(self.resource_here(key))
+        Ok(self.local_resource(key))
     }
 
     /// The catalog's current time, which the timestamps in its records are based on.
@@ -163,23 +170,26 @@ impl CatalogView {
             return self.group.read_index_by_lease().await.ok();
         }
         let link = self.peers.control(leadership.leader?)?;
-        match link.call(GroupId::CATALOG, Body::ReadIndex(pb::ReadIndex {}), ASK_TIMEOUT).await {
+        match link
+            .call(GroupId::CATALOG, Body::ReadIndex(pb::ReadIndex {}), READ_INDEX_TIMEOUT)
+            .await
+        {
             Ok(Body::ReadIndexReply(reply)) => reply.index,
             _ => None,
         }
     }
 
     /// Waits for a condition to hold in the local replica. Returns whether it did before `until`.
-    pub async fn comes_true(
+    pub async fn wait_until(
         &self,
         until: Instant,
-        mut is_so: impl FnMut(&Catalog) -> bool,
+        mut condition: impl FnMut(&Catalog) -> bool,
     ) -> bool {
         let mut applied = self.group.replica().applied();
-        let comes_true = async {
+        let wait_until = async {
             loop {
                 applied.mark_unchanged();
-                if self.read(&mut is_so) {
+                if self.read(&mut condition) {
                     return true;
                 }
                 if applied.changed().await.is_err() {
@@ -187,13 +197,13 @@ impl CatalogView {
                 }
             }
         };
-        tokio::time::timeout_at(until, comes_true).await.unwrap_or(false)
+        tokio::time::timeout_at(until, wait_until).await.unwrap_or(false)
     }
 }
 
 /// Returns the prelude that makes a recovered catalog enter `epoch` before any other command. See
 /// `raft/machine/src/catalog/cluster/recovery.rs`.
-pub fn enters(epoch: u64) -> Option<Arc<Prelude>> {
+pub fn epoch_prelude(epoch: u64) -> Option<Arc<BatchPrelude>> {
     let enter = move |machine: &Machine| match machine.as_catalog() {
         Some(catalog) if catalog.epoch() < epoch => {
             let command =
@@ -202,5 +212,5 @@ pub fn enters(epoch: u64) -> Option<Arc<Prelude>> {
         }
         _ => Vec::new(),
     };
-    (epoch > 0).then(|| Arc::new(enter) as Arc<Prelude>)
+    (epoch > 0).then(|| Arc::new(enter) as Arc<BatchPrelude>)
 }

@@ -13,12 +13,12 @@ pub const PAGE_GROUPS: usize = 1_000;
 
 /// Calls `visit` with each group, in order and under the catalog's lock. The catalog may change
 /// between two pages.
-pub async fn each_group(catalog: &CatalogView, mut look: impl FnMut(&GroupRecord)) {
+pub async fn each_group(catalog: &CatalogView, mut visit: impl FnMut(&GroupRecord)) {
     let mut first = GroupId::CATALOG;
     loop {
         let next = catalog.read(|c| {
             let mut records = c.groups_from(first);
-            records.by_ref().take(PAGE_GROUPS).for_each(&mut look);
+            records.by_ref().take(PAGE_GROUPS).for_each(&mut visit);
             records.next().map(|record| GroupId(record.group_id))
         });
         let Some(next) = next else { return };

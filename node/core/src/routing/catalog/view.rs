@@ -15,11 +15,11 @@ use raft::machine::catalog::{Catalog, GROWTH_SPAN};
 use raft::types::{GroupId, Millis, NodeId};
 
 use super::CatalogView;
-use crate::access::Target;
+use crate::access::PolicyTarget;
 
 /// The parsed attributes of one resource type. A resource key names its type, so each key maps to
 /// one implementation.
-pub trait Resource: Send + Sync + 'static {
+pub trait ParsedResource: Send + Sync + 'static {
     const TYPE: ResourceType;
 
     /// Parses the record's attributes.
@@ -27,20 +27,20 @@ pub trait Resource: Send + Sync + 'static {
 }
 
 /// A resource prepared for requests. Dereferences to its parsed attributes.
-pub struct View<R> {
+pub struct ResourceView<R> {
     pub record: ResourceRecord,
     /// The partitions, in the order of their group ids.
     pub partitions: Vec<Partition>,
     parsed: R,
     /// The policy and tags, compiled at first use because the catalog is locked while a view is
     /// built.
-    target: OnceLock<Arc<Target>>,
+    target: OnceLock<Arc<PolicyTarget>>,
     /// Each partition's placement version, and the version that has been carried out.
-    places: Vec<(u64, u64)>,
-    /// The value of [`Catalog::placements`] when this view was last validated.
+    placement_versions: Vec<(u64, u64)>,
+    /// The value of [`Catalog::placement_changes`] when this view was last validated.
     placements: AtomicU64,
     /// The value of [`Catalog::version`] when the record was last found unchanged.
-    checked: AtomicU64,
+    checked_version: AtomicU64,
 }
 
 /// A partition of a resource.
@@ -50,16 +50,16 @@ pub struct Partition {
     /// The nodes that have a replica, or may still have one.
     pub replicas: Arc<[NodeId]>,
     /// The resource that the partition belongs to.
-    pub owner: Arc<Incarnation>,
+    pub owner: Arc<ResourceIncarnation>,
 }
 
 /// Identifies one resource among those that have had the same name, by its time of creation.
-pub struct Incarnation {
+pub struct ResourceIncarnation {
     key: ResourceKey,
     created_ms: u64,
 }
 
-impl Incarnation {
+impl ResourceIncarnation {
     /// Whether this node knows that the resource was deleted, and that another one has its name.
     pub fn is_replaced(&self, catalog: &CatalogView) -> bool {
         let created = catalog.read(|c| c.resource(&self.key).map(|record| record.created_ms));
@@ -67,7 +67,7 @@ impl Incarnation {
     }
 }
 
-impl<R> Deref for View<R> {
+impl<R> Deref for ResourceView<R> {
     type Target = R;
 
     fn deref(&self) -> &R {
@@ -75,13 +75,14 @@ impl<R> Deref for View<R> {
     }
 }
 
-impl<R: Resource> View<R> {
-    pub(super) fn of(catalog: &Catalog, key: &ResourceKey) -> Option<View<R>> {
+impl<R: ParsedResource> ResourceView<R> {
+    pub(super) fn of(catalog: &Catalog, key: &ResourceKey) -> Option<ResourceView<R>> {
         let record = catalog.resource(key)?.clone();
         if key.resource_type != i32::from(R::TYPE) {
             return None;
         }
-        let owner = Arc::new(Incarnation { key: key.clone(), created_ms: record.created_ms });
+        let owner =
+            Arc::new(ResourceIncarnation { key: key.clone(), created_ms: record.created_ms });
         let partitions = record.partitions.iter().map(|group| Partition {
             owner: owner.clone(),
             group: GroupId(*group),
@@ -89,57 +90,59 @@ impl<R: Resource> View<R> {
                 .group(GroupId(*group))
                 .map_or_else(|| Arc::from([]), |group| replicas(group).into()),
         });
-        Some(View {
+        Some(ResourceView {
             partitions: partitions.collect(),
             parsed: R::parse(&record),
             target: OnceLock::new(),
-            places: places(catalog, &record),
-            placements: AtomicU64::new(catalog.placements()),
-            checked: AtomicU64::new(catalog.version()),
+            placement_versions: places(catalog, &record),
+            placements: AtomicU64::new(catalog.placement_changes()),
+            checked_version: AtomicU64::new(catalog.version()),
             record,
         })
     }
 
     /// Whether this view still matches the catalog.
     pub(super) fn is_current(&self, catalog: &CatalogView) -> bool {
-        let (is_same, placements) = catalog.read(|c| (self.has_record_of(c), c.placements()));
+        let (is_same, placements) =
+            catalog.read(|c| (self.has_record_of(c), c.placement_changes()));
         is_same
-            && (self.placements.load(Ordering::Relaxed) == placements || self.is_in_place(catalog))
+            && (self.placements.load(Ordering::Relaxed) == placements
+                || self.is_placement_current(catalog))
     }
 
     /// Whether the record is unchanged. It is looked up only once after each change of the catalog.
     fn has_record_of(&self, catalog: &Catalog) -> bool {
-        if self.checked.load(Ordering::Relaxed) == catalog.version() {
+        if self.checked_version.load(Ordering::Relaxed) == catalog.version() {
             return true;
         }
         let record = self.record.key.as_ref().and_then(|key| catalog.resource(key));
         let is_same = record.is_some_and(|record| record.version == self.record.version);
         if is_same {
-            self.checked.store(catalog.version(), Ordering::Relaxed);
+            self.checked_version.store(catalog.version(), Ordering::Relaxed);
         }
         is_same
     }
 
     /// Whether this resource's partitions have stayed on their nodes, even if other groups have
     /// moved.
-    fn is_in_place(&self, catalog: &CatalogView) -> bool {
-        let (is_so, placements) =
-            catalog.read(|c| (places(c, &self.record) == self.places, c.placements()));
-        if is_so {
+    fn is_placement_current(&self, catalog: &CatalogView) -> bool {
+        let (is_current, placements) = catalog
+            .read(|c| (places(c, &self.record) == self.placement_versions, c.placement_changes()));
+        if is_current {
             self.placements.store(placements, Ordering::Relaxed);
         }
-        is_so
+        is_current
     }
 }
 
-impl<R> View<R> {
+impl<R> ResourceView<R> {
     /// Returns the tags and the `Policy` attribute, for access checks. `arn` must be the resource's
     /// own ARN, in any AWS partition.
-    pub fn target(&self, arn: Arn<'_>) -> Arc<Target> {
+    pub fn target(&self, arn: Arn<'_>) -> Arc<PolicyTarget> {
         let compile = || {
             let arn = Arn::new(arn.service, arn.region, arn.account, arn.resource);
             let policy = self.record.attributes.get("Policy").map_or("", String::as_str);
-            Arc::new(Target::new(arn, policy, &self.record.tags))
+            Arc::new(PolicyTarget::new(arn, policy, &self.record.tags))
         };
         self.target.get_or_init(compile).clone()
     }
@@ -163,12 +166,12 @@ impl<R> View<R> {
         let recent = recent.take_while(move |growth| Millis(growth.at_ms).after(GROWTH_SPAN) > now);
         let places = recent.map(move |growth| number % u64::from(growth.partitions.max(1)));
         let mut seen = vec![number % self.partitions.len() as u64];
-        let new = places.filter(move |place| {
-            let is_new = !seen.contains(place);
-            seen.push(*place);
+        let new = places.filter(move |index| {
+            let is_new = !seen.contains(index);
+            seen.push(*index);
             is_new
         });
-        new.filter_map(|place| self.partitions.get(usize::try_from(place).ok()?))
+        new.filter_map(|index| self.partitions.get(usize::try_from(index).ok()?))
     }
 
     /// The partition with this group, if any. Later partitions have higher group ids.
@@ -193,13 +196,9 @@ pub fn replicas(group: &GroupRecord) -> Vec<NodeId> {
 
 /// A node's rank among a group's live replicas, from 0. A parked group has no leader, so the node
 /// of rank 0 does its work. `None` if the node is not among them, or if they are no majority.
-pub fn rank(
-    record: &GroupRecord,
-    node: NodeId,
-    is_there: impl Fn(NodeId) -> bool,
-) -> Option<usize> {
+pub fn rank(record: &GroupRecord, node: NodeId, is_live: impl Fn(NodeId) -> bool) -> Option<usize> {
     let nodes = record.replicas.iter().copied().map(NodeId);
-    let there: Vec<NodeId> = nodes.filter(|node| is_there(*node)).collect();
-    let has_majority = there.len() > record.replicas.len() / 2;
-    there.iter().position(|member| *member == node).filter(|_| has_majority)
+    let live: Vec<NodeId> = nodes.filter(|node| is_live(*node)).collect();
+    let has_majority = live.len() > record.replicas.len() / 2;
+    live.iter().position(|member| *member == node).filter(|_| has_majority)
 }

@@ -15,15 +15,15 @@ type AnyView = Arc<dyn Any + Send + Sync>;
 /// Views by resource key. Those of deleted resources are swept out whenever the number of entries
 /// has doubled, so an insertion takes constant time on average.
 #[derive(Default)]
-pub(super) struct Views {
+pub(super) struct ViewCache {
     by_key: BTreeMap<ResourceKey, AnyView>,
-    after_sweep: usize,
+    len_after_sweep: usize,
 }
 
 /// Fewer views than this are never swept.
 const VIEWS_MIN: usize = 1_024;
 
-impl Views {
+impl ViewCache {
     pub(super) fn get<V: Any + Send + Sync>(&self, key: &ResourceKey) -> Option<Arc<V>> {
         self.by_key.get(key).cloned()?.downcast().ok()
     }
@@ -34,9 +34,9 @@ impl Views {
         view: AnyView,
         exists: impl Fn(&ResourceKey) -> bool,
     ) {
-        if self.by_key.len() >= VIEWS_MIN.max(2 * self.after_sweep) {
+        if self.by_key.len() >= VIEWS_MIN.max(2 * self.len_after_sweep) {
             self.by_key.retain(|key, _| exists(key));
-            self.after_sweep = self.by_key.len();
+            self.len_after_sweep = self.by_key.len();
         }
         self.by_key.insert(key, view);
     }
@@ -56,7 +56,7 @@ mod tests {
 
     #[test]
     fn views_of_deleted_resources_do_not_pile_up() {
-        let mut views = Views::default();
+        let mut views = ViewCache::default();
         let lasting: Vec<ResourceKey> = (0..10).map(key).collect();
         for n in 0..10 * VIEWS_MIN {
             views.insert(key(n), Arc::new(n), |key| lasting.contains(key));

@@ -16,28 +16,28 @@ use parking_lot::Mutex;
 use raft::env::Backoff;
 use raft::group::{COMMAND_BYTES_MAX, ProposeError};
 use raft::groups::Groups;
-use raft::machine::Reply;
+use raft::machine::MachineReply;
 use raft::peers::pb::frame::Body;
 use raft::peers::pb::propose_error::Reason;
 use raft::peers::pb::{self, command_reply};
-use raft::peers::{CallError, Peers};
+use raft::peers::{PeerCallError, Peers};
 use raft::types::{GroupId, NodeId};
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::Instant;
 
 use super::catalog::CatalogView;
-use super::local::{Done, Local};
-use crate::admission::Accounts;
-use crate::config::Limits;
+use super::local::{CommandOutcome, LocalExecutor};
+use crate::admission::AccountLimiter;
+use crate::config::ClientLimits;
 use outages::Outages;
-use target::Broken;
+use target::QuarantinedReplicas;
 
 mod outages;
 mod questions;
 mod service_call;
 mod target;
 
-pub use questions::{Answerer, Question, answer_as};
+pub use questions::{Answerer, NodeQuestion, answer_as};
 pub use service_call::ServiceCallError;
 
 /// The timeout for one attempt, on top of the time that a receive may wait. The command is then
@@ -75,7 +75,7 @@ pub enum RouteError {
 
 /// An encoded command, with what the router needs to deliver it.
 #[derive(Clone, Debug)]
-pub struct Command {
+pub struct RoutedCommand {
     pub group: GroupId,
     /// The nodes that have a replica. They are tried if this node does not know the leader.
     pub replicas: Arc<[NodeId]>,
@@ -88,7 +88,7 @@ pub struct Command {
 pub struct Router {
     groups: Arc<Groups>,
     peers: Arc<Peers>,
-    local: Arc<Local>,
+    local: Arc<LocalExecutor>,
     timeout: Duration,
     /// Bounds the commands that wait for their partition to get a leader.
     leaderless: Semaphore,
@@ -103,8 +103,8 @@ impl Router {
     pub fn new(
         groups: Arc<Groups>,
         peers: Arc<Peers>,
-        local: Arc<Local>,
-        limits: &Limits,
+        local: Arc<LocalExecutor>,
+        limits: &ClientLimits,
     ) -> Arc<Router> {
         Arc::new(Router {
             groups,
@@ -118,7 +118,7 @@ impl Router {
     }
 
     /// The accounts' use and limits.
-    pub fn accounts(&self) -> &Arc<Accounts> {
+    pub fn accounts(&self) -> &Arc<AccountLimiter> {
         &self.local.accounts
     }
 
@@ -132,7 +132,7 @@ impl Router {
     ///
     /// # Errors
     /// See [`RouteError`].
-    pub async fn command(&self, command: Command) -> Result<Reply, RouteError> {
+    pub async fn command(&self, command: RoutedCommand) -> Result<MachineReply, RouteError> {
         let mut waited = Duration::ZERO;
         self.command_waiting(command, &mut waited).await
     }
@@ -144,56 +144,58 @@ impl Router {
     /// See [`RouteError`].
     pub(crate) async fn command_waiting(
         &self,
-        command: Command,
+        command: RoutedCommand,
         waited: &mut Duration,
-    ) -> Result<Reply, RouteError> {
+    ) -> Result<MachineReply, RouteError> {
         let begun = Instant::now();
         let wait = command.receive.unwrap_or_default();
         let deadline = begun + wait + self.outages.timeout(command.group, self.timeout);
         let mut hint = None;
-        let mut broken = Broken {
-            me: self.peers.me(),
+        let mut quarantined = QuarantinedReplicas {
+            node_id: self.peers.node_id(),
             replicas: &command.replicas,
             nodes: BTreeSet::new(),
             next: 0,
         };
         if self.groups.quarantine_of(command.group).is_some()
-            && broken.has_majority(self.peers.me())
+            && quarantined.add_and_check_majority(self.peers.node_id())
         {
             return Err(RouteError::Quarantined(command.group));
         }
-        let mut place = None;
+        let mut permit = None;
         for attempt in 0_u32.. {
             let turn = attempt as usize;
-            let target = broken.choose(self.target(&command, hint, turn), turn);
+            let target = quarantined.choose(self.target(&command, hint, turn), turn);
             let attempted = Instant::now();
             let outcome = match target {
                 Some(node) => {
                     let left = wait.saturating_sub(begun.elapsed());
                     self.attempt(node, &command, left, deadline).await
                 }
-                None => Attempt::Again(None),
+                None => AttemptOutcome::Retry(None),
             };
             match outcome {
-                Attempt::Done(done) => {
+                AttemptOutcome::Done(done) => {
                     self.outages.end(command.group);
                     if !done.waited.is_zero() {
                         *waited += done.waited.min(attempted.elapsed());
                     }
                     return Ok(done.reply);
                 }
-                Attempt::Failed(error) => {
+                AttemptOutcome::Failed(error) => {
                     if matches!(error, RouteError::Unavailable(_)) {
-                        self.outages.go_on(command.group, begun + wait);
+                        self.outages.record(command.group, begun + wait);
                     }
                     return Err(error);
                 }
-                Attempt::Quarantined if target.is_some_and(|node| broken.has_majority(node)) => {
+                AttemptOutcome::Quarantined
+                    if target.is_some_and(|node| quarantined.add_and_check_majority(node)) =>
+                {
                     return Err(RouteError::Quarantined(command.group));
                 }
-                again @ (Attempt::Again(_) | Attempt::Quarantined) => {
+                again @ (AttemptOutcome::Retry(_) | AttemptOutcome::Quarantined) => {
                     let leader = match again {
-                        Attempt::Again(leader) => leader,
+                        AttemptOutcome::Retry(leader) => leader,
                         _ => None,
                     };
                     if !wait.is_zero() {
@@ -201,7 +203,7 @@ impl Router {
                     }
                     hint = leader.filter(|l| Some(*l) != target);
                     if hint.is_none() {
-                        self.wait_for_any(&command, attempt, attempted, &mut place).await?;
+                        self.wait_for_leader(&command, attempt, attempted, &mut permit).await?;
                     }
                     if Instant::now() >= deadline {
                         return Err(RouteError::Unavailable(command.group));
@@ -214,24 +216,24 @@ impl Router {
 
     /// Waits briefly because the command's group has no known leader. `permit` is the command's
     /// slot among those that wait for a leader.
-    async fn wait_for_any<'a>(
+    async fn wait_for_leader<'a>(
         &'a self,
-        command: &Command,
+        command: &RoutedCommand,
         attempt: u32,
         attempted: Instant,
-        place: &mut Option<SemaphorePermit<'a>>,
+        permit: &mut Option<SemaphorePermit<'a>>,
     ) -> Result<(), RouteError> {
         self.hints.lock().remove(&command.group);
         if self.was_deleted(command.group) {
             return Err(RouteError::NoSuchGroup(command.group));
         }
-        self.outages.go_on(command.group, attempted);
+        self.outages.record(command.group, attempted);
         // A leaderless queue must not use up the node's request limit. Receives have their own
         // limit, and the node's own commands go to the catalog.
         let counts = command.receive.is_none() && command.group != GroupId::CATALOG;
-        if counts && place.is_none() {
+        if counts && permit.is_none() {
             let free = self.leaderless.try_acquire();
-            *place = Some(free.map_err(|_| RouteError::Unavailable(command.group))?);
+            *permit = Some(free.map_err(|_| RouteError::Unavailable(command.group))?);
         }
         self.pause(command, RETRY.pause(attempt)).await;
         Ok(())
@@ -239,9 +241,9 @@ impl Router {
 
     /// Whether a group may have a leader. It has none only if the local replica votes and knows
     /// none.
-    pub fn may_be_led(&self, group: GroupId) -> bool {
+    pub fn may_have_leader(&self, group: GroupId) -> bool {
         let here = self.groups.get(group);
-        here.is_none_or(|group| group.leadership().leader.is_some() || !group.votes())
+        here.is_none_or(|group| group.leadership().leader.is_some() || !group.is_voter())
     }
 
     /// Whether this node knows that the group was deleted. It may not have learned of a deletion
@@ -251,7 +253,7 @@ impl Router {
     }
 
     /// Waits before a retry, until the leader changes or `pause` has passed.
-    async fn pause(&self, command: &Command, pause: Duration) {
+    async fn pause(&self, command: &RoutedCommand, pause: Duration) {
         let pause = tokio::time::sleep(pause);
         let Some(group) = self.groups.get(command.group) else {
             return pause.await;
@@ -267,11 +269,11 @@ impl Router {
     async fn attempt(
         &self,
         node: NodeId,
-        command: &Command,
+        command: &RoutedCommand,
         wait: Duration,
         deadline: Instant,
-    ) -> Attempt {
-        if node == self.peers.me() {
+    ) -> AttemptOutcome {
+        if node == self.peers.node_id() {
             let done = self.local.execute(
                 command.group,
                 command.bytes.clone(),
@@ -281,31 +283,31 @@ impl Router {
                 // Prefer a reply that has arrived, even if the leader changed meanwhile.
                 biased;
                 done = done => match done {
-                    Ok(done) => Attempt::Done(done),
-                    Err(ProposeError::NotLeader(leader)) => Attempt::Again(leader),
-                    Err(ProposeError::Busy) => Attempt::Failed(RouteError::Busy(command.group)),
-                    Err(ProposeError::Bucket) => Attempt::Failed(RouteError::Bucket(command.group)),
+                    Ok(done) => AttemptOutcome::Done(done),
+                    Err(ProposeError::NotLeader(leader)) => AttemptOutcome::Retry(leader),
+                    Err(ProposeError::Busy) => AttemptOutcome::Failed(RouteError::Busy(command.group)),
+                    Err(ProposeError::Bucket) => AttemptOutcome::Failed(RouteError::Bucket(command.group)),
                     Err(ProposeError::Damaged) => {
-                        Attempt::Failed(RouteError::Damaged(command.group))
+                        AttemptOutcome::Failed(RouteError::Damaged(command.group))
                     }
-                    Err(ProposeError::Stopped) => Attempt::Again(None),
-                    Err(ProposeError::Quarantined) => Attempt::Quarantined,
+                    Err(ProposeError::Stopped) => AttemptOutcome::Retry(None),
+                    Err(ProposeError::Quarantined) => AttemptOutcome::Quarantined,
                     Err(ProposeError::TooLarge) => {
-                        Attempt::Failed(RouteError::TooLarge(command.group))
+                        AttemptOutcome::Failed(RouteError::TooLarge(command.group))
                     }
                 },
-                () = self.leader_changed_from(command.group, node) => Attempt::Again(None),
+                () = self.leader_changed_from(command.group, node) => AttemptOutcome::Retry(None),
                 () = tokio::time::sleep_until(deadline) => {
-                    Attempt::Failed(RouteError::Unavailable(command.group))
+                    AttemptOutcome::Failed(RouteError::Unavailable(command.group))
                 }
             };
         }
         // The leader would reject the command, but it may be too large even for the link.
         if command.bytes.len() > COMMAND_BYTES_MAX {
-            return Attempt::Failed(RouteError::TooLarge(command.group));
+            return AttemptOutcome::Failed(RouteError::TooLarge(command.group));
         }
         let Some(link) = self.peers.link(node) else {
-            return Attempt::Again(None);
+            return AttemptOutcome::Retry(None);
         };
         let body = Body::Command(pb::Command {
             command: command.bytes.clone(),
@@ -318,46 +320,46 @@ impl Router {
             biased;
             reply = call => match reply {
                 Ok(body) => self.remote_reply(node, command.group, body),
-                Err(CallError::Overloaded(_)) => Attempt::Failed(RouteError::Busy(command.group)),
+                Err(PeerCallError::Overloaded(_)) => AttemptOutcome::Failed(RouteError::Busy(command.group)),
                 Err(
-                    CallError::Unreachable(_)
-                    | CallError::Timeout(_)
-                    | CallError::Failed(..)
-                    | CallError::Superseded(..),
-                ) => Attempt::Again(None),
+                    PeerCallError::Unreachable(_)
+                    | PeerCallError::Timeout(_)
+                    | PeerCallError::Failed(..)
+                    | PeerCallError::Superseded(..),
+                ) => AttemptOutcome::Retry(None),
             },
-            () = self.leader_changed_from(command.group, node) => Attempt::Again(None),
+            () = self.leader_changed_from(command.group, node) => AttemptOutcome::Retry(None),
         }
     }
 
-    fn remote_reply(&self, node: NodeId, group: GroupId, body: Body) -> Attempt {
+    fn remote_reply(&self, node: NodeId, group: GroupId, body: Body) -> AttemptOutcome {
         let Body::CommandReply(pb::CommandReply { reply: Some(reply), waited_us }) = body else {
-            return Attempt::Again(None);
+            return AttemptOutcome::Retry(None);
         };
         let waited = Duration::from_micros(waited_us);
-        let done = |reply| Attempt::Done(Done { reply, waited });
+        let done = |reply| AttemptOutcome::Done(CommandOutcome { reply, waited });
         let reply = match reply {
-            command_reply::Reply::Answer(bytes) => Reply::encoded(bytes),
+            command_reply::Reply::Answer(bytes) => MachineReply::encoded(bytes),
             command_reply::Reply::Error(error) => {
                 return match error.reason() {
                     Reason::NotLeader => {
-                        Attempt::Again((error.leader != 0).then_some(NodeId(error.leader)))
+                        AttemptOutcome::Retry((error.leader != 0).then_some(NodeId(error.leader)))
                     }
-                    Reason::Busy => Attempt::Failed(RouteError::Busy(group)),
-                    Reason::Bucket => Attempt::Failed(RouteError::Bucket(group)),
-                    Reason::Damaged => Attempt::Failed(RouteError::Damaged(group)),
-                    Reason::Unintelligible => done(Reply::Unintelligible),
-                    Reason::Quarantined => Attempt::Quarantined,
+                    Reason::Busy => AttemptOutcome::Failed(RouteError::Busy(group)),
+                    Reason::Bucket => AttemptOutcome::Failed(RouteError::Bucket(group)),
+                    Reason::Damaged => AttemptOutcome::Failed(RouteError::Damaged(group)),
+                    Reason::Unintelligible => done(MachineReply::Unintelligible),
+                    Reason::Quarantined => AttemptOutcome::Quarantined,
                     // That replica may be opening, or the group may be deleted. The retry checks
                     // the catalog.
                     Reason::NoSuchGroup | Reason::Stopped | Reason::Unspecified => {
-                        Attempt::Again(None)
+                        AttemptOutcome::Retry(None)
                     }
                 };
             }
         };
         if self.groups.get(group).is_none() {
-            self.remember(group, node);
+            self.cache_leader(group, node);
         }
         done(reply)
     }
@@ -366,8 +368,8 @@ impl Router {
     /// leader, so then this returns when `node` stops sending heartbeats.
     async fn leader_changed_from(&self, group: GroupId, node: NodeId) {
         let is_parked = || self.groups.get(group).is_none() && self.groups.is_parked(group);
-        while node != self.peers.me() && is_parked() {
-            Box::pin(tokio::time::sleep_until(self.groups.cadence().next())).await;
+        while node != self.peers.node_id() && is_parked() {
+            Box::pin(tokio::time::sleep_until(self.groups.cadence().next_beat())).await;
             if self.groups.is_silent(node) {
                 return;
             }
@@ -394,7 +396,7 @@ impl Router {
             let known = known.filter(|leader| !parked.contains_key(leader));
             let target =
                 known.or_else(|| replicas.get(attempt % replicas.len().max(1)).copied())?;
-            let counts = if target == self.peers.me() {
+            let counts = if target == self.peers.node_id() {
                 Some(self.local.counts(group))
             } else {
                 self.counts_from(target, group).await
@@ -431,11 +433,11 @@ impl Router {
 }
 
 /// The result of sending a command to one node.
-enum Attempt {
-    Done(Done),
+enum AttemptOutcome {
+    Done(CommandOutcome),
     Failed(RouteError),
     /// The command must be retried, at the named leader if there is one.
-    Again(Option<NodeId>),
+    Retry(Option<NodeId>),
     /// The node's replica is quarantined: it was taken out of service after a fault.
     Quarantined,
 }

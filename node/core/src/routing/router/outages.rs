@@ -14,7 +14,7 @@ use tokio::time::Instant;
 const TIMEOUT_MIN: Duration = Duration::from_secs(2);
 /// An outage that no command has reported for this long counts as over, because its state is
 /// unknown.
-const FORGOTTEN_AFTER: Duration = Duration::from_secs(30);
+const STALE_AFTER: Duration = Duration::from_secs(30);
 /// The most outages tracked. Further groups get the full timeout.
 const OUTAGES_MAX: usize = 65_536;
 
@@ -34,7 +34,7 @@ impl Outages {
     /// far.
     pub(super) fn timeout(&self, group: GroupId, timeout: Duration) -> Duration {
         let outages = self.0.lock();
-        let known = outages.get(&group).filter(|outage| !outage.is_forgotten(Instant::now()));
+        let known = outages.get(&group).filter(|outage| !outage.is_stale(Instant::now()));
         known.map_or(timeout, |outage| {
             let left = timeout.saturating_sub(outage.since.elapsed());
             left.max(TIMEOUT_MIN).min(timeout)
@@ -42,17 +42,17 @@ impl Outages {
     }
 
     /// Records that no leader has answered since `since`.
-    pub(super) fn go_on(&self, group: GroupId, since: Instant) {
+    pub(super) fn record(&self, group: GroupId, since: Instant) {
         let now = Instant::now();
         let mut outages = self.0.lock();
         if outages.len() >= OUTAGES_MAX && !outages.contains_key(&group) {
-            outages.retain(|_, outage| !outage.is_forgotten(now));
+            outages.retain(|_, outage| !outage.is_stale(now));
             if outages.len() >= OUTAGES_MAX {
                 return;
             }
         }
         let outage = outages.entry(group).or_insert(Outage { since, last: now });
-        if outage.is_forgotten(now) {
+        if outage.is_stale(now) {
             outage.since = since;
         }
         outage.last = now;
@@ -65,8 +65,8 @@ impl Outages {
 }
 
 impl Outage {
-    fn is_forgotten(&self, now: Instant) -> bool {
-        now.duration_since(self.last) > FORGOTTEN_AFTER
+    fn is_stale(&self, now: Instant) -> bool {
+        now.duration_since(self.last) > STALE_AFTER
     }
 }
 
@@ -83,11 +83,11 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn who_comes_late_in_an_outage_waits_less() {
+    async fn a_command_late_in_an_outage_waits_less() {
         let outages = Outages::default();
         assert_eq!(outages.timeout(GROUP, FULL), FULL);
-        outages.go_on(GROUP, Instant::now());
-        outages.go_on(GROUP, after(6).await);
+        outages.record(GROUP, Instant::now());
+        outages.record(GROUP, after(6).await);
         assert_eq!(outages.timeout(GROUP, FULL), Duration::from_secs(4));
         after(6).await;
         assert_eq!(outages.timeout(GROUP, FULL), TIMEOUT_MIN);
@@ -99,15 +99,15 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn an_outage_ends_with_an_answer_and_is_forgotten() {
         let outages = Outages::default();
-        outages.go_on(GROUP, Instant::now());
+        outages.record(GROUP, Instant::now());
         after(20).await;
         assert_eq!(outages.timeout(GROUP, FULL), TIMEOUT_MIN);
         outages.end(GROUP);
         assert_eq!(outages.timeout(GROUP, FULL), FULL);
-        outages.go_on(GROUP, Instant::now());
-        let later = after(FORGOTTEN_AFTER.as_secs() + 1).await;
+        outages.record(GROUP, Instant::now());
+        let later = after(STALE_AFTER.as_secs() + 1).await;
         assert_eq!(outages.timeout(GROUP, FULL), FULL);
-        outages.go_on(GROUP, later);
+        outages.record(GROUP, later);
         assert_eq!(outages.timeout(GROUP, FULL), FULL);
     }
 }

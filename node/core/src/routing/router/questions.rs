@@ -33,7 +33,7 @@ pub trait Answerer {
 }
 
 /// A question to a node.
-pub trait Question: Serialize + DeserializeOwned {
+pub trait NodeQuestion: Serialize + DeserializeOwned {
     /// The question's name on the wire. An incompatible change needs a new name.
     const NAME: &'static str;
     /// How long a node may take to answer.
@@ -50,15 +50,15 @@ impl Router {
     pub fn members(&self) -> Vec<NodeId> {
         let nodes = self.local.catalog.get().map(|catalog| catalog.nodes()).unwrap_or_default();
         let others = nodes.iter().map(|node| NodeId(node.node_id));
-        others.filter(|node| *node != self.me()).chain([self.me()]).collect()
+        others.filter(|node| *node != self.node_id()).chain([self.node_id()]).collect()
     }
 
-    pub fn me(&self) -> NodeId {
-        self.peers.me()
+    pub fn node_id(&self) -> NodeId {
+        self.peers.node_id()
     }
 
     /// The answers of all nodes that gave one in time, including this node.
-    pub async fn ask_all<Q: Question>(&self, question: &Q) -> BTreeMap<NodeId, Q::Answer> {
+    pub async fn ask_all<Q: NodeQuestion>(&self, question: &Q) -> BTreeMap<NodeId, Q::Answer> {
         let nodes = self.members().into_iter();
         let answers =
             nodes.map(|node| async move { Some((node, self.ask(node, question).await?)) });
@@ -66,9 +66,9 @@ impl Router {
     }
 
     /// The answer of one node, if it gives one in time.
-    pub async fn ask<Q: Question>(&self, node: NodeId, question: &Q) -> Option<Q::Answer> {
+    pub async fn ask<Q: NodeQuestion>(&self, node: NodeId, question: &Q) -> Option<Q::Answer> {
         let asking = async {
-            if Q::Answerer::IS_WORTH_CONNECTING && node != self.me() {
+            if Q::Answerer::IS_WORTH_CONNECTING && node != self.node_id() {
                 self.peers.services(node)?.connect_now().await;
             }
             self.call_service_at(node, call(question), Q::TIMEOUT).await
@@ -81,7 +81,7 @@ impl Router {
     ///
     /// # Errors
     /// See [`ServiceCallError`].
-    pub async fn ask_leader<Q: Question>(
+    pub async fn ask_leader<Q: NodeQuestion>(
         &self,
         partition: &Partition,
         question: &Q,
@@ -92,18 +92,18 @@ impl Router {
 }
 
 /// Answers a request whose head is the name of `Q`.
-pub async fn answer_as<Q: Question>(
+pub async fn answer_as<Q: NodeQuestion>(
     answerer: &Q::Answerer,
-    asked: ServiceMessage,
+    request: ServiceMessage,
 ) -> Option<ServiceMessage> {
     // Until its first yield, an answer holds up the other calls on its link.
     tokio::task::yield_now().await;
-    let question: Q = serde_json::from_slice(&asked.payload).ok()?;
+    let question: Q = serde_json::from_slice(&request.payload).ok()?;
     let answer = message("", &question.answer(answerer).await?)?;
     (answer.payload.len() <= ANSWER_BYTES_MAX).then_some(answer)
 }
 
-fn call<Q: Question>(question: &Q) -> ServiceCall {
+fn call<Q: NodeQuestion>(question: &Q) -> ServiceCall {
     ServiceCall { service: Q::Answerer::SERVICE.to_owned(), message: message(Q::NAME, question) }
 }
 

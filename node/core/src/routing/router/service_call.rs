@@ -7,15 +7,15 @@ use std::sync::Weak;
 use std::time::Duration;
 
 use bytes::Bytes;
-use raft::peers::CallError;
+use raft::peers::PeerCallError;
 use raft::peers::pb::frame::Body;
 use raft::peers::pb::{ServiceCall, ServiceMessage, ServiceReply};
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 
-use super::{Command, RETRY, Router};
+use super::{RETRY, RoutedCommand, Router};
 use crate::routing::catalog::Partition;
-use crate::routing::local::Callee;
+use crate::routing::local::CallReceiver;
 
 /// How long a deposed leader has to answer. It may still decline a call that it has not started.
 const DEPOSED_WAIT: Duration = Duration::from_secs(1);
@@ -33,7 +33,7 @@ pub enum ServiceCallError {
 
 impl Router {
     /// Sets the receiver of calls. Only the first call counts.
-    pub(crate) fn set_services(&self, services: Weak<dyn Callee>) {
+    pub(crate) fn set_services(&self, services: Weak<dyn CallReceiver>) {
         let _ = self.local.services.set(services);
     }
 
@@ -49,7 +49,7 @@ impl Router {
         timeout: Duration,
     ) -> Result<ServiceMessage, ServiceCallError> {
         let group = partition.group;
-        let route = Command {
+        let route = RoutedCommand {
             group,
             replicas: partition.replicas.clone(),
             bytes: Bytes::new(),
@@ -70,7 +70,7 @@ impl Router {
                 };
                 if let Some(message) = reply.message {
                     if self.groups.get(group).is_none() {
-                        self.remember(group, node);
+                        self.cache_leader(group, node);
                     }
                     return Ok(message);
                 }
@@ -96,7 +96,7 @@ impl Router {
         let reply = async {
             // A link connects at its first use. Waiting for it is useful only while another link to
             // the node is up.
-            while node != self.peers.me() && !self.peers.services(node)?.is_connected() {
+            while node != self.peers.node_id() && !self.peers.services(node)?.is_connected() {
                 tokio::time::sleep(RETRY.pause(0)).await;
                 if !self.peers.is_connected(node) {
                     break;
@@ -114,7 +114,7 @@ impl Router {
         call: ServiceCall,
         timeout: Duration,
     ) -> Result<ServiceReply, ServiceCallError> {
-        if node == self.peers.me() {
+        if node == self.peers.node_id() {
             return Ok(self.local.service_call(group, call).await);
         }
         let Some(link) = self.peers.services(node).filter(|link| link.is_connected()) else {
@@ -122,7 +122,7 @@ impl Router {
         };
         match link.call(group, Body::ServiceCall(call), timeout).await {
             Ok(Body::ServiceReply(reply)) => Ok(reply),
-            Err(CallError::Overloaded(_)) => Ok(ServiceReply::default()),
+            Err(PeerCallError::Overloaded(_)) => Ok(ServiceReply::default()),
             _ => Err(ServiceCallError::Lost),
         }
     }

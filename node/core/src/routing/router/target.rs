@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use raft::types::{GroupId, NodeId};
 
-use super::{Command, Router};
+use super::{RoutedCommand, Router};
 
 /// While the local replica knows no leader, another replica is probed once per this many attempts.
 const PROBE_ATTEMPTS: usize = 8;
@@ -16,21 +16,21 @@ const PROBE_ATTEMPTS: usize = 8;
 const HINTS_MAX: usize = 65_536;
 
 /// The replicas of a group that one command's attempts have found quarantined.
-pub(super) struct Broken<'a> {
-    pub(super) me: NodeId,
+pub(super) struct QuarantinedReplicas<'a> {
+    pub(super) node_id: NodeId,
     pub(super) replicas: &'a [NodeId],
     pub(super) nodes: BTreeSet<NodeId>,
     /// The next replica to try.
     pub(super) next: usize,
 }
 
-impl Broken<'_> {
+impl QuarantinedReplicas<'_> {
     /// Adds a node. Returns whether a majority of the replicas is quarantined, so that the group
     /// cannot have a leader.
-    pub(super) fn has_majority(&mut self, node: NodeId) -> bool {
+    pub(super) fn add_and_check_majority(&mut self, node: NodeId) -> bool {
         self.nodes.insert(node);
-        let broken = self.replicas.iter().filter(|node| self.nodes.contains(node));
-        !self.replicas.is_empty() && broken.count() > self.replicas.len() / 2
+        let quarantined = self.replicas.iter().filter(|node| self.nodes.contains(node));
+        !self.replicas.is_empty() && quarantined.count() > self.replicas.len() / 2
     }
 
     /// Returns the node to try: the `known` one, or the next replica if that one is quarantined.
@@ -48,7 +48,7 @@ impl Broken<'_> {
             .replicas
             .iter()
             .copied()
-            .filter(|node| *node != self.me && !self.nodes.contains(node))
+            .filter(|node| *node != self.node_id && !self.nodes.contains(node))
             .collect();
         self.next += 1;
         (!others.is_empty()).then(|| others[self.next % others.len()])
@@ -58,7 +58,7 @@ impl Broken<'_> {
 impl Router {
     /// Caches the leader of a group that has no replica here. When the cache is full, hints for
     /// deleted groups are evicted, or all hints if that is not enough.
-    pub(super) fn remember(&self, group: GroupId, leader: NodeId) {
+    pub(super) fn cache_leader(&self, group: GroupId, leader: NodeId) {
         let mut hints = self.hints.lock();
         if hints.len() >= HINTS_MAX {
             hints.retain(|group, _| !self.was_deleted(*group));
@@ -70,7 +70,7 @@ impl Router {
     }
 
     /// A long poll on an empty, parked partition needs no leader (`parked_receive.rs`).
-    fn can_wait_here(&self, command: &Command) -> bool {
+    fn can_wait_here(&self, command: &RoutedCommand) -> bool {
         let parked = self.groups.parked_messages(command.group);
         command.receive.is_some_and(|wait| !wait.is_zero())
             && parked.is_some_and(|messages| messages.count == 0)
@@ -81,7 +81,7 @@ impl Router {
     /// poll stays here if it can.
     pub(super) fn target(
         &self,
-        command: &Command,
+        command: &RoutedCommand,
         hint: Option<NodeId>,
         attempt: usize,
     ) -> Option<NodeId> {
@@ -91,12 +91,12 @@ impl Router {
         if let Some(group) = self.groups.get(command.group) {
             let leader = group.leadership().leader;
             // A replica that is joining or has left may never learn of a leader.
-            if leader.is_some() || group.votes() {
+            if leader.is_some() || group.is_voter() {
                 return leader;
             }
         }
         if attempt == 0 && self.can_wait_here(command) {
-            return Some(self.peers.me());
+            return Some(self.peers.node_id());
         }
         if let Some(known) = self.hints.lock().get(&command.group) {
             return Some(*known);
@@ -104,15 +104,15 @@ impl Router {
         // The first replica is the preferred leader. This node counts only if it has a parked
         // replica to wake.
         let is_closed = !self.groups.is_parked(command.group);
-        let mut asked: Vec<NodeId> = command
+        let mut candidates: Vec<NodeId> = command
             .replicas
             .iter()
             .copied()
-            .filter(|node| *node != self.peers.me() || !is_closed)
+            .filter(|node| *node != self.peers.node_id() || !is_closed)
             .collect();
-        if !asked.iter().all(|node| self.groups.is_silent(*node)) {
-            asked.retain(|node| !self.groups.is_silent(*node));
+        if !candidates.iter().all(|node| self.groups.is_silent(*node)) {
+            candidates.retain(|node| !self.groups.is_silent(*node));
         }
-        (!asked.is_empty()).then(|| asked[attempt % asked.len()])
+        (!candidates.is_empty()).then(|| candidates[attempt % candidates.len()])
     }
 }

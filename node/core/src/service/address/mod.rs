@@ -4,22 +4,22 @@
 //! priority. Otherwise the base is the endpoint that the client used, according to a trusted
 //! proxy's headers or the request's own host.
 
-use api_wire::endpoint::{self, Endpoint, Host, Scheme};
+use api_wire::endpoint::{self, EndpointUrl, UrlHost, UrlScheme};
 use api_wire::error::{self, ApiError};
 use http::header::HOST;
 use http::request::Parts;
 
-use crate::config::Config;
+use crate::config::NodeConfig;
 
 /// How clients reach this node.
 #[derive(Clone)]
-pub struct Addresses {
-    public: Option<Endpoint>,
+pub struct PublicAddresses {
+    public: Option<EndpointUrl>,
     trusts_forwarded: bool,
     /// The scheme of URLs in messages that the node initiates.
-    scheme: Scheme,
+    scheme: UrlScheme,
     /// The host for clients that name none, as HTTP/1.0 allows.
-    own: Host,
+    own: UrlHost,
 }
 
 /// A proxy's description of the original request.
@@ -31,18 +31,18 @@ struct Forwarded<'a> {
     path: Option<&'a str>,
 }
 
-impl Addresses {
+impl PublicAddresses {
     /// Takes the addresses from the node's configuration.
-    pub fn new(config: &Config) -> Addresses {
+    pub fn new(config: &NodeConfig) -> PublicAddresses {
         let port = config.listen.rsplit(':').next();
-        Addresses {
+        PublicAddresses {
             public: config.http.public_url.clone(),
             trusts_forwarded: config.http.trusts_forwarded,
             scheme: match config.http.tls.required {
-                true => Scheme::Https,
-                false => Scheme::Http,
+                true => UrlScheme::Https,
+                false => UrlScheme::Http,
             },
-            own: Host {
+            own: UrlHost {
                 name: config.advertise.clone(),
                 port: port.and_then(|port| port.parse().ok()),
             },
@@ -50,8 +50,8 @@ impl Addresses {
     }
 
     /// The base of URLs in messages that the node initiates, where no request supplies one.
-    pub fn own(&self) -> Endpoint {
-        let own = || Endpoint::new(self.scheme, &self.own, "");
+    pub fn own(&self) -> EndpointUrl {
+        let own = || EndpointUrl::new(self.scheme, &self.own, "");
         self.public.clone().unwrap_or_else(own)
     }
 
@@ -59,7 +59,7 @@ impl Addresses {
     ///
     /// # Errors
     /// If the host or a trusted proxy's header is malformed.
-    pub(super) fn endpoint(&self, head: &Parts) -> Result<Endpoint, ApiError> {
+    pub(super) fn endpoint(&self, head: &Parts) -> Result<EndpointUrl, ApiError> {
         if let Some(public) = &self.public {
             return Ok(public.clone());
         }
@@ -69,13 +69,13 @@ impl Addresses {
         };
         let scheme = match forwarded.scheme {
             Some(name) => {
-                Scheme::parse(name).ok_or_else(|| malformed("forwarded protocol", name))?
+                UrlScheme::parse(name).ok_or_else(|| malformed("forwarded protocol", name))?
             }
             // Only TLS connections carry a scheme extension.
-            None => head.extensions.get().copied().unwrap_or(Scheme::Http),
+            None => head.extensions.get().copied().unwrap_or(UrlScheme::Http),
         };
         let mut host = match forwarded.host.or(host(head)?) {
-            Some(host) => Host::parse(host).ok_or_else(|| malformed("host", host))?,
+            Some(host) => UrlHost::parse(host).ok_or_else(|| malformed("host", host))?,
             None => self.own.clone(),
         };
         if let (None, Some(port)) = (host.port, forwarded.port) {
@@ -90,7 +90,7 @@ impl Addresses {
             return Err(malformed("forwarded prefix", before));
         }
         let path = format!("{before}{}", endpoint::path_of(head.uri.path()));
-        Ok(Endpoint::new(scheme, &host, &path))
+        Ok(EndpointUrl::new(scheme, &host, &path))
     }
 }
 

@@ -5,12 +5,12 @@ use http::Request;
 
 use super::*;
 
-fn addresses(trusts_forwarded: bool) -> Addresses {
-    Addresses {
+fn addresses(trusts_forwarded: bool) -> PublicAddresses {
+    PublicAddresses {
         public: None,
         trusts_forwarded,
-        scheme: Scheme::Http,
-        own: Host { name: "node-1".to_owned(), port: Some(4566) },
+        scheme: UrlScheme::Http,
+        own: UrlHost { name: "node-1".to_owned(), port: Some(4566) },
     }
 }
 
@@ -22,7 +22,7 @@ fn head(uri: &str, headers: &[(&str, &str)]) -> Parts {
 }
 
 #[track_caller]
-fn check(addresses: &Addresses, uri: &str, headers: &[(&str, &str)], expected: &str) {
+fn check(addresses: &PublicAddresses, uri: &str, headers: &[(&str, &str)], expected: &str) {
     let endpoint = addresses.endpoint(&head(uri, headers)).unwrap();
     assert_eq!(endpoint.to_string(), expected, "{uri} {headers:?}");
 }
@@ -53,7 +53,7 @@ fn clients_get_what_they_used() {
 fn who_came_over_tls_gets_https() {
     let endpoint = |trusts, headers: &[(&str, &str)]| {
         let mut head = head("/", headers);
-        head.extensions.insert(Scheme::Https);
+        head.extensions.insert(UrlScheme::Https);
         addresses(trusts).endpoint(&head).unwrap().to_string()
     };
     let host = ("host", "queues:4566");
@@ -100,8 +100,10 @@ fn a_trusted_proxy_says_what_they_used() {
 
 #[test]
 fn the_public_url_comes_before_all() {
-    let public =
-        Addresses { public: Endpoint::parse("https://queues.example.com/aws"), ..addresses(true) };
+    let public = PublicAddresses {
+        public: EndpointUrl::parse("https://queues.example.com/aws"),
+        ..addresses(true)
+    };
     let headers = [("host", "inside"), ("x-forwarded-host", "outside")];
     check(&public, "/aws/", &headers, "https://queues.example.com/aws");
 }

@@ -16,9 +16,9 @@ use std::time::Duration;
 
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::{Machine, Wake};
+use raft::machine::{Machine, WorkerWake};
 
-use super::frame::{Need, Turn, Worker};
+use super::frame::{WorkNeed, Worker, WorkerTurn};
 use crate::routing::expire::tick;
 
 /// The shortest pause between checks that find no work.
@@ -27,30 +27,30 @@ const INTERVAL: Duration = Duration::from_secs(1);
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Proposes expiry commands in the groups that this node leads.
-pub struct Expiry {
+pub struct ExpiryWorker {
     /// This node's replicas.
     pub groups: Arc<Groups>,
 }
 
-impl Worker for Expiry {
+impl Worker for ExpiryWorker {
     const NAME: &'static str = "expiry";
     const TURNS_MAX: usize = 16;
     const BYTES_MAX: usize = 0;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Settings)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Settings)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         if !group.leads_with_lease() || !group.knows_time() {
-            return Need::Look(INTERVAL);
+            return WorkNeed::CheckAfter(INTERVAL);
         }
         if group.replica().read(|machine| machine.has_expired_blocks(group.time(machine))) {
-            return Need::Turn;
+            return WorkNeed::Turn;
         }
         let pause = group.replica().read(|machine| {
             let now = group.time(machine);
@@ -58,20 +58,20 @@ impl Worker for Expiry {
             Some(Duration::from_millis(next.0.saturating_sub(now.0)))
         });
         match pause {
-            Some(Duration::ZERO) => Need::Turn,
-            Some(pause) => Need::Look(pause.max(INTERVAL)),
-            None => Need::Nothing,
+            Some(Duration::ZERO) => WorkNeed::Turn,
+            Some(pause) => WorkNeed::CheckAfter(pause.max(INTERVAL)),
+            None => WorkNeed::Nothing,
         }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let group = self.groups.get(turn.group)?;
         if let Some(expire) = group.replica().read(Machine::expire_command) {
             let expired = tokio::time::timeout(INTERVAL, group.propose(expire)).await;
             return Some(if matches!(expired, Ok(Ok(_))) { BUSY_INTERVAL } else { INTERVAL });
         }
-        let has_brought = tick(&group).await;
-        Some(if has_brought { BUSY_INTERVAL } else { INTERVAL })
+        let made_progress = tick(&group).await;
+        Some(if made_progress { BUSY_INTERVAL } else { INTERVAL })
     }
 }
 

@@ -10,15 +10,15 @@ use raft::machine::queue::EXPIRED_MAX;
 use raft::types::GroupId;
 
 use super::*;
-use crate::testing::{self, Hand, RETENTION_MS, TIMEOUT};
-use crate::workers::frame::Frame;
+use crate::testing::{self, HandSetClock, RETENTION_MS, TIMEOUT};
+use crate::workers::frame::WorkerFrame;
 
-fn start(dir: &Path) -> (Arc<Hand>, Expiry) {
+fn start(dir: &Path) -> (Arc<HandSetClock>, ExpiryWorker) {
     let (clock, groups) = testing::start(dir);
-    (clock, Expiry { groups })
+    (clock, ExpiryWorker { groups })
 }
 
-async fn open(expiry: &Expiry, id: u64) -> Arc<Group> {
+async fn open(expiry: &ExpiryWorker, id: u64) -> Arc<Group> {
     testing::open(&expiry.groups, id).await
 }
 
@@ -27,10 +27,10 @@ async fn send(group: &Group, messages: usize) {
 }
 
 /// Checks each group once, and runs a turn for those that need one. Returns those groups.
-async fn round(expiry: &Expiry, mut groups: Vec<Arc<Group>>) -> Vec<Arc<Group>> {
-    groups.retain(|group| expiry.look(group) == Need::Turn);
+async fn round(expiry: &ExpiryWorker, mut groups: Vec<Arc<Group>>) -> Vec<Arc<Group>> {
+    groups.retain(|group| expiry.check(group) == WorkNeed::Turn);
     for group in &groups {
-        let turn = Turn::alone::<Expiry>(group.id());
+        let turn = WorkerTurn::alone::<ExpiryWorker>(group.id());
         assert_eq!(expiry.work(&turn).await, Some(BUSY_INTERVAL));
     }
     groups
@@ -86,30 +86,30 @@ async fn queues_with_nothing_to_drop_cost_no_entries() {
 }
 
 /// Wraps the expiry worker, and counts its checks of each group.
-struct Counted {
-    expiry: Expiry,
-    looks: Arc<Mutex<BTreeMap<GroupId, usize>>>,
+struct CountingWorker {
+    expiry: ExpiryWorker,
+    checks: Arc<Mutex<BTreeMap<GroupId, usize>>>,
 }
 
-impl Worker for Counted {
-    const NAME: &'static str = Expiry::NAME;
-    const TURNS_MAX: usize = Expiry::TURNS_MAX;
-    const BYTES_MAX: usize = Expiry::BYTES_MAX;
+impl Worker for CountingWorker {
+    const NAME: &'static str = ExpiryWorker::NAME;
+    const TURNS_MAX: usize = ExpiryWorker::TURNS_MAX;
+    const BYTES_MAX: usize = ExpiryWorker::BYTES_MAX;
 
-    fn hears(wake: Wake) -> bool {
-        Expiry::hears(wake)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        ExpiryWorker::wakes_on(wake)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         self.expiry.groups()
     }
 
-    fn look(&self, group: &Group) -> Need {
-        *self.looks.lock().entry(group.id()).or_default() += 1;
-        self.expiry.look(group)
+    fn check(&self, group: &Group) -> WorkNeed {
+        *self.checks.lock().entry(group.id()).or_default() += 1;
+        self.expiry.check(group)
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         self.expiry.work(turn).await
     }
 }
@@ -126,11 +126,11 @@ async fn a_sleeping_queue_is_not_looked_at_until_time_brings_it_something() {
     // The first message has little time left, the others a little more.
     clock.set(1_000 + RETENTION_MS - SOON_MS);
 
-    let looks = Arc::<Mutex<BTreeMap<GroupId, usize>>>::default();
-    let (all, frame) = (expiry.groups.clone(), Frame::default());
-    let counted = Counted { expiry, looks: looks.clone() };
+    let checks = Arc::<Mutex<BTreeMap<GroupId, usize>>>::default();
+    let (all, frame) = (expiry.groups.clone(), WorkerFrame::default());
+    let counted = CountingWorker { expiry, checks: checks.clone() };
     let worker = tokio::spawn(frame.clone().run(counted));
-    while looks.lock().len() < groups.len() {
+    while checks.lock().len() < groups.len() {
         tokio::task::yield_now().await;
     }
     clock.set(1_000 + RETENTION_MS);
@@ -141,7 +141,7 @@ async fn a_sleeping_queue_is_not_looked_at_until_time_brings_it_something() {
     worker.await.unwrap();
 
     assert_eq!(held(&groups[0]), 0);
-    let others: Vec<usize> = looks.lock().values().skip(1).copied().collect();
+    let others: Vec<usize> = checks.lock().values().skip(1).copied().collect();
     assert_eq!(others, [1; 19], "only at the beginning");
     all.shutdown().await;
 }

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 /// A worker's budget, in bytes.
-pub struct Budget {
+pub struct WorkerBudget {
     free: Arc<Semaphore>,
     total: usize,
     /// The bytes of payloads that were read. Reservations that are still estimates do not count.
@@ -17,24 +17,24 @@ pub struct Budget {
 }
 
 /// Bytes reserved from a budget. Dropping the reservation releases them.
-pub struct Held {
+pub struct BudgetReservation {
     permit: OwnedSemaphorePermit,
     in_use: Arc<AtomicUsize>,
     /// This reservation's part of `in_use`.
     used: usize,
 }
 
-impl Budget {
+impl WorkerBudget {
     /// A budget of `total` bytes.
-    pub fn new(total: usize) -> Budget {
-        Budget { free: Arc::new(Semaphore::new(total)), total, in_use: Arc::default() }
+    pub fn new(total: usize) -> WorkerBudget {
+        WorkerBudget { free: Arc::new(Semaphore::new(total)), total, in_use: Arc::default() }
     }
 
     /// Waits until `bytes` are free. A request for more than the whole budget gets all of it.
-    pub async fn reserve(&self, bytes: usize) -> Held {
+    pub async fn reserve(&self, bytes: usize) -> BudgetReservation {
         let bytes = u32::try_from(bytes.min(self.total)).unwrap_or(u32::MAX);
         let permit = self.free.clone().acquire_many_owned(bytes).await;
-        Held {
+        BudgetReservation {
             permit: permit.expect("a budget is never closed"),
             in_use: self.in_use.clone(),
             used: 0,
@@ -47,12 +47,12 @@ impl Budget {
     }
 }
 
-impl Held {
+impl BudgetReservation {
     /// Splits off a reservation for a payload of `bytes` that has been read.
-    pub fn split(&mut self, bytes: usize) -> Held {
+    pub fn split(&mut self, bytes: usize) -> BudgetReservation {
         let used = bytes.min(self.permit.num_permits());
         self.in_use.fetch_add(used, Ordering::Relaxed);
-        Held {
+        BudgetReservation {
             permit: self.permit.split(used).expect("the part is no larger than the whole"),
             in_use: self.in_use.clone(),
             used,
@@ -65,7 +65,7 @@ impl Held {
     }
 }
 
-impl Drop for Held {
+impl Drop for BudgetReservation {
     fn drop(&mut self) {
         self.in_use.fetch_sub(self.used, Ordering::Relaxed);
     }
@@ -79,7 +79,7 @@ mod tests {
 
     #[test]
     fn reservations_wait_in_order_until_bytes_are_returned() {
-        let budget = Budget::new(100);
+        let budget = WorkerBudget::new(100);
         let mut all = budget.reserve(1_000).now_or_never().unwrap();
         let (mut large, mut small) = (budget.reserve(60).boxed(), budget.reserve(10).boxed());
         assert!((&mut large).now_or_never().is_none());

@@ -13,22 +13,22 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use futures::FutureExt;
-use node_journal::{Journal, Kind};
+use node_journal::{Journal, JournalKind};
 use parking_lot::Mutex;
 use raft::env::Backoff;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
 use super::after;
-use crate::metrics::Panics;
+use crate::metrics::WorkerPanics;
 
 /// The pauses after a group's panics.
 const PAUSES: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(60));
 /// A group that has not panicked for this long starts again with the shortest pause.
-const MEMORY: Duration = Duration::from_secs(600);
+const BACKOFF_RESET_AFTER: Duration = Duration::from_secs(600);
 
 /// The panics of one worker, and the groups that they have paused.
-pub struct Guard {
+pub struct PanicGuard {
     worker: &'static str,
     count: Arc<AtomicU64>,
     journal: Journal,
@@ -36,9 +36,9 @@ pub struct Guard {
     paused: Mutex<BTreeMap<GroupId, (Instant, Duration)>>,
 }
 
-impl Guard {
-    pub(super) fn new(worker: &'static str, panics: &Panics) -> Guard {
-        Guard {
+impl PanicGuard {
+    pub(super) fn new(worker: &'static str, panics: &WorkerPanics) -> PanicGuard {
+        PanicGuard {
             worker,
             count: panics.of(worker),
             journal: panics.journal.clone(),
@@ -82,7 +82,7 @@ impl Guard {
         let reason = panic.downcast_ref::<String>().map(String::as_str);
         let reason = reason.or_else(|| panic.downcast_ref::<&str>().copied());
         // The journal omits the reason, because a panic's message may quote a client's data.
-        self.journal.record(Kind::Worker, |event| match group.zip(pause_seconds) {
+        self.journal.record(JournalKind::Worker, |event| match group.zip(pause_seconds) {
             Some((group, seconds)) => {
                 event.of("paused", group).with("worker", self.worker).with("seconds", seconds)
             }
@@ -97,7 +97,7 @@ impl Guard {
 
     fn begin_pause(&self, group: GroupId) -> Duration {
         let (mut paused, now) = (self.paused.lock(), Instant::now());
-        paused.retain(|_, (until, _)| now.duration_since(*until) < MEMORY);
+        paused.retain(|_, (until, _)| now.duration_since(*until) < BACKOFF_RESET_AFTER);
         let (until, pause) = paused.entry(group).or_insert((now, Duration::ZERO));
         // Work that was already under way does not lengthen a pause.
         if *until <= now {
@@ -120,7 +120,7 @@ mod tests {
         let mut builder = Builder::new_current_thread();
         builder.enable_time().unhandled_panic(UnhandledPanic::ShutdownRuntime);
         builder.build().unwrap().block_on(async {
-            let guard = Guard::new("test", &Panics::default());
+            let guard = PanicGuard::new("test", &WorkerPanics::default());
             guard.catch_now(GroupId(1), || panic!("on purpose"));
             tokio::time::sleep(Duration::from_secs(20)).await;
         });

@@ -10,7 +10,7 @@
 //!             └─ check later ─┴───────── pause ───────────────────┘
 //! ```
 //!
-//! A [`Wake`] reports an event in a group, such as a new leader. If the [`Worker`] wakes on that
+//! A [`WorkerWake`] reports an event in a group, such as a new leader. If the [`Worker`] wakes on that
 //! event, the group is scheduled for a cheap check. If the check finds work, the group gets a
 //! *turn* ([`WorkerTurn`]): a task that runs `Worker::work`. An idle group costs nothing between
 //! wakes.
@@ -33,27 +33,27 @@ use std::time::Duration;
 
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use raft::types::GroupId;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use crate::metrics::Panics;
+use crate::metrics::WorkerPanics;
 
 mod budget;
 mod guard;
 pub mod lanes;
 mod schedule;
 
-pub use budget::{Budget, Held};
-pub use guard::Guard;
-use schedule::Schedule;
+pub use budget::{BudgetReservation, WorkerBudget};
+pub use guard::PanicGuard;
+use schedule::CheckSchedule;
 
 /// The pause before rechecking a group whose new leader is not known yet.
 const LEADER_PAUSE: Duration = Duration::from_millis(500);
 /// The length of a turn while other groups may be waiting.
-const TURN: Duration = Duration::from_millis(100);
+const TURN_LENGTH: Duration = Duration::from_millis(100);
 /// The pause before a sweep that panicked starts again.
 const RESTART_PAUSE: Duration = Duration::from_secs(10);
 
@@ -67,17 +67,17 @@ pub trait Worker: Send + Sync + 'static {
     const BYTES_MAX: usize;
 
     /// Whether this kind of wake should schedule a check of its group.
-    fn hears(wake: Wake) -> bool;
+    fn wakes_on(wake: WorkerWake) -> bool;
 
     /// All groups of this node.
     fn groups(&self) -> &Arc<Groups>;
 
     /// Checks what a group led by this node needs. Must be cheap.
-    fn look(&self, group: &Group) -> Need;
+    fn check(&self, group: &Group) -> WorkNeed;
 
     /// Works until nothing is left or the turn is over. Returns the pause before the next check, or
     /// `None` to wait for a wake.
-    fn work(&self, turn: &Turn) -> impl Future<Output = Option<Duration>> + Send;
+    fn work(&self, turn: &WorkerTurn) -> impl Future<Output = Option<Duration>> + Send;
 }
 
 /// Background work that runs on its own schedule, not in response to wakes.
@@ -85,23 +85,23 @@ pub trait Sweep: Send + Sync + 'static {
     /// The worker's name in logs and metrics.
     const NAME: &'static str;
 
-    /// Runs until it is dropped. Work on a single group goes through [`Guard::run`].
-    fn sweep(&self, guard: &Guard) -> impl Future<Output = ()> + Send;
+    /// Runs until it is dropped. Work on a single group goes through [`PanicGuard::run`].
+    fn sweep(&self, guard: &PanicGuard) -> impl Future<Output = ()> + Send;
 }
 
 /// The result of checking a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Need {
+pub enum WorkNeed {
     /// The group has work, and needs a turn.
     Turn,
     /// The group needs another check after this time.
-    Look(Duration),
+    CheckAfter(Duration),
     /// The group needs nothing until the next wake.
     Nothing,
 }
 
 /// One run of [`Worker::work`] for one group.
-pub struct Turn {
+pub struct WorkerTurn {
     pub group: GroupId,
     began: Instant,
     shared: Arc<Shared>,
@@ -109,44 +109,44 @@ pub struct Turn {
 
 /// State shared by all turns of a worker.
 struct Shared {
-    guard: Guard,
-    budget: Budget,
+    guard: PanicGuard,
+    budget: WorkerBudget,
     /// Whether the worker is at its limit of turns.
     is_full: AtomicBool,
 }
 
-impl Turn {
+impl WorkerTurn {
     /// Whether the group must make way for others. The worker then returns a pause of zero.
     pub fn is_over(&self) -> bool {
-        self.shared.is_full.load(Ordering::Relaxed) && self.began.elapsed() >= TURN
+        self.shared.is_full.load(Ordering::Relaxed) && self.began.elapsed() >= TURN_LENGTH
     }
 
     /// The worker's budget of bytes.
-    pub fn budget(&self) -> &Budget {
+    pub fn budget(&self) -> &WorkerBudget {
         &self.shared.budget
     }
 
     /// The worker's guard, to catch a panic in one part of a turn without ending the turn.
-    pub fn guard(&self) -> &Guard {
+    pub fn guard(&self) -> &PanicGuard {
         &self.shared.guard
     }
 
-    fn new(group: GroupId, shared: Arc<Shared>) -> Turn {
-        Turn { group, began: Instant::now(), shared }
+    fn new(group: GroupId, shared: Arc<Shared>) -> WorkerTurn {
+        WorkerTurn { group, began: Instant::now(), shared }
     }
 
     /// Creates a turn without a running worker loop.
     #[cfg(test)]
-    pub fn alone<W: Worker>(group: GroupId) -> Turn {
-        Turn::new(group, Shared::of::<W>(&Panics::default()))
+    pub fn alone<W: Worker>(group: GroupId) -> WorkerTurn {
+        WorkerTurn::new(group, Shared::of::<W>(&WorkerPanics::default()))
     }
 }
 
 impl Shared {
-    fn of<W: Worker>(panics: &Panics) -> Arc<Shared> {
+    fn of<W: Worker>(panics: &WorkerPanics) -> Arc<Shared> {
         Arc::new(Shared {
-            guard: Guard::new(W::NAME, panics),
-            budget: Budget::new(W::BYTES_MAX),
+            guard: PanicGuard::new(W::NAME, panics),
+            budget: WorkerBudget::new(W::BYTES_MAX),
             is_full: AtomicBool::new(false),
         })
     }
@@ -154,19 +154,19 @@ impl Shared {
 
 /// Runs the workers of a node.
 #[derive(Clone, Default)]
-pub struct Frame {
+pub struct WorkerFrame {
     /// Counts the workers' panics.
-    pub panics: Arc<Panics>,
+    pub panics: Arc<WorkerPanics>,
     /// Stops all workers when it is cancelled.
     pub stop: CancellationToken,
 }
 
-impl Frame {
+impl WorkerFrame {
     /// Runs a worker until `stop`.
     pub async fn run<W: Worker>(self, worker: W) {
         let (worker, shared) = (Arc::new(worker), Shared::of::<W>(&self.panics));
-        let mut listener = worker.groups().listen(W::hears);
-        let mut agenda = Schedule::default();
+        let mut listener = worker.groups().listen(W::wakes_on);
+        let mut schedule = CheckSchedule::default();
         let mut turns = JoinSet::new();
         loop {
             let is_full = turns.len() >= W::TURNS_MAX;
@@ -178,25 +178,25 @@ impl Frame {
                 Some(ended) = turns.join_next() => {
                     // Turns catch their panics, so a join fails only when the runtime shuts down.
                     let Ok((id, pause)) = ended else { return };
-                    agenda.end(id, Option::map(pause, |pause| after(Instant::now(), pause)));
+                    schedule.end(id, Option::map(pause, |pause| after(Instant::now(), pause)));
                 }
                 woken = listener.next() => {
                     let now = Instant::now();
-                    woken.into_iter().for_each(|id| agenda.look_at(id, now));
+                    woken.into_iter().for_each(|id| schedule.check_at(id, now));
                 }
-                () = sleep_until(agenda.next().filter(|_| !is_full)) => {}
+                () = sleep_until(schedule.next().filter(|_| !is_full)) => {}
             }
             let now = Instant::now();
             while turns.len() < W::TURNS_MAX
-                && let Some(id) = agenda.take(now)
+                && let Some(id) = schedule.take(now)
             {
                 match need(&*worker, &shared.guard, id) {
-                    Need::Turn => {
-                        agenda.begin(id);
-                        turns.spawn(take_turn(worker.clone(), Turn::new(id, shared.clone())));
+                    WorkNeed::Turn => {
+                        schedule.begin(id);
+                        turns.spawn(take_turn(worker.clone(), WorkerTurn::new(id, shared.clone())));
                     }
-                    Need::Look(pause) => agenda.look_at(id, after(now, pause)),
-                    Need::Nothing => {}
+                    WorkNeed::CheckAfter(pause) => schedule.check_at(id, after(now, pause)),
+                    WorkNeed::Nothing => {}
                 }
             }
         }
@@ -204,7 +204,7 @@ impl Frame {
 
     /// Runs a sweep until `stop`.
     pub async fn sweep<S: Sweep>(self, sweep: S) {
-        let guard = Guard::new(S::NAME, &self.panics);
+        let guard = PanicGuard::new(S::NAME, &self.panics);
         let sweeping = async {
             loop {
                 guard.catch(None, sweep.sweep(&guard)).await;
@@ -222,26 +222,26 @@ pub fn after(start: Instant, span: Duration) -> Instant {
     start.checked_add(span.min(YEAR)).unwrap_or(start)
 }
 
-async fn take_turn<W: Worker>(worker: Arc<W>, turn: Turn) -> (GroupId, Option<Duration>) {
+async fn take_turn<W: Worker>(worker: Arc<W>, turn: WorkerTurn) -> (GroupId, Option<Duration>) {
     let pause = turn.guard().catch(Some(turn.group), worker.work(&turn)).await;
     // After a panic, the next check finds the group paused.
     (turn.group, pause.unwrap_or(Some(Duration::ZERO)))
 }
 
-fn need<W: Worker>(worker: &W, guard: &Guard, id: GroupId) -> Need {
+fn need<W: Worker>(worker: &W, guard: &PanicGuard, id: GroupId) -> WorkNeed {
     let Some(group) = worker.groups().get(id) else {
-        return Need::Nothing;
+        return WorkNeed::Nothing;
     };
     if let Some(pause) = guard.pause(id) {
-        return Need::Look(pause);
+        return WorkNeed::CheckAfter(pause);
     }
     match group.is_leader_now() {
         Some(true) => {
-            let need = guard.catch_now(id, || worker.look(&group));
-            need.unwrap_or(Need::Look(Duration::ZERO))
+            let need = guard.catch_now(id, || worker.check(&group));
+            need.unwrap_or(WorkNeed::CheckAfter(Duration::ZERO))
         }
-        Some(false) => Need::Nothing,
-        None => Need::Look(LEADER_PAUSE),
+        Some(false) => WorkNeed::Nothing,
+        None => WorkNeed::CheckAfter(LEADER_PAUSE),
     }
 }
 

@@ -12,16 +12,16 @@ use tokio::time::Instant;
 /// The groups to check, each with one due time. A check waits until the group's current turn has
 /// ended.
 #[derive(Default)]
-pub(super) struct Schedule {
+pub(super) struct CheckSchedule {
     times: BTreeMap<GroupId, Instant>,
     /// The entries of `times` in due order, without the groups that are in a turn.
     in_order: BTreeSet<(Instant, GroupId)>,
     in_turn: BTreeSet<GroupId>,
 }
 
-impl Schedule {
+impl CheckSchedule {
     /// Schedules a check. If one is already scheduled, the earlier time wins.
-    pub(super) fn look_at(&mut self, id: GroupId, at: Instant) {
+    pub(super) fn check_at(&mut self, id: GroupId, at: Instant) {
         let planned = self.times.get(&id).copied();
         if planned.is_some_and(|planned| planned <= at) {
             return;
@@ -60,7 +60,7 @@ impl Schedule {
             self.in_order.insert((*planned, id));
         }
         if let Some(at) = at {
-            self.look_at(id, at);
+            self.check_at(id, at);
         }
     }
 }
@@ -73,24 +73,24 @@ mod tests {
 
     #[test]
     fn groups_are_looked_at_in_time_and_not_during_their_turn() {
-        let (mut agenda, begin) = (Schedule::default(), Instant::now());
+        let (mut schedule, begin) = (CheckSchedule::default(), Instant::now());
         let at = |seconds| begin + Duration::from_secs(seconds);
-        agenda.look_at(GroupId(1), at(9));
-        agenda.look_at(GroupId(2), at(2));
-        agenda.look_at(GroupId(1), at(1));
-        agenda.look_at(GroupId(1), at(5));
-        assert_eq!((agenda.next(), agenda.take(at(0))), (Some(at(1)), None));
-        assert_eq!(agenda.take(at(3)), Some(GroupId(1)), "the earlier time counts");
+        schedule.check_at(GroupId(1), at(9));
+        schedule.check_at(GroupId(2), at(2));
+        schedule.check_at(GroupId(1), at(1));
+        schedule.check_at(GroupId(1), at(5));
+        assert_eq!((schedule.next(), schedule.take(at(0))), (Some(at(1)), None));
+        assert_eq!(schedule.take(at(3)), Some(GroupId(1)), "the earlier time counts");
 
-        agenda.begin(GroupId(1));
-        agenda.look_at(GroupId(1), at(2));
-        assert_eq!(agenda.take(at(3)), Some(GroupId(2)));
-        assert_eq!((agenda.take(at(3)), agenda.next()), (None, None));
-        agenda.end(GroupId(1), Some(at(4)));
-        assert_eq!(agenda.take(at(3)), Some(GroupId(1)), "it was woken meanwhile");
-        assert_eq!(agenda.next(), None);
-        agenda.begin(GroupId(1));
-        agenda.end(GroupId(1), Some(at(7)));
-        assert_eq!(agenda.next(), Some(at(7)));
+        schedule.begin(GroupId(1));
+        schedule.check_at(GroupId(1), at(2));
+        assert_eq!(schedule.take(at(3)), Some(GroupId(2)));
+        assert_eq!((schedule.take(at(3)), schedule.next()), (None, None));
+        schedule.end(GroupId(1), Some(at(4)));
+        assert_eq!(schedule.take(at(3)), Some(GroupId(1)), "it was woken meanwhile");
+        assert_eq!(schedule.next(), None);
+        schedule.begin(GroupId(1));
+        schedule.end(GroupId(1), Some(at(7)));
+        assert_eq!(schedule.next(), Some(at(7)));
     }
 }

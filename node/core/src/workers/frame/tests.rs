@@ -8,7 +8,7 @@ use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use super::*;
 use crate::testing::{TIMEOUT, open, start};
 
-const PANICS_IN_LOOK: GroupId = GroupId(1);
+const PANICS_IN_CHECK: GroupId = GroupId(1);
 const PANICS_IN_WORK: GroupId = GroupId(2);
 
 /// A worker that always has work for each group, and reports each turn.
@@ -22,7 +22,7 @@ impl Worker for Endless {
     const TURNS_MAX: usize = 2;
     const BYTES_MAX: usize = 0;
 
-    fn hears(_: Wake) -> bool {
+    fn wakes_on(_: WorkerWake) -> bool {
         true
     }
 
@@ -30,12 +30,12 @@ impl Worker for Endless {
         &self.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
-        assert_ne!(group.id(), PANICS_IN_LOOK, "on purpose");
-        Need::Turn
+    fn check(&self, group: &Group) -> WorkNeed {
+        assert_ne!(group.id(), PANICS_IN_CHECK, "on purpose");
+        WorkNeed::Turn
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         self.turns.send(turn.group).unwrap();
         assert_ne!(turn.group, PANICS_IN_WORK, "on purpose");
         while !turn.is_over() {
@@ -52,7 +52,7 @@ async fn busy_groups_take_turns_and_a_panic_pauses_only_its_group() {
     for id in 1..=7 {
         open(&groups, id).await;
     }
-    let (frame, (turns, mut taken)) = (Frame::default(), unbounded_channel());
+    let (frame, (turns, mut taken)) = (WorkerFrame::default(), unbounded_channel());
     let worker = Endless { groups: groups.clone(), turns };
     let running = tokio::spawn(frame.clone().run(worker));
     // The second round shows that the group that panicked gets another turn, too.
@@ -73,7 +73,7 @@ async fn busy_groups_take_turns_and_a_panic_pauses_only_its_group() {
 
 #[tokio::test(start_paused = true)]
 async fn the_pause_doubles_up_to_a_minute() {
-    let (guard, group) = (Guard::new("test", &Panics::default()), GroupId(1));
+    let (guard, group) = (PanicGuard::new("test", &WorkerPanics::default()), GroupId(1));
     for seconds in [1, 2, 4, 8, 16, 32, 60, 60] {
         assert_eq!(guard.run(group, async { 1 }).await, Some(1));
         guard.catch_now(group, || panic!("on purpose"));
@@ -85,12 +85,12 @@ async fn the_pause_doubles_up_to_a_minute() {
     }
 }
 
-struct Broken(UnboundedSender<()>);
+struct PanickingSweep(UnboundedSender<()>);
 
-impl Sweep for Broken {
+impl Sweep for PanickingSweep {
     const NAME: &'static str = "broken";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         self.0.send(()).unwrap();
         panic!("on purpose");
     }
@@ -99,7 +99,7 @@ impl Sweep for Broken {
 #[tokio::test(start_paused = true)]
 async fn a_sweep_starts_again_after_a_panic() {
     let (starts, mut started) = unbounded_channel();
-    tokio::spawn(Frame::default().sweep(Broken(starts)));
+    tokio::spawn(WorkerFrame::default().sweep(PanickingSweep(starts)));
     for _ in 0..2 {
         started.recv().await.unwrap();
     }

@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use anyhow::ensure;
 use node_runner::download::{execute, version_of};
 
-use super::{INSTALL_JDK, Runtime, jdk_tool};
+use super::{FlinkRelease, INSTALL_JDK, jdk_tool};
 
 /// Each file's path and text.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/java.rs"));
@@ -33,7 +33,7 @@ pub(super) fn check_compiler() -> anyhow::Result<()> {
 }
 
 /// Returns a directory with `millrace.jar` and `boot.jar`.
-pub(super) fn build(runtime: &Runtime, lib: &Path, scratch: &Path) -> anyhow::Result<PathBuf> {
+pub(super) fn build(runtime: &FlinkRelease, lib: &Path, scratch: &Path) -> anyhow::Result<PathBuf> {
     eprintln!("compiling Millrace's classes for Flink {}", runtime.version);
     let tool = |name, arguments: &str| {
         let mut command = Command::new(jdk_tool(name)?);

@@ -7,16 +7,16 @@ use std::process::Command;
 use anyhow::Context;
 use node_runner::download::{check_digest, curl, execute};
 
-use super::Flags;
+use super::FlinkInstallFlags;
 
 /// A file in a registry.
 pub(super) struct Artifact {
     pub(super) file: &'static str,
     pub(super) sha256: &'static str,
-    pub(super) origin: Origin,
+    pub(super) origin: ArtifactOrigin,
 }
 
-pub(super) enum Origin {
+pub(super) enum ArtifactOrigin {
     /// A requirement.
     Pip(&'static str),
     /// A directory in the repository.
@@ -25,7 +25,11 @@ pub(super) enum Origin {
 
 impl Artifact {
     /// Puts the file into `scratch`, checks its digest, and returns its path.
-    pub(super) fn fetch(&self, flags: &Flags, scratch: &Path) -> anyhow::Result<PathBuf> {
+    pub(super) fn fetch(
+        &self,
+        flags: &FlinkInstallFlags,
+        scratch: &Path,
+    ) -> anyhow::Result<PathBuf> {
         let Artifact { file, sha256, .. } = *self;
         let path = scratch.join(file);
         eprintln!("fetching {file}");
@@ -35,7 +39,7 @@ impl Artifact {
                 fs::copy(from.join(file), &path)
                     .with_context(|| format!("cannot copy {file} from {}", from.display()))?;
             }
-            (None, Origin::Pip(requirement)) => {
+            (None, ArtifactOrigin::Pip(requirement)) => {
                 // pip runs the setup.py of a source archive, so it has to check the digest first.
                 let list = scratch.join("requirements.txt");
                 fs::write(&list, format!("{requirement} --hash=sha256:{sha256}\n"))?;
@@ -44,7 +48,7 @@ impl Artifact {
                 pip.args(["--disable-pip-version-check", "--require-hashes", "-r"]).arg(list);
                 execute(pip.current_dir(scratch)).context(failed("python3-pip"))?;
             }
-            (None, Origin::Maven(directory)) => {
+            (None, ArtifactOrigin::Maven(directory)) => {
                 let url = format!("{}/{directory}/{file}", flags.maven_repository);
                 curl(&url, &path).context(failed("curl"))?;
             }

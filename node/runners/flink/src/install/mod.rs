@@ -13,49 +13,49 @@ use node_runner::download::MAVEN_CENTRAL;
 mod compile;
 mod download;
 
-use download::{Artifact, Origin};
+use download::{Artifact, ArtifactOrigin};
 
 /// The supported runtimes. The first is the default.
-pub(crate) const RUNTIMES: [Runtime; 2] = [
-    Runtime {
+pub(crate) const RUNTIMES: [FlinkRelease; 2] = [
+    FlinkRelease {
         name: "FLINK-2_3",
         version: "2.3.0",
         has_sql: true,
         archive: Artifact {
             file: "apache_flink_libraries-2.3.0-py2.py3-none-any.whl",
             sha256: "38ece876553286b3a285cf344c2d2038f8a7ca10da5df54d5107250386d64151",
-            origin: Origin::Pip("apache-flink-libraries==2.3.0"),
+            origin: ArtifactOrigin::Pip("apache-flink-libraries==2.3.0"),
         },
     },
-    Runtime {
+    FlinkRelease {
         name: "FLINK-1_20",
         version: "1.20.5",
         has_sql: false,
         archive: Artifact {
             file: "apache_flink_libraries-1.20.5.tar.gz",
             sha256: "e6aee62ea1a1fe7b32e28894ad079f3f1a50a372a4caac3df52405267f4228c8",
-            origin: Origin::Pip("apache-flink-libraries==1.20.5"),
+            origin: ArtifactOrigin::Pip("apache-flink-libraries==1.20.5"),
         },
     },
 ];
 const AWS_LIBRARY: Artifact = Artifact {
     file: "aws-kinesisanalytics-runtime-1.2.0.jar",
     sha256: "b3b940a060044304193594756757d9b0d167c63e61e72654a2e41d166f3be67d",
-    origin: Origin::Maven("com/amazonaws/aws-kinesisanalytics-runtime/1.2.0"),
+    origin: ArtifactOrigin::Maven("com/amazonaws/aws-kinesisanalytics-runtime/1.2.0"),
 };
 /// The only runtime that can load the plugin.
 const S3_RUNTIME: &str = "FLINK-2_3";
 const S3_PLUGIN: Artifact = Artifact {
     file: "flink-s3-fs-presto-2.3.0.jar",
     sha256: "ab017e92278a2fe1f41872dfe6d0ef0a5fcd32322cf79ae4c81934cabec2e3a3",
-    origin: Origin::Maven("org/apache/flink/flink-s3-fs-presto/2.3.0"),
+    origin: ArtifactOrigin::Maven("org/apache/flink/flink-s3-fs-presto/2.3.0"),
 };
 const S3_DIRECTORY: &str = "plugins/s3";
 const INSTALL_JDK: &str = "install a JDK 17, such as openjdk-17-jdk-headless, or set JAVA_HOME";
 
 /// Flags of `flink install`.
 #[derive(Args, Debug)]
-pub struct Flags {
+pub struct FlinkInstallFlags {
     /// Comma-separated runtimes to install.
     #[arg(long, value_delimiter = ',', default_value = RUNTIMES[0].name)]
     #[arg(value_parser = PossibleValuesParser::new(RUNTIMES.map(|runtime| runtime.name)))]
@@ -72,7 +72,7 @@ pub struct Flags {
 }
 
 /// A release of Flink.
-pub(crate) struct Runtime {
+pub(crate) struct FlinkRelease {
     /// Its name in AWS's API.
     pub(crate) name: &'static str,
     version: &'static str,
@@ -82,7 +82,7 @@ pub(crate) struct Runtime {
 }
 
 /// The files of a runtime.
-pub(crate) struct Installation {
+pub(crate) struct FlinkInstallation {
     pub(crate) java: PathBuf,
     /// It has Flink's `lib` and `plugins`.
     pub(crate) root: PathBuf,
@@ -90,13 +90,13 @@ pub(crate) struct Installation {
     own: PathBuf,
 }
 
-impl Installation {
-    fn locate(runtime: &Runtime) -> anyhow::Result<Installation> {
+impl FlinkInstallation {
+    fn locate(runtime: &FlinkRelease) -> anyhow::Result<FlinkInstallation> {
         let home = std::env::var_os("MILLRACE_FLINK_HOME").map(PathBuf::from);
         let home = home.or_else(|| Some(std::env::home_dir()?.join(".cache/millrace/flink")));
         let home = home.context("there is no home directory: set MILLRACE_FLINK_HOME")?;
         let root = std::path::absolute(home)?.join(runtime.version);
-        Ok(Installation {
+        Ok(FlinkInstallation {
             java: jdk_tool("java")?,
             own: root.join(format!("millrace-{}", *compile::VERSION)),
             root,
@@ -117,11 +117,11 @@ impl Installation {
 }
 
 /// Finds a runtime's installation, or says what to run.
-pub(crate) fn find(name: &str) -> Result<Installation, String> {
+pub(crate) fn find(name: &str) -> Result<FlinkInstallation, String> {
     let runtime = RUNTIMES.iter().find(|runtime| runtime.name == name);
     let runtime = runtime.ok_or_else(|| format!("{name} needs a newer runner"))?;
     let advice = format!("run `millrace flink install --runtime {name}`");
-    match Installation::locate(runtime) {
+    match FlinkInstallation::locate(runtime) {
         Ok(found) if found.own.exists() => Ok(found),
         Ok(_) => Err(format!("{name} is not installed for this version of Millrace: {advice}")),
         Err(error) => Err(format!("{error}; then {advice}")),
@@ -138,14 +138,14 @@ pub(crate) fn find_s3_plugin(name: &str) -> Result<(), String> {
 }
 
 /// Installs the missing parts.
-pub(crate) fn run(flags: &Flags) -> anyhow::Result<()> {
+pub(crate) fn run(flags: &FlinkInstallFlags) -> anyhow::Result<()> {
     anyhow::ensure!(
         !flags.s3 || flags.runtime.iter().any(|name| name == S3_RUNTIME),
         "--s3 needs the runtime {S3_RUNTIME}"
     );
-    let is_wanted = |runtime: &&Runtime| flags.runtime.iter().any(|name| name == runtime.name);
+    let is_wanted = |runtime: &&FlinkRelease| flags.runtime.iter().any(|name| name == runtime.name);
     for runtime in RUNTIMES.iter().filter(is_wanted) {
-        let target = Installation::locate(runtime)?;
+        let target = FlinkInstallation::locate(runtime)?;
         let root = target.root.display();
         fs::create_dir_all(target.root.join("plugins"))
             .with_context(|| format!("cannot create {root}; set MILLRACE_FLINK_HOME"))?;
@@ -160,7 +160,11 @@ pub(crate) fn run(flags: &Flags) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn install(flags: &Flags, runtime: &Runtime, target: &Installation) -> anyhow::Result<()> {
+fn install(
+    flags: &FlinkInstallFlags,
+    runtime: &FlinkRelease,
+    target: &FlinkInstallation,
+) -> anyhow::Result<()> {
     let (root, lib) = (&target.root, target.root.join("lib"));
     if !target.own.exists() {
         // This fails before the long download.

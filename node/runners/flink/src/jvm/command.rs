@@ -6,9 +6,9 @@ use anyhow::ensure;
 use http::Uri;
 use tokio::process::Command;
 
-use super::gateway::Gateway;
-use super::{Launch, Role, files};
-use crate::install::Installation;
+use super::gateway::JvmGateway;
+use super::{JvmRole, JvmSpec, files};
+use crate::install::FlinkInstallation;
 
 const MEMORY_MIB_MIN: u32 = 768;
 /// Classes, compiled code, stacks and direct buffers take about this much.
@@ -19,26 +19,26 @@ pub(super) const FRAMEWORK_MIB: u32 = 128;
 const INHERITED: [&str; 4] =
     ["PATH", "JAVA_TOOL_OPTIONS", "KUBERNETES_SERVICE_HOST", "KUBERNETES_SERVICE_PORT"];
 /// The packages of `java.base` that Flink's default configuration opens.
-const OPENED: &str = "java.io java.lang java.lang.reflect java.net java.nio java.text java.time \
+const OPENED_PACKAGES: &str = "java.io java.lang java.lang.reflect java.net java.nio java.text java.time \
                       java.util java.util.concurrent java.util.concurrent.atomic \
                       java.util.concurrent.locks sun.net.util sun.nio.ch";
 const APPLICATION: &str = "millrace.flink.launch.Application";
 const TASK_MANAGER: &str = "org.apache.flink.runtime.taskexecutor.TaskManagerRunner";
 
 /// The division of a process's memory.
-pub(super) struct Memory {
+pub(super) struct JvmMemory {
     pub(super) heap_mib: u32,
     pub(super) network_mib: u32,
     /// RocksDB and SQL's windows use it.
     pub(super) managed_mib: u32,
 }
 
-impl Memory {
-    pub(super) fn of(launch: &Launch) -> anyhow::Result<Memory> {
+impl JvmMemory {
+    pub(super) fn of(launch: &JvmSpec) -> anyhow::Result<JvmMemory> {
         let total = launch.memory_mib;
         ensure!(total >= MEMORY_MIB_MIN, "Flink needs at least {MEMORY_MIB_MIN} MiB");
         let (network_mib, managed_mib) = (total / 16, total / 8);
-        Ok(Memory {
+        Ok(JvmMemory {
             // The garbage collector's tables grow with the heap.
             heap_mib: (total - OVERHEAD_MIB - network_mib - managed_mib) / 10 * 9,
             network_mib,
@@ -48,10 +48,10 @@ impl Memory {
 }
 
 pub(super) fn build(
-    launch: &Launch,
-    installation: &Installation,
+    launch: &JvmSpec,
+    installation: &FlinkInstallation,
     directory: &Path,
-    gateway: &Gateway,
+    gateway: &JvmGateway,
     endpoints: &[Uri],
 ) -> anyhow::Result<Command> {
     let option = |key| launch.configuration.get(key).map_or("", String::as_str);
@@ -60,13 +60,15 @@ pub(super) fn build(
     reachable.push(option("millrace.reachable-domains"));
     let mut command = Command::new(&installation.java);
     command.args(installation.options(files::CERTIFICATES));
-    command.args(OPENED.split(' ').map(|name| format!("--add-opens=java.base/{name}=ALL-UNNAMED")));
+    command.args(
+        OPENED_PACKAGES.split(' ').map(|name| format!("--add-opens=java.base/{name}=ALL-UNNAMED")),
+    );
     command.args([
         "-XX:+ExitOnOutOfMemoryError",
         "-XX:-UsePerfData",
         "-Dfile.encoding=UTF-8",
         "-Dlog4j.configurationFile=log4j.properties",
-        &format!("-Xmx{}m", Memory::of(launch)?.heap_mib),
+        &format!("-Xmx{}m", JvmMemory::of(launch)?.heap_mib),
         // Java takes the home directory, and so ~/.aws, from the user database.
         &format!("-Duser.home={}", directory.display()),
         &format!("-Djava.io.tmpdir={}/tmp", directory.display()),
@@ -77,9 +79,9 @@ pub(super) fn build(
     ]);
     command.args(option("env.java.opts.all").split_whitespace());
     command.args(match launch.role {
-        Role::Single => [APPLICATION, "single", files::code_name(launch)],
-        Role::JobManager => [APPLICATION, "job-manager", files::code_name(launch)],
-        Role::TaskManager => [TASK_MANAGER, "--configDir", "."],
+        JvmRole::Single => [APPLICATION, "single", files::code_name(launch)],
+        JvmRole::JobManager => [APPLICATION, "job-manager", files::code_name(launch)],
+        JvmRole::TaskManager => [TASK_MANAGER, "--configDir", "."],
     });
 
     command.current_dir(directory).env_clear();

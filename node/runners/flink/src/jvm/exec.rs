@@ -11,7 +11,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
-use super::Launch;
+use super::JvmSpec;
 
 /// Starts the cause of an exit that is not the application's fault.
 pub(crate) const INTERRUPTED: &str = "Flink was interrupted";
@@ -43,7 +43,7 @@ pub(crate) async fn exec(
     flags: &ExecFlags,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let mut launch: Launch = read(&flags.launch)?;
+    let mut launch: JvmSpec = read(&flags.launch)?;
     for option in &flags.options {
         let (key, value) = option.split_once('=').context("-D takes KEY=VALUE")?;
         launch.configuration.insert(key.to_owned(), value.to_owned());

@@ -8,12 +8,12 @@ use std::path::Path;
 use anyhow::ensure;
 use api_analytics::runner::{CodePart, ReadCode};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use node_runner::failover::Failover;
+use node_runner::failover::FailoverClient;
 use ring::digest::{self, SHA256};
 use serde_json::{Value, json};
 
-use super::command::{FRAMEWORK_MIB, Memory};
-use super::{Launch, Role};
+use super::command::{FRAMEWORK_MIB, JvmMemory};
+use super::{JvmRole, JvmSpec};
 use crate::protocol;
 
 /// The CAs of the gateway and of the cluster.
@@ -37,7 +37,7 @@ logger.polls.name = org.apache.flink.runtime.rest.handler.job.JobDetailsHandler
 logger.polls.level = OFF
 ";
 
-pub(super) fn write(launch: &Launch, directory: &Path, gateway_ca: &str) -> anyhow::Result<()> {
+pub(super) fn write(launch: &JvmSpec, directory: &Path, gateway_ca: &str) -> anyhow::Result<()> {
     // A restarted container finds the files of its killed predecessor.
     let _ = fs::remove_dir_all(directory.join("tmp"));
     fs::create_dir_all(directory.join("tmp"))?;
@@ -58,8 +58,8 @@ pub(super) fn write(launch: &Launch, directory: &Path, gateway_ca: &str) -> anyh
     Ok(())
 }
 
-fn configuration(launch: &Launch) -> anyhow::Result<Value> {
-    let (run, memory) = (&launch.run, Memory::of(launch)?);
+fn configuration(launch: &JvmSpec) -> anyhow::Result<Value> {
+    let (run, memory) = (&launch.run, JvmMemory::of(launch)?);
     let mut options = json!({
         "parallelism.default": run.parallelism,
         "taskmanager.numberOfTaskSlots": run.slots,
@@ -97,7 +97,7 @@ fn configuration(launch: &Launch) -> anyhow::Result<Value> {
     if let Some(url) = &launch.restore {
         options["execution.state-recovery.path"] = url.as_str().into();
     }
-    if launch.role == Role::Single {
+    if launch.role == JvmRole::Single {
         options["taskmanager.numberOfTaskSlots"] = run.parallelism.into();
         for key in ["rest.address", "rest.bind-address", "jobmanager.bind-host"] {
             options[key] = "127.0.0.1".into();
@@ -109,13 +109,13 @@ fn configuration(launch: &Launch) -> anyhow::Result<Value> {
     Ok(options)
 }
 
-pub(super) fn code_name(launch: &Launch) -> &'static str {
+pub(super) fn code_name(launch: &JvmSpec) -> &'static str {
     if launch.run.code.is_sql { "job.sql" } else { "job.jar" }
 }
 
 pub(super) async fn fetch_code(
-    cluster: &Failover,
-    launch: &Launch,
+    cluster: &FailoverClient,
+    launch: &JvmSpec,
     directory: &Path,
 ) -> anyhow::Result<()> {
     let code = &launch.run.code;

@@ -8,16 +8,16 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context, anyhow, bail};
-use api_analytics::runner::Credentials;
+use api_analytics::runner::ApplicationCredentials;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use chrono::{DateTime, SecondsFormat};
 use http::{HeaderMap, Request, Response, StatusCode, Uri};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
-use node_client::Target;
-use node_client::ca::Ca;
-use raft::env::{Env, Stream};
+use node_client::ApiTarget;
+use node_client::ca::CertificateAuthority;
+use raft::env::{Env, NetStream};
 use ring::digest::{SHA256, digest};
 use ring::rand::{SecureRandom, SystemRandom};
 use tokio::net::{TcpListener, TcpStream};
@@ -40,7 +40,7 @@ const CLIENT_TIMEOUT: Duration = Duration::from_secs(60);
 const CERTIFICATE_DAYS: u32 = 3_650;
 
 /// Three servers. Dropping it closes their ports and connections.
-pub(super) struct Gateway {
+pub(super) struct JvmGateway {
     pub(super) http: SocketAddr,
     /// It has a certificate for any name.
     pub(super) https: SocketAddr,
@@ -61,29 +61,29 @@ enum Port {
 
 struct Server {
     env: Env,
-    target: Target,
+    target: ApiTarget,
     endpoints: Vec<Uri>,
-    turn: AtomicUsize,
-    ca: Ca,
+    next_endpoint: AtomicUsize,
+    ca: CertificateAuthority,
     token: String,
-    session: watch::Receiver<Option<Credentials>>,
+    session: watch::Receiver<Option<ApplicationCredentials>>,
 }
 
-impl Gateway {
+impl JvmGateway {
     pub(super) async fn start(
         env: &Env,
-        target: &Target,
+        target: &ApiTarget,
         endpoints: &[Uri],
-        session: watch::Receiver<Option<Credentials>>,
-    ) -> anyhow::Result<Gateway> {
+        session: watch::Receiver<Option<ApplicationCredentials>>,
+    ) -> anyhow::Result<JvmGateway> {
         let mut token = [0; 32];
         SystemRandom::new().fill(&mut token).map_err(|_| anyhow!("cannot make a token"))?;
         let server = Arc::new(Server {
             env: env.clone(),
             target: target.clone(),
             endpoints: endpoints.to_vec(),
-            turn: AtomicUsize::new(env.random.next_u64() as usize),
-            ca: Ca::new("flink-gateway", CERTIFICATE_DAYS)?,
+            next_endpoint: AtomicUsize::new(env.random.next_u64() as usize),
+            ca: CertificateAuthority::new("flink-gateway", CERTIFICATE_DAYS)?,
             token: BASE64_URL_SAFE_NO_PAD.encode(token),
             session,
         });
@@ -93,7 +93,7 @@ impl Gateway {
             addresses.push(listener.local_addr()?);
             servers.spawn(server.clone().listen(listener, port));
         }
-        Ok(Gateway {
+        Ok(JvmGateway {
             http: addresses[0],
             https: addresses[1],
             credentials: addresses[2],
@@ -139,8 +139,8 @@ impl Server {
     }
 
     /// Joins a client with the next node that accepts a connection.
-    async fn forward(&self, mut client: Box<dyn Stream>) -> anyhow::Result<()> {
-        let first = self.turn.fetch_add(1, Ordering::Relaxed) % self.endpoints.len();
+    async fn forward(&self, mut client: Box<dyn NetStream>) -> anyhow::Result<()> {
+        let first = self.next_endpoint.fetch_add(1, Ordering::Relaxed) % self.endpoints.len();
         let (before, after) = self.endpoints.split_at(first);
         for endpoint in after.iter().chain(before) {
             let opened = timeout(CONNECT_TIMEOUT, self.target.open(&self.env, endpoint)).await;
@@ -159,9 +159,9 @@ impl Server {
         bail!("no node is reachable")
     }
 
-    async fn accept_tls(&self, client: TcpStream) -> anyhow::Result<Box<dyn Stream>> {
-        let begun = LazyConfigAcceptor::new(Acceptor::default(), client).await?;
-        let host = begun.client_hello().server_name().map(str::to_owned);
+    async fn accept_tls(&self, client: TcpStream) -> anyhow::Result<Box<dyn NetStream>> {
+        let handshake = LazyConfigAcceptor::new(Acceptor::default(), client).await?;
+        let host = handshake.client_hello().server_name().map(str::to_owned);
         let host = host.context("the client named no host")?;
         let (certificate, key) = self.ca.issue_server(&host, CERTIFICATE_DAYS)?;
         let mut config = ServerConfig::builder_with_provider(Arc::new(default_provider()))
@@ -173,7 +173,7 @@ impl Server {
             )?;
         // Nodes recognise HTTP/2 by its first bytes.
         config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
-        Ok(Box::new(begun.into_stream(Arc::new(config)).await?))
+        Ok(Box::new(handshake.into_stream(Arc::new(config)).await?))
     }
 
     fn credentials(&self, headers: &HeaderMap) -> http::Result<Response<String>> {

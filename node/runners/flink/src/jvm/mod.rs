@@ -10,10 +10,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
-use api_analytics::runner::{Application, Credentials, Run};
+use api_analytics::runner::{ApplicationCredentials, ApplicationIdentity, RunSettings};
 use http::Uri;
-use node_client::Target;
-use node_runner::failover::{Failover, KeySource};
+use node_client::ApiTarget;
+use node_runner::failover::{FailoverClient, KeySource};
 use raft::env::Env;
 use rustix::process::{Pid, Signal, kill_process};
 use serde::{Deserialize, Serialize};
@@ -37,15 +37,15 @@ const GRACE: Duration = Duration::from_secs(5);
 
 /// The description of a JVM.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Launch {
-    pub(crate) application: Application,
-    pub(crate) run: Run,
-    pub(crate) role: Role,
+pub(crate) struct JvmSpec {
+    pub(crate) application: ApplicationIdentity,
+    pub(crate) run: RunSettings,
+    pub(crate) role: JvmRole,
     /// The URLs of the nodes.
     pub(crate) endpoints: Vec<String>,
     /// The CA of the endpoints, as PEM.
     pub(crate) ca: Option<String>,
-    /// The URL of the snapshot or checkpoint to start from. It replaces [`Run::restore`].
+    /// The URL of the snapshot or checkpoint to start from. It replaces [`RunSettings::restore`].
     pub(crate) restore: Option<String>,
     /// The memory of the whole process.
     pub(crate) memory_mib: u32,
@@ -55,7 +55,7 @@ pub(crate) struct Launch {
 
 /// A JVM's part in Flink.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Role {
+pub(crate) enum JvmRole {
     /// A job manager and a task manager in one process, on loopback.
     Single,
     JobManager,
@@ -64,7 +64,7 @@ pub(crate) enum Role {
 
 /// How a JVM ended.
 #[derive(Clone, Debug)]
-pub(crate) struct Exit {
+pub(crate) struct JvmExit {
     pub(crate) success: bool,
     /// Whether a signal ended it.
     pub(crate) killed: bool,
@@ -76,22 +76,22 @@ pub(crate) struct Exit {
 /// the future kills it. An error is the host's fault, and not the application's.
 pub(crate) async fn run(
     env: &Env,
-    launch: &Launch,
+    launch: &JvmSpec,
     directory: &Path,
     group: Option<i32>,
-    credentials: watch::Receiver<Option<Credentials>>,
+    credentials: watch::Receiver<Option<ApplicationCredentials>>,
     stop: CancellationToken,
-) -> anyhow::Result<Exit> {
+) -> anyhow::Result<JvmExit> {
     let installation = crate::install::find(&launch.run.runtime).map_err(anyhow::Error::msg)?;
     let directory = &std::path::absolute(directory)?;
     let endpoints = launch.endpoints.iter().map(|url| url.parse());
     let endpoints: Vec<Uri> = endpoints.collect::<Result<_, _>>()?;
-    let mut target = Target::at(endpoints.first().context("there is no endpoint")?.clone());
+    let mut target = ApiTarget::at(endpoints.first().context("there is no endpoint")?.clone());
     target.region = Some(launch.application.region.clone());
     if launch.ca.is_some() {
         target.ca_bundle = Some(directory.join(files::CERTIFICATES).display().to_string());
     }
-    let gateway = gateway::Gateway::start(env, &target, &endpoints, credentials.clone()).await?;
+    let gateway = gateway::JvmGateway::start(env, &target, &endpoints, credentials.clone()).await?;
     files::write(launch, directory, &gateway.ca)
         .with_context(|| format!("cannot write to {}", directory.display()))?;
     let mut command = command::build(launch, &installation, directory, &gateway, &endpoints)?;
@@ -101,9 +101,9 @@ pub(crate) async fn run(
         let session = session.context("the application's role cannot be assumed")?;
         Ok((session.access_key_id, session.secret, Some(session.token)))
     });
-    let cluster = Failover::new(target, endpoints, Some(key), env.clone());
+    let cluster = FailoverClient::new(target, endpoints, Some(key), env.clone());
     // A task manager gets the code from its job manager.
-    if launch.role != Role::TaskManager {
+    if launch.role != JvmRole::TaskManager {
         let fetched = stop.run_until_cancelled(files::fetch_code(&cluster, launch, directory));
         let fetched = fetched.await.context("stopped before Flink started")?;
         fetched.context("cannot fetch the application's code")?;
@@ -117,13 +117,13 @@ pub(crate) async fn run(
     let mut child = command.kill_on_drop(true).spawn().context("cannot start java")?;
     // The command holds the pipe open.
     drop(command);
-    let output = output::Output::start(env, launch, cluster, reader)?;
+    let output = output::JvmOutput::start(env, launch, cluster, reader)?;
     let status = wait(&mut child, &stop).await?;
     let failure = output.finish().await;
     // After SIGHUP, SIGINT or SIGTERM, a JVM exits with 128 plus the signal.
     let killed = status.signal().is_some() || matches!(status.code(), Some(129 | 130 | 143));
     let failure = failure.filter(|_| !killed);
-    Ok(Exit {
+    Ok(JvmExit {
         success: status.success(),
         killed,
         cause: failure.unwrap_or_else(|| format!("Flink ended ({status})")),

@@ -7,9 +7,9 @@ use std::io::{self, PipeReader, Write};
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_analytics::runner::Logs;
+use api_analytics::runner::ApplicationLogs;
 use node_client::ServiceError;
-use node_runner::failover::Failover;
+use node_runner::failover::FailoverClient;
 use parking_lot::Mutex;
 use raft::env::Env;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, BufReader};
@@ -17,7 +17,7 @@ use tokio::net::unix::pipe::Receiver;
 use tokio::task::{JoinSet, yield_now};
 use tokio::time::{Instant, sleep, timeout};
 
-use super::{Launch, Role};
+use super::{JvmRole, JvmSpec};
 use crate::protocol;
 
 /// Longer lines and events are split. The result fits into a log event, even as invalid UTF-8.
@@ -36,7 +36,7 @@ const FLUSH_TIMEOUT: Duration = Duration::from_secs(8);
 const CAUSE_AGE_MAX: Duration = Duration::from_secs(60);
 const CAUSE_BYTES_MAX: usize = 2_000;
 
-pub(super) struct Output {
+pub(super) struct JvmOutput {
     backlog: Arc<Mutex<Backlog>>,
     tasks: JoinSet<()>,
 }
@@ -50,15 +50,15 @@ struct Backlog {
     last_error: Option<(Instant, String)>,
 }
 
-impl Output {
+impl JvmOutput {
     pub(super) fn start(
         env: &Env,
-        launch: &Launch,
-        cluster: Failover,
+        launch: &JvmSpec,
+        cluster: FailoverClient,
         pipe: PipeReader,
-    ) -> io::Result<Output> {
+    ) -> io::Result<JvmOutput> {
         let pipe = Receiver::from_owned_fd(pipe.into())?;
-        let batch = Logs {
+        let batch = ApplicationLogs {
             application: launch.application.clone(),
             process: format!("{:016x}", env.random.next_u64()),
             sequence: 0,
@@ -67,7 +67,7 @@ impl Output {
         let (backlog, mut tasks) = (Arc::<Mutex<Backlog>>::default(), JoinSet::new());
         tasks.spawn(read(env.clone(), launch.role, pipe, backlog.clone()));
         tasks.spawn(send(cluster, batch, backlog.clone()));
-        Ok(Output { backlog, tasks })
+        Ok(JvmOutput { backlog, tasks })
     }
 
     /// Sends the rest after the JVM's exit, and returns its last error.
@@ -92,10 +92,10 @@ pub(crate) fn cause(trace: &str) -> String {
     start.utf8_chunks().map(|chunk| chunk.valid()).collect()
 }
 
-async fn read(env: Env, role: Role, pipe: Receiver, backlog: Arc<Mutex<Backlog>>) {
+async fn read(env: Env, role: JvmRole, pipe: Receiver, backlog: Arc<Mutex<Backlog>>) {
     let (mut pipe, mut line, mut event) = (BufReader::new(pipe), Vec::new(), String::new());
     let end = |event: &mut String| {
-        if role != Role::Single {
+        if role != JvmRole::Single {
             // This is for `kubectl logs`.
             let _ = io::stdout().write_all(event.as_bytes());
         }
@@ -122,7 +122,7 @@ async fn read(env: Env, role: Role, pipe: Receiver, backlog: Arc<Mutex<Backlog>>
     backlog.lock().is_closed = true;
 }
 
-async fn send(cluster: Failover, mut batch: Logs, backlog: Arc<Mutex<Backlog>>) {
+async fn send(cluster: FailoverClient, mut batch: ApplicationLogs, backlog: Arc<Mutex<Backlog>>) {
     let mut has_warned = false;
     loop {
         sleep(BATCH_WAIT).await;

@@ -8,17 +8,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
-use api_analytics::runner::{Assignment, Credentials, Goal};
+use api_analytics::runner::{ApplicationCredentials, RunGoal, RunnerAssignment};
 use futures::future::BoxFuture;
-use node_core::http_client::ApiServer;
+use node_core::http_client::KubernetesApi;
 use serde_json::{Value, json};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
-use self::objects::{APPLICATION_LABEL, DEPLOYMENT, Kind, POD, POD_TEMPLATE, SECRET};
+use self::objects::{APPLICATION_LABEL, DEPLOYMENT, KubernetesKind, POD, POD_TEMPLATE, SECRET};
 use self::status::{is_ending, run_of, text};
 use crate::jvm;
-use crate::platform::{Deployment, Launch, Platform, Status};
+use crate::platform::{DeploymentLaunch, DeploymentStatus, FlinkDeployment, FlinkPlatform};
 
 mod objects;
 mod status;
@@ -33,8 +33,8 @@ const LIST_MAX: u32 = 100;
 const NOT_ENDED: &str = "status.phase!=Failed,status.phase!=Succeeded";
 
 #[derive(Clone)]
-pub(crate) struct Kubernetes {
-    pub(crate) api: Arc<ApiServer>,
+pub(crate) struct KubernetesPlatform {
+    pub(crate) api: Arc<KubernetesApi>,
     pub(crate) namespace: String,
     /// The name of the `PodTemplate`, which is read at each start.
     pub(crate) template: String,
@@ -45,18 +45,18 @@ pub(crate) struct Kubernetes {
 
 /// The objects of one run. Dropping it leaves them for the next runner.
 struct Workload {
-    cluster: Kubernetes,
-    assignment: watch::Receiver<Assignment>,
+    cluster: KubernetesPlatform,
+    assignment: watch::Receiver<RunnerAssignment>,
     application: String,
     run: u64,
     /// The credentials that this runner last wrote to the Secret.
-    credentials: Option<Credentials>,
-    polled: Option<(Instant, Status)>,
+    credentials: Option<ApplicationCredentials>,
+    polled: Option<(Instant, DeploymentStatus)>,
 }
 
-impl Platform for Kubernetes {
-    fn open(&self, assignment: watch::Receiver<Assignment>) -> Box<dyn Deployment> {
-        let Assignment { application, run, .. } = assignment.borrow().clone();
+impl FlinkPlatform for KubernetesPlatform {
+    fn open(&self, assignment: watch::Receiver<RunnerAssignment>) -> Box<dyn FlinkDeployment> {
+        let RunnerAssignment { application, run, .. } = assignment.borrow().clone();
         Box::new(Workload {
             cluster: self.clone(),
             assignment,
@@ -68,8 +68,8 @@ impl Platform for Kubernetes {
     }
 }
 
-impl Deployment for Workload {
-    fn status(&mut self) -> BoxFuture<'_, anyhow::Result<Status>> {
+impl FlinkDeployment for Workload {
+    fn status(&mut self) -> BoxFuture<'_, anyhow::Result<DeploymentStatus>> {
         Box::pin(async {
             if let Some((at, status)) = &self.polled
                 && at.elapsed() < POLL_INTERVAL
@@ -78,7 +78,7 @@ impl Deployment for Workload {
             }
             let deployments = self.list(DEPLOYMENT, "").await?;
             let status = status::of(self.run, &deployments, &self.list(POD, NOT_ENDED).await?);
-            if !matches!(status, Status::Absent) {
+            if !matches!(status, DeploymentStatus::Absent) {
                 self.renew_credentials().await?;
             }
             self.polled = Some((Instant::now(), status.clone()));
@@ -86,17 +86,19 @@ impl Deployment for Workload {
         })
     }
 
-    fn start(&mut self, launch: Launch) -> BoxFuture<'_, anyhow::Result<()>> {
+    fn start(&mut self, launch: DeploymentLaunch) -> BoxFuture<'_, anyhow::Result<()>> {
         Box::pin(async move {
-            let Assignment { application, run, credentials, .. } = self.assignment.borrow().clone();
-            let Kubernetes { template, endpoints, ca, memory_mib, .. } = self.cluster.clone();
+            let RunnerAssignment { application, run, credentials, .. } =
+                self.assignment.borrow().clone();
+            let KubernetesPlatform { template, endpoints, ca, memory_mib, .. } =
+                self.cluster.clone();
             let found = self.get(POD_TEMPLATE, &template).await?;
             let template = found.with_context(|| format!("there is no pod template {template}"))?;
             let mut configuration = launch.options;
             let recovery = format!("{}/ha", launch.directory);
             objects::configure(&mut configuration, &self.cluster.namespace, &recovery);
-            let (role, restore) = (jvm::Role::JobManager, launch.restore);
-            let launch = jvm::Launch {
+            let (role, restore) = (jvm::JvmRole::JobManager, launch.restore);
+            let launch = jvm::JvmSpec {
                 application,
                 run,
                 role,
@@ -158,16 +160,16 @@ impl Workload {
         Ok(())
     }
 
-    fn path(&self, Kind { api, plural }: Kind) -> String {
+    fn path(&self, KubernetesKind { api, plural }: KubernetesKind) -> String {
         format!("/{api}/namespaces/{}/{plural}", self.cluster.namespace)
     }
 
-    async fn get(&self, kind: Kind, name: &str) -> anyhow::Result<Option<Value>> {
+    async fn get(&self, kind: KubernetesKind, name: &str) -> anyhow::Result<Option<Value>> {
         self.cluster.api.get(&format!("{}/{name}", self.path(kind))).await
     }
 
     /// The application's objects, of any run.
-    async fn list(&self, kind: Kind, fields: &str) -> anyhow::Result<Vec<Value>> {
+    async fn list(&self, kind: KubernetesKind, fields: &str) -> anyhow::Result<Vec<Value>> {
         let (path, labels) = (self.path(kind), format!("{APPLICATION_LABEL}={}", self.application));
         let path = format!("{path}?limit={LIST_MAX}&labelSelector={labels}&fieldSelector={fields}");
         let list: Option<Value> = self.cluster.api.get(&path).await?;
@@ -175,14 +177,19 @@ impl Workload {
         items.with_context(|| format!("the API server did not list {}", kind.plural))
     }
 
-    async fn create(&self, kind: Kind, object: Value) -> anyhow::Result<()> {
+    async fn create(&self, kind: KubernetesKind, object: Value) -> anyhow::Result<()> {
         self.cluster.api.create(&self.path(kind), object.to_string().into()).await
     }
 
     /// The checks keep a delayed runner or request from ending a later run.
-    async fn delete(&self, kind: Kind, object: &Value, propagation: &str) -> anyhow::Result<()> {
+    async fn delete(
+        &self,
+        kind: KubernetesKind,
+        object: &Value,
+        propagation: &str,
+    ) -> anyhow::Result<()> {
         let (name, uid) = (text(&object["metadata"]["name"]), &object["metadata"]["uid"]);
-        let is_deleted = self.assignment.borrow().goal == Goal::Delete;
+        let is_deleted = self.assignment.borrow().goal == RunGoal::Delete;
         ensure!(is_deleted || run_of(object) <= Some(self.run), "{name} belongs to a later run");
         let options = json!({ "propagationPolicy": propagation, "preconditions": { "uid": uid } });
         let path = format!("{}/{name}", self.path(kind));

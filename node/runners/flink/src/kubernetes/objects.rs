@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use anyhow::Context;
-use api_analytics::runner::Credentials;
+use api_analytics::runner::ApplicationCredentials;
 use serde_json::{Value, json};
 
 use super::status::{items, text};
-use crate::jvm::{Launch, Role};
+use crate::jvm::{JvmRole, JvmSpec};
 
 pub(super) const APPLICATION_LABEL: &str = "millrace/application";
 pub(super) const RUN_LABEL: &str = "millrace/run";
@@ -19,23 +19,23 @@ const MOUNT_PATH: &str = "/var/run/millrace";
 
 /// A collection of the API server.
 #[derive(Clone, Copy)]
-pub(super) struct Kind {
+pub(super) struct KubernetesKind {
     pub(super) api: &'static str,
     pub(super) plural: &'static str,
 }
 
-pub(super) const DEPLOYMENT: Kind = kind("apis/apps/v1", "deployments");
-pub(super) const POD: Kind = kind("api/v1", "pods");
-pub(super) const POD_TEMPLATE: Kind = kind("api/v1", "podtemplates");
-pub(super) const SECRET: Kind = kind("api/v1", "secrets");
-const CONFIG_MAP: Kind = kind("api/v1", "configmaps");
-const NETWORK_POLICY: Kind = kind("apis/networking.k8s.io/v1", "networkpolicies");
-const ROLE: Kind = kind("apis/rbac.authorization.k8s.io/v1", "roles");
-const ROLE_BINDING: Kind = kind(ROLE.api, "rolebindings");
-const SERVICE_ACCOUNT: Kind = kind("api/v1", "serviceaccounts");
+pub(super) const DEPLOYMENT: KubernetesKind = kind("apis/apps/v1", "deployments");
+pub(super) const POD: KubernetesKind = kind("api/v1", "pods");
+pub(super) const POD_TEMPLATE: KubernetesKind = kind("api/v1", "podtemplates");
+pub(super) const SECRET: KubernetesKind = kind("api/v1", "secrets");
+const CONFIG_MAP: KubernetesKind = kind("api/v1", "configmaps");
+const NETWORK_POLICY: KubernetesKind = kind("apis/networking.k8s.io/v1", "networkpolicies");
+const ROLE: KubernetesKind = kind("apis/rbac.authorization.k8s.io/v1", "roles");
+const ROLE_BINDING: KubernetesKind = kind(ROLE.api, "rolebindings");
+const SERVICE_ACCOUNT: KubernetesKind = kind("api/v1", "serviceaccounts");
 
-const fn kind(api: &'static str, plural: &'static str) -> Kind {
-    Kind { api, plural }
+const fn kind(api: &'static str, plural: &'static str) -> KubernetesKind {
+    KubernetesKind { api, plural }
 }
 
 /// The name of an application's Secret. The names of its other objects start with it.
@@ -59,8 +59,12 @@ pub(super) fn configure(options: &mut BTreeMap<String, String>, namespace: &str,
 }
 
 /// `launch` is that of the job manager.
-pub(super) fn secret(launch: &Launch, credentials: Option<&Credentials>, owner: &Value) -> Value {
-    let worker = Launch { role: Role::TaskManager, ..launch.clone() };
+pub(super) fn secret(
+    launch: &JvmSpec,
+    credentials: Option<&ApplicationCredentials>,
+    owner: &Value,
+) -> Value {
+    let worker = JvmSpec { role: JvmRole::TaskManager, ..launch.clone() };
     let secret = json!({ "stringData": {
         JOB_MANAGER: json!(launch).to_string(),
         TASK_MANAGER: json!(worker).to_string(),
@@ -74,10 +78,10 @@ pub(super) fn secret(launch: &Launch, credentials: Option<&Credentials>, owner: 
 /// Kubernetes cannot limit the right to create objects by their name. So Flink's two config maps
 /// are created here, and its pods have rights to those alone.
 pub(super) fn dependents(
-    launch: &Launch,
+    launch: &JvmSpec,
     secret: &Value,
     template: &Value,
-) -> anyhow::Result<Vec<(Kind, Value)>> {
+) -> anyhow::Result<Vec<(KubernetesKind, Value)>> {
     let name = name(&launch.application.id);
     // Each start has its own id, so it never finds the leader or the jobs of an earlier one.
     let id = format!("{name}-{:.8}", text(&secret["metadata"]["uid"]));
@@ -130,7 +134,7 @@ fn expired_election() -> Value {
 }
 
 fn deployment(
-    launch: &Launch,
+    launch: &JvmSpec,
     template: &Value,
     id: &str,
     role: &str,
@@ -174,7 +178,7 @@ fn deployment(
     }}))
 }
 
-fn with_metadata(mut object: Value, name: &str, launch: &Launch, owner: &Value) -> Value {
+fn with_metadata(mut object: Value, name: &str, launch: &JvmSpec, owner: &Value) -> Value {
     let (metadata, run) = (&mut object["metadata"], launch.run.number.to_string());
     metadata["name"] = name.into();
     metadata["labels"] = json!({ APPLICATION_LABEL: launch.application.id, RUN_LABEL: run });

@@ -6,36 +6,36 @@ use serde_json::Value;
 
 use super::objects::{JOB_MANAGER, REST_PORT, ROLE_LABEL, RUN_LABEL};
 use crate::jvm::INTERRUPTED;
-use crate::platform::Status;
+use crate::platform::DeploymentStatus;
 
-pub(super) fn of(run: u64, deployments: &[Value], pods: &[Value]) -> Status {
+pub(super) fn of(run: u64, deployments: &[Value], pods: &[Value]) -> DeploymentStatus {
     // After half a start or half a stop, steering removes the rest and starts again.
     let is_current = |it: &Value| run_of(it) == Some(run) && !is_ending(it);
     if !matches!(deployments, [first, second] if is_current(first) && is_current(second)) {
-        return Status::Absent;
+        return DeploymentStatus::Absent;
     }
     let mut pods = pods.iter().filter(|pod| !is_ending(pod));
-    let trouble = deployments.iter().chain(pods.clone()).find_map(|object| {
-        Some(format!("{}: {}", text(&object["metadata"]["name"]), trouble(object)?))
+    let problem = deployments.iter().chain(pods.clone()).find_map(|object| {
+        Some(format!("{}: {}", text(&object["metadata"]["name"]), problem(object)?))
     });
     let Some(manager) = pods.find(|it| it["metadata"]["labels"][ROLE_LABEL] == JOB_MANAGER) else {
-        return Status::Pending(trouble);
+        return DeploymentStatus::Pending(problem);
     };
     // Flink's high availability handles kills and the host's faults.
     let failure = last_exit(manager).filter(|exit| exit["exitCode"] == 1);
     let cause = failure.and_then(|exit| exit["message"].as_str());
     if let Some(cause) = cause.filter(|cause| !cause.starts_with(INTERRUPTED)) {
-        return Status::Exited(Err(cause.to_owned()));
+        return DeploymentStatus::Exited(Err(cause.to_owned()));
     }
     let Ok(address) = text(&manager["status"]["podIP"]).parse() else {
-        return Status::Pending(trouble);
+        return DeploymentStatus::Pending(problem);
     };
     let rest = format!("http://{}", SocketAddr::new(address, REST_PORT));
-    Status::Started { dashboard: rest.clone(), rest, trouble }
+    DeploymentStatus::Started { dashboard: rest.clone(), rest, problem }
 }
 
 /// Why a Deployment cannot create pods, or why a pod does not run.
-fn trouble(object: &Value) -> Option<String> {
+fn problem(object: &Value) -> Option<String> {
     let blocks = |it: &&Value| it["type"] == "ReplicaFailure" || it["reason"] == "Unschedulable";
     let state = &container(object)["state"];
     let found = items(&object["status"]["conditions"])
@@ -83,10 +83,10 @@ mod tests {
         let mut ending = deployment("7");
         ending["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z".into();
         let with = |other: Value| of(7, &[deployment("7"), other], &[]);
-        assert!(matches!(with(deployment("7")), Status::Pending(None)));
-        assert!(matches!(with(deployment("6")), Status::Absent));
-        assert!(matches!(with(ending), Status::Absent));
-        assert!(matches!(of(7, &[deployment("7")], &[]), Status::Absent));
+        assert!(matches!(with(deployment("7")), DeploymentStatus::Pending(None)));
+        assert!(matches!(with(deployment("6")), DeploymentStatus::Absent));
+        assert!(matches!(with(ending), DeploymentStatus::Absent));
+        assert!(matches!(of(7, &[deployment("7")], &[]), DeploymentStatus::Absent));
     }
 
     #[test]
@@ -98,8 +98,8 @@ mod tests {
                 "status": { "podIP": "10.0.0.1", "containerStatuses": [container] },
             });
             match of(7, &[deployment("7"), deployment("7")], &[pod]) {
-                Status::Started { trouble: Some(trouble), .. } => Ok(trouble),
-                Status::Exited(Err(cause)) => Err(cause),
+                DeploymentStatus::Started { problem: Some(problem), .. } => Ok(problem),
+                DeploymentStatus::Exited(Err(cause)) => Err(cause),
                 other => panic!("{other:?}"),
             }
         };

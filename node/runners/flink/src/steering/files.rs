@@ -18,24 +18,24 @@ use std::sync::Arc;
 
 use anyhow::{Context, ensure};
 
-use crate::storage::Storage;
+use crate::storage::FlinkStorage;
 
 /// Flink writes this file last, and atomically.
 const METADATA: &str = "/_metadata";
 const KEPT: &str = "kept";
 
 /// The files of one run, and the snapshots of its application.
-pub(super) struct Files {
-    storage: Arc<dyn Storage>,
+pub(super) struct RunFiles {
+    storage: Arc<dyn FlinkStorage>,
     application: String,
     number: u64,
-    /// The latest attempt, once [`Files::progress`] has found one.
+    /// The latest attempt, once [`RunFiles::progress`] has found one.
     pub(super) attempt: u64,
 }
 
 /// How far a run had come when its processes ended.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Progress {
+pub(super) enum RunProgress {
     None,
     /// The path of the latest state that may have committed output.
     Resume(String),
@@ -46,9 +46,9 @@ pub(super) enum Progress {
     Finished,
 }
 
-impl Files {
-    pub(super) fn new(storage: Arc<dyn Storage>, application: &str, number: u64) -> Files {
-        Files { storage, application: application.to_owned(), number, attempt: 0 }
+impl RunFiles {
+    pub(super) fn new(storage: Arc<dyn FlinkStorage>, application: &str, number: u64) -> RunFiles {
+        RunFiles { storage, application: application.to_owned(), number, attempt: 0 }
     }
 
     pub(super) fn url(&self, path: &str) -> String {
@@ -61,7 +61,7 @@ impl Files {
     }
 
     /// The answer holds only while no process of the run is left.
-    pub(super) async fn progress(&mut self) -> anyhow::Result<Progress> {
+    pub(super) async fn progress(&mut self) -> anyhow::Result<RunProgress> {
         let run = format!("{}/runs/{}", self.application, self.number);
         let files = self.storage.list(run.clone()).await?;
         let mut attempts = BTreeMap::<u64, Vec<&str>>::new();
@@ -76,21 +76,21 @@ impl Files {
                     && let Some(path) = self.snapshot_of(id, attempt).await?
                 {
                     return Ok(match is_finished {
-                        true => Progress::Stopped { snapshot: id.to_owned(), path },
+                        true => RunProgress::Stopped { snapshot: id.to_owned(), path },
                         // The sinks may not have committed all that the snapshot holds.
-                        false => Progress::Resume(path),
+                        false => RunProgress::Resume(path),
                     });
                 }
             }
             return Ok(match files.iter().filter_map(|file| checkpoint(file)).max() {
-                _ if is_finished => Progress::Finished,
-                Some((_, path)) => Progress::Resume(format!("{run}/{attempt}/{path}")),
+                _ if is_finished => RunProgress::Finished,
+                Some((_, path)) => RunProgress::Resume(format!("{run}/{attempt}/{path}")),
                 // Flink removes its last checkpoint only when the job finishes.
-                None if files.contains(&"checkpointed") => Progress::Finished,
+                None if files.contains(&"checkpointed") => RunProgress::Finished,
                 None => continue,
             });
         }
-        Ok(Progress::None)
+        Ok(RunProgress::None)
     }
 
     pub(super) async fn begin_attempt(&mut self) -> anyhow::Result<()> {
@@ -112,7 +112,7 @@ impl Files {
         self.storage.mark(format!("{}/stop-{snapshot}", self.directory())).await
     }
 
-    /// Turns the path of [`Progress::Resume`] into a snapshot.
+    /// Turns the path of [`RunProgress::Resume`] into a snapshot.
     pub(super) async fn keep(&self, path: &str) -> anyhow::Result<()> {
         self.storage.mark(format!("{path}/{KEPT}")).await
     }
@@ -183,7 +183,7 @@ impl Files {
 
 /// The storage's identity, which becomes `fresh` at its first use. A path would not do: it can
 /// name different disks on two machines.
-pub(crate) async fn storage_id(storage: &dyn Storage, fresh: &str) -> anyhow::Result<String> {
+pub(crate) async fn storage_id(storage: &dyn FlinkStorage, fresh: &str) -> anyhow::Result<String> {
     if storage.list("id".to_owned()).await?.is_empty() {
         storage.mark(format!("id/{fresh}")).await?;
     }
@@ -192,7 +192,7 @@ pub(crate) async fn storage_id(storage: &dyn Storage, fresh: &str) -> anyhow::Re
 }
 
 /// The ids of all applications that have files.
-pub(crate) async fn applications(storage: Arc<dyn Storage>) -> anyhow::Result<Vec<String>> {
+pub(crate) async fn applications(storage: Arc<dyn FlinkStorage>) -> anyhow::Result<Vec<String>> {
     let files = storage.list("index".to_owned()).await?;
     Ok(files.iter().filter_map(|file| file.strip_suffix("/stored")).map(str::to_owned).collect())
 }
@@ -225,11 +225,11 @@ mod tests {
         let (path, env) = (root.path().to_str().unwrap(), raft::env::Env::real().unwrap());
         let storage = crate::storage::open(path, &Default::default(), &env).unwrap();
         let full = |path: &str| format!("a/{}", path.replace("ID", ID));
-        let resume = |path| Progress::Resume(full(path));
+        let resume = |path| RunProgress::Resume(full(path));
         let stopped =
-            Progress::Stopped { snapshot: ID.to_owned(), path: full("snapshots/ID/12/s") };
+            RunProgress::Stopped { snapshot: ID.to_owned(), path: full("snapshots/ID/12/s") };
         for (file, expected) in [
-            ("runs/1/1/j/chk-99/_metadata", Progress::None),
+            ("runs/1/1/j/chk-99/_metadata", RunProgress::None),
             ("runs/2/1/j/chk-9/_metadata", resume("runs/2/1/j/chk-9")),
             ("runs/2/1/j/chk-10/_metadata", resume("runs/2/1/j/chk-10")),
             ("runs/2/1/j/chk-11/._metadata.inprogress.x", resume("runs/2/1/j/chk-10")),
@@ -238,13 +238,13 @@ mod tests {
             ("snapshots/ID/1/s/_metadata", resume("snapshots/ID/1/s")),
             ("runs/2/2/started", resume("snapshots/ID/1/s")),
             ("runs/2/10/j/chk-13/_metadata", resume("runs/2/10/j/chk-13")),
-            ("runs/2/11/checkpointed", Progress::Finished),
-            ("runs/2/12/finished", Progress::Finished),
-            ("runs/2/12/stop-ID", Progress::Finished),
+            ("runs/2/11/checkpointed", RunProgress::Finished),
+            ("runs/2/12/finished", RunProgress::Finished),
+            ("runs/2/12/stop-ID", RunProgress::Finished),
             ("snapshots/ID/12/s/_metadata", stopped),
         ] {
             storage.mark(full(file)).await.unwrap();
-            let found = Files::new(storage.clone(), "a", 2).progress().await.unwrap();
+            let found = RunFiles::new(storage.clone(), "a", 2).progress().await.unwrap();
             assert_eq!(found, expected, "after {file}");
         }
     }

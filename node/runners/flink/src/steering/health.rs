@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::rest::Failure;
+use super::rest::JobFailure;
 
 /// A job is failing after this many failures without a recovery, or after it was down this long.
 pub(super) const FAILURES_MAX: u32 = 3;
@@ -12,7 +12,7 @@ const DOWN_MAX: Duration = Duration::from_secs(3 * 60);
 /// A job has recovered once it has run this long, and has completed a checkpoint.
 pub(super) const RECOVERY: Duration = Duration::from_secs(30);
 
-pub(super) struct Health {
+pub(super) struct JobHealth {
     /// The failures since the last recovery.
     failures: u32,
     /// The time of the newest failure that was counted.
@@ -21,30 +21,30 @@ pub(super) struct Health {
     up: Instant,
 }
 
-impl Health {
-    pub(super) fn new() -> Health {
-        Health { failures: 0, counted_ms: 0, up: Instant::now() }
+impl JobHealth {
+    pub(super) fn new() -> JobHealth {
+        JobHealth { failures: 0, counted_ms: 0, up: Instant::now() }
     }
 
     /// Counts the failures in Flink's history that are new.
-    pub(super) fn note_history(&mut self, history: &[Failure]) {
+    pub(super) fn record_history(&mut self, history: &[JobFailure]) {
         for failure in history.iter().rev() {
             if failure.time_ms > self.counted_ms {
                 self.counted_ms = failure.time_ms;
-                self.note_failure();
+                self.record_failure();
             }
         }
     }
 
-    pub(super) fn note_failure(&mut self) {
+    pub(super) fn record_failure(&mut self) {
         self.failures = self.failures.saturating_add(1);
     }
 
-    pub(super) fn note_running(&mut self) {
+    pub(super) fn record_running(&mut self) {
         self.up = Instant::now();
     }
 
-    pub(super) fn note_recovery(&mut self) {
+    pub(super) fn record_recovery(&mut self) {
         self.failures = 0;
     }
 

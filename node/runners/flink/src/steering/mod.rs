@@ -7,17 +7,19 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_analytics::runner::{Application, Assignment, Goal, Phase, Report, Run};
-use node_core::http_client::Client;
+use api_analytics::runner::{
+    ApplicationIdentity, RunGoal, RunPhase, RunReport, RunSettings, RunnerAssignment,
+};
+use node_core::http_client::HttpClient;
 use raft::env::Backoff;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep, timeout};
 
-use self::files::{Files, Progress};
-use self::health::{FAILURES_MAX, Health, RECOVERY};
-use self::rest::{Job, Rest, Savepoint};
-use crate::platform::{Deployment, Launch, Platform, Status};
-use crate::storage::Storage;
+use self::files::{RunFiles, RunProgress};
+use self::health::{FAILURES_MAX, JobHealth, RECOVERY};
+use self::rest::{FlinkJob, FlinkRestClient, Savepoint};
+use crate::platform::{DeploymentLaunch, DeploymentStatus, FlinkDeployment, FlinkPlatform};
+use crate::storage::FlinkStorage;
 
 pub(crate) mod files;
 mod health;
@@ -37,24 +39,24 @@ const FAILURE_DELAY: Duration = Duration::from_secs(5);
 const ERROR_BYTES_MAX: usize = 2000;
 
 /// What all runs of a runner share.
-pub(crate) struct Site {
-    pub(crate) platform: Box<dyn Platform>,
-    pub(crate) storage: Arc<dyn Storage>,
-    pub(crate) http: Client,
+pub(crate) struct RunnerShared {
+    pub(crate) platform: Box<dyn FlinkPlatform>,
+    pub(crate) storage: Arc<dyn FlinkStorage>,
+    pub(crate) http: HttpClient,
     /// The operator's options for Flink.
     pub(crate) options: BTreeMap<String, String>,
 }
 
 struct Steering {
-    site: Arc<Site>,
-    deployment: Box<dyn Deployment>,
-    files: Files,
+    site: Arc<RunnerShared>,
+    deployment: Box<dyn FlinkDeployment>,
+    files: RunFiles,
     /// With a fixed id, another application's Flink at the same address is not mistaken for ours.
     job_id: String,
-    report: Report,
-    began: Instant,
+    report: RunReport,
+    started_at: Instant,
     attempt: Attempt,
-    health: Health,
+    health: JobHealth,
     /// The number of starts since the last checkpoint.
     starts: u32,
     /// The restarts that the current Flink does not know of.
@@ -65,7 +67,7 @@ struct Steering {
 
 /// One start of Flink.
 struct Attempt {
-    began: Instant,
+    started_at: Instant,
     /// When Flink last described the job.
     seen: Option<Instant>,
     measured: Option<Instant>,
@@ -74,9 +76,9 @@ struct Attempt {
 
 /// Steers until the task is aborted.
 pub(crate) async fn steer(
-    site: Arc<Site>,
-    assigned: watch::Receiver<Assignment>,
-    reporter: watch::Sender<Report>,
+    site: Arc<RunnerShared>,
+    assigned: watch::Receiver<RunnerAssignment>,
+    reporter: watch::Sender<RunReport>,
 ) {
     let mut steering = Steering::new(site, &assigned);
     loop {
@@ -89,7 +91,7 @@ pub(crate) async fn steer(
         }
         steering.report_health();
         steering.expire_snapshots(&assignment);
-        let Report { phase, error, .. } = &steering.report;
+        let RunReport { phase, error, .. } = &steering.report;
         let before = reporter.send_replace(steering.report.clone());
         if before.phase != *phase || (before.error != *error && error.is_some()) {
             tracing::info!(application, ?phase, error, "an application's state changed");
@@ -99,11 +101,11 @@ pub(crate) async fn steer(
 }
 
 /// Ends the processes of a deleted application, and removes its files.
-pub(crate) async fn remove(site: Arc<Site>, id: String) -> anyhow::Result<()> {
-    let (_lease, assigned) = watch::channel(Assignment {
-        application: Application { id, ..Application::default() },
-        run: Run::default(),
-        goal: Goal::Delete,
+pub(crate) async fn remove(site: Arc<RunnerShared>, id: String) -> anyhow::Result<()> {
+    let (_lease, assigned) = watch::channel(RunnerAssignment {
+        application: ApplicationIdentity { id, ..ApplicationIdentity::default() },
+        run: RunSettings::default(),
+        goal: RunGoal::Delete,
         take: Vec::new(),
         discard: Vec::new(),
         credentials: None,
@@ -112,65 +114,69 @@ pub(crate) async fn remove(site: Arc<Site>, id: String) -> anyhow::Result<()> {
 }
 
 impl Steering {
-    fn new(site: Arc<Site>, assigned: &watch::Receiver<Assignment>) -> Steering {
-        let Assignment { application, run, .. } = assigned.borrow().clone();
+    fn new(site: Arc<RunnerShared>, assigned: &watch::Receiver<RunnerAssignment>) -> Steering {
+        let RunnerAssignment { application, run, .. } = assigned.borrow().clone();
         Steering {
             deployment: site.platform.open(assigned.clone()),
-            files: Files::new(site.storage.clone(), &application.id, run.number),
+            files: RunFiles::new(site.storage.clone(), &application.id, run.number),
             site,
             job_id: format!("{}{:016x}", application.id, run.number),
-            report: Report { run: run.number, ..Report::default() },
-            began: Instant::now(),
+            report: RunReport { run: run.number, ..RunReport::default() },
+            started_at: Instant::now(),
             attempt: Attempt::new(),
-            health: Health::new(),
+            health: JobHealth::new(),
             starts: 0,
             earlier_restarts: 0.0,
             waiting: BTreeMap::new(),
         }
     }
 
-    async fn step(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
+    async fn step(&mut self, assignment: &RunnerAssignment) -> anyhow::Result<()> {
         match &assignment.goal {
-            Goal::Delete if self.report.phase != Phase::Deleted => return self.delete().await,
+            RunGoal::Delete if self.report.phase != RunPhase::Deleted => {
+                return self.delete().await;
+            }
             _ if self.has_ended() => return Ok(()),
-            Goal::Cancel | Goal::Interrupt => return self.cancel(&assignment.goal).await,
+            RunGoal::Cancel | RunGoal::Interrupt => return self.cancel(&assignment.goal).await,
             // Once a failed snapshot is reported, the cluster expects the run to go on.
-            Goal::Stop(id)
+            RunGoal::Stop(id)
                 if self.health.is_failing() && !self.report.snapshots.contains_key(id) =>
             {
                 return self.stop_at_checkpoint(id).await;
             }
-            _ => self.report.phase = Phase::Starting,
+            _ => self.report.phase = RunPhase::Starting,
         }
         if self.files.attempt == 0 {
             // The platform may still run the attempt of an earlier runner.
-            self.report.checkpointed |= self.files.progress().await? != Progress::None;
+            self.report.checkpointed |= self.files.progress().await? != RunProgress::None;
         }
-        if !self.report.checkpointed && self.began.elapsed() > START_TIMEOUT {
+        if !self.report.checkpointed && self.started_at.elapsed() > START_TIMEOUT {
             self.report
                 .error
                 .get_or_insert_with(|| format!("no checkpoint completed within {START_TIMEOUT:?}"));
             return self.give_up().await;
         }
         match self.deployment.status().await? {
-            Status::Absent => return self.start(assignment).await,
-            Status::Pending(reason) => reason.into_iter().for_each(|reason| self.note(reason)),
-            Status::Started { rest, dashboard, trouble } => {
+            DeploymentStatus::Absent => return self.start(assignment).await,
+            DeploymentStatus::Pending(reason) => {
+                reason.into_iter().for_each(|reason| self.note(reason))
+            }
+            DeploymentStatus::Started { rest, dashboard, problem } => {
                 let url = format!("{rest}/jobs/{}", self.job_id);
-                let rest = Rest { http: self.site.http.clone(), url };
+                let rest = FlinkRestClient { http: self.site.http.clone(), url };
                 if let Ok(job) = rest.job().await {
                     self.attempt.seen = Some(Instant::now());
                     self.report.dashboard = Some(dashboard);
                     self.supervise(assignment, &rest, &job).await?;
                     // Flink itself only knows that slots are missing.
-                    if let Some(trouble) = trouble.filter(|_| !job.is_running()) {
-                        self.note(trouble);
+                    if let Some(problem) = problem.filter(|_| !job.is_running()) {
+                        self.note(problem);
                     }
                     return Ok(());
                 }
-                trouble.into_iter().for_each(|trouble| self.note(trouble));
+                problem.into_iter().for_each(|problem| self.note(problem));
             }
-            Status::Exited(exit) => {
+            DeploymentStatus::Exited(exit) => {
                 self.note(exit.err().unwrap_or_else(|| "Flink exited".to_owned()));
                 return match self.attempt.seen {
                     // The code failed before it made a job, and would do so again.
@@ -182,7 +188,7 @@ impl Steering {
         if self.attempt.is_silent() {
             self.note("Flink does not respond".to_owned());
             self.halt().await?;
-        } else if let Goal::Stop(id) = &assignment.goal
+        } else if let RunGoal::Stop(id) = &assignment.goal
             && self.files.snapshot(id).await?.is_some()
         {
             // Flink's own failover would resume from before the snapshot.
@@ -196,17 +202,17 @@ impl Steering {
     async fn halt(&mut self) -> anyhow::Result<Option<String>> {
         self.deployment.stop().await?;
         let report = &mut self.report;
-        (report.phase, report.dashboard) = (Phase::Starting, None);
+        (report.phase, report.dashboard) = (RunPhase::Starting, None);
         report.metrics.retain(|name, _| name == "numRestarts");
         let progress = self.files.progress().await?;
-        report.checkpointed |= progress != Progress::None;
+        report.checkpointed |= progress != RunProgress::None;
         match progress {
-            Progress::None => {}
-            Progress::Resume(path) => return Ok(Some(path)),
-            Progress::Finished => report.phase = Phase::Finished,
-            Progress::Stopped { snapshot, path } => {
+            RunProgress::None => {}
+            RunProgress::Resume(path) => return Ok(Some(path)),
+            RunProgress::Finished => report.phase = RunPhase::Finished,
+            RunProgress::Stopped { snapshot, path } => {
                 report.snapshots.insert(snapshot, Ok(path));
-                report.phase = Phase::Stopped;
+                report.phase = RunPhase::Stopped;
             }
         }
         Ok(None)
@@ -225,21 +231,21 @@ impl Steering {
     async fn stop_at_checkpoint(&mut self, id: &str) -> anyhow::Result<()> {
         if let Some(path) = self.halt_and_keep().await? {
             self.report.snapshots.insert(id.to_owned(), Ok(path));
-            self.report.phase = Phase::Stopped;
+            self.report.phase = RunPhase::Stopped;
         } else if !self.has_ended() {
-            self.report.phase = Phase::Failed;
+            self.report.phase = RunPhase::Failed;
         }
         Ok(())
     }
 
     /// A force stop must end even if the storage cannot be used.
-    async fn cancel(&mut self, goal: &Goal) -> anyhow::Result<()> {
+    async fn cancel(&mut self, goal: &RunGoal) -> anyhow::Result<()> {
         self.deployment.stop().await?;
         let kept = match goal {
-            Goal::Interrupt => self.halt_and_keep().await,
+            RunGoal::Interrupt => self.halt_and_keep().await,
             _ => self.halt().await.map(|_| None),
         };
-        self.report.phase = Phase::Stopped;
+        self.report.phase = RunPhase::Stopped;
         self.report.kept = kept?;
         Ok(())
     }
@@ -248,7 +254,7 @@ impl Steering {
     async fn give_up(&mut self) -> anyhow::Result<()> {
         self.halt().await?;
         if !self.report.checkpointed {
-            self.report.phase = Phase::Failed;
+            self.report.phase = RunPhase::Failed;
         }
         Ok(())
     }
@@ -256,15 +262,15 @@ impl Steering {
     async fn delete(&mut self) -> anyhow::Result<()> {
         self.deployment.stop().await?;
         self.files.remove_application().await?;
-        self.report.phase = Phase::Deleted;
+        self.report.phase = RunPhase::Deleted;
         Ok(())
     }
 
-    async fn start(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
+    async fn start(&mut self, assignment: &RunnerAssignment) -> anyhow::Result<()> {
         if self.starts >= FAILURES_MAX && !self.report.checkpointed {
             return self.give_up().await;
         }
-        if self.starts > 0 && self.attempt.began.elapsed() < RESTARTS.pause(self.starts) {
+        if self.starts > 0 && self.attempt.started_at.elapsed() < RESTARTS.pause(self.starts) {
             return Ok(());
         }
         let checkpoint = self.halt().await?;
@@ -275,7 +281,7 @@ impl Steering {
             let restarts = self.report.metrics.entry("numRestarts".to_owned()).or_default();
             *restarts += 1.0;
             self.earlier_restarts = *restarts;
-            self.health.note_failure();
+            self.health.record_failure();
         }
         (self.starts, self.attempt) = (self.starts + 1, Attempt::new());
         anyhow::ensure!(
@@ -299,7 +305,7 @@ impl Steering {
         self.deployment.start(launch).await
     }
 
-    fn launch(&self, restore: Option<&String>) -> Launch {
+    fn launch(&self, restore: Option<&String>) -> DeploymentLaunch {
         let directory = self.files.url(&self.files.directory());
         let mut options = self.site.options.clone();
         for (key, value) in [
@@ -313,14 +319,14 @@ impl Steering {
         ] {
             options.insert(key.to_owned(), value.to_owned());
         }
-        Launch { directory, restore: restore.map(|path| self.files.url(path)), options }
+        DeploymentLaunch { directory, restore: restore.map(|path| self.files.url(path)), options }
     }
 
     async fn supervise(
         &mut self,
-        assignment: &Assignment,
-        rest: &Rest,
-        job: &Job,
+        assignment: &RunnerAssignment,
+        rest: &FlinkRestClient,
+        job: &FlinkJob,
     ) -> anyhow::Result<()> {
         self.report.sources = job.streams("millrace-source");
         self.report.sinks = job.streams("millrace-sink");
@@ -337,8 +343,8 @@ impl Steering {
                 return self.give_up().await;
             }
             _ if job.is_running() => {
-                self.report.phase = Phase::Running;
-                self.health.note_running();
+                self.report.phase = RunPhase::Running;
+                self.health.record_running();
             }
             _ => {}
         }
@@ -358,9 +364,9 @@ impl Steering {
             self.files.prune().await?;
         }
         let is_due = self.attempt.measured.is_none_or(|at| at.elapsed() >= METRICS_INTERVAL);
-        if is_due || !self.report.checkpointed || assignment.goal != Goal::Run {
+        if is_due || !self.report.checkpointed || assignment.goal != RunGoal::Run {
             let failures = rest.failures(FAILURES_MAX).await?;
-            self.health.note_history(&failures);
+            self.health.record_history(&failures);
             let newest = failures.first().map(|it| it.cause.clone());
             self.report.error = newest.or(self.report.error.take());
             if failures.len() >= FAILURES_MAX as usize && !self.report.checkpointed {
@@ -371,7 +377,7 @@ impl Steering {
             && let Some(since_ms) = job.steady_since_ms(RECOVERY)
             && rest.ensure_checkpoint(job, since_ms).await?
         {
-            self.health.note_recovery();
+            self.health.record_recovery();
             self.report.error = None;
         }
         if is_due {
@@ -386,12 +392,12 @@ impl Steering {
 
     async fn snapshot(
         &mut self,
-        assignment: &Assignment,
+        assignment: &RunnerAssignment,
         id: &str,
-        rest: &Rest,
-        job: &Job,
+        rest: &FlinkRestClient,
+        job: &FlinkJob,
     ) -> anyhow::Result<()> {
-        let is_stop = matches!(&assignment.goal, Goal::Stop(stop) if stop == id);
+        let is_stop = matches!(&assignment.goal, RunGoal::Stop(stop) if stop == id);
         let target = self.files.snapshot_target(id)?;
         let others_ended = assignment.take.iter().all(|id| self.report.snapshots.contains_key(id));
         let is_fresh = self.waiting.get(id).is_some_and(|at| at.elapsed() < FAILURE_DELAY);
@@ -430,12 +436,12 @@ impl Steering {
     }
 
     /// Fails the snapshots that cannot begin, and forgets those that the cluster has recorded.
-    fn expire_snapshots(&mut self, assignment: &Assignment) {
+    fn expire_snapshots(&mut self, assignment: &RunnerAssignment) {
         let has_ended = self.has_ended();
         let is_requested = |id: &String| requested(assignment).any(|it| it == id);
         self.waiting.retain(|id, _| is_requested(id));
         self.report.snapshots.retain(|id, _| has_ended || is_requested(id));
-        let is_down = self.report.is_failing && self.report.phase != Phase::Running;
+        let is_down = self.report.is_failing && self.report.phase != RunPhase::Running;
         for id in requested(assignment).filter(|_| !has_ended) {
             let waited = self.waiting.entry(id.clone()).or_insert_with(Instant::now).elapsed();
             if waited > SNAPSHOT_WAIT || (is_down && assignment.take.contains(id)) {
@@ -445,7 +451,7 @@ impl Steering {
         }
     }
 
-    async fn discard(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
+    async fn discard(&mut self, assignment: &RunnerAssignment) -> anyhow::Result<()> {
         self.report.discarded.retain(|path| assignment.discard.contains(path));
         for path in &assignment.discard {
             if !self.report.discarded.contains(path) {
@@ -457,7 +463,7 @@ impl Steering {
     }
 
     fn has_ended(&self) -> bool {
-        !matches!(self.report.phase, Phase::Starting | Phase::Running)
+        !matches!(self.report.phase, RunPhase::Starting | RunPhase::Running)
     }
 
     fn note(&mut self, mut error: String) {
@@ -470,18 +476,19 @@ impl Steering {
 
 impl Attempt {
     fn new() -> Attempt {
-        Attempt { began: Instant::now(), seen: None, measured: None, has_checkpoint: false }
+        Attempt { started_at: Instant::now(), seen: None, measured: None, has_checkpoint: false }
     }
 
     fn is_silent(&self) -> bool {
-        Instant::now() > self.seen.map_or(self.began + START_TIMEOUT, |seen| seen + SILENCE_MAX)
+        Instant::now()
+            > self.seen.map_or(self.started_at + START_TIMEOUT, |seen| seen + SILENCE_MAX)
     }
 }
 
 /// The ids of the snapshots to take. That of a stop is the last.
-fn requested(assignment: &Assignment) -> impl Iterator<Item = &String> {
+fn requested(assignment: &RunnerAssignment) -> impl Iterator<Item = &String> {
     let stop = match &assignment.goal {
-        Goal::Stop(id) => Some(id),
+        RunGoal::Stop(id) => Some(id),
         _ => None,
     };
     assignment.take.iter().chain(stop)

@@ -6,27 +6,28 @@ use std::time::Duration;
 
 use anyhow::{Context, bail};
 use http::{Method, Request, StatusCode};
-use node_core::http_client::{AnswerLimits, Client};
+use node_core::http_client::{HttpClient, ResponseLimits};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
 use crate::jvm::cause;
 
-const LIMITS: AnswerLimits = AnswerLimits { timeout: Duration::from_secs(15), bytes_max: 8 << 20 };
+const LIMITS: ResponseLimits =
+    ResponseLimits { timeout: Duration::from_secs(15), bytes_max: 8 << 20 };
 const STREAMS_MAX: usize = 16;
 const STREAM_BYTES_MAX: usize = 256;
 
-pub(super) struct Rest {
-    pub(super) http: Client,
+pub(super) struct FlinkRestClient {
+    pub(super) http: HttpClient,
     /// The URL of the job.
     pub(super) url: String,
 }
 
 /// The description of a job.
-pub(super) struct Job(Value);
+pub(super) struct FlinkJob(Value);
 
 /// A failure that restarted or ended the job.
-pub(super) struct Failure {
+pub(super) struct JobFailure {
     /// By Flink's clock.
     pub(super) time_ms: u64,
     /// The root cause.
@@ -41,16 +42,16 @@ pub(super) enum Savepoint {
     Failed(String),
 }
 
-impl Rest {
-    pub(super) async fn job(&self) -> anyhow::Result<Job> {
-        Ok(Job(self.get("").await?))
+impl FlinkRestClient {
+    pub(super) async fn job(&self) -> anyhow::Result<FlinkJob> {
+        Ok(FlinkJob(self.get("").await?))
     }
 
     /// The latest failures, the newest first.
-    pub(super) async fn failures(&self, most: u32) -> anyhow::Result<Vec<Failure>> {
+    pub(super) async fn failures(&self, most: u32) -> anyhow::Result<Vec<JobFailure>> {
         let answer = self.get(&format!("/exceptions?maxExceptions={most}")).await?;
         let entries = items(&answer["exceptionHistory"]["entries"]);
-        let failure = |entry: &Value| Failure {
+        let failure = |entry: &Value| JobFailure {
             time_ms: number(&entry["timestamp"]),
             cause: cause(text(&entry["stacktrace"])),
         };
@@ -59,7 +60,11 @@ impl Rest {
 
     /// Whether this Flink has completed a checkpoint that began at `since_ms` or later, by its own
     /// clock. If not, this starts one.
-    pub(super) async fn ensure_checkpoint(&self, job: &Job, since_ms: u64) -> anyhow::Result<bool> {
+    pub(super) async fn ensure_checkpoint(
+        &self,
+        job: &FlinkJob,
+        since_ms: u64,
+    ) -> anyhow::Result<bool> {
         let answer = self.get("/checkpoints").await?;
         let latest = &answer["latest"];
         // Flink may list what it restored as completed.
@@ -94,7 +99,7 @@ impl Rest {
     }
 
     /// Current values by their name in CloudWatch.
-    pub(super) async fn metrics(&self, job: &Job) -> anyhow::Result<BTreeMap<String, f64>> {
+    pub(super) async fn metrics(&self, job: &FlinkJob) -> anyhow::Result<BTreeMap<String, f64>> {
         let names = [
             "uptime",
             "numRestarts",
@@ -165,7 +170,7 @@ impl Rest {
     }
 }
 
-impl Job {
+impl FlinkJob {
     pub(super) fn state(&self) -> &str {
         text(&self.0["state"])
     }

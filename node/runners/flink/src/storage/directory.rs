@@ -13,25 +13,25 @@ use futures::future::BoxFuture;
 use rustix::fs::{AtFlags, Dir, Mode, OFlags, mkdirat, openat, unlinkat};
 use rustix::io::Errno;
 
-use super::Storage;
+use super::FlinkStorage;
 
 /// Opening a named pipe would block.
-const GUARDED: OFlags = OFlags::NOFOLLOW.union(OFlags::NONBLOCK).union(OFlags::CLOEXEC);
+const SAFE_OPEN_FLAGS: OFlags = OFlags::NOFOLLOW.union(OFlags::NONBLOCK).union(OFlags::CLOEXEC);
 const DEPTH_MAX: usize = 32;
 /// The most bytes of paths in a listing.
 const LIST_BYTES_MAX: usize = 64 << 20;
 
-pub(super) struct Directory {
+pub(super) struct DirectoryStorage {
     root: PathBuf,
     url: String,
 }
 
-impl Directory {
-    pub(super) fn open(path: &str) -> anyhow::Result<Directory> {
+impl DirectoryStorage {
+    pub(super) fn open(path: &str) -> anyhow::Result<DirectoryStorage> {
         let root = fs::create_dir_all(path).and_then(|()| fs::canonicalize(path));
         let root = root.with_context(|| format!("cannot create {path}"))?;
         let url = format!("file://{}", root.display());
-        Ok(Directory { root, url })
+        Ok(DirectoryStorage { root, url })
     }
 
     /// Works on another thread, so that a slow volume delays no heartbeat.
@@ -49,7 +49,7 @@ impl Directory {
     }
 }
 
-impl Storage for Directory {
+impl FlinkStorage for DirectoryStorage {
     fn url(&self) -> &str {
         &self.url
     }
@@ -79,7 +79,7 @@ impl Storage for Directory {
                     Err(error) => return Err(error.into()),
                 }
             }
-            let flags = GUARDED | OFlags::CREATE | OFlags::WRONLY;
+            let flags = SAFE_OPEN_FLAGS | OFlags::CREATE | OFlags::WRONLY;
             File::from(openat(&parent, last, flags, Mode::from_raw_mode(0o666))?).sync_all()?;
             parent.sync_all()
         })
@@ -128,7 +128,7 @@ fn descend(parent: &File, name: &CStr, path: &str, visit: &mut Visit<'_>) -> io:
 }
 
 fn enter(parent: &File, name: impl rustix::path::Arg) -> Result<File, Errno> {
-    openat(parent, name, GUARDED | OFlags::DIRECTORY, Mode::empty()).map(File::from)
+    openat(parent, name, SAFE_OPEN_FLAGS | OFlags::DIRECTORY, Mode::empty()).map(File::from)
 }
 
 /// Flink removes old checkpoints at any time.
@@ -146,7 +146,7 @@ mod tests {
     #[tokio::test]
     async fn a_link_does_not_lead_to_another_application() {
         let root = tempfile::tempdir().unwrap();
-        let storage = Directory::open(root.path().to_str().unwrap()).unwrap();
+        let storage = DirectoryStorage::open(root.path().to_str().unwrap()).unwrap();
         for file in ["victim/runs/1/state", "evil/snapshots/1/state"] {
             storage.mark(file.into()).await.unwrap();
         }

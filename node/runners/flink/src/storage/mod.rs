@@ -12,7 +12,7 @@ mod s3;
 pub(crate) use s3::BucketFlags;
 
 /// The files that Flink and the runners share.
-pub(crate) trait Storage: Send + Sync {
+pub(crate) trait FlinkStorage: Send + Sync {
     /// The URL of the root as Flink names it, without a final slash.
     fn url(&self) -> &str;
 
@@ -44,12 +44,12 @@ pub(crate) fn open(
     location: &str,
     flags: &BucketFlags,
     env: &Env,
-) -> anyhow::Result<Arc<dyn Storage>> {
+) -> anyhow::Result<Arc<dyn FlinkStorage>> {
     if let Some(path) = location.strip_prefix("s3://") {
-        return Ok(Arc::new(s3::Bucket::open(path, flags, env)?));
+        return Ok(Arc::new(s3::BucketStorage::open(path, flags, env)?));
     }
     anyhow::ensure!(flags.state_endpoint.is_none(), "--state-endpoint needs a --state in S3");
     let path = location.strip_prefix("file://").unwrap_or(location);
     anyhow::ensure!(!path.contains("://"), "--state must be a directory or s3://BUCKET/PREFIX");
-    Ok(Arc::new(directory::Directory::open(path)?))
+    Ok(Arc::new(directory::DirectoryStorage::open(path)?))
 }

@@ -9,10 +9,10 @@ use api_s3::Operation;
 use api_s3::xml::Listing;
 use futures::future::{BoxFuture, try_join_all};
 use http::header::{CONTENT_TYPE, HeaderValue};
-use node_object_store::{RemoteConfig, Store, StoreConfig, StoreRequest};
+use node_object_store::{ObjectStore, RemoteConfig, StoreConfig, StoreRequest};
 use raft::env::Env;
 
-use super::Storage;
+use super::FlinkStorage;
 
 /// A page has up to 1,000 files.
 const PAGES_MAX: usize = 1_000;
@@ -33,8 +33,8 @@ pub(crate) struct BucketFlags {
     state_credentials_file: Option<PathBuf>,
 }
 
-pub(super) struct Bucket {
-    store: Arc<dyn Store>,
+pub(super) struct BucketStorage {
+    store: Arc<dyn ObjectStore>,
     config: RemoteConfig,
     name: String,
     /// Empty, or with a final slash.
@@ -42,9 +42,9 @@ pub(super) struct Bucket {
     url: String,
 }
 
-impl Bucket {
+impl BucketStorage {
     /// `path` is `BUCKET` or `BUCKET/PREFIX`.
-    pub(super) fn open(path: &str, flags: &BucketFlags, env: &Env) -> Result<Bucket> {
+    pub(super) fn open(path: &str, flags: &BucketFlags, env: &Env) -> Result<BucketStorage> {
         let endpoint = flags.state_endpoint.as_ref().context("S3 needs --state-endpoint")?;
         let (region, file) =
             (flags.state_region.as_deref(), flags.state_credentials_file.as_deref());
@@ -58,7 +58,7 @@ impl Bucket {
             "--state must be s3://BUCKET/PREFIX, with letters, digits, -, _ and ."
         );
         let mut parts = path.split('/');
-        Ok(Bucket {
+        Ok(BucketStorage {
             store: StoreConfig::Remote(config.clone()).open(env),
             config,
             name: parts.next().unwrap_or_default().to_owned(),
@@ -80,7 +80,7 @@ impl Bucket {
     }
 }
 
-impl Storage for Bucket {
+impl FlinkStorage for BucketStorage {
     fn url(&self) -> &str {
         &self.url
     }
@@ -113,7 +113,8 @@ impl Storage for Bucket {
             for _ in 0..PAGES_MAX {
                 let request = StoreRequest::new(Operation::ListObjects, &self.name, "");
                 let request = request.with("prefix", &prefix).with("marker", marker);
-                let listing = node_object_store::ask::<Listing>(&*self.store, request).await;
+                let listing =
+                    node_object_store::request_document::<Listing>(&*self.store, request).await;
                 let page = listing.with_context(failed)?.page().with_context(failed)?;
                 let names = page.objects.iter().filter_map(|it| it.key.strip_prefix(&prefix));
                 files.extend(names.map(str::to_owned));

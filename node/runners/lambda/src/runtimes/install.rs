@@ -10,7 +10,7 @@ use anyhow::{Context, ensure};
 use clap::Args;
 
 use super::interpreter::{Interpreter, candidates};
-use super::language::{JARS, JAVA_LIBRARY, LANGUAGES, Language, home};
+use super::language::{JARS, JAVA_LIBRARY, LANGUAGES, RuntimeLanguage, home};
 use crate::download::{MAVEN_CENTRAL, check_digest, curl, execute};
 
 /// Flags of `function install`.
@@ -18,7 +18,7 @@ use crate::download::{MAVEN_CENTRAL, check_digest, curl, execute};
 pub struct InstallFlags {
     /// The languages to install for [default: all that are on the PATH].
     #[arg(value_enum, value_name = "LANGUAGE")]
-    languages: Vec<Language>,
+    languages: Vec<RuntimeLanguage>,
     /// The URL of a mirror of Maven Central.
     #[arg(long, value_name = "URL", default_value = MAVEN_CENTRAL)]
     maven_repository: String,
@@ -29,7 +29,8 @@ pub struct InstallFlags {
 /// # Errors
 /// If a part fails, or a language that was named has no interpreter.
 pub async fn install(flags: &InstallFlags) -> anyhow::Result<()> {
-    let is_wanted = |it: &Language| flags.languages.is_empty() || flags.languages.contains(it);
+    let is_wanted =
+        |it: &RuntimeLanguage| flags.languages.is_empty() || flags.languages.contains(it);
     let mut found: Vec<Interpreter> = Vec::new();
     for (language, program) in candidates().into_iter().filter(|(it, _)| is_wanted(it)) {
         found.extend(Interpreter::probe(language, &program, None).await?);
@@ -85,9 +86,9 @@ fn add(
             fs::write(scratch.join(name), text)?;
         }
         match language {
-            Language::Python => python(interpreter, all, &scratch)?,
-            Language::Nodejs => node(&scratch)?,
-            Language::Java => java(&flags.maven_repository, &scratch)?,
+            RuntimeLanguage::Python => python(interpreter, all, &scratch)?,
+            RuntimeLanguage::Nodejs => node(&scratch)?,
+            RuntimeLanguage::Java => java(&flags.maven_repository, &scratch)?,
         }
         #[cfg(target_os = "linux")]
         rustix::fs::syncfs(File::open(&scratch)?)?;
@@ -102,7 +103,7 @@ fn python(own: &Interpreter, all: &[Interpreter], scratch: &Path) -> anyhow::Res
         let output = Command::new(&it.program).args(["-m", "pip", "--version"]).output();
         output.is_ok_and(|output| output.status.success())
     };
-    let pythons = all.iter().filter(|it| it.language == Language::Python);
+    let pythons = all.iter().filter(|it| it.language == RuntimeLanguage::Python);
     let with_pip = std::iter::once(own).chain(pythons).find(has_pip);
     let mut pip = Command::new(&with_pip.context("install pip, such as python3-pip")?.program);
     pip.args(["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-cache-dir"]);

@@ -9,7 +9,7 @@ use anyhow::Context;
 use tokio::process::Command;
 use tokio::time::timeout;
 
-use super::language::Language;
+use super::language::RuntimeLanguage;
 
 const PROBE_TIMEOUT: Duration = Duration::from_secs(30);
 /// The newest `python3.N` that is looked for.
@@ -27,7 +27,7 @@ const PREFIX_PARTS: [&str; 4] = ["bin", "lib", "lib64", "pyvenv.cfg"];
 
 #[derive(Clone)]
 pub(super) struct Interpreter {
-    pub(super) language: Language,
+    pub(super) language: RuntimeLanguage,
     /// For Python, this is the minor version.
     pub(super) version: u32,
     /// The real program, because the one on the `PATH` may be a version manager's slow wrapper.
@@ -41,7 +41,7 @@ pub(super) struct Interpreter {
 impl Interpreter {
     /// Returns `None` if the program fails or is too old, and an error if it does not answer.
     pub(super) async fn probe(
-        language: Language,
+        language: RuntimeLanguage,
         program: &Path,
         user: Option<u32>,
     ) -> anyhow::Result<Option<Interpreter>> {
@@ -50,9 +50,9 @@ impl Interpreter {
             command.envs(var_os(name).map(|value| (name, value)));
         }
         command.args(match language {
-            Language::Python => ["-I", "-c", PYTHON_PROBE].as_slice(),
-            Language::Nodejs => ["-p", NODE_PROBE].as_slice(),
-            Language::Java => ["-XshowSettings:properties", "-version"].as_slice(),
+            RuntimeLanguage::Python => ["-I", "-c", PYTHON_PROBE].as_slice(),
+            RuntimeLanguage::Nodejs => ["-p", NODE_PROBE].as_slice(),
+            RuntimeLanguage::Java => ["-XshowSettings:properties", "-version"].as_slice(),
         });
         let output = timeout(PROBE_TIMEOUT, command.output()).await;
         let output = output.with_context(|| format!("{} does not answer", program.display()))?;
@@ -62,12 +62,12 @@ impl Interpreter {
         }))
     }
 
-    fn parse(language: Language, text: &str) -> Option<Interpreter> {
+    fn parse(language: RuntimeLanguage, text: &str) -> Option<Interpreter> {
         let values = |name: &str| {
             let pairs = text.lines().filter_map(|line| line.trim().split_once(" = "));
             Vec::from_iter(pairs.filter(|pair| pair.0 == name).map(|pair| pair.1))
         };
-        let (version, program, prefixes) = if language == Language::Java {
+        let (version, program, prefixes) = if language == RuntimeLanguage::Java {
             let homes = values("java.home");
             let program = Path::new(homes.first()?).join("bin/java");
             (values("java.specification.version"), program, homes)
@@ -77,7 +77,7 @@ impl Interpreter {
         let version: u32 = version.first()?.parse().ok()?;
         let parts =
             prefixes.iter().flat_map(|it| PREFIX_PARTS.map(|part| Path::new(it).join(part)));
-        let has_settings = language == Language::Java;
+        let has_settings = language == RuntimeLanguage::Java;
         let settings =
             prefixes.iter().filter(|_| has_settings).map(|it| Path::new(it).join("conf"));
         let paths =
@@ -90,22 +90,22 @@ impl Interpreter {
     /// Its name in AWS's API.
     pub(super) fn runtime(&self) -> String {
         match self.language {
-            Language::Python => format!("python3.{}", self.version),
-            Language::Nodejs => format!("nodejs{}.x", self.version),
-            Language::Java => format!("java{}", self.version),
+            RuntimeLanguage::Python => format!("python3.{}", self.version),
+            RuntimeLanguage::Nodejs => format!("nodejs{}.x", self.version),
+            RuntimeLanguage::Java => format!("java{}", self.version),
         }
     }
 }
 
 /// All programs in `JAVA_HOME` and on the `PATH` that may be interpreters, the preferred first.
-pub(super) fn candidates() -> Vec<(Language, PathBuf)> {
+pub(super) fn candidates() -> Vec<(RuntimeLanguage, PathBuf)> {
     let mut names = vec![
-        (Language::Python, "python3".to_owned()),
-        (Language::Nodejs, "node".to_owned()),
-        (Language::Java, "java".to_owned()),
+        (RuntimeLanguage::Python, "python3".to_owned()),
+        (RuntimeLanguage::Nodejs, "node".to_owned()),
+        (RuntimeLanguage::Java, "java".to_owned()),
     ];
-    let minors = Language::Python.version_min()..=PYTHON_MINOR_MAX;
-    names.extend(minors.map(|minor| (Language::Python, format!("python3.{minor}"))));
+    let minors = RuntimeLanguage::Python.version_min()..=PYTHON_MINOR_MAX;
+    names.extend(minors.map(|minor| (RuntimeLanguage::Python, format!("python3.{minor}"))));
     let java = var_os("JAVA_HOME").map(|home| Path::new(&home).join("bin"));
     let path = var_os("PATH").unwrap_or_default();
     let (mut found, mut seen) = (Vec::new(), Vec::new());
@@ -113,10 +113,11 @@ pub(super) fn candidates() -> Vec<(Language, PathBuf)> {
         for (language, name) in &names {
             let program = directory.join(name);
             // A virtual environment links to another Python, but has packages of its own.
-            if let (Ok(real), Ok(place)) = (program.canonicalize(), directory.canonicalize())
-                && !seen.contains(&(real.clone(), place.clone()))
+            if let (Ok(real), Ok(real_directory)) =
+                (program.canonicalize(), directory.canonicalize())
+                && !seen.contains(&(real.clone(), real_directory.clone()))
             {
-                seen.push((real, place));
+                seen.push((real, real_directory));
                 found.push((*language, program));
             }
         }

@@ -7,7 +7,8 @@ use clap::ValueEnum;
 
 use crate::download::version_of;
 
-pub(super) const LANGUAGES: [Language; 3] = [Language::Python, Language::Nodejs, Language::Java];
+pub(super) const LANGUAGES: [RuntimeLanguage; 3] =
+    [RuntimeLanguage::Python, RuntimeLanguage::Nodejs, RuntimeLanguage::Java];
 
 const PYTHON_FILES: &[(&str, &str)] =
     &[("requirements.txt", include_str!("../../runtimes/python/requirements.txt"))];
@@ -25,35 +26,35 @@ pub(super) const JARS: &str = include_str!("../../runtimes/java/jars.txt");
 pub(super) const JAVA_LIBRARY: &str = "runtime-client.so";
 
 #[derive(Clone, Copy, Debug, PartialEq, ValueEnum)]
-pub(super) enum Language {
+pub(super) enum RuntimeLanguage {
     Python,
     Nodejs,
     Java,
 }
 
-impl Language {
+impl RuntimeLanguage {
     pub(super) fn family(self) -> &'static str {
         match self {
-            Language::Python => "python",
-            Language::Nodejs => "nodejs",
-            Language::Java => "java",
+            RuntimeLanguage::Python => "python",
+            RuntimeLanguage::Nodejs => "nodejs",
+            RuntimeLanguage::Java => "java",
         }
     }
 
     /// The oldest version that the pinned packages support. For Python, it is the minor version.
     pub(super) fn version_min(self) -> u32 {
         match self {
-            Language::Python => 10,
-            Language::Nodejs => 20,
-            Language::Java => 11,
+            RuntimeLanguage::Python => 10,
+            RuntimeLanguage::Nodejs => 20,
+            RuntimeLanguage::Java => 11,
         }
     }
 
     pub(super) fn requirement(self) -> String {
         let name = match self {
-            Language::Python => "Python 3.",
-            Language::Nodejs => "Node.js ",
-            Language::Java => "Java ",
+            RuntimeLanguage::Python => "Python 3.",
+            RuntimeLanguage::Nodejs => "Node.js ",
+            RuntimeLanguage::Java => "Java ",
         };
         format!("{name}{} or newer", self.version_min())
     }
@@ -61,9 +62,9 @@ impl Language {
     /// The names and texts of the files that an installation starts with.
     pub(super) fn files(self) -> &'static [(&'static str, &'static str)] {
         match self {
-            Language::Python => PYTHON_FILES,
-            Language::Nodejs => NODE_FILES,
-            Language::Java => JAVA_FILES,
+            RuntimeLanguage::Python => PYTHON_FILES,
+            RuntimeLanguage::Nodejs => NODE_FILES,
+            RuntimeLanguage::Java => JAVA_FILES,
         }
     }
 
@@ -74,7 +75,7 @@ impl Language {
             LazyLock::new(|| LANGUAGES.map(|language| version_of(language.files())));
         let pins = &PINS[self as usize];
         home.join(match self {
-            Language::Python => format!("python3.{version}-{pins}"),
+            RuntimeLanguage::Python => format!("python3.{version}-{pins}"),
             _ => format!("{}-{pins}", self.family()),
         })
     }

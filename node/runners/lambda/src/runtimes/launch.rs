@@ -3,21 +3,21 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use api_lambda::runner::{Environment, family};
+use api_lambda::runner::{ProcessEnvironment, family};
 use api_lambda::runtimes::version;
 use tokio::process::Command;
 
-use super::Runtimes;
+use super::InstalledRuntimes;
 use super::interpreter::clean_command;
-use super::language::{JAVA_LIBRARY, Language};
-use crate::failure::Failure;
+use super::language::{JAVA_LIBRARY, RuntimeLanguage};
+use crate::failure::ProcessFailure;
 use crate::frames::WITH_CHANNEL;
 
 const PYTHON_BOOTSTRAP: &str = include_str!("../../runtimes/python/bootstrap.py");
 const JAVA_CLIENT: &str = "com.amazonaws.services.lambda.runtime.api.client";
 
 /// The directories of a process, by the paths that it sees.
-pub(crate) struct Places<'a> {
+pub(crate) struct ProcessDirectories<'a> {
     pub(crate) task: &'a Path,
     /// `None` if the function has no layers.
     pub(crate) layers: Option<&'a Path>,
@@ -28,7 +28,7 @@ pub(crate) struct Places<'a> {
 
 /// How to start a process in its task's directory.
 #[derive(Default)]
-pub(crate) struct Launch {
+pub(crate) struct ProcessLaunch {
     pub(crate) program: PathBuf,
     pub(crate) arguments: Vec<String>,
     /// They replace all of the runner's.
@@ -37,9 +37,14 @@ pub(crate) struct Launch {
     pub(crate) directories: Vec<PathBuf>,
 }
 
-impl Runtimes {
-    pub(crate) fn launch(&self, function: &Environment, at: &Places) -> Result<Launch, Failure> {
-        let mut launch = Launch { variables: function.variables.clone(), ..Launch::default() };
+impl InstalledRuntimes {
+    pub(crate) fn launch(
+        &self,
+        function: &ProcessEnvironment,
+        at: &ProcessDirectories,
+    ) -> Result<ProcessLaunch, ProcessFailure> {
+        let mut launch =
+            ProcessLaunch { variables: function.variables.clone(), ..ProcessLaunch::default() };
         let mut path = std::env::var("PATH").unwrap_or_else(|_| "/usr/bin:/bin".to_owned());
         // A function may start any of the interpreters, as a `bootstrap` in Python does.
         let usable = self.usable.lock().clone();
@@ -49,14 +54,15 @@ impl Runtimes {
             let has_own = at.task_on_host.join("bootstrap").exists();
             launch.program = at.layers.filter(|_| !has_own).unwrap_or(at.task).join("bootstrap");
         } else {
-            let missing = || Failure::Runner(format!("{} is not installed", function.runtime));
+            let missing =
+                || ProcessFailure::Runner(format!("{} is not installed", function.runtime));
             let interpreter = self.choose(&function.runtime).ok_or_else(missing)?;
             let own = interpreter.language.directory(&self.home, interpreter.version);
             let own_text = text(&own);
             match interpreter.language {
-                Language::Python => launch.python(function, at, &own_text),
-                Language::Nodejs => launch.node(function, at, &own_text),
-                Language::Java => launch.java(function, at, &own_text, interpreter.version),
+                RuntimeLanguage::Python => launch.python(function, at, &own_text),
+                RuntimeLanguage::Nodejs => launch.node(function, at, &own_text),
+                RuntimeLanguage::Java => launch.java(function, at, &own_text, interpreter.version),
             }
             launch.variables.insert("LAMBDA_RUNTIME_DIR".to_owned(), own_text);
             launch.directories.extend(own.exists().then_some(own));
@@ -86,7 +92,7 @@ impl Runtimes {
     }
 }
 
-impl Launch {
+impl ProcessLaunch {
     pub(crate) fn command(&self, task: &Path, user: Option<u32>) -> Command {
         let mut command = clean_command(&self.program, user);
         command.args(&self.arguments).envs(&self.variables).current_dir(task);
@@ -98,7 +104,7 @@ impl Launch {
         self.variables.entry(name.to_owned()).or_insert_with(|| value.to_owned());
     }
 
-    fn python(&mut self, function: &Environment, at: &Places, own: &str) {
+    fn python(&mut self, function: &ProcessEnvironment, at: &ProcessDirectories, own: &str) {
         self.suggest("PYTHONPATH", own);
         self.arguments.extend(["-B", "-u", "-c", PYTHON_BOOTSTRAP].map(str::to_owned));
         self.arguments
@@ -106,7 +112,7 @@ impl Launch {
         self.arguments.extend(at.in_layers("python"));
     }
 
-    fn node(&mut self, function: &Environment, at: &Places, own: &str) {
+    fn node(&mut self, function: &ProcessEnvironment, at: &ProcessDirectories, own: &str) {
         let major = version(&function.runtime).unwrap_or_default();
         let mut path = Vec::from_iter(at.in_layers(&format!("nodejs/node{major}/node_modules")));
         path.extend(at.in_layers("nodejs/node_modules"));
@@ -123,7 +129,13 @@ impl Launch {
         ];
     }
 
-    fn java(&mut self, function: &Environment, at: &Places, own: &str, major: u32) {
+    fn java(
+        &mut self,
+        function: &ProcessEnvironment,
+        at: &ProcessDirectories,
+        own: &str,
+        major: u32,
+    ) {
         // The command line would override the function's own choice.
         let chosen = function.variables.get("JAVA_TOOL_OPTIONS").map_or("", String::as_str);
         let heap = format!("-Xmx{}m", function.memory_mb * 85 / 100);
@@ -161,7 +173,12 @@ impl Launch {
     }
 
     /// Sets AWS's defaults and its reserved variables.
-    fn set_variables(&mut self, function: &Environment, at: &Places, path: String) {
+    fn set_variables(
+        &mut self,
+        function: &ProcessEnvironment,
+        at: &ProcessDirectories,
+        path: String,
+    ) {
         let (task, tmp) = (text(at.task), text(at.tmp));
         let programs = Vec::from_iter([path].into_iter().chain(at.in_layers("bin")));
         self.suggest("PATH", &programs.join(":"));
@@ -192,7 +209,7 @@ impl Launch {
     }
 }
 
-impl Places<'_> {
+impl ProcessDirectories<'_> {
     fn in_layers(&self, path: &str) -> Option<String> {
         self.layers.map(|layers| text(&layers.join(path)))
     }

@@ -17,12 +17,12 @@ mod language;
 mod launch;
 
 use interpreter::{Interpreter, candidates, clean_command};
-use language::{LANGUAGES, Language};
-pub(crate) use launch::{Launch, Places};
+use language::{LANGUAGES, RuntimeLanguage};
+pub(crate) use launch::{ProcessDirectories, ProcessLaunch};
 
 const SEARCH_INTERVAL: Duration = Duration::from_secs(2);
 
-pub(crate) struct Runtimes {
+pub(crate) struct InstalledRuntimes {
     user: Option<u32>,
     /// The directory of `millrace functions install`.
     home: PathBuf,
@@ -31,10 +31,10 @@ pub(crate) struct Runtimes {
     searched: Mutex<Vec<(PathBuf, Option<SystemTime>)>>,
 }
 
-impl Runtimes {
-    pub(crate) async fn find(user: Option<u32>) -> Runtimes {
+impl InstalledRuntimes {
+    pub(crate) async fn find(user: Option<u32>) -> InstalledRuntimes {
         let (usable, searched) = Default::default();
-        let runtimes = Runtimes { user, home: language::home(), usable, searched };
+        let runtimes = InstalledRuntimes { user, home: language::home(), usable, searched };
         runtimes.search().await;
         runtimes
     }
@@ -52,7 +52,7 @@ impl Runtimes {
         let mut programs = candidates();
         // Only Python can have a runtime client without our installation.
         programs.retain(|(language, _)| {
-            *language == Language::Python || language.directory(&self.home, 0).exists()
+            *language == RuntimeLanguage::Python || language.directory(&self.home, 0).exists()
         });
         let paths = programs.iter().map(|(_, path)| path).chain([&self.home]);
         let modified = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
@@ -69,7 +69,11 @@ impl Runtimes {
     }
 
     /// Returns `None` if the functions' user cannot run functions with this program.
-    async fn probe(&self, language: Language, path: &Path) -> anyhow::Result<Option<Interpreter>> {
+    async fn probe(
+        &self,
+        language: RuntimeLanguage,
+        path: &Path,
+    ) -> anyhow::Result<Option<Interpreter>> {
         let Some(found) = Interpreter::probe(language, path, self.user).await? else {
             return Ok(None);
         };
@@ -86,12 +90,13 @@ impl Runtimes {
         names.extend(PROVIDED.map(str::to_owned));
         names.sort();
         names.dedup();
-        let is_missing = |language: &Language| usable.iter().all(|it| it.language != *language);
+        let is_missing =
+            |language: &RuntimeLanguage| usable.iter().all(|it| it.language != *language);
         let missing = LANGUAGES.into_iter().filter(is_missing);
         (names, missing.map(|it| (it.family().to_owned(), self.advice(it))).collect())
     }
 
-    fn advice(&self, language: Language) -> String {
+    fn advice(&self, language: RuntimeLanguage) -> String {
         let (needed, family) = (language.requirement(), language.family());
         let reader = self.user.map(|user| {
             format!("; user {user} must be able to read both (see MILLRACE_RUNTIMES_HOME)")

@@ -22,8 +22,8 @@ mod init;
 mod mounts;
 pub(crate) mod peer;
 
-use init::Init;
-pub(crate) use mounts::Mounts;
+use init::SandboxInit;
+pub(crate) use mounts::SandboxMounts;
 
 /// Standard input is a socket that carries bubblewrap's options, and returns its status. Any user
 /// could read a function's variables on a command line. The shell stays as the parent, because
@@ -54,9 +54,9 @@ pub(crate) struct Sandbox {
 }
 
 /// The sandbox of one process. Dropping it kills everything in it.
-pub(crate) struct Enclosure {
+pub(crate) struct ProcessSandbox {
     status: BufReader<UnixStream>,
-    _init: Option<Init>,
+    _init: Option<SandboxInit>,
 }
 
 /// Bubblewrap's options, each with a NUL at its end.
@@ -73,7 +73,7 @@ impl Sandbox {
         ensure!(cfg!(target_os = "linux"), "it needs Linux");
         let sandbox = Sandbox { user, ca_bundle, inherited: inherited_descriptors()? };
         let group = ProcessGroup::start(0)?;
-        let mounts = Mounts { task: directory, layers: None, tmp: directory, runtime: &[] };
+        let mounts = SandboxMounts { task: directory, layers: None, tmp: directory, runtime: &[] };
         let mut command = Command::new("/bin/sh");
         command.args(["-c", "echo; exec sleep 600"]);
         command.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
@@ -82,10 +82,10 @@ impl Sandbox {
         let (child, _enclosure) = sandbox.spawn(&command, &mounts, |launcher| {
             launcher.stdout(streams.0).stderr(streams.1).process_group(group.id());
         })?;
-        let mut said = String::new();
-        BufReader::new((&reader).take(200)).read_line(&mut said)?;
-        if said != "\n" {
-            bail!("it needs bubblewrap 0.8 or later, and user namespaces ({})", said.trim());
+        let mut error_text = String::new();
+        BufReader::new((&reader).take(200)).read_line(&mut error_text)?;
+        if error_text != "\n" {
+            bail!("it needs bubblewrap 0.8 or later, and user namespaces ({})", error_text.trim());
         }
         let pid = child.id().context("the trial process has ended")?;
         peer::probe(pid, &reader).context("cannot tell which process has opened a connection")?;
@@ -97,9 +97,9 @@ impl Sandbox {
     pub(crate) fn spawn(
         &self,
         inner: &Command,
-        mounts: &Mounts<'_>,
+        mounts: &SandboxMounts<'_>,
         connect: impl FnOnce(&mut Command),
-    ) -> io::Result<(Child, Enclosure)> {
+    ) -> io::Result<(Child, ProcessSandbox)> {
         let (inner, mut options) = (inner.as_std(), Options::default());
         ISOLATION.split_whitespace().try_for_each(|word| options.add(word, &[]))?;
         mounts.add_to(&mut options, self.ca_bundle.as_deref())?;
@@ -128,12 +128,12 @@ impl Sandbox {
         let child = launcher.current_dir("/").spawn();
         let child = child.map_err(|error| io::Error::other(format!("{shell}: {error}")))?;
         drop(launcher);
-        Ok((child, Enclosure::open(socket, &options).map_err(io::Error::other)?))
+        Ok((child, ProcessSandbox::open(socket, &options).map_err(io::Error::other)?))
     }
 }
 
-impl Enclosure {
-    fn open(mut socket: UnixStream, options: &Options) -> io::Result<Enclosure> {
+impl ProcessSandbox {
+    fn open(mut socket: UnixStream, options: &Options) -> io::Result<ProcessSandbox> {
         socket.set_read_timeout(Some(LAUNCH_TIMEOUT))?;
         socket.set_write_timeout(Some(LAUNCH_TIMEOUT))?;
         // If bubblewrap has failed already, its output says why.
@@ -141,10 +141,10 @@ impl Enclosure {
         let mut status = BufReader::new(socket);
         let init = match read_status(&mut status, "child-pid") {
             Err(error) if error.kind() == io::ErrorKind::ConnectionReset => None,
-            pid => pid?.map(Init::open).transpose()?.flatten(),
+            pid => pid?.map(SandboxInit::open).transpose()?.flatten(),
         };
         status.get_ref().set_nonblocking(true)?;
-        Ok(Enclosure { status, _init: init })
+        Ok(ProcessSandbox { status, _init: init })
     }
 
     /// How the program ended, once its launcher has. `None` if the sandbox could not be set up.

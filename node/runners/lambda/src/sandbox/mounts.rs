@@ -23,7 +23,7 @@ const SETTINGS: &str = "alternatives ca-certificates crypto-policies fonts gai.c
 
 /// The host's directories for one process. Only `tmp` is writable.
 #[derive(Clone, Copy)]
-pub(crate) struct Mounts<'a> {
+pub(crate) struct SandboxMounts<'a> {
     pub(crate) task: &'a Path,
     pub(crate) layers: Option<&'a Path>,
     pub(crate) tmp: &'a Path,
@@ -31,11 +31,11 @@ pub(crate) struct Mounts<'a> {
     pub(crate) runtime: &'a [PathBuf],
 }
 
-impl Mounts<'_> {
+impl SandboxMounts<'_> {
     /// The same directories, as the process sees them in its sandbox.
     pub(crate) fn inside(self) -> Self {
         let layers = Some(Path::new(LAYERS));
-        Mounts { task: Path::new(TASK), layers, tmp: Path::new(TMP), runtime: self.runtime }
+        SandboxMounts { task: Path::new(TASK), layers, tmp: Path::new(TMP), runtime: self.runtime }
     }
 
     pub(super) fn add_to(&self, options: &mut Options, ca_bundle: Option<&Path>) -> io::Result<()> {
@@ -93,15 +93,15 @@ impl Mounts<'_> {
                 return Err(io::Error::new(io::ErrorKind::InvalidInput, reason));
             }
             let entry = entry?;
-            let (source, place) = (entry.path(), Path::new(LAYERS).join(entry.file_name()));
-            if shown.iter().any(|path| path.starts_with(&place)) {
+            let (source, mount_point) = (entry.path(), Path::new(LAYERS).join(entry.file_name()));
+            if shown.iter().any(|path| path.starts_with(&mount_point)) {
                 continue;
             }
             // A mount would follow a link on the host.
             if entry.file_type()?.is_symlink() {
-                options.add("--symlink", &[&read_link(source)?, &place])?;
+                options.add("--symlink", &[&read_link(source)?, &mount_point])?;
             } else {
-                options.add("--ro-bind", &[&source, &place])?;
+                options.add("--ro-bind", &[&source, &mount_point])?;
             }
         }
         Ok(())

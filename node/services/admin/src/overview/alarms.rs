@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use api_cloudwatch::StateValue;
-use api_cloudwatch::alarm::{Action, Alarm};
+use api_cloudwatch::alarm::{AlarmAction, AlarmDefinition};
 use api_wire::foreign::excerpt;
 use api_wire::validation::Enumeration;
 use node_shared::records::{decode, local_items};
@@ -12,7 +12,7 @@ use raft::group::Group;
 use serde::{Deserialize, Serialize};
 use tokio::task::consume_budget;
 
-use super::scope::{OTHERS_MAX, Scope, describe};
+use super::scope::{OTHERS_MAX, OverviewScope, describe};
 
 /// The most resources or alarms that one alarm is linked from.
 const WATCHED_MAX: usize = 20;
@@ -58,8 +58,11 @@ pub(super) struct AlarmOutline {
 }
 
 /// The alarms in this node's replica, and whether some were left out. Firing ones are kept first.
-pub(super) async fn outline_alarms(replica: &Group, scope: &Scope) -> (Vec<AlarmOutline>, bool) {
-    let mut items = local_items::<Alarm>(replica);
+pub(super) async fn outline_alarms(
+    replica: &Group,
+    scope: &OverviewScope,
+) -> (Vec<AlarmOutline>, bool) {
+    let mut items = local_items::<AlarmDefinition>(replica);
     let has_more = items.len() > OTHERS_MAX;
     if has_more {
         // A search is much cheaper than parsing.
@@ -68,46 +71,51 @@ pub(super) async fn outline_alarms(replica: &Group, scope: &Scope) -> (Vec<Alarm
     }
     let mut all = Vec::new();
     for item in items.iter().take(OTHERS_MAX) {
-        all.extend(decode::<Alarm>(&item.value).ok().map(|(_, alarm)| outline(&alarm, scope)));
+        all.extend(
+            decode::<AlarmDefinition>(&item.value).ok().map(|(_, alarm)| outline(&alarm, scope)),
+        );
         consume_budget().await;
     }
     (all, has_more)
 }
 
-fn outline(alarm: &Alarm, scope: &Scope) -> AlarmOutline {
+fn outline(alarm: &AlarmDefinition, scope: &OverviewScope) -> AlarmOutline {
     let config = &alarm.config;
-    let (mut notified, mut scaled) = (BTreeSet::new(), BTreeSet::new());
+    let (mut notified_arns, mut scaled_groups) = (BTreeSet::new(), BTreeSet::new());
     let enabled = alarm.all_actions().filter(|_| config.actions_enabled != Some(false));
-    for action in enabled.filter_map(|arn| Action::parse(arn)) {
+    for action in enabled.filter_map(|arn| AlarmAction::parse(arn)) {
         match action {
-            Action::Topic(arn) | Action::Function(arn) => notified.extend([arn.to_owned()]),
-            Action::Policy(arn) => {
-                scaled.extend(api_autoscaling::policy::group_of(arn).map(str::to_owned));
+            AlarmAction::Topic(arn) | AlarmAction::Function(arn) => {
+                notified_arns.extend([arn.to_owned()])
+            }
+            AlarmAction::Policy(arn) => {
+                scaled_groups.extend(api_autoscaling::policy::group_of(arn).map(str::to_owned));
             }
         }
     }
     let queried = config.metrics.iter().flatten().filter_map(|query| query.metric_stat.as_ref());
     let metrics = queried.map(|stat| (&stat.metric.namespace, &stat.metric.dimensions));
-    let watched = metrics.chain([(&config.namespace, &config.dimensions)]).filter_map(|metric| {
-        let (_, name, of) = METERED.iter().find(|row| Some(row.0) == metric.0.as_deref())?;
-        let dimension = metric.1.iter().flatten().find(|one| one.name == *name)?;
-        Some(describe(&scope.key(*of, &dimension.value))?.1)
-    });
+    let watched_arns =
+        metrics.chain([(&config.namespace, &config.dimensions)]).filter_map(|metric| {
+            let (_, name, of) = METERED.iter().find(|row| Some(row.0) == metric.0.as_deref())?;
+            let dimension = metric.1.iter().flatten().find(|one| one.name == *name)?;
+            Some(describe(&scope.key(*of, &dimension.value))?.1)
+        });
     AlarmOutline {
         arn: alarm.arn.clone(),
         name: alarm.name().to_owned(),
         state: state(alarm),
         reason: excerpt(&alarm.status.reason),
-        watched: watched.take(WATCHED_MAX).collect(),
+        watched: watched_arns.take(WATCHED_MAX).collect(),
         children: alarm.children().into_iter().take(WATCHED_MAX).collect(),
-        notified,
-        scaled,
+        notified: notified_arns,
+        scaled: scaled_groups,
     }
 }
 
-fn state(alarm: &Alarm) -> AlarmState {
+fn state(alarm: &AlarmDefinition) -> AlarmState {
     let actions = alarm.config.alarm_actions.as_deref().unwrap_or_default();
-    let is_policy = |arn: &String| matches!(Action::parse(arn), Some(Action::Policy(_)));
+    let is_policy = |arn: &String| matches!(AlarmAction::parse(arn), Some(AlarmAction::Policy(_)));
     let only_scales = !actions.is_empty() && actions.iter().all(is_policy);
     let is_low = alarm.config.comparison_operator.is_some_and(|it| it.name().starts_with("Less"));
     match alarm.status.value {

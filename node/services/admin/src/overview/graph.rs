@@ -4,18 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api_admin::{Kind, Link, LinkKind, Resource};
 use api_wire::arn::Arn;
-use node_core::access::Target;
+use node_core::access::PolicyTarget;
 use node_core::service::Backend;
 
-use super::scope::{self, Scope};
-use super::trouble::{Signs, judge};
+use super::health::{HealthSignals, assess_health};
+use super::scope::{self, OverviewScope};
 
 const LINKS_MAX: usize = 20_000;
 /// A longer filter is cut.
 const FILTER_CHARS_MAX: usize = 500;
 
 #[derive(Default)]
-pub(super) struct Graph {
+pub(super) struct ResourceGraph {
     /// The scope's resources, by ARN.
     pub(super) listed: BTreeMap<String, Resource>,
     /// The other ends of links: endpoints, and resources that are missing or elsewhere.
@@ -32,10 +32,10 @@ pub(super) struct Graph {
 pub(super) struct GuardedError {
     pub(super) text: String,
     pub(super) action: &'static str,
-    pub(super) target: Target,
+    pub(super) target: PolicyTarget,
 }
 
-impl Graph {
+impl ResourceGraph {
     pub(super) fn add(&mut self, kind: Kind, arn: &str, name: &str) -> &mut Resource {
         let all = if kind == Kind::Endpoint { &mut self.unlisted } else { &mut self.listed };
         all.entry(arn.to_owned()).or_insert_with(|| resource(kind, arn, name))
@@ -53,7 +53,7 @@ impl Graph {
     }
 
     /// Adds the creation time to the ARN of a video stream that is listed. Other ARNs stay.
-    pub(super) fn whole_arn(&self, arn: &str) -> String {
+    pub(super) fn full_arn(&self, arn: &str) -> String {
         let prefix = format!("{arn}/");
         let next = self.listed.range(prefix.clone()..).next();
         let found = next.filter(|(at, it)| it.kind == Kind::VideoStream && at.starts_with(&prefix));
@@ -61,11 +61,15 @@ impl Graph {
     }
 
     /// Gives each resource its trouble. Where its state is unknown, it loses its figures.
-    pub(super) async fn judge(&mut self, mut all: BTreeMap<String, Signs>, now_ms: u64) {
+    pub(super) async fn assess_health(
+        &mut self,
+        mut all: BTreeMap<String, HealthSignals>,
+        now_ms: u64,
+    ) {
         let mut unknown = BTreeSet::new();
         for (arn, resource) in &mut self.listed {
-            let signs = Signs { now_ms, ..all.remove(arn).unwrap_or_default() };
-            resource.trouble = judge(resource, &signs);
+            let signs = HealthSignals { now_ms, ..all.remove(arn).unwrap_or_default() };
+            resource.trouble = assess_health(resource, &signs);
             if resource.trouble.as_ref().is_some_and(|it| it.code == "NoMajority")
                 || signs.is_unknown
             {
@@ -87,7 +91,7 @@ impl Graph {
     }
 
     /// Gives each link a resource at both ends, and drops repeated links.
-    pub(super) async fn resolve_links(&mut self, backend: &Backend, scope: &Scope) {
+    pub(super) async fn resolve_links(&mut self, backend: &Backend, scope: &OverviewScope) {
         let mut seen = BTreeSet::new();
         for mut link in std::mem::take(&mut self.links) {
             for arn in [&mut link.from, &mut link.to] {
@@ -125,7 +129,7 @@ impl Graph {
 }
 
 /// The resource that an ARN names. It does not reveal whether another account has it.
-fn identify(backend: &Backend, scope: &Scope, text: &str) -> Resource {
+fn identify(backend: &Backend, scope: &OverviewScope, text: &str) -> Resource {
     let arn = Arn::parse(text);
     if let Some(Arn { resource: name, .. }) = arn.filter(|arn| arn.service == "s3") {
         // Its ARN does not say whose it is, so none counts as missing.

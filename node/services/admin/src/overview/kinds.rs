@@ -7,31 +7,31 @@ use api_admin::{Kind, LinkKind, Resource, Severity};
 use api_wire::arn::Arn;
 use futures::future::join4;
 use node_analytics::ApplicationOutline;
-use node_core::access::Target;
-use node_core::routing::catalog::{self, View};
+use node_core::access::PolicyTarget;
+use node_core::routing::catalog::{self, ResourceView};
 use node_core::service::Backend;
 use node_lambda::{FunctionOutline, MappingOutline};
-use node_sqs::view::{Queue, QueueView};
+use node_sqs::view::{ParsedQueue, QueueView};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType, ShardPhase};
 use raft::types::GroupId;
 use tokio::task::consume_budget;
 
 use super::alarms::AlarmState;
-use super::graph::{Graph, GuardedError};
-use super::scope::{OTHERS_MAX, RECORDED, Scope, bucket_arn, describe, key_of};
-use super::survey::{self, Flow, Survey};
-use super::trouble::Signs;
-use crate::queues::{Facts, counted, verdicts};
-use crate::topics::{self, Listing};
+use super::graph::{GuardedError, ResourceGraph};
+use super::health::HealthSignals;
+use super::scope::{OTHERS_MAX, OverviewScope, RECORDED, bucket_arn, describe, key_of};
+use super::survey::{self, OverviewSurvey, RateKind};
+use crate::queues::{QueueFacts, counted, verdicts};
+use crate::topics::{self, SubscriptionListing};
 
 /// A queue's message may be this old when it becomes visible.
 const DELAY_MS_MAX: u64 = 900_000;
 
-pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
-    let (survey, graph, signs) = Default::default();
-    let mut map = Builder { backend, scope: &scope, survey, graph, signs };
-    let queues = map.views::<Queue>(Kind::Queue).await;
-    let topics = map.views::<node_sns::Topic>(Kind::Topic).await;
+pub(super) async fn build(backend: &Backend, scope: OverviewScope) -> ResourceGraph {
+    let (survey, graph, signals) = Default::default();
+    let mut map = Builder { backend, scope: &scope, survey, graph, signals };
+    let queues = map.views::<ParsedQueue>(Kind::Queue).await;
+    let topics = map.views::<node_sns::TopicResource>(Kind::Topic).await;
     let (facts, listings, applications);
     (map.survey, facts, listings, applications) = join4(
         survey::survey(backend, &scope),
@@ -48,10 +48,10 @@ pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
     for (topic, listing) in topics.iter().zip(listings) {
         map.topic(&topic.record, listing);
     }
-    for stream in map.views::<node_streams::Stream>(Kind::Stream).await {
+    for stream in map.views::<node_streams::StreamView>(Kind::Stream).await {
         map.stream(&stream.record);
     }
-    for stream in map.views::<node_video::Settings>(Kind::VideoStream).await {
+    for stream in map.views::<node_video::VideoStreamSettings>(Kind::VideoStream).await {
         map.video_stream(&stream);
     }
     for key in map.keys(Kind::Function, ResourceType::Function) {
@@ -75,23 +75,23 @@ pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
         if let Some(arn) = arn
             && let Some(queue) = map.graph.listed.get_mut(&arn)
         {
-            show_facts(queue, map.signs.entry(arn).or_default(), facts);
+            show_facts(queue, map.signals.entry(arn).or_default(), facts);
         }
         consume_budget().await;
     }
     let now = backend.env.clock.stamp().unwrap_or_else(|| backend.env.clock.now());
-    map.graph.judge(map.signs, now.0).await;
+    map.graph.assess_health(map.signals, now.0).await;
     map.graph
 }
 
 /// Its methods return `None` for a resource that was deleted meanwhile.
 struct Builder<'a> {
     backend: &'a Backend,
-    scope: &'a Scope,
-    survey: Survey,
-    graph: Graph,
+    scope: &'a OverviewScope,
+    survey: OverviewSurvey,
+    graph: ResourceGraph,
     /// By ARN.
-    signs: BTreeMap<String, Signs>,
+    signals: BTreeMap<String, HealthSignals>,
 }
 
 impl Builder<'_> {
@@ -104,7 +104,11 @@ impl Builder<'_> {
         Some(arn)
     }
 
-    fn topic(&mut self, record: &ResourceRecord, listing: Option<Listing>) -> Option<()> {
+    fn topic(
+        &mut self,
+        record: &ResourceRecord,
+        listing: Option<SubscriptionListing>,
+    ) -> Option<()> {
         let (key, is_unknown) = (record.key.as_ref()?, listing.is_none());
         let (arn, topic) = self.add(key)?;
         let is_whole = listing.as_ref().is_some_and(|page| page.next_token.is_none());
@@ -112,9 +116,9 @@ impl Builder<'_> {
         topic.detail = is_whole.then(|| counted(all.len() as u64, "subscription"));
         let failing = all.iter().filter(|one| one.trouble.is_some()).count() as u64;
         let deliveries = self.scope.groups(self.backend, ResourceType::Deliveries, &key.name);
-        let signs = self.depends(&arn, &[deliveries, record.partitions.clone()].concat());
-        signs.failing_subscriptions = failing;
-        signs.is_unknown |= is_unknown;
+        let signals = self.depends(&arn, &[deliveries, record.partitions.clone()].concat());
+        signals.failing_subscriptions = failing;
+        signals.is_unknown |= is_unknown;
         self.graph.truncated.extend((!is_whole).then_some(Kind::Topic));
         for one in all {
             let mut to = &one.endpoint;
@@ -133,7 +137,7 @@ impl Builder<'_> {
 
     fn stream(&mut self, record: &ResourceRecord) -> Option<()> {
         let (key, content) = (record.key.as_ref()?, record.stream.as_ref()?);
-        let is_throttled = self.rate(&describe(key)?.1, Flow::Throttled) > Some(0.0);
+        let is_throttled = self.rate(&describe(key)?.1, RateKind::Throttled) > Some(0.0);
         let (arn, stream) = self.add(key)?;
         let phases = content.shards.iter().map(|shard| shard.phase());
         let open = phases.filter(|phase| matches!(phase, ShardPhase::Open | ShardPhase::Closing));
@@ -141,7 +145,7 @@ impl Builder<'_> {
         self.depends(&arn, &record.partitions).is_throttled = is_throttled;
         for consumer in &content.consumers {
             let to = format!("{arn}/consumer/{}:{}", consumer.name, consumer.created_ms / 1_000);
-            let rate = self.rate(&arn, Flow::Pushed(consumer.name.clone()));
+            let rate = self.rate(&arn, RateKind::Pushed(consumer.name.clone()));
             self.graph.add(Kind::Consumer, &to, &consumer.name).rate_in = rate;
             self.graph.link(&arn, LinkKind::Delivery, &to).rate = rate;
             self.depends(&to, &record.partitions);
@@ -151,7 +155,7 @@ impl Builder<'_> {
 
     fn video_stream(&mut self, view: &node_video::VideoStream) -> Option<()> {
         let (kind, metered) = describe(view.record.key.as_ref()?)?;
-        let rates = (self.rate(&metered, Flow::In), self.rate(&metered, Flow::Out));
+        let rates = (self.rate(&metered, RateKind::In), self.rate(&metered, RateKind::Out));
         let stream = self.graph.add(kind, &view.arn, &view.name);
         (stream.rate_in, stream.rate_out) = rates;
         let group = view.record.partitions.first()?;
@@ -172,7 +176,7 @@ impl Builder<'_> {
     fn function(&mut self, key: &ResourceKey) -> Option<()> {
         let (outline, (_, arn)) = (FunctionOutline::of(self.backend, key)?, describe(key)?);
         let [failed, throttled] =
-            [Flow::Failed, Flow::Throttled].map(|of| self.rate(&arn, of).unwrap_or(0.0));
+            [RateKind::Failed, RateKind::Throttled].map(|of| self.rate(&arn, of).unwrap_or(0.0));
         let (_, function) = self.add(key)?;
         function.detail = Some(outline.runtime);
         function.rate_out = function.rate_in.map(|all| rounded(all - failed));
@@ -187,8 +191,8 @@ impl Builder<'_> {
         }
         let mut groups = self.scope.groups(self.backend, ResourceType::FunctionEvents, &key.name);
         groups.extend(outline.coordinator.map(|group| group.0));
-        let signs = self.depends(&arn, &groups);
-        (signs.invocations, signs.is_throttled) = (last, throttled > 0.0);
+        let signals = self.depends(&arn, &groups);
+        (signals.invocations, signals.is_throttled) = (last, throttled > 0.0);
         for to in &outline.on_success {
             self.graph.link(&arn, LinkKind::Delivery, to);
         }
@@ -202,7 +206,8 @@ impl Builder<'_> {
         let mapping = MappingOutline::of(self.backend, key)?;
         let (from, to) = (&mapping.source_arn, &mapping.function_arn);
         let is_queue = self.graph.kind_of(from) == Kind::Queue;
-        let (metered, flow) = if is_queue { (from, Flow::Received) } else { (&key.name, Flow::In) };
+        let (metered, flow) =
+            if is_queue { (from, RateKind::Received) } else { (&key.name, RateKind::In) };
         let rate = self.rate(metered, flow).filter(|_| mapping.is_enabled);
         let error = self.survey.errors.remove(&key.name);
         let function = describe(&key_of(Arn::parse(to)?)?)?.1;
@@ -231,13 +236,13 @@ impl Builder<'_> {
         application.dashboard = outline.dashboard;
         if let Some(text) = outline.error.clone() {
             let action = "kinesisanalytics:DescribeApplicationOperation";
-            let target = Target::named(arn.clone());
+            let target = PolicyTarget::named(arn.clone());
             self.graph.errors.insert(arn.clone(), GuardedError { text, action, target });
         }
         self.lags(&arn, outline.lag_ms, 0);
         // The catalog's leader directs the runners.
-        let signs = self.depends(&arn, &[GroupId::CATALOG.0]);
-        (signs.error, signs.is_restarting) = (outline.error, outline.is_failing);
+        let signals = self.depends(&arn, &[GroupId::CATALOG.0]);
+        (signals.error, signals.is_restarting) = (outline.error, outline.is_failing);
         let stream_arn = |name: String| match name.starts_with("arn:") {
             true => Some(name),
             false => Some(describe(&scope.key(ResourceType::Stream, &name))?.1),
@@ -337,11 +342,11 @@ impl Builder<'_> {
                 AlarmState::ScalingOut | AlarmState::Firing => "in alarm",
             };
             self.graph.add(Kind::Alarm, &alarm.arn, &alarm.name).detail = Some(detail.to_owned());
-            let signs = self.depends(&alarm.arn, &groups);
-            (signs.alarm, signs.error) = (alarm.state, Some(alarm.reason.clone()));
+            let signals = self.depends(&alarm.arn, &groups);
+            (signals.alarm, signals.error) = (alarm.state, Some(alarm.reason.clone()));
             let children = alarm.children.iter().filter_map(|name| arns.get(name).copied());
             for from in alarm.watched.iter().chain(children) {
-                let from = self.graph.whole_arn(from);
+                let from = self.graph.full_arn(from);
                 self.graph.link(&from, LinkKind::Watch, &alarm.arn);
             }
             for to in &alarm.notified {
@@ -370,10 +375,10 @@ impl Builder<'_> {
         keys
     }
 
-    async fn views<R: catalog::Resource>(&mut self, kind: Kind) -> Vec<Arc<View<R>>> {
+    async fn views<R: catalog::ParsedResource>(&mut self, kind: Kind) -> Vec<Arc<ResourceView<R>>> {
         let mut views = Vec::new();
         for key in self.keys(kind, R::TYPE) {
-            views.extend(self.backend.catalog.resource_here(&key));
+            views.extend(self.backend.catalog.local_resource(&key));
             consume_budget().await;
         }
         views
@@ -382,32 +387,33 @@ impl Builder<'_> {
     /// Adds a resource with its rates, and returns it with its ARN.
     fn add(&mut self, key: &ResourceKey) -> Option<(String, &mut Resource)> {
         let (kind, arn) = describe(key)?;
-        let rates = (self.rate(&arn, Flow::In), self.rate(&arn, Flow::Out));
+        let rates = (self.rate(&arn, RateKind::In), self.rate(&arn, RateKind::Out));
         let resource = self.graph.add(kind, &arn, &key.name);
         (resource.rate_in, resource.rate_out) = rates;
         Some((arn, resource))
     }
 
     /// Notes that a resource needs these groups, and returns its signs.
-    fn depends(&mut self, arn: &str, groups: &[u64]) -> &mut Signs {
+    fn depends(&mut self, arn: &str, groups: &[u64]) -> &mut HealthSignals {
         let reach = self.survey.reach(self.backend, groups);
-        let signs = self.signs.entry(arn.to_owned()).or_default();
-        (signs.lost_nodes, signs.is_unknown) = reach;
-        signs
+        let signals = self.signals.entry(arn.to_owned()).or_default();
+        (signals.lost_nodes, signals.is_unknown) = reach;
+        signals
     }
 
     /// Notes a lag, of which settings explain a part, and returns the resource's signs.
-    fn lags(&mut self, arn: &str, lag_ms: Option<u64>, explained_ms: u64) -> &mut Signs {
+    fn lags(&mut self, arn: &str, lag_ms: Option<u64>, explained_ms: u64) -> &mut HealthSignals {
         if let Some(reader) = self.graph.listed.get_mut(arn) {
             reader.lag_millis = reader.lag_millis.max(lag_ms);
         }
-        let signs = self.signs.entry(arn.to_owned()).or_default();
-        signs.overdue_ms = signs.overdue_ms.max(lag_ms.unwrap_or(0).saturating_sub(explained_ms));
-        signs
+        let signals = self.signals.entry(arn.to_owned()).or_default();
+        signals.overdue_ms =
+            signals.overdue_ms.max(lag_ms.unwrap_or(0).saturating_sub(explained_ms));
+        signals
     }
 
     /// `None` if service metrics are off, or no node answered.
-    fn rate(&self, arn: &str, flow: Flow) -> Option<f64> {
+    fn rate(&self, arn: &str, flow: RateKind) -> Option<f64> {
         let rates = self.survey.rates.get(arn).into_iter().flatten();
         let sum = rates.filter(|(of, _)| *of == flow).fold(0.0, |sum, (_, rate)| sum + rate);
         (self.backend.limits.service_metrics && !self.survey.nodes.is_empty()).then(|| rounded(sum))
@@ -430,10 +436,10 @@ fn application_detail(outline: &ApplicationOutline) -> String {
     parts.join(", ")
 }
 
-fn show_facts(queue: &mut Resource, signs: &mut Signs, mut facts: Facts) {
+fn show_facts(queue: &mut Resource, signals: &mut HealthSignals, mut facts: QueueFacts) {
     facts.is_dead_letter_queue |= queue.is_dead_letter_queue.is_some();
     queue.is_dead_letter_queue = facts.is_dead_letter_queue.then_some(true);
-    signs.diagnosis = verdicts(&facts).into_iter().find(|one| one.severity > Severity::Ok);
+    signals.diagnosis = verdicts(&facts).into_iter().find(|one| one.severity > Severity::Ok);
     if let Some(counts) = facts.counts {
         queue.waiting_receives = Some(facts.waiting_receives);
         queue.visible = Some(counts.visible);

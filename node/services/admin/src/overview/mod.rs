@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use api_admin::{Kind, Link, LinkKind, Overview, OverviewInput, Resource};
 use api_wire::error::ApiError;
-use node_core::access::{Keys, Mode, Target};
+use node_core::access::{AccessMode, ConditionKeys, PolicyTarget};
 use node_core::service::Backend;
 use parking_lot::Mutex;
 use tokio::sync::OnceCell;
@@ -15,13 +15,13 @@ use crate::Context;
 
 mod alarms;
 mod graph;
+mod health;
 mod kinds;
 mod scope;
 mod survey;
-mod trouble;
 
-use graph::Graph;
-use scope::Scope;
+use graph::ResourceGraph;
+use scope::OverviewScope;
 pub(crate) use survey::{ReportQueues, SurveyScope};
 
 /// After this time, the local catalog is shown as it is.
@@ -46,19 +46,19 @@ pub(crate) async fn get_overview(
     context: &Context<'_>,
     input: OverviewInput,
 ) -> Result<Overview, ApiError> {
-    let scope = Scope {
+    let scope = OverviewScope {
         account: context.call.caller.account.to_string(),
         region: context.call.caller.region.to_string(),
     };
     let graph = context.service.viewers.graph(context.backend, scope).await;
 
-    let listable = LIST_ACTIONS.iter().filter(|(_, action)| may(context, action));
+    let listable = LIST_ACTIONS.iter().filter(|(_, action)| is_allowed(context, action));
     let allowed: BTreeSet<Kind> = listable.map(|(kind, _)| *kind).chain([Kind::Endpoint]).collect();
     let is_wanted = |kind: &Kind| {
         allowed.contains(kind) && input.kinds.as_ref().is_none_or(|kinds| kinds.contains(kind))
     };
     let [subscriptions, mappings] = ["sns:ListSubscriptions", "lambda:ListEventSourceMappings"]
-        .map(|action| may(context, action));
+        .map(|action| is_allowed(context, action));
     let links = graph.links.iter().filter(|link| {
         let ends = [&link.from, &link.to].map(|arn| graph.kind_of(arn));
         (link.kind != LinkKind::Subscription || subscriptions)
@@ -75,7 +75,9 @@ pub(crate) async fn get_overview(
     let now = context.backend.env.clock.stamp();
     Ok(Overview {
         time: now.unwrap_or_else(|| context.backend.catalog.time()).0,
-        resources: resources.map(|one| as_permitted(context, &graph, one.clone())).collect(),
+        resources: resources
+            .map(|one| redact_by_permission(context, &graph, one.clone()))
+            .collect(),
         links,
         regions: regions.into_iter().cloned().collect(),
         truncated: graph.truncated.iter().any(is_wanted),
@@ -83,42 +85,46 @@ pub(crate) async fn get_overview(
 }
 
 /// Dashboards and errors can show records, so listing is not enough for them.
-fn as_permitted(context: &Context<'_>, graph: &Graph, mut resource: Resource) -> Resource {
+fn redact_by_permission(
+    context: &Context<'_>,
+    graph: &ResourceGraph,
+    mut resource: Resource,
+) -> Resource {
     resource.dashboard.take_if(|_| {
-        let target = Target::named(resource.arn.clone());
-        !may_on(context, "kinesisanalytics:CreateApplicationPresignedUrl", &target)
+        let target = PolicyTarget::named(resource.arn.clone());
+        !is_allowed_on(context, "kinesisanalytics:CreateApplicationPresignedUrl", &target)
     });
-    if let Some((error, trouble)) = graph.errors.get(&resource.arn).zip(resource.trouble.as_mut())
-        && may_on(context, error.action, &error.target)
+    if let Some((error, problem)) = graph.errors.get(&resource.arn).zip(resource.trouble.as_mut())
+        && is_allowed_on(context, error.action, &error.target)
     {
-        match trouble.code.as_str() {
-            "Failing" => trouble.summary.clone_from(&error.text),
-            "FunctionErrors" => trouble.summary += &format!(" {}", error.text),
+        match problem.code.as_str() {
+            "Failing" => problem.summary.clone_from(&error.text),
+            "FunctionErrors" => problem.summary += &format!(" {}", error.text),
             _ => {}
         }
     }
     resource
 }
 
-fn may(context: &Context<'_>, action: &str) -> bool {
+fn is_allowed(context: &Context<'_>, action: &str) -> bool {
     let region = context.call.caller.region.as_str();
     let buckets = action.starts_with("s3:").then(|| scope::bucket_arn(region, "*"));
-    may_on(context, action, &buckets.map_or_else(Target::any, Target::named))
+    is_allowed_on(context, action, &buckets.map_or_else(PolicyTarget::any, PolicyTarget::named))
 }
 
 /// A denial only hides something, so it is not recorded.
-fn may_on(context: &Context<'_>, action: &str, target: &Target) -> bool {
+fn is_allowed_on(context: &Context<'_>, action: &str, target: &PolicyTarget) -> bool {
     let access = &context.backend.access;
-    access.mode() != Mode::Enforce
-        || access.denial(&context.requester, action, target, &Keys::default()).is_none()
+    access.mode() != AccessMode::Enforce
+        || access.denial(&context.requester, action, target, &ConditionKeys::default()).is_none()
 }
 
 /// The calls in progress, by their scope. No graph outlives its calls.
 #[derive(Default)]
-pub(crate) struct Viewers(Mutex<BTreeMap<Scope, Weak<Rounds<Arc<Graph>>>>>);
+pub(crate) struct OverviewCalls(Mutex<BTreeMap<OverviewScope, Weak<Rounds<Arc<ResourceGraph>>>>>);
 
-impl Viewers {
-    async fn graph(&self, backend: &Backend, scope: Scope) -> Arc<Graph> {
+impl OverviewCalls {
+    async fn graph(&self, backend: &Backend, scope: OverviewScope) -> Arc<ResourceGraph> {
         let rounds = {
             let mut all = self.0.lock();
             all.retain(|_, rounds| rounds.strong_count() > 0);

@@ -25,12 +25,12 @@ pub(super) const RECORDED: [(Kind, ResourceType, &str, &str); 7] = [
 ];
 
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) struct Scope {
+pub(super) struct OverviewScope {
     pub(super) account: String,
     pub(super) region: String,
 }
 
-impl Scope {
+impl OverviewScope {
     pub(super) fn key(&self, of: ResourceType, name: &str) -> ResourceKey {
         ResourceKey::new(of, &self.account, &self.region, name)
     }
@@ -81,7 +81,7 @@ pub(super) fn describe(key: &ResourceKey) -> Option<(Kind, String)> {
 /// The key of an ARN, without a function's qualifier or a stream's consumer.
 pub(super) fn key_of(arn: Arn<'_>) -> Option<ResourceKey> {
     let (_, of, _, prefix) = RECORDED.iter().find(|row| row.2 == arn.service)?;
-    let scope = Scope { account: arn.account.to_owned(), region: arn.region.to_owned() };
+    let scope = OverviewScope { account: arn.account.to_owned(), region: arn.region.to_owned() };
     Some(scope.key(*of, arn.resource.strip_prefix(prefix)?.split([':', '/']).next()?))
 }
 

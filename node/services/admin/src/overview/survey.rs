@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use node_autoscaling::{GroupOutline, outline_groups};
-use node_core::meters::Part;
+use node_core::meters::ResourcePart;
 use node_core::routing::catalog::replicas;
-use node_core::routing::router::Question;
+use node_core::routing::router::NodeQuestion;
 use node_core::service::Backend;
 use node_lambda::LastInvocations;
-use node_sqs::view::{Queue, QueueView};
+use node_sqs::view::{ParsedQueue, QueueView};
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::types::{GroupId, NodeId};
 use serde::{Deserialize, Serialize};
@@ -19,9 +19,9 @@ use tokio::task::consume_budget;
 use tokio::time::{Instant, sleep};
 
 use super::alarms::{AlarmOutline, outline_alarms};
-use super::scope::{Scope, describe};
-use crate::Admin;
-use crate::queues::{Facts, Report, is_only_slow, report, verdicts};
+use super::scope::{OverviewScope, describe};
+use crate::AdminService;
+use crate::queues::{QueueFacts, QueueReport, is_only_slow, report, verdicts};
 
 /// The queues in one question. This bounds the size of an answer.
 const QUEUES_AT_ONCE: usize = 200;
@@ -31,7 +31,7 @@ const NEW_QUEUE_PAUSE: Duration = Duration::from_millis(50);
 
 /// What a rate counts.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) enum Flow {
+pub(super) enum RateKind {
     In,
     Out,
     Received,
@@ -41,38 +41,38 @@ pub(super) enum Flow {
     Pushed(String),
 }
 
-fn flows(part: &Part, metric: &str) -> Vec<Flow> {
+fn flows(part: &ResourcePart, metric: &str) -> Vec<RateKind> {
     match (part, metric) {
-        (Part::Named(_, consumer), "SubscribeToShardEvent.Records") => {
-            vec![Flow::Out, Flow::Pushed(consumer.to_string())]
+        (ResourcePart::Named(_, consumer), "SubscribeToShardEvent.Records") => {
+            vec![RateKind::Out, RateKind::Pushed(consumer.to_string())]
         }
-        (Part::Named(..) | Part::Shard(_), _) => Vec::new(),
+        (ResourcePart::Named(..) | ResourcePart::Shard(_), _) => Vec::new(),
         (_, "NumberOfMessagesSent" | "NumberOfMessagesPublished" | "Invocations")
-        | (_, "IncomingRecords" | "DataReadFromKinesisStream.Records") => vec![Flow::In],
+        | (_, "IncomingRecords" | "DataReadFromKinesisStream.Records") => vec![RateKind::In],
         (
             _,
             "NumberOfMessagesDeleted" | "NumberOfNotificationsDelivered" | "GetRecords.Records",
         )
         | (_, "DeliveryToAmazonOpenSearchService.Records")
-        | (_, "DeliveryToS3.Records" | "DeliveryToHttpEndpoint.Records") => vec![Flow::Out],
-        (_, "NumberOfMessagesReceived") => vec![Flow::Received],
-        (_, "PutMedia.IncomingFragments") => vec![Flow::In],
-        (_, "GetMedia.OutgoingFragments") => vec![Flow::Out],
-        (_, "Errors") => vec![Flow::Failed],
-        (_, "Throttles" | "WriteProvisionedThroughputExceeded") => vec![Flow::Throttled],
+        | (_, "DeliveryToS3.Records" | "DeliveryToHttpEndpoint.Records") => vec![RateKind::Out],
+        (_, "NumberOfMessagesReceived") => vec![RateKind::Received],
+        (_, "PutMedia.IncomingFragments") => vec![RateKind::In],
+        (_, "GetMedia.OutgoingFragments") => vec![RateKind::Out],
+        (_, "Errors") => vec![RateKind::Failed],
+        (_, "Throttles" | "WriteProvisionedThroughputExceeded") => vec![RateKind::Throttled],
         _ => Vec::new(),
     }
 }
 
 /// Asks a node about everything in a scope but its queues' and topics' state.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct SurveyScope(Scope);
+pub(crate) struct SurveyScope(OverviewScope);
 
 /// The answer of one node, or of all.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Survey {
+pub(crate) struct OverviewSurvey {
     /// By ARN, or by the UUID of a mapping. The rates of one flow add up.
-    pub(super) rates: BTreeMap<String, Vec<(Flow, f64)>>,
+    pub(super) rates: BTreeMap<String, Vec<(RateKind, f64)>>,
     /// By the UUID of a mapping, or the ARN of a delivery stream.
     pub(super) errors: BTreeMap<String, String>,
     /// The greatest lag, likewise.
@@ -101,8 +101,8 @@ pub(crate) struct Survey {
     pub(super) nodes: BTreeMap<NodeId, BTreeSet<u64>>,
 }
 
-pub(super) async fn survey(backend: &Backend, scope: &Scope) -> Survey {
-    let mut all = Survey::default();
+pub(super) async fn survey(backend: &Backend, scope: &OverviewScope) -> OverviewSurvey {
+    let mut all = OverviewSurvey::default();
     for (node, one) in backend.router.ask_all(&SurveyScope(scope.clone())).await {
         all.nodes.insert(node, one.quarantined);
         for (arn, rates) in one.rates {
@@ -132,13 +132,13 @@ fn keep_greatest<K: Ord>(all: &mut BTreeMap<K, u64>, more: impl IntoIterator<Ite
     }
 }
 
-impl Question for SurveyScope {
+impl NodeQuestion for SurveyScope {
     const NAME: &'static str = "survey-scope";
-    type Answerer = Admin;
-    type Answer = Survey;
+    type Answerer = AdminService;
+    type Answer = OverviewSurvey;
 
-    async fn answer(self, admin: &Admin) -> Option<Survey> {
-        let (backend, scope, mut survey) = (&admin.backend, &self.0, Survey::default());
+    async fn answer(self, admin: &AdminService) -> Option<OverviewSurvey> {
+        let (backend, scope, mut survey) = (&admin.backend, &self.0, OverviewSurvey::default());
         survey.add_rates(backend, scope).await;
         for key in scope.keys(backend, ResourceType::EventSourceMapping).0 {
             if let Some((error, lag_ms)) = node_lambda::mapping_state(backend, &key.name) {
@@ -171,7 +171,7 @@ impl Question for SurveyScope {
     }
 }
 
-impl Survey {
+impl OverviewSurvey {
     /// The nodes that are missing from those groups that lack a majority. Also whether there is a
     /// group of which no replica has answered.
     pub(super) fn reach(&self, backend: &Backend, groups: &[u64]) -> (BTreeSet<NodeId>, bool) {
@@ -195,7 +195,7 @@ impl Survey {
         (lost, is_unknown)
     }
 
-    async fn add_rates(&mut self, backend: &Backend, scope: &Scope) {
+    async fn add_rates(&mut self, backend: &Backend, scope: &OverviewScope) {
         let rates =
             backend.meters.rates(|key| key.account == scope.account && key.region == scope.region);
         for (key, rates) in rates {
@@ -212,7 +212,8 @@ impl Survey {
             consume_budget().await;
         }
         let mappings = node_lambda::mapping_rates(backend, &scope.account, &scope.region);
-        self.rates.extend(mappings.into_iter().map(|(uuid, rate)| (uuid, vec![(Flow::In, rate)])));
+        self.rates
+            .extend(mappings.into_iter().map(|(uuid, rate)| (uuid, vec![(RateKind::In, rate)])));
     }
 
     /// Adds this node's replica of a video stream, if it has one.
@@ -238,16 +239,16 @@ impl Survey {
 #[derive(Serialize, Deserialize)]
 pub(crate) struct ReportQueues(Vec<u64>);
 
-impl Question for ReportQueues {
+impl NodeQuestion for ReportQueues {
     const NAME: &'static str = "report-queues";
-    type Answerer = Admin;
-    type Answer = Vec<Option<Report>>;
+    type Answerer = AdminService;
+    type Answer = Vec<Option<QueueReport>>;
 
-    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+    async fn answer(self, admin: &AdminService) -> Option<Self::Answer> {
         let (catalog, mut reports) = (&admin.backend.catalog, Vec::new());
         for group in self.0 {
             let key = catalog.read(|c| c.group(GroupId(group))?.resource.clone());
-            let queue = key.and_then(|key| catalog.resource_here::<Queue>(&key));
+            let queue = key.and_then(|key| catalog.local_resource::<ParsedQueue>(&key));
             reports.push(queue.map(|queue| report(&admin.backend, &queue)));
         }
         Some(reports)
@@ -255,21 +256,22 @@ impl Question for ReportQueues {
 }
 
 /// The facts of each queue, in their order.
-pub(super) async fn facts(backend: &Backend, queues: &[Arc<QueueView>]) -> Vec<Facts> {
+pub(super) async fn facts(backend: &Backend, queues: &[Arc<QueueView>]) -> Vec<QueueFacts> {
     let pages = queues.chunks(QUEUES_AT_ONCE).map(|page| facts_of_page(backend, page));
     join_all(pages).await.into_iter().flatten().collect()
 }
 
-async fn facts_of_page(backend: &Backend, queues: &[Arc<QueueView>]) -> Vec<Facts> {
-    let (begun, mut all) = (Instant::now(), vec![Facts::default(); queues.len()]);
+async fn facts_of_page(backend: &Backend, queues: &[Arc<QueueView>]) -> Vec<QueueFacts> {
+    let (begun, mut all) = (Instant::now(), vec![QueueFacts::default(); queues.len()]);
     let mut unknown = Vec::from_iter(0..queues.len());
     loop {
         let groups = unknown.iter().map(|at| queues[*at].partition(0).group.0).collect();
         let answers = backend.router.ask_all(&ReportQueues(groups)).await;
-        for (asked, at) in unknown.iter().enumerate() {
-            let reports =
-                answers.iter().filter_map(|(node, all)| Some((*node, all.get(asked)?.as_ref()?)));
-            all[*at] = Facts::gather(backend, &queues[*at], &Vec::from_iter(reports));
+        for (requests, at) in unknown.iter().enumerate() {
+            let reports = answers
+                .iter()
+                .filter_map(|(node, all)| Some((*node, all.get(requests)?.as_ref()?)));
+            all[*at] = QueueFacts::gather(backend, &queues[*at], &Vec::from_iter(reports));
         }
         unknown.retain(|at| all[*at].counts.is_none() && verdicts(&all[*at])[0].code == "Unknown");
         if unknown.is_empty() || begun.elapsed() >= NEW_QUEUE_WAIT {

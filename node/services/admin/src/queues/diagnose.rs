@@ -4,18 +4,18 @@ use std::collections::BTreeSet;
 
 use api_admin::{Diagnosis, HeldGroup, OnResource, QueueConsumer, QueuePartition};
 use api_wire::error::ApiError;
-use node_core::routing::router::Question;
+use node_core::routing::router::NodeQuestion;
 use node_sqs::Sqs;
-use node_sqs::view::Queue;
+use node_sqs::view::ParsedQueue;
 use raft::types::GroupId;
 use serde::{Deserialize, Serialize};
 
-use super::facts::{Facts, best_replica};
+use super::facts::{QueueFacts, best_replica};
 use super::function_errors::gets_failed_events;
-use super::report::{Report, Role, ago_ms, locks, report};
+use super::report::{QueueReport, ReportedRole, ago_ms, locks, report};
 use super::verdicts::{held_groups, verdicts};
-use crate::handle::Handle;
-use crate::{Admin, Context, resources};
+use crate::handle::MessageHandle;
+use crate::{AdminService, Context, resources};
 
 /// The most held groups, and the most consumers, in a diagnosis.
 const LISTED_MAX: usize = 20;
@@ -27,7 +27,7 @@ pub(crate) async fn diagnose_queue(
     let queue = resources::queue(context, &input.arn).await?;
     let answers = context.backend.router.ask_all(&AskReport(input.arn)).await;
     let reports: Vec<_> = answers.iter().map(|(node, (report, _))| (*node, report)).collect();
-    let mut facts = Facts::gather(context.backend, &queue, &reports);
+    let mut facts = QueueFacts::gather(context.backend, &queue, &reports);
     facts.is_dead_letter_queue |= gets_failed_events(context.backend, &queue);
     facts.is_dead_letter_queue_missing = queue.redrive.as_ref().is_some_and(|(_, target)| {
         context.backend.catalog.read(|catalog| catalog.resource(target).is_none())
@@ -35,7 +35,7 @@ pub(crate) async fn diagnose_queue(
     let held = held_groups(&facts).take(LISTED_MAX).map(|lock| HeldGroup {
         group: lock.group.clone(),
         message_id: lock.message_id.clone(),
-        handle: Handle::new(&queue, GroupId(lock.partition), lock.sequence).to_string(),
+        handle: MessageHandle::new(&queue, GroupId(lock.partition), lock.sequence).to_string(),
         receive_count: lock.receive_count.into(),
         visible_time: lock.until_ms,
         waiting: lock.waiting,
@@ -46,8 +46,8 @@ pub(crate) async fn diagnose_queue(
         QueuePartition {
             group: partition.group.to_string(),
             replicas: partition.replicas.iter().map(|node| node.0).collect(),
-            leader: node_with(Role::Leader),
-            parked: node_with(Role::Parked).is_some(),
+            leader: node_with(ReportedRole::Leader),
+            parked: node_with(ReportedRole::Parked).is_some(),
         }
     });
     let consumers = answers.values().flat_map(|(_, consumers)| consumers);
@@ -83,14 +83,14 @@ fn latest(all: BTreeSet<&Consumer>, now_ms: u64) -> Vec<QueueConsumer> {
 #[derive(Serialize, Deserialize)]
 pub(crate) struct AskReport(String);
 
-impl Question for AskReport {
+impl NodeQuestion for AskReport {
     const NAME: &'static str = "queue-report";
-    type Answerer = Admin;
-    type Answer = (Report, Vec<Consumer>);
+    type Answerer = AdminService;
+    type Answer = (QueueReport, Vec<Consumer>);
 
-    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+    async fn answer(self, admin: &AdminService) -> Option<Self::Answer> {
         let (backend, key) = (&admin.backend, resources::key_of(&self.0)?);
-        let queue = backend.catalog.resource::<Queue>(&key, backend.limits.timeout);
+        let queue = backend.catalog.resource::<ParsedQueue>(&key, backend.limits.timeout);
         let queue = queue.await.ok()??;
         let mut report = report(backend, &queue);
         for (id, replica) in &mut report.replicas {

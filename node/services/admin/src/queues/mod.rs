@@ -12,10 +12,10 @@ mod scan;
 mod verdicts;
 
 pub(crate) use diagnose::{AskReport, diagnose_queue};
-pub(crate) use facts::{Facts, is_only_slow};
+pub(crate) use facts::{QueueFacts, is_only_slow};
 pub(crate) use peek::{peek, summarize_dead_letters};
-pub(crate) use read::{Read, Wake};
-pub(crate) use report::{Report, report};
+pub(crate) use read::{PeekRead, WakeReplica};
+pub(crate) use report::{QueueReport, report};
 pub(crate) use verdicts::{counted, no_majority_of, span, verdicts};
 
 /// The text of a stored message id. Empty if the id was not read.

@@ -9,13 +9,13 @@ use api_sqs::message_attributes::MessageAttribute;
 use api_wire::error::ApiError;
 use node_core::service::client::unexpected_reply;
 use prost::Message as _;
-use raft::command::queue::{Attributes, Delivered};
+use raft::command::queue::{DeliveredMessage, StoredAttributes};
 
 use super::message_id;
-use super::read::{Item, Query};
-use super::scan::Scan;
-use crate::handle::Handle;
-use crate::matcher::Matcher;
+use super::read::{PeekItem, PeekQuery};
+use super::scan::QueueScan;
+use crate::handle::MessageHandle;
+use crate::matcher::PeekMatcher;
 use crate::{Context, origin, resources};
 
 /// A page ends with the message that reaches this size.
@@ -27,9 +27,9 @@ pub(crate) async fn peek(context: &Context<'_>, input: Peek) -> Result<Page, Api
     if input.shard_id.is_some() {
         return Err(invalid("ShardId does not apply to a queue."));
     }
-    let matcher = Matcher::new(&input)?;
+    let matcher = PeekMatcher::new(&input)?;
     let ids: Option<BTreeSet<&String>> = input.message_ids.as_ref().map(BTreeSet::from_iter);
-    let query = Query {
+    let query = PeekQuery {
         start_ms: input.start_time,
         end_ms: input.end_time,
         group: input.group.clone(),
@@ -37,7 +37,7 @@ pub(crate) async fn peek(context: &Context<'_>, input: Peek) -> Result<Page, Api
         omits_bodies: false,
         is_backwards: input.is_backwards(),
     };
-    let mut scan = Scan::new(context.backend, &queue, query, input.next_token.as_deref())?;
+    let mut scan = QueueScan::new(context.backend, &queue, query, input.next_token.as_deref())?;
     if !matcher.reads_content() && ids.is_none() && has_origin(&input, None) {
         scan.ahead = input.limit();
     }
@@ -57,7 +57,7 @@ pub(crate) async fn peek(context: &Context<'_>, input: Peek) -> Result<Page, Api
         let receive_count = stored.receive_count.saturating_add(attributes.received_before);
         let message = Message {
             id,
-            handle: Some(Handle::new(&queue, partition, item.sequence).to_string()),
+            handle: Some(MessageHandle::new(&queue, partition, item.sequence).to_string()),
             time: item.sent_ms,
             group: Some(stored.group).filter(|group| !group.is_empty()),
             state: Some(item.state),
@@ -81,10 +81,10 @@ pub(crate) async fn summarize_dead_letters(
     context: &Context<'_>,
     input: PageOfResource,
 ) -> Result<DeadLetterSummary, ApiError> {
-    let _turn = context.service.scans.turn(context).await?;
+    let _turn = context.service.scans.acquire(context).await?;
     let queue = resources::queue(context, &input.arn).await?;
-    let query = Query { omits_bodies: true, ..Query::default() };
-    let mut scan = Scan::new(context.backend, &queue, query, input.next_token.as_deref())?;
+    let query = PeekQuery { omits_bodies: true, ..PeekQuery::default() };
+    let mut scan = QueueScan::new(context.backend, &queue, query, input.next_token.as_deref())?;
     let mut counts = BTreeMap::new();
     while let Some((_, item)) = scan.next().await? {
         let key = origin::dead_letter(&decode(&item)?.1).map(|dead| {
@@ -115,13 +115,13 @@ fn has_origin(input: &Peek, dead: Option<&DeadLetter>) -> bool {
         && input.dead_end_time.is_none_or(|end| time.is_some_and(|time| time < end))
 }
 
-fn decode(item: &Item) -> Result<(Delivered, Attributes), ApiError> {
+fn decode(item: &PeekItem) -> Result<(DeliveredMessage, StoredAttributes), ApiError> {
     let stored = item.payload().ok_or_else(|| unexpected_reply(&"an undecodable message"))?;
-    let attributes = Attributes::decode(stored.attributes.clone()).unwrap_or_default();
+    let attributes = StoredAttributes::decode(stored.attributes.clone()).unwrap_or_default();
     Ok((stored, attributes))
 }
 
-fn message_attributes(stored: Attributes) -> Vec<MessageAttribute> {
+fn message_attributes(stored: StoredAttributes) -> Vec<MessageAttribute> {
     let all = stored.message.into_iter().map(|attribute| MessageAttribute {
         name: attribute.name,
         data_type: attribute.data_type,

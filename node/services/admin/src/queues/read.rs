@@ -11,16 +11,16 @@ use api_wire::error::{ApiError, service_unavailable};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use futures::FutureExt;
 use node_core::routing::catalog::Partition;
-use node_core::routing::router::{Question, ServiceCallError};
+use node_core::routing::router::{NodeQuestion, ServiceCallError};
 use node_core::service::Backend;
 use prost::Message;
-use raft::command::queue::{Attributes, Delivered};
-use raft::machine::queue::{Listed, Queue};
+use raft::command::queue::{DeliveredMessage, StoredAttributes};
+use raft::machine::queue::{ListedMessage, Queue};
 use raft::types::{GroupId, Millis};
 use serde::{Deserialize, Serialize};
 
 use crate::backwards::last_run;
-use crate::{Admin, origin};
+use crate::{AdminService, origin};
 
 /// The most messages that a read examines while it holds the partition's lock.
 const EXAMINED_MAX: usize = 2_000;
@@ -35,17 +35,17 @@ const ELECTION_TIMEOUT: Duration = Duration::from_millis(800);
 /// Asks for the messages from a sequence on, or backwards for those before it. The last one may
 /// exceed `bytes_max`.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Read {
+pub(crate) struct PeekRead {
     pub(super) group: u64,
     pub(super) from: u64,
     pub(super) messages_max: usize,
     pub(super) bytes_max: u64,
-    pub(super) query: Query,
+    pub(super) query: PeekQuery,
 }
 
 /// The conditions that need no payload.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(super) struct Query {
+pub(super) struct PeekQuery {
     pub(super) start_ms: Option<u64>,
     pub(super) end_ms: Option<u64>,
     pub(super) group: Option<String>,
@@ -55,10 +55,10 @@ pub(super) struct Query {
     pub(super) is_backwards: bool,
 }
 
-/// The answer to a [`Read`].
+/// The answer to a [`PeekRead`].
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Batch {
-    pub(super) items: VecDeque<Item>,
+pub(crate) struct PeekBatch {
+    pub(super) items: VecDeque<PeekItem>,
     /// The messages that were examined after the last item.
     pub(super) skipped: u64,
     /// The sequence from which the next read continues.
@@ -68,7 +68,7 @@ pub(crate) struct Batch {
 
 /// A message that satisfies the query.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Item {
+pub(super) struct PeekItem {
     pub(super) sequence: u64,
     pub(super) sent_ms: u64,
     /// Only in a backward read. A dead letter arrives later than it was sent.
@@ -78,20 +78,24 @@ pub(super) struct Item {
     pub(super) visible_ms: Option<u64>,
     /// The messages that were examined between the previous item and this one.
     pub(super) skipped: u64,
-    /// A [`Delivered`] in base64.
+    /// A [`DeliveredMessage`] in base64.
     payload: String,
 }
 
-impl Item {
-    pub(super) fn payload(&self) -> Option<Delivered> {
+impl PeekItem {
+    pub(super) fn payload(&self) -> Option<DeliveredMessage> {
         let encoded = BASE64_STANDARD.decode(&self.payload).ok()?;
-        Delivered::decode(bytes::Bytes::from(encoded)).ok()
+        DeliveredMessage::decode(bytes::Bytes::from(encoded)).ok()
     }
 }
 
-impl Read {
+impl PeekRead {
     /// Sends the read to the partition's leader.
-    pub(super) async fn run(self, backend: &Backend, at: &Partition) -> Result<Batch, ApiError> {
+    pub(super) async fn run(
+        self,
+        backend: &Backend,
+        at: &Partition,
+    ) -> Result<PeekBatch, ApiError> {
         for _ in 0..ATTEMPTS {
             let answer = tokio::select! {
                 biased;
@@ -105,8 +109,8 @@ impl Read {
         Err(service_unavailable())
     }
 
-    fn select(&self, messages: impl Iterator<Item = Listed>) -> Batch {
-        let (mut batch, mut bytes, query) = (Batch::default(), 0, &self.query);
+    fn select(&self, messages: impl Iterator<Item = ListedMessage>) -> PeekBatch {
+        let (mut batch, mut bytes, query) = (PeekBatch::default(), 0, &self.query);
         batch.next = self.from;
         for (examined, message) in messages.enumerate() {
             let is_full = batch.items.len() >= self.messages_max || bytes >= self.bytes_max;
@@ -129,7 +133,7 @@ impl Read {
                 continue;
             }
             bytes += message.bytes;
-            batch.items.push_back(Item {
+            batch.items.push_back(PeekItem {
                 sequence: message.sequence,
                 sent_ms: message.sent.0,
                 died_ms: None,
@@ -149,16 +153,16 @@ impl Read {
     }
 }
 
-impl Question for Read {
+impl NodeQuestion for PeekRead {
     const NAME: &'static str = "read-queue";
-    type Answerer = Admin;
-    type Answer = Batch;
+    type Answerer = AdminService;
+    type Answer = PeekBatch;
 
-    async fn answer(self, admin: &Admin) -> Option<Batch> {
+    async fn answer(self, admin: &AdminService) -> Option<PeekBatch> {
         let group = admin.backend.groups.get(GroupId(self.group))?;
         group.note_use();
         if !group.leads_with_lease() {
-            group.confirmed().await.ok()?;
+            group.confirm_leadership().await.ok()?;
         }
         // Without the time, a node cannot know which messages are visible.
         group.knows_time().then_some(())?;
@@ -178,7 +182,8 @@ impl Question for Read {
                 payload.body.clear();
             }
             if self.query.is_backwards {
-                let attributes = Attributes::decode(payload.attributes.clone()).unwrap_or_default();
+                let attributes =
+                    StoredAttributes::decode(payload.attributes.clone()).unwrap_or_default();
                 item.died_ms = origin::dead_letter(&attributes).and_then(|dead| dead.time);
             }
             item.payload = BASE64_STANDARD.encode(payload.encode_to_vec());
@@ -188,15 +193,19 @@ impl Question for Read {
 }
 
 /// The messages before a sequence, the last one first.
-fn list_backwards(queue: &Queue, mut before: u64, now: Millis) -> impl Iterator<Item = Listed> {
+fn list_backwards(
+    queue: &Queue,
+    mut before: u64,
+    now: Millis,
+) -> impl Iterator<Item = ListedMessage> {
     let read = move |window: Range<u64>| {
         let listed = queue.list(window.start, now).take_while(|one| one.sequence < window.end);
-        let run: Vec<Listed> = listed.take(RUN_MAX).collect();
+        let run: Vec<ListedMessage> = listed.take(RUN_MAX).collect();
         let has_more = run.len() == RUN_MAX;
         ready(Ok::<_, Infallible>((run, has_more)))
     };
     let runs = std::iter::from_fn(move || {
-        let search = last_run(0..before, RUN_MAX as u64, |one: &Listed| one.sequence, read);
+        let search = last_run(0..before, RUN_MAX as u64, |one: &ListedMessage| one.sequence, read);
         let Ok(run) = search.now_or_never()?;
         before = run.first()?.sequence;
         Some(run.into_iter().rev())
@@ -206,14 +215,14 @@ fn list_backwards(queue: &Queue, mut before: u64, now: Millis) -> impl Iterator<
 
 /// Asks a node to open its replica of a group.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Wake(u64);
+pub(crate) struct WakeReplica(u64);
 
-impl Question for Wake {
+impl NodeQuestion for WakeReplica {
     const NAME: &'static str = "wake";
-    type Answerer = Admin;
+    type Answerer = AdminService;
     type Answer = ();
 
-    async fn answer(self, admin: &Admin) -> Option<()> {
+    async fn answer(self, admin: &AdminService) -> Option<()> {
         let (groups, id) = (&admin.backend.groups, GroupId(self.0));
         if groups.get(id).is_none() {
             admin.backend.router.accounts().may_open(id).then_some(())?;
@@ -225,7 +234,7 @@ impl Question for Wake {
 
 /// Opens a parked partition. Once is not enough, because it may be just about to park.
 async fn keep_waking(backend: &Backend, partition: &Partition) -> Infallible {
-    let wake = Wake(partition.group.0);
+    let wake = WakeReplica(partition.group.0);
     loop {
         for node in partition.replicas.iter() {
             let is_open = backend.groups.get(partition.group).is_some();

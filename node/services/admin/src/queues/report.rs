@@ -18,9 +18,9 @@ const LOCKS_MAX: usize = 3;
 
 /// One node's report. It has ages instead of times, so that clocks do not matter.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Report {
+pub(crate) struct QueueReport {
     /// The node's replicas, by group.
-    pub(super) replicas: BTreeMap<u64, Replica>,
+    pub(super) replicas: BTreeMap<u64, QueueReplicaReport>,
     /// For how long the node has noted receives.
     pub(super) watched_ms: u64,
     pub(super) waiting: u64,
@@ -30,18 +30,18 @@ pub(crate) struct Report {
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(super) struct Replica {
-    pub(super) role: Role,
+pub(super) struct QueueReplicaReport {
+    pub(super) role: ReportedRole,
     /// The number of log entries in its state.
     pub(super) applied: u64,
-    pub(super) counts: Counts,
+    pub(super) counts: ReportedCounts,
     /// Whether it has reached the in-flight limit.
     pub(super) is_full: bool,
-    pub(super) locks: Vec<Lock>,
+    pub(super) locks: Vec<ReportedLock>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) enum Role {
+pub(super) enum ReportedRole {
     #[default]
     Quarantined,
     Parked,
@@ -51,7 +51,7 @@ pub(super) enum Role {
 }
 
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
-pub(crate) struct Counts {
+pub(crate) struct ReportedCounts {
     pub(crate) visible: u64,
     pub(crate) in_flight: u64,
     pub(crate) delayed: u64,
@@ -61,7 +61,7 @@ pub(crate) struct Counts {
 
 /// A [`GroupLock`] and its partition.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(super) struct Lock {
+pub(super) struct ReportedLock {
     pub(super) partition: u64,
     pub(super) sequence: u64,
     pub(super) group: String,
@@ -72,11 +72,11 @@ pub(super) struct Lock {
     pub(super) waiting: u64,
 }
 
-pub(crate) fn report(backend: &Backend, queue: &QueueView) -> Report {
+pub(crate) fn report(backend: &Backend, queue: &QueueView) -> QueueReport {
     let of_queue = |sqs: &Sqs| (ago_ms(sqs.consumers.since), sqs.consumers.of(queue));
     let (watched_ms, activity) = backend.with_service(of_queue).unwrap_or_default();
     let groups = queue.partitions.iter().map(|partition| partition.group);
-    Report {
+    QueueReport {
         replicas: groups.filter_map(|id| Some((id.0, replica(backend, id)?))).collect(),
         watched_ms,
         waiting: activity.waiting,
@@ -86,16 +86,16 @@ pub(crate) fn report(backend: &Backend, queue: &QueueView) -> Report {
     }
 }
 
-fn replica(backend: &Backend, id: GroupId) -> Option<Replica> {
+fn replica(backend: &Backend, id: GroupId) -> Option<QueueReplicaReport> {
     let groups = &backend.groups;
     if groups.quarantine_of(id).is_some() {
-        return Some(Replica::default());
+        return Some(QueueReplicaReport::default());
     }
     let Some(group) = groups.get(id) else {
-        return groups.parked_messages(id).map(|messages| Replica {
-            role: Role::Parked,
+        return groups.parked_messages(id).map(|messages| QueueReplicaReport {
+            role: ReportedRole::Parked,
             applied: groups.last_parked(id).map_or(0, |last| last.index + 1),
-            counts: Counts {
+            counts: ReportedCounts {
                 visible: messages.visible(),
                 in_flight: messages.in_flight,
                 delayed: messages.delayed,
@@ -109,10 +109,10 @@ fn replica(backend: &Backend, id: GroupId) -> Option<Replica> {
     group.replica().read(|machine| {
         let (queue, now) = (machine.as_queue()?, group.time(machine));
         let stats = queue.stats(now, DUE_MAX);
-        Some(Replica {
-            role: if leads { Role::Leader } else { Role::Follower },
+        Some(QueueReplicaReport {
+            role: if leads { ReportedRole::Leader } else { ReportedRole::Follower },
             applied,
-            counts: Counts {
+            counts: ReportedCounts {
                 visible: stats.counts.visible,
                 in_flight: stats.counts.in_flight,
                 delayed: stats.counts.delayed,
@@ -124,8 +124,8 @@ fn replica(backend: &Backend, id: GroupId) -> Option<Replica> {
     })
 }
 
-pub(super) fn locks(partition: GroupId, found: Vec<GroupLock>) -> Vec<Lock> {
-    let all = found.into_iter().map(|lock| Lock {
+pub(super) fn locks(partition: GroupId, found: Vec<GroupLock>) -> Vec<ReportedLock> {
+    let all = found.into_iter().map(|lock| ReportedLock {
         partition: partition.0,
         sequence: lock.sequence,
         group: lock.group,

@@ -11,7 +11,7 @@ use node_core::service::Backend;
 use node_sqs::view::QueueView;
 use raft::types::GroupId;
 
-use super::read::{Batch, Item, Query, Read};
+use super::read::{PeekBatch, PeekItem, PeekQuery, PeekRead};
 use crate::matcher::foreign_token;
 
 /// A call reads no further batch after it has passed this many messages or bytes.
@@ -22,28 +22,28 @@ const AHEAD_BYTES: u64 = 1 << 20;
 /// A scan lets other tasks run after this many bytes.
 const YIELD_BYTES: u64 = 32 << 10;
 
-pub(super) struct Scan<'a> {
+pub(super) struct QueueScan<'a> {
     backend: &'a Backend,
     queue: &'a QueueView,
-    query: Query,
+    query: PeekQuery,
     /// The number of messages that the partitions read ahead together.
     pub(super) ahead: usize,
     /// What is left of each partition's last read.
-    batches: Vec<Batch>,
+    batches: Vec<PeekBatch>,
     pub(super) scanned: u64,
     bytes: u64,
 }
 
-impl<'a> Scan<'a> {
+impl<'a> QueueScan<'a> {
     pub(super) fn new(
         backend: &'a Backend,
         queue: &'a QueueView,
-        query: Query,
+        query: PeekQuery,
         token: Option<&str>,
-    ) -> Result<Scan<'a>, ApiError> {
+    ) -> Result<QueueScan<'a>, ApiError> {
         let next = if query.is_backwards && token.is_none() { u64::MAX } else { 0 };
-        let batches = queue.partitions.iter().map(|_| Batch { next, ..Batch::default() });
-        let mut batches: Vec<Batch> = batches.collect();
+        let batches = queue.partitions.iter().map(|_| PeekBatch { next, ..PeekBatch::default() });
+        let mut batches: Vec<PeekBatch> = batches.collect();
         if let Some(token) = token {
             let prefix = token_prefix(queue, &query);
             let sequences = token.strip_prefix(&prefix).ok_or_else(foreign_token)?;
@@ -52,11 +52,11 @@ impl<'a> Scan<'a> {
                 batch.next = sequence.parse().map_err(|_| foreign_token())?;
             }
         }
-        Ok(Scan { backend, queue, query, ahead: 1_000, batches, scanned: 0, bytes: 0 })
+        Ok(QueueScan { backend, queue, query, ahead: 1_000, batches, scanned: 0, bytes: 0 })
     }
 
     /// The next message and its partition. `None` at the end, or when the call has done its share.
-    pub(super) async fn next(&mut self) -> Result<Option<(GroupId, Item)>, ApiError> {
+    pub(super) async fn next(&mut self) -> Result<Option<(GroupId, PeekItem)>, ApiError> {
         while self.batches.iter().any(needs_read) {
             if self.scanned >= SCANNED_MAX || self.bytes >= SCANNED_BYTES_MAX {
                 return Ok(None);
@@ -66,7 +66,7 @@ impl<'a> Scan<'a> {
         }
         let batches = self.batches.iter_mut().zip(&self.queue.partitions);
         let first = if self.query.is_backwards {
-            let arrived_ms = |item: &Item| item.died_ms.unwrap_or(item.sent_ms);
+            let arrived_ms = |item: &PeekItem| item.died_ms.unwrap_or(item.sent_ms);
             batches.max_by_key(|(batch, _)| batch.items.front().map(arrived_ms))
         } else {
             batches.min_by_key(|(batch, _)| batch.items.front().map_or(u64::MAX, |one| one.sent_ms))
@@ -89,8 +89,8 @@ impl<'a> Scan<'a> {
 
     /// The token that continues after the last message returned.
     pub(super) fn token(&self) -> String {
-        let including = |item: &Item| item.sequence + u64::from(self.query.is_backwards);
-        let next = |batch: &Batch| batch.items.front().map_or(batch.next, including);
+        let including = |item: &PeekItem| item.sequence + u64::from(self.query.is_backwards);
+        let next = |batch: &PeekBatch| batch.items.front().map_or(batch.next, including);
         let all: Vec<String> = self.batches.iter().map(|batch| next(batch).to_string()).collect();
         token_prefix(self.queue, &self.query) + &all.join(".")
     }
@@ -99,7 +99,7 @@ impl<'a> Scan<'a> {
         let (backend, count, mut reads) = (self.backend, self.batches.len(), Vec::new());
         for (batch, partition) in self.batches.iter_mut().zip(&self.queue.partitions) {
             if needs_read(batch) {
-                let read = Read {
+                let read = PeekRead {
                     group: partition.group.0,
                     from: batch.next,
                     messages_max: self.ahead.div_ceil(count),
@@ -123,12 +123,12 @@ impl<'a> Scan<'a> {
     }
 }
 
-fn needs_read(batch: &Batch) -> bool {
+fn needs_read(batch: &PeekBatch) -> bool {
     batch.items.is_empty() && !batch.is_last
 }
 
 /// Tells a queue from all others, including earlier ones of its name. It has the direction too.
-fn token_prefix(queue: &QueueView, query: &Query) -> String {
+fn token_prefix(queue: &QueueView, query: &PeekQuery) -> String {
     let mark = if query.is_backwards { "n" } else { "" };
     format!("{mark}{:x}-{:x}-", queue.record.created_ms, queue.partition(0).group.0)
 }

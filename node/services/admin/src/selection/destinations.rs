@@ -2,16 +2,16 @@
 
 use api_admin::parse_arn;
 use api_sqs::errors::message_too_long;
-use api_sqs::message::{MessageWire, OutgoingMessage};
+use api_sqs::message::{OutgoingMessage, UncheckedMessage};
 use api_wire::error::{ApiError, service_unavailable};
-use api_wire::text::Text;
-use node_core::access::Keys;
+use api_wire::text::SharedText;
+use node_core::access::ConditionKeys;
 use node_core::keys::KeyError;
-use node_sqs::view::{Queue, QueueView, QueueViewExt};
+use node_sqs::view::{ParsedQueue, QueueView, QueueViewExt};
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::command::queue::{Description, Edit, SelectEntry};
+use raft::command::queue::{BodyEdit, MessageDescription, SelectEntry};
 
-use super::share::Share;
+use super::share::SelectionShare;
 use crate::{Context, resources};
 
 const NEXT_STEP: &str = "Name a queue as the destination (DestinationArn, or --to).";
@@ -24,7 +24,10 @@ enum Failure {
 }
 
 /// Gives each message that still exists a target or an objection.
-pub(super) async fn choose(share: &mut Share<'_>, from: &QueueView) -> Result<(), ApiError> {
+pub(super) async fn choose(
+    share: &mut SelectionShare<'_>,
+    from: &QueueView,
+) -> Result<(), ApiError> {
     let messages = share.describe().await?;
     for item in &mut share.items {
         let Some(message) = messages.iter().find(|m| m.sequence == item.entry.sequence) else {
@@ -45,7 +48,7 @@ async fn entry(
     context: &Context<'_>,
     from: &QueueView,
     arn: &str,
-    message: &Description,
+    message: &MessageDescription,
     body: Option<&str>,
 ) -> Result<SelectEntry, Failure> {
     let reject = |reason| Err(Failure::Message(reason));
@@ -56,9 +59,9 @@ async fn entry(
         return reject(format!("Its source {arn} is not a queue. {NEXT_STEP}"));
     };
     // Authorization comes first, or the reasons would reveal which queues exist.
-    let authorize = |arn| context.authorize_arn("sqs:SendMessage", arn, &Keys::default());
+    let authorize = |arn| context.authorize_arn("sqs:SendMessage", arn, &ConditionKeys::default());
     parse_arn(arn).and_then(authorize).map_err(Failure::Call)?;
-    let Some(to) = context.backend.catalog.resource_here::<Queue>(&key) else {
+    let Some(to) = context.backend.catalog.local_resource::<ParsedQueue>(&key) else {
         return reject(format!("{arn} does not exist. Create it, or name another destination."));
     };
     if to.record.key == from.record.key {
@@ -85,11 +88,14 @@ async fn entry(
 async fn edit(
     context: &Context<'_>,
     to: &QueueView,
-    message: &Description,
+    message: &MessageDescription,
     body: &str,
-) -> Result<Edit, Failure> {
+) -> Result<BodyEdit, Failure> {
     let rejection = |error: ApiError| Failure::Message(error.message().to_owned());
-    let wire = MessageWire { body: Some(Text(body.to_owned().into())), ..MessageWire::default() };
+    let wire = UncheckedMessage {
+        body: Some(SharedText(body.to_owned().into())),
+        ..UncheckedMessage::default()
+    };
     OutgoingMessage::check(wire).map_err(rejection)?;
     let bytes_max = to.settings.message_bytes_max;
     if body.len().saturating_add(message.attribute_bytes as usize) > bytes_max {
@@ -100,7 +106,7 @@ async fn edit(
         KeyError::Unavailable(_) => Failure::Call(service_unavailable()),
         error => Failure::Message(error.to_string()),
     })?;
-    Ok(Edit {
+    Ok(BodyEdit {
         body: key.map_or_else(|| body.into(), |key| key.seal(body.as_bytes()).into()),
         sender_id: context.sender_id(),
     })

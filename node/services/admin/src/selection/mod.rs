@@ -7,37 +7,37 @@ use api_admin::{Outcome, Receipt, Receipts, Selection, invalid};
 use api_wire::error::ApiError;
 use futures::future::join_all;
 use node_sqs::view::QueueView;
-use raft::command::queue::Action;
+use raft::command::queue::SelectAction;
 
-use crate::handle::Handle;
+use crate::handle::MessageHandle;
 use crate::{Context, resources};
 
 mod destinations;
 mod share;
 
-use share::{Item, Share};
+use share::{SelectedMessage, SelectionShare};
 
 type Result<T> = std::result::Result<T, ApiError>;
 
 pub(crate) async fn redrive_messages(context: &Context<'_>, input: Selection) -> Result<Receipts> {
-    act(context, &input, Action::Redrive).await
+    act(context, &input, SelectAction::Redrive).await
 }
 
 pub(crate) async fn delete_messages(context: &Context<'_>, input: Selection) -> Result<Receipts> {
-    act(context, &input, Action::Delete).await
+    act(context, &input, SelectAction::Delete).await
 }
 
 pub(crate) async fn release_messages(context: &Context<'_>, input: Selection) -> Result<Receipts> {
-    act(context, &input, Action::Release).await
+    act(context, &input, SelectAction::Release).await
 }
 
-async fn act(context: &Context<'_>, input: &Selection, action: Action) -> Result<Receipts> {
+async fn act(context: &Context<'_>, input: &Selection, action: SelectAction) -> Result<Receipts> {
     // A stale view could lack a handle's partition.
     context.catch_up().await?;
     check(input, action)?;
     let queue = resources::queue(context, &input.arn).await?;
     let mut shares = split(context, input, &queue)?;
-    if action == Action::Redrive {
+    if action == SelectAction::Redrive {
         // Nothing moves before all destinations are authorized.
         for share in &mut shares {
             destinations::choose(share, &queue).await?;
@@ -58,9 +58,11 @@ async fn act(context: &Context<'_>, input: &Selection, action: Action) -> Result
     Ok(Receipts { receipts })
 }
 
-fn check(input: &Selection, action: Action) -> Result<()> {
+fn check(input: &Selection, action: SelectAction) -> Result<()> {
     let bodies = || input.messages.iter().filter_map(|selected| selected.body.as_ref());
-    if action != Action::Redrive && (input.destination_arn.is_some() || bodies().next().is_some()) {
+    if action != SelectAction::Redrive
+        && (input.destination_arn.is_some() || bodies().next().is_some())
+    {
         return Err(invalid("Only RedriveMessages takes Body and DestinationArn."));
     }
     if bodies().map(String::len).sum::<usize>() > api_sqs::message::BYTES_MAX {
@@ -79,10 +81,10 @@ fn split<'a>(
     context: &'a Context<'a>,
     input: &'a Selection,
     queue: &'a QueueView,
-) -> Result<Vec<Share<'a>>> {
+) -> Result<Vec<SelectionShare<'a>>> {
     let mut handles = Vec::new();
     for (position, selected) in input.messages.iter().enumerate() {
-        let handle = Handle::parse(&selected.handle).ok_or_else(|| {
+        let handle = MessageHandle::parse(&selected.handle).ok_or_else(|| {
             invalid(format!("Messages[{position}].Handle is not a handle from PeekMessages."))
         })?;
         if handle.created_ms == queue.record.created_ms {
@@ -92,8 +94,8 @@ fn split<'a>(
     handles.sort_by_key(|(_, handle)| handle.sequence);
     let shares = queue.partitions.iter().map(|partition| {
         let own = handles.iter().filter(|(_, handle)| handle.group == partition.group);
-        let items = own.map(|(position, handle)| Item::new(*position, handle.sequence));
-        Share { context, input, partition, items: items.collect() }
+        let items = own.map(|(position, handle)| SelectedMessage::new(*position, handle.sequence));
+        SelectionShare { context, input, partition, items: items.collect() }
     });
     Ok(shares.filter(|share| !share.items.is_empty()).collect())
 }

@@ -10,8 +10,8 @@ use node_core::routing::catalog::Partition;
 use node_core::service::client::unexpected_reply;
 use prost::Message as _;
 use raft::command::queue::{
-    Action, Describe, Description, QueueAnswer, QueueCommand, QueueOp, QueueReply, Select,
-    SelectEntry, SelectOutcome, SelectedEntry,
+    DescribeMessages, MessageDescription, QueueAnswer, QueueCommand, QueueOp, QueueReply,
+    SelectAction, SelectEntry, SelectMessages, SelectOutcome, SelectedEntry,
 };
 use raft::machine::catalog::arn;
 use raft::types::GroupId;
@@ -30,16 +30,16 @@ const RETURNED: &str = "The destination was deleted, so the message is still her
 const OUTBOX_FULL: &str = "Too many messages wait to leave this queue. \
     Check their destinations with `millrace queue why`, then retry.";
 
-pub(super) struct Share<'a> {
+pub(super) struct SelectionShare<'a> {
     pub(super) context: &'a Context<'a>,
     pub(super) input: &'a Selection,
     pub(super) partition: &'a Partition,
     /// By sequence, which is the order of a FIFO group.
-    pub(super) items: Vec<Item>,
+    pub(super) items: Vec<SelectedMessage>,
 }
 
 /// One selected message.
-pub(super) struct Item {
+pub(super) struct SelectedMessage {
     /// Its index in the input.
     pub(super) position: usize,
     pub(super) entry: SelectEntry,
@@ -47,19 +47,20 @@ pub(super) struct Item {
     pub(super) objection: Option<String>,
 }
 
-impl Item {
-    pub(super) fn new(position: usize, sequence: u64) -> Item {
+impl SelectedMessage {
+    pub(super) fn new(position: usize, sequence: u64) -> SelectedMessage {
         let entry = SelectEntry { sequence, ..SelectEntry::default() };
-        Item { position, entry, objection: None }
+        SelectedMessage { position, entry, objection: None }
     }
 }
 
-impl Share<'_> {
+impl SelectionShare<'_> {
     /// Returns each receipt with its index in the input.
-    pub(super) async fn act(&self, action: Action) -> Result<Vec<(usize, Receipt)>> {
+    pub(super) async fn act(&self, action: SelectAction) -> Result<Vec<(usize, Receipt)>> {
         let dry_run = self.input.dry_run.unwrap_or_default();
         let entries = self.items.iter().map(|item| item.entry.clone()).collect();
-        let selected = self.select(Select { action: action.into(), entries, dry_run }).await?;
+        let selected =
+            self.select(SelectMessages { action: action.into(), entries, dry_run }).await?;
         let receipts = self.items.iter().zip(&selected);
         let receipts = receipts.map(|(item, entry)| self.receipt(action, item, entry));
         let mut receipts: Vec<Receipt> = receipts.collect();
@@ -82,8 +83,11 @@ impl Share<'_> {
             tokio::time::sleep(pause).await;
             pause *= 2;
             let entries = moving.iter().map(|(item, _)| SelectEntry { edit: None, ..item.entry });
-            let probe =
-                Select { action: Action::Delete.into(), entries: entries.collect(), dry_run: true };
+            let probe = SelectMessages {
+                action: SelectAction::Delete.into(),
+                entries: entries.collect(),
+                dry_run: true,
+            };
             let states = self.select(probe).await?;
             for ((item, receipt), state) in std::mem::take(&mut moving).into_iter().zip(states) {
                 match state.outcome() {
@@ -99,13 +103,18 @@ impl Share<'_> {
         Ok(())
     }
 
-    fn receipt(&self, action: Action, item: &Item, entry: &SelectedEntry) -> Receipt {
+    fn receipt(
+        &self,
+        action: SelectAction,
+        item: &SelectedMessage,
+        entry: &SelectedEntry,
+    ) -> Receipt {
         let rejected = |reason| (Outcome::Rejected, Some(reason));
         let (outcome, reason) = match entry.outcome() {
             SelectOutcome::Done => match action {
-                Action::Redrive => (Outcome::Moved, None),
-                Action::Delete | Action::Discard => (Outcome::Deleted, None),
-                Action::Release => (Outcome::Released, None),
+                SelectAction::Redrive => (Outcome::Moved, None),
+                SelectAction::Delete | SelectAction::Discard => (Outcome::Deleted, None),
+                SelectAction::Release => (Outcome::Released, None),
             },
             SelectOutcome::Gone => (Outcome::Gone, None),
             SelectOutcome::Leaving => (Outcome::Gone, Some("It is moving to another queue.")),
@@ -133,21 +142,21 @@ impl Share<'_> {
         }
     }
 
-    pub(super) async fn describe(&self) -> Result<Vec<Description>> {
+    pub(super) async fn describe(&self) -> Result<Vec<MessageDescription>> {
         let sequences = self.items.iter().map(|item| item.entry.sequence).collect();
-        match self.ask(Bytes::new(), QueueOp::Describe(Describe { sequences })).await? {
+        match self.request(Bytes::new(), QueueOp::Describe(DescribeMessages { sequences })).await? {
             QueueAnswer::Described(described) => Ok(described.messages),
             other => Err(unexpected_reply(&other)),
         }
     }
 
-    async fn select(&self, select: Select) -> Result<Vec<SelectedEntry>> {
+    async fn select(&self, select: SelectMessages) -> Result<Vec<SelectedEntry>> {
         let count = select.entries.len();
         let invocation = match select.dry_run {
             true => Bytes::new(),
             false => self.context.invocation.clone(),
         };
-        match self.ask(invocation, QueueOp::Select(select)).await? {
+        match self.request(invocation, QueueOp::Select(select)).await? {
             QueueAnswer::Selected(answer) if answer.entries.len() == count => Ok(answer.entries),
             QueueAnswer::Rejected(_) => {
                 Err(ApiError::new(self.context.call.framing.throttled().spec(), OUTBOX_FULL))
@@ -156,7 +165,7 @@ impl Share<'_> {
         }
     }
 
-    async fn ask(&self, invocation: Bytes, op: QueueOp) -> Result<QueueAnswer> {
+    async fn request(&self, invocation: Bytes, op: QueueOp) -> Result<QueueAnswer> {
         let op = Some(op);
         let command = QueueCommand { invocation, op }.encode_to_vec().into();
         let waited = &mut Duration::default();

@@ -8,10 +8,10 @@ use api_kinesis::{HashKey, ShardId};
 use api_wire::error::ApiError;
 use api_wire::validation::Enumeration;
 use futures::future::join_all;
-use node_core::routing::router::Question;
+use node_core::routing::router::NodeQuestion;
 use node_core::service::Backend;
-use node_kinesis::Kinesis;
-use node_streams::{Progress, StreamReader};
+use node_kinesis::KinesisService;
+use node_streams::{ReaderProgress, StreamReader};
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::command::shard::ReadRecords;
 use raft::machine::FromFiles;
@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use super::leases;
-use crate::{Admin, Context, parked, resources};
+use crate::{AdminService, Context, parked, resources};
 
 /// Rates are averages over this time.
 const RATE_SECONDS: u64 = 10;
@@ -49,15 +49,15 @@ pub(crate) async fn inspect_stream(
             .filter_map(|(node, survey)| Some((node, survey.loads.get(&shard.group)?)));
         let newest = loads.max_by_key(|(_, load)| load.applied);
         let counted = surveys.values().filter_map(|survey| survey.traffic.get(&shard.number));
-        shards.push(shown(shard, newest.map(|(_, load)| load), total(counted)));
+        shards.push(to_output(shard, newest.map(|(_, load)| load), total(counted)));
         let Some((node, _)) = newest else { continue };
         for (at, (_, reader)) in readers.iter().enumerate() {
             let position = unread(reader, shard).map(|progress| (at, shard.group, progress));
             questions.entry(*node).or_default().0.extend(position);
         }
     }
-    let asked = questions.iter().map(|(node, question)| backend.router.ask(*node, question));
-    let lags: Vec<_> = join_all(asked).await.into_iter().flatten().flatten().collect();
+    let requests = questions.iter().map(|(node, question)| backend.router.ask(*node, question));
+    let lags: Vec<_> = join_all(requests).await.into_iter().flatten().flatten().collect();
     let consumers = readers.into_iter().enumerate().map(|(at, (kind, reader))| {
         let own: Vec<u64> = lags.iter().filter(|lag| lag.0 == at).map(|lag| lag.1).collect();
         let greatest = own.iter().copied().max().unwrap_or(0);
@@ -97,7 +97,7 @@ fn merge<'a>(reports: impl Iterator<Item = &'a Reader>) -> Vec<Reader> {
 }
 
 /// A reader's position in a shard that it has not finished.
-fn unread(reader: &StreamReader, shard: &ShardRecord) -> Option<Progress> {
+fn unread(reader: &StreamReader, shard: &ShardRecord) -> Option<ReaderProgress> {
     let progress = *reader.shards.get(&shard.number)?;
     (shard.group != 0 && (shard.phase() != ShardPhase::Closed || progress.next < shard.records))
         .then_some(progress)
@@ -115,7 +115,7 @@ fn total<'a>(counted: impl Iterator<Item = &'a ShardTraffic>) -> ShardTraffic {
     })
 }
 
-fn shown(shard: &ShardRecord, load: Option<&Load>, traffic: ShardTraffic) -> Shard {
+fn to_output(shard: &ShardRecord, load: Option<&Load>, traffic: ShardTraffic) -> Shard {
     let key = |bytes: &[u8], default| HashKey::from_bytes(bytes).unwrap_or(default).to_string();
     Shard {
         id: ShardId(shard.number).to_string(),
@@ -138,7 +138,7 @@ pub(crate) struct SurveyStream {
 }
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Survey {
+pub(crate) struct StreamSurvey {
     /// By the shard's group.
     loads: BTreeMap<u64, Load>,
     /// By the shard's number.
@@ -154,14 +154,14 @@ struct Load {
     bytes: u64,
 }
 
-impl Question for SurveyStream {
+impl NodeQuestion for SurveyStream {
     const NAME: &'static str = "survey-stream";
-    type Answerer = Admin;
-    type Answer = Survey;
+    type Answerer = AdminService;
+    type Answer = StreamSurvey;
 
-    async fn answer(self, admin: &Admin) -> Option<Survey> {
+    async fn answer(self, admin: &AdminService) -> Option<StreamSurvey> {
         let (backend, key) = (&admin.backend, resources::key_of(&self.arn)?);
-        let stream = backend.catalog.resource_here::<node_streams::Stream>(&key)?;
+        let stream = backend.catalog.local_resource::<node_streams::StreamView>(&key)?;
         let content = stream.record.stream.as_ref()?;
         let mut applications = Vec::new();
         let deadline = Instant::now() + parked::DISK_WAIT;
@@ -173,7 +173,7 @@ impl Question for SurveyStream {
             (ConsumerKind::Kcl, applications),
             (
                 ConsumerKind::FanOut,
-                backend.with_service(|kinesis: &Kinesis| kinesis.readers(&key, content))?,
+                backend.with_service(|kinesis: &KinesisService| kinesis.readers(&key, content))?,
             ),
             (
                 ConsumerKind::Function,
@@ -190,9 +190,9 @@ impl Question for SurveyStream {
             .shards
             .iter()
             .filter_map(|shard| Some((shard.group, load(backend, GroupId(shard.group))?)));
-        Some(Survey {
+        Some(StreamSurvey {
             loads: loads.collect(),
-            traffic: backend.with_service(|kinesis: &Kinesis| kinesis.traffic(&key))?,
+            traffic: backend.with_service(|kinesis: &KinesisService| kinesis.traffic(&key))?,
             readers: readers.take(POSITIONS_MAX.div_ceil(content.shards.len().max(1))).collect(),
         })
     }
@@ -221,14 +221,14 @@ fn load(backend: &Backend, id: GroupId) -> Option<Load> {
 
 /// Asks a node for lags. Each entry has a reader's number, a shard's group and a position.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct MeasureLag(Vec<(usize, u64, Progress)>);
+pub(crate) struct MeasureLag(Vec<(usize, u64, ReaderProgress)>);
 
-impl Question for MeasureLag {
+impl NodeQuestion for MeasureLag {
     const NAME: &'static str = "measure-lag";
-    type Answerer = Admin;
+    type Answerer = AdminService;
     type Answer = Vec<(usize, u64)>;
 
-    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+    async fn answer(self, admin: &AdminService) -> Option<Self::Answer> {
         let (mut lags, mut disk_reads) = (Vec::new(), 0);
         for (reader, group, progress) in self.0 {
             let lag = lag_ms(&admin.backend, GroupId(group), progress, &mut disk_reads).await;
@@ -243,7 +243,7 @@ impl Question for MeasureLag {
 async fn lag_ms(
     backend: &Backend,
     id: GroupId,
-    at: Progress,
+    at: ReaderProgress,
     disk_reads: &mut usize,
 ) -> Option<u64> {
     let now_ms = backend.env.clock.stamp()?.0;
@@ -268,8 +268,8 @@ async fn lag_ms(
     let found = group
         .replica()
         .read(|machine| Some(machine.as_shard()?.read(&question, group.time(machine))))?;
-    *disk_reads += usize::from(!found.has_all());
-    if !found.has_all() && *disk_reads > DISK_READS_MAX {
+    *disk_reads += usize::from(!found.has_all_data());
+    if !found.has_all_data() && *disk_reads > DISK_READS_MAX {
         return age(at.since_ms);
     }
     let read = group.read_payloads(found).await.ok()?;

@@ -4,16 +4,16 @@
 //! second in which the shard was created, and that identifies the stream.
 
 use api_kinesis::{SequenceNumber, ShardId};
-use node_streams::{Progress, StreamReader};
+use node_streams::{ReaderProgress, StreamReader};
 use prost::Message;
 use raft::command::catalog::{ResourceKey, ShardRecord};
-use raft::command::items::{Item, TableItem};
+use raft::command::items::{StoredItem, TableItem};
 use raft::machine::tables::ITEMS;
 use raft::types::GroupId;
 use serde_json::Value;
 use tokio::time::Instant;
 
-use crate::{Admin, Context, parked};
+use crate::{AdminService, Context, parked};
 
 /// The most tables that one call reads.
 const TABLES_MAX: usize = 50;
@@ -30,7 +30,7 @@ pub(super) fn tables(context: &Context<'_>, region: &str) -> Vec<(String, u64)> 
 
 /// The application of a table, if this node has the table and its leases are for this stream.
 pub(super) async fn reader(
-    admin: &Admin,
+    admin: &AdminService,
     (name, group): (String, u64),
     stream: &ResourceKey,
     shards: &[ShardRecord],
@@ -59,24 +59,26 @@ pub(super) async fn reader(
             (leases, held) = (leases + 1, held + usize::from(!text("leaseOwner").is_empty()));
         }
         let (next, since_ms) = match (number, checkpoint) {
-            (Some(number), _) if number.born_seconds != shard.born_seconds => return None,
+            (Some(number), _) if number.shard_created_seconds != shard.born_seconds => return None,
             // A continuation number has no real time.
             (Some(number), _) if number.index_at() > number.index => (number.index_at(), 0),
             (Some(number), _) => (number.index_after(), number.arrived_seconds * 1_000),
             (None, "TRIM_HORIZON") => (0, 0),
             (None, _) => continue,
         };
-        reader.shards.insert(shard.number, Progress { version: item.version, next, since_ms });
+        reader
+            .shards
+            .insert(shard.number, ReaderProgress { version: item.version, next, since_ms });
     }
     reader.detail = Some(format!("{held} of {leases} leases have an owner"));
     is_ours.then_some(reader)
 }
 
 /// A table's items, if this node leads it or has it parked.
-async fn items(admin: &Admin, id: GroupId, deadline: Instant) -> Option<Vec<Item>> {
+async fn items(admin: &AdminService, id: GroupId, deadline: Instant) -> Option<Vec<StoredItem>> {
     if let Some(group) = admin.backend.groups.get(id).filter(|group| group.leadership().leads) {
         return group.replica().read(|machine| Some(machine.as_items()?.with_prefix(&[])));
     }
     let (_, rows) = parked::rows(admin, id, ITEMS, deadline).await?;
-    rows.iter().map(|row| Item::decode(row.clone()).ok()).collect()
+    rows.iter().map(|row| StoredItem::decode(row.clone()).ok()).collect()
 }

@@ -10,32 +10,32 @@ use std::ops::Range;
 use api_admin::{Page, Peek};
 use api_wire::error::ApiError;
 use futures::future::try_join_all;
-use node_core::routing::catalog::View;
-use node_streams::Stream;
+use node_core::routing::catalog::ResourceView;
+use node_streams::StreamView;
 use raft::command::catalog::{ShardPhase, ShardRecord};
-use raft::command::shard::{ReadRecords, Record};
+use raft::command::shard::{ReadRecords, StoredRecord};
 use serde::{Deserialize, Serialize};
 
-use super::records::{BYTES_MAX, Portion, RECORDS_MAX, SHARDS_MAX, ask, describe};
+use super::records::{BYTES_MAX, RECORDS_MAX, SHARDS_MAX, ShardPortion, describe, read_shard};
 use crate::Context;
 use crate::backwards::last_run;
-use crate::matcher::{Matcher, is_named};
+use crate::matcher::{PeekMatcher, is_named};
 
 /// What is left of a shard: the index after its unread records, and a time that none is after.
 #[derive(Clone, Copy, Serialize, Deserialize)]
-pub(super) struct Rest(u64, u64);
+pub(super) struct UnreadRange(u64, u64);
 
 /// `shards` have their lowest wanted index. `rests` is the state that the token carries.
 pub(super) async fn page(
     context: &Context<'_>,
-    (peek, matcher): (&Peek, &Matcher),
-    stream: &View<Stream>,
+    (peek, matcher): (&Peek, &PeekMatcher),
+    stream: &ResourceView<StreamView>,
     mut shards: Vec<(&ShardRecord, u64)>,
-    rests: &mut BTreeMap<u32, Rest>,
+    rests: &mut BTreeMap<u32, UnreadRange>,
 ) -> Result<Page, ApiError> {
     let rest_of = |shard: &ShardRecord| {
         let is_closed = shard.phase() == ShardPhase::Closed;
-        let whole = Rest(u64::MAX, if is_closed { shard.last_arrived_ms } else { u64::MAX });
+        let whole = UnreadRange(u64::MAX, if is_closed { shard.last_arrived_ms } else { u64::MAX });
         rests.get(&shard.number).copied().unwrap_or(whole)
     };
     shards.retain(|(shard, _)| rest_of(shard).0 > 0);
@@ -52,8 +52,8 @@ pub(super) async fn page(
 
     let mut merged = Vec::new();
     for of in &portions {
-        let rest = of.records.last().map(|last| Rest(last.index + 1, last.arrived_ms));
-        rests.insert(of.shard.number, rest.unwrap_or(Rest(0, 0)));
+        let rest = of.records.last().map(|last| UnreadRange(last.index + 1, last.arrived_ms));
+        rests.insert(of.shard.number, rest.unwrap_or(UnreadRange(0, 0)));
         merged.extend(of.records.iter().map(|record| (of, record)));
     }
     merged.sort_by_key(|(of, record)| Reverse((record.arrived_ms, of.shard.number, record.index)));
@@ -82,7 +82,7 @@ pub(super) async fn page(
             page.messages.extend(selected);
             if of.has_more || record.index > of.records[0].index { record.index } else { 0 }
         };
-        rests.insert(of.shard.number, Rest(end, record.arrived_ms));
+        rests.insert(of.shard.number, UnreadRange(end, record.arrived_ms));
         tokio::task::consume_budget().await;
     }
     page.at_end = others.is_empty() && portions.iter().all(|of| rests[&of.shard.number].0 == 0);
@@ -93,16 +93,16 @@ pub(super) async fn page(
 async fn read<'a>(
     context: &Context<'_>,
     peek: &Peek,
-    stream: &View<Stream>,
+    stream: &ResourceView<StreamView>,
     (shard, indexes): (&'a ShardRecord, Range<u64>),
     shards: usize,
-) -> Result<Portion<'a>, ApiError> {
+) -> Result<ShardPortion<'a>, ApiError> {
     let (records_max, bytes_max) = ((RECORDS_MAX / shards) as u64, (BYTES_MAX / shards) as u64);
     let records = |from, since_ms, count: u64| {
         let records_max = count.min(records_max) as u32;
         let question =
             ReadRecords { from, since_ms, records_max, bytes_max, ..ReadRecords::default() };
-        ask(context, stream, shard, question)
+        read_shard(context, stream, shard, question)
     };
     let seek = |since_ms| async move {
         let read = records(indexes.start, since_ms, 1).await?;
@@ -121,7 +121,8 @@ async fn read<'a>(
         let read = records(window.start, 0, window.end - window.start).await?;
         Ok::<_, ApiError>((read.records, read.next_arrived_ms > 0))
     };
-    let records = last_run(start..end, records_max, |record: &Record| record.index, read).await?;
+    let records =
+        last_run(start..end, records_max, |record: &StoredRecord| record.index, read).await?;
     let has_more = records.first().is_some_and(|first| first.index > start);
-    Ok(Portion { shard, records, has_more })
+    Ok(ShardPortion { shard, records, has_more })
 }

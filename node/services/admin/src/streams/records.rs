@@ -9,16 +9,16 @@ use api_wire::error::{ApiError, service_unavailable};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use futures::future::try_join_all;
-use node_core::routing::catalog::View;
+use node_core::routing::catalog::ResourceView;
 use node_core::routing::router::RouteError;
-use node_streams::Stream;
+use node_streams::StreamView;
 use raft::command::catalog::{ShardPhase, ShardRecord};
-use raft::command::shard::{ReadRecords, Record, Records};
+use raft::command::shard::{ReadRecords, RecordsPage, StoredRecord};
 use raft::types::GroupId;
 use serde::{Deserialize, Serialize};
 
-use super::newest::{self, Rest};
-use crate::matcher::{Matcher, foreign_token, is_named, reject_options};
+use super::newest::{self, UnreadRange};
+use crate::matcher::{PeekMatcher, foreign_token, is_named, reject_options};
 use crate::{Context, resources};
 
 /// The most that one call reads. Each shard's last record may exceed the bytes.
@@ -36,19 +36,19 @@ struct Cursor {
     /// The index of the next record, by shard.
     next: BTreeMap<u32, u64>,
     /// With `NewestFirst`, this takes the place of `shard` and `next`.
-    rests: Option<BTreeMap<u32, Rest>>,
+    rests: Option<BTreeMap<u32, UnreadRange>>,
 }
 
 /// Consecutive records of one shard.
-pub(super) struct Portion<'a> {
+pub(super) struct ShardPortion<'a> {
     pub(super) shard: &'a ShardRecord,
-    pub(super) records: Vec<Record>,
+    pub(super) records: Vec<StoredRecord>,
     pub(super) has_more: bool,
 }
 
 pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiError> {
     reject_options(&peek, "stream", ("AttributeFilter", peek.attribute_filter.is_some()))?;
-    let matcher = Matcher::new(&peek)?;
+    let matcher = PeekMatcher::new(&peek)?;
     context.catch_up().await?;
     let stream = resources::stream(context, &peek.arn).await?;
     let mut cursor = Cursor::parse(&peek, &stream).ok_or_else(foreign_token)?;
@@ -95,7 +95,7 @@ impl Cursor {
         BASE64_URL_SAFE_NO_PAD.encode(serde_json::to_vec(self).unwrap_or_default())
     }
 
-    fn parse(peek: &Peek, stream: &View<Stream>) -> Option<Cursor> {
+    fn parse(peek: &Peek, stream: &ResourceView<StreamView>) -> Option<Cursor> {
         let (arn, created_ms) = (peek.arn.clone(), stream.record.created_ms);
         let Some(token) = &peek.next_token else {
             let rests = peek.is_backwards().then(BTreeMap::new);
@@ -111,7 +111,7 @@ impl Cursor {
 /// The shards that this pass still has to read, parents first, each with its first index.
 fn starts<'a>(
     peek: &Peek,
-    stream: &'a View<Stream>,
+    stream: &'a ResourceView<StreamView>,
     cursor: &Cursor,
 ) -> Result<Vec<(&'a ShardRecord, u64)>, ApiError> {
     let mut shards: Vec<_> =
@@ -142,10 +142,10 @@ fn starts<'a>(
 async fn read<'a>(
     context: &Context<'_>,
     peek: &Peek,
-    stream: &View<Stream>,
+    stream: &ResourceView<StreamView>,
     (shard, from): (&'a ShardRecord, u64),
     shards: usize,
-) -> Result<Portion<'a>, ApiError> {
+) -> Result<ShardPortion<'a>, ApiError> {
     let question = ReadRecords {
         from,
         since_ms: peek.start_time.unwrap_or(0),
@@ -153,20 +153,20 @@ async fn read<'a>(
         bytes_max: (BYTES_MAX / shards) as u64,
         ..ReadRecords::default()
     };
-    let read = ask(context, stream, shard, question).await?;
+    let read = read_shard(context, stream, shard, question).await?;
     let (end_ms, mut records) = (peek.end_time.unwrap_or(u64::MAX), read.records);
     records.retain(|record| record.arrived_ms < end_ms);
     let has_more = (1..end_ms).contains(&read.next_arrived_ms);
-    Ok(Portion { shard, records, has_more })
+    Ok(ShardPortion { shard, records, has_more })
 }
 
 /// Reads below the Kinesis service, so its limits and metrics do not see the read.
-pub(super) async fn ask(
+pub(super) async fn read_shard(
     context: &Context<'_>,
-    stream: &View<Stream>,
+    stream: &ResourceView<StreamView>,
     shard: &ShardRecord,
     question: ReadRecords,
-) -> Result<Records, ApiError> {
+) -> Result<RecordsPage, ApiError> {
     let partition = stream.of_group(GroupId(shard.group)).ok_or_else(service_unavailable)?;
     match context.backend.internal().records(partition, question, Duration::ZERO).await {
         Ok(Ok(read)) => Ok(read),
@@ -175,9 +175,9 @@ pub(super) async fn ask(
     }
 }
 
-pub(super) fn describe(shard: &ShardRecord, record: &Record) -> Message {
+pub(super) fn describe(shard: &ShardRecord, record: &StoredRecord) -> Message {
     let number = SequenceNumber {
-        born_seconds: shard.born_seconds,
+        shard_created_seconds: shard.born_seconds,
         index: record.index,
         arrived_seconds: record.arrived_ms / 1_000,
         shard: shard.number,

@@ -8,16 +8,16 @@ use api_wire::types::MessageId;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use node_core::routing::catalog::Partition;
-use node_core::routing::router::Question;
+use node_core::routing::router::NodeQuestion;
 use node_core::service::Backend;
-use raft::command::topic::List;
-use raft::machine::topic::LogMessage;
+use raft::command::topic::ListTopicSubscriptions;
+use raft::machine::topic::TopicMessage;
 use raft::types::{GroupId, Millis};
 use serde::{Deserialize, Serialize};
 
 use crate::backwards::last_run;
-use crate::matcher::{Matcher, foreign_token, is_named, reject_options};
-use crate::{Admin, Context, resources};
+use crate::matcher::{PeekMatcher, foreign_token, is_named, reject_options};
+use crate::{AdminService, Context, resources};
 
 /// The most that one call scans. Its last message may exceed the bytes.
 const MESSAGES_MAX: usize = 1_000;
@@ -25,7 +25,7 @@ const BYTES_MAX: usize = 1 << 20;
 
 pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiError> {
     reject_options(&peek, "topic", ("ShardId", peek.shard_id.is_some()))?;
-    let (backend, matcher) = (context.backend, Matcher::new(&peek)?);
+    let (backend, matcher) = (context.backend, PeekMatcher::new(&peek)?);
     context.catch_up().await?;
     let topic = resources::topic(context, &peek.arn).await?;
     let archive_ms = topic.settings.archive_ms.ok_or_else(|| {
@@ -38,7 +38,8 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
     let next = peek.next_token.as_ref().map_or(Some(first), position);
     let mut next = next.ok_or_else(foreign_token)?;
     // This opens a parked topic, and returns once its leader has all acknowledged messages.
-    let opened = backend.internal().subscriptions(log.group, List::default()).await;
+    let opened =
+        backend.internal().subscriptions(log.group, ListTopicSubscriptions::default()).await;
     opened.map_err(|_| service_unavailable())?;
     let kept_since_ms = match backend.env.clock.is_held() {
         true => 0,
@@ -53,7 +54,7 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
 
     let mut page = Page { at_end, ..Page::default() };
     let mut opener = backend.sealer.opener(None, Some(&context.requester));
-    for Archived { sequence, message, payload, is_lost } in stored {
+    for ArchivedMessage { sequence, message, payload, is_lost } in stored {
         let is_late = peek.end_time.is_some_and(|end| message.time >= end);
         if is_late || page.messages.len() >= peek.limit() {
             page.at_end = is_late;
@@ -77,7 +78,7 @@ async fn read(
     log: &Partition,
     from: u64,
     since_ms: u64,
-) -> Result<(Vec<Archived>, bool), ApiError> {
+) -> Result<(Vec<ArchivedMessage>, bool), ApiError> {
     let question = ReadArchive { group: log.group.0, from, since_ms };
     backend.router.ask_leader(log, &question).await.map_err(|_| service_unavailable())
 }
@@ -89,7 +90,7 @@ async fn read_backwards(
     log: &Partition,
     times_ms: Range<u64>,
     before: u64,
-) -> Result<(Vec<Archived>, bool), ApiError> {
+) -> Result<(Vec<ArchivedMessage>, bool), ApiError> {
     let seek = |since_ms| async move {
         let question = SeekArchive { group: log.group.0, since_ms };
         backend.router.ask_leader(log, &question).await.map_err(|_| service_unavailable())
@@ -100,7 +101,7 @@ async fn read_backwards(
     let forwards = |window: Range<u64>| async move {
         read(backend, log, window.start, 0).await.map(|(run, at_end)| (run, !at_end))
     };
-    let sequence = |message: &Archived| message.sequence;
+    let sequence = |message: &ArchivedMessage| message.sequence;
     let mut run = last_run(sequences.clone(), MESSAGES_MAX as u64, sequence, forwards).await?;
     let at_end = run.first().is_none_or(|first| first.sequence == sequences.start);
     run.reverse();
@@ -114,12 +115,12 @@ pub(crate) struct SeekArchive {
     since_ms: u64,
 }
 
-impl Question for SeekArchive {
+impl NodeQuestion for SeekArchive {
     const NAME: &'static str = "seek-archive";
-    type Answerer = Admin;
+    type Answerer = AdminService;
     type Answer = u64;
 
-    async fn answer(self, admin: &Admin) -> Option<u64> {
+    async fn answer(self, admin: &AdminService) -> Option<u64> {
         let group = admin.backend.groups.get(GroupId(self.group))?;
         let (found, newest) = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
@@ -139,7 +140,7 @@ pub(crate) struct ReadArchive {
 }
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Archived {
+pub(crate) struct ArchivedMessage {
     sequence: u64,
     message: Message,
     /// The stored body and fields, in base64.
@@ -147,12 +148,12 @@ pub(crate) struct Archived {
     is_lost: bool,
 }
 
-impl Question for ReadArchive {
+impl NodeQuestion for ReadArchive {
     const NAME: &'static str = "read-archive";
-    type Answerer = Admin;
-    type Answer = (Vec<Archived>, bool);
+    type Answerer = AdminService;
+    type Answer = (Vec<ArchivedMessage>, bool);
 
-    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+    async fn answer(self, admin: &AdminService) -> Option<Self::Answer> {
         let group = admin.backend.groups.get(GroupId(self.group))?;
         let (found, newest) = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
@@ -167,8 +168,8 @@ impl Question for ReadArchive {
     }
 }
 
-fn archived(stored: LogMessage) -> Archived {
-    Archived {
+fn archived(stored: TopicMessage) -> ArchivedMessage {
+    ArchivedMessage {
         sequence: stored.sequence,
         message: Message {
             id: MessageId(stored.id[..].try_into().unwrap_or_default()).to_string(),

@@ -7,20 +7,20 @@ use api_sns::subscription_arn::SubscriptionId;
 use api_sns::subscription_attributes::SubscriptionSettings;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
-use node_core::routing::catalog::View;
-use node_core::routing::router::Question;
+use node_core::routing::catalog::ResourceView;
+use node_core::routing::router::NodeQuestion;
 use node_core::service::Backend;
 use node_sns::{Sns, SubscriptionCounts};
 use prost::Message;
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::command::topic::Subscription as Stored;
+use raft::command::topic::TopicSubscription as Stored;
 use raft::machine::tables::SUBSCRIPTIONS;
 use raft::types::GroupId;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use crate::matcher::foreign_token;
-use crate::{Admin, Context, parked, resources};
+use crate::{AdminService, Context, parked, resources};
 
 /// The most subscriptions on a page. It also ends with the one that reaches the bytes.
 const PAGE_MAX: usize = 100;
@@ -28,11 +28,11 @@ const PAGE_BYTES_MAX: usize = 256 << 10;
 /// A node lists no further topic once its answer has this size.
 const ANSWER_BYTES_MAX: usize = 2 << 20;
 
-type TopicView = Arc<View<node_sns::Topic>>;
+type TopicView = Arc<ResourceView<node_sns::TopicResource>>;
 
 /// A page of a topic's subscriptions, in the order of their ids.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Listing {
+pub(crate) struct SubscriptionListing {
     pub(crate) subscriptions: Vec<Subscription>,
     pub(crate) next_token: Option<String>,
     /// The entries that its replica had applied.
@@ -55,7 +55,10 @@ pub(crate) async fn inspect_topic(
 }
 
 /// The first page of each topic. `None` for one whose replicas did not answer.
-pub(crate) async fn subscriptions(backend: &Backend, topics: &[TopicView]) -> Vec<Option<Listing>> {
+pub(crate) async fn subscriptions(
+    backend: &Backend,
+    topics: &[TopicView],
+) -> Vec<Option<SubscriptionListing>> {
     gather(backend, topics, None).await
 }
 
@@ -63,7 +66,7 @@ pub(super) async fn page(
     backend: &Backend,
     topic: TopicView,
     token: Option<String>,
-) -> Result<Listing, ApiError> {
+) -> Result<SubscriptionListing, ApiError> {
     let after = token.map(|token| SubscriptionId::parse(&token).ok_or_else(foreign_token));
     let mut listings = gather(backend, &[topic], after.transpose()?).await;
     listings.pop().flatten().ok_or_else(service_unavailable)
@@ -78,7 +81,7 @@ async fn gather(
     backend: &Backend,
     topics: &[TopicView],
     after: Option<SubscriptionId>,
-) -> Vec<Option<Listing>> {
+) -> Vec<Option<SubscriptionListing>> {
     let groups: Vec<u64> = topics.iter().map(|topic| topic.partition(0).group.0).collect();
     let question = ListSubscriptions { groups, after: after.map(|id| id.0) };
     let mut answers = backend.router.ask_all(&question).await;
@@ -95,8 +98,8 @@ async fn gather(
     });
     let question = CountDeliveries(ids.collect());
     // Only nodes that answered are asked, so a dead one delays the call once.
-    let asked = answers.keys().map(|node| backend.router.ask(*node, &question));
-    let counts = futures::future::join_all(asked).await;
+    let requests = answers.keys().map(|node| backend.router.ask(*node, &question));
+    let counts = futures::future::join_all(requests).await;
     let all = listings.iter_mut().flatten().flat_map(|listing| &mut listing.subscriptions);
     for (at, subscription) in all.enumerate() {
         add(subscription, counts.iter().flatten().filter_map(|counts| counts.get(at)).collect());
@@ -129,12 +132,12 @@ pub(crate) struct ListSubscriptions {
     after: Option<[u8; 16]>,
 }
 
-impl Question for ListSubscriptions {
+impl NodeQuestion for ListSubscriptions {
     const NAME: &'static str = "list-subscriptions";
-    type Answerer = Admin;
-    type Answer = Vec<Option<Listing>>;
+    type Answerer = AdminService;
+    type Answer = Vec<Option<SubscriptionListing>>;
 
-    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+    async fn answer(self, admin: &AdminService) -> Option<Self::Answer> {
         let (deadline, mut listings, mut bytes) =
             (Instant::now() + parked::DISK_WAIT, Vec::new(), 0);
         for group in &self.groups {
@@ -151,7 +154,12 @@ impl Question for ListSubscriptions {
 }
 
 impl ListSubscriptions {
-    async fn list(&self, admin: &Admin, id: GroupId, deadline: Instant) -> Option<Listing> {
+    async fn list(
+        &self,
+        admin: &AdminService,
+        id: GroupId,
+        deadline: Instant,
+    ) -> Option<SubscriptionListing> {
         let key = key_of(&admin.backend, id)?;
         let (applied, mut all): (u64, Vec<(Arc<Stored>, u64)>) = match admin.backend.groups.get(id)
         {
@@ -172,7 +180,7 @@ impl ListSubscriptions {
         all.retain(|(one, _)| !one.ended && self.after.is_none_or(|after| one.id[..] > after[..]));
         all.sort_unstable_by(|a, b| a.0.id.cmp(&b.0.id));
         let arn = Arn::new("sns", &key.region, &key.account, &key.name).to_string();
-        let mut listing = Listing { applied, ..Listing::default() };
+        let mut listing = SubscriptionListing { applied, ..SubscriptionListing::default() };
         for (stored, backlog) in all {
             if listing.subscriptions.len() >= PAGE_MAX || listing.bytes >= PAGE_BYTES_MAX {
                 listing.next_token =
@@ -180,7 +188,7 @@ impl ListSubscriptions {
                 break;
             }
             listing.bytes += stored.encoded_len() + arn.len();
-            listing.subscriptions.push(shown(&admin.backend, &arn, &stored, backlog));
+            listing.subscriptions.push(to_output(&admin.backend, &arn, &stored, backlog));
         }
         Some(listing)
     }
@@ -193,12 +201,12 @@ pub(crate) struct CountDeliveries(Vec<(u64, Vec<String>)>);
 /// A subscription's counts on one node, and its messages in the topic's delivery queue.
 type Counted = (Option<SubscriptionCounts>, Option<u64>);
 
-impl Question for CountDeliveries {
+impl NodeQuestion for CountDeliveries {
     const NAME: &'static str = "count-deliveries";
-    type Answerer = Admin;
+    type Answerer = AdminService;
     type Answer = Vec<Counted>;
 
-    async fn answer(self, admin: &Admin) -> Option<Vec<Counted>> {
+    async fn answer(self, admin: &AdminService) -> Option<Vec<Counted>> {
         let backend = &admin.backend;
         backend.with_service(|sns: &Sns| {
             let counted = self.0.iter().flat_map(|(topic, ids)| {
@@ -227,7 +235,7 @@ fn key_of(backend: &Backend, group: GroupId) -> Option<ResourceKey> {
     backend.catalog.read(|c| c.group(group)?.resource.clone())
 }
 
-fn shown(backend: &Backend, topic_arn: &str, stored: &Stored, backlog: u64) -> Subscription {
+fn to_output(backend: &Backend, topic_arn: &str, stored: &Stored, backlog: u64) -> Subscription {
     let settings = SubscriptionSettings::of(&stored.attributes);
     let id = SubscriptionId(stored.id[..].try_into().unwrap_or_default());
     Subscription {
@@ -238,7 +246,7 @@ fn shown(backend: &Backend, topic_arn: &str, stored: &Stored, backlog: u64) -> S
         filter: settings.filter.map(|(text, _)| text),
         dead_letter_arn: settings.dead_letters.map(|queue| queue.to_string()),
         pending: (!stored.is_pending()).then_some(backlog),
-        trouble: node_sns::obstacle(backend, topic_arn, stored).map(str::to_owned),
+        trouble: node_sns::undeliverable_reason(backend, topic_arn, stored).map(str::to_owned),
         ..Subscription::default()
     }
 }

@@ -7,5 +7,6 @@ mod listing;
 pub(crate) use archive::{ReadArchive, SeekArchive, peek};
 pub(crate) use filters::test_filters;
 pub(crate) use listing::{
-    CountDeliveries, ListSubscriptions, Listing, inspect_topic, subscriptions, without_secrets,
+    CountDeliveries, ListSubscriptions, SubscriptionListing, inspect_topic, subscriptions,
+    without_secrets,
 };

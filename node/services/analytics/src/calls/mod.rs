@@ -25,12 +25,14 @@ pub(crate) async fn start_application(
             Some(format!("{} is missing or does not trust {PRINCIPAL}.", version.role))
         } else {
             node_identity::prepare_sessions(context).await?;
-            runners::obstacle(backend, &before).await?
+            runners::unavailable_reason(backend, &before).await?
         };
     // An error passes through `change`, which knows whether an earlier attempt succeeded.
     let started = store::change(context, name, |application| {
         application.start(input.run_configuration.as_ref(), store::now_ms(backend)?)?;
-        obstacle.clone().map_or(Ok(()), |why| Err(ApiError::new(&specs::INVALID_REQUEST, why)))
+        obstacle
+            .clone()
+            .map_or(Ok(()), |reason| Err(ApiError::new(&specs::INVALID_REQUEST, reason)))
     });
     Ok(StartApplicationOutput { operation_id: started.await?.lifecycle.last_operation_id() })
 }

@@ -5,7 +5,7 @@ use api_analytics::*;
 use api_wire::error::internal_failure;
 use api_wire::timestamp::Timestamp;
 
-use crate::record::lifecycle::Operation;
+use crate::record::lifecycle::ApplicationOperation;
 use crate::{Context, Result, store};
 
 pub(crate) async fn describe_application_operation(
@@ -13,15 +13,15 @@ pub(crate) async fn describe_application_operation(
     input: DescribeApplicationOperationInput,
 ) -> Result<DescribeApplicationOperationOutput> {
     let application = store::current(context, &input.application_name).await?;
-    let (life, id) = (&application.lifecycle, input.operation_id);
-    let found = life.operations.iter().find(|operation| operation.id() == id);
+    let (lifecycle, id) = (&application.lifecycle, input.operation_id);
+    let found = lifecycle.operations.iter().find(|operation| operation.id() == id);
     let found = found.ok_or_else(|| not_found(format!("Operation {id} is not found.")))?;
     let change = found.version.map(|version| ApplicationVersionChangeDetails {
         application_version_updated_from: version - 1,
         application_version_updated_to: version,
     });
     let failure = found.error.clone().map(|error| OperationFailureDetails {
-        rollback_operation_id: life.rollback_of(found).map(Operation::id),
+        rollback_operation_id: lifecycle.rollback_of(found).map(ApplicationOperation::id),
         error_info: Some(ErrorInfo { error_string: Some(error) }),
     });
     Ok(DescribeApplicationOperationOutput {
@@ -52,7 +52,7 @@ pub(crate) async fn list_application_operations(
     Ok(ListApplicationOperationsOutput { application_operation_info_list: Some(page), next_token })
 }
 
-fn summary(operation: &Operation) -> ApplicationOperationInfo {
+fn summary(operation: &ApplicationOperation) -> ApplicationOperationInfo {
     ApplicationOperationInfo {
         operation: Some(operation.name.clone()),
         operation_id: Some(operation.id()),

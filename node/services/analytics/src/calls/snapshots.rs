@@ -3,7 +3,7 @@
 use api_analytics::*;
 use api_wire::timestamp::Timestamp;
 
-use crate::record::lifecycle::Snapshot;
+use crate::record::lifecycle::ApplicationSnapshot;
 use crate::{Context, Result, store};
 
 pub(crate) async fn create_application_snapshot(
@@ -48,7 +48,7 @@ pub(crate) async fn list_application_snapshots(
     Ok(ListApplicationSnapshotsOutput { snapshot_summaries: Some(page), next_token })
 }
 
-fn details(snapshot: &Snapshot) -> SnapshotDetails {
+fn details(snapshot: &ApplicationSnapshot) -> SnapshotDetails {
     SnapshotDetails {
         application_encryption_configuration_description: Some(crate::describe::ENCRYPTION),
         snapshot_name: snapshot.name.clone(),

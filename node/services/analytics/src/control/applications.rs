@@ -6,16 +6,16 @@ use api_analytics::errors::{concurrent, ensure, in_use, invalid, reject};
 use api_analytics::*;
 use api_wire::error::{ApiError, service_unavailable};
 use node_core::access::Requester;
-use node_core::routing::catalog::Resource;
+use node_core::routing::catalog::ParsedResource;
 use node_core::service::Backend;
 use node_core::service::create::create_once_free;
-use node_core::service::update::Attributes;
+use node_core::service::update::AttributeStrings;
 use raft::command::catalog::{CreateResource, ResourceKey};
 
 use super::{settings, tags};
-use crate::code::{self, Source};
+use crate::code::{self, CodeSource};
 use crate::describe::{detail, logging, vpc};
-use crate::record::{self, Application, Version, lifecycle};
+use crate::record::{self, ApplicationRecord, ApplicationVersion, lifecycle};
 use crate::{Context, PRINCIPAL, Result, store};
 
 /// The attribute by which a retry of `CreateApplication` recognises its own application.
@@ -125,7 +125,7 @@ pub(crate) async fn delete_application_vpc_configuration(
     })
 }
 
-async fn create(context: &Context<'_>, input: CreateApplicationInput) -> Result<Application> {
+async fn create(context: &Context<'_>, input: CreateApplicationInput) -> Result<ApplicationRecord> {
     let (backend, key) =
         (context.backend, store::key(&context.call.caller, &input.application_name));
     let is_interactive = input.application_mode == Some(ApplicationMode::Interactive);
@@ -134,17 +134,17 @@ async fn create(context: &Context<'_>, input: CreateApplicationInput) -> Result<
     let call = hex::encode(&context.invocation);
     let exists = || in_use(format!("Application {} already exists.", key.name));
     context.catch_up().await?;
-    if let Some(found) = backend.catalog.resource_here::<Application>(&key) {
+    if let Some(found) = backend.catalog.local_resource::<ApplicationRecord>(&key) {
         let is_retry = found.record.attributes.get(CREATED_BY) == Some(&call);
-        return is_retry.then(|| Application::clone(&found)).ok_or_else(exists);
+        return is_retry.then(|| ApplicationRecord::clone(&found)).ok_or_else(exists);
     }
-    let mut version = Version {
+    let mut version = ApplicationVersion {
         id: 1,
         runtime: input.runtime_environment,
         role: input.service_execution_role,
         snapshots_enabled: true,
         rollback_enabled: true,
-        ..Version::default()
+        ..ApplicationVersion::default()
     };
     for option in input.cloud_watch_logging_options.iter().flatten() {
         add_option(&mut version, option)?;
@@ -157,13 +157,13 @@ async fn create(context: &Context<'_>, input: CreateApplicationInput) -> Result<
     let update = input.application_configuration.map(settings::as_update);
     let source = update.map_or(Ok(None), |update| settings::apply(&mut version, update))?;
     let version = complete(context, &key, version, source).await?;
-    let application = Application {
+    let application = ApplicationRecord {
         id: crate::runners::new_id(backend),
         description: input.application_description,
         versions: [(1, version.clone())].into(),
-        ..Application::default()
+        ..ApplicationRecord::default()
     };
-    let given = Attributes::from([(CREATED_BY.to_owned(), call)]);
+    let given = AttributeStrings::from([(CREATED_BY.to_owned(), call)]);
     let command = CreateResource {
         key: Some(key.clone()),
         tags,
@@ -176,7 +176,7 @@ async fn create(context: &Context<'_>, input: CreateApplicationInput) -> Result<
     if created.is_err() {
         discard(backend, &key, &version).await;
     }
-    Ok(Application::parse(&created?))
+    Ok(ApplicationRecord::parse(&created?))
 }
 
 /// A call that makes a new version.
@@ -187,15 +187,15 @@ struct Update<'a> {
     token: &'a Option<String>,
     run: Option<&'a RunConfigurationUpdate>,
     /// Changes a copy of the current version, and returns its new code.
-    edit: &'a (dyn Fn(&mut Version) -> Result<Option<Source>> + Sync),
+    edit: &'a (dyn Fn(&mut ApplicationVersion) -> Result<Option<CodeSource>> + Sync),
 }
 
 impl Update<'_> {
-    async fn commit(&self, context: &Context<'_>) -> Result<Application> {
+    async fn commit(&self, context: &Context<'_>) -> Result<ApplicationRecord> {
         let before = store::current(context, self.name).await?;
         // An error passes through `change`, which knows whether an earlier attempt succeeded.
         let next = self.prepare(context, &before).await;
-        let append = |application: &mut Application| {
+        let append = |application: &mut ApplicationRecord| {
             let next = next.clone()?;
             if application.conditional_token() != before.conditional_token() {
                 return Err(outdated(application));
@@ -211,7 +211,11 @@ impl Update<'_> {
         changed
     }
 
-    async fn prepare(&self, context: &Context<'_>, before: &Application) -> Result<Arc<Version>> {
+    async fn prepare(
+        &self,
+        context: &Context<'_>,
+        before: &ApplicationRecord,
+    ) -> Result<Arc<ApplicationVersion>> {
         ensure(
             self.version.is_some() || self.token.is_some(),
             "You must provide the CurrentApplicationVersionId or the ConditionalToken.",
@@ -232,9 +236,9 @@ impl Update<'_> {
 async fn complete(
     context: &Context<'_>,
     key: &ResourceKey,
-    mut version: Version,
-    source: Option<Source>,
-) -> Result<Arc<Version>> {
+    mut version: ApplicationVersion,
+    source: Option<CodeSource>,
+) -> Result<Arc<ApplicationVersion>> {
     settings::check(key, &version)?;
     let role = assume(context.backend, key, &version.role)?;
     if let Some((source, is_sql)) = source.zip(version.is_sql) {
@@ -245,13 +249,13 @@ async fn complete(
 }
 
 /// Deletes the code of a rejected version. The catalog keeps it if a stored version uses it.
-async fn discard(backend: &Backend, key: &ResourceKey, version: &Version) {
+async fn discard(backend: &Backend, key: &ResourceKey, version: &ApplicationVersion) {
     if let Some(code) = &version.code {
         node_shared::code::discard(backend, key, &code.file.id).await;
     }
 }
 
-fn add_option(version: &mut Version, option: &CloudWatchLoggingOption) -> Result<()> {
+fn add_option(version: &mut ApplicationVersion, option: &CloudWatchLoggingOption) -> Result<()> {
     ensure(version.log_streams.is_empty(), "An application has at most one logging option.")?;
     version.log_streams.insert(format!("{}.1", version.id), option.log_stream_arn.clone());
     Ok(())
@@ -260,7 +264,7 @@ fn add_option(version: &mut Version, option: &CloudWatchLoggingOption) -> Result
 /// Adding and deleting a logging option have the same output.
 type LoggingOutput = AddApplicationCloudWatchLoggingOptionOutput;
 
-fn logging_output(application: &Application) -> LoggingOutput {
+fn logging_output(application: &ApplicationRecord) -> LoggingOutput {
     LoggingOutput {
         application_arn: Some(application.arn()),
         application_version_id: Some(application.current().id),
@@ -273,7 +277,7 @@ fn no_option() -> ApiError {
     invalid("The application has no logging option with this CloudWatchLoggingOptionId.")
 }
 
-fn outdated(application: &Application) -> ApiError {
+fn outdated(application: &ApplicationRecord) -> ApiError {
     let id = application.current().id;
     concurrent(format!("The application has changed. Its current version is {id}."))
 }

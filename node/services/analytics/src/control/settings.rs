@@ -6,8 +6,8 @@ use api_wire::arn::Arn;
 use raft::command::catalog::ResourceKey;
 
 use crate::Result;
-use crate::code::Source;
-use crate::record::{Version, Vpc, json};
+use crate::code::CodeSource;
+use crate::record::{ApplicationVersion, ApplicationVpc, json};
 
 pub(super) const NO_ZEPPELIN: &str = "Studio notebooks are not available. Query streams with \
     `millrace sql`, or run a Flink SQL script in TextContent with the runtime FLINK-2_3.";
@@ -20,9 +20,9 @@ const TASK_MANAGERS_MAX: u32 = 64;
 
 /// Returns the new code, if the update has any.
 pub(super) fn apply(
-    version: &mut Version,
+    version: &mut ApplicationVersion,
     update: ApplicationConfigurationUpdate,
-) -> Result<Option<Source>> {
+) -> Result<Option<CodeSource>> {
     let has_sql = update.sql_application_configuration_update.is_some();
     reject("SqlApplicationConfiguration", has_sql, SQL_DISCONTINUED)?;
     let has_zeppelin = update.zeppelin_application_configuration_update.is_some();
@@ -60,7 +60,7 @@ pub(super) fn apply(
 }
 
 /// The rules for a whole version.
-pub(super) fn check(key: &ResourceKey, version: &Version) -> Result<()> {
+pub(super) fn check(key: &ResourceKey, version: &ApplicationVersion) -> Result<()> {
     let advice = match version.runtime.as_str() {
         "FLINK-1_20" if version.is_sql == Some(true) => {
             return Err(invalid("SQL scripts need FLINK-2_3."));
@@ -103,9 +103,9 @@ pub(super) fn check(key: &ResourceKey, version: &Version) -> Result<()> {
     )
 }
 
-pub(super) fn add_vpc(version: &mut Version, given: &VpcConfiguration) -> Result<()> {
+pub(super) fn add_vpc(version: &mut ApplicationVersion, given: &VpcConfiguration) -> Result<()> {
     ensure(version.vpc.is_none(), "An application has at most one VpcConfiguration.")?;
-    version.vpc = Some(Vpc {
+    version.vpc = Some(ApplicationVpc {
         id: format!("{}.1", version.id),
         subnets: given.subnet_ids.clone(),
         security_groups: given.security_group_ids.clone(),
@@ -114,7 +114,7 @@ pub(super) fn add_vpc(version: &mut Version, given: &VpcConfiguration) -> Result
 }
 
 /// Removes the VPC with this id from a version, and returns it.
-pub(super) fn take_vpc(version: &mut Version, id: &str) -> Result<Vpc> {
+pub(super) fn take_vpc(version: &mut ApplicationVersion, id: &str) -> Result<ApplicationVpc> {
     let found = version.vpc.take_if(|vpc| vpc.id == id);
     found.ok_or_else(|| invalid("The application has no VPC with this VpcConfigurationId."))
 }
@@ -125,7 +125,10 @@ pub(super) fn set<T>(setting: &mut T, given: Option<T>) {
     }
 }
 
-fn apply_flink(version: &mut Version, update: FlinkApplicationConfigurationUpdate) -> Result<()> {
+fn apply_flink(
+    version: &mut ApplicationVersion,
+    update: FlinkApplicationConfigurationUpdate,
+) -> Result<()> {
     if let Some(new) = update.checkpoint_configuration_update {
         customise(&mut version.checkpoints, new.configuration_type_update, |to| {
             set(&mut to.enabled, new.checkpointing_enabled_update);
@@ -169,9 +172,9 @@ fn customise<T: Default + PartialEq>(
 }
 
 fn apply_code(
-    version: &mut Version,
+    version: &mut ApplicationVersion,
     update: ApplicationCodeConfigurationUpdate,
-) -> Result<Option<Source>> {
+) -> Result<Option<CodeSource>> {
     if let Some(new) = update.code_content_type_update {
         version.is_sql = Some(new == CodeContentType::Plaintext);
     }
@@ -183,15 +186,15 @@ fn apply_code(
     let old = version.code.as_ref();
     Ok(match (version.is_sql, text, jar, location) {
         (is_sql, None, None, None) if old.is_none_or(|old| is_sql == Some(old.file.is_sql)) => None,
-        (Some(true), Some(text), None, None) => Some(Source::Inline(text.into())),
-        (Some(false), None, Some(jar), None) => Some(Source::Inline(jar.0)),
+        (Some(true), Some(text), None, None) => Some(CodeSource::Inline(text.into())),
+        (Some(false), None, Some(jar), None) => Some(CodeSource::Inline(jar.0)),
         (Some(_), None, None, Some(location)) => {
             let mut object = old.and_then(|old| old.origin.clone()).unwrap_or_default();
             set(&mut object.bucket_arn, location.bucket_arn_update);
             set(&mut object.key, location.file_key_update);
             ensure(!object.key.is_empty(), "The S3 location needs a FileKey.")?;
             object.version = location.object_version_update;
-            Some(Source::S3(object))
+            Some(CodeSource::S3(object))
         }
         _ => {
             return Err(invalid(

@@ -3,26 +3,29 @@
 use api_analytics::errors::invalid;
 use api_analytics::*;
 use api_wire::error::ApiError;
-use api_wire::tags::{self, Pass, Rule, Tags};
-use node_core::service::{Request, Taggable};
+use api_wire::tags::{self, TagRule, TagRulePass, Tags};
+use node_core::service::{ServiceRequest, Taggable};
 
 use crate::{Context, Result, record, store};
 
 const TAGS_MAX: u32 = 50;
 
-pub(crate) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result<Done> {
+pub(crate) async fn tag_resource(
+    context: &Context<'_>,
+    input: TagResourceInput,
+) -> Result<EmptyOutput> {
     let name = name_in(context, &input.resource_arn)?;
     // A missing application is reported before invalid tags.
     store::current(context, name).await?;
-    taggable(context, name).tag(context, check(&input.tags)?).await.map(|()| Done {})
+    taggable(context, name).tag(context, check(&input.tags)?).await.map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn untag_resource(
     context: &Context<'_>,
     input: UntagResourceInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let name = name_in(context, &input.resource_arn)?;
-    taggable(context, name).untag(context, input.tag_keys).await.map(|()| Done {})
+    taggable(context, name).untag(context, input.tag_keys).await.map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn list_tags_for_resource(
@@ -36,7 +39,7 @@ pub(crate) async fn list_tags_for_resource(
 }
 
 /// The name in the ARN of one of the caller's applications.
-pub(crate) fn name_in<'a>(request: &Request<'_>, arn: &'a str) -> Result<&'a str> {
+pub(crate) fn name_in<'a>(request: &ServiceRequest<'_>, arn: &'a str) -> Result<&'a str> {
     let prefix = record::arn(&store::key(&request.call.caller, ""));
     arn.strip_prefix(&prefix)
         .ok_or_else(|| invalid(format!("ResourceARN must start with {prefix}.")))
@@ -47,10 +50,10 @@ pub(crate) fn pairs(tags: &[Tag]) -> impl Iterator<Item = (&String, &str)> {
 }
 
 pub(super) fn check(given: &[Tag]) -> Result<Tags> {
-    const RULES: Pass = &[
-        (Rule::CountMax(TAGS_MAX as usize), |_| too_many()),
-        (Rule::DistinctKeys, |_| invalid("Tag keys must be unique.")),
-        (Rule::NoReservedPrefixInAnyCase, |_| invalid("The prefix aws: is reserved.")),
+    const RULES: TagRulePass = &[
+        (TagRule::CountMax(TAGS_MAX as usize), |_| too_many()),
+        (TagRule::DistinctKeys, |_| invalid("Tag keys must be unique.")),
+        (TagRule::NoReservedPrefixInAnyCase, |_| invalid("The prefix aws: is reserved.")),
     ];
     let given = pairs(given).map(|(key, value)| (key.clone(), value.to_owned()));
     tags::check(&[RULES], given, "")

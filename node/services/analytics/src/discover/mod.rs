@@ -7,7 +7,7 @@ use api_analytics::*;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
 use futures::TryStreamExt;
-use node_core::access::{Keys, Requester};
+use node_core::access::{ConditionKeys, Requester};
 use node_core::service::Backend;
 use raft::command::shard::ReadRecords;
 use tokio::time::Instant;
@@ -57,11 +57,14 @@ async fn sample_stream(
     let unknown = || invalid(format!("{text} is not a Kinesis stream that the role may read."));
     let arn = Arn::parse(text).filter(|arn| arn.service == "kinesis").ok_or_else(unknown)?;
     let name = arn.resource.strip_prefix("stream/").ok_or_else(unknown)?;
-    let stream = backend.catalog.resource_at::<node_streams::Stream>(arn, name);
+    let stream = backend.catalog.resource_at::<node_streams::StreamView>(arn, name);
     let target = node_streams::target(&backend.catalog, arn);
     let (stream, target) = stream.zip(target).ok_or_else(unknown)?;
     for action in ["kinesis:GetShardIterator", "kinesis:GetRecords"] {
-        backend.access.check(role, action, &target, &Keys::default()).map_err(|_| unknown())?;
+        backend
+            .access
+            .check(role, action, &target, &ConditionKeys::default())
+            .map_err(|_| unknown())?;
     }
     let since_ms = match position {
         None | Some(InputStartingPosition::TrimHorizon) => 0,

@@ -4,16 +4,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use api_analytics::runner::{self, Run};
-use node_core::routing::catalog::Resource;
-use node_core::service::update::Attributes;
+use api_analytics::runner::{self, RunSettings};
+use node_core::routing::catalog::ParsedResource;
+use node_core::service::update::AttributeStrings;
 use node_shared::code::CODE_IDS;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};
 
 pub(crate) mod lifecycle;
 
-use lifecycle::Lifecycle;
+use lifecycle::ApplicationLifecycle;
 
 const ID: &str = "Id";
 const DESCRIPTION: &str = "Description";
@@ -26,7 +26,7 @@ const HISTORY_BYTES_MAX: usize = 256 << 10;
 const HISTORY_CODE_BYTES_MAX: u64 = 512 << 20;
 
 #[derive(Clone, Default)]
-pub(crate) struct Application {
+pub(crate) struct ApplicationRecord {
     pub(crate) key: ResourceKey,
     /// See [`runner::Application::id`].
     pub(crate) id: String,
@@ -34,12 +34,12 @@ pub(crate) struct Application {
     pub(crate) created_ms: u64,
     pub(crate) description: Option<String>,
     /// The last one is current. The code of each one exists.
-    pub(crate) versions: BTreeMap<u64, Arc<Version>>,
-    pub(crate) lifecycle: Lifecycle,
+    pub(crate) versions: BTreeMap<u64, Arc<ApplicationVersion>>,
+    pub(crate) lifecycle: ApplicationLifecycle,
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Version {
+pub(crate) struct ApplicationVersion {
     pub(crate) id: u64,
     pub(crate) created_ms: u64,
     /// The version that a rollback copied.
@@ -51,19 +51,19 @@ pub(crate) struct Version {
     pub(crate) code: Option<StoredCode>,
     pub(crate) properties: BTreeMap<String, BTreeMap<String, String>>,
     /// This and the next two are `None` for the `ConfigurationType` `DEFAULT`.
-    pub(crate) checkpoints: Option<Checkpoints>,
-    pub(crate) monitoring: Option<Monitoring>,
-    pub(crate) parallelism: Option<Parallelism>,
+    pub(crate) checkpoints: Option<CheckpointSettings>,
+    pub(crate) monitoring: Option<MonitoringSettings>,
+    pub(crate) parallelism: Option<ParallelismSettings>,
     pub(crate) snapshots_enabled: bool,
     pub(crate) rollback_enabled: bool,
     /// The ARN of at most one log stream, by the id of its logging option.
     pub(crate) log_streams: BTreeMap<String, String>,
-    pub(crate) vpc: Option<Vpc>,
+    pub(crate) vpc: Option<ApplicationVpc>,
 }
 
 /// It is only shown. An application uses its runner's network.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Vpc {
+pub(crate) struct ApplicationVpc {
     pub(crate) id: String,
     pub(crate) subnets: Vec<String>,
     pub(crate) security_groups: Vec<String>,
@@ -71,7 +71,7 @@ pub(crate) struct Vpc {
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct StoredCode {
-    pub(crate) file: runner::Code,
+    pub(crate) file: runner::ApplicationCode,
     pub(crate) md5: String,
     pub(crate) origin: Option<S3Object>,
 }
@@ -84,38 +84,38 @@ pub(crate) struct S3Object {
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Checkpoints {
+pub(crate) struct CheckpointSettings {
     pub(crate) enabled: bool,
     pub(crate) interval_ms: u64,
     pub(crate) pause_ms: u64,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Monitoring {
+pub(crate) struct MonitoringSettings {
     pub(crate) log_level: String,
     /// It is only shown. Metrics are always those of the whole application.
     pub(crate) metrics_level: String,
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Parallelism {
+pub(crate) struct ParallelismSettings {
     pub(crate) tasks: u32,
     pub(crate) slots: u32,
     /// It is only shown. It cannot be rejected, because AWS's tools set it by default.
     pub(crate) auto_scaling: bool,
 }
 
-impl Resource for Application {
+impl ParsedResource for ApplicationRecord {
     const TYPE: ResourceType = ResourceType::Application;
 
-    fn parse(record: &ResourceRecord) -> Application {
+    fn parse(record: &ResourceRecord) -> ApplicationRecord {
         let attributes = &record.attributes;
         let versions = attributes.iter().filter_map(|(name, json)| {
             let id = name.strip_prefix(VERSION_PREFIX)?.parse().ok()?;
             Some((id, Arc::new(serde_json::from_str(json).unwrap_or_default())))
         });
         let lifecycle = attributes.get(LIFECYCLE).map_or("", String::as_str);
-        Application {
+        ApplicationRecord {
             key: record.key.clone().unwrap_or_default(),
             id: attributes.get(ID).cloned().unwrap_or_default(),
             created_ms: record.created_ms / 1_000 * 1_000,
@@ -126,10 +126,10 @@ impl Resource for Application {
     }
 }
 
-impl Application {
-    pub(crate) fn attributes(&self) -> Attributes {
+impl ApplicationRecord {
+    pub(crate) fn attributes(&self) -> AttributeStrings {
         let code = BTreeSet::from_iter(self.files().map(|file| file.id.as_str()));
-        let mut all = Attributes::from([
+        let mut all = AttributeStrings::from([
             (ID.into(), self.id.clone()),
             (CODE_IDS.into(), Vec::from_iter(code).join(" ")),
             (LIFECYCLE.into(), json(&self.lifecycle)),
@@ -145,8 +145,8 @@ impl Application {
         arn(&self.key)
     }
 
-    pub(crate) fn identity(&self) -> runner::Application {
-        runner::Application {
+    pub(crate) fn identity(&self) -> runner::ApplicationIdentity {
+        runner::ApplicationIdentity {
             id: self.id.clone(),
             account: self.key.account.clone(),
             region: self.key.region.clone(),
@@ -154,7 +154,7 @@ impl Application {
         }
     }
 
-    pub(crate) fn current(&self) -> &Version {
+    pub(crate) fn current(&self) -> &ApplicationVersion {
         let last = self.versions.values().next_back();
         last.expect("the current version is never dropped")
     }
@@ -192,17 +192,17 @@ impl Application {
             || code.values().sum::<u64>() > HISTORY_CODE_BYTES_MAX
     }
 
-    fn files(&self) -> impl Iterator<Item = &runner::Code> {
+    fn files(&self) -> impl Iterator<Item = &runner::ApplicationCode> {
         self.versions.values().filter_map(|version| Some(&version.code.as_ref()?.file))
     }
 }
 
-impl Version {
+impl ApplicationVersion {
     /// The settings of a run, unless there is no code. The lifecycle adds its number and snapshot.
-    pub(crate) fn run(&self) -> Option<Run> {
+    pub(crate) fn run(&self) -> Option<RunSettings> {
         let checkpoints = self.checkpoints.unwrap_or_default();
         let parallelism = self.parallelism.unwrap_or_default();
-        Some(Run {
+        Some(RunSettings {
             version: self.id,
             runtime: self.runtime.clone(),
             code: self.code.as_ref()?.file.clone(),
@@ -212,7 +212,7 @@ impl Version {
             checkpoint_interval_ms: checkpoints.enabled.then_some(checkpoints.interval_ms),
             checkpoint_pause_ms: checkpoints.pause_ms,
             log_level: self.monitoring.clone().unwrap_or_default().log_level,
-            ..Run::default()
+            ..RunSettings::default()
         })
     }
 
@@ -223,21 +223,21 @@ impl Version {
     }
 }
 
-impl Default for Checkpoints {
-    fn default() -> Checkpoints {
-        Checkpoints { enabled: true, interval_ms: 60_000, pause_ms: 5_000 }
+impl Default for CheckpointSettings {
+    fn default() -> CheckpointSettings {
+        CheckpointSettings { enabled: true, interval_ms: 60_000, pause_ms: 5_000 }
     }
 }
 
-impl Default for Monitoring {
-    fn default() -> Monitoring {
-        Monitoring { log_level: "INFO".into(), metrics_level: "APPLICATION".into() }
+impl Default for MonitoringSettings {
+    fn default() -> MonitoringSettings {
+        MonitoringSettings { log_level: "INFO".into(), metrics_level: "APPLICATION".into() }
     }
 }
 
-impl Default for Parallelism {
-    fn default() -> Parallelism {
-        Parallelism { tasks: 1, slots: 1, auto_scaling: false }
+impl Default for ParallelismSettings {
+    fn default() -> ParallelismSettings {
+        ParallelismSettings { tasks: 1, slots: 1, auto_scaling: false }
     }
 }
 

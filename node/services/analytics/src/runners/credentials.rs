@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use api_analytics::runner::Credentials;
+use api_analytics::runner::ApplicationCredentials;
 use node_core::access::Requester;
 use node_core::service::Backend;
 use parking_lot::Mutex;
 
 use crate::PRINCIPAL;
-use crate::record::Application;
+use crate::record::ApplicationRecord;
 
 /// The condition key that ties a session to its application.
 pub(super) const APPLICATION_ID: &str = "kinesisanalytics:SourceApplicationId";
@@ -17,16 +17,16 @@ const LIFETIME_MS: u64 = 3_600_000;
 
 /// By the ids of the application and of the role, because sessions end with their role.
 #[derive(Default)]
-pub(super) struct Sessions(Mutex<BTreeMap<(String, String), Credentials>>);
+pub(super) struct RoleSessions(Mutex<BTreeMap<(String, String), ApplicationCredentials>>);
 
-impl Sessions {
+impl RoleSessions {
     /// The same credentials until they are half spent. `None` while the role cannot be assumed.
-    pub(super) fn of(
+    pub(super) fn get_or_assume(
         &self,
         backend: &Backend,
-        application: &Application,
+        application: &ApplicationRecord,
         now_ms: u64,
-    ) -> Option<Credentials> {
+    ) -> Option<ApplicationCredentials> {
         let role_arn = &application.running_version().role;
         let role_id = assume(backend, application, role_arn)?.identity.principal.user_id();
         let (mut all, key) = (self.0.lock(), (application.id.clone(), role_id));
@@ -40,9 +40,14 @@ impl Sessions {
             keys: vec![(APPLICATION_ID.to_owned(), application.id.clone())],
             lifetime: Duration::from_millis(LIFETIME_MS),
         };
-        let (node_identity::Issued { access_key_id, secret, token }, _) = session.issue(backend)?;
-        let credentials =
-            Credentials { access_key_id, secret, token, expires_ms: now_ms + LIFETIME_MS };
+        let (node_identity::IssuedCredentials { access_key_id, secret, token }, _) =
+            session.issue(backend)?;
+        let credentials = ApplicationCredentials {
+            access_key_id,
+            secret,
+            token,
+            expires_ms: now_ms + LIFETIME_MS,
+        };
         all.insert(key, credentials.clone());
         Some(credentials)
     }
@@ -55,13 +60,13 @@ impl Sessions {
 /// `None` if access is enforced, and the role is missing or does not trust the service.
 pub(crate) fn assume(
     backend: &Backend,
-    application: &Application,
+    application: &ApplicationRecord,
     role: &str,
 ) -> Option<Requester> {
     let arn = application.arn();
     node_identity::service_session(&backend.access, &backend.catalog, PRINCIPAL, &arn, role)
 }
 
-fn is_fresh(credentials: &Credentials, now_ms: u64) -> bool {
+fn is_fresh(credentials: &ApplicationCredentials, now_ms: u64) -> bool {
     now_ms + LIFETIME_MS / 2 < credentials.expires_ms
 }

@@ -3,23 +3,26 @@
 use std::sync::Arc;
 
 use api_analytics::errors::ensure;
-use api_analytics::runner::{self, CodePart, Logs, ReadCode};
+use api_analytics::runner::{self, ApplicationLogs, CodePart, ReadCode};
 use base64::prelude::*;
 use bytes::Bytes;
-use node_core::routing::catalog::View;
-use node_shared::logs::{Append, Event};
+use node_core::routing::catalog::ResourceView;
+use node_shared::logs::{LogAppend, ServiceLogEvent};
 use raft::command::catalog::{ResourceKey, ResourceType};
 use ring::digest::{SHA256, digest};
 use serde_json::{Value, json};
 
 use super::credentials::APPLICATION_ID;
-use crate::record::{self, Application};
+use crate::record::{self, ApplicationRecord};
 use crate::{Context, Result, code, store};
 
 const LINES_MAX: usize = 10_000;
 
 /// Only the sessions that were issued for this application are allowed. They need no policy.
-pub(crate) fn authorize(context: &Context<'_>, application: &runner::Application) -> Result<()> {
+pub(crate) fn authorize(
+    context: &Context<'_>,
+    application: &runner::ApplicationIdentity,
+) -> Result<()> {
     let caller = &context.requester;
     if caller.account() == Some(&application.account)
         && caller.identity.keys.get(APPLICATION_ID).contains(&application.id)
@@ -39,16 +42,19 @@ pub(crate) async fn read_application_code(
     Ok(CodePart { data: BASE64_STANDARD.encode(part) })
 }
 
-pub(crate) async fn put_application_logs(context: &Context<'_>, logs: Logs) -> Result<Value> {
+pub(crate) async fn put_application_logs(
+    context: &Context<'_>,
+    logs: ApplicationLogs,
+) -> Result<Value> {
     ensure(logs.lines.len() <= LINES_MAX, format!("A batch has at most {LINES_MAX} lines."))?;
     let application = find(context, &logs.application).await?;
     let own_group = format!("/aws/kinesis-analytics/{}", application.key.name);
     let configured = application.running_version().log_stream();
     let (group, stream) = configured.unwrap_or((&own_group, &logs.process));
     let id = format!("{} {} {}", application.id, logs.sequence, logs.process);
-    let event = |(time_ms, message)| Event { time_ms, message };
+    let event = |(time_ms, message)| ServiceLogEvent { time_ms, message };
     let events = Vec::from_iter(logs.lines.into_iter().map(event));
-    let append = Append {
+    let append = LogAppend {
         sender: &context.requester,
         account: &application.key.account,
         region: &application.key.region,
@@ -63,14 +69,14 @@ pub(crate) async fn put_application_logs(context: &Context<'_>, logs: Logs) -> R
 
 async fn find(
     context: &Context<'_>,
-    wanted: &runner::Application,
-) -> Result<Arc<View<Application>>> {
+    wanted: &runner::ApplicationIdentity,
+) -> Result<Arc<ResourceView<ApplicationRecord>>> {
     context.catch_up().await?;
-    let found = context.backend.catalog.resource_here::<Application>(&key(wanted));
+    let found = context.backend.catalog.local_resource::<ApplicationRecord>(&key(wanted));
     found.filter(|found| found.id == wanted.id).ok_or_else(|| store::missing(&wanted.name))
 }
 
-fn key(application: &runner::Application) -> ResourceKey {
-    let runner::Application { account, region, name, .. } = application.clone();
+fn key(application: &runner::ApplicationIdentity) -> ResourceKey {
+    let runner::ApplicationIdentity { account, region, name, .. } = application.clone();
     ResourceKey { resource_type: ResourceType::Application.into(), account, region, name }
 }

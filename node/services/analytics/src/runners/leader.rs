@@ -4,38 +4,38 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use api_analytics::ApplicationStatus;
-use api_analytics::runner::{HEARTBEAT, Report};
-use node_core::routing::catalog::View;
+use api_analytics::runner::{HEARTBEAT, RunReport};
+use node_core::routing::catalog::ResourceView;
 use node_core::service::Backend;
-use node_core::workers::frame::{Guard, Sweep};
+use node_core::workers::frame::{PanicGuard, Sweep};
 use parking_lot::Mutex;
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::machine::catalog::Catalog;
 use raft::peers::pb::ServiceMessage;
 use tokio::sync::Notify;
 
-use super::credentials::Sessions;
-use super::roster::Roster;
+use super::credentials::RoleSessions;
+use super::roster::FlinkRunnerRoster;
 use super::{Question, message};
-use crate::record::Application;
+use crate::record::ApplicationRecord;
 use crate::store;
 
-type Applications = Arc<Vec<Arc<View<Application>>>>;
+type Applications = Arc<Vec<Arc<ResourceView<ApplicationRecord>>>>;
 
 /// It does nothing while another node leads. Clones share their state.
 #[derive(Clone)]
-pub(crate) struct Leader {
+pub(crate) struct RunnerScheduler {
     pub(super) backend: Backend,
-    pub(super) sessions: Arc<Sessions>,
+    pub(super) sessions: Arc<RoleSessions>,
     needed: Arc<Notify>,
-    roster: Arc<Mutex<Option<Roster>>>,
+    roster: Arc<Mutex<Option<FlinkRunnerRoster>>>,
     /// All applications, and the catalog's version before they were read.
     cache: Arc<Mutex<(u64, Applications)>>,
 }
 
-impl Leader {
-    pub(crate) fn new(backend: &Backend, needed: Arc<Notify>) -> Leader {
-        Leader {
+impl RunnerScheduler {
+    pub(crate) fn new(backend: &Backend, needed: Arc<Notify>) -> RunnerScheduler {
+        RunnerScheduler {
             backend: backend.clone(),
             sessions: Arc::default(),
             needed,
@@ -50,7 +50,7 @@ impl Leader {
             Question::Heartbeat(beat) => Some(message(&self.heartbeat(beat).await?)),
             Question::Obstacle { runtime, storage } => self.with_roster(|roster| {
                 self.needed.notify_one();
-                let obstacle = roster.obstacle(&runtime, storage.as_ref());
+                let obstacle = roster.unavailable_reason(&runtime, storage.as_ref());
                 (obstacle.is_none() || roster.is_complete()).then(|| message(&obstacle))
             })?,
             Question::Dashboard { id } => {
@@ -79,7 +79,7 @@ impl Leader {
     /// runners.
     pub(crate) fn each_active(
         &self,
-        visit: &mut dyn FnMut(&Application, Option<&Report>),
+        visit: &mut dyn FnMut(&ApplicationRecord, Option<&RunReport>),
     ) -> usize {
         // A scrape must not begin the roll call, because `dev` has no runner yet.
         if self.roster.lock().is_none() {
@@ -96,12 +96,15 @@ impl Leader {
     }
 
     /// Uses the roster of the current term, if this node leads.
-    pub(super) fn with_roster<T>(&self, work: impl FnOnce(&mut Roster) -> T) -> Option<T> {
+    pub(super) fn with_roster<T>(
+        &self,
+        work: impl FnOnce(&mut FlinkRunnerRoster) -> T,
+    ) -> Option<T> {
         let mut roster = self.roster.lock();
         let leadership = self.backend.catalog.group().leadership();
         roster.take_if(|roster| !leadership.leads || roster.term != leadership.term);
         leadership.leads.then(|| {
-            let roster = roster.get_or_insert_with(|| Roster::new(leadership.term));
+            let roster = roster.get_or_insert_with(|| FlinkRunnerRoster::new(leadership.term));
             roster.expire();
             work(roster)
         })
@@ -118,15 +121,15 @@ impl Leader {
     }
 
     /// Ends a force stop or a deletion that waits in vain.
-    async fn tend(&self, application: &View<Application>, now_ms: u64) {
-        let (backend, life) = (&self.backend, &application.lifecycle);
+    async fn reconcile(&self, application: &ResourceView<ApplicationRecord>, now_ms: u64) {
+        let (backend, lifecycle) = (&self.backend, &application.lifecycle);
         let is_orphan = || self.with_roster(|roster| roster.is_orphan(application)) == Some(true);
-        match life.status() {
-            ApplicationStatus::Deleting if life.is_overdue(now_ms) || is_orphan() => {
+        match lifecycle.status() {
+            ApplicationStatus::Deleting if lifecycle.is_overdue(now_ms) || is_orphan() => {
                 store::remove(backend, application).await;
             }
             ApplicationStatus::ForceStopping if is_orphan() => {
-                let mut after = Application::clone(application);
+                let mut after = ApplicationRecord::clone(application);
                 after.lifecycle.abandon(now_ms);
                 after.lifecycle.lease = None;
                 store::replace(backend, application, after).await;
@@ -136,10 +139,10 @@ impl Leader {
     }
 }
 
-impl Sweep for Leader {
+impl Sweep for RunnerScheduler {
     const NAME: &'static str = "applications";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         loop {
             tokio::time::sleep(HEARTBEAT).await;
             if !self.backend.catalog.group().leadership().leads {
@@ -154,7 +157,7 @@ impl Sweep for Leader {
                 self.with_roster(|_| self.needed.notify_one());
                 self.sessions.expire(now_ms);
                 for application in all.iter().filter(|one| one.lifecycle.needs_runner()) {
-                    self.tend(application, now_ms).await;
+                    self.reconcile(application, now_ms).await;
                 }
             }
         }

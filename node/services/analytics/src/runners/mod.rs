@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use api_analytics::errors::{ensure, invalid};
-use api_analytics::runner::{Assignments, Heartbeat, Report};
+use api_analytics::runner::{FlinkHeartbeat, RunReport, RunnerAssignments};
 use api_wire::error::service_unavailable;
 use node_core::service::Backend;
 use raft::command::catalog::ResourceKey;
@@ -23,7 +23,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use tokio::time::{sleep, timeout};
 
-use crate::record::{Application, json};
+use crate::record::{ApplicationRecord, json};
 use crate::{Context, Result};
 
 pub(crate) mod credentials;
@@ -32,16 +32,16 @@ pub(crate) mod jobs;
 mod leader;
 mod roster;
 
-pub(crate) use leader::Leader;
+pub(crate) use leader::RunnerScheduler;
 
 /// The timeout of one attempt to reach the leader.
-const ASK_TIMEOUT: Duration = Duration::from_secs(3);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 const RETRY_PAUSE: Duration = Duration::from_millis(100);
 
 /// A call to the catalog's leader. It travels as JSON.
 #[derive(Serialize, Deserialize)]
 enum Question {
-    Heartbeat(Heartbeat),
+    Heartbeat(FlinkHeartbeat),
     Obstacle { runtime: String, storage: Option<String> },
     Dashboard { id: String },
     Reports { account: String, region: String },
@@ -49,42 +49,47 @@ enum Question {
 
 pub(crate) async fn runner_heartbeat(
     context: &Context<'_>,
-    beat: Heartbeat,
-) -> Result<Assignments> {
+    beat: FlinkHeartbeat,
+) -> Result<RunnerAssignments> {
     ensure((1..=128).contains(&beat.runner.len()), "A runner's id must have 1 to 128 bytes.")?;
     ensure(
         (1..=1_024).contains(&beat.storage.len()),
         "A storage's id must have 1 to 1,024 bytes.",
     )?;
     let answer: std::result::Result<_, String> =
-        ask(context.backend, Question::Heartbeat(beat), ASK_TIMEOUT).await?;
+        query_leader(context.backend, Question::Heartbeat(beat), REQUEST_TIMEOUT).await?;
     answer.map_err(invalid)
 }
 
 /// Why no runner can start an application, and what to do about it.
-pub(crate) async fn obstacle(
+pub(crate) async fn unavailable_reason(
     backend: &Backend,
-    application: &Application,
+    application: &ApplicationRecord,
 ) -> Result<Option<String>> {
     let runtime = application.current().runtime.clone();
     let storage = application.lifecycle.required_storage().cloned();
-    ask(backend, Question::Obstacle { runtime, storage }, roster::ROLL_CALL + ASK_TIMEOUT).await
+    query_leader(
+        backend,
+        Question::Obstacle { runtime, storage },
+        roster::REGISTRATION_PERIOD + REQUEST_TIMEOUT,
+    )
+    .await
 }
 
 pub(crate) async fn dashboard(
     backend: &Backend,
-    application: &Application,
+    application: &ApplicationRecord,
 ) -> Result<Option<String>> {
-    ask(backend, Question::Dashboard { id: application.id.clone() }, ASK_TIMEOUT).await
+    query_leader(backend, Question::Dashboard { id: application.id.clone() }, REQUEST_TIMEOUT).await
 }
 
 /// The latest reports in a key's account and region, by the application's id.
 pub(crate) async fn reports(
     backend: &Backend,
     key: ResourceKey,
-) -> Result<BTreeMap<String, Report>> {
+) -> Result<BTreeMap<String, RunReport>> {
     let question = Question::Reports { account: key.account, region: key.region };
-    ask(backend, question, Duration::from_secs(1)).await
+    query_leader(backend, question, Duration::from_secs(1)).await
 }
 
 /// An application's id begins with its cluster's mark. So a runner that is pointed at the wrong
@@ -99,7 +104,7 @@ fn cluster_mark(backend: &Backend) -> String {
 }
 
 /// Retries until a leader answers. Every question is safe to repeat.
-async fn ask<T: DeserializeOwned>(
+async fn query_leader<T: DeserializeOwned>(
     backend: &Backend,
     question: Question,
     limit: Duration,
@@ -112,7 +117,7 @@ async fn ask<T: DeserializeOwned>(
         loop {
             if let Some(leader) = backend.catalog.group().leadership().leader
                 && let Some(answer) =
-                    backend.router.call_service_at(leader, call.clone(), ASK_TIMEOUT).await
+                    backend.router.call_service_at(leader, call.clone(), REQUEST_TIMEOUT).await
             {
                 return serde_json::from_slice(&answer.head).ok();
             }

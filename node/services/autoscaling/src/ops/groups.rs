@@ -1,17 +1,17 @@
 //! Creating, resizing and deleting groups.
 
 use api_autoscaling::errors::invalid;
-use api_autoscaling::group::Group;
+use api_autoscaling::group::ScalingGroup;
 use api_autoscaling::*;
 use api_wire::error::ApiError;
 use api_wire::types::AccountId;
-use node_core::access::Keys;
-use node_shared::records::{self, Transaction};
+use node_core::access::ConditionKeys;
+use node_shared::records::{self, RecordTransaction};
 
 use super::policies::delete_alarms;
 use super::{change, check, open};
 use crate::permissions::{blank, size_keys};
-use crate::templates::Template;
+use crate::templates::BackendTemplate;
 use crate::{Context, Result, launch_templates, stored};
 
 /// AWS's default for `DefaultCooldown`.
@@ -20,17 +20,17 @@ const COOLDOWN_SECONDS: u32 = 300;
 pub(super) async fn create_auto_scaling_group(
     context: &Context<'_>,
     input: CreateAutoScalingGroupInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     records::update(context, |transaction| create(context, transaction, &input)).await
 }
 
 async fn create(
     context: &Context<'_>,
-    transaction: Transaction,
+    transaction: RecordTransaction,
     input: &CreateAutoScalingGroupInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let name = &input.auto_scaling_group_name;
-    let mut group = Group {
+    let mut group = ScalingGroup {
         id: transaction.random_id(),
         created_ms: transaction.now.0,
         cooldown: COOLDOWN_SECONDS,
@@ -55,13 +55,13 @@ async fn create(
         stored::claim(context, &transaction, &group.template).await?;
     }
     stored::add(&transaction, &group).await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 pub(super) async fn update_auto_scaling_group(
     context: &Context<'_>,
     input: UpdateAutoScalingGroupInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let input = &input;
     let attempt = |transaction| async move {
         let keys = size_keys(input.min_size, input.max_size);
@@ -73,15 +73,15 @@ pub(super) async fn update_auto_scaling_group(
         check(&group)?;
         stored::save(&transaction, &group, Vec::new()).await
     };
-    records::update(context, attempt).await.map(|()| Done {})
+    records::update(context, attempt).await.map(|()| EmptyOutput {})
 }
 
 /// A template's name selects the back end. A created template whose name the operator has not
 /// configured is for processes, which gives a caller no power over the nodes.
 async fn set_template(
     context: &Context<'_>,
-    transaction: &Transaction,
-    group: &mut Group,
+    transaction: &RecordTransaction,
+    group: &mut ScalingGroup,
     given: &LaunchTemplateSpecification,
 ) -> Result<()> {
     let (created, name) = match (&given.launch_template_id, &given.launch_template_name) {
@@ -105,7 +105,7 @@ async fn set_template(
         created.as_ref().map_or(is_first, |own| own.number(version).is_ok()),
         "The specified launch template version {version} does not exist"
     );
-    let runs_processes = configured.is_none_or(|own| *own == Template::Processes);
+    let runs_processes = configured.is_none_or(|own| *own == BackendTemplate::Processes);
     let is_same =
         group.runs_processes == runs_processes && (runs_processes || group.template == name);
     ensure!(
@@ -120,10 +120,10 @@ async fn set_template(
 pub(super) async fn delete_auto_scaling_group(
     context: &Context<'_>,
     input: DeleteAutoScalingGroupInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let (name, is_forced) = (&input.auto_scaling_group_name, input.force_delete == Some(true));
     let attempt = |transaction| async move {
-        let mut group = open(context, &transaction, name, Keys::default()).await?;
+        let mut group = open(context, &transaction, name, ConditionKeys::default()).await?;
         // Otherwise a back end that is gone for good would keep its group forever.
         if is_forced && group.is_deleting && group.error.is_some() {
             return stored::remove(&transaction, &group).await;
@@ -134,13 +134,13 @@ pub(super) async fn delete_auto_scaling_group(
         group.delete(is_forced, transaction.now.0)?;
         stored::save(&transaction, &group, Vec::new()).await
     };
-    records::update(context, attempt).await.map(|()| Done {})
+    records::update(context, attempt).await.map(|()| EmptyOutput {})
 }
 
 pub(super) async fn set_desired_capacity(
     context: &Context<'_>,
     input: SetDesiredCapacityInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     change(context, &input.auto_scaling_group_name, &|group, now| {
         if input.honor_cooldown == Some(true) {
             group.check_cooldown(now)?;

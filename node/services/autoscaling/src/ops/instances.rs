@@ -2,17 +2,17 @@
 
 use api_autoscaling::errors::{invalid, no_instance};
 use api_autoscaling::*;
-use node_core::access::Keys;
-use node_shared::records::{self, RecordStore, Transaction};
+use node_core::access::ConditionKeys;
+use node_shared::records::{self, RecordStore, RecordTransaction};
 
 use super::{change, open};
-use crate::stored::{self, Stored};
+use crate::stored::{self, StoredGroup};
 use crate::{Context, Result, permissions};
 
 pub(super) async fn set_instance_protection(
     context: &Context<'_>,
     input: SetInstanceProtectionInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let (ids, is_protected) = (&input.instance_ids, input.protected_from_scale_in);
     change(context, &input.auto_scaling_group_name, &|group, _| {
         ids.iter().try_for_each(|id| group.protect(id, is_protected))
@@ -29,7 +29,7 @@ pub(super) async fn terminate_instance_in_auto_scaling_group(
 
 async fn terminate(
     context: &Context<'_>,
-    transaction: Transaction,
+    transaction: RecordTransaction,
     input: &TerminateInstanceInAutoScalingGroupInput,
 ) -> Result<TerminateInstanceInAutoScalingGroupOutput> {
     let (ids, name) =
@@ -38,14 +38,20 @@ async fn terminate(
             (None, Some(ids), Some(name)) => (ids.as_slice(), name.clone()),
             (Some(id), None, None) => {
                 let Some(name) = owner(&transaction.state, id).await? else {
-                    permissions::authorize(context, &context.action(), "*", None, Keys::default())?;
+                    permissions::authorize(
+                        context,
+                        &context.action(),
+                        "*",
+                        None,
+                        ConditionKeys::default(),
+                    )?;
                     return Err(no_instance(id));
                 };
                 (std::slice::from_ref(id), name)
             }
             _ => return Err(invalid("Give InstanceId, or InstanceIds with AutoScalingGroupName")),
         };
-    let mut group = open(context, &transaction, &name, Keys::default()).await?;
+    let mut group = open(context, &transaction, &name, ConditionKeys::default()).await?;
     let mut activities = Vec::new();
     for id in ids {
         let shrinks = input.should_decrement_desired_capacity;
@@ -63,8 +69,8 @@ async fn terminate(
 /// The name of the group that has an instance.
 async fn owner(state: &RecordStore, id: &str) -> Result<Option<String>> {
     for name in stored::names(state).await? {
-        let group = state.get::<Stored>(&name).await?;
-        if group.is_some_and(|Stored(group)| group.instances.contains_key(id)) {
+        let group = state.get::<StoredGroup>(&name).await?;
+        if group.is_some_and(|StoredGroup(group)| group.instances.contains_key(id)) {
             return Ok(Some(name));
         }
         tokio::task::yield_now().await;

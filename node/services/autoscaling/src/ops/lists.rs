@@ -1,14 +1,14 @@
 //! The `Describe` operations. They read one group after another until the page is full.
 
 use api_autoscaling::errors::{invalid, not_found};
-use api_autoscaling::group::Group;
+use api_autoscaling::group::ScalingGroup;
 use api_autoscaling::*;
 use api_wire::error::ApiError;
-use api_wire::page::List;
+use api_wire::page::ListIdentity;
 use node_cloudwatch::alarms;
 use node_shared::records::RecordStore;
 
-use crate::stored::{self, Stored};
+use crate::stored::{self, StoredGroup};
 use crate::{Context, Result};
 
 /// How many names, or values of filters, a request may have.
@@ -21,7 +21,7 @@ pub(super) async fn describe_auto_scaling_groups(
     let filters = filters(input.filters, |name| {
         matches!(name, "tag-key" | "tag-value") || name.starts_with("tag:")
     })?;
-    let entries = |group: &Group| {
+    let entries = |group: &ScalingGroup| {
         let fits = |filter| group.describe_tags().any(|tag| matches(filter, &tag));
         let mut own = group.describe();
         own.instances.take_if(|_| input.include_instances == Some(false));
@@ -38,7 +38,7 @@ pub(super) async fn describe_auto_scaling_instances(
     input: DescribeAutoScalingInstancesInput,
 ) -> Result<DescribeAutoScalingInstancesOutput> {
     let ids = Choice::of(input.instance_ids)?;
-    let entries = |group: &Group| {
+    let entries = |group: &ScalingGroup| {
         let chosen = group.describe_instances().filter(|own| ids.has(&own.instance_id));
         Vec::from_iter(chosen.map(|own| (own.instance_id.clone(), own)))
     };
@@ -53,7 +53,7 @@ pub(super) async fn describe_tags(
 ) -> Result<DescribeTagsOutput> {
     let known = ["auto-scaling-group", "key", "value", "propagate-at-launch"];
     let filters = filters(input.filters, |name| known.contains(&name))?;
-    let entries = |group: &Group| {
+    let entries = |group: &ScalingGroup| {
         let tags = group.tags.keys().cloned().zip(group.describe_tags());
         Vec::from_iter(tags.filter(|(_, tag)| filters.iter().all(|own| matches(own, tag))))
     };
@@ -68,7 +68,7 @@ pub(super) async fn describe_policies(
 ) -> Result<DescribePoliciesOutput> {
     let (names, types) = (Choice::of(input.policy_names)?, Choice::of(input.policy_types)?);
     let alarms = alarms::by_action(&RecordStore::of_caller(context).await?).await?;
-    let entries = |group: &Group| {
+    let entries = |group: &ScalingGroup| {
         let chosen = group.policies.iter().filter(|(name, policy)| {
             let kind = policy.definition.policy_type.as_deref().unwrap_or_default();
             (names.has(name) || names.has(&policy.arn)) && types.has(kind)
@@ -94,7 +94,7 @@ pub(super) async fn describe_scaling_activities(
     let ids = Choice::of(input.activity_ids)?;
     // The newest come first, so their keys must be the smallest.
     let key = |id: &str| String::from_iter(id.bytes().map(|byte| char::from(!byte)));
-    let entries = |group: &Group| {
+    let entries = |group: &ScalingGroup| {
         let chosen = group.activities.iter().filter(|own| ids.has(&own.id));
         Vec::from_iter(chosen.map(|own| (key(&own.id), group.describe_activity(own))))
     };
@@ -110,7 +110,7 @@ pub(super) async fn describe_scheduled_actions(
 ) -> Result<DescribeScheduledActionsOutput> {
     let names = Choice::of(input.scheduled_action_names)?;
     let is_in_range = |time| input.start_time <= time && time <= input.end_time.or(time);
-    let entries = |group: &Group| {
+    let entries = |group: &ScalingGroup| {
         let all = group.schedules.keys().cloned().zip(group.describe_schedules());
         // As on AWS, names override the range of times.
         Vec::from_iter(all.filter(|(name, own)| match names.0.is_empty() {
@@ -128,7 +128,7 @@ pub(super) async fn describe_notification_configurations(
     context: &Context<'_>,
     input: DescribeNotificationConfigurationsInput,
 ) -> Result<DescribeNotificationConfigurationsOutput> {
-    let entries = |group: &Group| {
+    let entries = |group: &ScalingGroup| {
         let pairs =
             group.topics.iter().flat_map(|(topic, kinds)| std::iter::repeat(topic).zip(kinds));
         Vec::from_iter(pairs.map(|(topic, kind)| {
@@ -152,10 +152,10 @@ async fn page<T>(
     groups: Choice,
     token: Option<String>,
     size: Option<u32>,
-    entries: impl Fn(&Group) -> Vec<(String, T)>,
+    entries: impl Fn(&ScalingGroup) -> Vec<(String, T)>,
 ) -> Result<(Vec<T>, Option<String>)> {
     let state = RecordStore::of_caller(context).await?;
-    let list = List::of(&[&context.action(), &state.account, &state.region]);
+    let list = ListIdentity::of(&[&context.action(), &state.account, &state.region]);
     let start = token.map(|token| list.open(&token)).transpose();
     let start =
         start.map_err(|_| ApiError::new(&specs::INVALID_NEXT_TOKEN, "Invalid NextToken"))?;
@@ -164,7 +164,7 @@ async fn page<T>(
     names.retain(|name| groups.has(name) && name.as_str() >= start.0);
     for name in names {
         let group = state.get(&name).await?;
-        let mut all = group.map_or_else(Vec::new, |Stored(group)| entries(&group));
+        let mut all = group.map_or_else(Vec::new, |StoredGroup(group)| entries(&group));
         all.retain(|(key, _)| (name.as_str(), key.as_str()) >= start);
         all.sort_by(|left, right| left.0.cmp(&right.0));
         for (key, entry) in all {

@@ -1,15 +1,15 @@
 //! Policies. A target-tracking policy and its alarms change in one transaction.
 
 use api_autoscaling::errors::{invalid, not_found};
-use api_autoscaling::group::Policy;
+use api_autoscaling::group::GroupPolicy;
 use api_autoscaling::policy::group_of;
 use api_autoscaling::*;
 use api_cloudwatch::PutMetricAlarmInput;
 use api_wire::error::internal_failure;
-use api_wire::validation::Request;
+use api_wire::validation::ValidatedRequest;
 use node_cloudwatch::alarms;
-use node_core::access::Keys;
-use node_shared::records::{self, Transaction};
+use node_core::access::ConditionKeys;
+use node_shared::records::{self, RecordTransaction};
 
 use super::{change, check, open};
 use crate::{Context, Result, stored};
@@ -20,7 +20,7 @@ pub(super) async fn put_scaling_policy(
 ) -> Result<PutScalingPolicyOutput> {
     let (input, name) = (&input, &input.auto_scaling_group_name);
     let attempt = |transaction| async move {
-        let mut group = open(context, &transaction, name, Keys::default()).await?;
+        let mut group = open(context, &transaction, name, ConditionKeys::default()).await?;
         let old = group.policies.get(&input.policy_name).cloned();
         let policy = group.put_policy(input.clone())?;
         check(&group)?;
@@ -43,28 +43,34 @@ pub(super) async fn put_scaling_policy(
     records::update(context, attempt).await
 }
 
-pub(super) async fn delete_policy(context: &Context<'_>, input: DeletePolicyInput) -> Result<Done> {
+pub(super) async fn delete_policy(
+    context: &Context<'_>,
+    input: DeletePolicyInput,
+) -> Result<EmptyOutput> {
     let name = &input.policy_name;
     let owner = owner(input.auto_scaling_group_name.as_deref(), name)?;
     let attempt = |transaction| async move {
-        let mut group = open(context, &transaction, owner, Keys::default()).await?;
+        let mut group = open(context, &transaction, owner, ConditionKeys::default()).await?;
         let policy = group.policy(name).cloned().ok_or_else(|| not_found("Policy", name))?;
         delete_alarms(&transaction, &policy).await?;
         group.policies.remove(&policy.definition.policy_name);
         stored::save(&transaction, &group, Vec::new()).await
     };
-    records::update(context, attempt).await.map(|()| Done {})
+    records::update(context, attempt).await.map(|()| EmptyOutput {})
 }
 
 pub(super) async fn execute_policy(
     context: &Context<'_>,
     input: ExecutePolicyInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let owner = owner(input.auto_scaling_group_name.as_deref(), &input.policy_name)?;
     change(context, owner, &|group, now| group.execute(&input, now)).await
 }
 
-pub(super) async fn delete_alarms(transaction: &Transaction, policy: &Policy) -> Result<()> {
+pub(super) async fn delete_alarms(
+    transaction: &RecordTransaction,
+    policy: &GroupPolicy,
+) -> Result<()> {
     for name in policy.alarm_names() {
         alarms::delete_managed(transaction, &name).await?;
     }

@@ -3,7 +3,7 @@
 use api_autoscaling::errors::{invalid, not_found};
 use api_autoscaling::settings::{METRICS, PROCESSES, chosen};
 use api_autoscaling::*;
-use node_core::access::Keys;
+use node_core::access::ConditionKeys;
 use node_shared::records;
 
 use super::{change, change_with, check, open};
@@ -13,7 +13,7 @@ use crate::{Context, Result, stored};
 pub(super) async fn enable_metrics_collection(
     context: &Context<'_>,
     input: EnableMetricsCollectionInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     ensure!(input.granularity == "1Minute", "Granularity must be 1Minute");
     let names = chosen("Metrics", input.metrics.as_deref(), METRICS)?;
     change(context, &input.auto_scaling_group_name, &|group, _| {
@@ -26,7 +26,7 @@ pub(super) async fn enable_metrics_collection(
 pub(super) async fn disable_metrics_collection(
     context: &Context<'_>,
     input: DisableMetricsCollectionInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let names = chosen("Metrics", input.metrics.as_deref(), METRICS)?;
     change(context, &input.auto_scaling_group_name, &|group, _| {
         group.metrics.retain(|name| !names.contains(name));
@@ -38,7 +38,7 @@ pub(super) async fn disable_metrics_collection(
 pub(super) async fn suspend_processes(
     context: &Context<'_>,
     input: SuspendProcessesInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let names = chosen("ScalingProcesses", input.scaling_processes.as_deref(), PROCESSES)?;
     change(context, &input.auto_scaling_group_name, &|group, now| {
         group.suspended.extend(names.iter().map(|name| (name.clone(), now)));
@@ -50,7 +50,7 @@ pub(super) async fn suspend_processes(
 pub(super) async fn resume_processes(
     context: &Context<'_>,
     input: ResumeProcessesInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let names = chosen("ScalingProcesses", input.scaling_processes.as_deref(), PROCESSES)?;
     change(context, &input.auto_scaling_group_name, &|group, _| {
         group.suspended.retain(|name, _| !names.contains(name));
@@ -62,14 +62,17 @@ pub(super) async fn resume_processes(
 pub(super) async fn create_or_update_tags(
     context: &Context<'_>,
     input: CreateOrUpdateTagsInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     change_with(context, tagged(&input.tags)?, &tag_keys(&input.tags), &|group, _| {
         input.tags.iter().try_for_each(|tag| group.tag(tag))
     })
     .await
 }
 
-pub(super) async fn delete_tags(context: &Context<'_>, input: DeleteTagsInput) -> Result<Done> {
+pub(super) async fn delete_tags(
+    context: &Context<'_>,
+    input: DeleteTagsInput,
+) -> Result<EmptyOutput> {
     change_with(context, tagged(&input.tags)?, &tag_keys(&input.tags), &|group, _| {
         group.tags.retain(|key, _| input.tags.iter().all(|tag| tag.key != *key));
         Ok(())
@@ -80,7 +83,7 @@ pub(super) async fn delete_tags(context: &Context<'_>, input: DeleteTagsInput) -
 pub(super) async fn put_scheduled_update_group_action(
     context: &Context<'_>,
     input: PutScheduledUpdateGroupActionInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let (name, keys) = (&input.auto_scaling_group_name, size_keys(input.min_size, input.max_size));
     change_with(context, name, &keys, &|group, now| group.put_schedule(&input, now)).await
 }
@@ -88,7 +91,7 @@ pub(super) async fn put_scheduled_update_group_action(
 pub(super) async fn delete_scheduled_action(
     context: &Context<'_>,
     input: DeleteScheduledActionInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let name = &input.scheduled_action_name;
     change(context, &input.auto_scaling_group_name, &|group, _| {
         let removed = group.schedules.remove(name);
@@ -100,22 +103,22 @@ pub(super) async fn delete_scheduled_action(
 pub(super) async fn put_notification_configuration(
     context: &Context<'_>,
     input: PutNotificationConfigurationInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let (name, topic, types) =
         (&input.auto_scaling_group_name, &input.topic_arn, &input.notification_types);
     let attempt = |transaction| async move {
-        let mut group = open(context, &transaction, name, Keys::default()).await?;
+        let mut group = open(context, &transaction, name, ConditionKeys::default()).await?;
         let test = group.put_topic(topic, types, transaction.now.0)?;
         check(&group)?;
         stored::save(&transaction, &group, vec![test]).await
     };
-    records::update(context, attempt).await.map(|()| Done {})
+    records::update(context, attempt).await.map(|()| EmptyOutput {})
 }
 
 pub(super) async fn delete_notification_configuration(
     context: &Context<'_>,
     input: DeleteNotificationConfigurationInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     change(context, &input.auto_scaling_group_name, &|group, _| {
         group.topics.remove(&input.topic_arn);
         Ok(())
@@ -125,7 +128,7 @@ pub(super) async fn delete_notification_configuration(
 
 /// The name of the one group that the tags belong to.
 fn tagged(tags: &[Tag]) -> Result<&str> {
-    errors::at_most(tags.len(), 50, "tags per call")?;
+    errors::check_count(tags.len(), 50, "tags per call")?;
     let name = tags.first().and_then(|tag| tag.resource_id.as_deref());
     let name = name.filter(|_| tags.iter().all(|tag| tag.resource_id.as_deref() == name));
     name.ok_or_else(|| invalid("All tags must have the same ResourceId"))

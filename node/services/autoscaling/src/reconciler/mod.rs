@@ -11,37 +11,37 @@ use bytes::Bytes;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use node_core::service::Backend;
-use node_core::workers::frame::{Need, Turn, Worker};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
 use node_shared::records::{self, RecordStore, local_items};
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use tokio::time::{MissedTickBehavior, interval};
 
-use crate::Templates;
-use crate::stored::Stored;
+use crate::LaunchTemplates;
+use crate::stored::StoredGroup;
 
 mod remote;
 mod round;
 
-use remote::Remotes;
-use round::Progress;
+use remote::RemoteBackends;
+use round::ReconcileProgress;
 
 /// A group that is changing has a round at each tick.
 const TICK: Duration = Duration::from_secs(1);
 
 pub(crate) struct Reconciler {
     backend: Backend,
-    templates: Templates,
-    remotes: Remotes,
+    templates: LaunchTemplates,
+    remotes: RemoteBackends,
 }
 
 impl Reconciler {
-    pub(crate) fn new(backend: &Backend, templates: &Templates) -> Reconciler {
+    pub(crate) fn new(backend: &Backend, templates: &LaunchTemplates) -> Reconciler {
         Reconciler {
             backend: backend.clone(),
             templates: templates.clone(),
-            remotes: Remotes::new(&backend.env),
+            remotes: RemoteBackends::new(&backend.env),
         }
     }
 }
@@ -53,22 +53,22 @@ impl Worker for Reconciler {
     const TURNS_MAX: usize = usize::MAX;
     const BYTES_MAX: usize = 0;
 
-    fn hears(wake: Wake) -> bool {
-        records::hears(wake)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        records::wakes_on(wake)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.backend.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
-        records::need::<Stored>(&self.backend, group)
+    fn check(&self, group: &Group) -> WorkNeed {
+        records::need::<StoredGroup>(&self.backend, group)
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let state = &RecordStore::of_group(&self.backend, turn.group)?;
         // By the key of the group's item. A round takes its progress out, and returns it.
-        let mut known: BTreeMap<Bytes, Option<Progress>> = BTreeMap::new();
+        let mut known: BTreeMap<Bytes, Option<ReconcileProgress>> = BTreeMap::new();
         let (mut rounds, mut ticks) = (FuturesUnordered::new(), interval(TICK));
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
@@ -84,13 +84,14 @@ impl Worker for Reconciler {
                 _ = ticks.tick() => {}
             }
             let group = self.groups().get(turn.group)?;
-            let items = local_items::<Stored>(&group);
+            let items = local_items::<StoredGroup>(&group);
             if items.is_empty() || group.is_leader_now() != Some(true) {
                 return Some(TICK);
             }
             let mut before = std::mem::take(&mut known);
             for item in items {
-                let slot = before.remove(&item.key).unwrap_or_else(|| Some(Progress::new()));
+                let slot =
+                    before.remove(&item.key).unwrap_or_else(|| Some(ReconcileProgress::new()));
                 let slot = known.entry(item.key.clone()).or_insert(slot);
                 if let Some(mut progress) = slot.take_if(|progress| progress.is_due(&item)) {
                     rounds.push(async move {

@@ -6,15 +6,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use api_autoscaling::advance::Plan;
-use api_autoscaling::group::{self, Group};
+use api_autoscaling::advance::ScalingPlan;
+use api_autoscaling::group::{self, ScalingGroup};
 use api_wire::error::ApiError;
-use node_shared::records::{RecordStore, Transaction, decode};
-use raft::command::items::Item;
+use node_shared::records::{RecordStore, RecordTransaction, decode};
+use raft::command::items::StoredItem;
 use tokio::time::Instant;
 
 use super::Reconciler;
-use crate::stored::{self, Reports, Stored};
+use crate::stored::{self, StoredGroup, StoredReports};
 
 /// The pause between the rounds of a group that is at rest or fails.
 const REST: Duration = Duration::from_secs(5);
@@ -22,11 +22,11 @@ const REST: Duration = Duration::from_secs(5);
 const SILENCE_MAX: Duration = Duration::from_secs(40);
 /// How long supervisors may take to join a new group. Terraform gives up at a failed activity.
 const JOIN_MS_MAX: u64 = 60_000;
-const NO_ROOM: &str = "no machine has room for more workers: run `millrace workers` for this group, \
+const NO_CAPACITY: &str = "no machine has room for more workers: run `millrace workers` for this group, \
                        and check its log";
 
 /// What a leader remembers between a group's rounds. A new leader starts without it.
-pub(super) struct Progress {
+pub(super) struct ReconcileProgress {
     /// The version of the record when the last round began.
     version: u64,
     ended: Instant,
@@ -37,9 +37,9 @@ pub(super) struct Progress {
     silences: BTreeMap<(String, u64), Duration>,
 }
 
-impl Progress {
-    pub(super) fn new() -> Progress {
-        Progress {
+impl ReconcileProgress {
+    pub(super) fn new() -> ReconcileProgress {
+        ReconcileProgress {
             version: 0,
             ended: Instant::now(),
             is_changing: true,
@@ -48,7 +48,7 @@ impl Progress {
         }
     }
 
-    pub(super) fn is_due(&self, item: &Item) -> bool {
+    pub(super) fn is_due(&self, item: &StoredItem) -> bool {
         self.is_changing || item.version != self.version || self.ended.elapsed() >= REST
     }
 
@@ -56,16 +56,17 @@ impl Progress {
         &mut self,
         reconciler: &Reconciler,
         state: &RecordStore,
-        item: &Item,
+        item: &StoredItem,
     ) {
         (self.version, self.is_changing) = (item.version, false);
-        if let Ok((_, Stored(group))) = decode(&item.value) {
-            let is_settled = group.count(group::State::InService) as usize == group.instances.len();
+        if let Ok((_, StoredGroup(group))) = decode(&item.value) {
+            let is_settled =
+                group.count(group::InstanceLifecycle::InService) as usize == group.instances.len();
             self.is_changing = !is_settled && group.error.is_none();
             let outcome = if group.runs_processes {
-                self.of_processes(state, &group).await
+                self.reconcile_processes(state, &group).await
             } else {
-                self.of_remote(reconciler, state, &group).await
+                self.reconcile_remote(reconciler, state, &group).await
             };
             if let Err(error) = outcome {
                 tracing::debug!(group = group.name, ?error, "cannot update a scaling group");
@@ -75,14 +76,18 @@ impl Progress {
         self.ended = Instant::now();
     }
 
-    async fn of_processes(&mut self, state: &RecordStore, seen: &Group) -> Result<(), ApiError> {
+    async fn reconcile_processes(
+        &mut self,
+        state: &RecordStore,
+        seen: &ScalingGroup,
+    ) -> Result<(), ApiError> {
         let (before, passed) = (&self.silences, self.ended.elapsed().min(REST));
         let update = state.update(|tx| async move {
             let mut silences = BTreeMap::new();
             let Some(mut group) = reread(&tx, seen).await? else {
                 return Ok(silences);
             };
-            let Reports(mut supervisors) = tx.get(&group.id).await?.unwrap_or_default();
+            let StoredReports(mut supervisors) = tx.get(&group.id).await?.unwrap_or_default();
             supervisors.0.retain(|id, supervisor| {
                 let renewal = (id.clone(), supervisor.renewed_ms);
                 let silence = before.get(&renewal).map_or(Duration::ZERO, |time| *time + passed);
@@ -91,20 +96,20 @@ impl Progress {
             });
             let plan = group.advance(&supervisors.observed(&group), tx.now.0);
             let has_room = supervisors.launch(&mut group, plan.capacity);
-            tx.put(&group.id, &Reports(supervisors)).await?;
+            tx.put(&group.id, &StoredReports(supervisors)).await?;
             let is_new = tx.now.0.saturating_sub(group.created_ms) < JOIN_MS_MAX;
-            commit(&tx, group, plan, (!has_room && !is_new).then_some(NO_ROOM)).await?;
+            commit(&tx, group, plan, (!has_room && !is_new).then_some(NO_CAPACITY)).await?;
             Ok(silences)
         });
         self.silences = update.await?;
         Ok(())
     }
 
-    async fn of_remote(
+    async fn reconcile_remote(
         &mut self,
         reconciler: &Reconciler,
         state: &RecordStore,
-        seen: &Group,
+        seen: &ScalingGroup,
     ) -> Result<(), ApiError> {
         let template = reconciler.templates.get(&seen.template);
         let observed =
@@ -119,7 +124,7 @@ impl Progress {
             };
             let plan = match observed {
                 Ok(replicas) => group.advance(&replicas.observed(&group), tx.now.0),
-                Err(_) => Plan::default(),
+                Err(_) => ScalingPlan::default(),
             };
             let capacity = plan.capacity;
             commit(&tx, group, plan, failure).await?;
@@ -139,15 +144,18 @@ impl Progress {
 }
 
 /// The current record, unless the group was replaced since this node's replica showed it.
-async fn reread(tx: &Transaction, seen: &Group) -> Result<Option<Group>, ApiError> {
+async fn reread(
+    tx: &RecordTransaction,
+    seen: &ScalingGroup,
+) -> Result<Option<ScalingGroup>, ApiError> {
     let group = stored::load(tx, &seen.name).await?;
     Ok(group.filter(|group| group.id == seen.id))
 }
 
 async fn commit(
-    tx: &Transaction,
-    mut group: Group,
-    mut plan: Plan,
+    tx: &RecordTransaction,
+    mut group: ScalingGroup,
+    mut plan: ScalingPlan,
     failure: Option<&str>,
 ) -> Result<(), ApiError> {
     match failure {
@@ -155,7 +163,7 @@ async fn commit(
         None => group.error = None,
     }
     stored::save(tx, &group, plan.notifications).await?;
-    if plan.is_gone {
+    if plan.is_deleted {
         stored::remove(tx, &group).await?;
     }
     Ok(())

@@ -1,17 +1,17 @@
 //! Changes of state, and the actions that they cause.
 
 use api_cloudwatch::StateValue;
-use api_cloudwatch::alarm::{Action, Alarm, HistoryEntry, Status};
+use api_cloudwatch::alarm::{AlarmAction, AlarmDefinition, AlarmStatus, HistoryEntry};
 use api_wire::error::ApiError;
 use api_wire::validation::Enumeration;
 use futures::future::BoxFuture;
-use node_shared::records::{Notification, Transaction};
-use raft::planted::{Bug, planted};
+use node_shared::records::{PendingNotification, RecordTransaction};
+use raft::planted::{PlantedBug, planted};
 
-use super::Alarms;
+use super::AlarmsShared;
 
 /// Runs scaling policies. Auto Scaling implements it.
-pub trait Policies: Send + Sync {
+pub trait PolicyRunner: Send + Sync {
     /// Adds the policy's effect to the alarm's transaction, which already has the alarm's new
     /// state. It is called when the state changes, and again each minute while the state lasts.
     ///
@@ -19,14 +19,14 @@ pub trait Policies: Send + Sync {
     /// error aborts the transaction.
     fn execute<'a>(
         &'a self,
-        transaction: &'a Transaction,
-        trigger: Trigger<'a>,
+        transaction: &'a RecordTransaction,
+        trigger: PolicyTrigger<'a>,
     ) -> BoxFuture<'a, Result<Result<(), String>, ApiError>>;
 }
 
 /// Why a policy runs.
 #[derive(Clone, Copy, Debug)]
-pub struct Trigger<'a> {
+pub struct PolicyTrigger<'a> {
     /// The policy's ARN. It has the alarm's account and region.
     pub policy_arn: &'a str,
     /// The alarm's name.
@@ -40,14 +40,14 @@ pub struct Trigger<'a> {
     pub values: &'a [f64],
 }
 
-impl Alarms {
+impl AlarmsShared {
     /// Stores a status. If its state is new, the same transaction gets all actions that are not
     /// suppressed.
     pub(super) async fn enter(
         &self,
-        transaction: &Transaction,
-        mut alarm: Alarm,
-        status: Status,
+        transaction: &RecordTransaction,
+        mut alarm: AlarmDefinition,
+        status: AlarmStatus,
         values: &[f64],
     ) -> Result<(), ApiError> {
         let old = std::mem::replace(&mut alarm.status, status);
@@ -72,8 +72,8 @@ impl Alarms {
     /// Runs the scaling policies again. If they change nothing, nothing is written.
     pub(super) async fn repeat(
         &self,
-        transaction: &Transaction,
-        mut alarm: Alarm,
+        transaction: &RecordTransaction,
+        mut alarm: AlarmDefinition,
         values: &[f64],
     ) -> Result<(), ApiError> {
         self.run_policies(transaction, &alarm, values).await?;
@@ -86,16 +86,16 @@ impl Alarms {
 
     async fn run_policies(
         &self,
-        transaction: &Transaction,
-        alarm: &Alarm,
+        transaction: &RecordTransaction,
+        alarm: &AlarmDefinition,
         values: &[f64],
     ) -> Result<Vec<HistoryEntry>, ApiError> {
         let mut history = Vec::new();
         for action in alarm.current_actions() {
-            let Action::Policy(policy_arn) = action else {
+            let AlarmAction::Policy(policy_arn) = action else {
                 continue;
             };
-            let trigger = Trigger {
+            let trigger = PolicyTrigger {
                 policy_arn,
                 alarm_name: alarm.name(),
                 state: alarm.status.value.name(),
@@ -118,9 +118,12 @@ impl Alarms {
 }
 
 /// Stores an alarm, and notifies of its last change of state unless its suppressor holds that back.
-pub(super) async fn announce(transaction: &Transaction, alarm: &mut Alarm) -> Result<(), ApiError> {
+pub(super) async fn announce(
+    transaction: &RecordTransaction,
+    alarm: &mut AlarmDefinition,
+) -> Result<(), ApiError> {
     let suppressor = match alarm.suppressor_name() {
-        Some(name) => transaction.get::<Alarm>(name).await?,
+        Some(name) => transaction.get::<AlarmDefinition>(name).await?,
         None => None,
     };
     alarm.suppression = alarm.suppression_at(suppressor.as_ref(), transaction.now.0);
@@ -129,13 +132,15 @@ pub(super) async fn announce(transaction: &Transaction, alarm: &mut Alarm) -> Re
     {
         for action in alarm.current_actions() {
             let (to, (subject, message)) = match action {
-                Action::Topic(arn) => (arn, alarm.announcement(old.value)),
-                Action::Function(arn) => (arn, (String::new(), alarm.function_event(&old, old_ms))),
-                Action::Policy(_) => continue,
+                AlarmAction::Topic(arn) => (arn, alarm.announcement(old.value)),
+                AlarmAction::Function(arn) => {
+                    (arn, (String::new(), alarm.function_event(&old, old_ms)))
+                }
+                AlarmAction::Policy(_) => continue,
             };
-            if !planted(Bug::AlarmUnannounced) {
+            if !planted(PlantedBug::AlarmUnannounced) {
                 let (topic, source) = (to.to_owned(), alarm.arn.clone());
-                transaction.notify(&Notification { topic, source, subject, message });
+                transaction.notify(&PendingNotification { topic, source, subject, message });
             }
         }
     }

@@ -1,24 +1,24 @@
 //! The operations that list alarms and their history.
 
-use api_cloudwatch::alarm::{Alarm, HistoryEntry};
+use api_cloudwatch::alarm::{AlarmDefinition, HistoryEntry};
 use api_cloudwatch::errors::validation;
 use api_cloudwatch::*;
 use api_wire::error::ApiError;
-use api_wire::page::{self, List};
+use api_wire::page::{self, ListIdentity};
 use node_shared::records::{RecordStore, decode};
 
 use super::Result;
-use super::ops::{Context, all_authorized};
+use super::ops::{AlarmContext, all_authorized};
 
 /// The size of a page unless the request has one.
 const ALARMS_PAGE: u32 = 50;
 const HISTORY_PAGE: u32 = 100;
 
 pub(crate) async fn describe_alarms(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: DescribeAlarmsInput,
 ) -> Result<DescribeAlarmsOutput> {
-    let list = List::of(&["alarms"]);
+    let list = ListIdentity::of(&["alarms"]);
     let after: Option<String> = position(list, input.next_token.as_deref())?;
     let rest = selected(context, &input).await?.into_iter();
     let rest = rest.filter(|alarm| Some(alarm.name()) > after.as_deref());
@@ -34,7 +34,10 @@ pub(crate) async fn describe_alarms(
 }
 
 /// The alarms of all pages, sorted by name.
-async fn selected(context: &Context<'_>, input: &DescribeAlarmsInput) -> Result<Vec<Alarm>> {
+async fn selected(
+    context: &AlarmContext<'_>,
+    input: &DescribeAlarmsInput,
+) -> Result<Vec<AlarmDefinition>> {
     let names = input.alarm_names.as_deref().unwrap_or_default();
     let (parent, child) = (&input.children_of_alarm_name, &input.parents_of_alarm_name);
     let selectors = [parent, child, &input.alarm_name_prefix].into_iter().flatten().count();
@@ -48,7 +51,8 @@ async fn selected(context: &Context<'_>, input: &DescribeAlarmsInput) -> Result<
     let mut alarms = all_authorized(context, &state.begin(), names).await?;
     let Some(relative) = parent.as_ref().or(child.as_ref()) else {
         if names.is_empty() {
-            alarms.extend(state.scan::<Alarm>().await?.into_iter().map(|(_, alarm)| alarm));
+            alarms
+                .extend(state.scan::<AlarmDefinition>().await?.into_iter().map(|(_, alarm)| alarm));
         }
         alarms.retain(|alarm| alarm.matches(input));
         return Ok(alarms);
@@ -56,31 +60,31 @@ async fn selected(context: &Context<'_>, input: &DescribeAlarmsInput) -> Result<
     if input.state_value.is_some() || input.action_prefix.is_some() || input.alarm_types.is_some() {
         return Err(validation("The children or parents of an alarm cannot be filtered."));
     }
-    let related = |alarm: Alarm| {
+    let related = |alarm: AlarmDefinition| {
         if parent.is_some() { alarm.children() } else { alarm.parents }
     };
     for name in state.get(relative).await?.map(related).unwrap_or_default() {
-        alarms.extend(state.get::<Alarm>(&name).await?);
+        alarms.extend(state.get::<AlarmDefinition>(&name).await?);
     }
     Ok(alarms)
 }
 
 pub(crate) async fn describe_alarms_for_metric(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: DescribeAlarmsForMetricInput,
 ) -> Result<DescribeAlarmsForMetricOutput> {
-    let all = RecordStore::of_caller(context).await?.scan::<Alarm>().await?;
+    let all = RecordStore::of_caller(context).await?.scan::<AlarmDefinition>().await?;
     let watching = all.into_iter().filter(|(_, alarm)| alarm.watches(&input));
     let metric_alarms = Some(watching.map(|(_, alarm)| alarm.into()).collect());
     Ok(DescribeAlarmsForMetricOutput { metric_alarms })
 }
 
 pub(crate) async fn describe_alarm_history(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: DescribeAlarmHistoryInput,
 ) -> Result<DescribeAlarmHistoryOutput> {
     let is_ascending = input.scan_by == Some(ScanBy::TimestampAscending);
-    let list = List::of(&["history", &is_ascending.to_string()]);
+    let list = ListIdentity::of(&["history", &is_ascending.to_string()]);
     let first: u64 = position(list, input.next_token.as_deref())?.unwrap_or_default();
     let state = RecordStore::of_caller(context).await?;
     all_authorized(context, &state.begin(), input.alarm_name.as_slice()).await?;
@@ -102,7 +106,7 @@ pub(crate) async fn describe_alarm_history(
     Ok(DescribeAlarmHistoryOutput { alarm_history_items: Some(entries), next_token })
 }
 
-fn position<T: std::str::FromStr>(list: List, token: Option<&str>) -> Result<Option<T>> {
+fn position<T: std::str::FromStr>(list: ListIdentity, token: Option<&str>) -> Result<Option<T>> {
     let invalid = || ApiError::new(&specs::INVALID_NEXT_TOKEN, "The NextToken is invalid.");
     let open = |token| list.open(token).ok()?.parse().ok();
     token.map(|token| open(token).ok_or_else(invalid)).transpose()

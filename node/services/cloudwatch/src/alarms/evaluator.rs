@@ -7,24 +7,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_cloudwatch::alarm::{Alarm, HistoryEntry, Rule};
-use api_cloudwatch::math::{Plan, Point};
+use api_cloudwatch::alarm::{AlarmDefinition, CompositeRule, HistoryEntry};
+use api_cloudwatch::math::{PeriodValue, QueryPlan};
 use futures::StreamExt;
 use node_core::service::Backend;
-use node_core::workers::frame::{Need, Turn, Worker};
-use node_shared::records::{self, RecordStore, Transaction, decode, led, local_items};
-use raft::command::items::Item;
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
+use node_shared::records::{self, RecordStore, RecordTransaction, decode, led_group, local_items};
+use raft::command::items::StoredItem;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
-use raft::planted::{Bug, planted};
+use raft::machine::WorkerWake;
+use raft::planted::{PlantedBug, planted};
 use raft::types::Millis;
 use tokio::task::yield_now;
 use tokio::time::{sleep, timeout};
 
 use super::actions::announce;
-use super::{Alarms, Result, children};
-use crate::query::{Job, evaluate};
+use super::{AlarmsShared, Result, children};
+use crate::query::{QueryJob, evaluate};
 
 /// The points that one batch of alarms reads, and a generous size for each.
 const BATCH_POINTS: usize = 2_000;
@@ -38,48 +38,48 @@ const ROUND_MS: u64 = 10_000;
 const STALE_MS: u64 = 30_000;
 const HISTORY_BYTES_MAX: usize = 8 << 20;
 
-pub(super) struct Evaluator {
+pub(super) struct AlarmEvaluator {
     pub(super) backend: Backend,
-    pub(super) alarms: Alarms,
+    pub(super) alarms: AlarmsShared,
 }
 
 /// A parsed alarm. Its `due_ms` and `scaled_ms` also advance when nothing is written.
 struct Cached {
     version: u64,
-    alarm: Alarm,
-    plan: Option<Plan>,
-    rule: Option<Rule>,
-    /// Set only by [`Bug::StepRepeated`].
+    alarm: AlarmDefinition,
+    plan: Option<QueryPlan>,
+    rule: Option<CompositeRule>,
+    /// Set only by [`PlantedBug::StepRepeated`].
     forgets_step: bool,
 }
 
 type Cache = BTreeMap<String, Cached>;
 
-impl Worker for Evaluator {
+impl Worker for AlarmEvaluator {
     const NAME: &'static str = "alarms";
     /// A turn lasts while this node leads a group with alarms. The budget bounds their work.
     const TURNS_MAX: usize = usize::MAX;
     const BYTES_MAX: usize = 32 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        records::hears(wake)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        records::wakes_on(wake)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.backend.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
-        records::need::<Alarm>(&self.backend, group)
+    fn check(&self, group: &Group) -> WorkNeed {
+        records::need::<AlarmDefinition>(&self.backend, group)
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let Backend { env, groups, .. } = &self.backend;
         let state = RecordStore::of_group(&self.backend, turn.group)?;
         let mut applied = groups.get(turn.group)?.replica().applied();
         let (mut cache, mut trimmed_ms) = (Cache::new(), 0);
         while let Some(now) = env.clock.stamp() {
-            let Some(group) = led(groups, turn.group) else {
+            let Some(group) = led_group(groups, turn.group) else {
                 break;
             };
             applied.mark_unchanged();
@@ -87,7 +87,7 @@ impl Worker for Evaluator {
                 trimmed_ms = now.0;
                 state.trim(&local_items::<HistoryEntry>(&group), HISTORY_BYTES_MAX).await;
             }
-            let items = local_items::<Alarm>(&group);
+            let items = local_items::<AlarmDefinition>(&group);
             drop(group);
             if items.is_empty() {
                 return None;
@@ -109,7 +109,7 @@ impl Worker for Evaluator {
     }
 }
 
-impl Evaluator {
+impl AlarmEvaluator {
     async fn evaluate_rules(&self, state: &RecordStore, cache: &Cache) {
         for (name, cached) in cache {
             let Some(rule) = &cached.rule else { continue };
@@ -127,8 +127,8 @@ impl Evaluator {
         }
     }
 
-    async fn apply_rule(&self, transaction: Transaction, name: &str) -> Result<()> {
-        let Some(mut alarm) = transaction.get::<Alarm>(name).await? else {
+    async fn apply_rule(&self, transaction: RecordTransaction, name: &str) -> Result<()> {
+        let Some(mut alarm) = transaction.get::<AlarmDefinition>(name).await? else {
             return Ok(());
         };
         let children = children(&transaction, &alarm).await?;
@@ -140,7 +140,7 @@ impl Evaluator {
         }
     }
 
-    async fn evaluate_metrics(&self, turn: &Turn, state: &RecordStore, cache: &mut Cache) {
+    async fn evaluate_metrics(&self, turn: &WorkerTurn, state: &RecordStore, cache: &mut Cache) {
         let now_ms = self.backend.env.clock.now().0;
         let is_due = |cached: &&mut Cached| cached.plan.is_some() && cached.alarm.due_ms <= now_ms;
         let mut due = Vec::from_iter(cache.values_mut().filter(is_due));
@@ -162,7 +162,7 @@ impl Evaluator {
         };
         let jobs = Vec::from_iter(batch.iter().filter_map(|cached| {
             let window = cached.alarm.window(now_ms);
-            Some(Job {
+            Some(QueryJob {
                 plan: cached.plan.as_ref()?,
                 start_seconds: window.start,
                 end_seconds: window.end,
@@ -187,18 +187,18 @@ impl Evaluator {
         &self,
         state: &RecordStore,
         cached: &mut Cached,
-        points: &[Point],
+        points: &[PeriodValue],
         now_ms: u64,
     ) -> Result<()> {
         let (seen, forgets_step) = (&cached.alarm, std::mem::take(&mut cached.forgets_step));
-        let repeats = |alarm: &Alarm| alarm.repeats_scaling(now_ms) || forgets_step;
+        let repeats = |alarm: &AlarmDefinition| alarm.repeats_scaling(now_ms) || forgets_step;
         let value = seen.decide(points, now_ms);
         let Some(value) = value.filter(|value| *value != seen.status.value || repeats(seen)) else {
             return Ok(());
         };
         let values = &Vec::from_iter(seen.evaluated(points).iter().map(|point| point.value));
-        let change = |transaction: Transaction| async move {
-            let alarm = transaction.get::<Alarm>(seen.name()).await?;
+        let change = |transaction: RecordTransaction| async move {
+            let alarm = transaction.get::<AlarmDefinition>(seen.name()).await?;
             let is_fresh = transaction.now.0 < now_ms + STALE_MS;
             match alarm
                 .filter(|alarm| is_fresh && alarm.config == seen.config && alarm.due_ms <= now_ms)
@@ -220,7 +220,7 @@ impl Evaluator {
         Ok(())
     }
 
-    fn count(&self, alarm: &Alarm, outcome: &Result<()>) {
+    fn count(&self, alarm: &AlarmDefinition, outcome: &Result<()>) {
         self.alarms.evaluations.add(outcome.is_ok(), 1);
         if let Err(error) = outcome {
             tracing::debug!(alarm = alarm.arn, ?error, "an alarm was not evaluated");
@@ -229,13 +229,13 @@ impl Evaluator {
 }
 
 /// Parses the items that have changed. No two writes of a group have the same version.
-async fn refresh(cache: &mut Cache, items: Vec<Item>) {
-    let forgets_step = cache.is_empty() && planted(Bug::StepRepeated);
+async fn refresh(cache: &mut Cache, items: Vec<StoredItem>) {
+    let forgets_step = cache.is_empty() && planted(PlantedBug::StepRepeated);
     let mut new = BTreeSet::from_iter(items.iter().map(|item| item.version));
     cache.retain(|_, cached| new.remove(&cached.version));
-    for Item { version, value, .. } in items {
+    for StoredItem { version, value, .. } in items {
         if new.contains(&version)
-            && let Ok((name, alarm)) = decode::<Alarm>(&value)
+            && let Ok((name, alarm)) = decode::<AlarmDefinition>(&value)
         {
             let (plan, rule) = (alarm.plan().ok(), alarm.parsed_rule());
             cache.insert(name, Cached { version, alarm, plan, rule, forgets_step });

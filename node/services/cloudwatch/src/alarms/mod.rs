@@ -4,23 +4,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use api_cloudwatch::alarm::{Alarm, HistoryEntry, limit_exceeded};
+use api_cloudwatch::alarm::{AlarmDefinition, HistoryEntry, limit_exceeded};
 use api_cloudwatch::errors::validation;
 use api_cloudwatch::{PutMetricAlarmInput, StateValue};
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use node_core::service::Backend;
 use node_core::workers::Workers;
-use node_shared::records::{Record, RecordStore, Transaction};
+use node_shared::records::{RecordStore, RecordTransaction, RecordType};
 use serde::{Deserialize, Serialize};
 
 mod actions;
-mod courier;
 pub(crate) mod describe;
 mod evaluator;
+mod notifier;
 pub(crate) mod ops;
 
-pub use actions::{Policies, Trigger};
+pub use actions::{PolicyRunner, PolicyTrigger};
 
 /// The most alarms of an account in a region. One node evaluates them all.
 const ALARMS_MAX: u32 = 5_000;
@@ -31,17 +31,17 @@ type Result<T> = std::result::Result<T, ApiError>;
 
 /// What handlers and workers share.
 #[derive(Clone, Default)]
-pub(crate) struct Alarms {
-    pub(crate) policies: Option<Arc<dyn Policies>>,
-    pub(crate) evaluations: Arc<Outcomes>,
-    pub(crate) notifications: Arc<Outcomes>,
+pub(crate) struct AlarmsShared {
+    pub(crate) policies: Option<Arc<dyn PolicyRunner>>,
+    pub(crate) evaluations: Arc<AlarmOutcomes>,
+    pub(crate) notifications: Arc<AlarmOutcomes>,
 }
 
 /// Counts successes and failures.
 #[derive(Default)]
-pub(crate) struct Outcomes([AtomicU64; 2]);
+pub(crate) struct AlarmOutcomes([AtomicU64; 2]);
 
-impl Outcomes {
+impl AlarmOutcomes {
     fn add(&self, is_ok: bool, count: usize) {
         self.0[usize::from(is_ok)].fetch_add(count as u64, Ordering::Relaxed);
     }
@@ -51,10 +51,10 @@ impl Outcomes {
     }
 }
 
-impl Alarms {
+impl AlarmsShared {
     pub(crate) fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
-        workers.add(evaluator::Evaluator { backend: backend.clone(), alarms: self.clone() });
-        workers.add(courier::Courier {
+        workers.add(evaluator::AlarmEvaluator { backend: backend.clone(), alarms: self.clone() });
+        workers.add(notifier::AlarmNotifier {
             backend: backend.clone(),
             outcomes: self.notifications.clone(),
         });
@@ -65,7 +65,7 @@ impl Alarms {
 #[derive(Default, Serialize, Deserialize)]
 struct Count(u32);
 
-impl Record for Count {
+impl RecordType for Count {
     const TABLE: u8 = 4;
     const IS_WORK: bool = false;
 }
@@ -74,33 +74,36 @@ impl Record for Count {
 ///
 /// # Errors
 /// Those of `PutMetricAlarm`. Permissions are not checked.
-pub async fn put_managed(transaction: &Transaction, input: PutMetricAlarmInput) -> Result<String> {
+pub async fn put_managed(
+    transaction: &RecordTransaction,
+    input: PutMetricAlarmInput,
+) -> Result<String> {
     let arn = arn(&transaction.state, &input.alarm_name);
-    put(transaction, Alarm::metric(arn.clone(), input)?).await?;
+    put(transaction, AlarmDefinition::metric(arn.clone(), input)?).await?;
     Ok(arn)
 }
 
 /// Deletes an alarm if it exists, even if a composite alarm names it.
-pub async fn delete_managed(transaction: &Transaction, name: &str) -> Result<()> {
-    let Some(alarm) = transaction.get::<Alarm>(name).await? else {
+pub async fn delete_managed(transaction: &RecordTransaction, name: &str) -> Result<()> {
+    let Some(alarm) = transaction.get::<AlarmDefinition>(name).await? else {
         return Ok(());
     };
     unlink(transaction, &alarm).await?;
     count(transaction, -1).await?;
     transaction.append(name, &HistoryEntry::configuration(&alarm, "Delete", transaction.now.0));
-    transaction.remove::<Alarm>(name).await
+    transaction.remove::<AlarmDefinition>(name).await
 }
 
 /// Whether an alarm exists and has the state `ALARM`.
-pub async fn is_in_alarm(transaction: &Transaction, name: &str) -> Result<bool> {
-    let alarm = transaction.get::<Alarm>(name).await?;
+pub async fn is_in_alarm(transaction: &RecordTransaction, name: &str) -> Result<bool> {
+    let alarm = transaction.get::<AlarmDefinition>(name).await?;
     Ok(alarm.is_some_and(|alarm| alarm.status.value == StateValue::Alarm))
 }
 
 /// The names and ARNs of all alarms, by the ARNs of their actions.
 pub async fn by_action(state: &RecordStore) -> Result<BTreeMap<String, Vec<(String, String)>>> {
     let mut found: BTreeMap<String, Vec<_>> = BTreeMap::new();
-    for (name, alarm) in state.scan::<Alarm>().await? {
+    for (name, alarm) in state.scan::<AlarmDefinition>().await? {
         for action in BTreeSet::from_iter(alarm.all_actions()) {
             found.entry(action.clone()).or_default().push((name.clone(), alarm.arn.clone()));
         }
@@ -113,9 +116,9 @@ fn arn(state: &RecordStore, name: &str) -> String {
 }
 
 /// Stores new settings. As on AWS, an existing alarm keeps its state and its tags.
-async fn put(transaction: &Transaction, new: Alarm) -> Result<()> {
+async fn put(transaction: &RecordTransaction, new: AlarmDefinition) -> Result<()> {
     let now_ms = transaction.now.0;
-    let (change, mut alarm) = match transaction.get::<Alarm>(new.name()).await? {
+    let (change, mut alarm) = match transaction.get::<AlarmDefinition>(new.name()).await? {
         Some(old) if old.alarm_type() != new.alarm_type() => {
             return Err(validation(format!("{} is already a {}.", old.name(), old.alarm_type())));
         }
@@ -127,12 +130,12 @@ async fn put(transaction: &Transaction, new: Alarm) -> Result<()> {
         }
         None => {
             count(transaction, 1).await?;
-            ("Create", Alarm { changed_ms: now_ms, ..new })
+            ("Create", AlarmDefinition { changed_ms: now_ms, ..new })
         }
     };
     alarm.configured_ms = now_ms;
     if let Some(name) = alarm.suppressor_name()
-        && (name == alarm.name() || transaction.get::<Alarm>(name).await?.is_none())
+        && (name == alarm.name() || transaction.get::<AlarmDefinition>(name).await?.is_none())
     {
         return Err(validation(format!("ActionsSuppressor must be another alarm, not {name}.")));
     }
@@ -141,7 +144,7 @@ async fn put(transaction: &Transaction, new: Alarm) -> Result<()> {
     transaction.put(alarm.name(), &alarm).await
 }
 
-async fn count(transaction: &Transaction, added: i32) -> Result<()> {
+async fn count(transaction: &RecordTransaction, added: i32) -> Result<()> {
     let Count(before) = transaction.get("").await?.unwrap_or_default();
     if added > 0 && before >= ALARMS_MAX {
         return Err(limit_exceeded(format!("A region can have at most {ALARMS_MAX} alarms.")));
@@ -150,11 +153,11 @@ async fn count(transaction: &Transaction, added: i32) -> Result<()> {
 }
 
 /// Adds an alarm to its children's parents. A cycle is rejected, because it might never settle.
-async fn link(transaction: &Transaction, alarm: &Alarm) -> Result<()> {
+async fn link(transaction: &RecordTransaction, alarm: &AlarmDefinition) -> Result<()> {
     let (mut pending, mut seen) = (alarm.children(), BTreeSet::new());
     for name in &pending {
         let absent = || validation(format!("The alarm {name} in AlarmRule does not exist."));
-        let mut child: Alarm = transaction.get(name).await?.ok_or_else(absent)?;
+        let mut child: AlarmDefinition = transaction.get(name).await?.ok_or_else(absent)?;
         child.parents.insert(alarm.name().to_owned());
         if child.parents.len() > PARENTS_MAX {
             return Err(limit_exceeded(format!("{PARENTS_MAX} rules already name {name}.")));
@@ -166,13 +169,14 @@ async fn link(transaction: &Transaction, alarm: &Alarm) -> Result<()> {
             return Err(validation("AlarmRule must not create a cycle."));
         }
         if seen.insert(name.clone()) {
-            pending.extend(transaction.get(&name).await?.iter().flat_map(Alarm::children));
+            pending
+                .extend(transaction.get(&name).await?.iter().flat_map(AlarmDefinition::children));
         }
     }
     Ok(())
 }
 
-async fn unlink(transaction: &Transaction, alarm: &Alarm) -> Result<()> {
+async fn unlink(transaction: &RecordTransaction, alarm: &AlarmDefinition) -> Result<()> {
     for mut child in children(transaction, alarm).await? {
         child.parents.remove(alarm.name());
         transaction.put(child.name(), &child).await?;
@@ -180,10 +184,13 @@ async fn unlink(transaction: &Transaction, alarm: &Alarm) -> Result<()> {
     Ok(())
 }
 
-async fn children(transaction: &Transaction, alarm: &Alarm) -> Result<Vec<Alarm>> {
+async fn children(
+    transaction: &RecordTransaction,
+    alarm: &AlarmDefinition,
+) -> Result<Vec<AlarmDefinition>> {
     let mut children = Vec::new();
     for name in alarm.children() {
-        children.extend(transaction.get::<Alarm>(&name).await?);
+        children.extend(transaction.get::<AlarmDefinition>(&name).await?);
     }
     Ok(children)
 }

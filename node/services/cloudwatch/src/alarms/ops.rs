@@ -1,19 +1,19 @@
 //! The operations that change alarms, and those for tags.
 
-use api_cloudwatch::alarm::{Alarm, HistoryEntry, Status, checked_tags};
+use api_cloudwatch::alarm::{AlarmDefinition, AlarmStatus, HistoryEntry, checked_tags};
 use api_cloudwatch::errors::{invalid, validation};
 use api_cloudwatch::*;
 use api_wire::error::ApiError;
-use node_core::access::{Keys, Target, request_tags, tag_keys};
-use node_core::service::Request;
-use node_shared::records::{RecordStore, Transaction, update};
+use node_core::access::{ConditionKeys, PolicyTarget, request_tags, tag_keys};
+use node_core::service::ServiceRequest;
+use node_shared::records::{RecordStore, RecordTransaction, update};
 use serde_json::Value;
 
 use super::{Result, arn, children, delete_managed, put};
 use crate::CloudWatch;
 use crate::permissions::action;
 
-pub(super) type Context<'a> = node_core::service::Context<'a, CloudWatch>;
+pub(super) type AlarmContext<'a> = node_core::service::HandlerContext<'a, CloudWatch>;
 
 // Policies can test an alarm's tags, which are not in the catalog. So each of these handlers gets
 // its alarms from `authorized`.
@@ -23,81 +23,89 @@ node_core::permissions! { CloudWatch, |context, input|
     DescribeAlarmHistoryInput, TagResourceInput, UntagResourceInput, ListTagsForResourceInput
         => Ok(());
     DescribeAlarmsForMetricInput
-        => context.authorize(&action(context), &Target::any(), &Keys::default());
+        => context.authorize(&action(context), &PolicyTarget::any(), &ConditionKeys::default());
 }
 
 /// Reads an alarm, and checks that the caller may perform the operation on it.
-pub(super) async fn authorized(
-    request: &Request<'_>,
-    transaction: &Transaction,
+pub(super) async fn get_authorized(
+    request: &ServiceRequest<'_>,
+    transaction: &RecordTransaction,
     name: &str,
-    keys: &Keys,
-) -> Result<Option<Alarm>> {
-    let alarm = transaction.get::<Alarm>(name).await?;
+    keys: &ConditionKeys,
+) -> Result<Option<AlarmDefinition>> {
+    let alarm = transaction.get::<AlarmDefinition>(name).await?;
     let target = match &alarm {
-        Some(alarm) => Target::new(&alarm.arn, "", &alarm.tags),
-        None => Target::named(arn(&transaction.state, name)),
+        Some(alarm) => PolicyTarget::new(&alarm.arn, "", &alarm.tags),
+        None => PolicyTarget::named(arn(&transaction.state, name)),
     };
     request.authorize(&action(request), &target, keys)?;
     Ok(alarm)
 }
 
 /// Checks that the caller may perform the operation on any alarm.
-pub(super) fn authorize_all(request: &Request<'_>, state: &RecordStore, keys: &Keys) -> Result<()> {
-    request.authorize(&action(request), &Target::named(arn(state, "*")), keys)
+pub(super) fn authorize_all(
+    request: &ServiceRequest<'_>,
+    state: &RecordStore,
+    keys: &ConditionKeys,
+) -> Result<()> {
+    request.authorize(&action(request), &PolicyTarget::named(arn(state, "*")), keys)
 }
 
 /// The existing alarms among `names`. A call without names needs the permission for all alarms.
 pub(super) async fn all_authorized(
-    request: &Request<'_>,
-    transaction: &Transaction,
+    request: &ServiceRequest<'_>,
+    transaction: &RecordTransaction,
     names: &[String],
-) -> Result<Vec<Alarm>> {
-    let (mut alarms, keys) = (Vec::new(), Keys::default());
+) -> Result<Vec<AlarmDefinition>> {
+    let (mut alarms, keys) = (Vec::new(), ConditionKeys::default());
     if names.is_empty() {
         authorize_all(request, &transaction.state, &keys)?;
     }
     for name in std::collections::BTreeSet::from_iter(names) {
-        alarms.extend(authorized(request, transaction, name, &keys).await?);
+        alarms.extend(get_authorized(request, transaction, name, &keys).await?);
     }
     Ok(alarms)
 }
 
 pub(crate) async fn put_metric_alarm(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: PutMetricAlarmInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let arn = arn(&RecordStore::of_caller(context).await?, &input.alarm_name);
-    put_alarm(context, &Alarm::metric(arn, input)?).await
+    put_alarm(context, &AlarmDefinition::metric(arn, input)?).await
 }
 
 pub(crate) async fn put_composite_alarm(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: PutCompositeAlarmInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let arn = arn(&RecordStore::of_caller(context).await?, &input.alarm_name);
-    put_alarm(context, &Alarm::composite(arn, input)?).await
+    put_alarm(context, &AlarmDefinition::composite(arn, input)?).await
 }
 
-async fn put_alarm(context: &Context<'_>, alarm: &Alarm) -> Result<Done> {
-    let with_action = |keys: Keys, action: &String| keys.with("cloudwatch:AlarmActions", action);
+async fn put_alarm(context: &AlarmContext<'_>, alarm: &AlarmDefinition) -> Result<EmptyOutput> {
+    let with_action =
+        |keys: ConditionKeys, action: &String| keys.with("cloudwatch:AlarmActions", action);
     let keys = &alarm.all_actions().fold(request_tags(&alarm.tags), with_action);
     update(context, |transaction| async move {
-        let old = authorized(context, &transaction, alarm.name(), keys).await?;
+        let old = get_authorized(context, &transaction, alarm.name(), keys).await?;
         if old.is_none() && !alarm.tags.is_empty() {
-            context.authorize("cloudwatch:TagResource", &Target::named(&alarm.arn), keys)?;
+            context.authorize("cloudwatch:TagResource", &PolicyTarget::named(&alarm.arn), keys)?;
         }
         // As on AWS: a rule reveals the state of any alarm.
         if alarm.rule.is_some() {
             authorize_all(context, &transaction.state, keys)?;
         }
         put(&transaction, alarm.clone()).await?;
-        Ok(Done {})
+        Ok(EmptyOutput {})
     })
     .await
 }
 
-pub(crate) async fn delete_alarms(context: &Context<'_>, input: DeleteAlarmsInput) -> Result<Done> {
+pub(crate) async fn delete_alarms(
+    context: &AlarmContext<'_>,
+    input: DeleteAlarmsInput,
+) -> Result<EmptyOutput> {
     let names = &input.alarm_names;
     update(context, |transaction| async move {
         for alarm in all_authorized(context, &transaction, names).await? {
@@ -107,17 +115,17 @@ pub(crate) async fn delete_alarms(context: &Context<'_>, input: DeleteAlarmsInpu
             }
             delete_managed(&transaction, name).await?;
         }
-        Ok(Done {})
+        Ok(EmptyOutput {})
     })
     .await
 }
 
 pub(crate) async fn set_alarm_state(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: SetAlarmStateInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let name = &input.alarm_name;
-    let status = &Status {
+    let status = &AlarmStatus {
         value: input.state_value,
         reason: input.state_reason,
         data: input.state_reason_data.filter(|data| !data.is_empty()),
@@ -129,7 +137,7 @@ pub(crate) async fn set_alarm_state(
     let values = data["recentDatapoints"].as_array().into_iter().flatten();
     let values = &Vec::from_iter(values.filter_map(Value::as_f64));
     update(context, |transaction| async move {
-        let alarm = authorized(context, &transaction, name, &Keys::default()).await?;
+        let alarm = get_authorized(context, &transaction, name, &ConditionKeys::default()).await?;
         // AWS gives no message here.
         let mut alarm = alarm.ok_or_else(|| ApiError::new(&specs::RESOURCE_NOT_FOUND, ""))?;
         let children = children(&transaction, &alarm).await?;
@@ -137,26 +145,30 @@ pub(crate) async fn set_alarm_state(
         alarm.due_ms = alarm.next_due_ms(transaction.now.0);
         let alarms = &context.service.alarms;
         alarms.enter(&transaction, alarm, status.clone(), values).await?;
-        Ok(Done {})
+        Ok(EmptyOutput {})
     })
     .await
 }
 
 pub(crate) async fn enable_alarm_actions(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: EnableAlarmActionsInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     switch_actions(context, &input.alarm_names, true).await
 }
 
 pub(crate) async fn disable_alarm_actions(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: DisableAlarmActionsInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     switch_actions(context, &input.alarm_names, false).await
 }
 
-async fn switch_actions(context: &Context<'_>, names: &[String], enabled: bool) -> Result<Done> {
+async fn switch_actions(
+    context: &AlarmContext<'_>,
+    names: &[String],
+    enabled: bool,
+) -> Result<EmptyOutput> {
     update(context, |transaction| async move {
         for mut alarm in all_authorized(context, &transaction, names).await? {
             (alarm.config.actions_enabled, alarm.configured_ms) =
@@ -165,13 +177,13 @@ async fn switch_actions(context: &Context<'_>, names: &[String], enabled: bool) 
             transaction.append(alarm.name(), &entry);
             transaction.put(alarm.name(), &alarm).await?;
         }
-        Ok(Done {})
+        Ok(EmptyOutput {})
     })
     .await
 }
 
 pub(crate) async fn tag_resource(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: TagResourceInput,
 ) -> Result<TagResourceOutput> {
     let TagResourceInput { resource_arn, tags } = &input;
@@ -186,7 +198,7 @@ pub(crate) async fn tag_resource(
 }
 
 pub(crate) async fn untag_resource(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: UntagResourceInput,
 ) -> Result<UntagResourceOutput> {
     let (input, keys) = (&input, &tag_keys(&input.tag_keys));
@@ -200,11 +212,11 @@ pub(crate) async fn untag_resource(
 }
 
 pub(crate) async fn list_tags_for_resource(
-    context: &Context<'_>,
+    context: &AlarmContext<'_>,
     input: ListTagsForResourceInput,
 ) -> Result<ListTagsForResourceOutput> {
     let reads = RecordStore::of_caller(context).await?.begin();
-    let alarm = by_arn(context, &reads, &input.resource_arn, &Keys::default()).await?;
+    let alarm = by_arn(context, &reads, &input.resource_arn, &ConditionKeys::default()).await?;
     let tags = alarm.map(|alarm| alarm.tags).unwrap_or_default();
     let tags = Some(tags.into_iter().map(|(key, value)| Tag { key, value }).collect());
     Ok(ListTagsForResourceOutput { tags })
@@ -212,16 +224,16 @@ pub(crate) async fn list_tags_for_resource(
 
 /// The inner error says that the alarm does not exist.
 async fn by_arn(
-    request: &Request<'_>,
-    transaction: &Transaction,
+    request: &ServiceRequest<'_>,
+    transaction: &RecordTransaction,
     given: &str,
-    keys: &Keys,
-) -> Result<Result<Alarm>> {
+    keys: &ConditionKeys,
+) -> Result<Result<AlarmDefinition>> {
     let Some(name) = given.strip_prefix(&arn(&transaction.state, "")) else {
-        request.authorize(&action(request), &Target::named(given), keys)?;
+        request.authorize(&action(request), &PolicyTarget::named(given), keys)?;
         return Err(invalid("ResourceARN", given));
     };
-    let alarm = authorized(request, transaction, name, keys).await?;
+    let alarm = get_authorized(request, transaction, name, keys).await?;
     let absent = format!("The alarm {name} does not exist.");
     Ok(alarm.ok_or_else(|| ApiError::new(&specs::RESOURCE_NOT_FOUND_EXCEPTION, absent)))
 }

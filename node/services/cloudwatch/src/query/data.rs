@@ -5,19 +5,21 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api_cloudwatch::errors::{self, validation};
-use api_cloudwatch::math::{Fetched, LabelContext, MetricKey, Output, Plan, Selector, Window};
+use api_cloudwatch::math::{
+    FetchedMetrics, LabelContext, MetricKey, MetricSelector, QueryPlan, QueryResult, QueryWindow,
+};
 use api_cloudwatch::{
     GetMetricDataInput, GetMetricDataOutput, MessageData, MetricDataResult, ScanBy, StatusCode,
 };
 use api_wire::error::{self, ApiError};
-use api_wire::page::List;
+use api_wire::page::ListIdentity;
 use api_wire::timestamp::Timestamp;
-use node_core::service::Context;
+use node_core::service::HandlerContext;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::{Scope, next_batch, pairs, points};
 use crate::CloudWatch;
-use crate::store::{self, Filter, SeriesKey};
+use crate::store::{self, SeriesFilter, SeriesKey};
 
 /// AWS's limit of one page.
 const PAGE_POINTS_MAX: usize = 100_800;
@@ -45,7 +47,7 @@ impl Default for LargeReads {
 }
 
 pub(crate) async fn get_metric_data(
-    context: &Context<'_, CloudWatch>,
+    context: &HandlerContext<'_, CloudWatch>,
     input: GetMetricDataInput,
 ) -> Result<GetMetricDataOutput, ApiError> {
     let scope = Scope::of(context);
@@ -55,7 +57,7 @@ pub(crate) async fn get_metric_data(
     if queries.iter().flat_map(|query| &query.account_id).any(|id| id != scope.account) {
         return Err(validation("AccountId must be your own: accounts cannot share metrics."));
     }
-    let plan = scope.compute(move || Plan::new(&queries)).await??;
+    let plan = scope.compute(move || QueryPlan::new(&queries)).await??;
     let (wanted, messages) = select(scope, &plan).await?;
     let (data, _turn) = fetch(scope, &context.service.large_reads, &plan, window, &wanted).await?;
     let reply = move || Ok(paging.page(&plan.evaluate(window, &data, &labels)?, messages));
@@ -78,18 +80,18 @@ fn label_context(scope: Scope<'_>, input: &GetMetricDataInput) -> Result<LabelCo
 /// The metrics of all sources, and a message if the searches found too many.
 async fn select(
     scope: Scope<'_>,
-    plan: &Plan,
+    plan: &QueryPlan,
 ) -> Result<(Vec<Wanted>, Vec<MessageData>), ApiError> {
     let (mut wanted, mut found, mut cost) = (Vec::new(), Vec::new(), 0);
     for (index, source) in plan.sources().iter().enumerate() {
         let search = match &source.selector {
-            Selector::Search(search) => search,
-            Selector::Metric(metric) => {
+            MetricSelector::Search(search) => search,
+            MetricSelector::Metric(metric) => {
                 wanted.push((index, metric.clone()));
                 continue;
             }
         };
-        let filter = Filter {
+        let filter = SeriesFilter {
             account: scope.account.to_owned(),
             region: scope.region.to_owned(),
             namespace: search.namespace().map(str::to_owned),
@@ -133,10 +135,10 @@ fn metric_key(key: SeriesKey) -> MetricKey {
 async fn fetch<'a>(
     scope: Scope<'_>,
     large_reads: &'a LargeReads,
-    plan: &Plan,
-    window: Window,
+    plan: &QueryPlan,
+    window: QueryWindow,
     mut wanted: &[Wanted],
-) -> Result<(Vec<Fetched>, Option<SemaphorePermit<'a>>), ApiError> {
+) -> Result<(Vec<FetchedMetrics>, Option<SemaphorePermit<'a>>), ApiError> {
     let (mut data, mut total) = (vec![Vec::new(); plan.sources().len()], 0);
     let (sources, mut turn) = (plan.sources(), None);
     let periods = |(index, _): &Wanted| window.periods(sources[*index].period_seconds);
@@ -172,7 +174,7 @@ fn arithmetic_error() -> MessageData {
 type Position = (u64, usize);
 
 struct Paging {
-    list: List,
+    list: ListIdentity,
     is_ascending: bool,
     from: Position,
     points_max: usize,
@@ -182,7 +184,8 @@ impl Paging {
     fn of(input: &GetMetricDataInput) -> Result<Paging, ApiError> {
         let is_ascending = input.scan_by == Some(ScanBy::TimestampAscending);
         let ids = input.metric_data_queries.iter().map(|query| query.id.as_str());
-        let list = List::of(&Vec::from_iter(ids.chain(is_ascending.then_some("Ascending"))));
+        let list =
+            ListIdentity::of(&Vec::from_iter(ids.chain(is_ascending.then_some("Ascending"))));
         let from = input.next_token.as_ref().map_or(Some((0, 0)), |token| {
             let position = list.open(token).ok()?;
             let (time, series) = position.split_once(' ')?;
@@ -197,7 +200,7 @@ impl Paging {
         Ok(Paging { list, is_ascending, from: from.ok_or_else(unknown)?, points_max })
     }
 
-    fn page(&self, outputs: &[Output], messages: Vec<MessageData>) -> GetMetricDataOutput {
+    fn page(&self, outputs: &[QueryResult], messages: Vec<MessageData>) -> GetMetricDataOutput {
         let position = |time: u64, series| (if self.is_ascending { time } else { !time }, series);
         // The positions of this page, and the first one after it.
         let mut first = BTreeSet::new();
@@ -238,7 +241,7 @@ impl Paging {
         }
     }
 
-    fn scan(&self, output: &Output) -> impl Iterator<Item = (u64, f64)> {
+    fn scan(&self, output: &QueryResult) -> impl Iterator<Item = (u64, f64)> {
         let mut points = output.points.iter().copied();
         std::iter::from_fn(
             move || {

@@ -9,43 +9,44 @@ mod statistics;
 use std::collections::BTreeMap;
 
 use api_cloudwatch::math::{
-    LabelContext, MetricKey, Plan, Point, Points, Selector, Source, Window,
+    LabelContext, MetricKey, MetricSelector, MetricSource, PeriodValue, QueryPlan, QueryWindow,
+    TimedValues,
 };
-use api_cloudwatch::stat::Stat;
+use api_cloudwatch::stat::MetricStatistic;
 use api_cloudwatch::{StandardUnit, Statistic, specs};
 use api_wire::error::{self, ApiError};
 use api_wire::timestamp::Timestamp;
 use api_wire::validation::Enumeration;
-use node_core::service::{Backend, Request};
+use node_core::service::{Backend, ServiceRequest};
 
 pub(crate) use data::{LargeReads, get_metric_data};
 pub(crate) use statistics::get_metric_statistics;
 
-use crate::store::{self, Read, SeriesKey, Summary};
+use crate::store::{self, MetricRead, SampleSummary, SeriesKey};
 
 /// The periods of all metrics in one batch of reads, unless a single item has more.
 const BATCH_PERIODS_MAX: u64 = 10_000;
 const DAY_SECONDS: u64 = 86_400;
 
 /// The queries of one alarm, and a range in seconds since 1970.
-pub(crate) struct Job<'a> {
+pub(crate) struct QueryJob<'a> {
     /// It has no search, and returns one series.
-    pub(crate) plan: &'a Plan,
-    /// The start of the first period. It is rounded down as in [`Window::first`].
+    pub(crate) plan: &'a QueryPlan,
+    /// The start of the first period. It is rounded down as in [`QueryWindow::first`].
     pub(crate) start_seconds: u64,
     /// Exclusive.
     pub(crate) end_seconds: u64,
 }
 
-impl Job<'_> {
-    fn window(&self) -> Window {
-        Window { start_seconds: self.start_seconds, end_seconds: self.end_seconds }
+impl QueryJob<'_> {
+    fn window(&self) -> QueryWindow {
+        QueryWindow { start_seconds: self.start_seconds, end_seconds: self.end_seconds }
     }
 
-    fn metrics(&self) -> impl Iterator<Item = (&Source, &MetricKey)> {
+    fn metrics(&self) -> impl Iterator<Item = (&MetricSource, &MetricKey)> {
         self.plan.sources().iter().filter_map(|source| match &source.selector {
-            Selector::Metric(metric) => Some((source, &**metric)),
-            Selector::Search(_) => None,
+            MetricSelector::Metric(metric) => Some((source, &**metric)),
+            MetricSelector::Search(_) => None,
         })
     }
 }
@@ -55,10 +56,10 @@ pub(crate) async fn evaluate(
     backend: &Backend,
     account: &str,
     region: &str,
-    mut jobs: &[Job<'_>],
-) -> Vec<Result<Vec<Point>, ApiError>> {
+    mut jobs: &[QueryJob<'_>],
+) -> Vec<Result<Vec<PeriodValue>, ApiError>> {
     let (scope, mut results) = (Scope { backend, account, region }, Vec::new());
-    let periods = |job: &Job<'_>| {
+    let periods = |job: &QueryJob<'_>| {
         job.window().periods(job.plan.period_seconds()) * job.plan.sources().len() as u64
     };
     while let Some(batch) = next_batch(&mut jobs, periods) {
@@ -80,21 +81,23 @@ pub(crate) async fn evaluate(
     results
 }
 
-type Stored = Result<Vec<store::Point>, ApiError>;
+type Stored = Result<Vec<store::MetricPoint>, ApiError>;
 
-fn evaluate_one((plan, window, all): (Plan, Window, Vec<Stored>)) -> Result<Vec<Point>, ApiError> {
+fn evaluate_one(
+    (plan, window, all): (QueryPlan, QueryWindow, Vec<Stored>),
+) -> Result<Vec<PeriodValue>, ApiError> {
     let mut data = Vec::new();
     for (source, stored) in plan.sources().iter().zip(all) {
         let points = points(source, stored?);
-        if plan.is_plain() {
+        if plan.is_single_metric() {
             return Ok(points);
-        } else if let Selector::Metric(metric) = &source.selector {
+        } else if let MetricSelector::Metric(metric) = &source.selector {
             data.push(vec![(metric.clone(), pairs(&points))]);
         }
     }
     let outputs = plan.evaluate(window, &data, &LabelContext::default())?;
     let pairs = outputs.iter().flat_map(|output| output.points.iter());
-    Ok(pairs.map(|&(at_seconds, value)| Point { at_seconds, value, samples: 0.0 }).collect())
+    Ok(pairs.map(|&(at_seconds, value)| PeriodValue { at_seconds, value, samples: 0.0 }).collect())
 }
 
 /// The metrics of one account in one region.
@@ -106,13 +109,13 @@ struct Scope<'a> {
 }
 
 impl<'a> Scope<'a> {
-    fn of(request: &'a Request<'_>) -> Scope<'a> {
+    fn of(request: &'a ServiceRequest<'_>) -> Scope<'a> {
         let (backend, caller) = (request.backend, &request.call.caller);
         Scope { backend, account: caller.account.as_str(), region: caller.region.as_str() }
     }
 
     /// The range of a request. AWS rounds old starts down to the resolution that it still keeps.
-    fn window(self, start: Timestamp, end: Timestamp) -> Result<Window, ApiError> {
+    fn window(self, start: Timestamp, end: Timestamp) -> Result<QueryWindow, ApiError> {
         if start >= end {
             let message = "The parameter StartTime must be less than the parameter EndTime.";
             return Err(ApiError::new(&specs::INVALID_PARAMETER_VALUE, message));
@@ -125,7 +128,7 @@ impl<'a> Scope<'a> {
             15..63 => 300,
             63.. => 3600,
         };
-        Ok(Window {
+        Ok(QueryWindow {
             start_seconds: start - start % resolution,
             end_seconds: end.as_millis().div_ceil(1000),
         })
@@ -137,13 +140,13 @@ impl<'a> Scope<'a> {
         SeriesKey { account, region, namespace, name, dimensions }
     }
 
-    fn read_of(self, source: &Source, metric: &MetricKey, window: Window) -> Read {
-        Read {
+    fn read_of(self, source: &MetricSource, metric: &MetricKey, window: QueryWindow) -> MetricRead {
+        MetricRead {
             key: self.key(metric.clone()),
             start_s: window.first(source.period_seconds),
             end_s: window.end_seconds,
             period_s: source.period_seconds.into(),
-            wants_percentiles: matches!(source.stat, Stat::Percentile(_)),
+            wants_percentiles: matches!(source.stat, MetricStatistic::Percentile(_)),
         }
     }
 
@@ -166,35 +169,39 @@ fn next_batch<'a, T>(items: &mut &'a [T], periods: impl Fn(&T) -> u64) -> Option
 }
 
 /// The source's statistic for each period. The samples of all accepted units are merged.
-fn points(source: &Source, stored: Vec<store::Point>) -> Vec<Point> {
-    let mut periods: BTreeMap<u64, Summary> = BTreeMap::new();
+fn points(source: &MetricSource, stored: Vec<store::MetricPoint>) -> Vec<PeriodValue> {
+    let mut periods: BTreeMap<u64, SampleSummary> = BTreeMap::new();
     for point in stored.into_iter().filter(|point| has_unit(point, source.unit)) {
         let entry = periods.entry(point.time_s);
         entry.and_modify(|summary| summary.merge(&point.summary)).or_insert(point.summary);
     }
     let points = periods.into_iter().filter_map(|(at_seconds, summary)| {
-        Some(Point { at_seconds, value: value(source.stat, &summary)?, samples: summary.count })
+        Some(PeriodValue {
+            at_seconds,
+            value: value(source.stat, &summary)?,
+            samples: summary.count,
+        })
     });
     points.collect()
 }
 
-fn pairs(points: &[Point]) -> Points {
+fn pairs(points: &[PeriodValue]) -> TimedValues {
     points.iter().map(|point| (point.at_seconds, point.value)).collect()
 }
 
-fn has_unit(point: &store::Point, unit: Option<StandardUnit>) -> bool {
+fn has_unit(point: &store::MetricPoint, unit: Option<StandardUnit>) -> bool {
     unit.is_none_or(|unit| unit.name() == point.unit.name())
 }
 
 /// `None` if the statistic is undefined, as a percentile of a statistic set is.
-fn value(stat: Stat, summary: &Summary) -> Option<f64> {
+fn value(stat: MetricStatistic, summary: &SampleSummary) -> Option<f64> {
     let value = match stat {
-        Stat::Simple(Statistic::SampleCount) => summary.count,
-        Stat::Simple(Statistic::Sum) => summary.sum,
-        Stat::Simple(Statistic::Average) => summary.sum / summary.count,
-        Stat::Simple(Statistic::Minimum) => summary.min,
-        Stat::Simple(Statistic::Maximum) => summary.max,
-        Stat::Percentile(percent) => summary.percentile(percent)?,
+        MetricStatistic::Simple(Statistic::SampleCount) => summary.count,
+        MetricStatistic::Simple(Statistic::Sum) => summary.sum,
+        MetricStatistic::Simple(Statistic::Average) => summary.sum / summary.count,
+        MetricStatistic::Simple(Statistic::Minimum) => summary.min,
+        MetricStatistic::Simple(Statistic::Maximum) => summary.max,
+        MetricStatistic::Percentile(percent) => summary.percentile(percent)?,
     };
     value.is_finite().then_some(value)
 }

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use api_cloudwatch::math::MetricKey;
-use api_cloudwatch::stat::{Stat, check_period};
+use api_cloudwatch::stat::{MetricStatistic, check_period};
 use api_cloudwatch::{
     Datapoint, GetMetricStatisticsInput, GetMetricStatisticsOutput, StandardUnit, Statistic, errors,
 };
 use api_wire::error::ApiError;
 use api_wire::timestamp::Timestamp;
 use api_wire::validation::Enumeration;
-use node_core::service::Request;
+use node_core::service::ServiceRequest;
 
 use super::{Scope, has_unit, value};
 use crate::store;
@@ -19,14 +19,14 @@ use crate::store;
 const PERIODS_MAX: u64 = 1440;
 
 pub(crate) async fn get_metric_statistics(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     input: GetMetricStatisticsInput,
 ) -> Result<GetMetricStatisticsOutput, ApiError> {
     let scope = Scope::of(request);
     let window = scope.window(input.start_time, input.end_time)?;
     check(&input)?;
     let metric = MetricKey::new(&input.namespace, &input.metric_name, input.dimensions.as_deref());
-    let read = store::Read {
+    let read = store::MetricRead {
         key: scope.key(metric),
         start_s: window.first(input.period),
         end_s: window.end_seconds,
@@ -47,7 +47,9 @@ pub(crate) async fn get_metric_statistics(
 fn check(input: &GetMetricStatisticsInput) -> Result<(), ApiError> {
     check_period(input.period)?;
     let mut names = input.extended_statistics.iter().flatten();
-    if let Some(name) = names.find(|name| !matches!(Stat::parse(name), Some(Stat::Percentile(_)))) {
+    if let Some(name) = names
+        .find(|name| !matches!(MetricStatistic::parse(name), Some(MetricStatistic::Percentile(_))))
+    {
         return Err(errors::invalid("ExtendedStatistics", name));
     }
     let seconds = (input.end_time.as_millis() - input.start_time.as_millis()) / 1000;
@@ -67,12 +69,13 @@ fn check(input: &GetMetricStatisticsInput) -> Result<(), ApiError> {
 }
 
 /// `None` if the period has none of the requested statistics.
-fn datapoint(input: &GetMetricStatisticsInput, point: &store::Point) -> Option<Datapoint> {
+fn datapoint(input: &GetMetricStatisticsInput, point: &store::MetricPoint) -> Option<Datapoint> {
     let simple = |statistic| {
         let is_wanted = input.statistics.as_ref()?.contains(&statistic);
-        value(Stat::Simple(statistic), &point.summary).filter(|_| is_wanted)
+        value(MetricStatistic::Simple(statistic), &point.summary).filter(|_| is_wanted)
     };
-    let extended = |name: &String| Some((name.clone(), value(Stat::parse(name)?, &point.summary)?));
+    let extended =
+        |name: &String| Some((name.clone(), value(MetricStatistic::parse(name)?, &point.summary)?));
     let names = input.extended_statistics.iter().flatten();
     let percentiles = BTreeMap::from_iter(names.filter_map(extended));
     (input.statistics.is_some() || !percentiles.is_empty()).then(|| Datapoint {

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use raft::command::series::List;
+use raft::command::series::ListSeries;
 
 const END: &str = "\0";
 const DIMENSION: &str = "\x01";
@@ -35,7 +35,7 @@ pub(crate) struct SeriesKey {
 
 /// Selects series of one account and region.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Filter {
+pub(crate) struct SeriesFilter {
     pub(crate) account: String,
     pub(crate) region: String,
     pub(crate) namespace: Option<String>,
@@ -48,7 +48,7 @@ pub(crate) struct Filter {
 
 /// One of CloudWatch's units. The default is `None`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Unit(pub(super) u32);
+pub(crate) struct MetricUnit(pub(super) u32);
 
 impl SeriesKey {
     pub(super) fn encode(&self) -> String {
@@ -69,15 +69,15 @@ impl SeriesKey {
     }
 }
 
-impl Filter {
-    pub(super) fn to_list(&self, from: u64, names_max: usize) -> List {
+impl SeriesFilter {
+    pub(super) fn to_list(&self, from: u64, names_max: usize) -> ListSeries {
         let ended =
             |part: &Option<String>| part.clone().map_or_else(String::new, |part| part + END);
         let name = self.name.iter().map(|name| [METRIC, name, END].concat());
         let dimensions = self.dimensions.iter();
         let dimensions =
             dimensions.map(|(name, value)| [DIMENSION, name, END, &ended(value)].concat());
-        List {
+        ListSeries {
             from,
             prefix: [&self.account, END, &self.region, END, &ended(&self.namespace)].concat(),
             parts: name.chain(dimensions).collect(),
@@ -87,10 +87,10 @@ impl Filter {
     }
 }
 
-impl Unit {
+impl MetricUnit {
     /// The unit with a name of the model's `StandardUnit`.
-    pub(crate) fn named(name: &str) -> Option<Unit> {
-        UNITS.iter().position(|unit| *unit == name).map(|at| Unit(at as u32))
+    pub(crate) fn from_name(name: &str) -> Option<MetricUnit> {
+        UNITS.iter().position(|unit| *unit == name).map(|at| MetricUnit(at as u32))
     }
 
     pub(crate) fn name(self) -> &'static str {

@@ -7,9 +7,9 @@ mod partitions;
 mod read;
 mod write;
 
-pub(crate) use key::{Filter, SeriesKey, Unit};
+pub(crate) use key::{MetricUnit, SeriesFilter, SeriesKey};
 pub(crate) use partitions::usage;
-pub(crate) use raft::machine::series::Summary;
-pub(crate) use read::{Point, Read, list, read};
-pub use write::Limits;
-pub(crate) use write::{Gauge, Sample, add, set_gauges};
+pub(crate) use raft::machine::series::SampleSummary;
+pub(crate) use read::{MetricPoint, MetricRead, list, read};
+pub use write::MetricLimits;
+pub(crate) use write::{GaugeChange, MetricSample, add, set_gauges};

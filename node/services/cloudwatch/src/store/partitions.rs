@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use api_wire::error::{self, ApiError};
 use bytes::Bytes;
-use node_core::routing::catalog::{Resource, View};
-use node_core::routing::router::{Command, RouteError};
+use node_core::routing::catalog::{ParsedResource, ResourceView};
+use node_core::routing::router::{RouteError, RoutedCommand};
 use node_core::service::Backend;
 use prost::Message;
 use raft::command::catalog::{
@@ -23,7 +23,7 @@ use super::key::SeriesKey;
 /// The partitions of each class.
 pub(super) const PER_CLASS: u64 = 2;
 /// The partitions of the `AWS/` namespaces.
-pub(super) const OF_SERVICES: Range<u64> = 0..PER_CLASS;
+pub(super) const SERVICE_PARTITIONS: Range<u64> = 0..PER_CLASS;
 pub(super) const ALL: Range<u64> = 0..2 * PER_CLASS;
 /// The bits of an id below its partition.
 pub(super) const HASH_BITS: u32 = 56;
@@ -34,7 +34,7 @@ const SALT: &str = "Salt";
 /// The parsed resource.
 struct Metrics(hmac::Key);
 
-impl Resource for Metrics {
+impl ParsedResource for Metrics {
     const TYPE: ResourceType = ResourceType::Metrics;
 
     fn parse(record: &ResourceRecord) -> Metrics {
@@ -44,21 +44,21 @@ impl Resource for Metrics {
 }
 
 /// Sends commands to the partitions.
-pub(super) struct Partitions<'a> {
+pub(super) struct MetricPartitions<'a> {
     backend: &'a Backend,
-    view: Arc<View<Metrics>>,
+    view: Arc<ResourceView<Metrics>>,
 }
 
-impl<'a> Partitions<'a> {
+impl<'a> MetricPartitions<'a> {
     /// `None` before the cluster's first write.
     pub(super) async fn find(backend: &'a Backend) -> Result<Option<Self>, ApiError> {
         let found = backend.catalog.resource(&resource(), backend.limits.timeout).await;
         let found = found.map_err(|_| error::service_unavailable())?;
-        Ok(found.map(|view| Partitions { backend, view }))
+        Ok(found.map(|view| MetricPartitions { backend, view }))
     }
 
     pub(super) async fn find_or_create(backend: &'a Backend) -> Result<Self, ApiError> {
-        if let Some(partitions) = Partitions::find(backend).await? {
+        if let Some(partitions) = MetricPartitions::find(backend).await? {
             return Ok(partitions);
         }
         let create = CatalogOp::CreateResource(CreateResource {
@@ -69,7 +69,7 @@ impl<'a> Partitions<'a> {
             ..CreateResource::default()
         });
         backend.internal().catalog(create).await.map_err(api_error)?;
-        Partitions::find(backend).await?.ok_or_else(error::service_unavailable)
+        MetricPartitions::find(backend).await?.ok_or_else(error::service_unavailable)
     }
 
     /// A series' id and stored name.
@@ -91,7 +91,7 @@ impl<'a> Partitions<'a> {
     ) -> Result<SeriesReply, ApiError> {
         let partition = self.view.partition(partition);
         let command = SeriesCommand { invocation, op: Some(op) };
-        let reply = self.backend.router.command(Command {
+        let reply = self.backend.router.command(RoutedCommand {
             group: partition.group,
             replicas: partition.replicas.clone(),
             bytes: command.encode_to_vec().into(),
@@ -104,15 +104,15 @@ impl<'a> Partitions<'a> {
 /// The partitions that hold a namespace.
 pub(super) fn of_namespace(namespace: &str) -> Range<u64> {
     match namespace.starts_with("AWS/") {
-        true => OF_SERVICES,
-        false => OF_SERVICES.end..ALL.end,
+        true => SERVICE_PARTITIONS,
+        false => SERVICE_PARTITIONS.end..ALL.end,
     }
 }
 
 /// For each class, the series and bytes of the open partitions that this node leads.
 pub(crate) fn usage(backend: &Backend) -> [(&'static str, u64, u64); 2] {
     let mut usage = [("service", 0, 0), ("custom", 0, 0)];
-    let view = backend.catalog.resource_here::<Metrics>(&resource());
+    let view = backend.catalog.local_resource::<Metrics>(&resource());
     for (number, partition) in ALL.zip(view.iter().flat_map(|view| &view.partitions)) {
         if let Some(group) = backend.groups.get(partition.group).filter(|g| g.leadership().leads) {
             let (_, series, bytes) = &mut usage[(number / PER_CLASS) as usize];

@@ -7,10 +7,10 @@ use api_wire::error::{self, ApiError};
 use bytes::Bytes;
 use futures::future::join_all;
 use node_core::service::Backend;
-use raft::command::series::{self, Points, SeriesOp, Summary, TimeRange};
+use raft::command::series::{self, RangePoints, SampleSummary, SeriesOp, TimeRange};
 
-use super::key::{Filter, SeriesKey, Unit};
-use super::partitions::{ALL, HASH_BITS, Partitions, of_namespace};
+use super::key::{MetricUnit, SeriesFilter, SeriesKey};
+use super::partitions::{ALL, HASH_BITS, MetricPartitions, of_namespace};
 
 /// The ranges in one command.
 const RANGES_MAX: usize = 1_024;
@@ -19,7 +19,7 @@ const BYTES_MAX: usize = 64 << 20;
 
 /// Consecutive periods of one series. [`TimeRange`] documents the fields.
 #[derive(Clone, Debug)]
-pub(crate) struct Read {
+pub(crate) struct MetricRead {
     pub(crate) key: SeriesKey,
     pub(crate) start_s: u64,
     pub(crate) end_s: u64,
@@ -29,24 +29,24 @@ pub(crate) struct Read {
 
 /// The samples of one unit in the period that starts at `time_s`.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Point {
+pub(crate) struct MetricPoint {
     pub(crate) time_s: u64,
-    pub(crate) unit: Unit,
-    pub(crate) summary: Summary,
+    pub(crate) unit: MetricUnit,
+    pub(crate) summary: SampleSummary,
 }
 
-type Outcome = Result<Vec<Point>, ApiError>;
+type Outcome = Result<Vec<MetricPoint>, ApiError>;
 
 /// The points of each read, oldest first. An unreadable partition fails only its own reads.
-pub(crate) async fn read(backend: &Backend, reads: &[Read]) -> Vec<Outcome> {
-    let partitions = match Partitions::find(backend).await {
+pub(crate) async fn read(backend: &Backend, reads: &[MetricRead]) -> Vec<Outcome> {
+    let partitions = match MetricPartitions::find(backend).await {
         Ok(Some(partitions)) => partitions,
         other => return vec![other.map(|_| Vec::new()); reads.len()],
     };
     let mut ranges = Vec::new();
     for (at, read) in reads.iter().enumerate() {
         let (id, _) = partitions.identify(&read.key).await;
-        let Read { start_s, end_s, period_s, wants_percentiles, .. } = *read;
+        let MetricRead { start_s, end_s, period_s, wants_percentiles, .. } = *read;
         ranges.push((at, TimeRange { id, start_s, end_s, period_s, wants_percentiles }));
     }
     ranges.sort_by_key(|(_, range)| range.id);
@@ -57,13 +57,16 @@ pub(crate) async fn read(backend: &Backend, reads: &[Read]) -> Vec<Outcome> {
     BTreeMap::from_iter(outcomes).into_values().collect()
 }
 
-async fn read_partition(partitions: &Partitions<'_>, all: &[(usize, TimeRange)]) -> Vec<Outcome> {
+async fn read_partition(
+    partitions: &MetricPartitions<'_>,
+    all: &[(usize, TimeRange)],
+) -> Vec<Outcome> {
     let (mut outcomes, mut bytes) = (Vec::new(), 0);
     while let Some(rest @ [(_, first), ..]) = all.get(outcomes.len()..)
         && bytes < BYTES_MAX
     {
         let ranges = rest.iter().take(RANGES_MAX).map(|(_, range)| *range).collect();
-        let op = SeriesOp::Read(series::Read { ranges });
+        let op = SeriesOp::Read(series::ReadSeries { ranges });
         match partitions.send(first.id >> HASH_BITS, Bytes::new(), op).await {
             Ok(reply) if !reply.ranges.is_empty() => {
                 let points = reply.ranges.iter().flat_map(|range| &range.points);
@@ -78,10 +81,10 @@ async fn read_partition(partitions: &Partitions<'_>, all: &[(usize, TimeRange)])
     outcomes
 }
 
-fn outcome(range: Points) -> Outcome {
-    let point = |point: series::Point| Point {
+fn outcome(range: RangePoints) -> Outcome {
+    let point = |point: series::SeriesPoint| MetricPoint {
         time_s: point.time_s,
-        unit: Unit(point.unit),
+        unit: MetricUnit(point.unit),
         summary: point.summary,
     };
     match range.is_too_large {
@@ -99,12 +102,12 @@ fn too_large() -> ApiError {
 /// order is stable but has no meaning.
 pub(crate) async fn list(
     backend: &Backend,
-    filter: &Filter,
+    filter: &SeriesFilter,
     from: u64,
     max: usize,
 ) -> Result<(Vec<SeriesKey>, Option<u64>), ApiError> {
     let mut keys = Vec::new();
-    let Some(partitions) = Partitions::find(backend).await? else {
+    let Some(partitions) = MetricPartitions::find(backend).await? else {
         return Ok((keys, None));
     };
     let numbers = filter.namespace.as_deref().map_or(ALL, of_namespace);

@@ -8,17 +8,19 @@ use bytes::Bytes;
 use futures::future::join_all;
 use node_core::service::Backend;
 use prost::Message;
-use raft::command::series::{Point, SeriesOp, Summary, Tick, Update, Write};
+use raft::command::series::{
+    GaugeTick, SampleSummary, SeriesOp, SeriesPoint, SeriesUpdate, WriteSeries,
+};
 
-use super::key::{SeriesKey, Unit};
-use super::partitions::{HASH_BITS, OF_SERVICES, PER_CLASS, Partitions};
+use super::key::{MetricUnit, SeriesKey};
+use super::partitions::{HASH_BITS, MetricPartitions, PER_CLASS, SERVICE_PARTITIONS};
 
 /// A command takes no further update at this size, so that applying it is quick.
 const COMMAND_BYTES: usize = 128 << 10;
 
 /// The cluster's limits on metrics. Each is split evenly over two partitions.
 #[derive(Clone, Copy, Debug)]
-pub struct Limits {
+pub struct MetricLimits {
     /// Custom series. A series counts once for each 256 bytes of its name and dimensions.
     pub custom_series: u64,
     /// Series in the `AWS/` namespaces, counted likewise.
@@ -28,26 +30,26 @@ pub struct Limits {
     pub bytes: u64,
 }
 
-impl Default for Limits {
-    fn default() -> Limits {
-        Limits { custom_series: 50_000, service_series: 250_000, bytes: 16 << 30 }
+impl Default for MetricLimits {
+    fn default() -> MetricLimits {
+        MetricLimits { custom_series: 50_000, service_series: 250_000, bytes: 16 << 30 }
     }
 }
 
 /// Samples to add to a series.
 #[derive(Clone, Debug)]
-pub(crate) struct Sample {
+pub(crate) struct MetricSample {
     pub(crate) key: SeriesKey,
     pub(crate) time_s: u64,
-    pub(crate) unit: Unit,
-    pub(crate) summary: Summary,
+    pub(crate) unit: MetricUnit,
+    pub(crate) summary: SampleSummary,
 }
 
 /// A change of a gauge in an `AWS/` namespace.
 #[derive(Clone, Debug)]
-pub(crate) struct Gauge {
+pub(crate) struct GaugeChange {
     pub(crate) key: SeriesKey,
-    pub(crate) unit: Unit,
+    pub(crate) unit: MetricUnit,
     /// `None` ends its points, if this session holds it.
     pub(crate) value: Option<f64>,
     /// Whether it grows by one each second, as an age does.
@@ -60,17 +62,20 @@ pub(crate) struct Gauge {
 /// `LimitExceeded`, or the error of a partition. Some of the samples may have been stored.
 pub(crate) async fn add(
     backend: &Backend,
-    limits: Limits,
+    limits: MetricLimits,
     invocation: Bytes,
-    samples: &[Sample],
+    samples: &[MetricSample],
 ) -> Result<(), ApiError> {
-    let partitions = Partitions::find_or_create(backend).await?;
+    let partitions = MetricPartitions::find_or_create(backend).await?;
     let mut updates = Vec::new();
     for sample in samples {
         let (id, name) = partitions.identify(&sample.key).await;
-        let point =
-            Point { time_s: sample.time_s, unit: sample.unit.0, summary: sample.summary.clone() };
-        updates.push(Update { id, name: name.into(), point, is_rising: false });
+        let point = SeriesPoint {
+            time_s: sample.time_s,
+            unit: sample.unit.0,
+            summary: sample.summary.clone(),
+        };
+        updates.push(SeriesUpdate { id, name: name.into(), point, is_rising: false });
     }
     let writer = Writer { partitions, limits, invocation, tick: None };
     match writer.write(updates).await? {
@@ -85,43 +90,43 @@ pub(crate) async fn add(
     }
 }
 
-/// Sets the gauges that changed, and extends the session's other gauges to `tick_s`. [`Tick`]
+/// Sets the gauges that changed, and extends the session's other gauges to `tick_s`. [`GaugeTick`]
 /// documents the arguments. Returns the number of gauges that the limit on series rejected.
 ///
 /// # Errors
 /// If the session has ended or a partition failed. Then open a new session with all gauges.
 pub(crate) async fn set_gauges(
     backend: &Backend,
-    limits: Limits,
+    limits: MetricLimits,
     session: u64,
     is_first: bool,
     tick_s: u64,
-    gauges: &[Gauge],
+    gauges: &[GaugeChange],
 ) -> Result<usize, ApiError> {
-    let partitions = Partitions::find_or_create(backend).await?;
+    let partitions = MetricPartitions::find_or_create(backend).await?;
     let mut updates = Vec::new();
     for gauge in gauges {
         let (id, name) = partitions.identify(&gauge.key).await;
-        let summary = gauge.value.map(|value| Summary::of(value, 1.0)).unwrap_or_default();
-        let point = Point { time_s: 0, unit: gauge.unit.0, summary };
-        updates.push(Update { id, name: name.into(), point, is_rising: gauge.is_rising });
+        let summary = gauge.value.map(|value| SampleSummary::of(value, 1.0)).unwrap_or_default();
+        let point = SeriesPoint { time_s: 0, unit: gauge.unit.0, summary };
+        updates.push(SeriesUpdate { id, name: name.into(), point, is_rising: gauge.is_rising });
     }
-    let tick = Some(Tick { session, is_first, time_s: tick_s });
+    let tick = Some(GaugeTick { session, is_first, time_s: tick_s });
     let writer = Writer { partitions, limits, invocation: Bytes::new(), tick };
     writer.write(updates).await
 }
 
 /// Splits one write into commands. Its functions return the number of dropped updates.
 struct Writer<'a> {
-    partitions: Partitions<'a>,
-    limits: Limits,
+    partitions: MetricPartitions<'a>,
+    limits: MetricLimits,
     invocation: Bytes,
-    tick: Option<Tick>,
+    tick: Option<GaugeTick>,
 }
 
 impl Writer<'_> {
-    async fn write(&self, updates: Vec<Update>) -> Result<usize, ApiError> {
-        let heartbeats = OF_SERVICES.filter(|_| self.tick.is_some());
+    async fn write(&self, updates: Vec<SeriesUpdate>) -> Result<usize, ApiError> {
+        let heartbeats = SERVICE_PARTITIONS.filter(|_| self.tick.is_some());
         let mut parts = BTreeMap::from_iter(heartbeats.map(|number| (number, Vec::new())));
         for update in updates {
             parts.entry(update.id >> HASH_BITS).or_default().push(update);
@@ -130,7 +135,11 @@ impl Writer<'_> {
         join_all(writes).await.into_iter().sum()
     }
 
-    async fn write_partition(&self, number: u64, all: Vec<Update>) -> Result<usize, ApiError> {
+    async fn write_partition(
+        &self,
+        number: u64,
+        all: Vec<SeriesUpdate>,
+    ) -> Result<usize, ApiError> {
         let (mut rest, mut dropped) = (all.into_iter(), 0);
         loop {
             // Each command has its own idempotency key, which is the same in a retry.
@@ -151,16 +160,21 @@ impl Writer<'_> {
         }
     }
 
-    async fn send(&self, number: u64, key: Bytes, updates: Vec<Update>) -> Result<usize, ApiError> {
-        let (is_service, limits) = (OF_SERVICES.contains(&number), self.limits);
+    async fn send(
+        &self,
+        number: u64,
+        key: Bytes,
+        updates: Vec<SeriesUpdate>,
+    ) -> Result<usize, ApiError> {
+        let (is_service, limits) = (SERVICE_PARTITIONS.contains(&number), self.limits);
         let series_max = if is_service { limits.service_series } else { limits.custom_series };
-        let empty = Write {
+        let empty = WriteSeries {
             series_max: series_max.div_ceil(PER_CLASS),
             bytes_max: limits.bytes.div_ceil(PER_CLASS),
             drops_oldest: is_service,
-            ..Write::default()
+            ..WriteSeries::default()
         };
-        let write = Write { updates, tick: self.tick, ..empty };
+        let write = WriteSeries { updates, tick: self.tick, ..empty };
         let reply = self.partitions.send(number, key, SeriesOp::Write(write)).await;
         if reply.as_ref().is_err_and(|error| error.is(&error::THROTTLING)) {
             // Old points must expire on a full disk too. An empty write is always admitted.

@@ -1,36 +1,36 @@
 //! Query and Scan.
 
-use api_dynamodb::item::{Find, Page, Pager, Places};
+use api_dynamodb::item::{ItemPage, ItemPageBuilder, ItemPositionRange, ItemSearch};
 use api_dynamodb::table::TableRef;
 use api_dynamodb::{QueryTable, ScanTable, errors};
 
 use super::pending::visible_record;
-use super::records::{Record, list_records, write_records};
-use super::{Context, Known, Result, find_table, now_seconds};
+use super::records::{TableRecord, list_records, write_records};
+use super::{Context, ResolvedTable, Result, find_table, now_seconds};
 use crate::view::TableView;
 
 /// An abort decision is no longer needed after this time.
 const DECISION_SECONDS: u64 = 3_600;
 
 /// Reads all candidate items, because tables are small.
-pub(super) async fn query(context: &Context<'_>, input: QueryTable) -> Result<Page> {
-    let (table, places) = table(context, &input.table, &input.find).await?;
-    let mut pager = input.find.pager(&table.settings, now_seconds(context))?;
-    let mut left = places;
-    while let Some(places) = left {
-        left = next(context, &table, places, usize::MAX, &mut pager).await?;
+pub(super) async fn query(context: &Context<'_>, input: QueryTable) -> Result<ItemPage> {
+    let (table, range) = table(context, &input.table, &input.find).await?;
+    let mut pager = input.find.page_builder(&table.settings, now_seconds(context))?;
+    let mut left = range;
+    while let Some(range) = left {
+        left = next(context, &table, range, usize::MAX, &mut pager).await?;
     }
     Ok(pager.finish(&table.table, false))
 }
 
-pub(super) async fn scan(context: &Context<'_>, input: ScanTable) -> Result<Page> {
-    let (table, places) = table(context, &input.table, &input.find).await?;
-    let mut pager = input.find.pager(&table.settings, now_seconds(context))?;
-    let mut left = places;
+pub(super) async fn scan(context: &Context<'_>, input: ScanTable) -> Result<ItemPage> {
+    let (table, range) = table(context, &input.table, &input.find).await?;
+    let mut pager = input.find.page_builder(&table.settings, now_seconds(context))?;
+    let mut left = range;
     // A page needs at least one item, from which the next page continues.
-    while let Some(places) = left.filter(|_| pager.is_empty()) {
+    while let Some(range) = left.filter(|_| pager.is_empty()) {
         let max = input.find.limit().unwrap_or(usize::MAX);
-        left = next(context, &table, places, max, &mut pager).await?;
+        left = next(context, &table, range, max, &mut pager).await?;
     }
     Ok(pager.finish(&table.table, left.is_some()))
 }
@@ -40,57 +40,61 @@ pub(super) async fn scan(context: &Context<'_>, input: ScanTable) -> Result<Page
 async fn table(
     context: &Context<'_>,
     table: &TableRef,
-    find: &Find,
-) -> Result<(Known, Option<Places>)> {
-    let mut known = find_table(context, table, errors::no_such_table).await?;
-    if !find.has_index(&known.settings) {
+    find: &ItemSearch,
+) -> Result<(ResolvedTable, Option<ItemPositionRange>)> {
+    let mut resolved = find_table(context, table, errors::no_such_table).await?;
+    if !find.has_index(&resolved.settings) {
         context.catch_up().await?;
-        known = find_table(context, table, errors::no_such_table).await?;
+        resolved = find_table(context, table, errors::no_such_table).await?;
     }
-    let places = find.places(&known.settings)?;
-    Ok((known, places))
+    let range = find.position_range(&resolved.settings)?;
+    Ok((resolved, range))
 }
 
 /// Adds the next items in a range to a page. Returns the remaining range, if any.
 async fn next(
     context: &Context<'_>,
-    table: &Known,
-    places: Places,
+    table: &ResolvedTable,
+    range: ItemPositionRange,
     max: usize,
-    pager: &mut Pager<'_>,
-) -> Result<Option<Places>> {
-    let (records, more) = list_records(context, &table.view, places, max).await?;
-    let rest = records.last().filter(|_| more).and_then(|last| places.after(last.place));
+    pager: &mut ItemPageBuilder<'_>,
+) -> Result<Option<ItemPositionRange>> {
+    let (records, more) = list_records(context, &table.view, range, max).await?;
+    let rest = records.last().filter(|_| more).and_then(|last| range.after(last.position));
     let now = now_seconds(context);
-    let mut gone = Vec::new();
+    let mut expired = Vec::new();
     for record in records {
         let record = visible_record(context, &table.view, record).await?;
-        if is_forgotten(&record, now) {
-            gone.push(record);
+        if is_stale_decision(&record, now) {
+            expired.push(record);
             continue;
         }
         if let Some(item) = record.item()? {
             if table.settings.has_expired(&item, now) {
-                gone.push(record);
+                expired.push(record);
             }
             pager.add(item);
         }
     }
-    drop_records(context, &table.view, gone).await;
+    drop_records(context, &table.view, expired).await;
     Ok(rest)
 }
 
 /// Whether a record is the decision of a transaction that aborted long ago.
-fn is_forgotten(record: &Record, now_seconds: u64) -> bool {
+fn is_stale_decision(record: &TableRecord, now_seconds: u64) -> bool {
     record.stored.decision.is_some_and(|decision| {
         !decision.committed && decision.at_seconds + DECISION_SECONDS < now_seconds
     })
 }
 
 /// Deletes expired records unless they have changed. If that fails, the next reader retries.
-pub(super) async fn drop_records(context: &Context<'_>, table: &TableView, records: Vec<Record>) {
-    let gone = records.iter().filter(|record| !record.is_pending);
-    let writes: Vec<_> = gone.map(|record| record.replaced(None)).collect();
+pub(super) async fn drop_records(
+    context: &Context<'_>,
+    table: &TableView,
+    records: Vec<TableRecord>,
+) {
+    let expired = records.iter().filter(|record| !record.is_pending);
+    let writes: Vec<_> = expired.map(|record| record.replaced(None)).collect();
     if writes.is_empty() {
         return;
     }

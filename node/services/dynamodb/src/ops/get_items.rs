@@ -1,6 +1,6 @@
 //! GetItem, BatchGetItem and TransactGetItems.
 
-use api_dynamodb::value::Item;
+use api_dynamodb::value::ItemAttributes;
 use api_dynamodb::{
     BatchGetItem, BatchGetItemOutput, GetItemOutput, GetTableItem, TransactGetItems,
     TransactGetItemsOutput, errors,
@@ -8,7 +8,9 @@ use api_dynamodb::{
 
 use super::find::drop_records;
 use super::pending::visible_record_at;
-use super::{Context, Known, REREADS_MAX, Result, find_table, gives_up, now_seconds};
+use super::{
+    Context, REREADS_MAX, ResolvedTable, Result, contention_error, find_table, now_seconds,
+};
 
 pub(super) async fn get_item(context: &Context<'_>, input: GetTableItem) -> Result<GetItemOutput> {
     let table = find_table(context, &input.table, errors::no_such_table).await?;
@@ -21,14 +23,14 @@ pub(super) async fn batch_get_item(
     input: BatchGetItem,
 ) -> Result<BatchGetItemOutput> {
     let mut output = BatchGetItemOutput::default();
-    for asked in &input.tables {
-        let table = find_table(context, &asked.table, errors::no_such_table).await?;
-        for key in &asked.keys {
+    for read in &input.tables {
+        let table = find_table(context, &read.table, errors::no_such_table).await?;
+        for key in &read.keys {
             let item = match output.is_full() {
                 true => table.keys.check_key(key).map(|()| None)?,
                 false => read_item(context, &table, key).await?.1,
             };
-            output.add(asked, key, item);
+            output.add(read, key, item);
         }
     }
     Ok(output)
@@ -40,16 +42,16 @@ pub(super) async fn transact_get_items(
     input: TransactGetItems,
 ) -> Result<TransactGetItemsOutput> {
     let mut tables = Vec::new();
-    for asked in &input.items {
-        tables.push(find_table(context, &asked.table, errors::no_such_table).await?);
+    for read in &input.items {
+        tables.push(find_table(context, &read.table, errors::no_such_table).await?);
     }
     let mut before = None;
     for _ in 0..REREADS_MAX {
         let (mut versions, mut output) = (Vec::new(), TransactGetItemsOutput::default());
-        for (asked, table) in input.items.iter().zip(&tables) {
-            let (version, item) = read_item(context, table, &asked.key).await?;
+        for (read, table) in input.items.iter().zip(&tables) {
+            let (version, item) = read_item(context, table, &read.key).await?;
             versions.push(version);
-            output.add(asked, item)?;
+            output.add(read, item)?;
         }
         // A pending write takes effect without a new version, so the items are compared too.
         let found = (versions, output);
@@ -58,17 +60,17 @@ pub(super) async fn transact_get_items(
         }
         before = Some(found);
     }
-    Err(gives_up(context))
+    Err(contention_error(context))
 }
 
 /// An item, if it exists, and the version of its record.
 async fn read_item(
     context: &Context<'_>,
-    table: &Known,
-    key: &Item,
-) -> Result<(u64, Option<Item>)> {
+    table: &ResolvedTable,
+    key: &ItemAttributes,
+) -> Result<(u64, Option<ItemAttributes>)> {
     table.keys.check_key(key)?;
-    let record = visible_record_at(context, &table.view, table.keys.place(key)).await?;
+    let record = visible_record_at(context, &table.view, table.keys.position(key)).await?;
     let (item, now) = (record.item()?, now_seconds(context));
     if item.as_ref().is_some_and(|item| table.settings.has_expired(item, now)) {
         drop_records(context, &table.view, vec![record]).await;

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use api_dynamodb::errors;
-use api_dynamodb::table::{Keys, TableRef, TableSettings};
+use api_dynamodb::table::{KeyAttributes, TableRef, TableSettings};
 use api_wire::error::{self, ApiError};
 use node_core::service::client::unexpected_reply;
 
 use crate::DynamoDb;
-use crate::view::{Table, TableView, table_key};
+use crate::view::{ParsedTable, TableView, table_key};
 
 mod find;
 mod get_items;
@@ -27,7 +27,7 @@ use tags::*;
 use transact_write_items::*;
 use write_item::*;
 
-type Context<'a> = node_core::service::Context<'a, DynamoDb>;
+type Context<'a> = node_core::service::HandlerContext<'a, DynamoDb>;
 type Result<T> = std::result::Result<T, ApiError>;
 
 /// The most times that a call reads items again because others have changed them. Writes that meet
@@ -40,11 +40,11 @@ api_dynamodb::with_handlers!(node_core::handlers! {
 
 /// An existing table with its parsed settings.
 #[derive(Clone)]
-struct Known {
+struct ResolvedTable {
     table: TableRef,
     view: Arc<TableView>,
     settings: TableSettings,
-    keys: Keys,
+    keys: KeyAttributes,
 }
 
 /// Looks up a table. Fails with `missing` if it does not exist.
@@ -52,16 +52,16 @@ async fn find_table(
     context: &Context<'_>,
     table: &TableRef,
     missing: impl Fn() -> ApiError,
-) -> Result<Known> {
-    let view = context.resource::<Table>(&table_key(table)).await?;
+) -> Result<ResolvedTable> {
+    let view = context.resource::<ParsedTable>(&table_key(table)).await?;
     let view = view.ok_or_else(missing)?;
     let settings = view.settings.clone();
     let settings = settings.ok_or_else(|| unexpected_reply(&view.record))?;
-    Ok(Known { table: table.clone(), keys: settings.keys()?, settings, view })
+    Ok(ResolvedTable { table: table.clone(), keys: settings.keys()?, settings, view })
 }
 
 /// Like `find_table`, but catches up with the catalog first.
-async fn current_table(context: &Context<'_>, table: &TableRef) -> Result<Known> {
+async fn current_table(context: &Context<'_>, table: &TableRef) -> Result<ResolvedTable> {
     context.catch_up().await?;
     find_table(context, table, || errors::table_not_found(table.name())).await
 }
@@ -72,11 +72,11 @@ fn now_seconds(context: &Context<'_>) -> u64 {
 }
 
 /// The error for a call that lost too many races.
-fn gives_up(context: &Context<'_>) -> ApiError {
+fn contention_error(context: &Context<'_>) -> ApiError {
     context.call.framing.throttled()
 }
 
 /// The error for a table that was deleted during the call. The next call detects the deletion.
-fn is_gone() -> ApiError {
+fn table_deleted_error() -> ApiError {
     error::service_unavailable()
 }

@@ -10,22 +10,22 @@
 
 use std::sync::Arc;
 
-use api_dynamodb::table::Place;
+use api_dynamodb::table::ItemPosition;
 use node_shared::items::retry_conflicts;
-use raft::command::items::{Decision, PendingWrite, TableItem};
+use raft::command::items::{PendingWrite, TableItem, TransactionDecision};
 use raft::types::GroupId;
 
-use super::records::{Outcome, Record, read_record, write_anyway};
-use super::{Context, REREADS_MAX, Result, gives_up, now_seconds, unexpected_reply};
-use crate::view::{Table, TableView};
+use super::records::{TableRecord, TableWriteOutcome, read_record, write_ignoring_limits};
+use super::{Context, REREADS_MAX, Result, contention_error, now_seconds, unexpected_reply};
+use crate::view::{ParsedTable, TableView};
 
 /// Reads the record at a place, as a reader sees it.
 pub(super) async fn visible_record_at(
     context: &Context<'_>,
     table: &TableView,
-    place: Place,
-) -> Result<Record> {
-    let record = read_record(context, table, place).await?;
+    position: ItemPosition,
+) -> Result<TableRecord> {
+    let record = read_record(context, table, position).await?;
     visible_record(context, table, record).await
 }
 
@@ -33,8 +33,8 @@ pub(super) async fn visible_record_at(
 pub(super) async fn visible_record(
     context: &Context<'_>,
     table: &TableView,
-    mut record: Record,
-) -> Result<Record> {
+    mut record: TableRecord,
+) -> Result<TableRecord> {
     for _ in 0..REREADS_MAX {
         let Some(pending) = record.stored.pending.take() else {
             return Ok(record);
@@ -45,46 +45,46 @@ pub(super) async fn visible_record(
         }
         // A decision is deleted only once no write is pending. If the record is unchanged, there
         // was no decision.
-        let now = read_record(context, table, record.place).await?;
+        let now = read_record(context, table, record.position).await?;
         if now.version == record.version {
             return Ok(record);
         }
         record = now;
     }
-    Err(gives_up(context))
+    Err(contention_error(context))
 }
 
 /// Reads the record at a place for a writer, after resolving any pending write.
 pub(super) async fn settled_record(
     context: &Context<'_>,
     table: &TableView,
-    place: Place,
-) -> Result<Record> {
+    position: ItemPosition,
+) -> Result<TableRecord> {
     for _ in 0..REREADS_MAX {
-        let record = read_record(context, table, place).await?;
+        let record = read_record(context, table, position).await?;
         let Some(pending) = &record.stored.pending else {
             return Ok(record);
         };
         let committed = decide(context, pending).await?;
         settle(context, table, record, committed).await?;
     }
-    Err(gives_up(context))
+    Err(contention_error(context))
 }
 
 /// Applies or discards a record's pending write, unless the record has changed meanwhile.
 pub(super) async fn settle(
     context: &Context<'_>,
     table: &TableView,
-    record: Record,
+    record: TableRecord,
     committed: bool,
-) -> Result<Outcome> {
+) -> Result<TableWriteOutcome> {
     let mut stored = record.stored.clone();
     if let Some(pending) = stored.pending.take() {
         stored = decided(stored, pending, committed);
     }
     let stored = Some(stored).filter(|stored| !stored.attributes.is_empty());
     let write = record.replaced(stored.as_ref());
-    write_anyway(context, table, write).await
+    write_ignoring_limits(context, table, write).await
 }
 
 /// Returns whether a transaction committed. Aborts it if it is still undecided, so the result is
@@ -99,15 +99,16 @@ pub(super) async fn decide(context: &Context<'_>, pending: &PendingWrite) -> Res
         }
         let never = decision_record(context, false);
         let write = record.replaced(Some(&never));
-        Ok((write_anyway(context, &home, write).await? == Outcome::Done).then_some(false))
+        Ok((write_ignoring_limits(context, &home, write).await? == TableWriteOutcome::Done)
+            .then_some(false))
     };
-    retry_conflicts(context.backend, attempt).await?.ok_or_else(|| gives_up(context))
+    retry_conflicts(context.backend, attempt).await?.ok_or_else(|| contention_error(context))
 }
 
 /// Deletes a decision once no pending write depends on it.
 pub(super) async fn forget_decision(context: &Context<'_>, pending: &PendingWrite) -> Result<()> {
     if let Some((home, record)) = find_home(context, pending).await? {
-        write_anyway(context, &home, record.replaced(None)).await?;
+        write_ignoring_limits(context, &home, record.replaced(None)).await?;
     }
     Ok(())
 }
@@ -115,12 +116,15 @@ pub(super) async fn forget_decision(context: &Context<'_>, pending: &PendingWrit
 /// Builds the record that stores a decision.
 pub(super) fn decision_record(context: &Context<'_>, committed: bool) -> TableItem {
     TableItem {
-        decision: Some(Decision { committed, at_seconds: now_seconds(context) }),
+        decision: Some(TransactionDecision { committed, at_seconds: now_seconds(context) }),
         ..TableItem::default()
     }
 }
 
-async fn read_decision(context: &Context<'_>, pending: &PendingWrite) -> Result<Option<Decision>> {
+async fn read_decision(
+    context: &Context<'_>,
+    pending: &PendingWrite,
+) -> Result<Option<TransactionDecision>> {
     let home = find_home(context, pending).await?;
     Ok(home.and_then(|(_, record)| record.stored.decision))
 }
@@ -130,16 +134,16 @@ async fn read_decision(context: &Context<'_>, pending: &PendingWrite) -> Result<
 async fn find_home(
     context: &Context<'_>,
     pending: &PendingWrite,
-) -> Result<Option<(Arc<TableView>, Record)>> {
+) -> Result<Option<(Arc<TableView>, TableRecord)>> {
     let key = pending.home.clone().unwrap_or_default();
-    let home = context.resource::<Table>(&key).await?;
+    let home = context.resource::<ParsedTable>(&key).await?;
     let home = home.filter(|home| home.partition(0).group == GroupId(pending.home_group));
     let Some(home) = home else {
         return Ok(None);
     };
-    let place = pending.transaction[..].try_into();
-    let place = place.map_err(|_| unexpected_reply(pending))?;
-    let record = read_record(context, &home, place).await?;
+    let position = pending.transaction[..].try_into();
+    let position = position.map_err(|_| unexpected_reply(pending))?;
+    let record = read_record(context, &home, position).await?;
     Ok(Some((home, record)))
 }
 

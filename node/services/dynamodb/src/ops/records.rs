@@ -1,18 +1,18 @@
 //! Reads and writes the records in a table's group: items, pending writes and decisions.
 
 use api_dynamodb::errors;
-use api_dynamodb::item::Places;
-use api_dynamodb::table::Place;
-use api_dynamodb::value::{Item, item_text, read_item};
+use api_dynamodb::item::ItemPositionRange;
+use api_dynamodb::table::ItemPosition;
+use api_dynamodb::value::{ItemAttributes, decode_item, encode_item};
 use bytes::Bytes;
 use node_core::service::fresh_invocation;
 use prost::Message;
 use raft::command::items::{
-    self, Found, ItemWrite, ItemsAnswer, ItemsOp, ListItems, ReadItems, TableItem, WriteItems,
+    self, FoundItems, ItemWrite, ItemsAnswer, ItemsOp, ListItems, ReadItems, TableItem, WriteItems,
 };
 
-use super::transact_write_items::Token;
-use super::{Context, Result, is_gone, unexpected_reply};
+use super::transact_write_items::TransactionToken;
+use super::{Context, Result, table_deleted_error, unexpected_reply};
 use crate::view::TableView;
 
 /// Maximum items per table.
@@ -22,8 +22,8 @@ const BYTES_MAX: u64 = 64 << 20;
 
 /// The record stored at a place.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Record {
-    pub(super) place: Place,
+pub(super) struct TableRecord {
+    pub(super) position: ItemPosition,
     /// 0 if the record does not exist.
     pub(super) version: u64,
     pub(super) stored: TableItem,
@@ -33,18 +33,18 @@ pub(super) struct Record {
 
 /// The result of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Outcome {
+pub(super) enum TableWriteOutcome {
     Done,
     /// A record's version has changed. Nothing was written.
     Conflict,
 }
 
-impl Record {
-    fn of(item: &items::Item) -> Result<Record> {
-        let (place, stored) = (item.key[..].try_into(), TableItem::decode(item.value.clone()));
+impl TableRecord {
+    fn of(item: &items::StoredItem) -> Result<TableRecord> {
+        let (position, stored) = (item.key[..].try_into(), TableItem::decode(item.value.clone()));
         let stored = stored.map_err(|error| unexpected_reply(&error))?;
-        Ok(Record {
-            place: place.map_err(|_| unexpected_reply(item))?,
+        Ok(TableRecord {
+            position: position.map_err(|_| unexpected_reply(item))?,
             version: item.version,
             is_pending: stored.pending.is_some(),
             stored,
@@ -52,17 +52,17 @@ impl Record {
     }
 
     /// The item, if there is one, even if it has expired.
-    pub(super) fn item(&self) -> Result<Option<Item>> {
+    pub(super) fn item(&self) -> Result<Option<ItemAttributes>> {
         match self.stored.attributes.is_empty() {
             true => Ok(None),
-            false => read_item(&self.stored.attributes).map(Some),
+            false => decode_item(&self.stored.attributes).map(Some),
         }
     }
 
     /// A write that replaces this record, or removes it.
     pub(super) fn replaced(&self, stored: Option<&TableItem>) -> ItemWrite {
         ItemWrite {
-            key: Bytes::copy_from_slice(&self.place),
+            key: Bytes::copy_from_slice(&self.position),
             version: self.version,
             stays: false,
             value: stored.map(|stored| stored.encode_to_vec().into()),
@@ -76,21 +76,21 @@ impl Record {
 }
 
 /// Encodes an item for storage. Empty if there is no item.
-pub(super) fn text(item: Option<&Item>) -> Bytes {
-    item.map_or_else(Bytes::new, |item| item_text(item).into())
+pub(super) fn encode_attributes(item: Option<&ItemAttributes>) -> Bytes {
+    item.map_or_else(Bytes::new, |item| encode_item(item).into())
 }
 
 /// Reads the record at a place.
 pub(super) async fn read_record(
     context: &Context<'_>,
     table: &TableView,
-    place: Place,
-) -> Result<Record> {
-    let read = ReadItems { key: Bytes::copy_from_slice(&place), max: 1, ..ReadItems::default() };
+    position: ItemPosition,
+) -> Result<TableRecord> {
+    let read = ReadItems { key: Bytes::copy_from_slice(&position), max: 1, ..ReadItems::default() };
     let found = find_items(context, table, ItemsOp::Read(read)).await?;
     match found.items.first() {
-        Some(item) => Record::of(item),
-        None => Ok(Record { place, ..Record::default() }),
+        Some(item) => TableRecord::of(item),
+        None => Ok(TableRecord { position, ..TableRecord::default() }),
     }
 }
 
@@ -98,16 +98,16 @@ pub(super) async fn read_record(
 pub(super) async fn list_records(
     context: &Context<'_>,
     table: &TableView,
-    places: Places,
+    range: ItemPositionRange,
     max: usize,
-) -> Result<(Vec<Record>, bool)> {
+) -> Result<(Vec<TableRecord>, bool)> {
     let list = ListItems {
-        first: Bytes::copy_from_slice(&places.first),
-        last: Bytes::copy_from_slice(&places.last),
+        first: Bytes::copy_from_slice(&range.first),
+        last: Bytes::copy_from_slice(&range.last),
         max: u32::try_from(max).unwrap_or(u32::MAX),
     };
     let found = find_items(context, table, ItemsOp::List(list)).await?;
-    let records = found.items.iter().map(Record::of);
+    let records = found.items.iter().map(TableRecord::of);
     Ok((records.collect::<Result<_>>()?, found.more))
 }
 
@@ -116,11 +116,11 @@ pub(super) async fn find_items(
     context: &Context<'_>,
     table: &TableView,
     op: ItemsOp,
-) -> Result<Found> {
+) -> Result<FoundItems> {
     match context.items_answer(table.partition(0), op).await? {
         Some(ItemsAnswer::Found(found)) => Ok(found),
         Some(other) => Err(unexpected_reply(&other)),
-        None => Err(is_gone()),
+        None => Err(table_deleted_error()),
     }
 }
 
@@ -129,7 +129,7 @@ pub(super) async fn write_records(
     context: &Context<'_>,
     table: &TableView,
     writes: Vec<ItemWrite>,
-) -> Result<Outcome> {
+) -> Result<TableWriteOutcome> {
     let write = WriteItems {
         writes,
         items_max: ITEMS_MAX,
@@ -145,8 +145,8 @@ pub(super) async fn write_once(
     context: &Context<'_>,
     table: &TableView,
     writes: Vec<ItemWrite>,
-    token: &Token,
-) -> Result<Outcome> {
+    token: &TransactionToken,
+) -> Result<TableWriteOutcome> {
     let write = WriteItems {
         writes,
         items_max: ITEMS_MAX,
@@ -162,18 +162,18 @@ pub(super) async fn write_once(
 pub(super) async fn has_written(
     context: &Context<'_>,
     table: &TableView,
-    token: &Token,
+    token: &TransactionToken,
 ) -> Result<bool> {
-    let impossible = Record { version: u64::MAX, ..Record::default() };
-    Ok(write_once(context, table, vec![impossible.kept()], token).await? == Outcome::Done)
+    let impossible = TableRecord { version: u64::MAX, ..TableRecord::default() };
+    Ok(write_once(context, table, vec![impossible.kept()], token).await? == TableWriteOutcome::Done)
 }
 
 /// Writes a record regardless of the table's size limits.
-pub(super) async fn write_anyway(
+pub(super) async fn write_ignoring_limits(
     context: &Context<'_>,
     table: &TableView,
     write: ItemWrite,
-) -> Result<Outcome> {
+) -> Result<TableWriteOutcome> {
     let write = WriteItems {
         writes: vec![write],
         items_max: u32::MAX,
@@ -188,13 +188,13 @@ async fn send_write(
     context: &Context<'_>,
     table: &TableView,
     write: WriteItems,
-) -> Result<Outcome> {
+) -> Result<TableWriteOutcome> {
     match context.items_answer(table.partition(0), ItemsOp::Write(write)).await? {
-        Some(ItemsAnswer::Done(_)) => Ok(Outcome::Done),
-        Some(ItemsAnswer::Conflict(_)) => Ok(Outcome::Conflict),
+        Some(ItemsAnswer::Done(_)) => Ok(TableWriteOutcome::Done),
+        Some(ItemsAnswer::Conflict(_)) => Ok(TableWriteOutcome::Conflict),
         Some(ItemsAnswer::Mismatch(_)) => Err(errors::token_reused()),
         Some(ItemsAnswer::Full(_)) => Err(errors::table_full(ITEMS_MAX, BYTES_MAX)),
         Some(other) => Err(unexpected_reply(&other)),
-        None => Err(is_gone()),
+        None => Err(table_deleted_error()),
     }
 }

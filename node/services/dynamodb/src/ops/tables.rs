@@ -1,6 +1,6 @@
 //! Creates, deletes, lists and configures tables.
 
-use api_dynamodb::table::{Contents, TableRef, TableSettings};
+use api_dynamodb::table::{TableRef, TableSettings, TableSize};
 use api_dynamodb::*;
 use api_wire::error;
 use api_wire::types::MessageId;
@@ -11,7 +11,7 @@ use raft::command::catalog::{
 use raft::command::items::{ItemsOp, ListItems};
 
 use super::records::find_items;
-use super::{Context, Known, Result, current_table, find_table, unexpected_reply};
+use super::{Context, ResolvedTable, Result, current_table, find_table, unexpected_reply};
 use crate::view::{TableView, table_key};
 
 /// Fails if the table exists, whatever its settings. Each table has an id, by which a retry
@@ -38,7 +38,7 @@ pub(super) async fn create_table(
     let invocation = context.invocation.clone();
     let missing = error::internal_failure;
     let record = create_once_free(context, invocation, create, exists, missing).await?;
-    let (created, contents) = (record.created_ms, Contents::default());
+    let (created, contents) = (record.created_ms, TableSize::default());
     Ok(CreateTableOutput {
         table_description: Some(TableDescription::new(&input.table, settings, created, contents)),
     })
@@ -57,7 +57,7 @@ pub(super) async fn delete_table(
     // A table must be deletable even if there is no room to open its replica.
     let contents = match contents(context, &table).await {
         Err(error) if error.is(context.call.framing.throttled().spec()) => {
-            Contents { items: 0, bytes: 0 }
+            TableSize { items: 0, bytes: 0 }
         }
         contents => contents?,
     };
@@ -85,17 +85,20 @@ pub(super) async fn describe_table(
 }
 
 /// Builds a table's API description.
-async fn table_description(context: &Context<'_>, table: &Known) -> Result<TableDescription> {
+async fn table_description(
+    context: &Context<'_>,
+    table: &ResolvedTable,
+) -> Result<TableDescription> {
     Ok(described(table, contents(context, table).await?))
 }
 
-async fn contents(context: &Context<'_>, table: &Known) -> Result<Contents> {
+async fn contents(context: &Context<'_>, table: &ResolvedTable) -> Result<TableSize> {
     let nothing = ListItems { first: vec![0; 16].into(), last: vec![0; 16].into(), max: 0 };
     let found = find_items(context, &table.view, ItemsOp::List(nothing)).await?;
-    Ok(Contents { items: found.count, bytes: found.bytes })
+    Ok(TableSize { items: found.count, bytes: found.bytes })
 }
 
-fn described(table: &Known, contents: Contents) -> TableDescription {
+fn described(table: &ResolvedTable, contents: TableSize) -> TableDescription {
     let (settings, created) = (table.settings.clone(), table.view.record.created_ms);
     TableDescription::new(&table.table, settings, created, contents)
 }
@@ -128,7 +131,7 @@ async fn change_table(
     context: &Context<'_>,
     table: &TableRef,
     change: impl Fn(&mut TableSettings) -> Result<()> + Sync,
-) -> Result<Known> {
+) -> Result<ResolvedTable> {
     let missing = || errors::table_not_found(table.name());
     let attributes = |view: &TableView| {
         let settings = view.settings.clone();

@@ -2,7 +2,7 @@
 
 use api_dynamodb::table::TableRef;
 use api_dynamodb::{
-    Done, ListTableTags, ListTagsOfResourceOutput, TagTable, UntagTable, errors, tags,
+    EmptyOutput, ListTableTags, ListTagsOfResourceOutput, TagTable, UntagTable, errors, tags,
 };
 use node_core::service::Taggable;
 
@@ -17,12 +17,15 @@ pub(super) async fn list_tags_of_resource(
     Ok(ListTagsOfResourceOutput { tags: Some(tags::to_list(tags)), next_token: None })
 }
 
-pub(super) async fn tag_resource(context: &Context<'_>, input: TagTable) -> Result<Done> {
-    taggable(&input.table).tag(context, input.tags).await.map(|()| Done {})
+pub(super) async fn tag_resource(context: &Context<'_>, input: TagTable) -> Result<EmptyOutput> {
+    taggable(&input.table).tag(context, input.tags).await.map(|()| EmptyOutput {})
 }
 
-pub(super) async fn untag_resource(context: &Context<'_>, input: UntagTable) -> Result<Done> {
-    taggable(&input.table).untag(context, input.tag_keys).await.map(|()| Done {})
+pub(super) async fn untag_resource(
+    context: &Context<'_>,
+    input: UntagTable,
+) -> Result<EmptyOutput> {
+    taggable(&input.table).untag(context, input.tag_keys).await.map(|()| EmptyOutput {})
 }
 
 fn taggable(table: &TableRef) -> Taggable {

@@ -6,9 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Write as _};
 
-use api_dynamodb::item::{Action, Totals};
+use api_dynamodb::item::{CapacityTotals, ItemAction};
 use api_dynamodb::table::TableRef;
-use api_dynamodb::transaction::{self, Reason, check_total};
+use api_dynamodb::transaction::{self, CancellationReason, check_total};
 use api_dynamodb::{TransactWriteItems, errors};
 use bytes::Bytes;
 use node_core::service::fresh_invocation;
@@ -17,12 +17,15 @@ use raft::command::items::{ItemWrite, PendingWrite, TableItem};
 use ring::digest::{self, SHA256};
 
 use super::pending::{decide, decision_record, forget_decision, settle, settled_record};
-use super::records::{Outcome, Record, has_written, read_record, text, write_once, write_records};
-use super::{Context, Known, Result, find_table, gives_up, now_seconds};
+use super::records::{
+    TableRecord, TableWriteOutcome, encode_attributes, has_written, read_record, write_once,
+    write_records,
+};
+use super::{Context, ResolvedTable, Result, contention_error, find_table, now_seconds};
 
 /// A transaction's change to one record.
 struct Change {
-    record: Record,
+    record: TableRecord,
     /// The new attributes; empty if there is no item afterwards.
     attributes: Bytes,
     /// Whether the record only has to stay unchanged.
@@ -30,68 +33,68 @@ struct Change {
 }
 
 /// A table and its changes.
-type Part<'a> = (&'a Known, Vec<Change>);
+type Part<'a> = (&'a ResolvedTable, Vec<Change>);
 
 pub(super) async fn transact_write_items(
     context: &Context<'_>,
     input: TransactWriteItems,
-) -> Result<Totals> {
-    let token = Token::of(context, &input);
+) -> Result<CapacityTotals> {
+    let token = TransactionToken::of(context, &input);
     let named: BTreeSet<&TableRef> = input.writes.iter().map(|(table, _)| table).collect();
-    let mut tables: BTreeMap<&TableRef, Known> = BTreeMap::new();
+    let mut tables: BTreeMap<&TableRef, ResolvedTable> = BTreeMap::new();
     for table in named {
         tables.insert(table, find_table(context, table, errors::no_such_table).await?);
     }
-    let mut places = BTreeSet::new();
+    let mut positions = BTreeSet::new();
     for (table, write) in &input.writes {
         let keys = &tables[table].keys;
-        if !places.insert((table, keys.place(&write.key(keys)?))) {
+        if !positions.insert((table, keys.position(&write.key(keys)?))) {
             return Err(errors::invalid(
                 "Transaction request cannot include multiple operations on one item",
             ));
         }
     }
     let attempt = || async {
-        let mut totals = Totals::default();
+        let mut totals = CapacityTotals::default();
         let outcome = match changes(context, &tables, &input, &token, &mut totals).await? {
             Some(parts) => commit(context, parts, &token).await?,
-            None => Outcome::Done,
+            None => TableWriteOutcome::Done,
         };
-        Ok((outcome == Outcome::Done).then_some(totals))
+        Ok((outcome == TableWriteOutcome::Done).then_some(totals))
     };
-    retry_conflicts(context.backend, attempt).await?.ok_or_else(|| gives_up(context))
+    retry_conflicts(context.backend, attempt).await?.ok_or_else(|| contention_error(context))
 }
 
 /// Computes the changes by table. Returns `None` if an earlier attempt of the call committed.
 async fn changes<'a>(
     context: &Context<'_>,
-    tables: &'a BTreeMap<&TableRef, Known>,
+    tables: &'a BTreeMap<&TableRef, ResolvedTable>,
     input: &TransactWriteItems,
-    token: &Token,
-    totals: &mut Totals,
+    token: &TransactionToken,
+    totals: &mut CapacityTotals,
 ) -> Result<Option<Vec<Part<'a>>>> {
     let (mut parts, mut outcomes) = (BTreeMap::new(), Vec::new());
     let mut bytes = 0;
     for (table, write) in &input.writes {
-        let known = &tables[table];
-        let place = known.keys.place(&write.key(&known.keys)?);
-        let record = settled_record(context, &known.view, place).await?;
+        let resolved = &tables[table];
+        let position = resolved.keys.position(&write.key(&resolved.keys)?);
+        let record = settled_record(context, &resolved.view, position).await?;
         if record.stored.writer == token.writer {
             return Ok(None);
         }
         let before = record.item()?;
         let now = now_seconds(context);
-        let before = before.filter(|item| !known.settings.has_expired(item, now));
-        let after = write.apply(&known.settings, before.as_ref());
+        let before = before.filter(|item| !resolved.settings.has_expired(item, now));
+        let after = write.apply(&resolved.settings, before.as_ref());
         let items = [before.as_ref(), after.as_ref().ok().and_then(Option::as_ref)];
-        totals.add(table, input.reports.of_write(table, &known.settings, items).times(2.0));
-        let after = after.map(|after| text(after.as_ref()));
+        totals.add(table, input.reports.of_write(table, &resolved.settings, items).times(2.0));
+        let after = after.map(|after| encode_attributes(after.as_ref()));
         bytes += after.as_ref().map_or(0, Bytes::len).max(record.stored.attributes.len());
         outcomes.push(after.map(|attributes| {
-            let (_, changes) = parts.entry(table).or_insert_with(|| (known, Vec::new()));
+            let (_, changes) = parts.entry(table).or_insert_with(|| (resolved, Vec::new()));
             changes.push(Change {
                 attributes,
-                stays: matches!(write.action, Action::Check(_)),
+                stays: matches!(write.action, ItemAction::Check(_)),
                 record,
             });
         }));
@@ -110,7 +113,7 @@ async fn changes<'a>(
         return Ok(None);
     }
     total?;
-    let reasons = outcomes.iter().map(|outcome| Reason::of(outcome.as_ref().copied()));
+    let reasons = outcomes.iter().map(|outcome| CancellationReason::of(outcome.as_ref().copied()));
     Err(transaction::canceled(&reasons.collect::<Result<Vec<_>>>()?))
 }
 
@@ -139,10 +142,14 @@ impl Change {
 }
 
 /// Commits all changes atomically.
-async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) -> Result<Outcome> {
+async fn commit(
+    context: &Context<'_>,
+    mut parts: Vec<Part<'_>>,
+    token: &TransactionToken,
+) -> Result<TableWriteOutcome> {
     let writer = &token.writer;
     let Some((home, changes)) = parts.pop() else {
-        return Ok(Outcome::Done);
+        return Ok(TableWriteOutcome::Done);
     };
     let mut writes: Vec<ItemWrite> = changes.iter().map(|change| change.write(writer)).collect();
     if parts.is_empty() {
@@ -158,15 +165,15 @@ async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) 
     let mut is_prepared = true;
     for (table, changes) in &parts {
         let prepare = changes.iter().map(|change| change.prepare(&pending));
-        is_prepared &=
-            write_records(context, &table.view, prepare.collect()).await? == Outcome::Done;
+        is_prepared &= write_records(context, &table.view, prepare.collect()).await?
+            == TableWriteOutcome::Done;
     }
     let mut is_done = false;
     if is_prepared {
-        let mut decision = Record::default();
-        decision.place.copy_from_slice(&pending.transaction);
+        let mut decision = TableRecord::default();
+        decision.position.copy_from_slice(&pending.transaction);
         writes.push(decision.replaced(Some(&decision_record(context, true))));
-        is_done = write_once(context, &home.view, writes, token).await? == Outcome::Done;
+        is_done = write_once(context, &home.view, writes, token).await? == TableWriteOutcome::Done;
     }
     // The command may have been applied even though its retry was rejected.
     let committed = decide(context, &pending).await?;
@@ -175,7 +182,7 @@ async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) 
         tracing::info!(%error, "a decided transaction will be completed later");
     }
     // Done without a decision: the home knew the token, and this attempt was rolled back.
-    Ok(if committed || is_done { Outcome::Done } else { Outcome::Conflict })
+    Ok(if committed || is_done { TableWriteOutcome::Done } else { TableWriteOutcome::Conflict })
 }
 
 /// Resolves all pending writes and deletes the decision.
@@ -187,7 +194,7 @@ async fn finish(
 ) -> Result<()> {
     for (table, changes) in parts {
         for change in changes {
-            let record = read_record(context, &table.view, change.record.place).await?;
+            let record = read_record(context, &table.view, change.record.position).await?;
             let found = record.stored.pending.as_ref();
             if found.is_some_and(|found| found.transaction == pending.transaction) {
                 settle(context, &table.view, record, committed).await?;
@@ -198,7 +205,7 @@ async fn finish(
 }
 
 /// Identifies a transaction over all its attempts.
-pub(super) struct Token {
+pub(super) struct TransactionToken {
     /// The key in the table's window of remembered writes, 16 bytes.
     pub(super) invocation: Bytes,
     /// A digest of the parsed writes, so the order of members in the request does not matter.
@@ -207,14 +214,14 @@ pub(super) struct Token {
     pub(super) writer: Bytes,
 }
 
-impl Token {
-    pub(super) fn of(context: &Context<'_>, input: &TransactWriteItems) -> Token {
+impl TransactionToken {
+    pub(super) fn of(context: &Context<'_>, input: &TransactWriteItems) -> TransactionToken {
         let invocation = match &input.token {
             Some(token) => digest_of(format_args!("{token}")),
             None => context.invocation.clone(),
         };
         let writer = digest_of(format_args!("{invocation:?} {:?}", input.writes));
-        Token {
+        TransactionToken {
             invocation,
             parameters: writer.first_chunk().copied().map_or(0, u64::from_le_bytes),
             writer,

@@ -4,14 +4,16 @@
 use std::error::Error;
 use std::time::Instant;
 
-use api_firehose::formats::{Codec, Encoding, Formats, JsonReader, ParquetOptions, TableFormat};
+use api_firehose::formats::{
+    ColumnCodec, JsonReader, ObjectEncoding, OutputFormats, ParquetOptions, TableFormat,
+};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = std::env::args().collect();
     let [_, input, output, columns] = &arguments[..] else {
         return Err(r#"usage: to_parquet INPUT OUTPUT '[["id", "bigint"]]'"#.into());
     };
-    let encoding = Encoding::Table {
+    let encoding = ObjectEncoding::Table {
         columns: serde_json::from_str(columns)?,
         reader: JsonReader::OpenX {
             case_insensitive: true,
@@ -19,7 +21,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             column_keys: [].into(),
         },
         format: TableFormat::Parquet(ParquetOptions {
-            codec: Codec::Snappy,
+            codec: ColumnCodec::Snappy,
             page_bytes: 1 << 20,
             dictionary: true,
             version_2: false,

@@ -2,11 +2,11 @@
 
 use std::io::{self, Write};
 
-use api_firehose::formats::{Compression, ConversionFailure, Encoder};
+use api_firehose::formats::{ConversionFailure, ObjectCompression, ObjectEncoder};
 use flate2::write::GzEncoder;
 use zip::write::{SimpleFileOptions, StreamWriter, ZipWriter};
 
-use crate::output::Output;
+use crate::output::OutputBuffer;
 
 /// The block size of snappy-java. Hadoop's default buffer is larger.
 const BLOCK_BYTES: usize = 32 << 10;
@@ -16,34 +16,34 @@ const SNAPPY_JAVA_HEADER: &[u8] = b"\x82SNAPPY\0\0\0\0\x01\0\0\0\x01";
 struct Compressor {
     codec: Codec,
     block: Vec<u8>,
-    output: Output,
+    output: OutputBuffer,
 }
 
 enum Codec {
-    Gzip(Box<GzEncoder<Output>>),
-    Zip(Box<ZipWriter<StreamWriter<Output>>>),
+    Gzip(Box<GzEncoder<OutputBuffer>>),
+    Zip(Box<ZipWriter<StreamWriter<OutputBuffer>>>),
     Snappy,
     HadoopSnappy,
 }
 
-pub(crate) fn encoder(format: Compression) -> io::Result<Box<dyn Encoder>> {
-    let mut output = Output::default();
+pub(crate) fn encoder(format: ObjectCompression) -> io::Result<Box<dyn ObjectEncoder>> {
+    let mut output = OutputBuffer::default();
     let codec = match format {
-        Compression::None => return Ok(Box::new(Vec::new())),
-        Compression::Gzip => {
+        ObjectCompression::None => return Ok(Box::new(Vec::new())),
+        ObjectCompression::Gzip => {
             Codec::Gzip(Box::new(GzEncoder::new(output.clone(), flate2::Compression::default())))
         }
-        Compression::Zip => {
+        ObjectCompression::Zip => {
             let mut zip = ZipWriter::new_stream(output.clone());
             // These options have a fixed modification time.
             zip.start_file("records", SimpleFileOptions::DEFAULT)?;
             Codec::Zip(Box::new(zip))
         }
-        Compression::Snappy => {
+        ObjectCompression::Snappy => {
             output.write_all(SNAPPY_JAVA_HEADER)?;
             Codec::Snappy
         }
-        Compression::HadoopSnappy => Codec::HadoopSnappy,
+        ObjectCompression::HadoopSnappy => Codec::HadoopSnappy,
     };
     Ok(Box::new(Compressor { codec, block: Vec::new(), output }))
 }
@@ -67,7 +67,7 @@ impl Compressor {
     }
 }
 
-impl Encoder for Compressor {
+impl ObjectEncoder for Compressor {
     fn push(&mut self, mut record: &[u8]) -> io::Result<Option<ConversionFailure>> {
         while let Some((head, rest)) = record.split_at_checked(BLOCK_BYTES - self.block.len()) {
             self.block.extend_from_slice(head);

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use api_firehose::formats::{Encoder, Encoding, Formats, Query};
+use api_firehose::formats::{ObjectEncoder, ObjectEncoding, OutputFormats, PartitionQuery};
 
 mod compression;
 mod jq;
@@ -15,20 +15,20 @@ mod table;
 #[derive(Clone, Copy, Debug)]
 pub struct AllFormats;
 
-impl Formats for AllFormats {
-    fn encoder(&self, encoding: &Encoding) -> Result<Box<dyn Encoder>, String> {
+impl OutputFormats for AllFormats {
+    fn encoder(&self, encoding: &ObjectEncoding) -> Result<Box<dyn ObjectEncoder>, String> {
         match encoding {
-            Encoding::Bytes(format) => {
+            ObjectEncoding::Bytes(format) => {
                 compression::encoder(*format).map_err(|error| error.to_string())
             }
-            Encoding::Table { columns, reader, format } => {
-                Ok(Box::new(table::Table::new(columns, reader, *format)?))
+            ObjectEncoding::Table { columns, reader, format } => {
+                Ok(Box::new(table::TableEncoder::new(columns, reader, *format)?))
             }
         }
     }
 
-    fn query(&self, expression: &str) -> Result<Arc<dyn Query>, String> {
-        Ok(Arc::new(jq::Program::new(expression)?))
+    fn query(&self, expression: &str) -> Result<Arc<dyn PartitionQuery>, String> {
+        Ok(Arc::new(jq::JqProgram::new(expression)?))
     }
 }
 

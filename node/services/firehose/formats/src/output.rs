@@ -7,9 +7,9 @@ use parking_lot::Mutex;
 
 /// Clones share the bytes.
 #[derive(Clone, Default)]
-pub(crate) struct Output(Arc<Mutex<Vec<u8>>>);
+pub(crate) struct OutputBuffer(Arc<Mutex<Vec<u8>>>);
 
-impl Output {
+impl OutputBuffer {
     pub(crate) fn len(&self) -> usize {
         self.0.lock().len()
     }
@@ -19,7 +19,7 @@ impl Output {
     }
 }
 
-impl Write for Output {
+impl Write for OutputBuffer {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0.lock().write(bytes)
     }

@@ -1,11 +1,13 @@
 //! CSV shows how values are read. The client tests read all formats with other libraries.
 
-use api_firehose::formats::{Codec, Compression, JsonReader, ParquetOptions, TableFormat};
+use api_firehose::formats::{
+    ColumnCodec, JsonReader, ObjectCompression, ParquetOptions, TableFormat,
+};
 
 use super::*;
 
 const PARQUET: TableFormat = TableFormat::Parquet(ParquetOptions {
-    codec: Codec::Snappy,
+    codec: ColumnCodec::Snappy,
     page_bytes: 1 << 20,
     dictionary: true,
     version_2: false,
@@ -20,13 +22,13 @@ fn hive(format: &str) -> JsonReader {
 }
 
 /// A table with the single column `a`.
-fn table(hive_type: &str, reader: JsonReader, format: TableFormat) -> Encoding {
+fn table(hive_type: &str, reader: JsonReader, format: TableFormat) -> ObjectEncoding {
     let columns = vec![("a".to_owned(), hive_type.to_owned())];
-    Encoding::Table { columns, reader, format }
+    ObjectEncoding::Table { columns, reader, format }
 }
 
 /// The object, and the number of failed records.
-fn encode(encoding: &Encoding, records: &[&str]) -> (Vec<u8>, usize) {
+fn encode(encoding: &ObjectEncoding, records: &[&str]) -> (Vec<u8>, usize) {
     let mut encoder = AllFormats.encoder(encoding).unwrap();
     let failed =
         records.iter().filter_map(|record| encoder.push(record.as_bytes()).unwrap()).count();
@@ -72,7 +74,7 @@ fn a_failed_record_leaves_no_trace() {
     let good = r#"{"a": [{"s": "x", "m": {"k": [1]}, "n": 1}, null]} {}"#;
     let misfit = r#"{"a": []} {"a": [{"s": "y", "m": {"k": [2, "z"]}}]}"#;
     let deep = format!(r#"{{"b": {}"#, "[".repeat(100_000));
-    for format in [PARQUET, TableFormat::Avro(Codec::Snappy)] {
+    for format in [PARQUET, TableFormat::Avro(ColumnCodec::Snappy)] {
         let encoding = table(
             "array<struct<s:string, m:map<string,array<tinyint>>, `n`:INT>>",
             openx(),
@@ -87,12 +89,16 @@ fn a_failed_record_leaves_no_trace() {
 fn output_is_incremental_and_repeatable() {
     let text: String = (0..40_000_u64).map(|n| (n * n * n).to_string()).collect();
     let record = format!(r#"{{"a": "{text}"}}"#);
-    let compressions =
-        [Compression::Gzip, Compression::Zip, Compression::Snappy, Compression::HadoopSnappy];
-    let tables = [(PARQUET, 22), (TableFormat::Avro(Codec::None), 3), (TableFormat::Csv, 3)];
+    let compressions = [
+        ObjectCompression::Gzip,
+        ObjectCompression::Zip,
+        ObjectCompression::Snappy,
+        ObjectCompression::HadoopSnappy,
+    ];
+    let tables = [(PARQUET, 22), (TableFormat::Avro(ColumnCodec::None), 3), (TableFormat::Csv, 3)];
     let tables = tables.map(|(format, count)| (table("string", openx(), format), count));
     for (encoding, count) in
-        compressions.map(|format| (Encoding::Bytes(format), 1)).into_iter().chain(tables)
+        compressions.map(|format| (ObjectEncoding::Bytes(format), 1)).into_iter().chain(tables)
     {
         let records: Vec<_> = (0..count).map(|n| record.replacen('0', &n.to_string(), 1)).collect();
         let records: Vec<_> = records.iter().map(String::as_str).collect();
@@ -130,8 +136,8 @@ fn types_and_records_are_bounded() {
         assert!(!accepts(wrong, PARQUET), "{wrong}");
     }
     assert!(!accepts("array<int>", TableFormat::Csv));
-    assert!(!accepts("struct<a-b:int>", TableFormat::Avro(Codec::None)));
-    for format in [PARQUET, TableFormat::Avro(Codec::None)] {
+    assert!(!accepts("struct<a-b:int>", TableFormat::Avro(ColumnCodec::None)));
+    for format in [PARQUET, TableFormat::Avro(ColumnCodec::None)] {
         assert_eq!(encode(&table(&deep(16), openx(), format), &["{}"]).1, 0);
     }
     assert_eq!(encode(&table(&wide(1_000), openx(), PARQUET), &[&"{}".repeat(2_000)]).1, 1);
@@ -140,7 +146,7 @@ fn types_and_records_are_bounded() {
 #[test]
 fn copies_of_one_key_count_towards_a_records_limit() {
     let each = |text: &'static str| (0..100).map(move |n| (format!("c{n}"), text.to_owned()));
-    let encoding = Encoding::Table {
+    let encoding = ObjectEncoding::Table {
         columns: each("string").collect(),
         reader: JsonReader::OpenX {
             case_insensitive: true,

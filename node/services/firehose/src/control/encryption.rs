@@ -1,14 +1,14 @@
 //! The KMS key of a stream's buffers. A change applies to the records that arrive after it.
 
-use api_firehose::settings::Settings;
+use api_firehose::settings::DeliverySettings;
 use api_firehose::*;
 use api_wire::error::{ApiError, service_unavailable};
 use node_core::keys::KeyError;
-use node_core::sealing::Encryption;
+use node_core::sealing::ResourceEncryption;
 
 use super::{Result, change, current};
 use crate::Context;
-use crate::stored::Stored;
+use crate::stored::DeliveryAttributes;
 
 /// The key that stands in for `AWS_OWNED_CMK`. No user can disable or delete it.
 const OWNED_KEY: &str = "alias/aws/kinesis";
@@ -17,7 +17,7 @@ pub(crate) async fn start_delivery_stream_encryption(
     context: &Context<'_>,
     input: StartDeliveryStreamEncryptionInput,
 ) -> Result {
-    let stream = Stored::read(&current(context, &input.delivery_stream_name).await?)?;
+    let stream = DeliveryAttributes::read(&current(context, &input.delivery_stream_name).await?)?;
     let given = input.delivery_stream_encryption_configuration_input.as_ref();
     let key = usable_key(context, &stream.settings, given).await?;
     set_key(context, &input.delivery_stream_name, Some(key)).await
@@ -34,7 +34,7 @@ pub(crate) async fn stop_delivery_stream_encryption(
 /// cluster does so without asking the key's policy.
 pub(super) async fn usable_key(
     context: &Context<'_>,
-    stream: &Settings,
+    stream: &DeliverySettings,
     given: Option<&DeliveryStreamEncryptionConfigurationInput>,
 ) -> Result<String> {
     if stream.source.is_some() {
@@ -47,7 +47,7 @@ pub(super) async fn usable_key(
             return Err(errors::invalid("KeyARN and CUSTOMER_MANAGED_CMK require each other."));
         }
     };
-    let encryption = Encryption::new(key, stream.arn.clone(), None);
+    let encryption = ResourceEncryption::new(key, stream.arn.clone(), None);
     match context.backend.sealer.key(Some(&encryption), user).await {
         Ok(Some(_)) => Ok(key.to_owned()),
         Ok(None) | Err(KeyError::Unavailable(_)) => Err(service_unavailable()),

@@ -1,13 +1,13 @@
 //! The operations that manage delivery streams. Each changes only the catalog, in one command.
 
-use api_firehose::{Done, errors};
+use api_firehose::{EmptyOutput, errors};
 use api_wire::error::ApiError;
 use api_wire::tags::Tags;
-use node_core::routing::catalog::View;
+use node_core::routing::catalog::ResourceView;
 use raft::command::catalog::ResourceRecord;
 
 use crate::Context;
-use crate::stored::{self, Stored};
+use crate::stored::{self, DeliveryAttributes};
 use crate::view::DeliveryStream;
 
 mod checks;
@@ -15,7 +15,7 @@ pub(crate) mod encryption;
 pub(crate) mod streams;
 pub(crate) mod tags;
 
-type Result<T = Done> = std::result::Result<T, ApiError>;
+type Result<T = EmptyOutput> = std::result::Result<T, ApiError>;
 
 /// A stream of the caller, with all changes that were acknowledged before the call.
 pub(crate) async fn current(context: &Context<'_>, name: &str) -> Result<ResourceRecord> {
@@ -29,17 +29,17 @@ pub(crate) async fn current(context: &Context<'_>, name: &str) -> Result<Resourc
 async fn change(
     context: &Context<'_>,
     name: &str,
-    edit: impl Fn(&mut Stored, &Tags) -> Result<()> + Sync,
+    edit: impl Fn(&mut DeliveryAttributes, &Tags) -> Result<()> + Sync,
 ) -> Result {
     let caller = &context.call.caller;
-    let attributes = |view: &View<DeliveryStream>| {
+    let attributes = |view: &ResourceView<DeliveryStream>| {
         let mut attributes = view.record.attributes.clone();
-        let mut stream = Stored::read(&view.record)?;
+        let mut stream = DeliveryAttributes::read(&view.record)?;
         edit(&mut stream, &view.record.tags)?;
         stream.write(&mut attributes);
         Ok(attributes)
     };
     let missing = || errors::not_found(caller, name);
     context.update(&stored::key(caller, name), missing, attributes).await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }

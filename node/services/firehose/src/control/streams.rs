@@ -1,20 +1,20 @@
 //! Creates, describes, lists, updates and deletes delivery streams.
 
-use api_firehose::destination::{DESTINATION_ID, Destination};
+use api_firehose::destination::{DESTINATION_ID, DeliveryDestination};
 use api_firehose::errors::invalid;
-use api_firehose::settings::{KinesisSource, Settings};
+use api_firehose::settings::{DeliverySettings, KinesisSource};
 use api_firehose::*;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
 use api_wire::page;
 use api_wire::timestamp::Timestamp;
 use node_core::service::create::create_once_free;
-use node_core::service::update::Attributes;
+use node_core::service::update::AttributeStrings;
 use raft::command::buffer::SOURCE_ATTRIBUTE;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceRecord};
 
 use super::{Result, change, checks, current, encryption, tags};
-use crate::stored::{self, CREATED_BY, FIRST_PARTITIONS, Stored, THROUGHPUT_HINT};
+use crate::stored::{self, CREATED_BY, DeliveryAttributes, FIRST_PARTITIONS, THROUGHPUT_HINT};
 use crate::{Context, workers};
 
 /// A new stream gets one partition for this many shards of its source.
@@ -31,14 +31,14 @@ pub(crate) async fn create_delivery_stream(
     let (key, resource) =
         (stored::key(&context.call.caller, name), format!("deliverystream/{name}"));
     let arn = Arn::new("firehose", &key.region, &key.account, &resource).to_string();
-    let destination = Destination::of_request(&input)?;
+    let destination = DeliveryDestination::of_request(&input)?;
     context.catch_up().await?;
-    let mut settings = destination.settings(Settings {
+    let mut settings = destination.settings(DeliverySettings {
         arn: arn.clone(),
         name: name.clone(),
         version: 1,
         source: source(&input, context.backend.catalog.time().0)?,
-        ..Settings::default()
+        ..DeliverySettings::default()
     })?;
     let tags = tags::by_key(input.tags.unwrap_or_default())?;
     checks::settings(context, &settings, &tags)?;
@@ -47,7 +47,7 @@ pub(crate) async fn create_delivery_stream(
         settings.key = Some(encryption::usable_key(context, &settings, Some(given)).await?);
     }
 
-    let given = Attributes::from([(CREATED_BY.to_owned(), hex::encode(&context.invocation))]);
+    let given = AttributeStrings::from([(CREATED_BY.to_owned(), hex::encode(&context.invocation))]);
     let (mut complete, mut partitions) = (given.clone(), 1);
     if let Some(source) = &settings.source {
         complete.insert(SOURCE_ATTRIBUTE.to_owned(), source.stream_arn.clone());
@@ -61,7 +61,7 @@ pub(crate) async fn create_delivery_stream(
     }
     let partitions = partitions.clamp(1, FIRST_PARTITIONS_MAX) as u32;
     complete.insert(FIRST_PARTITIONS.to_owned(), partitions.to_string());
-    Stored { settings, destination }.write(&mut complete);
+    DeliveryAttributes { settings, destination }.write(&mut complete);
 
     let message = format!("Firehose {name} under accountId {} already exists", key.account);
     let exists = || ApiError::new(&specs::RESOURCE_IN_USE, message.clone());
@@ -84,7 +84,7 @@ pub(crate) async fn describe_delivery_stream(
     input: DescribeDeliveryStreamInput,
 ) -> Result<DescribeDeliveryStreamOutput> {
     let record = current(context, &input.delivery_stream_name).await?;
-    let Stored { settings, destination } = Stored::read(&record)?;
+    let DeliveryAttributes { settings, destination } = DeliveryAttributes::read(&record)?;
     let source = SourceDescription {
         direct_put_source_description: record
             .attributes
@@ -137,8 +137,8 @@ pub(crate) async fn update_destination(
     context: &Context<'_>,
     input: UpdateDestinationInput,
 ) -> Result {
-    let update = Destination::of_request(&input)?;
-    let before = Stored::read(&current(context, &input.delivery_stream_name).await?)?;
+    let update = DeliveryDestination::of_request(&input)?;
+    let before = DeliveryAttributes::read(&current(context, &input.delivery_stream_name).await?)?;
     // The change below reports any other error, in AWS's order.
     let after = before.destination.updated(&update).and_then(|it| it.settings(before.settings));
     if let Ok(settings) = after {
@@ -164,7 +164,7 @@ pub(crate) async fn update_destination(
         }
         checks::settings(context, &settings, tags)?;
         settings.version += 1;
-        *stream = Stored { settings, destination };
+        *stream = DeliveryAttributes { settings, destination };
         Ok(())
     })
     .await
@@ -178,7 +178,7 @@ pub(crate) async fn delete_delivery_stream(
     let key = stored::key(caller, name);
     context.catch_up().await?;
     if let CatalogAnswer::Done(_) = context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
-        return Ok(Done {});
+        return Ok(EmptyOutput {});
     }
     Err(errors::not_found(caller, name))
 }

@@ -1,15 +1,15 @@
 //! The tags of a stream. One of them chooses the format of converted objects.
 
-use api_firehose::settings::Settings;
+use api_firehose::settings::DeliverySettings;
 use api_firehose::*;
 use api_wire::error::ApiError;
 use api_wire::page;
-use api_wire::tags::{self, Pass, Rule, Tags};
+use api_wire::tags::{self, TagRule, TagRulePass, Tags};
 use node_core::service::Taggable;
 
 use super::{Result, checks, current};
 use crate::Context;
-use crate::stored::{self, Stored};
+use crate::stored::{self, DeliveryAttributes};
 
 const TAGS_MAX: u32 = 50;
 
@@ -19,10 +19,10 @@ pub(crate) async fn tag_delivery_stream(
 ) -> Result {
     let (record, tags) =
         (current(context, &input.delivery_stream_name).await?, by_key(input.tags)?);
-    if tags.contains_key(Settings::FORMAT_TAG) {
-        checks::format(context, Stored::read(&record)?.settings, &tags)?;
+    if tags.contains_key(DeliverySettings::FORMAT_TAG) {
+        checks::format(context, DeliveryAttributes::read(&record)?.settings, &tags)?;
     }
-    taggable(context, &input.delivery_stream_name).tag(context, tags).await.map(|()| Done {})
+    taggable(context, &input.delivery_stream_name).tag(context, tags).await.map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn untag_delivery_stream(
@@ -30,7 +30,7 @@ pub(crate) async fn untag_delivery_stream(
     input: UntagDeliveryStreamInput,
 ) -> Result {
     let stream = taggable(context, &input.delivery_stream_name);
-    stream.untag(context, input.tag_keys).await.map(|()| Done {})
+    stream.untag(context, input.tag_keys).await.map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn list_tags_for_delivery_stream(
@@ -46,7 +46,8 @@ pub(crate) async fn list_tags_for_delivery_stream(
 
 /// The tags of a request. With a repeated key, a policy could see another value than is stored.
 pub(super) fn by_key(given: Vec<Tag>) -> Result<Tags> {
-    const RULES: Pass = &[(Rule::DistinctKeys, |_| errors::invalid("A tag key occurs twice."))];
+    const RULES: TagRulePass =
+        &[(TagRule::DistinctKeys, |_| errors::invalid("A tag key occurs twice."))];
     let pairs = given.into_iter().map(|tag| (tag.key, tag.value.unwrap_or_default()));
     tags::check(&[RULES], pairs, "")
 }

@@ -5,18 +5,18 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use api_firehose::settings::{ErrorLog, Settings};
+use api_firehose::settings::{DeliverySettings, ErrorLog};
 use api_wire::foreign::excerpt;
 use bytes::Bytes;
 use node_core::service::{Backend, random_id};
-use node_shared::logs::{self, Append, Event};
+use node_shared::logs::{self, LogAppend, ServiceLogEvent};
 use parking_lot::Mutex;
-use raft::command::buffer::Stage;
+use raft::command::buffer::BufferStage;
 use serde_json::json;
 use tokio::time::Instant;
 
 use super::{Result, TIMEOUT, assume, interrupted};
-use crate::view::Stream;
+use crate::view::DeliveryStreamView;
 
 /// A node writes one event in this time for each stream, stage and error code. So a log group that
 /// does not answer delays little.
@@ -34,12 +34,18 @@ impl ErrorLogs {
     }
 
     /// Writes an event, unless the stage has no log or a similar event is recent.
-    pub(super) async fn write(&self, stream: &Stream, stage: Stage, code: &str, message: &str) {
+    pub(super) async fn write(
+        &self,
+        stream: &DeliveryStreamView,
+        stage: BufferStage,
+        code: &str,
+        message: &str,
+    ) {
         let settings = &stream.settings;
         let log = match stage {
-            Stage::Processing | Stage::Delivery => &settings.log,
-            Stage::Backup => &settings.backup.as_ref().unwrap_or(&settings.bucket).log,
-            Stage::Errors => &settings.bucket.log,
+            BufferStage::Processing | BufferStage::Delivery => &settings.log,
+            BufferStage::Backup => &settings.backup.as_ref().unwrap_or(&settings.bucket).log,
+            BufferStage::Errors => &settings.bucket.log,
         };
         let Some(log) = log else {
             return;
@@ -67,13 +73,18 @@ impl ErrorLogs {
         true
     }
 
-    async fn append(&self, stream: &Stream, log: &ErrorLog, message: String) -> Result<()> {
+    async fn append(
+        &self,
+        stream: &DeliveryStreamView,
+        log: &ErrorLog,
+        message: String,
+    ) -> Result<()> {
         let backend = &self.backend;
         let key = stream.view.record.key.as_ref().ok_or_else(interrupted)?;
         let role =
             assume(&backend.access, &backend.catalog, stream, &log.role_arn, "AccessDenied")?;
-        let events = [Event { time_ms: backend.env.clock.now().0, message }];
-        let append = Append {
+        let events = [ServiceLogEvent { time_ms: backend.env.clock.now().0, message }];
+        let append = LogAppend {
             sender: &role,
             account: &key.account,
             region: &key.region,
@@ -86,7 +97,7 @@ impl ErrorLogs {
     }
 }
 
-fn event(settings: &Settings, log: &ErrorLog, code: &str, message: &str) -> String {
+fn event(settings: &DeliverySettings, log: &ErrorLog, code: &str, message: &str) -> String {
     let mut event = json!({
         "deliveryStreamARN": settings.arn,
         "destination": log.destination,

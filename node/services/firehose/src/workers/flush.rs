@@ -7,14 +7,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_firehose::formats::{Compression, Encoding};
-use api_firehose::settings::Bucket;
-use api_wire::error::{ApiError, Fault};
-use raft::command::buffer::{Entries, Portion, Stage};
-use raft::command::shard::Record;
+use api_firehose::formats::{ObjectCompression, ObjectEncoding};
+use api_firehose::settings::BucketDestination;
+use api_wire::error::{ApiError, FaultParty};
+use raft::command::buffer::{BufferEntries, BufferStage, FinishedRecords};
+use raft::command::shard::StoredRecord;
 
-use super::job::{Intent, Job, Plan, RECORD_OVERHEAD, detached};
-use super::object::{Directory, Flush};
+use super::job::{FlushIntent, FlushJob, FlushPlan, RECORD_OVERHEAD, detached};
+use super::object::{FlushContext, ObjectRecords};
 use super::{Result, failed_with, interrupted, now_ms};
 use crate::label;
 
@@ -26,16 +26,16 @@ const INVALID_SCHEMA: &str = "DataFormatConversion.InvalidSchema";
 
 /// What remains of a flush.
 #[derive(Default)]
-pub(super) struct Unwritten {
+pub(super) struct FlushRemainder {
     /// The id of its intent.
     id: u128,
-    portion: Portion,
-    directories: BTreeMap<String, Directory>,
+    portion: FinishedRecords,
+    directories: BTreeMap<String, ObjectRecords>,
 }
 
-impl Job {
+impl FlushJob {
     /// Begins or repeats a flush, and finishes it.
-    pub(super) async fn flush(&mut self, rest: &mut Unwritten) -> Result<()> {
+    pub(super) async fn flush(&mut self, rest: &mut FlushRemainder) -> Result<()> {
         let mut intent = match self.intent()?.filter(|intent| intent.plan.is_some()) {
             Some(intent) if intent.id == rest.id => intent,
             Some(intent) => {
@@ -55,9 +55,9 @@ impl Job {
         };
         rest.id = intent.id;
         let Err(error) = self.write(&intent, &mut rest.directories).await else {
-            return self.finish(rest.portion, Entries::default()).await;
+            return self.finish(rest.portion, BufferEntries::default()).await;
         };
-        if error.spec().fault == Fault::Sender
+        if error.spec().fault == FaultParty::Sender
             && intent.plan.as_mut().is_some_and(|plan| self.redirect(plan))
         {
             self.record(&intent).await?;
@@ -65,38 +65,40 @@ impl Job {
         Err(error)
     }
 
-    fn plan(&self) -> Result<Plan> {
+    fn plan(&self) -> Result<FlushPlan> {
         let mut settings = (*self.stream.settings).clone();
         // The endpoint's secrets are not needed here.
         settings.endpoint = None;
         settings.bucket = self.bucket().ok_or_else(interrupted)?;
-        let encoding = match settings.conversion.as_ref().filter(|_| self.stage == Stage::Delivery)
-        {
-            Some(conversion) => {
-                let denied = "DataFormatConversion.AssumeRoleAccessDenied";
-                let role = self.engine.session(&self.stream, &conversion.role_arn, denied)?;
-                let (access, catalog) = (&self.engine.access, &self.engine.internal.catalog);
-                let columns = node_glue::columns(access, catalog, &role, &conversion.table);
-                Encoding::Table {
-                    columns: columns
-                        .map_err(|error| failed_with(INVALID_SCHEMA, &error.to_string()))?,
-                    reader: conversion.reader.clone(),
-                    format: conversion.format,
+        let encoding =
+            match settings.conversion.as_ref().filter(|_| self.stage == BufferStage::Delivery) {
+                Some(conversion) => {
+                    let denied = "DataFormatConversion.AssumeRoleAccessDenied";
+                    let role = self.engine.session(&self.stream, &conversion.role_arn, denied)?;
+                    let (access, catalog) = (&self.engine.access, &self.engine.internal.catalog);
+                    let columns = node_glue::columns(access, catalog, &role, &conversion.table);
+                    ObjectEncoding::Table {
+                        columns: columns
+                            .map_err(|error| failed_with(INVALID_SCHEMA, &error.to_string()))?,
+                        reader: conversion.reader.clone(),
+                        format: conversion.format,
+                    }
                 }
-            }
-            None if self.stage == Stage::Errors => Encoding::Bytes(Compression::None),
-            None => Encoding::Bytes(settings.bucket.compression),
-        };
+                None if self.stage == BufferStage::Errors => {
+                    ObjectEncoding::Bytes(ObjectCompression::None)
+                }
+                None => ObjectEncoding::Bytes(settings.bucket.compression),
+            };
         // A table can be corrected, but a committed plan cannot.
         let formats = &self.engine.config.formats;
         formats.encoder(&encoding).map_err(|reason| failed_with(INVALID_SCHEMA, &reason))?;
-        Ok(Plan { settings, encoding })
+        Ok(FlushPlan { settings, encoding })
     }
 
     /// The stage's bucket. `None` if this node does not know of the backup bucket yet.
-    fn bucket(&self) -> Option<Bucket> {
+    fn bucket(&self) -> Option<BucketDestination> {
         let settings = &self.stream.settings;
-        match self.stage == Stage::Backup && settings.endpoint.is_none() {
+        match self.stage == BufferStage::Backup && settings.endpoint.is_none() {
             true => settings.backup.clone(),
             false => Some(settings.bucket.clone()),
         }
@@ -104,7 +106,7 @@ impl Job {
 
     /// Gives a rejected flush the bucket, role and prefixes that the user has set since. Returns
     /// whether any of them differs. The objects keep their names and contents.
-    fn redirect(&self, plan: &mut Plan) -> bool {
+    fn redirect(&self, plan: &mut FlushPlan) -> bool {
         let old = &mut plan.settings.bucket;
         let Some(mut new) = self.bucket() else {
             return false;
@@ -114,8 +116,8 @@ impl Job {
     }
 
     /// Finds the directories of the oldest records before `end`.
-    async fn survey(&self, end: u64, bytes_max: u64) -> Result<Unwritten> {
-        let mut directories: BTreeMap<String, Directory> = BTreeMap::new();
+    async fn survey(&self, end: u64, bytes_max: u64) -> Result<FlushRemainder> {
+        let mut directories: BTreeMap<String, ObjectRecords> = BTreeMap::new();
         let portion = self
             .scan(bytes_max, |record| {
                 let name = label::directory(record);
@@ -126,7 +128,7 @@ impl Job {
                     let indexes = record.index..record.index;
                     directories.insert(
                         name.to_owned(),
-                        Directory { indexes, oldest_ms: u64::MAX, records: 0, memory_bytes: 0 },
+                        ObjectRecords { indexes, oldest_ms: u64::MAX, records: 0, memory_bytes: 0 },
                     );
                 }
                 let Some(directory) = directories.get_mut(name) else {
@@ -140,17 +142,17 @@ impl Job {
                 true
             })
             .await?;
-        Ok(Unwritten { id: 0, portion, directories })
+        Ok(FlushRemainder { id: 0, portion, directories })
     }
 
     /// Writes the directories' objects, and removes each directory when it is done.
     async fn write(
         &self,
-        intent: &Intent,
-        directories: &mut BTreeMap<String, Directory>,
+        intent: &FlushIntent,
+        directories: &mut BTreeMap<String, ObjectRecords>,
     ) -> Result<()> {
         let plan = intent.plan.clone().ok_or_else(interrupted)?;
-        let flush = Arc::new(Flush {
+        let flush = Arc::new(FlushContext {
             role: self.engine.session(
                 &self.stream,
                 &plan.settings.bucket.role_arn,
@@ -168,11 +170,13 @@ impl Job {
             }
             let (name, directory) = untried.pop_first().ok_or_else(interrupted)?;
             if let Err(error) = flush.write(&name, &directory, held.remove(&name)).await {
-                let is_dynamic = self.stage == Stage::Delivery && !name.is_empty();
-                let Some(patience) = self.patience(&error).filter(|_| is_dynamic) else {
+                let is_dynamic = self.stage == BufferStage::Delivery && !name.is_empty();
+                let Some(partition_timeout) = self.partition_timeout(&error).filter(|_| is_dynamic)
+                else {
                     return Err(error);
                 };
-                if now_ms(&self.group) < directory.oldest_ms + patience.as_millis() as u64 {
+                if now_ms(&self.group) < directory.oldest_ms + partition_timeout.as_millis() as u64
+                {
                     outcome = Err(error);
                     continue;
                 }
@@ -185,7 +189,7 @@ impl Job {
 
     /// The age at which a dynamic partition's records go to the error prefix instead. `None` if the
     /// error cannot be due to their key.
-    fn patience(&self, error: &ApiError) -> Option<Duration> {
+    fn partition_timeout(&self, error: &ApiError) -> Option<Duration> {
         match error.spec().shape {
             "KeyTooLongError" | "InvalidURI" => Some(Duration::ZERO),
             "AccessDenied" | "InvalidArgument" | "InvalidRequest" => {
@@ -199,8 +203,8 @@ impl Job {
     /// Reads the first directories in one pass, as far as they fit in memory.
     async fn hold(
         &self,
-        directories: &BTreeMap<String, Directory>,
-    ) -> Result<BTreeMap<String, Vec<Record>>> {
+        directories: &BTreeMap<String, ObjectRecords>,
+    ) -> Result<BTreeMap<String, Vec<StoredRecord>>> {
         let (mut held, mut bytes) = (BTreeMap::new(), 0);
         let (mut start, mut end) = (u64::MAX, 0);
         for (name, directory) in directories {

@@ -3,26 +3,28 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use api_firehose::formats::Encoding;
-use api_firehose::records::Record;
-use api_firehose::settings::{SearchIndex, Settings};
+use api_firehose::formats::ObjectEncoding;
+use api_firehose::records::DeliveryRecord;
+use api_firehose::settings::{DeliverySettings, SearchIndex};
 use api_wire::error::{ApiError, DATA_DAMAGED, data_damaged};
 use bytes::Bytes;
 use node_core::access::Requester;
-use node_core::sealing::{Encryption, Sealer};
+use node_core::sealing::{ResourceEncryption, Sealer};
 use node_core::service::random_id;
-use raft::command::buffer::{Advance, Cursor, Entries, Portion, Stage};
+use raft::command::buffer::{
+    AdvanceCursor, BufferEntries, BufferStage, FinishedRecords, StageCursor,
+};
 use raft::command::envelope::plain_bytes;
-use raft::command::shard::{self, ReadRecords, Records, ShardOp};
+use raft::command::shard::{self, ReadRecords, RecordsPage, ShardOp};
 use raft::group::{Group, ProposeError};
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use serde::{Deserialize, Serialize};
 
 use super::{Engine, Result, commit, failed, interrupted, now_ms};
 use crate::inlet::KEY_ERRORS;
 use crate::label;
-use crate::meters::Meter;
-use crate::view::Stream;
+use crate::meters::DeliveryMeter;
+use crate::view::DeliveryStreamView;
 
 /// The approximate memory of a record besides its data and its label.
 pub(super) const RECORD_OVERHEAD: u64 = 128;
@@ -32,47 +34,47 @@ const PIECE_RECORDS: u32 = 8_192;
 
 /// A stage of one buffer, as its leader found it.
 #[derive(Clone)]
-pub(super) struct Job {
+pub(super) struct FlushJob {
     pub(super) engine: Arc<Engine>,
     pub(super) group: Arc<Group>,
-    pub(super) stream: Stream,
-    pub(super) stage: Stage,
-    pub(super) cursor: Cursor,
+    pub(super) stream: DeliveryStreamView,
+    pub(super) stage: BufferStage,
+    pub(super) cursor: StageCursor,
 }
 
 /// A flush, as it is committed before anything leaves the cluster. The log stores it as JSON.
 #[derive(Clone, Serialize, Deserialize)]
-pub(super) struct Intent {
+pub(super) struct FlushIntent {
     /// The index after its records.
     pub(super) end: u64,
     /// A random UUID. It is the request's id, or the seed of the objects' keys.
     pub(super) id: u128,
     pub(super) began_ms: u64,
     /// How objects are written. `None` for a request to an endpoint.
-    pub(super) plan: Option<Plan>,
+    pub(super) plan: Option<FlushPlan>,
     /// The names in OpenSearch. After an update, a repetition must still replace its documents.
     pub(super) index: Option<SearchIndex>,
 }
 
 /// Everything that determines the keys and the bytes of a flush's objects, except its records.
 #[derive(Clone, Serialize, Deserialize)]
-pub(super) struct Plan {
+pub(super) struct FlushPlan {
     /// The stream's settings, where `bucket` is the one for this stage.
-    pub(super) settings: Settings,
-    pub(super) encoding: Encoding,
+    pub(super) settings: DeliverySettings,
+    pub(super) encoding: ObjectEncoding,
 }
 
 /// Decrypted records in memory.
-pub(super) struct Batch {
-    pub(super) portion: Portion,
-    pub(super) records: Vec<Record>,
+pub(super) struct FlushBatch {
+    pub(super) portion: FinishedRecords,
+    pub(super) records: Vec<DeliveryRecord>,
     /// The key for records that are made from these.
-    pub(super) encryption: Option<Encryption>,
+    pub(super) encryption: Option<ResourceEncryption>,
 }
 
-impl Job {
-    pub(super) fn meter(&self) -> Meter<'_> {
-        Meter(&self.engine.meters, &self.stream)
+impl FlushJob {
+    pub(super) fn meter(&self) -> DeliveryMeter<'_> {
+        DeliveryMeter(&self.engine.meters, &self.stream)
     }
 
     /// Counts a failure, records it as the buffer's last error, and logs it.
@@ -86,40 +88,48 @@ impl Job {
     }
 
     /// The flush that an earlier attempt began.
-    pub(super) fn intent(&self) -> Result<Option<Intent>> {
-        if self.cursor.intent.is_empty() || planted(Bug::FlushForgotten) {
+    pub(super) fn intent(&self) -> Result<Option<FlushIntent>> {
+        if self.cursor.intent.is_empty() || planted(PlantedBug::FlushForgotten) {
             return Ok(None);
         }
         serde_json::from_slice(&self.cursor.intent).map_err(failed)
     }
 
     /// Commits a new flush of the records before `end`.
-    pub(super) async fn begin(&mut self, end: u64, plan: Option<Plan>) -> Result<Intent> {
+    pub(super) async fn begin(&mut self, end: u64, plan: Option<FlushPlan>) -> Result<FlushIntent> {
         let id = u128::from_be_bytes(random_id(&self.engine.env).0);
         let index = self.stream.settings.endpoint.as_ref().and_then(|to| to.index.clone());
-        let intent = Intent { end, id, began_ms: now_ms(&self.group), plan, index };
+        let intent = FlushIntent { end, id, began_ms: now_ms(&self.group), plan, index };
         self.record(&intent).await?;
         Ok(intent)
     }
 
     /// Commits an intent.
-    pub(super) async fn record(&mut self, intent: &Intent) -> Result<()> {
+    pub(super) async fn record(&mut self, intent: &FlushIntent) -> Result<()> {
         let intent = Bytes::from(serde_json::to_vec(intent).map_err(failed)?);
-        self.advance(None, intent.clone(), Entries::default()).await?;
+        self.advance(None, intent.clone(), BufferEntries::default()).await?;
         self.cursor.intent = intent;
         self.cursor.revision += 1;
         Ok(())
     }
 
     /// Replaces the stage's oldest records with their results, in one step.
-    pub(super) async fn finish(&self, done: Portion, results: Entries) -> Result<()> {
+    pub(super) async fn finish(&self, done: FinishedRecords, results: BufferEntries) -> Result<()> {
         self.advance(Some(done), Bytes::new(), results).await
     }
 
-    async fn advance(&self, done: Option<Portion>, intent: Bytes, results: Entries) -> Result<()> {
+    async fn advance(
+        &self,
+        done: Option<FinishedRecords>,
+        intent: Bytes,
+        results: BufferEntries,
+    ) -> Result<()> {
         let (stage, revision) = (self.stage.into(), self.cursor.revision);
-        commit(&self.group, ShardOp::Advance(Advance { stage, revision, done, intent, results }))
-            .await
+        commit(
+            &self.group,
+            ShardOp::Advance(AdvanceCursor { stage, revision, done, intent, results }),
+        )
+        .await
     }
 
     /// Drops the records that are older than the retention. A flush is dropped only as a whole.
@@ -136,7 +146,7 @@ impl Job {
         if old.records == 0 || self.intent()?.is_some_and(|intent| intent.end > old.end) {
             return Ok(());
         }
-        self.finish(old, Entries::default()).await?;
+        self.finish(old, BufferEntries::default()).await?;
         self.engine.totals.count(&self.stream, |totals| totals.expired += old.records);
         let (stream, records) = (&self.stream.settings.arn, old.records);
         tracing::error!(stream, records, "dropped records that could not be delivered");
@@ -148,24 +158,24 @@ impl Job {
     async fn expire_unread(&self, cutoff_ms: u64) -> Result<()> {
         let (from, since_ms) = (self.cursor.next, cutoff_ms);
         let question = ReadRecords { from, since_ms, records_max: 1, ..ReadRecords::default() };
-        let young = self.ask(question).await?;
+        let young = self.query(question).await?;
         let end = young.records.first().map_or(young.next, |record| record.index);
         if self.intent()?.is_some_and(|intent| intent.end > end) {
             return Ok(());
         }
-        let unread = Portion { end, end_ms: cutoff_ms, records: 0, bytes: 0 };
-        self.finish(unread, Entries::default()).await
+        let unread = FinishedRecords { end, end_ms: cutoff_ms, records: 0, bytes: 0 };
+        self.finish(unread, BufferEntries::default()).await
     }
 
     /// Removes from the cursor what it counts beyond `found`, which is all that the buffer has.
-    async fn write_off(&self, found: Portion) -> Result<()> {
-        let lost = Portion {
+    async fn discard_missing(&self, found: FinishedRecords) -> Result<()> {
+        let lost = FinishedRecords {
             end: self.cursor.next,
             end_ms: self.cursor.oldest_ms,
             records: self.cursor.records.saturating_sub(found.records),
             bytes: self.cursor.bytes.saturating_sub(found.bytes),
         };
-        self.advance(Some(lost), self.cursor.intent.clone(), Entries::default()).await?;
+        self.advance(Some(lost), self.cursor.intent.clone(), BufferEntries::default()).await?;
         self.engine.totals.count(&self.stream, |totals| totals.expired += lost.records);
         let message = format!("{} buffered records were lost.", lost.records);
         Engine::note(&self.group, &self.stream, &message).await;
@@ -179,7 +189,7 @@ impl Job {
     /// # Errors
     /// If the cursor has changed. A deposed leader's replica may have dropped records by then, and
     /// an object without them must not replace the complete one.
-    pub(super) async fn read(&self, range: &mut Range<u64>) -> Result<Records> {
+    pub(super) async fn read(&self, range: &mut Range<u64>) -> Result<RecordsPage> {
         tokio::task::yield_now().await;
         let question = ReadRecords {
             from: range.start,
@@ -187,13 +197,13 @@ impl Job {
             bytes_max: PIECE_BYTES,
             ..ReadRecords::default()
         };
-        let mut piece = self.ask(question).await?;
+        let mut piece = self.query(question).await?;
         *range = piece.next..range.end.min(piece.span.unwrap_or_default().end);
         piece.records.retain(|record| record.index < range.end && self.stage.has(record.key()));
         Ok(piece)
     }
 
-    async fn ask(&self, question: ReadRecords) -> Result<Records> {
+    async fn query(&self, question: ReadRecords) -> Result<RecordsPage> {
         let found = self.group.replica().read(|machine| {
             let shard = machine.as_shard()?;
             let cursor = shard.buffer()?.cursors.get(self.stage as usize)?;
@@ -211,9 +221,9 @@ impl Job {
     pub(super) async fn scan(
         &self,
         bytes_max: u64,
-        mut takes: impl FnMut(&shard::Record) -> bool,
-    ) -> Result<Portion> {
-        let (mut range, mut portion) = (self.cursor.next..u64::MAX, Portion::default());
+        mut takes: impl FnMut(&shard::StoredRecord) -> bool,
+    ) -> Result<FinishedRecords> {
+        let (mut range, mut portion) = (self.cursor.next..u64::MAX, FinishedRecords::default());
         while !range.is_empty() {
             let may_stop = portion.records > 0 && self.cursor.intent.is_empty();
             let piece = match self.read(&mut range).await {
@@ -229,7 +239,7 @@ impl Job {
                 if is_full || !takes(&record) {
                     return Ok(portion);
                 }
-                portion = Portion {
+                portion = FinishedRecords {
                     end: record.index + 1,
                     records: portion.records + 1,
                     bytes,
@@ -238,7 +248,7 @@ impl Job {
             }
         }
         if portion.records < self.cursor.records {
-            self.write_off(portion).await?;
+            self.discard_missing(portion).await?;
             return Err(interrupted());
         }
         Ok(portion)
@@ -250,7 +260,7 @@ impl Job {
         end: u64,
         records_max: usize,
         bytes_max: u64,
-    ) -> Result<Batch> {
+    ) -> Result<FlushBatch> {
         let mut stored = Vec::new();
         let portion = self
             .scan(bytes_max, |record| {
@@ -260,7 +270,7 @@ impl Job {
             })
             .await?;
         let encryption = open(&self.engine.sealer, None, &mut stored).await?;
-        Ok(Batch {
+        Ok(FlushBatch {
             portion,
             records: stored.iter().map(|record| label::record(self.group.id(), record)).collect(),
             encryption: self.stream.encryption().or(encryption),
@@ -269,19 +279,19 @@ impl Job {
 }
 
 /// A copy of a record that does not keep its block in memory.
-pub(super) fn detached(record: &shard::Record) -> shard::Record {
+pub(super) fn detached(record: &shard::StoredRecord) -> shard::StoredRecord {
     let partition_key = Bytes::copy_from_slice(&record.partition_key);
-    shard::Record { partition_key, data: Bytes::copy_from_slice(&record.data), ..*record }
+    shard::StoredRecord { partition_key, data: Bytes::copy_from_slice(&record.data), ..*record }
 }
 
 /// Decrypts records. Returns the key of the last one that was encrypted.
 pub(super) async fn open(
     sealer: &Sealer,
     reader: Option<&Requester>,
-    records: &mut [shard::Record],
-) -> Result<Option<Encryption>> {
+    records: &mut [shard::StoredRecord],
+) -> Result<Option<ResourceEncryption>> {
     let last = records.iter().rfind(|record| record.is_envelope);
-    let encryption = last.and_then(|record| Encryption::of_envelope(&record.data));
+    let encryption = last.and_then(|record| ResourceEncryption::of_envelope(&record.data));
     let mut opener = sealer.opener(None, reader);
     for record in records {
         if record.is_envelope {

@@ -6,17 +6,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_firehose::specs::INVALID_KMS_RESOURCE;
-use api_wire::error::{ApiError, ErrorSpec, Fault};
-use node_core::access::{Access, Keys, Requester, Target};
+use api_wire::error::{ApiError, ErrorSpec, FaultParty};
+use node_core::access::{AccessControl, ConditionKeys, PolicyTarget, Requester};
 use node_core::meters::Meters;
-use node_core::routing::catalog::{CatalogView, View};
+use node_core::routing::catalog::{CatalogView, ResourceView};
 use node_core::routing::internal_client::InternalClient;
 use node_core::sealing::Sealer;
 use node_core::service::Backend;
 use node_core::workers::Workers;
-use node_core::workers::partition_scaling::{Growing, PartitionScaling};
-use node_s3::Objects;
-use raft::command::buffer::{Buffer, Failure, Stage};
+use node_core::workers::partition_scaling::{GrowthHooks, PartitionScaling};
+use node_s3::GatewayObjects;
+use raft::command::buffer::{BufferFailure, BufferProgress, BufferStage};
 use raft::command::shard::{ShardAnswer, ShardCommand, ShardOp, ShardReply};
 use raft::env::Env;
 use raft::group::Group;
@@ -24,10 +24,10 @@ use raft::groups::Groups;
 
 use crate::config::FirehoseConfig;
 use crate::http_endpoint::HttpEndpoints;
-use crate::metrics::Totals;
-use crate::processing::Processor;
-use crate::view::{DeliveryStream, Stream};
-use crate::{Firehose, PRINCIPAL};
+use crate::metrics::FirehoseTotals;
+use crate::processing::RecordProcessor;
+use crate::view::{DeliveryStream, DeliveryStreamView};
+use crate::{FirehoseService, PRINCIPAL};
 use error_log::ErrorLogs;
 
 mod documents;
@@ -60,23 +60,23 @@ type Result<T> = std::result::Result<T, ApiError>;
 /// What all workers share.
 struct Engine {
     env: Env,
-    access: Arc<Access>,
+    access: Arc<AccessControl>,
     sealer: Arc<Sealer>,
     internal: InternalClient,
     groups: Arc<Groups>,
-    objects: Objects,
-    processor: Processor,
+    objects: GatewayObjects,
+    processor: RecordProcessor,
     endpoints: HttpEndpoints,
     logs: ErrorLogs,
     config: FirehoseConfig,
-    totals: Arc<Totals>,
+    totals: Arc<FirehoseTotals>,
     meters: Meters,
 }
 
-pub(crate) fn add(service: &Firehose, backend: &Backend, workers: &mut Workers) {
+pub(crate) fn add(service: &FirehoseService, backend: &Backend, workers: &mut Workers) {
     let config = &service.config;
     let engine = Arc::new(Engine {
-        processor: Processor::new(backend, config.formats.clone()),
+        processor: RecordProcessor::new(backend, config.formats.clone()),
         endpoints: HttpEndpoints::new(backend.env.net.clone(), config.private_endpoints),
         logs: ErrorLogs::new(backend),
         env: backend.env.clone(),
@@ -90,7 +90,7 @@ pub(crate) fn add(service: &Firehose, backend: &Backend, workers: &mut Workers) 
         meters: backend.meters.clone(),
     });
     stages::add(&engine, workers);
-    workers.add(source::Source(engine));
+    workers.add(source::SourceReader(engine));
     workers.add_sweep(PartitionScaling {
         internal: backend.internal(),
         groups: backend.groups.clone(),
@@ -100,15 +100,25 @@ pub(crate) fn add(service: &Firehose, backend: &Backend, workers: &mut Workers) 
 }
 
 impl Engine {
-    fn session(&self, stream: &Stream, role_arn: &str, denied: &str) -> Result<Requester> {
+    fn session(
+        &self,
+        stream: &DeliveryStreamView,
+        role_arn: &str,
+        denied: &str,
+    ) -> Result<Requester> {
         assume(&self.access, &self.internal.catalog, stream, role_arn, denied)
     }
 
     /// Assumes a role that must be allowed to read a Kinesis stream.
-    fn source_reader(&self, stream: &Stream, role_arn: &str, source: &Target) -> Result<Requester> {
+    fn source_reader(
+        &self,
+        stream: &DeliveryStreamView,
+        role_arn: &str,
+        source: &PolicyTarget,
+    ) -> Result<Requester> {
         let (action, denied) = ("kinesis:GetRecords", "Kinesis.AccessDenied");
         let role = self.session(stream, role_arn, denied)?;
-        self.access.check(&role, action, source, &Keys::default()).map_err(|_| {
+        self.access.check(&role, action, source, &ConditionKeys::default()).map_err(|_| {
             let message = format!("The role {role_arn} is not authorized to perform {action}.");
             failed_with(denied, &message)
         })?;
@@ -116,7 +126,13 @@ impl Engine {
     }
 
     /// Counts a failure, records it as the buffer's last error, and logs it.
-    async fn report(&self, group: &Group, stream: &Stream, stage: Stage, error: &ApiError) {
+    async fn report(
+        &self,
+        group: &Group,
+        stream: &DeliveryStreamView,
+        stage: BufferStage,
+        error: &ApiError,
+    ) {
         if error.is(&INTERRUPTED) {
             return;
         }
@@ -127,7 +143,7 @@ impl Engine {
     }
 
     /// Sets the last error that `millrace firehose show` prints.
-    async fn note(group: &Group, stream: &Stream, message: &str) {
+    async fn note(group: &Group, stream: &DeliveryStreamView, message: &str) {
         let message: String = message.chars().take(MESSAGE_CHARS_MAX).collect();
         let at_ms = now_ms(group);
         let last = buffer(group).and_then(|buffer| buffer.failure);
@@ -142,15 +158,15 @@ impl Engine {
             "a delivery stream has an error"
         );
         // The next failure is reported if this one is not.
-        let _ = commit(group, ShardOp::Report(Failure { at_ms, message })).await;
+        let _ = commit(group, ShardOp::Report(BufferFailure { at_ms, message })).await;
     }
 }
 
 /// Assumes one of a stream's roles. `denied` is the error code if that fails.
 fn assume(
-    access: &Access,
+    access: &AccessControl,
     catalog: &CatalogView,
-    stream: &Stream,
+    stream: &DeliveryStreamView,
     role_arn: &str,
     denied: &str,
 ) -> Result<Requester> {
@@ -160,7 +176,7 @@ fn assume(
 
 /// Commits a command in a buffer that this node leads.
 async fn commit(group: &Group, op: ShardOp) -> Result<()> {
-    let reply = tokio::time::timeout(TIMEOUT, group.propose(ShardCommand::own(op))).await;
+    let reply = tokio::time::timeout(TIMEOUT, group.propose(ShardCommand::encoded(op))).await;
     let reply = reply.ok().and_then(|reply| reply.ok()?.into_message::<ShardReply>()?.answer);
     match reply {
         Some(ShardAnswer::Done(_)) => Ok(()),
@@ -168,7 +184,7 @@ async fn commit(group: &Group, op: ShardOp) -> Result<()> {
     }
 }
 
-fn buffer(group: &Group) -> Option<Buffer> {
+fn buffer(group: &Group) -> Option<BufferProgress> {
     group.replica().read(|machine| machine.as_shard()?.buffer().cloned())
 }
 
@@ -196,7 +212,7 @@ fn code_and_message(error: &ApiError) -> (String, &str) {
     match message.split_once(": ") {
         Some((code, message)) if error.is(&DELIVERY_FAILED) => (code.to_owned(), message),
         _ if error.is(&INVALID_KMS_RESOURCE) => (format!("KMS.{shape}"), message),
-        _ if error.spec().fault == Fault::Receiver => (shape.to_owned(), message),
+        _ if error.spec().fault == FaultParty::Receiver => (shape.to_owned(), message),
         _ => (format!("S3.{shape}"), message),
     }
 }
@@ -204,7 +220,7 @@ fn code_and_message(error: &ApiError) -> (String, &str) {
 /// Lets saturated delivery streams get more partitions.
 struct GrowingStreams;
 
-impl Growing for GrowingStreams {
+impl GrowthHooks for GrowingStreams {
     const NAME: &'static str = "firehose_scaling";
     type Resource = DeliveryStream;
 
@@ -212,7 +228,7 @@ impl Growing for GrowingStreams {
         true
     }
 
-    async fn grew(&self, stream: &View<DeliveryStream>) {
+    async fn grew(&self, stream: &ResourceView<DeliveryStream>) {
         tracing::info!(
             stream = stream.record.key.as_ref().map(|key| &key.name),
             partitions = stream.partitions.len(),

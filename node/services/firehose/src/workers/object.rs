@@ -4,9 +4,11 @@ use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use api_firehose::formats::{Compression, ConversionFailure, Encoder, Encoding};
-use api_firehose::keys::Contents;
-use api_firehose::records::{Attempts, Failure, bulk, conversion_error_line, error_line};
+use api_firehose::formats::{ConversionFailure, ObjectCompression, ObjectEncoder, ObjectEncoding};
+use api_firehose::keys::ObjectContents;
+use api_firehose::records::{
+    DeliveryAttempts, RecordFailure, bulk, conversion_error_line, error_line,
+};
 use api_wire::error::ApiError;
 use api_wire::protocol::Body;
 use bytes::Bytes;
@@ -14,13 +16,13 @@ use futures::{StreamExt, TryStreamExt, stream};
 use http::header::{CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderMap, HeaderValue};
 use node_core::access::Requester;
-use raft::command::buffer::Stage;
-use raft::command::shard::Record;
+use raft::command::buffer::BufferStage;
+use raft::command::shard::StoredRecord;
 
-use super::job::{Job, Plan, open};
+use super::job::{FlushJob, FlushPlan, open};
 use super::{Engine, Result, failed};
 use crate::label;
-use crate::processing::blocking;
+use crate::processing::run_blocking;
 
 /// An object of errors ends with the line that reaches this size.
 const ERRORS_BYTES_MAX: usize = 4 << 20;
@@ -28,17 +30,17 @@ const ERRORS_BYTES_MAX: usize = 4 << 20;
 const READY_BYTES_MAX: usize = 4 << 20;
 
 /// What the objects of a flush share.
-pub(super) struct Flush {
-    pub(super) job: Job,
+pub(super) struct FlushContext {
+    pub(super) job: FlushJob,
     pub(super) role: Requester,
     pub(super) id: u128,
     pub(super) began_ms: u64,
-    pub(super) plan: Plan,
+    pub(super) plan: FlushPlan,
 }
 
 /// The records of a flush that go into one object.
 #[derive(Clone)]
-pub(super) struct Directory {
+pub(super) struct ObjectRecords {
     /// From its first record to its last one.
     pub(super) indexes: Range<u64>,
     pub(super) oldest_ms: u64,
@@ -46,14 +48,14 @@ pub(super) struct Directory {
     pub(super) memory_bytes: u64,
 }
 
-impl Flush {
+impl FlushContext {
     /// Writes a directory's object, and objects for the records that cannot be converted. It reads
     /// the records unless they are `held`.
     pub(super) async fn write(
         self: &Arc<Self>,
         name: &str,
-        directory: &Directory,
-        held: Option<Vec<Record>>,
+        directory: &ObjectRecords,
+        held: Option<Vec<StoredRecord>>,
     ) -> Result<()> {
         let (job, encoding) = (&self.job, &self.plan.encoding);
         let accepted = Arc::new(AtomicU64::new(0));
@@ -78,27 +80,29 @@ impl Flush {
             });
             let body = Body::Stream(pieces.boxed());
             let contents = match job.stage {
-                Stage::Errors => Contents::Errors(name),
-                _ => Contents::Records { partition: name, extension: encoding.extension() },
+                BufferStage::Errors => ObjectContents::Errors(name),
+                _ => ObjectContents::Records { partition: name, extension: encoding.extension() },
             };
             let key = self.key(contents, directory.oldest_ms, 2 * directory.indexes.start);
             self.put(&key, encoding.content_encoding(), body).await?;
             let [records, bytes] = [&accepted, &written].map(|sum| sum.load(Ordering::Relaxed));
-            job.meter().delivered(job.stage, records, bytes);
+            job.meter().record_delivery(job.stage, records, bytes);
         }
         let accepted = accepted.load(Ordering::Relaxed);
         job.engine.totals.count(&job.stream, |totals| match job.stage {
-            Stage::Delivery => {
+            BufferStage::Delivery => {
                 totals.delivered += accepted;
                 totals.failed += directory.records - accepted;
             }
-            Stage::Errors => totals.failed += accepted,
-            Stage::Backup | Stage::Processing => {}
+            BufferStage::Errors => totals.failed += accepted,
+            BufferStage::Backup | BufferStage::Processing => {}
         });
         let kind = match job.stage {
-            Stage::Delivery if accepted < directory.records => "format-conversion-failed",
+            BufferStage::Delivery if accepted < directory.records => "format-conversion-failed",
             // An endpoint's own error is already noted, and says more.
-            Stage::Errors if !matches!(name, "http-endpoint-failed" | bulk::ERROR_TYPE) => name,
+            BufferStage::Errors if !matches!(name, "http-endpoint-failed" | bulk::ERROR_TYPE) => {
+                name
+            }
             _ => return Ok(()),
         };
         let message = format!("Records went to the error prefix as {kind}.");
@@ -110,12 +114,13 @@ impl Flush {
     pub(super) async fn divert(
         &self,
         name: &str,
-        directory: &Directory,
+        directory: &ObjectRecords,
         error: &ApiError,
     ) -> Result<()> {
         // The lines must be the same in each attempt, so only the last error has the details.
-        let failure = Failure::new("S3.KeyRejected", &format!("Cannot write to the prefix {name}"));
-        let attempts = Attempts { made: 1, ended_ms: self.began_ms };
+        let failure =
+            RecordFailure::new("S3.KeyRejected", &format!("Cannot write to the prefix {name}"));
+        let attempts = DeliveryAttempts { made: 1, ended_ms: self.began_ms };
         let (job, mut unread, mut lines) = (&self.job, directory.indexes.clone(), Vec::new());
         while !unread.is_empty() {
             let mut records = job.read(&mut unread).await?.records;
@@ -126,7 +131,7 @@ impl Flush {
                 lines.extend_from_slice(&error_line(&record, &failure, None, attempts));
                 if lines.len() >= ERRORS_BYTES_MAX || stored.index + 1 == directory.indexes.end {
                     let key = self.key(
-                        Contents::Errors("processing-failed"),
+                        ObjectContents::Errors("processing-failed"),
                         directory.oldest_ms,
                         2 * stored.index + 1,
                     );
@@ -142,7 +147,7 @@ impl Flush {
 
     /// `number` tells the objects of a flush apart. It is twice the index of one of its records,
     /// plus one for error lines.
-    fn key(&self, contents: Contents<'_>, oldest_ms: u64, number: u64) -> String {
+    fn key(&self, contents: ObjectContents<'_>, oldest_ms: u64, number: u64) -> String {
         let settings = &self.plan.settings;
         settings.object_key(&settings.bucket, contents, oldest_ms, self.id ^ u128::from(number))
     }
@@ -165,14 +170,14 @@ impl Flush {
 
 /// Produces an object's bytes as the upload asks for them.
 struct Writer {
-    flush: Arc<Flush>,
+    flush: Arc<FlushContext>,
     name: String,
     unread: Range<u64>,
-    held: Option<Vec<Record>>,
+    held: Option<Vec<StoredRecord>>,
     /// The decrypted records that were left when encoding paused.
-    opened: Vec<Record>,
+    opened: Vec<StoredRecord>,
     /// `None` once the object is complete.
-    encoder: Option<Box<dyn Encoder>>,
+    encoder: Option<Box<dyn ObjectEncoder>>,
     /// The number of records in the object.
     accepted: Arc<AtomicU64>,
     /// The key and the lines of the next object of conversion errors.
@@ -227,13 +232,13 @@ impl Writer {
         self.accepted.load(Ordering::Relaxed) > 0
     }
 
-    async fn reject(&mut self, stored: &Record, failure: &ConversionFailure) -> Result<()> {
+    async fn reject(&mut self, stored: &StoredRecord, failure: &ConversionFailure) -> Result<()> {
         let flush = &self.flush;
         let conversion =
             flush.plan.settings.conversion.as_ref().ok_or_else(|| failed(&failure.message))?;
         let record = label::record(flush.job.group.id(), stored);
         let (_, lines) = self.errors.get_or_insert_with(|| {
-            let contents = Contents::Errors("format-conversion-failed");
+            let contents = ObjectContents::Errors("format-conversion-failed");
             (flush.key(contents, record.arrival_ms, 2 * stored.index + 1), Vec::new())
         });
         lines.extend_from_slice(&conversion_error_line(
@@ -260,12 +265,12 @@ impl Writer {
 
 /// Runs an encoder on another thread, unless it only copies.
 async fn compute<T: Send + 'static>(
-    encoding: &Encoding,
+    encoding: &ObjectEncoding,
     work: impl FnOnce() -> std::io::Result<T> + Send + 'static,
 ) -> Result<T> {
     let result = match encoding {
-        Encoding::Bytes(Compression::None) => work(),
-        _ => blocking(work).await,
+        ObjectEncoding::Bytes(ObjectCompression::None) => work(),
+        _ => run_blocking(work).await,
     };
     result.map_err(failed)
 }

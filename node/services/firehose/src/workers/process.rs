@@ -4,14 +4,14 @@
 
 use std::collections::BTreeMap;
 
-use api_firehose::records::{Attempts, Failure, Record, error_line};
+use api_firehose::records::{DeliveryAttempts, DeliveryRecord, RecordFailure, error_line};
 use bytes::Bytes;
-use raft::command::buffer::Stage;
+use raft::command::buffer::BufferStage;
 use raft::command::shard::RecordEntry;
 
-use super::job::{Job, RECORD_OVERHEAD};
+use super::job::{FlushJob, RECORD_OVERHEAD};
 use super::{Result, failed_with, now_ms};
-use crate::processing::Processed;
+use crate::processing::ProcessedRecord;
 use crate::{inlet, label};
 
 const RECORDS_MAX: usize = 8_192;
@@ -20,7 +20,7 @@ const RESULT_BYTES_MAX: usize = 24 << 20;
 /// More than an envelope adds to a record.
 const ENVELOPE_BYTES: usize = 1 << 10;
 
-impl Job {
+impl FlushJob {
     pub(super) async fn process(&self) -> Result<()> {
         let (engine, settings) = (&self.engine, &self.stream.settings);
         let function = settings.processing.function.as_ref();
@@ -36,10 +36,10 @@ impl Job {
                 batch.records.clone(),
                 now_ms(&self.group),
             );
-            let results = results.await.map_err(|why| failed_with(why.code, &why.message))?;
+            let results = results.await.map_err(|error| failed_with(error.code, &error.message))?;
             let mut causes = BTreeMap::new();
             for result in results.iter().flatten() {
-                if let Processed::Failed { failure, .. } = result {
+                if let ProcessedRecord::Failed { failure, .. } = result {
                     causes.entry(failure.code).or_insert_with(|| failure.message.clone());
                 }
             }
@@ -47,11 +47,11 @@ impl Job {
             let results = match (results, &batch.records[..]) {
                 (Some(results), _) => results,
                 (None, [record]) => {
-                    let failure = Failure::new(
+                    let failure = RecordFailure::new(
                         "Processing.ResultTooLarge",
                         "The record's parts are too large together.",
                     );
-                    let attempts = Attempts { made: 1, ended_ms: now_ms(&self.group) };
+                    let attempts = DeliveryAttempts { made: 1, ended_ms: now_ms(&self.group) };
                     let line = error_line(record, &failure, None, attempts);
                     causes.insert(failure.code, failure.message);
                     vec![error_entry("processing-failed", record.arrival_ms, line)]
@@ -72,13 +72,15 @@ impl Job {
 }
 
 /// The entries for results, unless they are too large.
-fn entries(results: Vec<Processed>, are_encrypted: bool) -> Option<Vec<RecordEntry>> {
+fn entries(results: Vec<ProcessedRecord>, are_encrypted: bool) -> Option<Vec<RecordEntry>> {
     let overhead = if are_encrypted { ENVELOPE_BYTES } else { RECORD_OVERHEAD as usize };
-    let (mark, mut bytes) = (Stage::mark([Stage::Delivery]), 0);
+    let (mark, mut bytes) = (BufferStage::mark([BufferStage::Delivery]), 0);
     let entry = |result| {
         let entry = match result {
-            Processed::Ok { record, partition } => label::entry(mark, &partition, record),
-            Processed::Failed { kind, arrival_ms, line, .. } => error_entry(kind, arrival_ms, line),
+            ProcessedRecord::Ok { record, partition } => label::entry(mark, &partition, record),
+            ProcessedRecord::Failed { kind, arrival_ms, line, .. } => {
+                error_entry(kind, arrival_ms, line)
+            }
         };
         bytes += entry.partition_key.len() + entry.data.len() + overhead;
         (bytes <= RESULT_BYTES_MAX).then_some(entry)
@@ -89,8 +91,8 @@ fn entries(results: Vec<Processed>, are_encrypted: bool) -> Option<Vec<RecordEnt
 /// The entry for a line of an error object. `kind` is its `error-output-type`.
 pub(super) fn error_entry(kind: &str, arrival_ms: u64, line: Bytes) -> RecordEntry {
     label::entry(
-        Stage::mark([Stage::Errors]),
+        BufferStage::mark([BufferStage::Errors]),
         kind,
-        Record { data: line, arrival_ms, ..Record::default() },
+        DeliveryRecord { data: line, arrival_ms, ..DeliveryRecord::default() },
     )
 }

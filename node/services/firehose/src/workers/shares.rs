@@ -19,9 +19,9 @@ const WAIT_MAX: Duration = Duration::from_secs(1);
 
 /// The free bytes by account, for its small jobs (true) and its large ones.
 #[derive(Default)]
-pub(super) struct Shares(Mutex<BTreeMap<(String, bool), Weak<Semaphore>>>);
+pub(super) struct AccountShares(Mutex<BTreeMap<(String, bool), Weak<Semaphore>>>);
 
-impl Shares {
+impl AccountShares {
     /// Reserves a job's bytes. Returns `None` if its account has no room.
     pub(super) async fn reserve(&self, account: &str, bytes: u32) -> Option<OwnedSemaphorePermit> {
         let is_small = bytes <= SMALL_JOB_BYTES;

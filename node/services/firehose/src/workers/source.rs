@@ -7,31 +7,31 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_firehose::records::aggregates::looks_like_kpl;
-use api_firehose::records::{KinesisOrigin, Record};
+use api_firehose::records::{DeliveryRecord, KinesisOrigin};
 use api_kinesis::{SequenceNumber, ShardId};
 use api_wire::arn::Arn;
 use api_wire::error::{data_damaged, service_unavailable};
 use futures::future::join_all;
 use node_core::access::Requester;
-use node_core::routing::catalog::{CatalogView, Partition, View};
+use node_core::routing::catalog::{CatalogView, Partition, ResourceView};
 use node_core::routing::router::RouteError;
 use node_core::service::Backend;
-use node_core::workers::frame::{Need, Turn, Worker};
-use node_streams::meters::{Meter as StreamMeter, Read};
-use node_streams::{Progress, StreamReader, StreamView, missed_records};
-use raft::command::buffer::{Entries, Import, Stage};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
+use node_streams::meters::{MeteredRead, StreamMeter};
+use node_streams::{ReaderProgress, StreamReader, StreamView, missed_records};
+use raft::command::buffer::{BufferEntries, BufferStage, ImportRecords};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType, ShardPhase, ShardRecord};
 use raft::command::shard::{self, ReadRecords, RecordEntry, ShardOp};
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::{MachineKind, Wake};
+use raft::machine::{MachineKind, WorkerWake};
 use raft::types::GroupId;
 use tokio::time::Instant;
 
 use super::job::open;
 use super::{BACKLOG_BYTES_MAX, Engine, Result, buffer, failed_with, interrupted};
-use crate::meters::Meter;
-use crate::view::Stream;
+use crate::meters::DeliveryMeter;
+use crate::view::DeliveryStreamView;
 use crate::{inlet, label, stored};
 
 /// The pause between polls that reach the end of all shards. AWS also polls once a second.
@@ -40,26 +40,26 @@ const READ_BYTES: usize = 2 << 20;
 const READ_RECORDS: u32 = 10_000;
 
 /// The worker that reads source streams.
-pub(super) struct Source(pub(super) Arc<Engine>);
+pub(super) struct SourceReader(pub(super) Arc<Engine>);
 
-impl Worker for Source {
+impl Worker for SourceReader {
     const NAME: &'static str = "firehose_sources";
     const TURNS_MAX: usize = 64;
     const BYTES_MAX: usize = 64 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        wake == Wake::NewLeader
+    fn wakes_on(wake: WorkerWake) -> bool {
+        wake == WorkerWake::NewLeader
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.0.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
-        self.stream(group).map_or(Need::Nothing, |_| Need::Turn)
+    fn check(&self, group: &Group) -> WorkNeed {
+        self.stream(group).map_or(WorkNeed::Nothing, |_| WorkNeed::Turn)
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let group = self.0.groups.get(turn.group)?;
         let stream = self.stream(&group)?;
         let buffer = buffer(&group).unwrap_or_default();
@@ -67,24 +67,29 @@ impl Worker for Source {
             match self.poll(turn, &group, &stream).await {
                 Ok(true) => return Some(Duration::ZERO),
                 Ok(false) => {}
-                Err(error) => self.0.report(&group, &stream, Stage::Delivery, &error).await,
+                Err(error) => self.0.report(&group, &stream, BufferStage::Delivery, &error).await,
             }
         }
         Some(POLL_INTERVAL)
     }
 }
 
-impl Source {
-    fn stream(&self, group: &Group) -> Option<Stream> {
+impl SourceReader {
+    fn stream(&self, group: &Group) -> Option<DeliveryStreamView> {
         if group.kind() != MachineKind::Shard {
             return None;
         }
-        Stream::of_group(&self.0.internal.catalog, group.id())
+        DeliveryStreamView::of_group(&self.0.internal.catalog, group.id())
             .filter(|stream| stream.settings.source.is_some())
     }
 
     /// Reads each of the partition's shards once. Returns whether one has more records.
-    async fn poll(&self, turn: &Turn, group: &Group, stream: &Stream) -> Result<bool> {
+    async fn poll(
+        &self,
+        turn: &WorkerTurn,
+        group: &Group,
+        stream: &DeliveryStreamView,
+    ) -> Result<bool> {
         let engine = &self.0;
         let source = stream.settings.source.as_ref().ok_or_else(interrupted)?;
         let missing = || {
@@ -126,27 +131,27 @@ impl Source {
     /// Copies a shard's next records. Returns whether it has more.
     async fn copy(
         &self,
-        turn: &Turn,
-        stream: &Stream,
+        turn: &WorkerTurn,
+        stream: &DeliveryStreamView,
         role: &Requester,
         (kinesis, shard, partition): (&StreamView, &ShardRecord, &Partition),
         question: ReadRecords,
     ) -> Result<bool> {
         let engine = &self.0;
         let _held = turn.budget().reserve(2 * READ_BYTES).await;
-        let begun = Instant::now();
+        let started = Instant::now();
         let mut read = match engine.internal.records(partition, question, Duration::ZERO).await {
             Ok(Ok(read)) => read,
             Err(RouteError::Damaged(_)) => return Err(data_damaged()),
             _ => return Err(interrupted()),
         };
-        let took = begun.elapsed();
+        let took = started.elapsed();
         let first = read.records.first().map_or(read.next, |record| record.index);
         let missed = missed_records(question.from, first);
         if missed > 0 {
             // A record that waits for no stage moves the position, so the gap counts once.
-            let nothing = label::entry(Stage::mark([]), "", Record::default());
-            let entries = Entries { records: vec![nothing], are_envelopes: false };
+            let nothing = label::entry(BufferStage::mark([]), "", DeliveryRecord::default());
+            let entries = BufferEntries { records: vec![nothing], are_envelopes: false };
             self.import(turn, shard, vec![first], entries).await?;
             engine.totals.count(stream, |totals| totals.expired += missed);
             let shard = ShardId(shard.number);
@@ -156,7 +161,7 @@ impl Source {
         }
         // Encrypted records stay under their stream's key.
         let encryption = open(&engine.sealer, Some(role), &mut read.records).await?;
-        let (meter, counted) = (Meter(&engine.meters, stream), Read::of(&read));
+        let (meter, counted) = (DeliveryMeter(&engine.meters, stream), MeteredRead::of(&read));
         StreamMeter(&engine.meters, kinesis).get_records(shard.number, Some(counted), false, took);
         if read.records.is_empty() {
             meter.read(0, 0, 0);
@@ -175,12 +180,12 @@ impl Source {
 
     async fn import(
         &self,
-        turn: &Turn,
+        turn: &WorkerTurn,
         shard: &ShardRecord,
         numbers: Vec<u64>,
-        entries: Entries,
+        entries: BufferEntries,
     ) -> Result<()> {
-        let import = Import { origin: shard.group, ended_before: 0, numbers, entries };
+        let import = ImportRecords { origin: shard.group, ended_before: 0, numbers, entries };
         // The router applies admission control.
         let reply = self.0.internal.shard(turn.group, ShardOp::Import(import)).await;
         reply.map(drop).map_err(|_| interrupted())
@@ -189,9 +194,9 @@ impl Source {
 
 /// The current end of each shard, where a new delivery stream starts. A time would not do: with
 /// clock skew, a later record could seem earlier.
-pub(crate) async fn ends(backend: &Backend, stream_arn: &str) -> Result<stored::Positions> {
+pub(crate) async fn ends(backend: &Backend, stream_arn: &str) -> Result<stored::ShardPositions> {
     let (_, kinesis) = find(&backend.catalog, stream_arn).ok_or_else(service_unavailable)?;
-    let (internal, mut ends) = (backend.internal(), stored::Positions::new());
+    let (internal, mut ends) = (backend.internal(), stored::ShardPositions::new());
     let read = |shard| internal.records(shard, ReadRecords::default(), Duration::ZERO);
     let replies = join_all(kinesis.partitions.iter().map(read)).await;
     for (shard, reply) in kinesis.partitions.iter().zip(replies) {
@@ -213,13 +218,14 @@ pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> V
         .catalog
         .read(|c| c.resources(&first, None).filter_map(|one| one.key.clone()).collect());
     let readers = keys.into_iter().filter_map(|key| {
-        let Stream { view, settings } = Stream::new(backend.catalog.resource_here(&key)?)?;
+        let DeliveryStreamView { view, settings } =
+            DeliveryStreamView::new(backend.catalog.local_resource(&key)?)?;
         settings.source.as_ref().filter(|source| source.stream_arn == arn)?;
         let positions = shards.iter().filter_map(|shard| {
             let buffer = backend.groups.get(reader_of(&view.record, shard))?;
             let imported = buffer.replica().read(|m| Some(m.as_shard()?.imported(shard.group)));
             let next = imported.max(view.source_start.get(&shard.group).copied())?;
-            Some((shard.number, Progress { next, ..Progress::default() }))
+            Some((shard.number, ReaderProgress { next, ..ReaderProgress::default() }))
         });
         Some(StreamReader { name: key.name, detail: None, shards: positions.collect() })
     });
@@ -229,7 +235,7 @@ pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> V
 fn find<'a>(
     catalog: &CatalogView,
     arn: &'a str,
-) -> Option<(Arn<'a>, Arc<View<node_streams::Stream>>)> {
+) -> Option<(Arn<'a>, Arc<ResourceView<node_streams::StreamView>>)> {
     let arn = Arn::parse(arn)?;
     Some((arn, catalog.resource_at(arn, arn.resource.strip_prefix("stream/")?)?))
 }
@@ -251,9 +257,13 @@ fn may_have_records(shard: &ShardRecord, question: &ReadRecords) -> bool {
     }
 }
 
-fn entry(stream: &Stream, shard: &ShardRecord, stored: shard::Record) -> RecordEntry {
+fn entry(
+    stream: &DeliveryStreamView,
+    shard: &ShardRecord,
+    stored: shard::StoredRecord,
+) -> RecordEntry {
     let sequence_number = SequenceNumber {
-        born_seconds: shard.born_seconds,
+        shard_created_seconds: shard.born_seconds,
         index: stored.index,
         arrived_seconds: stored.arrived_ms / 1_000,
         shard: shard.number,
@@ -263,8 +273,12 @@ fn entry(stream: &Stream, shard: &ShardRecord, stored: shard::Record) -> RecordE
         sequence_number: sequence_number.to_string(),
         partition_key: stored.key().to_owned(),
     }));
-    let record =
-        Record { data: stored.data, arrival_ms: stored.arrived_ms, kinesis, ..Record::default() };
+    let record = DeliveryRecord {
+        data: stored.data,
+        arrival_ms: stored.arrived_ms,
+        kinesis,
+        ..DeliveryRecord::default()
+    };
     let needs_processing = stream.has_processors() || looks_like_kpl(&record);
     label::entry(stream.mark(needs_processing), "", record)
 }

@@ -8,26 +8,26 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use node_core::workers::Workers;
-use node_core::workers::frame::{Need, Turn, Worker, after};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn, after};
 use parking_lot::Mutex;
-use raft::command::buffer::{Cursor, Stage};
+use raft::command::buffer::{BufferStage, StageCursor};
 use raft::env::Backoff;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::{MachineKind, Wake};
+use raft::machine::{MachineKind, WorkerWake};
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-use super::documents::Indexed;
-use super::flush::Unwritten;
-use super::job::{Intent, Job, RECORD_OVERHEAD};
-use super::shares::Shares;
+use super::documents::IndexedRecords;
+use super::flush::FlushRemainder;
+use super::job::{FlushIntent, FlushJob, RECORD_OVERHEAD};
+use super::shares::AccountShares;
 use super::{BACKLOG_BYTES_MAX, Engine, INTERRUPTED, TIMEOUT, buffer, now_ms};
 use crate::http_endpoint;
-use crate::view::Stream;
+use crate::view::DeliveryStreamView;
 
 /// The longest time until a buffer with records notices new settings.
-const LOOK_INTERVAL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const BACKOFF: Backoff = Backoff::new(Duration::from_millis(200), Duration::from_secs(10));
 /// No record expires before attempts have failed for this long, unless the retention is shorter.
 /// So one error after a long shutdown drops nothing.
@@ -44,13 +44,13 @@ enum Work {
     Post,
 }
 
-const KINDS: [(&str, Stage, Work); 6] = [
-    ("firehose_processing", Stage::Processing, Work::Process),
-    ("firehose_functions", Stage::Processing, Work::Invoke),
-    ("firehose_objects", Stage::Delivery, Work::Upload),
-    ("firehose_endpoints", Stage::Delivery, Work::Post),
-    ("firehose_backups", Stage::Backup, Work::Upload),
-    ("firehose_errors", Stage::Errors, Work::Upload),
+const KINDS: [(&str, BufferStage, Work); 6] = [
+    ("firehose_processing", BufferStage::Processing, Work::Process),
+    ("firehose_functions", BufferStage::Processing, Work::Invoke),
+    ("firehose_objects", BufferStage::Delivery, Work::Upload),
+    ("firehose_endpoints", BufferStage::Delivery, Work::Post),
+    ("firehose_backups", BufferStage::Backup, Work::Upload),
+    ("firehose_errors", BufferStage::Errors, Work::Upload),
 ];
 
 pub(super) fn add(engine: &Arc<Engine>, workers: &mut Workers) {
@@ -67,9 +67,9 @@ struct Named<const ROW: usize>(StageWorker);
 
 struct StageWorker {
     engine: Arc<Engine>,
-    stage: Stage,
+    stage: BufferStage,
     work: Work,
-    shares: Shares,
+    shares: AccountShares,
     /// The buffers whose last attempt failed, each with the time of its next one.
     retries: Mutex<BTreeMap<GroupId, (Instant, Attempts)>>,
 }
@@ -80,8 +80,8 @@ struct Attempts {
     failures: u32,
     /// The first failure since the last success. Interruptions do not count.
     failing_since: Option<Instant>,
-    unwritten: Unwritten,
-    indexed: Indexed,
+    unwritten: FlushRemainder,
+    indexed: IndexedRecords,
 }
 
 impl<const ROW: usize> Named<ROW> {
@@ -91,7 +91,7 @@ impl<const ROW: usize> Named<ROW> {
             engine: engine.clone(),
             stage,
             work,
-            shares: Shares::default(),
+            shares: AccountShares::default(),
             retries: Mutex::default(),
         })
     }
@@ -102,36 +102,36 @@ impl<const ROW: usize> Worker for Named<ROW> {
     const TURNS_MAX: usize = 64;
     const BYTES_MAX: usize = 128 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Buffered)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Buffered)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.0.engine.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         match self.0.pending(group) {
-            Some((.., Duration::ZERO)) => Need::Turn,
-            Some((.., wait)) => Need::Look(wait.min(LOOK_INTERVAL)),
-            None => Need::Nothing,
+            Some((.., Duration::ZERO)) => WorkNeed::Turn,
+            Some((.., wait)) => WorkNeed::CheckAfter(wait.min(POLL_INTERVAL)),
+            None => WorkNeed::Nothing,
         }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
-        Some(self.0.take_turn(turn).await.map_or(LOOK_INTERVAL, |()| Duration::ZERO))
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
+        Some(self.0.take_turn(turn).await.map_or(POLL_INTERVAL, |()| Duration::ZERO))
     }
 }
 
 impl StageWorker {
     /// The records that wait for this worker, and the time until they are due.
-    fn pending(&self, group: &Group) -> Option<(Stream, Cursor, Duration)> {
+    fn pending(&self, group: &Group) -> Option<(DeliveryStreamView, StageCursor, Duration)> {
         if group.kind() != MachineKind::Shard {
             return None;
         }
         let buffer = buffer(group)?;
         let (_, cursor) = buffer.pending().find(|(stage, _)| *stage == self.stage)?;
-        let stream = Stream::of_group(&self.engine.internal.catalog, group.id())?;
+        let stream = DeliveryStreamView::of_group(&self.engine.internal.catalog, group.id())?;
         if work_for(&stream, self.stage, cursor) != self.work {
             return None;
         }
@@ -139,15 +139,16 @@ impl StageWorker {
         // Results pass no admission, so processing must not run far ahead. Old records move on,
         // so that they expire in the end.
         let age = Duration::from_millis(now_ms.saturating_sub(cursor.oldest_ms));
-        let is_ahead = self.stage == Stage::Processing
+        let is_ahead = self.stage == BufferStage::Processing
             && age < config.retention
             && buffer.pending().any(|(stage, later)| {
-                matches!(stage, Stage::Delivery | Stage::Errors) && later.bytes >= BACKLOG_BYTES_MAX
+                matches!(stage, BufferStage::Delivery | BufferStage::Errors)
+                    && later.bytes >= BACKLOG_BYTES_MAX
             });
         let due_ms = stream.due_ms(config, self.stage, cursor);
         let mut wait = Duration::from_millis(due_ms.saturating_sub(now_ms));
         if is_ahead || !group.knows_time() {
-            wait = LOOK_INTERVAL;
+            wait = POLL_INTERVAL;
         } else if let Some((at, _)) = self.retries.lock().get(&group.id()) {
             wait = wait.max(at.saturating_duration_since(Instant::now()));
         }
@@ -155,11 +156,11 @@ impl StageWorker {
     }
 
     /// Makes one attempt. Returns `None` if it could not begin.
-    async fn take_turn(&self, turn: &Turn) -> Option<()> {
+    async fn take_turn(&self, turn: &WorkerTurn) -> Option<()> {
         let engine = self.engine.clone();
         let group = engine.groups.get(turn.group)?;
         // A new leader may not know yet that its predecessor finished a flush.
-        tokio::time::timeout(TIMEOUT, group.confirmed()).await.ok()?.ok()?;
+        tokio::time::timeout(TIMEOUT, group.confirm_leadership()).await.ok()?.ok()?;
         let (stream, cursor, Duration::ZERO) = self.pending(&group)? else {
             return Some(());
         };
@@ -175,7 +176,7 @@ impl StageWorker {
         };
         let _held = turn.budget().reserve(bytes as usize).await;
         let obsolete = self.until_obsolete(group.clone(), stream.settings.version);
-        let mut job = Job { engine, group, stream, stage: self.stage, cursor };
+        let mut job = FlushJob { engine, group, stream, stage: self.stage, cursor };
         let earlier = self.retries.lock().remove(&turn.group);
         let mut attempts = earlier.map(|(_, attempts)| attempts).unwrap_or_default();
         let patience = FAILING_MIN.min(self.engine.config.retention);
@@ -193,11 +194,11 @@ impl StageWorker {
             done = attempt => done,
             () = obsolete => return Some(()),
         };
-        job.meter().waiting(self.stage, &job.cursor, now_ms(&job.group));
+        job.meter().record_oldest_age(self.stage, &job.cursor, now_ms(&job.group));
         if let Err(error) = done {
             job.report(&error).await;
             if !error.is(&INTERRUPTED) {
-                job.meter().failed(self.stage);
+                job.meter().record_failure(self.stage);
                 attempts.failing_since.get_or_insert_with(Instant::now);
                 if may_expire {
                     // The next failure gives another chance.
@@ -212,12 +213,14 @@ impl StageWorker {
     /// Returns when this node no longer leads, the stream is gone, or an update may have replaced
     /// the function or the endpoint.
     async fn until_obsolete(&self, group: Arc<Group>, version: u64) {
-        let is_current =
-            |stream: Stream| self.work == Work::Upload || stream.settings.version == version;
+        let is_current = |stream: DeliveryStreamView| {
+            self.work == Work::Upload || stream.settings.version == version
+        };
         while group.leadership().leads
-            && Stream::of_group(&self.engine.internal.catalog, group.id()).is_some_and(is_current)
+            && DeliveryStreamView::of_group(&self.engine.internal.catalog, group.id())
+                .is_some_and(is_current)
         {
-            tokio::time::sleep(LOOK_INTERVAL).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 
@@ -236,14 +239,18 @@ impl StageWorker {
     }
 }
 
-fn work_for(stream: &Stream, stage: Stage, cursor: &Cursor) -> Work {
+fn work_for(stream: &DeliveryStreamView, stage: BufferStage, cursor: &StageCursor) -> Work {
     // A flush into objects is finished first, even if the destination has become an endpoint.
-    let is_uploading =
-        || serde_json::from_slice(&cursor.intent).is_ok_and(|intent: Intent| intent.plan.is_some());
+    let is_uploading = || {
+        serde_json::from_slice(&cursor.intent)
+            .is_ok_and(|intent: FlushIntent| intent.plan.is_some())
+    };
     match stage {
-        Stage::Processing if stream.settings.processing.function.is_some() => Work::Invoke,
-        Stage::Processing => Work::Process,
-        Stage::Delivery if stream.settings.endpoint.is_some() && !is_uploading() => Work::Post,
-        Stage::Delivery | Stage::Backup | Stage::Errors => Work::Upload,
+        BufferStage::Processing if stream.settings.processing.function.is_some() => Work::Invoke,
+        BufferStage::Processing => Work::Process,
+        BufferStage::Delivery if stream.settings.endpoint.is_some() && !is_uploading() => {
+            Work::Post
+        }
+        BufferStage::Delivery | BufferStage::Backup | BufferStage::Errors => Work::Upload,
     }
 }

@@ -9,7 +9,7 @@ use api_wire::timestamp::Timestamp;
 use node_core::service::client::unexpected_reply;
 use node_core::service::fresh_invocation;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, Quota, ResourceType, SetAttributes,
+    CatalogAnswer, CatalogOp, CreateResource, QuotaKind, ResourceType, SetAttributes,
 };
 
 use super::Result;
@@ -29,10 +29,10 @@ pub(super) async fn describe_limits(
     let used = |quota| count(context.backend.catalog.read(|c| c.used(&first, quota)));
     let limit = |quota| count(context.backend.limits.quotas.limit(quota));
     Ok(DescribeLimitsOutput {
-        shard_limit: limit(Quota::Shards),
-        open_shard_count: used(Quota::Shards),
-        on_demand_stream_count: used(Quota::OnDemandStreams),
-        on_demand_stream_count_limit: limit(Quota::OnDemandStreams),
+        shard_limit: limit(QuotaKind::Shards),
+        open_shard_count: used(QuotaKind::Shards),
+        on_demand_stream_count: used(QuotaKind::OnDemandStreams),
+        on_demand_stream_count_limit: limit(QuotaKind::OnDemandStreams),
     })
 }
 

@@ -16,7 +16,7 @@ use crate::ops::Context;
 
 /// An update to a stream. Fields that are `None` stay unchanged.
 #[derive(Default)]
-pub(super) struct Change {
+pub(super) struct StreamChange {
     pub(super) content: Option<StreamRecord>,
     pub(super) settings: Option<StreamSettings>,
 }
@@ -25,7 +25,7 @@ pub(super) struct Change {
 pub(super) async fn change_stream(
     context: &Context<'_>,
     stream: &StreamRef,
-    work_out: impl Fn(&StreamView, Millis) -> Result<Change> + Sync,
+    work_out: impl Fn(&StreamView, Millis) -> Result<StreamChange> + Sync,
 ) -> Result<Arc<StreamView>> {
     let plan = || async {
         let view = find_stream(context, stream).await?;
@@ -41,12 +41,12 @@ pub(super) async fn change_stream(
             ..SetStream::new(&view.record, change.content)
         })))
     };
-    let rejected = |why: &CatalogRejection| match why.reason() {
+    let rejected = |rejection: &CatalogRejection| match rejection.reason() {
         RejectionReason::NoSuchResource => errors::stream_not_found(stream),
         RejectionReason::BadPlacement => {
             errors::too_many_closed_shards(stream, StreamRecord::SHARDS_MAX)
         }
-        _ => unexpected_reply(why),
+        _ => unexpected_reply(rejection),
     };
     context.update_catalog(plan, rejected).await?;
     find_stream(context, stream).await

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use api_kinesis::{
     CommitmentStatus, Consumer, ConsumerId, ConsumerRef, ConsumerStatus,
-    DeregisterStreamConsumerInput, DescribeStreamConsumerInput, DescribeStreamConsumerOutput, Done,
-    ListStreamConsumers, ListStreamConsumersOutput, OnConsumer, OnStream,
+    DeregisterStreamConsumerInput, DescribeStreamConsumerInput, DescribeStreamConsumerOutput,
+    EmptyOutput, ListStreamConsumers, ListStreamConsumersOutput, OnConsumer, OnStream,
     RegisterStreamConsumerInput, RegisterStreamConsumerOutput, StreamMode, StreamRef, errors,
 };
 use node_streams::{StreamView, StreamViewExt};
 use raft::command::catalog::ConsumerRecord;
 
-use super::change::{Change, change_stream};
+use super::change::{StreamChange, change_stream};
 use super::{Result, account, current_stream};
 use crate::ops::Context;
 
@@ -47,7 +47,7 @@ pub(super) async fn register_stream_consumer(
             policy: String::new(),
         };
         content.consumers.insert(place, consumer);
-        Ok(Change { content: Some(content), settings: None })
+        Ok(StreamChange { content: Some(content), settings: None })
     };
     let view = change_stream(context, &stream, work_out).await?;
     let named = ConsumerId::Name { stream: stream.clone(), name: name.clone() };
@@ -58,22 +58,22 @@ pub(super) async fn register_stream_consumer(
 pub(super) async fn deregister_stream_consumer(
     context: &Context<'_>,
     input: OnConsumer<DeregisterStreamConsumerInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let id = input.consumer.id;
     let view = current_stream(context, id.stream()).await?;
-    until_arns_are_spent(context, &view).await;
+    wait_for_unique_arns(context, &view).await;
     let work_out = |view: &StreamView, _| {
         let consumer = find(view, &id)?;
         let mut content = view.content().clone();
         content.consumers.retain(|other| other.name != consumer.name);
-        Ok(Change { content: Some(content), settings: None })
+        Ok(StreamChange { content: Some(content), settings: None })
     };
-    change_stream(context, id.stream(), work_out).await.map(|_| Done {})
+    change_stream(context, id.stream(), work_out).await.map(|_| EmptyOutput {})
 }
 
 /// Waits out the second in which the stream's newest consumer was registered. Only that timestamp
 /// distinguishes its ARN from that of a later consumer with the same name.
-pub(super) async fn until_arns_are_spent(context: &Context<'_>, view: &StreamView) {
+pub(super) async fn wait_for_unique_arns(context: &Context<'_>, view: &StreamView) {
     let consumers = view.content().consumers.iter();
     let next_second = consumers.map(|consumer| (consumer.created_ms / 1000 + 1) * 1000);
     let left_ms = next_second.max().unwrap_or(0).saturating_sub(context.backend.catalog.time().0);

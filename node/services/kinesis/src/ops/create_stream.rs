@@ -1,6 +1,6 @@
 //! `CreateStream`.
 
-use api_kinesis::{CreateStream, Done, errors};
+use api_kinesis::{CreateStream, EmptyOutput, errors};
 use node_core::service::create::create_once_free;
 use node_streams::stream_key;
 use raft::command::catalog::CreateResource;
@@ -13,7 +13,10 @@ use crate::streams::{SHARDS_MAX, first_shards};
 /// stream exists.
 const MADE_BY: &str = "MadeBy";
 
-pub(super) async fn create_stream(context: &Context<'_>, input: CreateStream) -> Result<Done> {
+pub(super) async fn create_stream(
+    context: &Context<'_>,
+    input: CreateStream,
+) -> Result<EmptyOutput> {
     let CreateStream { stream, shards, settings, tags } = input;
     let shards = shards as usize;
     if shards > SHARDS_MAX {
@@ -35,5 +38,5 @@ pub(super) async fn create_stream(context: &Context<'_>, input: CreateStream) ->
     let exists = || errors::stream_exists(&stream);
     let gone = || errors::stream_not_found(&stream);
     create_once_free(context, context.invocation.clone(), command, exists, gone).await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }

@@ -1,22 +1,22 @@
 //! `DeleteStream`.
 
-use api_kinesis::{DeleteStreamInput, Done, OnStream, errors};
+use api_kinesis::{DeleteStreamInput, EmptyOutput, OnStream, errors};
 use node_core::service::client::unexpected_reply;
 use node_streams::{StreamViewExt, stream_key};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason};
 
-use super::consumers::until_arns_are_spent;
+use super::consumers::wait_for_unique_arns;
 use super::{Result, current_stream};
 use crate::ops::Context;
 
 pub(super) async fn delete_stream(
     context: &Context<'_>,
     input: OnStream<DeleteStreamInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let OnStream { stream, request } = input;
     let is_enforced = request.enforce_consumer_deletion.unwrap_or(false);
     match current_stream(context, &stream).await {
-        Ok(view) if is_enforced => until_arns_are_spent(context, &view).await,
+        Ok(view) if is_enforced => wait_for_unique_arns(context, &view).await,
         Ok(view) if view.content().consumers.is_empty() => {}
         Ok(_) => return Err(errors::stream_has_consumers(&stream)),
         // The call may be a retry. The catalog remembers its first answer.
@@ -25,7 +25,7 @@ pub(super) async fn delete_stream(
     }
     let delete = CatalogOp::DeleteResource(stream_key(&stream));
     match context.catalog_answer(delete).await? {
-        CatalogAnswer::Done(_) => Ok(Done {}),
+        CatalogAnswer::Done(_) => Ok(EmptyOutput {}),
         CatalogAnswer::Rejected(rejection)
             if rejection.reason() == RejectionReason::NoSuchResource =>
         {

@@ -22,7 +22,7 @@ pub(super) async fn describe_stream(
     let view = current_stream(context, &input.stream).await?;
     let state = state(&view, &input.stream);
     let now = expiry_time(context);
-    let shards = shards(&view, input.after, now).map(|shard| shown(&view, shard));
+    let shards = shards(&view, input.after, now).map(|shard| to_output(&view, shard));
     Ok(DescribeStreamOutput::new(&input, state, shards))
 }
 
@@ -52,7 +52,7 @@ pub(super) async fn list_shards(
         filter.is_none_or(|filter| filter.has(ShardId(shard.number), opening, horizon))
     };
     let shards = shards(&view, input.after, expiry_time(context)).filter(is_listed);
-    let shards = shards.map(|shard| shown(&view, shard));
+    let shards = shards.map(|shard| to_output(&view, shard));
     ListShardsOutput::new(&input, shards, now.0)
 }
 
@@ -126,7 +126,7 @@ fn shards(
     })
 }
 
-fn shown(view: &StreamView, shard: &ShardRecord) -> Shard {
+fn to_output(view: &StreamView, shard: &ShardRecord) -> Shard {
     let id = ShardId(shard.number);
     let mut parents = shard.parents.iter().copied().map(ShardId);
     let ending = (!view.lineage.is_open(shard))

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use api_kinesis::errors;
 use node_core::access::Requester;
-use node_core::sealing::{Encryption, KeyErrors, Sealer, SealingKey};
-use raft::command::shard::Records;
+use node_core::sealing::{KeyErrors, ResourceEncryption, Sealer, SealingKey};
+use raft::command::shard::RecordsPage;
 
 use super::{Context, Result};
 
@@ -19,7 +19,7 @@ static KEY_ERRORS: KeyErrors = KeyErrors {
 /// The caller's data key, if records are to be sealed.
 pub(super) async fn data_key(
     context: &Context<'_>,
-    encryption: Option<&Encryption>,
+    encryption: Option<&ResourceEncryption>,
 ) -> Result<Option<Arc<SealingKey>>> {
     let key = context.backend.sealer.key(encryption, Some(&context.requester)).await;
     key.map_err(|error| KEY_ERRORS.of(&error))
@@ -33,7 +33,7 @@ pub(super) async fn data_key(
 pub(super) async fn open_records(
     sealer: &Sealer,
     reader: &Requester,
-    read: &mut Records,
+    read: &mut RecordsPage,
 ) -> Result<()> {
     let mut opener = sealer.opener(None, Some(reader));
     for (place, record) in read.records.iter_mut().enumerate() {

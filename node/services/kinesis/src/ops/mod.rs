@@ -11,7 +11,7 @@ use node_streams::{StreamView, StreamViewExt, stream_key};
 use prost::Message;
 use raft::command::shard::{ShardAnswer, ShardCommand, ShardOp, ShardReply};
 
-use crate::{Kinesis, streams};
+use crate::{KinesisService, streams};
 
 mod account;
 mod change;
@@ -20,7 +20,7 @@ mod create_stream;
 mod delete_stream;
 mod describe;
 mod encryption;
-mod places;
+mod positions;
 mod producer;
 mod put;
 mod reading;
@@ -44,11 +44,11 @@ use settings::*;
 use subscribe::*;
 use tags::*;
 
-type Context<'a> = node_core::service::Context<'a, Kinesis>;
+type Context<'a> = node_core::service::HandlerContext<'a, KinesisService>;
 type Result<T> = std::result::Result<T, ApiError>;
 
 api_kinesis::with_handlers!(node_core::handlers! {
-    Kinesis serves api_kinesis;
+    KinesisService serves api_kinesis;
 });
 
 /// Only active streams can be changed.
@@ -97,7 +97,7 @@ fn shard_answer(
     shard: &Partition,
     op: ShardOp,
 ) -> impl Future<Output = Result<Option<ShardAnswer>>> {
-    ask_shard(context, shard, op, None)
+    query_shard(context, shard, op, None)
 }
 
 /// Reads from a shard without waiting for records. Returns `None` if the shard is gone.
@@ -106,10 +106,10 @@ async fn shard_read(
     shard: &Partition,
     op: ShardOp,
 ) -> Result<Option<ShardAnswer>> {
-    ask_shard(context, shard, op, Some(Duration::ZERO)).await
+    query_shard(context, shard, op, Some(Duration::ZERO)).await
 }
 
-async fn ask_shard(
+async fn query_shard(
     context: &Context<'_>,
     shard: &Partition,
     op: ShardOp,

@@ -1,7 +1,7 @@
 //! Puts the records of an idempotent producer. `api/services/kinesis/producers.md` has the
 //! contract, and `raft/machine/src/shard/producers.rs` the shard's side.
 
-use api_kinesis::{Entry, HashKey, errors};
+use api_kinesis::{HashKey, RecordToPut, errors};
 use api_wire::error::ApiError;
 use bytes::Bytes;
 use futures::future::join_all;
@@ -9,9 +9,9 @@ use node_core::routing::catalog::Partition;
 use node_core::service::client::unexpected_reply;
 use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::ShardRecord;
-use raft::command::producer::{PRODUCERS_MAX, Produce, Produced};
+use raft::command::producer::{PRODUCERS_MAX, ProduceRecords, ProducedCall};
 use raft::command::shard::{RecordEntry, ShardAnswer, ShardOp, ShardRejection};
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use raft::types::Millis;
 use ring::digest::{self, SHA256};
 
@@ -20,19 +20,22 @@ use super::{Context, Result, shard_answer};
 /// Short ids such as `test` would collide by accident.
 const ID_BYTES: std::ops::RangeInclusive<usize> = 16..=128;
 /// A call asks all ancestors that closed within this time.
-const REMEMBERED: Millis = Millis(24 * 60 * 60 * 1000);
+const DEDUPLICATION_WINDOW: Millis = Millis(24 * 60 * 60 * 1000);
 /// It asks older ones up to this total. A year of scaling may leave thousands, all parked.
 const ANCESTORS_MAX: usize = 100;
 
 /// One call of a producer, as a command without records.
-pub(super) struct ProducerCall(Produce);
+pub(super) struct ProducerCall(ProduceRecords);
 
 /// The parts of a call that closed shards have stored.
-pub(super) type Earlier<'a> = Vec<(&'a ShardRecord, Produced)>;
+pub(super) type AlreadyStored<'a> = Vec<(&'a ShardRecord, ProducedCall)>;
 
 impl ProducerCall {
     /// Reads the request's headers. Returns `None` for an ordinary put.
-    pub(super) fn of(context: &Context<'_>, records: &[Entry]) -> Result<Option<ProducerCall>> {
+    pub(super) fn from_headers(
+        context: &Context<'_>,
+        records: &[RecordToPut],
+    ) -> Result<Option<ProducerCall>> {
         let id = context.head.headers.get("x-millrace-producer-id");
         let sequence = context.head.headers.get("x-millrace-producer-sequence");
         if id.is_none() && sequence.is_none() {
@@ -44,11 +47,11 @@ impl ProducerCall {
         // Sessions and roles may change between retries, so an id belongs to the account.
         let account = context.requester.account().unwrap_or_default();
         let name = digest::digest(&SHA256, &[account.as_bytes(), b"\n", id.as_bytes()].concat());
-        Ok(Some(ProducerCall(Produce {
+        Ok(Some(ProducerCall(ProduceRecords {
             producer: Bytes::copy_from_slice(&name.as_ref()[..16]),
             sequence,
             digest: digest_of(records),
-            ..Produce::default()
+            ..ProduceRecords::default()
         })))
     }
 
@@ -58,8 +61,8 @@ impl ProducerCall {
     }
 
     /// The command that puts some of the call's records.
-    pub(super) fn command(&self, entries: Vec<RecordEntry>, are_envelopes: bool) -> Produce {
-        Produce { entries, are_envelopes, ..self.0.clone() }
+    pub(super) fn command(&self, entries: Vec<RecordEntry>, are_envelopes: bool) -> ProduceRecords {
+        ProduceRecords { entries, are_envelopes, ..self.0.clone() }
     }
 
     /// Sends `command` to a shard, without the records that its ancestors have. Adds those to
@@ -69,20 +72,20 @@ impl ProducerCall {
         context: &Context<'_>,
         view: &'a StreamView,
         (shard, partition): (&ShardRecord, &Partition),
-        mut command: Produce,
-        earlier: &mut Earlier<'a>,
+        mut command: ProduceRecords,
+        earlier: &mut AlreadyStored<'a>,
     ) -> Result<Option<ShardAnswer>> {
         let has_ancestors = shard.parents.iter().any(|parent| view.shard(*parent).is_some());
-        if has_ancestors && !planted(Bug::ProducerForgotten) {
-            let unasked = Produce { has_unasked_ancestors: true, ..command.clone() };
+        if has_ancestors && !planted(PlantedBug::ProducerForgotten) {
+            let unasked = ProduceRecords { has_unasked_ancestors: true, ..command.clone() };
             let answer = shard_answer(context, partition, ShardOp::Produce(unasked)).await?;
             if answer != Some(ShardAnswer::Rejected(ShardRejection::AncestorsUnasked.into())) {
                 return Ok(answer);
             }
             let ancestors = ancestors(view, shard, context.backend.catalog.time());
-            let ask = |closed| shard_answer(context, closed, ShardOp::Produce(self.0.clone()));
-            let asked: Vec<_> = ancestors.iter().map(|(_, closed)| ask(*closed)).collect();
-            for (answer, (ancestor, _)) in join_all(asked).await.into_iter().zip(ancestors) {
+            let query = |closed| shard_answer(context, closed, ShardOp::Produce(self.0.clone()));
+            let queries: Vec<_> = ancestors.iter().map(|(_, closed)| query(*closed)).collect();
+            for (answer, (ancestor, _)) in join_all(queries).await.into_iter().zip(ancestors) {
                 match answer? {
                     Some(ShardAnswer::Produced(stored)) => {
                         command.entries.retain(|entry| !stored.contains(entry.number));
@@ -124,14 +127,14 @@ fn ancestors<'a>(
         .filter_map(|shard| Some((shard, view.shard(shard.number)?.1?)))
         .enumerate()
         .take_while(|(count, (shard, _))| {
-            *count < ANCESTORS_MAX || Millis(shard.closed_ms).after(REMEMBERED) > now
+            *count < ANCESTORS_MAX || Millis(shard.closed_ms).after(DEDUPLICATION_WINDOW) > now
         })
         .map(|(_, ancestor)| ancestor)
         .collect()
 }
 
 /// Shards store this digest, so it must not change between releases.
-fn digest_of(records: &[Entry]) -> u64 {
+fn digest_of(records: &[RecordToPut]) -> u64 {
     let mut digest = digest::Context::new(&SHA256);
     for record in records {
         digest.update(&record.hash_key.unwrap_or(HashKey::MIN).to_bytes());

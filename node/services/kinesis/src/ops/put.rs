@@ -9,8 +9,8 @@
 use std::sync::Arc;
 
 use api_kinesis::{
-    EncryptionType, Entry, HashKey, Outcome, PutRecord, PutRecordOutput, PutRecords,
-    PutRecordsOutput, RecordDistributionStrategy, ShardId, StreamRef, errors,
+    EncryptionType, HashKey, PutRecord, PutRecordOutcome, PutRecordOutput, PutRecords,
+    PutRecordsOutput, RecordDistributionStrategy, RecordToPut, ShardId, StreamRef, errors,
 };
 use api_wire::error;
 use api_wire::sigv4::signed_at;
@@ -18,25 +18,27 @@ use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::sealing::SealingKey;
 use node_core::service::client::unexpected_reply;
-use node_streams::meters::{Meter, Put};
+use node_streams::meters::{MeteredPut, StreamMeter};
 use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::ShardRecord;
-use raft::command::shard::{self as pb, Placed, Recall, RecordEntry, ShardAnswer, ShardOp};
-use raft::planted::{Bug, planted};
+use raft::command::shard::{
+    self as pb, PlacedRecords, RecallRecords, RecordEntry, ShardAnswer, ShardOp,
+};
+use raft::planted::{PlantedBug, planted};
 use raft::types::Millis;
 use tokio::time::Instant;
 
 use super::encryption::data_key;
-use super::places::{Place, fill, fill_produced, places_of};
-use super::producer::{Earlier, ProducerCall, rejection_error};
+use super::positions::{RecordPosition, fill, fill_produced, positions_of};
+use super::producer::{AlreadyStored, ProducerCall, rejection_error};
 use super::{Result, find_stream, is_replaced, shard_answer};
 use crate::ops::Context;
 
 /// A retry arrives within this time of the first attempt. Shards remember calls for five minutes.
-const REPEATED: Millis = Millis(10 * 60 * 1000);
+const RETRY_WINDOW: Millis = Millis(10 * 60 * 1000);
 
 /// How far a client's clock may be ahead of the cluster's.
-const CLOCKS_APART: Millis = Millis(5_000);
+const CLOCK_SKEW_MAX: Millis = Millis(5_000);
 
 pub(super) async fn put_record(context: &Context<'_>, input: PutRecord) -> Result<PutRecordOutput> {
     input.check_order(context.backend.catalog.time().0)?;
@@ -46,7 +48,8 @@ pub(super) async fn put_record(context: &Context<'_>, input: PutRecord) -> Resul
         return Err(errors::dry_run());
     }
     let places = call.put(view.clone()).await;
-    Meter(&context.backend.meters, &view).put_record(&call.outcome(&places), call.begun.elapsed());
+    StreamMeter(&context.backend.meters, &view)
+        .put_record(&call.outcome(&places), call.started.elapsed());
     let place = places?.pop().ok_or_else(error::internal_failure)?;
     let (shard_id, sequence_number) = place?;
     Ok(PutRecordOutput { shard_id, sequence_number, encryption_type: call.encryption_type() })
@@ -62,10 +65,11 @@ pub(super) async fn put_records(
         return Err(errors::dry_run());
     }
     let places = call.put(view.clone()).await;
-    Meter(&context.backend.meters, &view).put_records(&call.outcome(&places), call.begun.elapsed());
+    StreamMeter(&context.backend.meters, &view)
+        .put_records(&call.outcome(&places), call.started.elapsed());
     let places = places?;
     // If no shard answered, fail the whole call so that it can be retried.
-    let unavailable = |place: &Result<Place>| match place {
+    let unavailable = |place: &Result<RecordPosition>| match place {
         Err(error) => !error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED),
         Ok(_) => false,
     };
@@ -73,7 +77,7 @@ pub(super) async fn put_records(
         return Err(error::service_unavailable());
     }
     let outcomes = places.into_iter().map(|place| match place {
-        Ok((shard_id, sequence_number)) => Outcome::Put { sequence_number, shard_id },
+        Ok((shard_id, sequence_number)) => PutRecordOutcome::Put { sequence_number, shard_id },
         Err(error) => error.into(),
     });
     Ok(PutRecordsOutput::new(outcomes.collect(), call.encryption_type()))
@@ -83,11 +87,11 @@ pub(super) async fn put_records(
 struct Call<'a> {
     context: &'a Context<'a>,
     stream: &'a StreamRef,
-    records: Vec<(HashKey, Entry)>,
+    records: Vec<(HashKey, RecordToPut)>,
     /// Seals the records, if the stream is encrypted.
     key: Option<Arc<SealingKey>>,
     producer: Option<ProducerCall>,
-    begun: Instant,
+    started: Instant,
 }
 
 /// A shard's answer; `None` if the shard is gone.
@@ -106,13 +110,13 @@ impl<'a> Call<'a> {
         context: &'a Context<'a>,
         stream: &'a StreamRef,
         view: &StreamView,
-        records: Vec<Entry>,
+        records: Vec<RecordToPut>,
     ) -> Result<Call<'a>> {
         let settings = &view.settings;
         let is_auto = settings.record_distribution_strategy == RecordDistributionStrategy::Auto;
         let bytes_max = settings.max_record_size_kib as usize * 1024;
-        let producer = ProducerCall::of(context, &records)?;
-        let check = |(place, record): (usize, Entry)| {
+        let producer = ProducerCall::from_headers(context, &records)?;
+        let check = |(place, record): (usize, RecordToPut)| {
             if record.bytes() > bytes_max {
                 return Err(errors::record_too_large(record.bytes(), bytes_max, stream));
             }
@@ -133,12 +137,12 @@ impl<'a> Call<'a> {
             records: records.collect::<Result<_>>()?,
             key: None,
             producer,
-            begun: Instant::now(),
+            started: Instant::now(),
         })
     }
 
-    fn outcome(&self, places: &Result<Vec<Result<Place>>>) -> Put {
-        let mut put = Put { total: self.records.len() as u64, ..Put::default() };
+    fn outcome(&self, places: &Result<Vec<Result<RecordPosition>>>) -> MeteredPut {
+        let mut put = MeteredPut { total: self.records.len() as u64, ..MeteredPut::default() };
         for (place, (_, record)) in places.iter().flatten().zip(&self.records) {
             match place {
                 Ok(_) => {
@@ -159,14 +163,14 @@ impl<'a> Call<'a> {
     }
 
     /// Puts the records and returns the result of each.
-    async fn put(&mut self, mut view: Arc<StreamView>) -> Result<Vec<Result<Place>>> {
+    async fn put(&mut self, mut view: Arc<StreamView>) -> Result<Vec<Result<RecordPosition>>> {
         self.key = data_key(self.context, view.encryption.as_ref()).await?;
         let mut places = vec![None; self.records.len()];
-        let mut may_be_there = self.context.may_be_retry() || self.may_be_late(&view);
-        let until = self.begun + self.context.backend.limits.timeout;
+        let mut may_be_stored = self.context.may_be_retry() || self.may_be_late(&view);
+        let until = self.started + self.context.backend.limits.timeout;
         loop {
-            if may_be_there && self.producer.is_none() && !planted(Bug::ParentUnasked) {
-                fill(&mut places, Box::pin(self.recall(&view)).await?);
+            if may_be_stored && self.producer.is_none() && !planted(PlantedBug::ParentUnasked) {
+                fill(&mut places, Box::pin(self.find_stored(&view)).await?);
             }
             self.put_missing(&view, &mut places).await?;
             if places.iter().flatten().any(Result::is_err) && is_replaced(self.context, &view) {
@@ -184,7 +188,7 @@ impl<'a> Call<'a> {
                 self.key = data_key(self.context, view.encryption.as_ref()).await?;
             }
             // Meanwhile another attempt may have put them to a shard that has closed since.
-            may_be_there = true;
+            may_be_stored = true;
         }
     }
 
@@ -192,7 +196,7 @@ impl<'a> Call<'a> {
     async fn put_missing(
         &self,
         view: &StreamView,
-        places: &mut [Option<Result<Place>>],
+        places: &mut [Option<Result<RecordPosition>>],
     ) -> Result<()> {
         let missing = (0..self.records.len()).filter(|number| places[*number].is_none());
         let routed = missing.filter_map(|number| {
@@ -226,9 +230,9 @@ impl<'a> Call<'a> {
         producer: &ProducerCall,
         view: &StreamView,
         by_shard: Vec<&[Routed<'_>]>,
-        places: &mut [Option<Result<Place>>],
+        places: &mut [Option<Result<RecordPosition>>],
     ) -> Result<()> {
-        let mut earlier = vec![Earlier::new(); by_shard.len()];
+        let mut earlier = vec![AlreadyStored::new(); by_shard.len()];
         let mut puts = Vec::new();
         for (records, earlier) in by_shard.iter().zip(&mut earlier) {
             let command = producer.command(self.entries(records), self.key.is_some());
@@ -241,12 +245,12 @@ impl<'a> Call<'a> {
         }
         for (records, answer) in by_shard.into_iter().zip(answers) {
             match &answer {
-                Ok(Some(ShardAnswer::Rejected(why))) => {
-                    rejection_error(*why).map_or(Ok(()), Err)?
+                Ok(Some(ShardAnswer::Rejected(reason))) => {
+                    rejection_error(*reason).map_or(Ok(()), Err)?
                 }
                 Ok(Some(ShardAnswer::Produced(stored))) => {
                     let last = stored.attempts.last().filter(|_| stored.has_grown);
-                    let last = last.map(Placed::from).unwrap_or_default();
+                    let last = last.map(PlacedRecords::from).unwrap_or_default();
                     let missing = records.iter().filter(|record| places[record.number].is_none());
                     let throttled = missing.filter(|record| !stored.contains(record.number as u32));
                     self.count(
@@ -293,11 +297,16 @@ impl<'a> Call<'a> {
     }
 
     /// Records a shard's answer. Records that belong to its children remain unplaced.
-    fn note(&self, records: &[Routed], answer: Answer, places: &mut [Option<Result<Place>>]) {
+    fn note(
+        &self,
+        records: &[Routed],
+        answer: Answer,
+        places: &mut [Option<Result<RecordPosition>>],
+    ) {
         let shard = records[0].shard;
         let failure = match answer {
             Ok(Some(ShardAnswer::Placed(placed))) => {
-                fill(places, places_of(shard, &placed));
+                fill(places, positions_of(shard, &placed));
                 None
             }
             Ok(Some(ShardAnswer::Produced(stored))) => {
@@ -318,18 +327,24 @@ impl<'a> Call<'a> {
         }
     }
 
-    fn count(&self, view: &StreamView, shard: &ShardRecord, asked: usize, placed: &Placed) {
+    fn count(
+        &self,
+        view: &StreamView,
+        shard: &ShardRecord,
+        requested: usize,
+        placed: &PlacedRecords,
+    ) {
         let placed = placed.numbers.iter().map(|number| *number as usize);
         let bytes = placed.clone().filter_map(|number| self.records.get(number));
         let bytes: usize = bytes.map(|(_, record)| record.bytes()).sum();
-        let (records, asked) = (placed.len() as u64, asked as u64);
-        let meter = Meter(&self.context.backend.meters, view);
-        meter.put_to_shard(shard.number, records, bytes as u64, asked.saturating_sub(records));
+        let (records, requested) = (placed.len() as u64, requested as u64);
+        let meter = StreamMeter(&self.context.backend.meters, view);
+        meter.put_to_shard(shard.number, records, bytes as u64, requested.saturating_sub(records));
         let streams = &self.context.service.streams;
         streams.count(view.record.key.as_ref(), shard.number, |totals| {
             totals.records_in += records;
             totals.bytes_in += bytes as u64;
-            totals.writes_throttled += asked.saturating_sub(records);
+            totals.writes_throttled += requested.saturating_sub(records);
         });
     }
 
@@ -337,30 +352,30 @@ impl<'a> Call<'a> {
     /// That retry may have written to a shard that has closed since.
     fn may_be_late(&self, view: &StreamView) -> bool {
         let closed = Millis(view.closed().next().map_or(0, |shard| shard.closed_ms));
-        if closed.after(REPEATED) <= self.context.backend.catalog.time() {
+        if closed.after(RETRY_WINDOW) <= self.context.backend.catalog.time() {
             return false;
         }
         let signed = signed_at(&self.context.head.headers);
-        signed.is_none_or(|signed| Millis(signed.as_millis()) <= closed.after(CLOCKS_APART))
+        signed.is_none_or(|signed| Millis(signed.as_millis()) <= closed.after(CLOCK_SKEW_MAX))
     }
 
     /// Finds the records that another attempt put to shards that have closed since.
-    async fn recall(&self, view: &StreamView) -> Result<Vec<(usize, Result<Place>)>> {
+    async fn find_stored(&self, view: &StreamView) -> Result<Vec<(usize, Result<RecordPosition>)>> {
         let now = self.context.backend.catalog.time();
         let recent =
-            view.closed().take_while(|shard| Millis(shard.closed_ms).after(REPEATED) > now);
+            view.closed().take_while(|shard| Millis(shard.closed_ms).after(RETRY_WINDOW) > now);
         let closed = recent
             .filter(|shard| self.records.iter().any(|(key, _)| range_of(shard).contains(*key)));
-        let asked = closed.filter_map(|shard| {
+        let requested = closed.filter_map(|shard| {
             let partition = view.shard(shard.number)?.1?;
-            let recall = ShardOp::Recall(Recall {});
-            Some(async move { (shard, shard_answer(self.context, partition, recall).await) })
+            let find_stored = ShardOp::Recall(RecallRecords {});
+            Some(async move { (shard, shard_answer(self.context, partition, find_stored).await) })
         });
-        let asked: Vec<_> = asked.collect();
+        let requested: Vec<_> = requested.collect();
         let mut places = Vec::new();
-        for (shard, answer) in join_all(asked).await {
+        for (shard, answer) in join_all(requested).await {
             if let Some(ShardAnswer::Placed(placed)) = answer? {
-                places.extend(places_of(shard, &placed));
+                places.extend(positions_of(shard, &placed));
             }
         }
         Ok(places)
@@ -375,5 +390,5 @@ async fn until_other(context: &Context<'_>, view: &StreamView, until: Instant) -
     let is_other = |c: &raft::machine::catalog::Catalog| {
         c.resource(&key).is_none_or(|record| record.version != version)
     };
-    context.backend.catalog.comes_true(until, is_other).await
+    context.backend.catalog.wait_until(until, is_other).await
 }

@@ -12,18 +12,18 @@ use api_wire::error::ApiError;
 use api_wire::protocol::Codec;
 use api_wire::timestamp::Timestamp;
 use node_core::routing::catalog::Partition;
-use node_core::service::Streamed;
+use node_core::service::StreamedResponse;
 use node_core::service::client::unexpected_reply;
-use node_streams::meters::{Meter, Read};
+use node_streams::meters::{MeteredRead, StreamMeter};
 use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::{ResourceKey, ShardRecord};
-use raft::command::shard::{ReadRecords, Records, ShardAnswer, ShardOp, ShardRejection};
-use raft::planted::{Bug, planted};
+use raft::command::shard::{ReadRecords, RecordsPage, ShardAnswer, ShardOp, ShardRejection};
+use raft::planted::{PlantedBug, planted};
 use tokio::time::Instant;
 
 use super::encryption::open_records;
 use super::{Result, current_stream, shard_read, stream_with_shard};
-use crate::metrics::Streams;
+use crate::metrics::StreamTotals;
 use crate::ops::Context;
 
 /// A response ends with the record that reaches this size. AWS returns at most 10 MiB.
@@ -56,14 +56,17 @@ pub(super) async fn get_shard_iterator(
     Ok(GetShardIteratorOutput { shard_iterator })
 }
 
-pub(super) async fn get_records(context: &Context<'_>, input: GetRecords) -> Result<Streamed> {
+pub(super) async fn get_records(
+    context: &Context<'_>,
+    input: GetRecords,
+) -> Result<StreamedResponse> {
     let output = next_records(context, input).await?;
-    if context.call.framing.codec != Codec::AwsJson11 || !RecordsJson::suits(&output) {
-        return Ok(Streamed(context.respond::<Operation, _>(Ok(output))));
+    if context.call.framing.codec != Codec::AwsJson11 || !RecordsJson::should_stream(&output) {
+        return Ok(StreamedResponse(context.respond::<Operation, _>(Ok(output))));
     }
     let head = context.respond::<Operation, _>(Ok(GetRecordsOutput::default()));
     let json = RecordsJson::new(output);
-    Ok(Streamed::pieces(head, json.bytes(), json))
+    Ok(StreamedResponse::pieces(head, json.bytes(), json))
 }
 
 async fn next_records(context: &Context<'_>, input: GetRecords) -> Result<GetRecordsOutput> {
@@ -95,13 +98,13 @@ async fn next_records(context: &Context<'_>, input: GetRecords) -> Result<GetRec
         is_limited: context.service.config.limits_shards,
     };
     let (streams, key) = (&context.service.streams, view.record.key.as_ref());
-    let (meter, begun) = (Meter(&context.backend.meters, &view), Instant::now());
+    let (meter, started) = (StreamMeter(&context.backend.meters, &view), Instant::now());
     let failed = |error: &ApiError| {
         let is_throttled = error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED);
         if is_throttled {
             streams.count(key, id.0, |totals| totals.reads_throttled += 1);
         }
-        meter.get_records(id.0, None, is_throttled, begun.elapsed());
+        meter.get_records(id.0, None, is_throttled, started.elapsed());
     };
     let read = read_and_read_ahead(context, &view, stream, (id, partition), question);
     let mut read = read.await.inspect_err(failed)?;
@@ -109,8 +112,8 @@ async fn next_records(context: &Context<'_>, input: GetRecords) -> Result<GetRec
     opened.inspect_err(failed)?;
     let span = read.span.unwrap_or_default();
     let (next, counted) = (read.next, count(streams, key, id, &read));
-    meter.get_records(id.0, Some(counted), false, begun.elapsed());
-    let records = shown(shard, read);
+    meter.get_records(id.0, Some(counted), false, started.elapsed());
+    let records = to_output(shard, read);
     if records.is_empty() && span.is_closed && next >= span.end {
         // This node may not know the shard's children yet.
         let view = current_stream(context, stream).await?;
@@ -128,14 +131,17 @@ async fn read_and_read_ahead(
     stream: &StreamRef,
     (id, partition): (ShardId, &Partition),
     question: ReadRecords,
-) -> Result<Records> {
+) -> Result<RecordsPage> {
     let (ahead, version) = (&context.service.read_ahead, view.record.version);
     let read = match ahead.take((partition.group, version, question)).await {
         Some(read) => read,
         None => read_records(context, stream, (id, partition), question).await?,
     };
     // Under a shard's read limit, the next call is seconds away.
-    if !question.is_limited && read.next_arrived_ms != 0 && Read::of(&read).bytes >= BYTES_MAX / 2 {
+    if !question.is_limited
+        && read.next_arrived_ms != 0
+        && MeteredRead::of(&read).bytes >= BYTES_MAX / 2
+    {
         let (client, partition) = (context.backend.internal(), partition.clone());
         let next = ReadRecords { from: read.next, ..question };
         ahead.start((partition.group, version, next), async move {
@@ -149,25 +155,25 @@ async fn read_and_read_ahead(
 
 /// Updates the read metrics, and returns what it counted.
 pub(super) fn count(
-    streams: &Streams,
+    streams: &StreamTotals,
     stream: Option<&ResourceKey>,
     shard: ShardId,
-    read: &Records,
-) -> Read {
-    let Read { records, bytes, behind_ms } = Read::of(read);
+    read: &RecordsPage,
+) -> MeteredRead {
+    let MeteredRead { records, bytes, behind_ms } = MeteredRead::of(read);
     streams.count(stream, shard.0, |totals| {
         totals.records_out += records;
         totals.bytes_out += bytes;
         totals.read(Duration::from_millis(behind_ms));
     });
-    Read { records, bytes, behind_ms }
+    MeteredRead { records, bytes, behind_ms }
 }
 
 /// Converts decrypted records to their API form.
-pub(super) fn shown(shard: &ShardRecord, read: Records) -> Vec<Record> {
+pub(super) fn to_output(shard: &ShardRecord, read: RecordsPage) -> Vec<Record> {
     let records = read.records.into_iter().map(|record| Record {
         sequence_number: SequenceNumber {
-            born_seconds: shard.born_seconds,
+            shard_created_seconds: shard.born_seconds,
             index: record.index,
             arrived_seconds: record.arrived_ms / 1000,
             shard: shard.number,
@@ -229,12 +235,12 @@ pub(super) async fn start_position(
         StartingPosition::Latest => return Ok((end().await?, 0)),
         StartingPosition::AtSequenceNumber(number) => (number, number.index_at()),
         StartingPosition::AfterSequenceNumber(number) => {
-            let again = u64::from(planted(Bug::ReadAgain));
+            let again = u64::from(planted(PlantedBug::ReadAgain));
             (number, number.index_after().saturating_sub(again))
         }
     };
     // A reader that starts beyond the end would silently skip the next records.
-    if number.born_seconds != shard.born_seconds || !number.is_within(end().await?) {
+    if number.shard_created_seconds != shard.born_seconds || !number.is_within(end().await?) {
         return Err(errors::foreign_starting_number(number, id, stream));
     }
     if number.is_last() && matches!(position, StartingPosition::AfterSequenceNumber(_)) {
@@ -249,7 +255,7 @@ pub(super) async fn read_records(
     stream: &StreamRef,
     (id, partition): (ShardId, &Partition),
     question: ReadRecords,
-) -> Result<Records> {
+) -> Result<RecordsPage> {
     let answer = shard_read(context, partition, ShardOp::Read(question)).await?;
     match answer.ok_or_else(|| errors::stream_not_found(stream))? {
         ShardAnswer::Records(records) => Ok(records),

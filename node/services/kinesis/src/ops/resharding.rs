@@ -1,16 +1,16 @@
 //! `SplitShard`, `MergeShards` and `UpdateShardCount`. The catalog records the plan, and the shard
 //! leaders carry it out (`workers/resharding.rs`).
 
-use api_kinesis::scaling::{self, NewShard, Parent};
+use api_kinesis::scaling::{self, NewShard, ParentShard};
 use api_kinesis::{
-    Done, HashRange, MergeShards, OnStream, ShardId, SplitShard, StreamMode, StreamRef,
+    EmptyOutput, HashRange, MergeShards, OnStream, ShardId, SplitShard, StreamMode, StreamRef,
     UpdateShardCountInput, UpdateShardCountOutput, errors,
 };
 use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::types::Millis;
 
-use super::change::{Change, change_stream};
+use super::change::{StreamChange, change_stream};
 use super::describe::open_shards;
 use super::{Result, current_stream};
 use crate::ops::Context;
@@ -20,29 +20,30 @@ use crate::streams::{self, SHARDS_MAX};
 const SCALINGS_MAX: usize = 10;
 const DAY: Millis = Millis(24 * 60 * 60 * 1000);
 
-pub(super) async fn split_shard(context: &Context<'_>, input: SplitShard) -> Result<Done> {
+pub(super) async fn split_shard(context: &Context<'_>, input: SplitShard) -> Result<EmptyOutput> {
     let work_out = |view: &StreamView, now| {
         let shard = changeable(view, &input.stream, input.shard)?;
         let (low, high) = input.split(&range_of(shard))?;
-        let child = |range| NewShard { range, parents: vec![Parent::Old(0)], is_passing: false };
+        let child =
+            |range| NewShard { range, parents: vec![ParentShard::Old(0)], is_intermediate: false };
         replace(context, view, &input.stream, &[shard.number], &[child(low), child(high)], now)
     };
-    change_stream(context, &input.stream, work_out).await.map(|_| Done {})
+    change_stream(context, &input.stream, work_out).await.map(|_| EmptyOutput {})
 }
 
-pub(super) async fn merge_shards(context: &Context<'_>, input: MergeShards) -> Result<Done> {
+pub(super) async fn merge_shards(context: &Context<'_>, input: MergeShards) -> Result<EmptyOutput> {
     let work_out = |view: &StreamView, now| {
         let shard = changeable(view, &input.stream, input.shard)?;
         let adjacent = changeable(view, &input.stream, input.adjacent)?;
         let child = NewShard {
             range: input.merge(&range_of(shard), &range_of(adjacent))?,
-            parents: vec![Parent::Old(0), Parent::Old(1)],
-            is_passing: false,
+            parents: vec![ParentShard::Old(0), ParentShard::Old(1)],
+            is_intermediate: false,
         };
         let parents = [shard.number, adjacent.number];
         replace(context, view, &input.stream, &parents, &[child], now)
     };
-    change_stream(context, &input.stream, work_out).await.map(|_| Done {})
+    change_stream(context, &input.stream, work_out).await.map(|_| EmptyOutput {})
 }
 
 pub(super) async fn update_shard_count(
@@ -106,7 +107,7 @@ fn replace(
     parents: &[u32],
     plan: &[NewShard],
     now: Millis,
-) -> Result<Change> {
+) -> Result<StreamChange> {
     let expiry = super::describe::expiry_time(context);
     let content = streams::without_expired(view.content(), view.retention(), expiry);
     let after = streams::reshard(&content, parents, plan, now);
@@ -114,5 +115,5 @@ fn replace(
     if has > SHARDS_MAX.max(had) {
         return Err(errors::too_many_shards(stream, had, has - had, SHARDS_MAX));
     }
-    Ok(Change { content: Some(after), settings: None })
+    Ok(StreamChange { content: Some(after), settings: None })
 }

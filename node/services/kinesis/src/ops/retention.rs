@@ -1,7 +1,7 @@
 //! Changes a stream's retention period.
 
 use api_kinesis::{
-    DecreaseStreamRetentionPeriodInput, Done, IncreaseStreamRetentionPeriodInput, OnStream,
+    DecreaseStreamRetentionPeriodInput, EmptyOutput, IncreaseStreamRetentionPeriodInput, OnStream,
     StreamRef, StreamSettings,
 };
 use futures::future::join_all;
@@ -18,7 +18,7 @@ const AT_ONCE_MAX: usize = 64;
 pub(super) async fn increase_stream_retention_period(
     context: &Context<'_>,
     input: OnStream<IncreaseStreamRetentionPeriodInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let change = |settings: &mut StreamSettings| {
         let hours = input.new_hours(settings.retention_hours)?;
         // Nothing has expired while a restored cluster is held.
@@ -37,7 +37,7 @@ pub(super) async fn increase_stream_retention_period(
 pub(super) async fn decrease_stream_retention_period(
     context: &Context<'_>,
     input: OnStream<DecreaseStreamRetentionPeriodInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let change = |settings: &mut StreamSettings| {
         settings.retention_hours = input.new_hours(settings.retention_hours)?;
         Ok(())
@@ -50,9 +50,9 @@ pub(super) async fn decrease_stream_retention_period(
 /// from its leader's catalog replica. That replica may lag when the old retention ends.
 ///
 /// The call fails if a shard does not answer. It can be retried with the same hours.
-async fn configure_shards(context: &Context<'_>, stream: &StreamRef) -> Result<Done> {
+async fn configure_shards(context: &Context<'_>, stream: &StreamRef) -> Result<EmptyOutput> {
     let view = current_stream(context, stream).await?;
-    let mut result = Ok(Done {});
+    let mut result = Ok(EmptyOutput {});
     for shards in view.content().shards.chunks(AT_ONCE_MAX) {
         let calls = shards.iter().filter_map(|shard| {
             let configure =

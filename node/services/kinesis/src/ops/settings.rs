@@ -1,7 +1,7 @@
 //! Changes a stream's settings.
 
 use api_kinesis::{
-    DisableEnhancedMonitoringInput, DisableEnhancedMonitoringOutput, Done,
+    DisableEnhancedMonitoringInput, DisableEnhancedMonitoringOutput, EmptyOutput,
     EnableEnhancedMonitoringInput, EnableEnhancedMonitoringOutput, EncryptionType, OnStream,
     ShardLevelMetric, StartStreamEncryptionInput, StopStreamEncryptionInput, StreamMode, StreamRef,
     StreamSettings, UpdateMaxRecordSizeInput, UpdateStreamModeInput,
@@ -11,7 +11,7 @@ use api_kinesis::{
 use node_streams::{StreamView, StreamViewExt, encryption, stream_key};
 use raft::types::Millis;
 
-use super::change::{Change, change_stream};
+use super::change::{StreamChange, change_stream};
 use super::encryption::data_key;
 use super::{Result, check_active, current_stream};
 use crate::ops::Context;
@@ -25,20 +25,20 @@ pub(super) async fn change_settings(
     context: &Context<'_>,
     stream: &StreamRef,
     change: impl Fn(&mut StreamSettings) -> Result<()> + Sync,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let work_out = |view: &StreamView, _| {
         check_active(view, stream)?;
         let mut settings = view.settings.clone();
         change(&mut settings)?;
-        Ok(Change { content: None, settings: Some(settings) })
+        Ok(StreamChange { content: None, settings: Some(settings) })
     };
-    change_stream(context, stream, work_out).await.map(|_| Done {})
+    change_stream(context, stream, work_out).await.map(|_| EmptyOutput {})
 }
 
 pub(super) async fn update_max_record_size(
     context: &Context<'_>,
     input: OnStream<UpdateMaxRecordSizeInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let change = |settings: &mut StreamSettings| {
         settings.max_record_size_kib = input.request.max_record_size_in_ki_b;
         Ok(())
@@ -49,7 +49,7 @@ pub(super) async fn update_max_record_size(
 pub(super) async fn update_stream_mode(
     context: &Context<'_>,
     input: OnStream<UpdateStreamModeInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let OnStream { stream, request } = &input;
     let mode = request.stream_mode_details.stream_mode;
     let work_out = |view: &StreamView, now: Millis| {
@@ -57,7 +57,7 @@ pub(super) async fn update_stream_mode(
         let mut settings = view.settings.clone();
         settings.warm_throughput_mibps = request.warm_throughput_mi_bps;
         if settings.mode == mode {
-            return Ok(Change {
+            return Ok(StreamChange {
                 content: None,
                 settings: request.warm_throughput_mi_bps.map(|_| settings),
             });
@@ -70,9 +70,9 @@ pub(super) async fn update_stream_mode(
             return Err(errors::mode_changed_too_often(stream, MODE_CHANGES_MAX));
         }
         content.mode_changed_ms.push(now.0);
-        Ok(Change { content: Some(content), settings: Some(settings) })
+        Ok(StreamChange { content: Some(content), settings: Some(settings) })
     };
-    change_stream(context, stream, work_out).await.map(|_| Done {})
+    change_stream(context, stream, work_out).await.map(|_| EmptyOutput {})
 }
 
 pub(super) async fn update_stream_warm_throughput(
@@ -93,7 +93,7 @@ pub(super) async fn update_stream_warm_throughput(
 pub(super) async fn start_stream_encryption(
     context: &Context<'_>,
     input: OnStream<StartStreamEncryptionInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     current_stream(context, &input.stream).await?;
     // An unusable key would stop all producers.
     let wanted = encryption(&stream_key(&input.stream), &input.request.key_id);
@@ -109,7 +109,7 @@ pub(super) async fn start_stream_encryption(
 pub(super) async fn stop_stream_encryption(
     context: &Context<'_>,
     input: OnStream<StopStreamEncryptionInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let change = |settings: &mut StreamSettings| {
         settings.encryption_type = EncryptionType::None;
         settings.key_id = None;
@@ -144,7 +144,7 @@ async fn monitor(
     context: &Context<'_>,
     stream: &StreamRef,
     metrics: &std::collections::BTreeSet<ShardLevelMetric>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let change = |settings: &mut StreamSettings| {
         settings.shard_level_metrics.clone_from(metrics);
         Ok(())
@@ -155,7 +155,7 @@ async fn monitor(
 pub(super) async fn update_stream_record_distribution_strategy(
     context: &Context<'_>,
     input: OnStream<UpdateStreamRecordDistributionStrategyInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let change = |settings: &mut StreamSettings| {
         if settings.mode == StreamMode::Provisioned {
             return Err(errors::stream_is_provisioned(&input.stream));

@@ -11,7 +11,7 @@ use api_kinesis::{
     SubscribeToShardOutput, errors,
 };
 use api_wire::error::{self, ApiError};
-use api_wire::protocol::Event;
+use api_wire::protocol::StreamEvent;
 use futures::Stream;
 use futures::stream::unfold;
 use node_core::access::Requester;
@@ -20,25 +20,25 @@ use node_core::routing::catalog::Partition;
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::router::RouteError;
 use node_core::sealing::Sealer;
-use node_core::service::Streamed;
-use node_streams::meters::{Meter, Read};
+use node_core::service::StreamedResponse;
+use node_streams::meters::{MeteredRead, StreamMeter};
 use node_streams::read_limits;
-use node_streams::{Stream as StreamType, StreamView, StreamViewExt, stream_key};
+use node_streams::{StreamView as StreamType, StreamView, StreamViewExt, stream_key};
 use raft::command::catalog::ShardRecord;
 use raft::command::shard as pb;
-use raft::command::shard::{ReadRecords, Records};
+use raft::command::shard::{ReadRecords, RecordsPage};
 use raft::env::RateLimiter;
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use tokio::time::Instant;
 
 use super::encryption::open_records;
 use super::reading::{self, start_position};
 use super::{Result, consumers, current_stream};
-use crate::metrics::Streams;
+use crate::metrics::StreamTotals;
 use crate::ops::Context;
 
 /// How long a subscription lasts.
-const LASTS: Duration = Duration::from_secs(5 * 60);
+const SUBSCRIPTION_DURATION: Duration = Duration::from_secs(5 * 60);
 /// An event is sent after this time even without records, because clients treat silence as the end.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 /// How long a subscription stays open after the shard's last event. Flink's connector does not read
@@ -50,15 +50,19 @@ const BYTES_MAX: u64 = 1 << 20;
 const RECORDS_MAX: u32 = 10_000;
 /// Attempts to reach a leaderless shard before the subscription ends. The router waits for a leader
 /// on each.
-const TRIES: u32 = 3;
+const ATTEMPTS: u32 = 3;
 
 /// Responds with an event stream, or an error.
 pub(super) async fn subscribe_to_shard(
     context: &Context<'_>,
     input: SubscribeToShard,
-) -> Result<Streamed> {
+) -> Result<StreamedResponse> {
     let events = events(begin(context, input).await?);
-    Ok(Streamed(context.call.stream(&SubscribeToShardOutput {}, events, context.request_id)))
+    Ok(StreamedResponse(context.call.stream(
+        &SubscribeToShardOutput {},
+        events,
+        context.request_id,
+    )))
 }
 
 /// A consumer's subscription to a shard, and its read position.
@@ -66,7 +70,7 @@ struct Subscription {
     client: InternalClient,
     sealer: Arc<Sealer>,
     reader: Requester,
-    streams: Arc<Streams>,
+    streams: Arc<StreamTotals>,
     meters: Meters,
     consumer_name: Arc<str>,
     consumer: ConsumerRef,
@@ -75,7 +79,7 @@ struct Subscription {
     partition: Option<Partition>,
     question: ReadRecords,
     /// Limits the read throughput, if a limit applies.
-    given: Option<RateLimiter>,
+    throughput_limit: Option<RateLimiter>,
     until: Instant,
     /// How long the next event waits for records. The first one does not: a consumer that begins
     /// at `LATEST` cannot resume without a gap before it has an event.
@@ -109,7 +113,7 @@ async fn begin(context: &Context<'_>, input: SubscribeToShard) -> Result<Subscri
         return Err(errors::dry_run());
     }
     let backend = context.backend;
-    let named = pb::Subscription {
+    let named = pb::ShardSubscription {
         consumer: number(&input.consumer),
         began_ms: backend.catalog.time().0,
         id: backend.env.random.next_u64(),
@@ -124,7 +128,7 @@ async fn begin(context: &Context<'_>, input: SubscribeToShard) -> Result<Subscri
         consumer_name: input.consumer.name.as_str().into(),
         consumer: input.consumer,
         partition: partition.cloned(),
-        given: context.service.config.limits_shards.then(RateLimiter::default),
+        throughput_limit: context.service.config.limits_shards.then(RateLimiter::default),
         silence: Duration::ZERO,
         shard: shard.clone(),
         question: ReadRecords {
@@ -135,11 +139,11 @@ async fn begin(context: &Context<'_>, input: SubscribeToShard) -> Result<Subscri
             subscription: Some(named),
             is_limited: false,
         },
-        until: Instant::now() + LASTS,
+        until: Instant::now() + SUBSCRIPTION_DURATION,
         progress: Progress::Reading,
     };
     let registered = subscription.register().await;
-    Meter(&backend.meters, &view).subscribed(&subscription.consumer_name, registered.is_ok());
+    StreamMeter(&backend.meters, &view).subscribed(&subscription.consumer_name, registered.is_ok());
     registered.map(|()| subscription)
 }
 
@@ -151,10 +155,10 @@ fn number(consumer: &ConsumerRef) -> u64 {
 
 fn events(
     subscription: Subscription,
-) -> impl Stream<Item = std::result::Result<Event<SubscribeToShardEvent>, ApiError>> + Send {
+) -> impl Stream<Item = std::result::Result<StreamEvent<SubscribeToShardEvent>, ApiError>> + Send {
     unfold(subscription, |mut subscription| async move {
         let next = subscription.next().await.transpose()?;
-        Some((next.map(Event::from), subscription))
+        Some((next.map(StreamEvent::from), subscription))
     })
 }
 
@@ -184,9 +188,11 @@ impl Subscription {
                 return Ok(None);
             }
         }
-        if let Some(given) = &self.given {
-            tokio::time::sleep(given.backlog(Instant::now()).saturating_sub(read_limits::BURST))
-                .await;
+        if let Some(throughput_limit) = &self.throughput_limit {
+            tokio::time::sleep(
+                throughput_limit.backlog(Instant::now()).saturating_sub(read_limits::BURST),
+            )
+            .await;
         }
         let left = self.until.saturating_duration_since(Instant::now());
         if left.is_zero() {
@@ -198,7 +204,7 @@ impl Subscription {
         else {
             return self.end().await.map(Some);
         };
-        for _ in 0..TRIES {
+        for _ in 0..ATTEMPTS {
             let wait = left.min(self.silence);
             match self.client.records(partition, self.question, wait).await {
                 Ok(Ok(read)) => return self.event(&view, read).await.map(Some),
@@ -219,23 +225,25 @@ impl Subscription {
     async fn event(
         &mut self,
         view: &StreamView,
-        mut read: Records,
+        mut read: RecordsPage,
     ) -> Result<SubscribeToShardEvent> {
         open_records(&self.sealer, &self.reader, &mut read).await?;
         let span = read.span.unwrap_or_default();
-        let Read { bytes, behind_ms: behind, .. } = Read::of(&read);
-        if let Some(given) = &mut self.given {
-            given.charge(Instant::now(), read_limits::read_duration(bytes));
+        let MeteredRead { bytes, behind_ms: behind, .. } = MeteredRead::of(&read);
+        if let Some(throughput_limit) = &mut self.throughput_limit {
+            throughput_limit.charge(Instant::now(), read_limits::read_duration(bytes));
         }
         let stream = stream_key(&self.consumer.stream);
         let shard = ShardId(self.shard.number);
         let counted = reading::count(&self.streams, Some(&stream), shard, &read);
-        Meter(&self.meters, view).pushed(&self.consumer_name, counted);
+        StreamMeter(&self.meters, view).pushed(&self.consumer_name, counted);
         let since_ms = span.now_ms.saturating_sub(behind);
-        let progress = node_streams::Progress { version: span.now_ms, next: read.next, since_ms };
-        self.streams
-            .count(Some(&stream), shard.0, |totals| totals.pushed(&self.consumer_name, progress));
-        self.question.from = read.next + u64::from(planted(Bug::RecordUnsent));
+        let progress =
+            node_streams::ReaderProgress { version: span.now_ms, next: read.next, since_ms };
+        self.streams.count(Some(&stream), shard.0, |totals| {
+            totals.record_push(&self.consumer_name, progress)
+        });
+        self.question.from = read.next + u64::from(planted(PlantedBug::RecordUnsent));
         self.silence = SILENCE_MAX;
         let continuation = SequenceNumber::continuation(shard, self.shard.born_seconds, read.next);
         if span.is_closed && read.next >= span.end {
@@ -245,7 +253,7 @@ impl Subscription {
             self.progress = Progress::Drained;
         }
         Ok(SubscribeToShardEvent {
-            records: reading::shown(&self.shard, read),
+            records: reading::to_output(&self.shard, read),
             continuation_sequence_number: Some(continuation),
             millis_behind_latest: behind,
             child_shards: None,
@@ -259,7 +267,7 @@ impl Subscription {
 
     fn view(&self) -> Result<Arc<StreamView>> {
         let stream = &self.consumer.stream;
-        let view = self.client.catalog.resource_here::<StreamType>(&stream_key(stream));
+        let view = self.client.catalog.local_resource::<StreamType>(&stream_key(stream));
         view.ok_or_else(|| errors::stream_not_found(stream))
     }
 
@@ -281,13 +289,13 @@ impl Subscription {
             return;
         };
         let only_end = ReadRecords {
-            subscription: Some(pb::Subscription { has_ended: true, ..subscription }),
+            subscription: Some(pb::ShardSubscription { has_ended: true, ..subscription }),
             ..ReadRecords::default()
         };
         tokio::spawn(async move {
             // If this call fails, the shard's leader drops the subscription 15 seconds later.
-            let told = client.records(&partition, only_end, Duration::ZERO);
-            let _ = tokio::time::timeout(SILENCE_MAX, told).await;
+            let reply = client.records(&partition, only_end, Duration::ZERO);
+            let _ = tokio::time::timeout(SILENCE_MAX, reply).await;
         });
     }
 }

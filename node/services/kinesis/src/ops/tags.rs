@@ -2,16 +2,17 @@
 
 use api_kinesis::tags::{self, Tags};
 use api_kinesis::{
-    AddTagsToStreamInput, ConsumerId, DeleteResourcePolicyInput, Done, GetResourcePolicyInput,
-    GetResourcePolicyOutput, ListTagsForResourceInput, ListTagsForResourceOutput,
-    ListTagsForStreamInput, ListTagsForStreamOutput, OnResource, OnStream, PutResourcePolicyInput,
-    RemoveTagsFromStreamInput, Resource, StreamRef, TagResourceInput, UntagResourceInput, errors,
+    AddTagsToStreamInput, ConsumerId, DeleteResourcePolicyInput, EmptyOutput,
+    GetResourcePolicyInput, GetResourcePolicyOutput, KinesisResource, ListTagsForResourceInput,
+    ListTagsForResourceOutput, ListTagsForStreamInput, ListTagsForStreamOutput, OnResource,
+    OnStream, PutResourcePolicyInput, RemoveTagsFromStreamInput, StreamRef, TagResourceInput,
+    UntagResourceInput, errors,
 };
 use node_core::service::Taggable;
 use node_streams::{StreamView, StreamViewExt, stream_key};
 use raft::command::catalog::ConsumerRecord;
 
-use super::change::{Change, change_stream};
+use super::change::{StreamChange, change_stream};
 use super::settings::change_settings;
 use super::{Result, consumers, current_stream};
 use crate::ops::Context;
@@ -19,14 +20,14 @@ use crate::ops::Context;
 pub(super) async fn add_tags_to_stream(
     context: &Context<'_>,
     input: OnStream<AddTagsToStreamInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     tag_stream(context, &input.stream, input.request.tags).await
 }
 
 pub(super) async fn remove_tags_from_stream(
     context: &Context<'_>,
     input: OnStream<RemoveTagsFromStreamInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     untag_stream(context, &input.stream, input.request.tag_keys).await
 }
 
@@ -41,10 +42,12 @@ pub(super) async fn list_tags_for_stream(
 pub(super) async fn tag_resource(
     context: &Context<'_>,
     input: OnResource<TagResourceInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let consumer = match input.resource {
-        Resource::Stream(stream) => return tag_stream(context, &stream, input.request.tags).await,
-        Resource::Consumer(consumer) => consumer.id,
+        KinesisResource::Stream(stream) => {
+            return tag_stream(context, &stream, input.request.tags).await;
+        }
+        KinesisResource::Consumer(consumer) => consumer.id,
     };
     let change = |consumer: &mut ConsumerRecord| {
         consumer.tags = tags::with(&consumer.tags, &input.request.tags)?;
@@ -56,12 +59,12 @@ pub(super) async fn tag_resource(
 pub(super) async fn untag_resource(
     context: &Context<'_>,
     input: OnResource<UntagResourceInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let consumer = match input.resource {
-        Resource::Stream(stream) => {
+        KinesisResource::Stream(stream) => {
             return untag_stream(context, &stream, input.request.tag_keys).await;
         }
-        Resource::Consumer(consumer) => consumer.id,
+        KinesisResource::Consumer(consumer) => consumer.id,
     };
     let change = |consumer: &mut ConsumerRecord| {
         consumer.tags.retain(|key, _| !input.request.tag_keys.contains(key));
@@ -76,8 +79,8 @@ pub(super) async fn list_tags_for_resource(
 ) -> Result<ListTagsForResourceOutput> {
     let view = current_stream(context, input.resource.stream()).await?;
     let tags = match &input.resource {
-        Resource::Stream(_) => &view.record.tags,
-        Resource::Consumer(consumer) => &record(&view, &consumer.id)?.tags,
+        KinesisResource::Stream(_) => &view.record.tags,
+        KinesisResource::Consumer(consumer) => &record(&view, &consumer.id)?.tags,
     };
     Ok(tags.into())
 }
@@ -88,8 +91,8 @@ pub(super) async fn get_resource_policy(
 ) -> Result<GetResourcePolicyOutput> {
     let view = current_stream(context, input.resource.stream()).await?;
     let policy = match &input.resource {
-        Resource::Stream(_) => view.settings.policy.clone(),
-        Resource::Consumer(consumer) => Some(record(&view, &consumer.id)?.policy.clone()),
+        KinesisResource::Stream(_) => view.settings.policy.clone(),
+        KinesisResource::Consumer(consumer) => Some(record(&view, &consumer.id)?.policy.clone()),
     };
     Ok(policy.filter(|policy| !policy.is_empty()).into())
 }
@@ -97,14 +100,14 @@ pub(super) async fn get_resource_policy(
 pub(super) async fn put_resource_policy(
     context: &Context<'_>,
     input: OnResource<PutResourcePolicyInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     set_policy(context, &input.resource, &input.request.policy).await
 }
 
 pub(super) async fn delete_resource_policy(
     context: &Context<'_>,
     input: OnResource<DeleteResourcePolicyInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     set_policy(context, &input.resource, "").await
 }
 
@@ -117,13 +120,17 @@ fn record<'a>(view: &'a StreamView, id: &ConsumerId) -> Result<&'a ConsumerRecor
 }
 
 /// Sets a resource's policy. An empty `policy` deletes it, and fails if there is none.
-async fn set_policy(context: &Context<'_>, resource: &Resource, policy: &str) -> Result<Done> {
+async fn set_policy(
+    context: &Context<'_>,
+    resource: &KinesisResource,
+    policy: &str,
+) -> Result<EmptyOutput> {
     let check = |before: &str| match before.is_empty() && policy.is_empty() {
         true => Err(errors::no_policy(resource)),
         false => Ok(()),
     };
     match resource {
-        Resource::Stream(stream) => {
+        KinesisResource::Stream(stream) => {
             let policy = Some(policy.to_owned()).filter(|policy| !policy.is_empty());
             change_settings(context, stream, |settings| {
                 check(settings.policy.as_deref().unwrap_or_default())?;
@@ -132,7 +139,7 @@ async fn set_policy(context: &Context<'_>, resource: &Resource, policy: &str) ->
             })
             .await
         }
-        Resource::Consumer(consumer) => {
+        KinesisResource::Consumer(consumer) => {
             change_consumer(context, &consumer.id, |consumer| {
                 check(&consumer.policy)?;
                 policy.clone_into(&mut consumer.policy);
@@ -147,7 +154,7 @@ async fn change_consumer(
     context: &Context<'_>,
     id: &ConsumerId,
     change: impl Fn(&mut ConsumerRecord) -> Result<()> + Sync,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let work_out = |view: &StreamView, _| {
         let name = &record(view, id)?.name;
         let mut content = view.content().clone();
@@ -155,21 +162,21 @@ async fn change_consumer(
         if let Some(consumer) = consumers.find(|other| other.name == *name) {
             change(consumer)?;
         }
-        Ok(Change { content: Some(content), settings: None })
+        Ok(StreamChange { content: Some(content), settings: None })
     };
-    change_stream(context, id.stream(), work_out).await.map(|_| Done {})
+    change_stream(context, id.stream(), work_out).await.map(|_| EmptyOutput {})
 }
 
-async fn tag_stream(context: &Context<'_>, stream: &StreamRef, new: Tags) -> Result<Done> {
-    taggable(stream).tag(context, new).await.map(|()| Done {})
+async fn tag_stream(context: &Context<'_>, stream: &StreamRef, new: Tags) -> Result<EmptyOutput> {
+    taggable(stream).tag(context, new).await.map(|()| EmptyOutput {})
 }
 
 async fn untag_stream(
     context: &Context<'_>,
     stream: &StreamRef,
     tag_keys: Vec<String>,
-) -> Result<Done> {
-    taggable(stream).untag(context, tag_keys).await.map(|()| Done {})
+) -> Result<EmptyOutput> {
+    taggable(stream).untag(context, tag_keys).await.map(|()| EmptyOutput {})
 }
 
 fn taggable(stream: &StreamRef) -> Taggable {

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use api_kinesis::HashRange;
-use api_kinesis::scaling::{NewShard, Parent};
+use api_kinesis::scaling::{NewShard, ParentShard};
 use bytes::Bytes;
-use raft::command::catalog::{Lineage, ShardPhase, ShardRecord, StreamRecord};
-use raft::planted::{Bug, planted};
+use raft::command::catalog::{ShardLineage, ShardPhase, ShardRecord, StreamRecord};
+use raft::planted::{PlantedBug, planted};
 use raft::types::Millis;
 
 mod openings;
@@ -49,12 +49,12 @@ pub(crate) fn reshard(
     let first = stream.next_shard;
     let mut replaced = BTreeSet::new();
     for new in plan {
-        let number = |parent: &Parent| match parent {
-            Parent::Old(place) => open[*place],
-            Parent::New(place) => first + *place as u32,
+        let number = |parent: &ParentShard| match parent {
+            ParentShard::Old(place) => open[*place],
+            ParentShard::New(place) => first + *place as u32,
         };
         let parents = new.parents.iter().map(number).collect();
-        let phase = match new.is_passing {
+        let phase = match new.is_intermediate {
             true => ShardPhase::Closed,
             false => ShardPhase::Awaited,
         };
@@ -83,7 +83,7 @@ pub(crate) fn without_expired(
     now: Millis,
 ) -> StreamRecord {
     let mut stream = before.clone();
-    let lineage = Lineage::of(before);
+    let lineage = ShardLineage::of(before);
     stream.shards.retain(|shard| !lineage.has_expired(shard, retention, now));
     stream
 }
@@ -100,7 +100,7 @@ fn new_shard(
         |number: &u32| stream.shard(*number).map_or(0, |parent| parent.born_seconds + 1);
     let after_parents = parents.iter().map(parent_born).max().unwrap_or(0);
     let born_seconds = match after_parents {
-        1.. if planted(Bug::ChildAsOld) => after_parents - 1,
+        1.. if planted(PlantedBug::ChildAsOld) => after_parents - 1,
         _ => after_parents.max(now.0 / 1000),
     };
     ShardRecord {

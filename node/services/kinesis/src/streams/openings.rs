@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use api_kinesis::Opening;
-use raft::command::catalog::{Lineage, StreamRecord};
+use api_kinesis::OpenPeriod;
+use raft::command::catalog::{ShardLineage, StreamRecord};
 
 /// The times of all shards, by number. A shard opens when the last of its parents has closed, and
 /// its parents count as open until then. So each hash key had exactly one shard at any time.
-pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, Opening> {
-    let mut openings: BTreeMap<u32, Opening> = BTreeMap::new();
-    let lineage = Lineage::of(stream);
+pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, OpenPeriod> {
+    let mut openings: BTreeMap<u32, OpenPeriod> = BTreeMap::new();
+    let lineage = ShardLineage::of(stream);
     // Parents come before their children.
     for shard in &stream.shards {
         let closed = shard.parents.iter().filter_map(|parent| openings.get(parent)?.closed_ms);
@@ -21,7 +21,7 @@ pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, Opening> {
             }
         }
         let closed_ms = (!lineage.is_open(shard)).then_some(shard.closed_ms.max(opened_ms));
-        openings.insert(shard.number, Opening { opened_ms, closed_ms });
+        openings.insert(shard.number, OpenPeriod { opened_ms, closed_ms });
     }
     openings
 }

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use api_kinesis::ON_DEMAND_SHARDS;
-use api_kinesis::scaling::{NewShard, Parent};
+use api_kinesis::scaling::{NewShard, ParentShard};
 use node_streams::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND, range_of};
 use raft::command::catalog::{ShardPhase, ShardRecord, StreamRecord};
-use raft::command::shard::Load;
+use raft::command::shard::ShardLoad;
 use raft::types::Millis;
 
 use super::{open_count, reshard};
@@ -20,7 +20,7 @@ const MERGE_BELOW: f64 = 0.25;
 const OPEN_MAX: usize = 200;
 
 /// The load over a period, as a share of a provisioned shard's capacity.
-pub(crate) fn share(load: Load, within: Duration) -> f64 {
+pub(crate) fn share(load: ShardLoad, within: Duration) -> f64 {
     let seconds = within.as_secs_f64().max(1.0);
     let records = load.records as f64 / f64::from(SHARD_RECORDS_PER_SECOND);
     let bytes = load.bytes as f64 / SHARD_BYTES_PER_SECOND as f64;
@@ -43,7 +43,8 @@ pub(crate) fn split(
         return None;
     }
     let (low, high) = range_of(shard).halves()?;
-    let child = |range| NewShard { range, parents: vec![Parent::Old(0)], is_passing: false };
+    let child =
+        |range| NewShard { range, parents: vec![ParentShard::Old(0)], is_intermediate: false };
     let plan = [child(low), child(high)];
     Some(reshard(before, &[shard.number], &plan, now))
 }
@@ -75,8 +76,8 @@ pub(crate) fn merge(
     }
     let child = NewShard {
         range: range_of(low).merge(&range_of(high))?,
-        parents: vec![Parent::Old(0), Parent::Old(1)],
-        is_passing: false,
+        parents: vec![ParentShard::Old(0), ParentShard::Old(1)],
+        is_intermediate: false,
     };
     Some(reshard(before, &[low.number, high.number], &[child], now))
 }
@@ -94,7 +95,7 @@ mod tests {
 
     #[test]
     fn the_share_is_that_of_what_is_scarcer() {
-        let load = |records, bytes| Load { records, bytes };
+        let load = |records, bytes| ShardLoad { records, bytes };
         let minute = Duration::from_secs(60);
         assert_eq!(share(load(30_000, 0), minute), 0.5);
         assert_eq!(share(load(30_000, 60 << 20), minute), 1.0);

@@ -36,7 +36,7 @@ fn scaled(before: &StreamRecord, target: usize, now: Millis) -> StreamRecord {
 }
 
 fn is_open(stream: &StreamRecord, shard: &ShardRecord) -> bool {
-    Lineage::of(stream).is_open(shard)
+    ShardLineage::of(stream).is_open(shard)
 }
 
 fn close(before: &StreamRecord, group: u64, records: u64, now: Millis) -> StreamRecord {

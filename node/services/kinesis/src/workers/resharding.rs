@@ -7,13 +7,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use node_core::routing::internal_client::InternalClient;
-use node_core::workers::frame::{Need, Turn, Worker};
-use node_streams::{Stream, StreamView, StreamViewExt};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
+use node_streams::{StreamView, StreamViewExt};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, EndShard, SetStream, ShardPhase};
-use raft::command::shard::{CloseShard, ShardAnswer, ShardOp, Span};
+use raft::command::shard::{CloseShard, ShardAnswer, ShardOp, ShardSpan};
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::{Machine, MachineKind, Wake};
+use raft::machine::{Machine, MachineKind, WorkerWake};
 use raft::types::{GroupId, Millis};
 
 use crate::streams;
@@ -22,7 +22,7 @@ use crate::streams;
 const PAUSE: Duration = Duration::from_millis(500);
 
 /// The worker that closes and removes shards.
-pub(crate) struct Resharding {
+pub(crate) struct ReshardingWorker {
     /// Sends commands to the catalog and the shard.
     pub internal: InternalClient,
     /// The Raft groups on this node.
@@ -39,28 +39,28 @@ enum Change {
     Leave,
 }
 
-impl Worker for Resharding {
+impl Worker for ReshardingWorker {
     const NAME: &'static str = "resharding";
     const TURNS_MAX: usize = 16;
     const BYTES_MAX: usize = 0;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Placement(_))
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Placement(_))
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         let is_shard = group.kind() == MachineKind::Shard;
         match is_shard && self.change(group.id()).is_some() {
-            true => Need::Turn,
-            false => Need::Nothing,
+            true => WorkNeed::Turn,
+            false => WorkNeed::Nothing,
         }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let id = turn.group;
         let (view, change) = self.change(id)?;
         let span = match change {
@@ -74,16 +74,16 @@ impl Worker for Resharding {
             }
             Change::Leave => None,
         };
-        self.tell(id, &view, span).await.is_none().then_some(PAUSE)
+        self.record_state(id, &view, span).await.is_none().then_some(PAUSE)
     }
 }
 
-impl Resharding {
+impl ReshardingWorker {
     /// The action that the stream's catalog record requires of a shard.
     fn change(&self, id: GroupId) -> Option<(Arc<StreamView>, Change)> {
         let catalog = &self.internal.catalog;
         let key = catalog.read(|c| c.group(id)?.resource.clone())?;
-        let view = catalog.resource_here::<Stream>(&key)?;
+        let view = catalog.local_resource::<StreamView>(&key)?;
         let (shard, now) = (view.content().shard_of_group(id.0)?, catalog.time());
         let change = match shard.phase() {
             ShardPhase::Closing => Change::Close,
@@ -103,7 +103,12 @@ impl Resharding {
     }
 
     /// Records the shard's new state in the catalog. Returns `None` if that must be retried.
-    async fn tell(&self, id: GroupId, view: &StreamView, span: Option<Span>) -> Option<()> {
+    async fn record_state(
+        &self,
+        id: GroupId,
+        view: &StreamView,
+        span: Option<ShardSpan>,
+    ) -> Option<()> {
         let op = match span {
             Some(span) => CatalogOp::EndShard(EndShard {
                 key: view.record.key.clone(),

@@ -11,8 +11,8 @@ use api_kinesis::StreamMode;
 use futures::future::{BoxFuture, FutureExt};
 use futures::stream::{self, StreamExt};
 use node_core::routing::internal_client::InternalClient;
-use node_core::workers::frame::{Guard, Sweep};
-use node_streams::{Stream, StreamView, StreamViewExt};
+use node_core::workers::frame::{PanicGuard, Sweep};
+use node_streams::{StreamView, StreamViewExt};
 use parking_lot::Mutex;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, ResourceKey, SetStream, ShardPhase, ShardRecord, StreamRecord,
@@ -30,9 +30,9 @@ use crate::streams::{scaling, without_expired};
 /// The shortest and longest interval between checks.
 const INTERVALS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(10)];
 /// Number of checks per `split_after` period.
-const LOOKS: u32 = 6;
+const CHECKS_PER_PERIOD: u32 = 6;
 /// Number of shards checked concurrently.
-const AT_ONCE: usize = 16;
+const CONCURRENCY_MAX: usize = 16;
 /// The interval between warnings about one stream.
 const WARN_INTERVAL: Duration = Duration::from_secs(600);
 
@@ -53,9 +53,9 @@ pub(crate) struct ShardScaling {
 impl Sweep for ShardScaling {
     const NAME: &'static str = "shard_scaling";
 
-    async fn sweep(&self, guard: &Guard) {
+    async fn sweep(&self, guard: &PanicGuard) {
         let [least, most] = INTERVALS;
-        let period = self.after.split_after.checked_div(LOOKS).unwrap_or(least);
+        let period = self.after.split_after.checked_div(CHECKS_PER_PERIOD).unwrap_or(least);
         let mut interval = tokio::time::interval(period.clamp(least, most));
         interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
@@ -64,9 +64,10 @@ impl Sweep for ShardScaling {
             let shards = open.filter(|group| group.kind() == MachineKind::Shard);
             let shards: Vec<Arc<Group>> = shards.filter(|group| group.leadership().leads).collect();
             // Boxed, because the compiler cannot prove that these futures are `Send`.
-            let looks = shards.iter().map(|group| guard.run(group.id(), self.look(group)).boxed());
-            let looks: Vec<BoxFuture<'_, _>> = looks.collect();
-            stream::iter(looks).buffer_unordered(AT_ONCE).count().await;
+            let checks =
+                shards.iter().map(|group| guard.run(group.id(), self.check_shard(group)).boxed());
+            let checks: Vec<BoxFuture<'_, _>> = checks.collect();
+            stream::iter(checks).buffer_unordered(CONCURRENCY_MAX).count().await;
         }
     }
 }
@@ -74,10 +75,10 @@ impl Sweep for ShardScaling {
 impl ShardScaling {
     /// Splits or merges a shard if its load calls for it. Returns `None` otherwise, or on a
     /// failure, which the next check retries.
-    async fn look(&self, group: &Group) -> Option<()> {
+    async fn check_shard(&self, group: &Group) -> Option<()> {
         let catalog = &self.internal.catalog;
         let key = catalog.read(|c| c.group(group.id())?.resource.clone())?;
-        let view = catalog.resource_here::<Stream>(&key)?;
+        let view = catalog.local_resource::<StreamView>(&key)?;
         if view.settings.mode != StreamMode::OnDemand {
             return None;
         }
@@ -159,6 +160,6 @@ impl ShardScaling {
 }
 
 fn is_as_old(shard: &ShardRecord, span: Duration, now: Millis) -> bool {
-    let born = Millis(shard.born_seconds.saturating_mul(1_000));
-    born.after(Millis(span.as_millis() as u64)) <= now
+    let created = Millis(shard.born_seconds.saturating_mul(1_000));
+    created.after(Millis(span.as_millis() as u64)) <= now
 }

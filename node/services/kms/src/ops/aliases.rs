@@ -19,7 +19,10 @@ use crate::store::{MANAGED_ALIASES, TARGET};
 /// AWS's limit for each key. Concurrent calls can exceed it, but not the account's quota.
 const KEY_ALIASES_MAX: usize = 50;
 
-pub(super) async fn create_alias(context: &Context<'_>, input: CreateAliasInput) -> Result<Done> {
+pub(super) async fn create_alias(
+    context: &Context<'_>,
+    input: CreateAliasInput,
+) -> Result<EmptyOutput> {
     let id = target(context, &input.alias_name, &input.target_key_id).await?;
     let place = context.own_key(ResourceType::KeyAlias, &input.alias_name);
     let message = format!("An alias with the name {} already exists", key::arn(&place));
@@ -32,10 +35,13 @@ pub(super) async fn create_alias(context: &Context<'_>, input: CreateAliasInput)
     };
     let exists = || ApiError::new(&specs::ALREADY_EXISTS, message.clone());
     create_once_free(context, context.invocation.clone(), create, exists, internal_failure).await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
-pub(super) async fn update_alias(context: &Context<'_>, input: UpdateAliasInput) -> Result<Done> {
+pub(super) async fn update_alias(
+    context: &Context<'_>,
+    input: UpdateAliasInput,
+) -> Result<EmptyOutput> {
     let id = target(context, &input.alias_name, &input.target_key_id).await?;
     // The alias of a key that was just deleted is about to be removed.
     let old = context.service.store.find(key_ref(context, &input.alias_name)?);
@@ -48,7 +54,10 @@ pub(super) async fn update_alias(context: &Context<'_>, input: UpdateAliasInput)
     execute(context, CatalogOp::SetAttributes(set)).await
 }
 
-pub(super) async fn delete_alias(context: &Context<'_>, input: DeleteAliasInput) -> Result<Done> {
+pub(super) async fn delete_alias(
+    context: &Context<'_>,
+    input: DeleteAliasInput,
+) -> Result<EmptyOutput> {
     checks::alias_name(&input.alias_name)?;
     context.catch_up().await?;
     let place = context.own_key(ResourceType::KeyAlias, &input.alias_name);
@@ -61,7 +70,7 @@ pub(super) async fn list_aliases(
 ) -> Result<ListAliasesOutput> {
     let page = Page::of(context, input.marker, input.limit)?;
     let wanted = match &input.key_id {
-        Some(id) => Some(current(context, own_key(context, id)?).await?.place.name.clone()),
+        Some(id) => Some(current(context, own_key(context, id)?).await?.location.name.clone()),
         None => context.catch_up().await.map(|()| None)?,
     };
     let entry = |name: &str, id: Option<&String>, record: Option<&ResourceRecord>| {
@@ -84,7 +93,7 @@ pub(super) async fn list_aliases(
     // As on AWS, these are listed without a key until their first use.
     for alias in MANAGED_ALIASES {
         let key = context.service.store.find(key_ref(context, alias)?).ok();
-        let (id, record) = key.as_ref().map(|key| (&key.place.name, &key.record)).unzip();
+        let (id, record) = key.as_ref().map(|key| (&key.location.name, &key.record)).unzip();
         entries.extend(entry(alias, id, record));
     }
     let (aliases, next_marker) = page.take(entries);
@@ -96,9 +105,9 @@ pub(super) async fn list_aliases(
 }
 
 /// Executes a command on an alias.
-async fn execute(context: &Context<'_>, op: CatalogOp) -> Result<Done> {
+async fn execute(context: &Context<'_>, op: CatalogOp) -> Result<EmptyOutput> {
     let CatalogAnswer::Rejected(rejection) = context.catalog_answer(op).await? else {
-        return Ok(Done {});
+        return Ok(EmptyOutput {});
     };
     Err(match rejection.reason() {
         RejectionReason::NoSuchResource => errors::not_found("Alias", &rejection.subject),
@@ -117,7 +126,7 @@ async fn target(context: &Context<'_>, alias: &str, id: &str) -> Result<String> 
             "The key has reached its limit of {KEY_ALIASES_MAX} aliases."
         )));
     }
-    Ok(key.place.name.clone())
+    Ok(key.location.name.clone())
 }
 
 fn own_key<'a>(context: &Context<'_>, id: &'a str) -> Result<&'a str> {

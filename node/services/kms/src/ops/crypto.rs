@@ -5,11 +5,11 @@ use api_wire::error::ApiError;
 use api_wire::types::Blob;
 use raft::command::catalog::{ResourceKey, ResourceType};
 
-use super::permissions::Usage;
+use super::permissions::KeyAction;
 use super::{Context, Result, grants, key_error, key_ref};
-use crate::cipher::{self, Header};
-use crate::key::{self, Key};
-use crate::permission::{Detail, Permission};
+use crate::cipher::{self, CiphertextHeader};
+use crate::key::{self, KmsKey};
+use crate::permission::{GrantContext, KeyPermission};
 
 const ALGORITHM: Option<EncryptionAlgorithmSpec> = Some(EncryptionAlgorithmSpec::SymmetricDefault);
 const SAME_KEY: &str = "kms:ReEncryptOnSameKey";
@@ -59,7 +59,7 @@ pub(super) async fn re_encrypt(
     let [from, to] = re_encryption(context, &input)?;
     let (source, destination) = (from.key(context).await?, to.key(context).await?);
     // An alias has moved, so the policies saw a wrong condition key. SDKs retry this error.
-    if to.permission.keys.get(SAME_KEY) != [(source.place == destination.place).to_string()] {
+    if to.permission.keys.get(SAME_KEY) != [(source.location == destination.location).to_string()] {
         return Err(api_wire::error::service_unavailable());
     }
     let (plaintext, old) = open(&source, &input.source_encryption_context, &input.ciphertext_blob)?;
@@ -132,11 +132,14 @@ pub(super) fn encryption<'a>(
     context: &Context<'_>,
     id: &str,
     pairs: &'a Pairs,
-) -> Result<Usage<'a>> {
+) -> Result<KeyAction<'a>> {
     usage(context.call.operation.0.name, id, pairs)
 }
 
-pub(super) fn decryption<'a>(context: &Context<'_>, input: &'a DecryptInput) -> Result<Usage<'a>> {
+pub(super) fn decryption<'a>(
+    context: &Context<'_>,
+    input: &'a DecryptInput,
+) -> Result<KeyAction<'a>> {
     let arn = key_of(&input.ciphertext_blob, context.call.caller.region.as_str())?;
     usage("Decrypt", input.key_id.as_ref().unwrap_or(&arn), &input.encryption_context)
 }
@@ -145,7 +148,7 @@ pub(super) fn decryption<'a>(context: &Context<'_>, input: &'a DecryptInput) -> 
 pub(super) fn re_encryption<'a>(
     context: &Context<'_>,
     input: &'a ReEncryptInput,
-) -> Result<[Usage<'a>; 2]> {
+) -> Result<[KeyAction<'a>; 2]> {
     let arn = key_of(&input.ciphertext_blob, context.call.caller.region.as_str())?;
     let (from, to) = (input.source_key_id.as_ref().unwrap_or(&arn), &input.destination_key_id);
     let mut both = [
@@ -160,15 +163,16 @@ pub(super) fn re_encryption<'a>(
     Ok(both)
 }
 
-fn usage<'a>(operation: &'a str, id: &str, pairs: &'a Pairs) -> Result<Usage<'a>> {
-    let detail = Detail::Context(checks::context(pairs)?);
-    Ok(Usage::new(id, Permission::new(operation, detail)))
+fn usage<'a>(operation: &'a str, id: &str, pairs: &'a Pairs) -> Result<KeyAction<'a>> {
+    let detail = GrantContext::Context(checks::context(pairs)?);
+    Ok(KeyAction::new(id, KeyPermission::new(operation, detail)))
 }
 
 /// The ARN of the key that a ciphertext names.
 fn key_of(ciphertext: &Blob, region: &str) -> Result<String> {
     // Ciphertexts of AWS start with the same byte, but seldom go on like the id of a key.
-    let header = Header::of(&ciphertext.0).filter(|header| is_random_uuid(&header.key_id));
+    let header =
+        CiphertextHeader::parse(&ciphertext.0).filter(|header| is_random_uuid(&header.key_id));
     let header = header.ok_or_else(errors::invalid_ciphertext)?;
     Ok(key::arn(&ResourceKey::new(ResourceType::Key, &header.account, region, &header.key_id)))
 }
@@ -179,15 +183,15 @@ fn is_random_uuid(id: &str) -> bool {
 }
 
 /// The ciphertext, and the id of its key material.
-fn seal(key: &Key, pairs: &Pairs, plaintext: &Blob) -> Result<(Blob, String)> {
+fn seal(key: &KmsKey, pairs: &Pairs, plaintext: &Blob) -> Result<(Blob, String)> {
     let (bytes, material) =
         key.encrypt(checks::context(pairs)?, &plaintext.0).map_err(key_error)?;
     Ok((Blob(bytes.into()), material.id.clone()))
 }
 
 /// The plaintext, and the id of its key material.
-fn open(key: &Key, pairs: &Pairs, ciphertext: &Blob) -> Result<(Blob, String)> {
-    if key_of(ciphertext, &key.place.region)? != key.target.arn {
+fn open(key: &KmsKey, pairs: &Pairs, ciphertext: &Blob) -> Result<(Blob, String)> {
+    if key_of(ciphertext, &key.location.region)? != key.target.arn {
         let message =
             "The key ID in the request does not identify a CMK that can perform this operation.";
         return Err(ApiError::new(&specs::INCORRECT_KEY, message));

@@ -2,18 +2,18 @@
 
 use api_kms::*;
 use api_wire::error::ApiError;
-use api_wire::page::List;
+use api_wire::page::ListIdentity;
 use api_wire::validation::Enumeration;
-use node_core::service::update::Attributes;
+use node_core::service::update::AttributeStrings;
 use raft::machine::catalog::Catalog;
 use raft::types::Millis;
 use ring::digest::{SHA256, digest};
 
 use super::permissions::authorize_again;
 use super::{Context, Page, Result, changeable, current, date, key_error, now, update};
-use crate::grant::{Bound, Constraint, Grant};
-use crate::key::{self, GRANT, Key};
-use crate::permission::{Detail, Permission};
+use crate::grant::{BoundPrincipal, ContextConstraint, KeyGrant};
+use crate::key::{self, GRANT, KmsKey};
+use crate::permission::{GrantContext, KeyPermission};
 
 /// The bound on a key's grants together. The rest of its record is for the policy and rotations.
 const GRANTS_BYTES_MAX: usize = 512 << 10;
@@ -25,13 +25,13 @@ pub(super) async fn create_grant(
     checks::grant(&input)?;
     check_tokens(&input.grant_tokens)?;
     let arn = changeable(context, &input.key_id).await?.arn();
-    let mut grant = Grant {
+    let mut grant = KeyGrant {
         name: input.name,
         grantee: bind(context, &input.grantee_principal)?,
         retiring: input.retiring_principal.map(|arn| bind(context, &arn)).transpose()?,
         issuing_account: context.call.caller.account.to_string(),
         operations: input.operations.iter().map(ToString::to_string).collect(),
-        constraint: Constraint::of(input.constraints.as_ref()),
+        constraint: ContextConstraint::of(input.constraints.as_ref()),
         created_ms: 0,
     };
     // Equal grants with a name are one grant. Without a name, only the attempts of one call are.
@@ -39,7 +39,7 @@ pub(super) async fn create_grant(
     let id =
         hex::encode(digest(&SHA256, &[arn.as_bytes(), json(&grant).as_bytes(), call].concat()));
     grant.created_ms = now(context)?.0;
-    let add = |key: &Key| {
+    let add = |key: &KmsKey| {
         key.check_enabled().map_err(key_error)?;
         let new = (!key.grants.contains_key(&id)).then_some(&grant);
         let bytes = key.grants.values().chain(new).map(|grant| id.len() + json(grant).len());
@@ -58,24 +58,30 @@ pub(super) async fn create_grant(
     })
 }
 
-pub(super) async fn revoke_grant(context: &Context<'_>, input: RevokeGrantInput) -> Result<Done> {
-    let revoke = |key: &Key| removal(key, &input.grant_id, input.dry_run);
-    update(context, &input.key_id, &revoke).await.map(|_| Done {})
+pub(super) async fn revoke_grant(
+    context: &Context<'_>,
+    input: RevokeGrantInput,
+) -> Result<EmptyOutput> {
+    let revoke = |key: &KmsKey| removal(key, &input.grant_id, input.dry_run);
+    update(context, &input.key_id, &revoke).await.map(|_| EmptyOutput {})
 }
 
-pub(super) async fn retire_grant(context: &Context<'_>, input: RetireGrantInput) -> Result<Done> {
+pub(super) async fn retire_grant(
+    context: &Context<'_>,
+    input: RetireGrantInput,
+) -> Result<EmptyOutput> {
     let (id, grant) = to_retire(&input)?;
-    let retire = |key: &Key| {
+    let retire = |key: &KmsKey| {
         if key.grants.contains_key(&grant) {
             authorize_again(
                 context,
                 key,
-                &Permission::new("RetireGrant", Detail::Retirement(&grant)),
+                &KeyPermission::new("RetireGrant", GrantContext::Retirement(&grant)),
             )?;
         }
         removal(key, &grant, input.dry_run)
     };
-    update(context, &id, &retire).await.map(|_| Done {})
+    update(context, &id, &retire).await.map(|_| EmptyOutput {})
 }
 
 pub(super) async fn list_grants(
@@ -137,8 +143,8 @@ pub(super) fn check_tokens(given: &Option<Vec<String>>) -> Result<()> {
 }
 
 /// A grant token only names its grant, and gives no rights. It has the encoding of page markers.
-fn tokens() -> List {
-    List::of(&["grant tokens"])
+fn tokens() -> ListIdentity {
+    ListIdentity::of(&["grant tokens"])
 }
 
 fn open_token(token: &str) -> Result<(String, String)> {
@@ -147,8 +153,8 @@ fn open_token(token: &str) -> Result<(String, String)> {
     names.ok_or_else(|| ApiError::new(&specs::INVALID_GRANT_TOKEN, "Invalid grant token"))
 }
 
-fn bind(context: &Context<'_>, arn: &str) -> Result<Bound> {
-    context.backend.catalog.read(|c| Bound::find(c, arn)).ok_or_else(|| {
+fn bind(context: &Context<'_>, arn: &str) -> Result<BoundPrincipal> {
+    context.backend.catalog.read(|c| BoundPrincipal::find(c, arn)).ok_or_else(|| {
         ApiError::new(
             &specs::INVALID_ARN,
             format!("ARN does not refer to a valid principal: {arn}"),
@@ -156,17 +162,17 @@ fn bind(context: &Context<'_>, arn: &str) -> Result<Bound> {
     })
 }
 
-fn removal(key: &Key, id: &str, dry_run: Option<bool>) -> Result<Attributes> {
+fn removal(key: &KmsKey, id: &str, dry_run: Option<bool>) -> Result<AttributeStrings> {
     key.grants.get(id).ok_or_else(|| errors::not_found("Grant", id))?;
     checks::dry_run(dry_run)?;
     Ok(key::attributes([(&format!("{GRANT}{id}"), "")]))
 }
 
-fn json(grant: &Grant) -> String {
+fn json(grant: &KeyGrant) -> String {
     serde_json::to_string(grant).expect("all maps of a grant have strings as keys")
 }
 
-fn entry(catalog: &Catalog, key_arn: &str, id: &str, grant: &Grant) -> GrantListEntry {
+fn entry(catalog: &Catalog, key_arn: &str, id: &str, grant: &KeyGrant) -> GrantListEntry {
     GrantListEntry {
         key_id: Some(key_arn.to_owned()),
         grant_id: Some(id.to_owned()),

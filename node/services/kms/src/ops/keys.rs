@@ -3,15 +3,15 @@
 use api_kms::*;
 use api_wire::error::{ApiError, internal_failure};
 use api_wire::validation::Enumeration;
-use node_core::routing::catalog::Resource;
+use node_core::routing::catalog::ParsedResource;
 use node_core::service::create::create_once_free;
 use node_core::service::random_id;
 use raft::command::catalog::{CreateResource, ResourceRecord, ResourceType};
 use raft::types::Millis;
 
-use super::permissions::{Usage, plain};
+use super::permissions::{KeyAction, plain};
 use super::{Context, Page, Result, date, grants, key_error, key_id, policies, update};
-use crate::key::{self, DELETE_AT, DESCRIPTION, Key, STATE, Status, attributes};
+use crate::key::{self, DELETE_AT, DESCRIPTION, KeyStatus, KmsKey, STATE, attributes};
 
 pub(super) async fn create_key(
     context: &Context<'_>,
@@ -29,7 +29,7 @@ pub(super) async fn create_key(
     };
     if let Some(policy) = &input.policy {
         let bypass = input.bypass_policy_lockout_safety_check;
-        policies::check(context, &Key::parse(&record), policy, bypass)?;
+        policies::check(context, &KmsKey::parse(&record), policy, bypass)?;
     }
     let create = CreateResource {
         key: record.key,
@@ -41,7 +41,7 @@ pub(super) async fn create_key(
     let invocation = context.invocation.clone();
     let record =
         create_once_free(context, invocation, create, internal_failure, internal_failure).await?;
-    Ok(CreateKeyOutput { key_metadata: Some(metadata(&Key::parse(&record), &record)) })
+    Ok(CreateKeyOutput { key_metadata: Some(metadata(&KmsKey::parse(&record), &record)) })
 }
 
 pub(super) async fn describe_key(
@@ -49,7 +49,7 @@ pub(super) async fn describe_key(
     input: DescribeKeyInput,
 ) -> Result<DescribeKeyOutput> {
     grants::check_tokens(&input.grant_tokens)?;
-    let key = Usage::new(&input.key_id, plain(context)).key(context).await?;
+    let key = KeyAction::new(&input.key_id, plain(context)).key(context).await?;
     Ok(DescribeKeyOutput { key_metadata: Some(metadata(&key, &key.record)) })
 }
 
@@ -66,7 +66,8 @@ pub(super) async fn list_keys(
     let first = context.own_key(ResourceType::Key, "");
     let (keys, next_marker) = context.backend.catalog.read(|c| {
         page.take(c.resources(&first, Some(&page.after)).filter_map(|record| {
-            let place = Status::of(record).state.and(record.key.as_ref()).filter(|_| wants_own)?;
+            let place =
+                KeyStatus::of(record).state.and(record.key.as_ref()).filter(|_| wants_own)?;
             let (key_id, key_arn) = (Some(place.name.clone()), Some(key::arn(place)));
             Some((&place.name, KeyListEntry { key_id, key_arn }))
         }))
@@ -77,15 +78,21 @@ pub(super) async fn list_keys(
 pub(super) async fn update_key_description(
     context: &Context<'_>,
     input: UpdateKeyDescriptionInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     set(context, &input.key_id, DESCRIPTION, &input.description).await
 }
 
-pub(super) async fn enable_key(context: &Context<'_>, input: EnableKeyInput) -> Result<Done> {
+pub(super) async fn enable_key(
+    context: &Context<'_>,
+    input: EnableKeyInput,
+) -> Result<EmptyOutput> {
     set(context, &input.key_id, STATE, KeyState::Enabled.name()).await
 }
 
-pub(super) async fn disable_key(context: &Context<'_>, input: DisableKeyInput) -> Result<Done> {
+pub(super) async fn disable_key(
+    context: &Context<'_>,
+    input: DisableKeyInput,
+) -> Result<EmptyOutput> {
     set(context, &input.key_id, STATE, KeyState::Disabled.name()).await
 }
 
@@ -94,12 +101,12 @@ pub(super) async fn schedule_key_deletion(
     input: ScheduleKeyDeletionInput,
 ) -> Result<ScheduleKeyDeletionOutput> {
     let days = waiting_days(&input);
-    let schedule = |key: &Key| {
+    let schedule = |key: &KmsKey| {
         key.check_not_pending().map_err(key_error)?;
         let at = super::now(context)?.after(key::days(days));
         Ok(attributes([(STATE, KeyState::PendingDeletion.name()), (DELETE_AT, &at.0.to_string())]))
     };
-    let status = Status::of(&update(context, &input.key_id, &schedule).await?);
+    let status = KeyStatus::of(&update(context, &input.key_id, &schedule).await?);
     Ok(ScheduleKeyDeletionOutput {
         key_id: Some(key_id(context, &input.key_id)?.arn()),
         deletion_date: status.delete_at.and_then(date),
@@ -112,7 +119,7 @@ pub(super) async fn cancel_key_deletion(
     context: &Context<'_>,
     input: CancelKeyDeletionInput,
 ) -> Result<CancelKeyDeletionOutput> {
-    let cancel = |key: &Key| {
+    let cancel = |key: &KmsKey| {
         if key.status.state != Some(KeyState::PendingDeletion) {
             let message = format!("{} is not pending deletion.", key.arn());
             return Err(ApiError::new(&specs::KMS_INVALID_STATE, message));
@@ -128,18 +135,18 @@ pub(super) fn waiting_days(input: &ScheduleKeyDeletionInput) -> u32 {
     input.pending_window_in_days.unwrap_or(30)
 }
 
-async fn set(context: &Context<'_>, id: &str, name: &str, value: &str) -> Result<Done> {
-    let set = |key: &Key| {
+async fn set(context: &Context<'_>, id: &str, name: &str, value: &str) -> Result<EmptyOutput> {
+    let set = |key: &KmsKey| {
         key.check_not_pending().map_err(key_error)?;
         Ok(attributes([(name, value)]))
     };
-    update(context, id, &set).await.map(|_| Done {})
+    update(context, id, &set).await.map(|_| EmptyOutput {})
 }
 
-fn metadata(key: &Key, record: &ResourceRecord) -> KeyMetadata {
+fn metadata(key: &KmsKey, record: &ResourceRecord) -> KeyMetadata {
     KeyMetadata {
-        aws_account_id: Some(key.place.account.clone()),
-        key_id: key.place.name.clone(),
+        aws_account_id: Some(key.location.account.clone()),
+        key_id: key.location.name.clone(),
         arn: Some(key.arn()),
         creation_date: date(Millis(record.created_ms)),
         enabled: Some(key.check_enabled().is_ok()),

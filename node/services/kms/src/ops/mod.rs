@@ -3,15 +3,15 @@
 use api_kms::{KeyName, KeyRef, errors, specs};
 use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError};
-use api_wire::page::{self, List};
+use api_wire::page::{self, ListIdentity};
 use api_wire::timestamp::Timestamp;
 use node_core::keys::KeyError;
-use node_core::service::update::{Attributes, set_attributes};
+use node_core::service::update::{AttributeStrings, set_attributes};
 use raft::command::catalog::ResourceRecord;
 use raft::types::Millis;
 
-use crate::Kms;
-use crate::key::Key;
+use crate::KmsService;
+use crate::key::KmsKey;
 use crate::store::StoredKey;
 
 mod aliases;
@@ -26,10 +26,10 @@ mod tags;
 use {aliases::*, crypto::*, grants::*, keys::*, policies::*, rotation::*, tags::*};
 
 api_kms::with_handlers!(node_core::handlers! {
-    Kms serves api_kms;
+    KmsService serves api_kms;
 });
 
-type Context<'a> = node_core::service::Context<'a, Kms>;
+type Context<'a> = node_core::service::HandlerContext<'a, KmsService>;
 type Result<T> = std::result::Result<T, ApiError>;
 
 /// The items of a page, unless the caller sets `Limit`.
@@ -95,7 +95,7 @@ fn changeable_here(context: &Context<'_>, id: &str) -> Result<StoredKey> {
 async fn update(
     context: &Context<'_>,
     id: &str,
-    change: &(dyn Fn(&Key) -> Result<Attributes> + Sync),
+    change: &(dyn Fn(&KmsKey) -> Result<AttributeStrings> + Sync),
 ) -> Result<ResourceRecord> {
     let plan = || async {
         let key = changeable_here(context, id)?;
@@ -132,7 +132,7 @@ fn date(time: Millis) -> Option<Timestamp> {
 
 /// The part of a list that a request asks for.
 struct Page {
-    list: List,
+    list: ListIdentity,
     /// The last name of the previous page, or empty.
     after: String,
     size: usize,
@@ -140,7 +140,7 @@ struct Page {
 
 impl Page {
     fn of(context: &Context<'_>, marker: Option<String>, limit: Option<u32>) -> Result<Page> {
-        let list = List::of(&[context.call.operation.0.name]);
+        let list = ListIdentity::of(&[context.call.operation.0.name]);
         let after = marker.map_or(Ok(String::new()), |marker| list.open(&marker));
         let after = after.map_err(|_| ApiError::new(&specs::INVALID_MARKER, "Invalid marker"))?;
         Ok(Page { list, after, size: limit.unwrap_or(PAGE_ITEMS) as usize })

@@ -2,15 +2,15 @@
 
 use api_kms::*;
 use api_wire::arn::Arn;
-use node_core::access::{Keys, Mode, Target, request_tags, tag_keys};
-use node_core::routing::catalog::Resource;
+use node_core::access::{AccessMode, ConditionKeys, PolicyTarget, request_tags, tag_keys};
+use node_core::routing::catalog::ParsedResource;
 use raft::command::catalog::ResourceType;
 
 use super::{Context, Result, crypto, grants, key_error, key_id, key_ref, keys};
-use crate::Kms;
-use crate::grant::Constraint;
-use crate::key::{self, Key};
-use crate::permission::{Detail, Permission, with_common_keys};
+use crate::KmsService;
+use crate::grant::ContextConstraint;
+use crate::key::{self, KmsKey};
+use crate::permission::{GrantContext, KeyPermission, with_common_keys};
 use crate::store::StoredKey;
 
 const BYPASS: &str = "kms:BypassPolicyLockoutSafetyCheck";
@@ -24,9 +24,9 @@ const CROSS_ACCOUNT: [&str; 6] = [
     "RevokeGrant",
 ];
 
-node_core::permissions! { Kms, |context, input|
+node_core::permissions! { KmsService, |context, input|
     GenerateRandomInput, ListAliasesInput, ListKeysInput =>
-        on_account(context, &context.action(), Keys::default());
+        on_account(context, &context.action(), ConditionKeys::default());
     CreateKeyInput => create_key(context, input);
 
     EncryptInput, GenerateDataKeyInput, GenerateDataKeyWithoutPlaintextInput =>
@@ -34,7 +34,7 @@ node_core::permissions! { Kms, |context, input|
     DecryptInput => crypto::decryption(context, input)?.authorize(context);
     ReEncryptInput =>
         crypto::re_encryption(context, input)?.iter().try_for_each(|one| one.authorize(context));
-    DescribeKeyInput => Usage::new(&input.key_id, plain(context)).authorize(context);
+    DescribeKeyInput => KeyAction::new(&input.key_id, plain(context)).authorize(context);
 
     CancelKeyDeletionInput, DisableKeyInput, DisableKeyRotationInput, EnableKeyInput,
     GetKeyPolicyInput, GetKeyRotationStatusInput, ListKeyPoliciesInput, ListKeyRotationsInput,
@@ -49,14 +49,14 @@ node_core::permissions! { Kms, |context, input|
         on_key(context, &input.key_id, plain(context).with(name, keys::waiting_days(input)))
     };
     PutKeyPolicyInput => {
-        let keys = with_bypass(Keys::default(), input.bypass_policy_lockout_safety_check);
-        on_key(context, &input.key_id, Permission { keys, ..plain(context) })
+        let keys = with_bypass(ConditionKeys::default(), input.bypass_policy_lockout_safety_check);
+        on_key(context, &input.key_id, KeyPermission { keys, ..plain(context) })
     };
     TagResourceInput =>
-        on_key(context, &input.key_id, Permission { keys: tags(&input.tags)?, ..plain(context) });
+        on_key(context, &input.key_id, KeyPermission { keys: tags(&input.tags)?, ..plain(context) });
     UntagResourceInput => {
         let keys = tag_keys(&input.tag_keys);
-        on_key(context, &input.key_id, Permission { keys, ..plain(context) })
+        on_key(context, &input.key_id, KeyPermission { keys, ..plain(context) })
     };
 
     CreateAliasInput => on_alias(context, &input.alias_name)
@@ -72,18 +72,18 @@ node_core::permissions! { Kms, |context, input|
 }
 
 /// An action on a key that the request may name by an alias.
-pub(super) struct Usage<'a> {
+pub(super) struct KeyAction<'a> {
     id: String,
-    pub(super) permission: Permission<'a>,
+    pub(super) permission: KeyPermission<'a>,
 }
 
-impl<'a> Usage<'a> {
-    pub(super) fn new(id: &str, mut permission: Permission<'a>) -> Usage<'a> {
+impl<'a> KeyAction<'a> {
+    pub(super) fn new(id: &str, mut permission: KeyPermission<'a>) -> KeyAction<'a> {
         let name = Arn::parse(id).map_or(id, |arn| arn.resource);
         if name.starts_with("alias/") {
             permission.keys.add("kms:RequestAlias", name);
         }
-        Usage { id: id.to_owned(), permission }
+        KeyAction { id: id.to_owned(), permission }
     }
 
     /// The current key. It is authorized again, because its alias or its policy may have changed.
@@ -100,27 +100,27 @@ impl<'a> Usage<'a> {
 }
 
 /// The permission that is named like the operation.
-pub(super) fn plain(context: &Context<'_>) -> Permission<'static> {
-    Permission::new(context.call.operation.0.name, Detail::None)
+pub(super) fn plain(context: &Context<'_>) -> KeyPermission<'static> {
+    KeyPermission::new(context.call.operation.0.name, GrantContext::None)
 }
 
 /// Repeats a row's check with the key that the handler uses. Audit mode has recorded it already.
 pub(super) fn authorize_again(
     context: &Context<'_>,
-    key: &Key,
-    permission: &Permission<'_>,
+    key: &KmsKey,
+    permission: &KeyPermission<'_>,
 ) -> Result<()> {
     match context.backend.access.mode() {
-        Mode::Enforce => authorize(context, key, permission),
-        Mode::Audit | Mode::Off => Ok(()),
+        AccessMode::Enforce => authorize(context, key, permission),
+        AccessMode::Audit | AccessMode::Off => Ok(()),
     }
 }
 
-fn authorize(context: &Context<'_>, key: &Key, permission: &Permission<'_>) -> Result<()> {
+fn authorize(context: &Context<'_>, key: &KmsKey, permission: &KeyPermission<'_>) -> Result<()> {
     let (target, keys) = permission.on(&context.service.store, &context.requester, key);
     context.authorize(&permission.action(), &target, &keys)?;
-    if key.place.account == context.call.caller.account.as_str()
-        || matches!(permission.detail, Detail::Context(_))
+    if key.location.account == context.call.caller.account.as_str()
+        || matches!(permission.detail, GrantContext::Context(_))
         || CROSS_ACCOUNT.contains(&permission.operation)
     {
         return Ok(());
@@ -128,34 +128,38 @@ fn authorize(context: &Context<'_>, key: &Key, permission: &Permission<'_>) -> R
     context.deny(&permission.action(), &target.arn, "because the key belongs to another account")
 }
 
-fn on_key(context: &Context<'_>, id: &str, permission: Permission<'_>) -> Result<()> {
+fn on_key(context: &Context<'_>, id: &str, permission: KeyPermission<'_>) -> Result<()> {
     on_named(context, key_id(context, id)?, &permission)
 }
 
-fn on_named(context: &Context<'_>, name: KeyRef<'_>, permission: &Permission<'_>) -> Result<()> {
+fn on_named(context: &Context<'_>, name: KeyRef<'_>, permission: &KeyPermission<'_>) -> Result<()> {
     let (store, account) = (&context.service.store, context.call.caller.account.as_str());
     let missing = match store.find(name) {
         Ok(key) => return authorize(context, &key, permission),
         Err(missing) => missing,
     };
     if let Some(record) = store.new_managed(account, name) {
-        return authorize(context, &Key::parse(&record), permission);
+        return authorize(context, &KmsKey::parse(&record), permission);
     }
     // Other accounts get the same denial as for a key that exists.
     if name.account != account {
-        context.authorize(&permission.action(), &Target::named(name.arn()), &permission.keys)?;
+        context.authorize(
+            &permission.action(),
+            &PolicyTarget::named(name.arn()),
+            &permission.keys,
+        )?;
     }
     Err(key_error(missing))
 }
 
-fn on_account(context: &Context<'_>, action: &str, keys: Keys) -> Result<()> {
-    context.authorize(action, &Target::any(), &with_common_keys(keys, &context.requester))
+fn on_account(context: &Context<'_>, action: &str, keys: ConditionKeys) -> Result<()> {
+    context.authorize(action, &PolicyTarget::any(), &with_common_keys(keys, &context.requester))
 }
 
 fn on_alias(context: &Context<'_>, alias: &str) -> Result<()> {
     checks::alias_name(alias)?;
-    let target = Target::named(key::arn(&context.own_key(ResourceType::KeyAlias, alias)));
-    context.authorize(&context.action(), &target, &Keys::default())
+    let target = PolicyTarget::named(key::arn(&context.own_key(ResourceType::KeyAlias, alias)));
+    context.authorize(&context.action(), &target, &ConditionKeys::default())
 }
 
 fn on_alias_and_its_key(context: &Context<'_>, alias: &str) -> Result<()> {
@@ -182,7 +186,8 @@ fn create_grant(context: &Context<'_>, input: &CreateGrantInput) -> Result<()> {
     operations.dedup();
     let mut permission =
         about_grants(context).with("kms:GranteePrincipal", &input.grantee_principal);
-    permission.detail = Detail::NewGrant(&operations, Constraint::of(input.constraints.as_ref()));
+    permission.detail =
+        GrantContext::NewGrant(&operations, ContextConstraint::of(input.constraints.as_ref()));
     for operation in &operations {
         permission.keys.add("kms:GrantOperations", operation.to_string());
     }
@@ -193,7 +198,7 @@ fn create_grant(context: &Context<'_>, input: &CreateGrantInput) -> Result<()> {
 }
 
 fn list_retirable_grants(context: &Context<'_>, principal: &str) -> Result<()> {
-    on_account(context, &context.action(), Keys::default())?;
+    on_account(context, &context.action(), ConditionKeys::default())?;
     match Arn::parse(principal) {
         Some(arn) if arn.account != context.call.caller.account.as_str() => {
             context.deny(&context.action(), "*", "because the principal belongs to another account")
@@ -209,21 +214,21 @@ fn retire_grant(context: &Context<'_>, input: &RetireGrantInput) -> Result<()> {
     if context.may_be_retry() && key.is_ok_and(|key| !key.grants.contains_key(&grant)) {
         return Ok(());
     }
-    on_key(context, &id, Permission::new("RetireGrant", Detail::Retirement(&grant)))
+    on_key(context, &id, KeyPermission::new("RetireGrant", GrantContext::Retirement(&grant)))
 }
 
 /// No service of a node creates grants.
-fn about_grants(context: &Context<'_>) -> Permission<'static> {
+fn about_grants(context: &Context<'_>) -> KeyPermission<'static> {
     plain(context).with("kms:GrantIsForAWSResource", false)
 }
 
-fn with_bypass(keys: Keys, bypass: Option<bool>) -> Keys {
+fn with_bypass(keys: ConditionKeys, bypass: Option<bool>) -> ConditionKeys {
     match bypass {
         Some(bypass) => keys.with(BYPASS, bypass.to_string()),
         None => keys,
     }
 }
 
-fn tags(given: &[Tag]) -> Result<Keys> {
+fn tags(given: &[Tag]) -> Result<ConditionKeys> {
     Ok(request_tags(checks::tags(given.to_vec())?))
 }

@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use api_kms::*;
-use node_core::access::{Identity, Mode, Policy, PolicyKind, Principal, Requester, Target};
+use node_core::access::{
+    AccessMode, CallerIdentity, CompiledPolicy, PolicyKind, PolicyTarget, Principal, Requester,
+};
 
 use super::{Context, Page, Result, current, update};
-use crate::key::{Key, POLICY, attributes};
-use crate::permission::{Detail, Permission};
+use crate::key::{KmsKey, POLICY, attributes};
+use crate::permission::{GrantContext, KeyPermission};
 
 const POLICY_BYTES_MAX: usize = 32 << 10;
 
@@ -26,13 +28,13 @@ pub(super) async fn get_key_policy(
 pub(super) async fn put_key_policy(
     context: &Context<'_>,
     input: PutKeyPolicyInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     checks::policy_name(input.policy_name.as_deref())?;
-    let put = |key: &Key| {
+    let put = |key: &KmsKey| {
         check(context, key, &input.policy, input.bypass_policy_lockout_safety_check)?;
         Ok(attributes([(POLICY, &input.policy)]))
     };
-    update(context, &input.key_id, &put).await.map(|_| Done {})
+    update(context, &input.key_id, &put).await.map(|_| EmptyOutput {})
 }
 
 pub(super) async fn list_key_policies(
@@ -52,7 +54,7 @@ pub(super) async fn list_key_policies(
 /// Checks a new policy for `key`.
 pub(super) fn check(
     context: &Context<'_>,
-    key: &Key,
+    key: &KmsKey,
     json: &str,
     bypass: Option<bool>,
 ) -> Result<()> {
@@ -61,21 +63,22 @@ pub(super) fn check(
             "The key policy exceeds {POLICY_BYTES_MAX} bytes."
         )));
     }
-    let new =
-        Policy::parse(&key.target.arn, json, PolicyKind::Key).map_err(errors::malformed_policy)?;
-    let target = Target { policy: Some(Arc::new(new)), ..Target::clone(&key.target) };
+    let new = CompiledPolicy::parse(&key.target.arn, json, PolicyKind::Key)
+        .map_err(errors::malformed_policy)?;
+    let target = PolicyTarget { policy: Some(Arc::new(new)), ..PolicyTarget::clone(&key.target) };
     let (store, permission) =
-        (&context.service.store, Permission::new("PutKeyPolicy", Detail::None));
-    let may_update = |who: &Requester| {
-        let (_, keys) = permission.on(store, who, key);
-        store.access.decide(who, &permission.action(), &target, &keys).is_allowed()
+        (&context.service.store, KeyPermission::new("PutKeyPolicy", GrantContext::None));
+    let may_update = |requester: &Requester| {
+        let (_, keys) = permission.on(store, requester, key);
+        store.access.decide(requester, &permission.action(), &target, &keys).is_allowed()
     };
     // Outside enforce mode the caller needs no rights, so it is enough that the root keeps them.
-    let (account, arn) = (key.place.account.clone(), policy::root(&key.place.account));
-    let root = context.requester.with_identity(Identity::new(Principal::Root { account, arn }));
+    let (account, arn) = (key.location.account.clone(), policy::root(&key.location.account));
+    let root =
+        context.requester.with_identity(CallerIdentity::new(Principal::Root { account, arn }));
     if bypass == Some(true)
         || may_update(&context.requester)
-        || (store.access.mode() != Mode::Enforce && may_update(&root))
+        || (store.access.mode() != AccessMode::Enforce && may_update(&root))
     {
         return Ok(());
     }

@@ -3,7 +3,7 @@
 use api_kms::*;
 
 use super::{Context, Page, Result, current, date, key_error, key_id, now, update};
-use crate::key::{DEFAULT_ROTATION_DAYS, Key, ROTATION_DAYS, ROTATION_FROM, attributes};
+use crate::key::{DEFAULT_ROTATION_DAYS, KmsKey, ROTATION_DAYS, ROTATION_FROM, attributes};
 
 /// AWS's limit for each key.
 const ON_DEMAND_ROTATIONS_MAX: usize = 25;
@@ -11,9 +11,9 @@ const ON_DEMAND_ROTATIONS_MAX: usize = 25;
 pub(super) async fn enable_key_rotation(
     context: &Context<'_>,
     input: EnableKeyRotationInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let days = input.rotation_period_in_days.unwrap_or(DEFAULT_ROTATION_DAYS);
-    let enable = |key: &Key| {
+    let enable = |key: &KmsKey| {
         key.check_enabled().map_err(key_error)?;
         let mut changes = attributes([(ROTATION_DAYS, &days.to_string())]);
         // A tool that repeats this call must not postpone the rotation.
@@ -22,18 +22,18 @@ pub(super) async fn enable_key_rotation(
         }
         Ok(changes)
     };
-    update(context, &input.key_id, &enable).await.map(|_| Done {})
+    update(context, &input.key_id, &enable).await.map(|_| EmptyOutput {})
 }
 
 pub(super) async fn disable_key_rotation(
     context: &Context<'_>,
     input: DisableKeyRotationInput,
-) -> Result<Done> {
-    let disable = |key: &Key| {
+) -> Result<EmptyOutput> {
+    let disable = |key: &KmsKey| {
         key.check_enabled().map_err(key_error)?;
         Ok(attributes([(ROTATION_DAYS, ""), (ROTATION_FROM, "")]))
     };
-    update(context, &input.key_id, &disable).await.map(|_| Done {})
+    update(context, &input.key_id, &disable).await.map(|_| EmptyOutput {})
 }
 
 pub(super) async fn get_key_rotation_status(
@@ -55,7 +55,7 @@ pub(super) async fn rotate_key_on_demand(
     context: &Context<'_>,
     input: RotateKeyOnDemandInput,
 ) -> Result<RotateKeyOnDemandOutput> {
-    let rotate = |key: &Key| {
+    let rotate = |key: &KmsKey| {
         key.check_enabled().map_err(key_error)?;
         let rotations = key.materials.iter().filter_map(|material| material.rotation);
         let count = rotations.filter(|(_, cause)| *cause == RotationType::OnDemand).count();

@@ -5,17 +5,20 @@ use node_core::service::Taggable;
 
 use super::{Context, Page, Result, changeable, current, key_error};
 
-pub(super) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result<Done> {
+pub(super) async fn tag_resource(
+    context: &Context<'_>,
+    input: TagResourceInput,
+) -> Result<EmptyOutput> {
     let key = taggable(context, &input.key_id).await?;
-    key.tag(context, checks::tags(input.tags)?).await.map(|()| Done {})
+    key.tag(context, checks::tags(input.tags)?).await.map(|()| EmptyOutput {})
 }
 
 pub(super) async fn untag_resource(
     context: &Context<'_>,
     input: UntagResourceInput,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let key = taggable(context, &input.key_id).await?;
-    key.untag(context, input.tag_keys).await.map(|()| Done {})
+    key.untag(context, input.tag_keys).await.map(|()| EmptyOutput {})
 }
 
 pub(super) async fn list_resource_tags(
@@ -37,9 +40,9 @@ async fn taggable(context: &Context<'_>, id: &str) -> Result<Taggable> {
     let key = changeable(context, id).await?;
     key.check_not_pending().map_err(key_error)?;
     Ok(Taggable {
-        key: key.place.clone(),
+        key: key.location.clone(),
         tags_max: checks::TAGS_MAX as u32,
         too_many: errors::too_many_tags(),
-        missing: errors::not_found("Key", &key.place.name),
+        missing: errors::not_found("Key", &key.location.name),
     })
 }

@@ -6,7 +6,7 @@ use api_wire::error::ApiError;
 use super::describe::version;
 use super::{Page, Result, change, current, revise, unqualified};
 use crate::Context;
-use crate::function::{Alias, Function, FunctionName, LATEST};
+use crate::function::{FunctionAlias, FunctionName, FunctionRecord, LATEST};
 
 pub(crate) async fn create_alias(
     context: &Context<'_>,
@@ -22,7 +22,7 @@ pub(crate) async fn create_alias(
         revision_id: None,
     };
     let after = change(context, name, |function| {
-        if function.aliases.insert(update.name.clone(), Alias::default()).is_some() {
+        if function.aliases.insert(update.name.clone(), FunctionAlias::default()).is_some() {
             let arn = name.at(&update.name).arn();
             return Err(errors::conflict(format!("Alias already exists: {arn}")));
         }
@@ -58,7 +58,7 @@ pub(crate) async fn delete_alias(context: &Context<'_>, input: DeleteAliasInput)
         }
         Ok(())
     });
-    after.await.map(|_| Done {})
+    after.await.map(|_| EmptyOutput {})
 }
 
 pub(crate) async fn list_aliases(
@@ -79,7 +79,7 @@ pub(crate) async fn list_aliases(
 fn apply(
     context: &Context<'_>,
     name: &FunctionName,
-    function: &mut Function,
+    function: &mut FunctionRecord,
     input: UpdateAliasInput,
 ) -> Result<()> {
     let mut alias =
@@ -110,7 +110,7 @@ fn apply(
     Ok(())
 }
 
-fn show(name: &FunctionName, function: &Function, alias: &str) -> Result<AliasConfiguration> {
+fn show(name: &FunctionName, function: &FunctionRecord, alias: &str) -> Result<AliasConfiguration> {
     let found = function.aliases.get(alias).ok_or_else(|| missing(name, alias))?.clone();
     Ok(AliasConfiguration {
         alias_arn: Some(name.at(alias).arn()),

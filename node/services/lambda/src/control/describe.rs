@@ -8,7 +8,7 @@ use raft::command::catalog::ResourceType;
 
 use super::{Page, Result, current, qualified, timestamp, unqualified};
 use crate::function::layer::is_layer;
-use crate::function::{Function, FunctionName, Version};
+use crate::function::{FunctionName, FunctionRecord, StoredVersion};
 use crate::{Context, zip_file};
 
 pub(crate) async fn get_function(
@@ -70,7 +70,7 @@ pub(crate) async fn list_functions(
         Vec::from_iter(own.take_while(|key| !is_layer(key)).take(2 * page.size + 2))
     });
     let all = keys.into_iter().filter_map(|key| {
-        let function = context.backend.catalog.resource_here::<Function>(&key)?;
+        let function = context.backend.catalog.local_resource::<FunctionRecord>(&key)?;
         let name = FunctionName { key, qualifier: None };
         Some(match input.function_version {
             Some(_) => versions(&name, &function).collect(),
@@ -92,25 +92,28 @@ pub(crate) async fn list_versions_by_function(
     Ok(ListVersionsByFunctionOutput { next_marker, versions })
 }
 
-pub(super) fn version<'a>(function: &'a Function, name: &FunctionName) -> Result<&'a Arc<Version>> {
+pub(super) fn version<'a>(
+    function: &'a FunctionRecord,
+    name: &FunctionName,
+) -> Result<&'a Arc<StoredVersion>> {
     function.version(name.qualifier_or_latest()).ok_or_else(|| name.not_found())
 }
 
 fn versions(
     name: &FunctionName,
-    function: &Function,
+    function: &FunctionRecord,
 ) -> impl Iterator<Item = (String, FunctionConfiguration)> {
     function.versions().map(|version| listed(&name.at(&version.name), version))
 }
 
 /// A version with its sort key. Lists show no states.
-fn listed(name: &FunctionName, version: &Version) -> (String, FunctionConfiguration) {
+fn listed(name: &FunctionName, version: &StoredVersion) -> (String, FunctionConfiguration) {
     let mut shown = configuration(name, version);
     (shown.state, shown.last_update_status) = (None, None);
     (format!("{} {:020}", name.key.name, version.name.parse().unwrap_or(0_u64)), shown)
 }
 
-pub(super) fn configuration(name: &FunctionName, version: &Version) -> FunctionConfiguration {
+pub(super) fn configuration(name: &FunctionName, version: &StoredVersion) -> FunctionConfiguration {
     let config = version.config.clone();
     let levels = config.json_logs.as_ref();
     let tracing =

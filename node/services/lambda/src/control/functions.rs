@@ -5,9 +5,9 @@ use std::sync::Arc;
 use api_lambda::errors::conflict;
 use api_lambda::*;
 use api_wire::error::{internal_failure, service_unavailable};
-use node_core::routing::catalog::Resource;
+use node_core::routing::catalog::ParsedResource;
 use node_core::service::create::create_once_free;
-use node_core::service::update::Attributes;
+use node_core::service::update::AttributeStrings;
 use node_shared::code::{self, CODE_IDS};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource};
 
@@ -15,7 +15,7 @@ use super::describe::configuration;
 use super::settings::{self, reject};
 use super::sources::{fetch, upload};
 use super::{Result, change, current, layers, now_ms, qualified, revise, tags, unqualified};
-use crate::function::{Function, FunctionName, LATEST, Version};
+use crate::function::{FunctionName, FunctionRecord, LATEST, StoredVersion};
 use crate::{Context, zip_file};
 
 /// The attribute with the idempotency key of the call that created the function.
@@ -35,9 +35,10 @@ pub(crate) async fn create_function(
     let call = hex::encode(&context.invocation);
     let exists = || conflict(format!("Function already exist: {}", name.key.name));
     // AWS shows the number of the published version beside the unqualified ARN.
-    let show = |new: &Function| configuration(name, new.published.get(&1).unwrap_or(&new.latest));
+    let show =
+        |new: &FunctionRecord| configuration(name, new.published.get(&1).unwrap_or(&new.latest));
     context.catch_up().await?;
-    if let Some(found) = backend.catalog.resource_here::<Function>(&name.key) {
+    if let Some(found) = backend.catalog.local_resource::<FunctionRecord>(&name.key) {
         let is_retry = found.record.attributes.get(CREATED_BY) == Some(&call);
         return is_retry.then(|| show(&found)).ok_or_else(exists);
     }
@@ -45,14 +46,14 @@ pub(crate) async fn create_function(
     config.layers = layers::resolve(context, name, input.layers.as_deref().unwrap_or_default())?;
     let (zip, _slot) = fetch(context, input.code).await?;
     let code = zip_file::check(backend, &name.key.name, zip.clone()).await?;
-    let mut function = Function::default();
+    let mut function = FunctionRecord::default();
     let latest = edit_latest(context, &mut function, &None)?;
     (latest.name, latest.code, latest.config) = (LATEST.to_owned(), code, config);
     layers::check_size(latest)?;
     if input.publish == Some(true) {
         publish(context, &mut function, &None)?;
     }
-    let given = Attributes::from([(CREATED_BY.to_owned(), call)]);
+    let given = AttributeStrings::from([(CREATED_BY.to_owned(), call)]);
     let command = CreateResource {
         key: Some(name.key.clone()),
         complete: function.attributes().into_iter().chain(given.clone()).collect(),
@@ -64,10 +65,10 @@ pub(crate) async fn create_function(
         crate::partitions::ensure(backend).await?;
         let invocation = context.invocation.clone();
         let created = create_once_free(context, invocation, command, exists, service_unavailable);
-        Ok(Function::parse(&created.await?))
+        Ok(FunctionRecord::parse(&created.await?))
     };
     let id = function.latest.code.id.as_str();
-    let uses = |created: &Function| created.latest.code.id == id;
+    let uses = |created: &FunctionRecord| created.latest.code.id == id;
     Ok(show(&upload(context, &name.key, id, &zip, create, uses).await?))
 }
 
@@ -90,7 +91,7 @@ pub(crate) async fn update_function_code(
     };
     let (zip, _slot) = fetch(context, source).await?;
     let code = zip_file::check(context.backend, &name.key.name, zip.clone()).await?;
-    let edit = |function: &mut Function| {
+    let edit = |function: &mut FunctionRecord| {
         let latest = edit_latest(context, function, &input.revision_id)?;
         let mut is_same = latest.code.sha256 == code.sha256;
         if !is_same {
@@ -107,10 +108,10 @@ pub(crate) async fn update_function_code(
         }
     };
     if input.dry_run == Some(true) {
-        edit(&mut Function::clone(&before))?;
+        edit(&mut FunctionRecord::clone(&before))?;
         return Ok(configuration(name, &before.latest));
     }
-    let uses = |after: &Function| after.latest.code.id == code.id;
+    let uses = |after: &FunctionRecord| after.latest.code.id == code.id;
     let after = upload(context, &name.key, &code.id, &zip, change(context, name, edit), uses);
     let after = after.await?;
     match input.publish {
@@ -127,7 +128,8 @@ pub(crate) async fn update_function_configuration(
     if let Some(runtime) = &input.runtime {
         settings::check_runtime(context, name, runtime)?;
     }
-    let updated = |old: &Function| settings::updated(old.latest.config.clone(), input.clone());
+    let updated =
+        |old: &FunctionRecord| settings::updated(old.latest.config.clone(), input.clone());
     if input.role.is_some() || input.dead_letter_config.is_some() {
         let before = current(context, name).await?;
         settings::check_role(context, name, &updated(&before)?).await?;
@@ -191,7 +193,7 @@ pub(crate) async fn delete_function(
 }
 
 /// A missing version is no error on AWS.
-fn delete_version(function: &mut Function, version: &str) -> Result<()> {
+fn delete_version(function: &mut FunctionRecord, version: &str) -> Result<()> {
     ensure!(version != LATEST, "$LATEST version cannot be deleted without deleting the function.");
     ensure!(version.parse::<u64>().is_ok(), "Deletion of aliases is not currently supported.");
     if let Some((alias, _)) = function.aliases.iter().find(|(_, alias)| alias.uses(version)) {
@@ -208,9 +210,9 @@ fn delete_version(function: &mut Function, version: &str) -> Result<()> {
 
 fn edit_latest<'a>(
     context: &Context<'_>,
-    function: &'a mut Function,
+    function: &'a mut FunctionRecord,
     expected_revision: &Option<String>,
-) -> Result<&'a mut Version> {
+) -> Result<&'a mut StoredVersion> {
     let latest = Arc::make_mut(&mut function.latest);
     revise(context, &mut latest.revision, expected_revision)?;
     latest.modified_ms = now_ms(context)?;
@@ -220,12 +222,12 @@ fn edit_latest<'a>(
 /// Adds a version, unless nothing has changed since the last one.
 fn publish(
     context: &Context<'_>,
-    function: &mut Function,
+    function: &mut FunctionRecord,
     description: &Option<String>,
 ) -> Result<()> {
     if !std::mem::replace(&mut function.is_published, true) {
         function.last_number += 1;
-        let mut version = Version::clone(&function.latest);
+        let mut version = StoredVersion::clone(&function.latest);
         version.name = function.last_number.to_string();
         version.config.description = description.clone().unwrap_or(version.config.description);
         revise(context, &mut version.revision, &None)?;
@@ -234,7 +236,7 @@ fn publish(
     Ok(())
 }
 
-fn last_published(name: &FunctionName, function: &Function) -> Result<FunctionConfiguration> {
+fn last_published(name: &FunctionName, function: &FunctionRecord) -> Result<FunctionConfiguration> {
     let version = function.published.get(&function.last_number).ok_or_else(internal_failure)?;
     Ok(configuration(&name.at(&version.name), version))
 }

@@ -7,8 +7,8 @@ use api_wire::timestamp::Timestamp;
 use super::describe::version;
 use super::{Page, Result, change, current, now_ms, qualified, unqualified};
 use crate::Context;
-use crate::destinations::{self, Role};
-use crate::function::{EventConfig, Function, FunctionName};
+use crate::destinations::{self, ExecutionRole};
+use crate::function::{EventConfig, FunctionName, FunctionRecord};
 
 pub(crate) async fn put_function_concurrency(
     context: &Context<'_>,
@@ -42,7 +42,7 @@ async fn reserve(context: &Context<'_>, name: &str, concurrency: Option<u32>) ->
         function.reserved_concurrency = concurrency;
         Ok(())
     });
-    after.await.map(|_| Done {})
+    after.await.map(|_| EmptyOutput {})
 }
 
 pub(crate) async fn put_function_event_invoke_config(
@@ -84,7 +84,7 @@ pub(crate) async fn delete_function_event_invoke_config(
         let removed = function.event_configs.remove(name.qualifier_or_latest());
         removed.map(drop).ok_or_else(|| missing(name))
     });
-    after.await.map(|_| Done {})
+    after.await.map(|_| EmptyOutput {})
 }
 
 pub(crate) async fn list_function_event_invoke_configs(
@@ -120,8 +120,13 @@ async fn configure(
     let services = ["s3", "sqs", "sns", "lambda"];
     for (given, services) in [(&on_success, &services[1..]), (&on_failure, &services[..])] {
         if let Some(Some(arn)) = given {
-            destinations::check(context.service, Role { function_arn, role_arn }, arn, services)
-                .await?;
+            destinations::check(
+                context.service,
+                ExecutionRole { function_arn, role_arn },
+                arn,
+                services,
+            )
+            .await?;
         }
     }
     let after = change(context, name, |function| {
@@ -141,7 +146,7 @@ async fn configure(
     show(name, &after.await?)
 }
 
-fn show(name: &FunctionName, function: &Function) -> Result<FunctionEventInvokeConfig> {
+fn show(name: &FunctionName, function: &FunctionRecord) -> Result<FunctionEventInvokeConfig> {
     let qualifier = name.qualifier_or_latest();
     let config = function.event_configs.get(qualifier).ok_or_else(|| missing(name))?.clone();
     Ok(FunctionEventInvokeConfig {

@@ -7,14 +7,14 @@ use api_lambda::*;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use api_wire::validation::Enumeration;
 use bytes::Bytes;
-use node_core::routing::catalog::View;
+use node_core::routing::catalog::ResourceView;
 use node_core::service::create::create_once_free;
 use raft::command::catalog::CreateResource;
 
 use super::sources::{fetch, upload};
 use super::{Page, Result, now_ms, timestamp};
 use crate::function::layer::{LayerName, LayerRecord, LayerVersion, foreign_layer, version_number};
-use crate::function::{FunctionName, UsedLayer, Version};
+use crate::function::{FunctionName, StoredVersion, UsedLayer};
 use crate::{Context, zip_file};
 
 pub(crate) async fn publish_layer_version(
@@ -98,7 +98,7 @@ pub(crate) async fn delete_layer_version(
     if find_version(context, &name, number).is_some() {
         change(context, &name, |layer| drop(layer.versions.remove(&number))).await?;
     }
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 pub(crate) async fn list_layer_versions(
@@ -185,7 +185,7 @@ pub(super) fn resolve(
 }
 
 /// Checks the size of a function's code and its layers together.
-pub(super) fn check_size(version: &Version) -> Result<()> {
+pub(super) fn check_size(version: &StoredVersion) -> Result<()> {
     let layers: u64 = version.config.layers.iter().map(|layer| layer.code.unzipped_bytes).sum();
     let all = layers + version.code.unzipped_bytes;
     ensure!(
@@ -240,8 +240,8 @@ fn not_found() -> ApiError {
     errors::not_found("The resource you requested does not exist.")
 }
 
-fn find(context: &Context<'_>, name: &LayerName) -> Option<Arc<View<LayerRecord>>> {
-    context.backend.catalog.resource_here(&name.key)
+fn find(context: &Context<'_>, name: &LayerName) -> Option<Arc<ResourceView<LayerRecord>>> {
+    context.backend.catalog.local_resource(&name.key)
 }
 
 fn find_version(context: &Context<'_>, name: &LayerName, number: u64) -> Option<Arc<LayerVersion>> {

@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use api_lambda::{Done, errors};
+use api_lambda::{EmptyOutput, errors};
 use api_wire::error::{ApiError, service_unavailable};
-use api_wire::page::{self, List};
+use api_wire::page::{self, ListIdentity};
 use api_wire::timestamp::utc;
-use node_core::routing::catalog::View;
+use node_core::routing::catalog::ResourceView;
 use node_core::service::random_id;
 
 use crate::Context;
-use crate::function::{Function, FunctionName};
+use crate::function::{FunctionName, FunctionRecord};
 
 pub(crate) mod aliases;
 pub(crate) mod describe;
@@ -22,7 +22,7 @@ pub(crate) mod settings;
 mod sources;
 pub(crate) mod tags;
 
-type Result<T = Done> = std::result::Result<T, ApiError>;
+type Result<T = EmptyOutput> = std::result::Result<T, ApiError>;
 
 /// AWS returns no more, whatever `MaxItems` is.
 const PAGE_MAX: u32 = 50;
@@ -46,18 +46,21 @@ fn unqualified(context: &Context<'_>, name: &str) -> Result<FunctionName> {
 }
 
 /// A function with all changes that were acknowledged before the call.
-async fn current(context: &Context<'_>, name: &FunctionName) -> Result<Arc<View<Function>>> {
+async fn current(
+    context: &Context<'_>,
+    name: &FunctionName,
+) -> Result<Arc<ResourceView<FunctionRecord>>> {
     context.catch_up().await?;
-    context.backend.catalog.resource_here(&name.key).ok_or_else(|| name.not_found())
+    context.backend.catalog.local_resource(&name.key).ok_or_else(|| name.not_found())
 }
 
 /// Edits a function and returns the result.
 async fn change(
     context: &Context<'_>,
     name: &FunctionName,
-    edit: impl Fn(&mut Function) -> Result<()> + Sync,
-) -> Result<Function> {
-    context.edit(&name.key, &|| name.not_found(), &edit, Function::attributes).await
+    edit: impl Fn(&mut FunctionRecord) -> Result<()> + Sync,
+) -> Result<FunctionRecord> {
+    context.edit(&name.key, &|| name.not_found(), &edit, FunctionRecord::attributes).await
 }
 
 /// Replaces a revision, if it is the one that the caller expects.
@@ -82,7 +85,7 @@ fn timestamp(time_ms: u64) -> String {
 
 /// The part of a list that a request asks for.
 struct Page {
-    list: List,
+    list: ListIdentity,
     /// The sort key of the previous page's last item.
     after: String,
     size: usize,
@@ -90,7 +93,7 @@ struct Page {
 
 impl Page {
     fn new(context: &Context<'_>, marker: Option<String>, size: Option<u32>) -> Result<Page> {
-        let list = List::of(&[&context.action()]);
+        let list = ListIdentity::of(&[&context.action()]);
         let after = marker.map_or(Ok(String::new()), |marker| list.open(&marker));
         let after = after.map_err(|_| errors::invalid("The Marker is invalid."))?;
         Ok(Page { list, after, size: size.unwrap_or(PAGE_MAX).min(PAGE_MAX) as usize })

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::{Result, change, current, qualified, revise};
 use crate::Context;
-use crate::function::{Function, FunctionName, LATEST};
+use crate::function::{FunctionName, FunctionRecord, LATEST};
 
 const POLICY_BYTES_MAX: usize = 20 << 10;
 
@@ -52,7 +52,7 @@ pub(crate) async fn remove_permission(
         function.policies.retain(|_, policy| !policy.statements.is_empty());
         Ok(())
     });
-    after.await.map(|_| Done {})
+    after.await.map(|_| EmptyOutput {})
 }
 
 pub(crate) async fn get_policy(
@@ -60,7 +60,7 @@ pub(crate) async fn get_policy(
     input: GetPolicyInput,
 ) -> Result<GetPolicyOutput> {
     let name = &qualified(context, &input.function_name, &input.qualifier)?;
-    let mut function = Function::clone(&**current(context, name).await?);
+    let mut function = FunctionRecord::clone(&**current(context, name).await?);
     let policy = function.policies.get(name.qualifier_or_latest());
     let policy = policy.filter(|_| name.qualifier.as_deref() != Some(LATEST));
     let policy = policy.ok_or_else(|| not_found("The resource you requested does not exist."))?;
@@ -71,7 +71,7 @@ pub(crate) async fn get_policy(
 }
 
 /// A policy shares the revision of the function, version or alias that it belongs to.
-fn revision<'a>(function: &'a mut Function, name: &FunctionName) -> Result<&'a mut String> {
+fn revision<'a>(function: &'a mut FunctionRecord, name: &FunctionName) -> Result<&'a mut String> {
     let Some(qualifier) = &name.qualifier else {
         return Ok(&mut Arc::make_mut(&mut function.latest).revision);
     };

@@ -2,12 +2,12 @@
 
 use api_lambda::runner::LogLevels;
 use api_lambda::*;
-use node_core::access::Mode;
+use node_core::access::AccessMode;
 use serde_json::json;
 
 use super::Result;
-use crate::destinations::{self, Role};
-use crate::function::{Configuration, FunctionName, Vpc};
+use crate::destinations::{self, ExecutionRole};
+use crate::function::{FunctionName, FunctionVpc, StoredConfiguration};
 use crate::{Context, PRINCIPAL};
 
 const ENVIRONMENT_BYTES_MAX: usize = 4 << 10;
@@ -20,7 +20,7 @@ const RESERVED_VARIABLES: &str = "_HANDLER _X_AMZN_TRACE_ID AWS_ACCESS_KEY AWS_A
     AWS_SESSION_TOKEN LAMBDA_RUNTIME_DIR LAMBDA_TASK_ROOT";
 
 /// The configuration of a new function: an update of AWS's defaults.
-pub(super) fn initial(input: &CreateFunctionInput) -> Result<Configuration> {
+pub(super) fn initial(input: &CreateFunctionInput) -> Result<StoredConfiguration> {
     reject(&[
         ("PackageType Image", input.package_type == Some(PackageType::Image)),
         ("CodeSigningConfigArn", is_set(&input.code_signing_config_arn)),
@@ -40,20 +40,20 @@ pub(super) fn initial(input: &CreateFunctionInput) -> Result<Configuration> {
         environment runtime dead_letter_config kms_key_arn tracing_config layers file_system_configs
         image_config ephemeral_storage snap_start logging_config capacity_provider_config
         durable_config runtime_config accelerator_config);
-    let defaults = Configuration {
+    let defaults = StoredConfiguration {
         timeout_seconds: 3,
         memory_mb: 128,
         architecture: architecture(&input.architectures).unwrap_or("x86_64".to_owned()),
         storage_mb: 512,
-        ..Configuration::default()
+        ..StoredConfiguration::default()
     };
     updated(defaults, update)
 }
 
 pub(super) fn updated(
-    old: Configuration,
+    old: StoredConfiguration,
     input: UpdateFunctionConfigurationInput,
-) -> Result<Configuration> {
+) -> Result<StoredConfiguration> {
     let has_image = input.image_config.is_some_and(|image| {
         has_items(&image.entry_point)
             || has_items(&image.command)
@@ -72,7 +72,7 @@ pub(super) fn updated(
     let tracing = input.tracing_config.and_then(|new| new.mode);
     let snap_start = input.snap_start.and_then(|new| new.apply_on);
     let environment = input.environment.map(|new| new.variables.unwrap_or_default());
-    let new = Configuration {
+    let new = StoredConfiguration {
         runtime: input.runtime.unwrap_or(old.runtime),
         handler: input.handler.unwrap_or(old.handler),
         role: input.role.unwrap_or(old.role),
@@ -109,8 +109,8 @@ fn json_logs(given: &LoggingConfig) -> Result<Option<LogLevels>> {
     }))
 }
 
-fn vpc(given: VpcConfig) -> Result<Vpc> {
-    let vpc = Vpc {
+fn vpc(given: VpcConfig) -> Result<FunctionVpc> {
+    let vpc = FunctionVpc {
         subnets: given.subnet_ids.unwrap_or_default(),
         security_groups: given.security_group_ids.unwrap_or_default(),
         allows_ipv6: given.ipv6_allowed_for_dual_stack.unwrap_or_default(),
@@ -122,8 +122,8 @@ fn vpc(given: VpcConfig) -> Result<Vpc> {
     Ok(vpc)
 }
 
-fn check_values(config: &Configuration) -> Result<()> {
-    let Configuration { runtime, environment, .. } = config;
+fn check_values(config: &StoredConfiguration) -> Result<()> {
+    let StoredConfiguration { runtime, environment, .. } = config;
     ensure!(
         !runtime.is_empty() && !config.handler.is_empty(),
         "Runtime and Handler are mandatory parameters for functions created with deployment \
@@ -167,12 +167,12 @@ pub(super) fn check_runtime(
 pub(super) async fn check_role(
     context: &Context<'_>,
     name: &FunctionName,
-    config: &Configuration,
+    config: &StoredConfiguration,
 ) -> Result<()> {
-    let role = Role { function_arn: &name.arn(), role_arn: &config.role };
+    let role = ExecutionRole { function_arn: &name.arn(), role_arn: &config.role };
     let is_usable = role.session(context.backend).is_ok_and(|session| {
         session.account() == Some(&name.key.account)
-            || context.backend.access.mode() != Mode::Enforce
+            || context.backend.access.mode() != AccessMode::Enforce
     });
     // Terraform retries when it sees the first sentence.
     ensure!(

@@ -2,7 +2,7 @@
 
 use api_lambda::errors::invalid;
 use api_lambda::{FunctionCode, S3ObjectStorageMode, archive, errors};
-use api_wire::error::{Fault, service_unavailable};
+use api_wire::error::{FaultParty, service_unavailable};
 use bytes::Bytes;
 use node_shared::code;
 use raft::command::catalog::ResourceKey;
@@ -53,10 +53,12 @@ pub(super) async fn fetch<'a>(
     let lambda = context.service;
     let slot = timeout(context.backend.limits.timeout, lambda.imports.acquire()).await;
     let slot = slot.map_err(|_| errors::throttled())?.ok();
-    let (who, version) = (&context.requester, code.s3_object_version.as_deref());
-    let read = lambda.objects.get(who, &bucket, &key, version, archive::ZIPPED_BYTES_MAX);
+    let (requester, version) = (&context.requester, code.s3_object_version.as_deref());
+    let read = lambda.objects.get(requester, &bucket, &key, version, archive::ZIPPED_BYTES_MAX);
     let zip = read.await.map_err(|error| match error.spec() {
-        spec if spec.fault == Fault::Receiver && spec.json_status != 501 => service_unavailable(),
+        spec if spec.fault == FaultParty::Receiver && spec.json_status != 501 => {
+            service_unavailable()
+        }
         spec => invalid(format!(
             "Error occurred while GetObject. S3 Error Code: {}. S3 Error Message: {}",
             spec.shape,

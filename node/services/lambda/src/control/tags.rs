@@ -4,7 +4,7 @@ use api_lambda::errors::{invalid, not_found};
 use api_lambda::*;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::tags::{self, Pass, Rule, Tags};
+use api_wire::tags::{self, TagRule, TagRulePass, Tags};
 use node_core::service::Taggable;
 use raft::command::catalog::{ResourceKey, ResourceType};
 
@@ -16,11 +16,17 @@ const TAGS_MAX: u32 = 50;
 pub(crate) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result {
     // A missing resource is reported before invalid tags.
     taggable(context, &input.resource)?.list(context).await?;
-    taggable(context, &input.resource)?.tag(context, check(input.tags)?).await.map(|()| Done {})
+    taggable(context, &input.resource)?
+        .tag(context, check(input.tags)?)
+        .await
+        .map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn untag_resource(context: &Context<'_>, input: UntagResourceInput) -> Result {
-    taggable(context, &input.resource)?.untag(context, input.tag_keys).await.map(|()| Done {})
+    taggable(context, &input.resource)?
+        .untag(context, input.tag_keys)
+        .await
+        .map(|()| EmptyOutput {})
 }
 
 pub(crate) async fn list_tags(
@@ -32,9 +38,9 @@ pub(crate) async fn list_tags(
 }
 
 pub(crate) fn check(given: Tags) -> Result<Tags> {
-    const RULES: Pass = &[
-        (Rule::CountMax(TAGS_MAX as usize), |_| too_many()),
-        (Rule::NoReservedPrefixInAnyCase, |_| invalid("A tag key cannot start with aws:.")),
+    const RULES: TagRulePass = &[
+        (TagRule::CountMax(TAGS_MAX as usize), |_| too_many()),
+        (TagRule::NoReservedPrefixInAnyCase, |_| invalid("A tag key cannot start with aws:.")),
     ];
     tags::check(&[RULES], given, "")
 }

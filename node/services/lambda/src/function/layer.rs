@@ -10,14 +10,14 @@ use api_lambda::{ensure, errors};
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
-use node_core::routing::catalog::Resource;
-use node_core::service::update::Attributes;
+use node_core::routing::catalog::ParsedResource;
+use node_core::service::update::AttributeStrings;
 use node_shared::code::CODE_IDS;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::record::{Code, VERSION_PREFIX};
+use super::record::{CodeReference, VERSION_PREFIX};
 
 /// The start of a record's name. It sorts after all functions, whose names have no colon.
 const KEY_PREFIX: &str = "~layer:";
@@ -33,7 +33,7 @@ pub(crate) struct LayerRecord {
 #[derive(Serialize, Deserialize)]
 pub(crate) struct LayerVersion {
     pub(crate) created_ms: u64,
-    pub(crate) code: Code,
+    pub(crate) code: CodeReference,
     pub(crate) description: String,
     pub(crate) license: Option<String>,
     /// This and the architectures only filter lists, as on AWS.
@@ -41,7 +41,7 @@ pub(crate) struct LayerVersion {
     pub(crate) architectures: Option<Vec<String>>,
 }
 
-impl Resource for LayerRecord {
+impl ParsedResource for LayerRecord {
     const TYPE: ResourceType = ResourceType::Function;
 
     fn parse(record: &ResourceRecord) -> LayerRecord {
@@ -55,9 +55,9 @@ impl Resource for LayerRecord {
 }
 
 impl LayerRecord {
-    pub(crate) fn attributes(&self) -> Attributes {
+    pub(crate) fn attributes(&self) -> AttributeStrings {
         let ids = Vec::from_iter(self.versions.values().map(|version| version.code.id.as_str()));
-        let mut attributes = Attributes::from([
+        let mut attributes = AttributeStrings::from([
             (LAST_NUMBER.to_owned(), self.last_number.to_string()),
             (CODE_IDS.to_owned(), ids.join(" ")),
         ]);

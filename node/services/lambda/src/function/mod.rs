@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use api_wire::error::{ApiError, service_unavailable};
-use node_core::access::Target;
-use node_core::routing::catalog::View;
+use node_core::access::PolicyTarget;
+use node_core::routing::catalog::ResourceView;
 use node_core::service::Backend;
 
 pub(crate) mod layer;
@@ -16,15 +16,15 @@ pub(crate) use record::*;
 
 /// The version that serves an invocation.
 #[derive(Clone)]
-pub(crate) struct Resolved {
+pub(crate) struct ResolvedFunction {
     pub(crate) name: FunctionName,
-    pub(crate) function: Arc<View<Function>>,
-    pub(crate) version: Arc<Version>,
+    pub(crate) function: Arc<ResourceView<FunctionRecord>>,
+    pub(crate) version: Arc<StoredVersion>,
 }
 
 /// Looks in the local catalog. An alias with two versions draws one of them.
-pub(crate) fn resolve(backend: &Backend, name: &FunctionName) -> Option<Resolved> {
-    let function = backend.catalog.resource_here::<Function>(&name.key)?;
+pub(crate) fn resolve(backend: &Backend, name: &FunctionName) -> Option<ResolvedFunction> {
+    let function = backend.catalog.local_resource::<FunctionRecord>(&name.key)?;
     let mut qualifier = name.qualifier_or_latest();
     if let Some(alias) = function.aliases.get(qualifier)
         && let Some((second, weight)) = &alias.weighted
@@ -33,11 +33,14 @@ pub(crate) fn resolve(backend: &Backend, name: &FunctionName) -> Option<Resolved
         qualifier = second;
     }
     let version = function.version(qualifier)?.clone();
-    Some(Resolved { name: name.clone(), function, version })
+    Some(ResolvedFunction { name: name.clone(), function, version })
 }
 
 /// Like [`resolve`], but catches up with the catalog before it reports a function as missing.
-pub(crate) async fn find(backend: &Backend, name: &FunctionName) -> Result<Resolved, ApiError> {
+pub(crate) async fn find(
+    backend: &Backend,
+    name: &FunctionName,
+) -> Result<ResolvedFunction, ApiError> {
     if let Some(resolved) = resolve(backend, name) {
         return Ok(resolved);
     }
@@ -47,9 +50,10 @@ pub(crate) async fn find(backend: &Backend, name: &FunctionName) -> Result<Resol
 }
 
 /// The function's tags, and the policy of exactly this qualifier.
-pub(crate) fn target(backend: &Backend, name: &FunctionName) -> Option<Arc<Target>> {
-    let function = backend.catalog.resource_here::<Function>(&name.key)?;
-    let compile = |policy: &str| Arc::new(Target::new(name.arn(), policy, &function.record.tags));
+pub(crate) fn target(backend: &Backend, name: &FunctionName) -> Option<Arc<PolicyTarget>> {
+    let function = backend.catalog.local_resource::<FunctionRecord>(&name.key)?;
+    let compile =
+        |policy: &str| Arc::new(PolicyTarget::new(name.arn(), policy, &function.record.tags));
     let policy = function.policies.get(name.qualifier_or_latest());
     // The function's own statements name the unqualified ARN.
     Some(match policy.filter(|_| name.qualifier.as_deref() != Some(LATEST)) {
@@ -64,7 +68,7 @@ impl FunctionName {
     }
 }
 
-impl Resolved {
+impl ResolvedFunction {
     pub(crate) fn version_arn(&self) -> String {
         self.name.at(&self.version.name).arn()
     }

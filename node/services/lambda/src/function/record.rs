@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 use api_lambda::runner::LogLevels;
-use node_core::access::Target;
-use node_core::routing::catalog::Resource;
-use node_core::service::update::Attributes;
+use node_core::access::PolicyTarget;
+use node_core::routing::catalog::ParsedResource;
+use node_core::service::update::AttributeStrings;
 use node_shared::code::CODE_IDS;
 use raft::command::catalog::{ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};
@@ -20,36 +20,36 @@ const SETTINGS: &str = "Settings";
 pub(super) const VERSION_PREFIX: &str = "Version/";
 
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Function {
+pub(crate) struct FunctionRecord {
     #[serde(skip)]
-    pub(crate) latest: Arc<Version>,
+    pub(crate) latest: Arc<StoredVersion>,
     #[serde(skip)]
-    pub(crate) published: BTreeMap<u64, Arc<Version>>,
+    pub(crate) published: BTreeMap<u64, Arc<StoredVersion>>,
     /// The number of the last published version, which may have been deleted.
     pub(crate) last_number: u64,
     /// Whether that version has the code and the configuration of `latest`.
     pub(crate) is_published: bool,
-    pub(crate) aliases: BTreeMap<String, Alias>,
+    pub(crate) aliases: BTreeMap<String, FunctionAlias>,
     /// By qualifier. That of the function itself is [`LATEST`].
-    pub(crate) policies: BTreeMap<String, Policy>,
+    pub(crate) policies: BTreeMap<String, FunctionPolicy>,
     /// By qualifier, likewise.
     pub(crate) event_configs: BTreeMap<String, EventConfig>,
     pub(crate) reserved_concurrency: Option<u32>,
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Version {
+pub(crate) struct StoredVersion {
     /// [`LATEST`] or a number.
     pub(crate) name: String,
     /// A UUID that is new after each change.
     pub(crate) revision: String,
     pub(crate) modified_ms: u64,
-    pub(crate) code: Code,
-    pub(crate) config: Configuration,
+    pub(crate) code: CodeReference,
+    pub(crate) config: StoredConfiguration,
 }
 
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Configuration {
+pub(crate) struct StoredConfiguration {
     pub(crate) runtime: String,
     pub(crate) handler: String,
     pub(crate) role: String,
@@ -68,11 +68,11 @@ pub(crate) struct Configuration {
     pub(crate) storage_mb: u32,
     pub(crate) has_active_tracing: bool,
     pub(crate) has_snap_start: bool,
-    pub(crate) vpc: Option<Vpc>,
+    pub(crate) vpc: Option<FunctionVpc>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Vpc {
+pub(crate) struct FunctionVpc {
     pub(crate) subnets: Vec<String>,
     pub(crate) security_groups: Vec<String>,
     pub(crate) allows_ipv6: bool,
@@ -82,12 +82,12 @@ pub(crate) struct Vpc {
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct UsedLayer {
     pub(crate) arn: String,
-    pub(crate) code: Code,
+    pub(crate) code: CodeReference,
 }
 
 /// A reference to a zip file.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Code {
+pub(crate) struct CodeReference {
     /// The name of its resource: `OWNER.UUID`.
     pub(crate) id: String,
     /// In base64.
@@ -97,7 +97,7 @@ pub(crate) struct Code {
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Alias {
+pub(crate) struct FunctionAlias {
     pub(crate) version: String,
     pub(crate) description: String,
     /// A second version, and its share of the invocations.
@@ -106,10 +106,10 @@ pub(crate) struct Alias {
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Policy {
+pub(crate) struct FunctionPolicy {
     pub(crate) statements: Vec<Value>,
     #[serde(skip)]
-    pub(super) compiled: OnceLock<Arc<Target>>,
+    pub(super) compiled: OnceLock<Arc<PolicyTarget>>,
 }
 
 /// The settings for asynchronous invocations.
@@ -122,12 +122,12 @@ pub(crate) struct EventConfig {
     pub(crate) modified_ms: u64,
 }
 
-impl Resource for Function {
+impl ParsedResource for FunctionRecord {
     const TYPE: ResourceType = ResourceType::Function;
 
-    fn parse(record: &ResourceRecord) -> Function {
+    fn parse(record: &ResourceRecord) -> FunctionRecord {
         let settings = record.attributes.get(SETTINGS).map_or("", String::as_str);
-        let mut function: Function = serde_json::from_str(settings).unwrap_or_default();
+        let mut function: FunctionRecord = serde_json::from_str(settings).unwrap_or_default();
         for (name, json) in &record.attributes {
             if let Some(name) = name.strip_prefix(VERSION_PREFIX)
                 && let Ok(version) = serde_json::from_str(json).map(Arc::new)
@@ -142,12 +142,12 @@ impl Resource for Function {
     }
 }
 
-impl Function {
-    pub(crate) fn attributes(&self) -> Attributes {
+impl FunctionRecord {
+    pub(crate) fn attributes(&self) -> AttributeStrings {
         let layers = self.versions().flat_map(|version| &version.config.layers);
         let code = self.versions().map(|version| &version.code).chain(layers.map(|it| &it.code));
         let ids = BTreeSet::from_iter(code.map(|code| code.id.as_str()));
-        let mut attributes = Attributes::from([
+        let mut attributes = AttributeStrings::from([
             (SETTINGS.to_owned(), json!(self).to_string()),
             (CODE_IDS.to_owned(), Vec::from_iter(ids).join(" ")),
         ]);
@@ -159,13 +159,13 @@ impl Function {
     }
 
     /// [`LATEST`], then the published versions in order.
-    pub(crate) fn versions(&self) -> impl Iterator<Item = &Arc<Version>> {
+    pub(crate) fn versions(&self) -> impl Iterator<Item = &Arc<StoredVersion>> {
         std::iter::once(&self.latest).chain(self.published.values())
     }
 
     /// The version with this name, or the main version of this alias. `01` names no version, or it
     /// would avoid the policies for `1`.
-    pub(crate) fn version(&self, qualifier: &str) -> Option<&Arc<Version>> {
+    pub(crate) fn version(&self, qualifier: &str) -> Option<&Arc<StoredVersion>> {
         match self.aliases.get(qualifier).map_or(qualifier, |alias| &alias.version) {
             LATEST => Some(&self.latest),
             name => self.published.get(&name.parse().ok()?).filter(|found| found.name == name),
@@ -173,19 +173,19 @@ impl Function {
     }
 }
 
-impl Configuration {
+impl StoredConfiguration {
     pub(crate) fn log_group_of(&self, function: &str) -> String {
         self.log_group.clone().unwrap_or_else(|| format!("/aws/lambda/{function}"))
     }
 }
 
-impl Alias {
+impl FunctionAlias {
     pub(crate) fn uses(&self, version: &str) -> bool {
         self.version == version || self.weighted.iter().any(|(second, _)| second == version)
     }
 }
 
-impl Policy {
+impl FunctionPolicy {
     pub(crate) fn document(&self) -> String {
         json!({"Version": "2012-10-17", "Id": "default", "Statement": self.statements}).to_string()
     }

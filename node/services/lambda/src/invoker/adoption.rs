@@ -1,6 +1,6 @@
 //! Lets an invocation outlive its coordinator and its caller.
 //!
-//! A runner keeps each invocation's [`Ticket`], and then its result, until the outcome is settled.
+//! A runner keeps each invocation's [`InvocationTicket`], and then its result, until the outcome is settled.
 //! A new coordinator adopts these invocations, and keeps them until the ticket's owner comes.
 
 use std::collections::BTreeMap;
@@ -18,8 +18,8 @@ use tokio::sync::Notify;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::call::{Call, Claim, Outcome, Ticket};
-use super::term::Term;
+use super::call::{InvocationTicket, InvokeCall, InvokeOutcome, ResultClaim};
+use super::term::CoordinatorTerm;
 use crate::function::FunctionName;
 
 /// How long a result waits for its owner. An ordered invocation without one is cancelled then.
@@ -27,18 +27,18 @@ const OWNER_WAIT: Duration = Duration::from_secs(30);
 
 /// An invocation that runs without a caller. Dropping all clones cancels or releases it.
 #[derive(Clone)]
-pub(crate) struct Detached {
+pub(crate) struct DetachedInvocation {
     pub(crate) request_id: String,
     pub(super) function: FunctionName,
-    ticket: Ticket,
-    claim: Claim,
-    pub(super) outcome: Shared<BoxFuture<'static, Option<Outcome>>>,
-    _task: Arc<JoinSet<Option<Outcome>>>,
+    ticket: InvocationTicket,
+    claim: ResultClaim,
+    pub(super) outcome: Shared<BoxFuture<'static, Option<InvokeOutcome>>>,
+    _task: Arc<JoinSet<Option<InvokeOutcome>>>,
     /// The start of [`OWNER_WAIT`].
     since: Instant,
 }
 
-impl Detached {
+impl DetachedInvocation {
     /// What its owner wrote into the ticket.
     pub(crate) fn details<T: DeserializeOwned>(&self) -> Option<T> {
         serde_json::from_str(&self.ticket.details).ok()
@@ -47,11 +47,11 @@ impl Detached {
 
 /// What runners have on behalf of one coordinator.
 #[derive(Default)]
-pub(super) struct Custody {
+pub(super) struct RunnerHoldings {
     /// The claim of each attempt that a runner was given.
     claims: Mutex<BTreeMap<String, Weak<[AtomicBool; 2]>>>,
     /// By the owner of their ticket.
-    detached: Mutex<BTreeMap<String, Vec<Detached>>>,
+    detached: Mutex<BTreeMap<String, Vec<DetachedInvocation>>>,
     adopted: Notify,
 }
 
@@ -60,27 +60,27 @@ pub(super) struct Custody {
 struct Issued {
     version_arn: String,
     request_id: String,
-    ticket: Ticket,
+    ticket: InvocationTicket,
 }
 
-impl Custody {
+impl RunnerHoldings {
     /// Notes that a runner gets an attempt, and returns its ticket.
-    pub(super) fn issue(&self, id: &str, call: &Call, version_arn: String) -> String {
+    pub(super) fn issue(&self, id: &str, call: &InvokeCall, version_arn: String) -> String {
         self.register(id, &call.claim);
         let (request_id, ticket) = (call.request_id.clone(), call.ticket.clone());
         let issued = Issued { version_arn, request_id, ticket };
         serde_json::to_string(&issued).expect("a ticket has only plain values")
     }
 
-    fn register(&self, id: &str, claim: &Claim) {
-        claim.is_handed_out().store(true, Ordering::SeqCst);
+    fn register(&self, id: &str, claim: &ResultClaim) {
+        claim.is_dispatched().store(true, Ordering::SeqCst);
         claim.is_isolated().store(false, Ordering::SeqCst);
         self.claims.lock().insert(id.to_owned(), Arc::downgrade(&claim.0));
     }
 
     /// `None` once the attempt's outcome is settled.
-    pub(super) fn claim(&self, id: &str) -> Option<Claim> {
-        self.claims.lock().get(id)?.upgrade().map(Claim)
+    pub(super) fn claim(&self, id: &str) -> Option<ResultClaim> {
+        self.claims.lock().get(id)?.upgrade().map(ResultClaim)
     }
 
     /// Forgets settled attempts, and invocations whose owner did not come.
@@ -98,15 +98,18 @@ impl Custody {
     }
 }
 
-impl Term {
+impl CoordinatorTerm {
     /// Takes over a runner's attempt. If that fails, the scheduler cancels it as unknown.
     pub(super) fn adopt(self: &Arc<Self>, runner: &str, id: String, ticket: &str) {
         if self.custody.claim(&id).is_none()
             && let Ok(Issued { version_arn, request_id, ticket }) = serde_json::from_str(ticket)
             && let Some(function) = FunctionName::from_arn(&version_arn)
         {
-            let mut call =
-                Call { request_id, ticket, ..Call::new(&self.backend, function, Bytes::new()) };
+            let mut call = InvokeCall {
+                request_id,
+                ticket,
+                ..InvokeCall::new(&self.backend, function, Bytes::new())
+            };
             self.custody.register(&id, &call.claim);
             call.adopted = Some((runner.to_owned(), id));
             let (owner, detached) = (call.ticket.owner.clone(), self.detach(call));
@@ -115,7 +118,7 @@ impl Term {
         }
     }
 
-    fn detach(self: &Arc<Self>, call: Call) -> Detached {
+    fn detach(self: &Arc<Self>, call: InvokeCall) -> DetachedInvocation {
         let (request_id, function) = (call.request_id.clone(), call.function.clone());
         let (ticket, claim, term) = (call.ticket.clone(), call.claim.clone(), self.clone());
         let outcome = async move { term.invoke(call).await }.boxed().shared();
@@ -124,7 +127,15 @@ impl Term {
         let mut task = JoinSet::new();
         task.spawn(outcome.clone());
         let since = Instant::now();
-        Detached { request_id, function, ticket, claim, outcome, _task: Arc::new(task), since }
+        DetachedInvocation {
+            request_id,
+            function,
+            ticket,
+            claim,
+            outcome,
+            _task: Arc::new(task),
+            since,
+        }
     }
 
     /// Waits for the invocation of a synchronous caller. If there is none, it starts `call`.
@@ -132,8 +143,8 @@ impl Term {
     pub(super) async fn attach(
         self: &Arc<Self>,
         owner: &str,
-        call: Option<Call>,
-    ) -> Option<Outcome> {
+        call: Option<InvokeCall>,
+    ) -> Option<InvokeOutcome> {
         self.ended.run_until_cancelled(self.roster.complete()).await?;
         let found = {
             let mut detached = self.custody.detached.lock();
@@ -144,12 +155,14 @@ impl Term {
             all.last().cloned()
         };
         let Some(found) = found else {
-            return Some(Outcome::Lost("its coordinator failed, and no runner has it".to_owned()));
+            return Some(InvokeOutcome::Lost(
+                "its coordinator failed, and no runner has it".to_owned(),
+            ));
         };
         let outcome = found.outcome.await;
         // A retry after this outcome is a new invocation.
         let mut detached = self.custody.detached.lock();
-        let is_found = |one: &Detached| Arc::ptr_eq(&one.claim.0, &found.claim.0);
+        let is_found = |one: &DetachedInvocation| Arc::ptr_eq(&one.claim.0, &found.claim.0);
         if detached.get(owner).is_some_and(|all| all.iter().any(is_found)) {
             detached.remove(owner);
         }
@@ -157,7 +170,7 @@ impl Term {
     }
 
     /// Takes the adopted invocations of a poller.
-    pub(crate) fn inherit(&self, owner: &str) -> Vec<Detached> {
+    pub(crate) fn inherit(&self, owner: &str) -> Vec<DetachedInvocation> {
         self.custody.detached.lock().remove(owner).unwrap_or_default()
     }
 

@@ -21,7 +21,7 @@ pub(super) const LIMIT_EXCEEDED: &str = "ConcurrentInvocationLimitExceeded";
 
 /// A request to run a function once.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Call {
+pub(crate) struct InvokeCall {
     #[serde(serialize_with = "to_arn", deserialize_with = "from_arn")]
     pub(crate) function: FunctionName,
     #[serde(skip)]
@@ -29,16 +29,16 @@ pub(crate) struct Call {
     pub(crate) request_id: String,
     /// JSON, in ASCII and on one line.
     pub(crate) client_context: Option<String>,
-    /// The X-Ray header: see [`Call::trace`].
+    /// The X-Ray header: see [`InvokeCall::trace`].
     pub(crate) trace: String,
     pub(crate) wants_tail: bool,
     /// Whether a caller of `Invoke` waits for the result. Runners keep room for such calls.
     pub(crate) is_awaited: bool,
-    pub(crate) ticket: Ticket,
+    pub(crate) ticket: InvocationTicket,
     /// The [fingerprints](super::fingerprint) of its messages or records, if it has retries.
     pub(crate) items: Vec<u64>,
     #[serde(skip)]
-    pub(crate) claim: Claim,
+    pub(crate) claim: ResultClaim,
     /// The runner and the attempt's id, if an earlier coordinator started it.
     #[serde(skip)]
     pub(crate) adopted: Option<(String, String)>,
@@ -46,7 +46,7 @@ pub(crate) struct Call {
 
 /// What a later coordinator needs to settle an invocation.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Ticket {
+pub(crate) struct InvocationTicket {
     /// Names the poller, or the synchronous call with all its retries.
     pub(super) owner: String,
     /// JSON that only the owner understands.
@@ -55,25 +55,25 @@ pub(crate) struct Ticket {
     pub(super) is_ordered: bool,
 }
 
-impl Ticket {
-    pub(crate) fn new(owner: String, details: &impl Serialize) -> Ticket {
+impl InvocationTicket {
+    pub(crate) fn new(owner: String, details: &impl Serialize) -> InvocationTicket {
         let details = serde_json::to_string(details).expect("a ticket has only plain values");
-        Ticket { owner, details, is_ordered: false }
+        InvocationTicket { owner, details, is_ordered: false }
     }
 
-    pub(crate) fn ordered(self, is_ordered: bool) -> Ticket {
-        Ticket { is_ordered, ..self }
+    pub(crate) fn ordered(self, is_ordered: bool) -> InvocationTicket {
+        InvocationTicket { is_ordered, ..self }
     }
 }
 
 /// A runner keeps a call's result for as long as a clone of this exists. So a poller keeps one
 /// until it has settled the outcome.
 #[derive(Clone, Default)]
-pub(crate) struct Claim(pub(super) Arc<[AtomicBool; 2]>);
+pub(crate) struct ResultClaim(pub(super) Arc<[AtomicBool; 2]>);
 
-impl Claim {
+impl ResultClaim {
     /// Whether a runner may have the call.
-    pub(crate) fn is_handed_out(&self) -> &AtomicBool {
+    pub(crate) fn is_dispatched(&self) -> &AtomicBool {
         &self.0[0]
     }
 
@@ -83,20 +83,20 @@ impl Claim {
     }
 }
 
-impl Call {
+impl InvokeCall {
     /// A call with a new request id and a new trace.
-    pub(crate) fn new(backend: &Backend, function: FunctionName, payload: Bytes) -> Call {
-        Call {
+    pub(crate) fn new(backend: &Backend, function: FunctionName, payload: Bytes) -> InvokeCall {
+        InvokeCall {
             function,
             payload,
             request_id: random_id(&backend.env).to_string(),
             client_context: None,
-            trace: Call::trace(backend, None),
+            trace: InvokeCall::trace(backend, None),
             wants_tail: false,
             is_awaited: false,
-            ticket: Ticket::default(),
+            ticket: InvocationTicket::default(),
             items: Vec::new(),
-            claim: Claim::default(),
+            claim: ResultClaim::default(),
             adopted: None,
         }
     }
@@ -115,10 +115,10 @@ impl Call {
 
 /// How a call ended. Only `Failed` uses up a retry.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) enum Outcome {
-    Succeeded(Ran),
+pub(crate) enum InvokeOutcome {
+    Succeeded(FunctionResult),
     /// The function threw, exited or timed out.
-    Failed(Ran),
+    Failed(FunctionResult),
     /// With AWS's `Reason`.
     Throttled(String),
     /// The function does not exist.
@@ -135,7 +135,7 @@ pub(crate) enum Outcome {
 
 /// The result or the error of a function.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Ran {
+pub(crate) struct FunctionResult {
     /// The event, if the invocation was adopted.
     #[serde(skip)]
     pub(crate) event: Bytes,
@@ -146,53 +146,56 @@ pub(crate) struct Ran {
     pub(crate) duration_us: u64,
 }
 
-impl Outcome {
+impl InvokeOutcome {
     /// What the function returned, and whether that is an error. Otherwise the error of `Invoke`.
-    pub(crate) fn into_result(self, function: &FunctionName) -> Result<(Ran, bool), ApiError> {
+    pub(crate) fn into_result(
+        self,
+        function: &FunctionName,
+    ) -> Result<(FunctionResult, bool), ApiError> {
         match self {
-            Outcome::Succeeded(ran) => Ok((ran, false)),
-            Outcome::Failed(ran) => Ok((ran, true)),
-            Outcome::Throttled(reason) => Err(errors::too_many_requests(&reason)),
-            Outcome::Missing => Err(function.not_found()),
-            Outcome::NotRun(_) => Err(errors::conflict(self.to_string())),
-            Outcome::Lost(_) | Outcome::RunnerFault(_) | Outcome::Moved => {
+            InvokeOutcome::Succeeded(ran) => Ok((ran, false)),
+            InvokeOutcome::Failed(ran) => Ok((ran, true)),
+            InvokeOutcome::Throttled(reason) => Err(errors::too_many_requests(&reason)),
+            InvokeOutcome::Missing => Err(function.not_found()),
+            InvokeOutcome::NotRun(_) => Err(errors::conflict(self.to_string())),
+            InvokeOutcome::Lost(_) | InvokeOutcome::RunnerFault(_) | InvokeOutcome::Moved => {
                 Err(ApiError::new(&specs::SERVICE, self.to_string()))
             }
         }
     }
 
-    pub(super) fn ran(&mut self) -> Option<&mut Ran> {
+    pub(super) fn ran(&mut self) -> Option<&mut FunctionResult> {
         match self {
-            Outcome::Succeeded(ran) | Outcome::Failed(ran) => Some(ran),
+            InvokeOutcome::Succeeded(ran) | InvokeOutcome::Failed(ran) => Some(ran),
             _ => None,
         }
     }
 
     pub(super) fn label(&self) -> &'static str {
         match self {
-            Outcome::Succeeded(_) => "succeeded",
-            Outcome::Failed(_) => "failed",
-            Outcome::Throttled(_) => "throttled",
-            Outcome::Missing => "missing",
-            Outcome::NotRun(_) => "not_run",
-            Outcome::Lost(_) | Outcome::RunnerFault(_) | Outcome::Moved => "lost",
+            InvokeOutcome::Succeeded(_) => "succeeded",
+            InvokeOutcome::Failed(_) => "failed",
+            InvokeOutcome::Throttled(_) => "throttled",
+            InvokeOutcome::Missing => "missing",
+            InvokeOutcome::NotRun(_) => "not_run",
+            InvokeOutcome::Lost(_) | InvokeOutcome::RunnerFault(_) | InvokeOutcome::Moved => "lost",
         }
     }
 }
 
-impl fmt::Display for Outcome {
+impl fmt::Display for InvokeOutcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Outcome::Succeeded(_) => write!(f, "The function succeeded"),
-            Outcome::Failed(ran) => {
+            InvokeOutcome::Succeeded(_) => write!(f, "The function succeeded"),
+            InvokeOutcome::Failed(ran) => {
                 let error = excerpt(&String::from_utf8_lossy(&ran.payload));
                 write!(f, "The function failed: {error}")
             }
-            Outcome::Throttled(reason) => write!(f, "The function is throttled: {reason}"),
-            Outcome::Moved => write!(f, "The function's coordinator moved to another node"),
-            Outcome::Missing => write!(f, "The function does not exist"),
-            Outcome::NotRun(reason) => write!(f, "The function cannot start: {reason}"),
-            Outcome::Lost(reason) | Outcome::RunnerFault(reason) => {
+            InvokeOutcome::Throttled(reason) => write!(f, "The function is throttled: {reason}"),
+            InvokeOutcome::Moved => write!(f, "The function's coordinator moved to another node"),
+            InvokeOutcome::Missing => write!(f, "The function does not exist"),
+            InvokeOutcome::NotRun(reason) => write!(f, "The function cannot start: {reason}"),
+            InvokeOutcome::Lost(reason) | InvokeOutcome::RunnerFault(reason) => {
                 write!(f, "The invocation was lost: {reason}")
             }
         }

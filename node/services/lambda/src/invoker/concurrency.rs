@@ -6,7 +6,7 @@ use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
 use tokio::sync::watch;
 
-use super::call::{LIMIT_EXCEEDED, Outcome, RESERVED_EXCEEDED};
+use super::call::{InvokeOutcome, LIMIT_EXCEEDED, RESERVED_EXCEEDED};
 
 /// AWS's default quota of concurrent executions.
 const ACCOUNT_CALLS_MAX: usize = 1_000;
@@ -31,23 +31,23 @@ struct Usage {
 
 /// The invocations that wait or run. A scope without any has no entry.
 #[derive(Default)]
-pub(super) struct Concurrency(Mutex<BTreeMap<Scope, Usage>>);
+pub(super) struct ConcurrencyTracker(Mutex<BTreeMap<Scope, Usage>>);
 
 /// One invocation's share. Dropping it returns the share.
-pub(super) struct Slot<'a> {
-    of: &'a Concurrency,
+pub(super) struct ConcurrencySlot<'a> {
+    of: &'a ConcurrencyTracker,
     scopes: [Scope; 3],
     bytes: usize,
 }
 
-impl Concurrency {
+impl ConcurrencyTracker {
     /// Counts an invocation, unless it is throttled.
     pub(super) fn admit(
         &self,
         function: &ResourceKey,
         reserved: Option<u32>,
         bytes: usize,
-    ) -> Result<Slot<'_>, Outcome> {
+    ) -> Result<ConcurrencySlot<'_>, InvokeOutcome> {
         let mut all = self.0.lock();
         let scopes = with_room(&all, function, reserved, bytes)?;
         for scope in &scopes {
@@ -55,7 +55,7 @@ impl Concurrency {
             usage.calls += 1;
             usage.bytes += bytes;
         }
-        Ok(Slot { of: self, scopes, bytes })
+        Ok(ConcurrencySlot { of: self, scopes, bytes })
     }
 
     /// Checks that there is room for an invocation of `bytes`.
@@ -64,7 +64,7 @@ impl Concurrency {
         function: &ResourceKey,
         reserved: Option<u32>,
         bytes: usize,
-    ) -> Result<(), Outcome> {
+    ) -> Result<(), InvokeOutcome> {
         with_room(&self.0.lock(), function, reserved, bytes).map(drop)
     }
 
@@ -101,7 +101,7 @@ fn with_room(
     function: &ResourceKey,
     reserved: Option<u32>,
     bytes: usize,
-) -> Result<[Scope; 3], Outcome> {
+) -> Result<[Scope; 3], InvokeOutcome> {
     let account =
         Scope::Account(function.account.clone(), function.region.clone(), reserved.is_some());
     let scopes = [Scope::Function(function.clone()), account, Scope::All];
@@ -117,16 +117,16 @@ fn with_room(
     for (scope, (calls_max, reason, bytes_max)) in scopes.iter().zip(limits) {
         let (calls, held) = all.get(scope).map_or((0, 0), |usage| (usage.calls, usage.bytes));
         if calls >= calls_max {
-            return Err(Outcome::Throttled(reason.to_owned()));
+            return Err(InvokeOutcome::Throttled(reason.to_owned()));
         }
         if held + bytes > bytes_max {
-            return Err(Outcome::Throttled(LIMIT_EXCEEDED.to_owned()));
+            return Err(InvokeOutcome::Throttled(LIMIT_EXCEEDED.to_owned()));
         }
     }
     Ok(scopes)
 }
 
-impl Drop for Slot<'_> {
+impl Drop for ConcurrencySlot<'_> {
     fn drop(&mut self) {
         let mut all = self.of.0.lock();
         for scope in &self.scopes {
@@ -147,7 +147,7 @@ mod tests {
 
     #[test]
     fn a_busy_function_or_account_leaves_room_for_others() {
-        let concurrency = Concurrency::default();
+        let concurrency = ConcurrencyTracker::default();
         let fill = |account: &str, name: &str, reserved, bytes| {
             let (account, name) = (account.to_owned(), name.to_owned());
             let key = ResourceKey { account, name, ..ResourceKey::default() };

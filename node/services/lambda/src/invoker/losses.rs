@@ -11,7 +11,7 @@ use std::sync::atomic::Ordering;
 use parking_lot::Mutex;
 use serde_json::json;
 
-use super::call::{Call, Outcome, Ran};
+use super::call::{FunctionResult, InvokeCall, InvokeOutcome};
 
 /// The losses that make an item a suspect. After just one, a whole runner's work would queue up.
 const SUSPECT_LOSSES: u8 = 2;
@@ -19,23 +19,23 @@ const ITEMS_MAX: usize = 100_000;
 
 /// The number of runners that each item has lost since its last result.
 #[derive(Default)]
-pub(super) struct Losses(Mutex<BTreeMap<u64, u8>>);
+pub(super) struct RunnerLosses(Mutex<BTreeMap<u64, u8>>);
 
-/// A number for [`Call::items`], from something that is the same in each attempt.
+/// A number for [`InvokeCall::items`], from something that is the same in each attempt.
 pub(crate) fn fingerprint(identity: impl Hash) -> u64 {
     let mut hasher = DefaultHasher::new();
     identity.hash(&mut hasher);
     hasher.finish()
 }
 
-impl Losses {
-    pub(super) fn is_suspect(&self, call: &Call) -> bool {
+impl RunnerLosses {
+    pub(super) fn is_suspect(&self, call: &InvokeCall) -> bool {
         let losses = self.0.lock();
         call.items.iter().any(|item| losses.get(item).is_some_and(|lost| *lost >= SUSPECT_LOSSES))
     }
 
     /// Notes that a call's runner reported no result, and decides whose fault that is.
-    pub(super) fn judge(&self, call: &Call, version: &str) -> Outcome {
+    pub(super) fn record_loss(&self, call: &InvokeCall, version: &str) -> InvokeOutcome {
         let mut losses = self.0.lock();
         while losses.len() > ITEMS_MAX {
             losses.pop_first();
@@ -45,17 +45,17 @@ impl Losses {
             *lost = lost.saturating_add(1);
         }
         if !call.claim.is_isolated().load(Ordering::SeqCst) {
-            return Outcome::RunnerFault("its runner stopped".to_owned());
+            return InvokeOutcome::RunnerFault("its runner stopped".to_owned());
         }
         let message =
             format!("RequestId: {} Error: The event keeps ending its runner", call.request_id);
         let error = json!({"errorType": "Runtime.ExitError", "errorMessage": message});
         let (payload, version) = (error.to_string().into(), version.to_owned());
-        Outcome::Failed(Ran { payload, version, ..Ran::default() })
+        InvokeOutcome::Failed(FunctionResult { payload, version, ..FunctionResult::default() })
     }
 
     /// Clears the items of a call that has a result.
-    pub(super) fn acquit(&self, call: &Call) {
+    pub(super) fn clear_suspicion(&self, call: &InvokeCall) {
         let mut losses = self.0.lock();
         for item in &call.items {
             losses.remove(item);

@@ -1,17 +1,17 @@
 //! Runs a function once, from any node. It checks no permission, and repeats no started call.
 //!
 //! Invocations, and the polls and reports of runners, all go to the function's coordinator. They
-//! meet there in a [`Term`]. A call follows its invocation to the next coordinator.
+//! meet there in a [`CoordinatorTerm`]. A call follows its invocation to the next coordinator.
 
 use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
-use api_lambda::runner::{LEASE, Poll, Report};
+use api_lambda::runner::{InvocationReport, LEASE, RunnerPoll};
 use bytes::Bytes;
-use node_core::http_client::Functions;
-use node_core::metrics::Page;
+use node_core::http_client::FunctionEndpoints;
+use node_core::metrics::MetricsPage;
 use node_core::routing::router::ServiceCallError;
 use node_core::service::Backend;
 use parking_lot::Mutex;
@@ -37,12 +37,12 @@ mod scheduler;
 mod term;
 mod urls;
 
-pub(crate) use adoption::Detached;
-pub(crate) use call::{Call, Claim, Outcome, Ran, Ticket};
+pub(crate) use adoption::DetachedInvocation;
+pub(crate) use call::{FunctionResult, InvocationTicket, InvokeCall, InvokeOutcome, ResultClaim};
 pub(crate) use losses::fingerprint;
 pub use recent::LastInvocations;
-pub(crate) use term::Term;
-use urls::Urls;
+pub(crate) use term::CoordinatorTerm;
+use urls::CodeUrls;
 
 /// How long an invocation waits for a runner or a URL that has room.
 pub(crate) const START_WAIT: Duration = Duration::from_secs(10);
@@ -63,11 +63,11 @@ const INLINE_BYTES_MAX: usize = 512 << 10;
 /// A call to a coordinator. It travels as JSON, together with the sender's catalog version.
 #[derive(Serialize, Deserialize)]
 enum Request {
-    Invoke(Call),
+    Invoke(InvokeCall),
     /// Waits for the invocation of a ticket's owner, and starts none.
     Resume(String),
-    Poll(Poll),
-    Report(Report),
+    Poll(RunnerPoll),
+    Report(InvocationReport),
     /// Asks about the runners of an account.
     Unsandboxed(String),
 }
@@ -78,18 +78,18 @@ pub(crate) struct Invoker(Arc<Shared>);
 
 struct Shared {
     backend: Backend,
-    urls: Urls,
-    terms: Mutex<BTreeMap<GroupId, Weak<Term>>>,
+    urls: CodeUrls,
+    terms: Mutex<BTreeMap<GroupId, Weak<CoordinatorTerm>>>,
     detached_bytes: Semaphore,
     outcomes: Mutex<BTreeMap<&'static str, u64>>,
-    recent: Mutex<recent::Recent>,
+    recent: Mutex<recent::RecentInvocations>,
 }
 
 impl Invoker {
-    pub(crate) fn new(backend: &Backend, functions: Functions) -> Invoker {
+    pub(crate) fn new(backend: &Backend, functions: FunctionEndpoints) -> Invoker {
         Invoker(Arc::new(Shared {
             backend: backend.clone(),
-            urls: Urls::new(backend, functions),
+            urls: CodeUrls::new(backend, functions),
             terms: Mutex::default(),
             detached_bytes: Semaphore::new(DETACHED_BYTES_MAX),
             outcomes: Mutex::default(),
@@ -98,32 +98,37 @@ impl Invoker {
     }
 
     /// Runs a function. Calls whose tickets have the same owner share an invocation while it runs.
-    pub(crate) async fn invoke(&self, call: Call) -> Outcome {
+    pub(crate) async fn invoke(&self, call: InvokeCall) -> InvokeOutcome {
         let key = call.function.key.clone();
         let outcome = match self.bare_url(&call.function) {
             Some(url) => self.0.urls.invoke(url, call, "$LATEST", TIMEOUT_MAX).await,
-            None => {
-                self.forward(call).await.unwrap_or_else(|error| Outcome::Lost(error.to_string()))
-            }
+            None => self
+                .forward(call)
+                .await
+                .unwrap_or_else(|error| InvokeOutcome::Lost(error.to_string())),
         };
         self.count(&key, outcome)
     }
 
     /// Like `invoke`, but it goes on and is counted even if the future is dropped.
-    pub(crate) async fn invoke_detached(&self, call: Call) -> Outcome {
+    pub(crate) async fn invoke_detached(&self, call: InvokeCall) -> InvokeOutcome {
         let (invoker, bytes) = (self.clone(), call.payload.len() + DETACHED_OVERHEAD_BYTES);
         let task = tokio::spawn(async move {
             let Ok(_held) = invoker.0.detached_bytes.try_acquire_many(bytes as u32) else {
-                let throttled = Outcome::Throttled(call::LIMIT_EXCEEDED.to_owned());
+                let throttled = InvokeOutcome::Throttled(call::LIMIT_EXCEEDED.to_owned());
                 return invoker.count(&call.function.key, throttled);
             };
             invoker.invoke(call).await
         });
-        task.await.unwrap_or_else(|error| Outcome::Lost(error.to_string()))
+        task.await.unwrap_or_else(|error| InvokeOutcome::Lost(error.to_string()))
     }
 
     /// Like `invoke`, for a coordinator's own functions. A deposed one must not forward them.
-    pub(crate) async fn invoke_in(&self, term: &Term, call: Call) -> Outcome {
+    pub(crate) async fn invoke_in(
+        &self,
+        term: &CoordinatorTerm,
+        call: InvokeCall,
+    ) -> InvokeOutcome {
         let key = call.function.key.clone();
         while !term.holds() && !term.ended.is_cancelled() {
             tokio::time::sleep(Duration::from_millis(20)).await;
@@ -133,16 +138,20 @@ impl Invoker {
     }
 
     /// Like `invoke_in`, for an invocation that an earlier coordinator started.
-    pub(crate) async fn follow(&self, adopted: &Detached) -> Outcome {
+    pub(crate) async fn follow(&self, adopted: &DetachedInvocation) -> InvokeOutcome {
         self.count_in_term(&adopted.function.key, adopted.outcome.clone().await).await
     }
 
     /// Never returns if the next coordinator settles the invocation.
-    async fn count_in_term(&self, function: &ResourceKey, outcome: Option<Outcome>) -> Outcome {
+    async fn count_in_term(
+        &self,
+        function: &ResourceKey,
+        outcome: Option<InvokeOutcome>,
+    ) -> InvokeOutcome {
         match outcome {
-            Some(Outcome::Moved) => std::future::pending().await,
+            Some(InvokeOutcome::Moved) => std::future::pending().await,
             Some(outcome) => self.count(function, outcome),
-            None => Outcome::NotRun("its coordinator moved to another node".to_owned()),
+            None => InvokeOutcome::NotRun("its coordinator moved to another node".to_owned()),
         }
     }
 
@@ -161,9 +170,9 @@ impl Invoker {
         self.0.backend.catalog.read(|c| c.resource(&function.key).is_none()).then_some(url)
     }
 
-    async fn forward(&self, mut call: Call) -> Result<Outcome, ServiceCallError> {
+    async fn forward(&self, mut call: InvokeCall) -> Result<InvokeOutcome, ServiceCallError> {
         if function::resolve(&self.0.backend, &call.function).is_none() {
-            return Ok(Outcome::Missing);
+            return Ok(InvokeOutcome::Missing);
         }
         let (to, payload) = (partitions::of_function(&call.function.key), take(&mut call.payload));
         let mut may_run = false;
@@ -179,11 +188,11 @@ impl Invoker {
                 continue;
             }
             let answer = answer?;
-            let outcome: Option<Outcome> =
+            let outcome: Option<InvokeOutcome> =
                 serde_json::from_slice(&answer.head).map_err(|_| ServiceCallError::Lost)?;
             // A coordinator whose term ends gives back the calls that no runner has.
             let Some(mut outcome) = outcome else { continue };
-            if matches!(outcome, Outcome::Moved) {
+            if matches!(outcome, InvokeOutcome::Moved) {
                 may_run = true;
                 continue;
             }
@@ -192,16 +201,19 @@ impl Invoker {
             }
             return Ok(outcome);
         }
-        Ok(Outcome::Moved)
+        Ok(InvokeOutcome::Moved)
     }
 
     /// Forwards a runner's poll, and returns the encoded answer.
-    pub(crate) async fn poll(&self, poll: Poll) -> Result<Bytes, ServiceCallError> {
+    pub(crate) async fn poll(&self, poll: RunnerPoll) -> Result<Bytes, ServiceCallError> {
         Ok(self.send(poll.coordinator, Request::Poll(poll), Bytes::new()).await?.head)
     }
 
     /// Forwards a runner's report, and returns the encoded answer.
-    pub(crate) async fn report(&self, mut report: Report) -> Result<Bytes, ServiceCallError> {
+    pub(crate) async fn report(
+        &self,
+        mut report: InvocationReport,
+    ) -> Result<Bytes, ServiceCallError> {
         let payload = take(&mut report.payload);
         Ok(self.send(report.coordinator, Request::Report(report), payload).await?.head)
     }
@@ -241,14 +253,16 @@ impl Invoker {
         let ServiceMessage { head, payload } = message;
         let (version, request): (u64, Request) = serde_json::from_slice(&head).ok()?;
         let until = Instant::now() + CATALOG_WAIT;
-        self.0.backend.catalog.comes_true(until, |c| c.version() >= version).await;
+        self.0.backend.catalog.wait_until(until, |c| c.version() >= version).await;
         let term = self.0.terms.lock().get(&group)?.upgrade()?;
         let mut answer = ServiceMessage::default();
         match request {
             _ if !term.holds() => return None,
             Request::Invoke(call) => {
                 let owner = call.ticket.owner.clone();
-                answer = outcome_message(term.attach(&owner, Some(Call { payload, ..call })).await);
+                answer = outcome_message(
+                    term.attach(&owner, Some(InvokeCall { payload, ..call })).await,
+                );
             }
             Request::Resume(owner) => answer = outcome_message(term.attach(&owner, None).await),
             Request::Unsandboxed(account) => {
@@ -260,7 +274,7 @@ impl Invoker {
                 answer.head = convert(bytes, move || encode(&work)).await?;
             }
             Request::Report(report) => {
-                term.report(Report { payload, ..report });
+                term.report(InvocationReport { payload, ..report });
                 answer.head = encode(&term.id);
             }
         }
@@ -268,15 +282,16 @@ impl Invoker {
     }
 
     /// Makes this node the coordinator of a group that it leads.
-    pub(crate) fn begin_term(&self, group: Arc<Group>) -> Arc<Term> {
+    pub(crate) fn begin_term(&self, group: Arc<Group>) -> Arc<CoordinatorTerm> {
         let id = group.id();
         let has_led = self.0.terms.lock().contains_key(&id);
-        let term = Arc::new(Term::new(&self.0.backend, self.0.urls.clone(), group, has_led));
+        let term =
+            Arc::new(CoordinatorTerm::new(&self.0.backend, self.0.urls.clone(), group, has_led));
         self.0.terms.lock().insert(id, Arc::downgrade(&term));
         term
     }
 
-    fn terms(&self) -> Vec<Arc<Term>> {
+    fn terms(&self) -> Vec<Arc<CoordinatorTerm>> {
         self.0.terms.lock().values().filter_map(Weak::upgrade).collect()
     }
 
@@ -284,27 +299,30 @@ impl Invoker {
         self.0.recent.lock().0.get(function).cloned()
     }
 
-    fn count(&self, function: &ResourceKey, outcome: Outcome) -> Outcome {
-        if !matches!(outcome, Outcome::Throttled(_) | Outcome::Missing | Outcome::Moved) {
-            let has_failed = !matches!(outcome, Outcome::Succeeded(_));
+    fn count(&self, function: &ResourceKey, outcome: InvokeOutcome) -> InvokeOutcome {
+        if !matches!(
+            outcome,
+            InvokeOutcome::Throttled(_) | InvokeOutcome::Missing | InvokeOutcome::Moved
+        ) {
+            let has_failed = !matches!(outcome, InvokeOutcome::Succeeded(_));
             let error = has_failed.then(|| recent::error_of(&outcome));
             self.0.recent.lock().note(function, error, self.0.backend.env.clock.now().0);
         }
         *self.0.outcomes.lock().entry(outcome.label()).or_default() += 1;
         self.0.backend.meters.record(Some(function), |events| match &outcome {
-            Outcome::Succeeded(Ran { duration_us, .. })
-            | Outcome::Failed(Ran { duration_us, .. }) => {
+            InvokeOutcome::Succeeded(FunctionResult { duration_us, .. })
+            | InvokeOutcome::Failed(FunctionResult { duration_us, .. }) => {
                 events.add(meters::INVOCATIONS, 1);
-                events.add(meters::ERRORS, matches!(outcome, Outcome::Failed(_)).into());
+                events.add(meters::ERRORS, matches!(outcome, InvokeOutcome::Failed(_)).into());
                 events.add(meters::THROTTLES, 0);
                 events.add(meters::DURATION, duration_us.div_ceil(1_000));
             }
-            Outcome::Throttled(_) => events.add(meters::THROTTLES, 1),
-            Outcome::Missing
-            | Outcome::NotRun(_)
-            | Outcome::Lost(_)
-            | Outcome::RunnerFault(_)
-            | Outcome::Moved => {}
+            InvokeOutcome::Throttled(_) => events.add(meters::THROTTLES, 1),
+            InvokeOutcome::Missing
+            | InvokeOutcome::NotRun(_)
+            | InvokeOutcome::Lost(_)
+            | InvokeOutcome::RunnerFault(_)
+            | InvokeOutcome::Moved => {}
         });
         outcome
     }
@@ -319,7 +337,7 @@ impl Invoker {
         }
     }
 
-    pub(crate) fn collect(&self, page: &mut Page) {
+    pub(crate) fn collect(&self, page: &mut MetricsPage) {
         for (outcome, count) in self.0.outcomes.lock().iter() {
             page.counter(&metrics::INVOCATIONS, [(*outcome).into()], *count);
         }
@@ -331,8 +349,8 @@ impl Invoker {
     }
 }
 
-fn outcome_message(mut outcome: Option<Outcome>) -> ServiceMessage {
-    let payload = outcome.as_mut().and_then(Outcome::ran).map(|ran| take(&mut ran.payload));
+fn outcome_message(mut outcome: Option<InvokeOutcome>) -> ServiceMessage {
+    let payload = outcome.as_mut().and_then(InvokeOutcome::ran).map(|ran| take(&mut ran.payload));
     ServiceMessage { head: encode(&outcome), payload: payload.unwrap_or_default() }
 }
 

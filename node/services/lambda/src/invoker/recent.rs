@@ -6,7 +6,7 @@ use api_wire::foreign::excerpt;
 use raft::command::catalog::ResourceKey;
 use serde::{Deserialize, Serialize};
 
-use super::Outcome;
+use super::InvokeOutcome;
 
 /// A node forgets all functions when it knows this many. Their next invocations bring them back.
 const FUNCTIONS_MAX: usize = 20_000;
@@ -23,9 +23,9 @@ pub struct LastInvocations {
 }
 
 #[derive(Default)]
-pub(super) struct Recent(pub(super) BTreeMap<ResourceKey, LastInvocations>);
+pub(super) struct RecentInvocations(pub(super) BTreeMap<ResourceKey, LastInvocations>);
 
-impl Recent {
+impl RecentInvocations {
     /// `error` is `None` after a success.
     pub(super) fn note(&mut self, function: &ResourceKey, error: Option<String>, now_ms: u64) {
         let last = match self.0.get_mut(function) {
@@ -52,9 +52,9 @@ struct Thrown {
 }
 
 /// One line, such as `KeyError: 'total'`.
-pub(super) fn error_of(outcome: &Outcome) -> String {
+pub(super) fn error_of(outcome: &InvokeOutcome) -> String {
     let thrown = match outcome {
-        Outcome::Failed(ran) if ran.payload.len() <= PARSED_BYTES_MAX => {
+        InvokeOutcome::Failed(ran) if ran.payload.len() <= PARSED_BYTES_MAX => {
             serde_json::from_slice::<Thrown>(&ran.payload).ok()
         }
         _ => None,

@@ -11,7 +11,7 @@ use api_wire::error::ApiError;
 use bytes::Bytes;
 use node_shared::items::{ItemContent, ItemStore};
 use parking_lot::Mutex;
-use raft::command::items::Item;
+use raft::command::items::StoredItem;
 use tokio::sync::Notify;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
@@ -24,16 +24,16 @@ const IDLE_MAX: Duration = Duration::from_secs(5);
 const RETRY_PAUSE: Duration = Duration::from_millis(50);
 
 #[derive(Default)]
-pub(super) struct Roster {
+pub(super) struct FunctionRunnerRoster {
     /// The runners that have polled before the roster was complete.
-    heard: Mutex<BTreeSet<String>>,
+    polled_runners: Mutex<BTreeSet<String>>,
     /// When each runner last had work.
     busy: Mutex<BTreeMap<String, Instant>>,
     changed: Notify,
     complete: CancellationToken,
 }
 
-impl Roster {
+impl FunctionRunnerRoster {
     /// Returns once the runners of the previous coordinator have polled, or seem to be gone.
     pub(super) async fn complete(&self) {
         self.complete.cancelled().await;
@@ -41,7 +41,8 @@ impl Roster {
 
     /// Call this after the runner's invocations are adopted.
     pub(super) fn note(&self, runner: &str, has_work: bool) {
-        let is_first = !self.complete.is_cancelled() && self.heard.lock().insert(runner.to_owned());
+        let is_first =
+            !self.complete.is_cancelled() && self.polled_runners.lock().insert(runner.to_owned());
         let is_new =
             has_work && self.busy.lock().insert(runner.to_owned(), Instant::now()).is_none();
         if is_first || is_new {
@@ -76,7 +77,7 @@ impl Roster {
                 Err(_) => sleep(RETRY_PAUSE).await,
             }
         };
-        let has_all = || listed.is_subset(&self.heard.lock());
+        let has_all = || listed.is_subset(&self.polled_runners.lock());
         while !has_all() {
             self.changed.notified().await;
         }
@@ -91,7 +92,7 @@ impl Roster {
 
 /// Returns whether the item has the value now. A missing item is an empty list.
 async fn write(store: ItemStore<'_>, value: &Bytes) -> bool {
-    let change = |item: Option<&Item>| -> Result<Option<ItemContent>, ApiError> {
+    let change = |item: Option<&StoredItem>| -> Result<Option<ItemContent>, ApiError> {
         let is_stored = item.map_or(*value == "[]", |item| item.value == *value);
         Ok((!is_stored).then(|| ItemContent { value: value.clone(), ..ItemContent::default() }))
     };

@@ -7,8 +7,8 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use api_lambda::runner::{
-    Code, Credentials, Ending, Environment, Invocation, PAYLOAD_BYTES_MAX, POLL_WAIT, Poll,
-    REFRESH, Report, Work,
+    CodeArchive, FunctionCredentials, FunctionInvocation, InvocationEnd, InvocationReport,
+    PAYLOAD_BYTES_MAX, POLL_WAIT, ProcessEnvironment, REFRESH, RunnerPoll, RunnerWork,
 };
 use api_wire::foreign::excerpt;
 use node_core::service::Backend;
@@ -20,16 +20,16 @@ use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
-use super::adoption::Custody;
-use super::call::{Call, LIMIT_EXCEEDED, Outcome, Ran};
-use super::concurrency::Concurrency;
-use super::losses::Losses;
-use super::roster::Roster;
-use super::scheduler::{Job, Needs, Scheduler};
-use super::urls::Urls;
+use super::adoption::RunnerHoldings;
+use super::call::{FunctionResult, InvokeCall, InvokeOutcome, LIMIT_EXCEEDED};
+use super::concurrency::ConcurrencyTracker;
+use super::losses::RunnerLosses;
+use super::roster::FunctionRunnerRoster;
+use super::scheduler::{InvocationScheduler, RunnerRequirements, ScheduledInvocation};
+use super::urls::CodeUrls;
 use super::{START_MAX, START_WAIT, TIMEOUT_MAX};
 use crate::PRINCIPAL;
-use crate::function::{self, FunctionName, Resolved};
+use crate::function::{self, FunctionName, ResolvedFunction};
 use crate::meters::CONCURRENT_EXECUTIONS;
 
 /// The interval of checks that no event announces.
@@ -37,14 +37,14 @@ const TICK: Duration = Duration::from_secs(1);
 /// The lifetime of a process's credentials.
 const SESSION: Duration = Duration::from_secs(12 * 60 * 60);
 
-type Contents = Arc<(Call, Resolved)>;
-type Jobs = Mutex<Scheduler<Contents>>;
+type Contents = Arc<(InvokeCall, ResolvedFunction)>;
+type Jobs = Mutex<InvocationScheduler<Contents>>;
 
-pub(crate) struct Term {
-    /// See [`Work::term`].
+pub(crate) struct CoordinatorTerm {
+    /// See [`RunnerWork::term`].
     pub(crate) id: u64,
     pub(super) backend: Backend,
-    urls: Urls,
+    urls: CodeUrls,
     group: Arc<Group>,
     /// Raft's term.
     number: u64,
@@ -52,11 +52,11 @@ pub(crate) struct Term {
     pub(crate) has_predecessor: bool,
     pub(crate) began: Instant,
     pub(crate) ended: CancellationToken,
-    pub(super) concurrency: Concurrency,
+    pub(super) concurrency: ConcurrencyTracker,
     pub(super) jobs: Jobs,
-    pub(super) custody: Custody,
-    pub(super) roster: Roster,
-    losses: Losses,
+    pub(super) custody: RunnerHoldings,
+    pub(super) roster: FunctionRunnerRoster,
+    losses: RunnerLosses,
 }
 
 /// Cancels a job when its caller leaves.
@@ -68,10 +68,15 @@ impl Drop for Submitted<'_> {
     }
 }
 
-impl Term {
-    pub(super) fn new(backend: &Backend, urls: Urls, group: Arc<Group>, has_led: bool) -> Term {
+impl CoordinatorTerm {
+    pub(super) fn new(
+        backend: &Backend,
+        urls: CodeUrls,
+        group: Arc<Group>,
+        has_led: bool,
+    ) -> CoordinatorTerm {
         let (number, id) = (group.leadership().term, backend.env.random.next_u64() | 1);
-        Term {
+        CoordinatorTerm {
             id,
             backend: backend.clone(),
             urls,
@@ -81,11 +86,11 @@ impl Term {
             group,
             began: Instant::now(),
             ended: CancellationToken::new(),
-            concurrency: Concurrency::default(),
-            jobs: Mutex::new(Scheduler::new(format!("{id:016x}"))),
-            custody: Custody::default(),
-            roster: Roster::default(),
-            losses: Losses::default(),
+            concurrency: ConcurrencyTracker::default(),
+            jobs: Mutex::new(InvocationScheduler::new(format!("{id:016x}"))),
+            custody: RunnerHoldings::default(),
+            roster: FunctionRunnerRoster::default(),
+            losses: RunnerLosses::default(),
         }
     }
 
@@ -121,25 +126,28 @@ impl Term {
             let name = FunctionName { key: key.clone(), qualifier: None };
             let found = function::resolve(&self.backend, &name)?;
             let processes = found.function.reserved_concurrency?;
-            self.urls.find(&name).is_none().then(|| (Needs::of(&found, false), processes))
+            self.urls
+                .find(&name)
+                .is_none()
+                .then(|| (RunnerRequirements::of(&found, false), processes))
         });
         let reserved = Vec::from_iter(reserved);
         self.jobs.lock().reserve(reserved);
     }
 
-    /// See [`Roster::keep`].
+    /// See [`FunctionRunnerRoster::keep`].
     pub(crate) async fn keep_roster(&self) {
         self.roster.keep(ItemStore::OfGroup(&self.backend, self.group.id())).await;
     }
 
-    /// See [`Roster::complete`].
+    /// See [`FunctionRunnerRoster::complete`].
     pub(crate) async fn until_gathered(&self) {
         self.roster.complete().await;
     }
 
     /// Waits until an invocation would not be throttled or queue behind another of its function.
     /// After [`START_WAIT`] it returns the obstacle.
-    pub(crate) async fn ready(&self, name: &FunctionName) -> Result<(), Outcome> {
+    pub(crate) async fn ready(&self, name: &FunctionName) -> Result<(), InvokeOutcome> {
         let began = Instant::now();
         loop {
             let changes = self.concurrency.watch(&name.key);
@@ -154,8 +162,8 @@ impl Term {
         }
     }
 
-    fn check_ready(&self, name: &FunctionName) -> Result<(), Outcome> {
-        let found = function::resolve(&self.backend, name).ok_or(Outcome::Missing)?;
+    fn check_ready(&self, name: &FunctionName) -> Result<(), InvokeOutcome> {
+        let found = function::resolve(&self.backend, name).ok_or(InvokeOutcome::Missing)?;
         self.concurrency.check(
             &name.key,
             found.function.reserved_concurrency,
@@ -165,46 +173,52 @@ impl Term {
             Some(_) => self.urls.is_full(name),
             None => {
                 let jobs = self.jobs.lock();
-                jobs.check(&Needs::of(&found, false)).map_err(|why| Outcome::NotRun(why.reason))?;
+                jobs.check(&RunnerRequirements::of(&found, false))
+                    .map_err(|unserved| InvokeOutcome::NotRun(unserved.reason))?;
                 jobs.has_waiting(&name.key)
             }
         };
         match is_full {
-            true => Err(Outcome::Throttled(LIMIT_EXCEEDED.to_owned())),
+            true => Err(InvokeOutcome::Throttled(LIMIT_EXCEEDED.to_owned())),
             false => self.check_role(&found),
         }
     }
 
-    fn check_role(&self, found: &Resolved) -> Result<(), Outcome> {
+    fn check_role(&self, found: &ResolvedFunction) -> Result<(), InvokeOutcome> {
         let Backend { access, catalog, .. } = &self.backend;
         let (arn, role) = (found.name.unqualified_arn(), &found.version.config.role);
         match node_identity::service_session(access, catalog, PRINCIPAL, &arn, role) {
             Some(_) => Ok(()),
-            None => {
-                Err(Outcome::NotRun(format!("{role} is missing or does not trust {PRINCIPAL}")))
-            }
+            None => Err(InvokeOutcome::NotRun(format!(
+                "{role} is missing or does not trust {PRINCIPAL}"
+            ))),
         }
     }
 
     /// Runs a function once. `None` if the term ended while the call waited for a runner.
-    pub(super) async fn invoke(&self, call: Call) -> Option<Outcome> {
+    pub(super) async fn invoke(&self, call: InvokeCall) -> Option<InvokeOutcome> {
         let (number, claim) = (OnceLock::new(), call.claim.clone());
         // The job exists until this is dropped.
         let mut running = pin!(self.run(call, &number));
         match self.ended.run_until_cancelled(&mut running).await {
             Some(Ok(outcome) | Err(outcome)) => Some(outcome),
             None if number.get().is_some_and(|job| self.jobs.lock().is_waiting(*job)) => None,
-            None => claim.is_handed_out().load(Ordering::SeqCst).then_some(Outcome::Moved),
+            None => claim.is_dispatched().load(Ordering::SeqCst).then_some(InvokeOutcome::Moved),
         }
     }
 
     /// Sets `number` once the call is a job.
-    async fn run(&self, call: Call, number: &OnceLock<u64>) -> Result<Outcome, Outcome> {
+    async fn run(
+        &self,
+        call: InvokeCall,
+        number: &OnceLock<u64>,
+    ) -> Result<InvokeOutcome, InvokeOutcome> {
         if call.adopted.is_some() {
             return self.resume(call).await;
         }
         self.roster.complete().await;
-        let found = function::resolve(&self.backend, &call.function).ok_or(Outcome::Missing)?;
+        let found =
+            function::resolve(&self.backend, &call.function).ok_or(InvokeOutcome::Missing)?;
         let (key, version, bytes) = (&found.name.key, &found.version, call.payload.len());
         let _slot = self.concurrency.admit(key, found.function.reserved_concurrency, bytes)?;
         self.check_role(&found)?;
@@ -213,7 +227,7 @@ impl Term {
         let limit = Duration::from_secs(version.config.timeout_seconds.into());
         if let Some(url) = self.urls.find(&call.function) {
             self.note_start(key);
-            call.claim.is_handed_out().store(true, Ordering::SeqCst);
+            call.claim.is_dispatched().store(true, Ordering::SeqCst);
             return Ok(self.urls.invoke(url, call, &version.name, limit).await);
         }
         let (contents, (done, ended)) = (Arc::new((call, found.clone())), oneshot::channel());
@@ -223,9 +237,10 @@ impl Term {
     }
 
     /// Counts an invocation that a runner already has, and waits for it.
-    async fn resume(&self, mut call: Call) -> Result<Outcome, Outcome> {
+    async fn resume(&self, mut call: InvokeCall) -> Result<InvokeOutcome, InvokeOutcome> {
         let (runner, id) = call.adopted.take().unwrap_or_default();
-        let found = function::resolve(&self.backend, &call.function).ok_or(Outcome::Missing)?;
+        let found =
+            function::resolve(&self.backend, &call.function).ok_or(InvokeOutcome::Missing)?;
         // It runs even if its function's limit has been lowered since.
         let reserved = found.function.reserved_concurrency.map(|_| u32::MAX);
         let _slot = self.concurrency.admit(&found.name.key, reserved, 0)?;
@@ -238,33 +253,44 @@ impl Term {
         &self,
         job: u64,
         contents: &Contents,
-        ended: oneshot::Receiver<Report>,
+        ended: oneshot::Receiver<InvocationReport>,
         limit: Duration,
-    ) -> Outcome {
+    ) -> InvokeOutcome {
         let (call, version) = (&contents.0, &contents.1.version);
-        let needs = Needs::of(&contents.1, call.is_awaited);
+        let needs = RunnerRequirements::of(&contents.1, call.is_awaited);
         let report = tokio::select! {
             // A result counts even if it is late.
             biased;
             report = ended => report.ok(),
             outcome = self.overdue(job, &needs, limit) => match outcome {
-                Outcome::Lost(_) => None,
+                InvokeOutcome::Lost(_) => None,
                 outcome => return outcome,
             },
         };
-        let Some(Report { ending, payload, event, log_tail, duration_us, .. }) = report else {
-            return self.losses.judge(call, &version.name);
+        let Some(InvocationReport { ending, payload, event, log_tail, duration_us, .. }) = report
+        else {
+            return self.losses.record_loss(call, &version.name);
         };
-        if !matches!(ending, Ending::Succeeded | Ending::Failed) {
-            return Outcome::RunnerFault(excerpt(&String::from_utf8_lossy(&payload)));
+        if !matches!(ending, InvocationEnd::Succeeded | InvocationEnd::Failed) {
+            return InvokeOutcome::RunnerFault(excerpt(&String::from_utf8_lossy(&payload)));
         }
-        self.losses.acquit(call);
-        let ran = Ran { event, payload, version: version.name.clone(), log_tail, duration_us };
-        if ending == Ending::Succeeded { Outcome::Succeeded(ran) } else { Outcome::Failed(ran) }
+        self.losses.clear_suspicion(call);
+        let ran =
+            FunctionResult { event, payload, version: version.name.clone(), log_tail, duration_us };
+        if ending == InvocationEnd::Succeeded {
+            InvokeOutcome::Succeeded(ran)
+        } else {
+            InvokeOutcome::Failed(ran)
+        }
     }
 
     /// Returns when a job has waited too long for a runner or for its report.
-    async fn overdue(&self, job: u64, needs: &Needs, limit: Duration) -> Outcome {
+    async fn overdue(
+        &self,
+        job: u64,
+        needs: &RunnerRequirements,
+        limit: Duration,
+    ) -> InvokeOutcome {
         let began = Instant::now();
         while began.elapsed() < START_MAX + limit {
             self.jobs.lock().refresh(job, Instant::now());
@@ -274,12 +300,12 @@ impl Term {
             let have_all_polled = began.elapsed() >= POLL_WAIT;
             let outcome = match jobs.check(needs) {
                 _ if !jobs.is_waiting(job) => continue,
-                Err(why) if is_late || (why.is_definite && have_all_polled) => {
-                    Outcome::NotRun(why.reason)
+                Err(unserved) if is_late || (unserved.is_definite && have_all_polled) => {
+                    InvokeOutcome::NotRun(unserved.reason)
                 }
                 Ok(()) if is_late => {
-                    jobs.keep_place(job, Instant::now());
-                    Outcome::Throttled(LIMIT_EXCEEDED.to_owned())
+                    jobs.keep_claim(job, Instant::now());
+                    InvokeOutcome::Throttled(LIMIT_EXCEEDED.to_owned())
                 }
                 _ => continue,
             };
@@ -287,13 +313,13 @@ impl Term {
             jobs.cancel(job);
             return outcome;
         }
-        Outcome::Lost("its runner reported no result".to_owned())
+        InvokeOutcome::Lost("its runner reported no result".to_owned())
     }
 
     /// Answers a runner's poll. `None` if this node may no longer be the coordinator.
-    pub(super) async fn poll(self: &Arc<Self>, mut poll: Poll) -> Option<Work> {
+    pub(super) async fn poll(self: &Arc<Self>, mut poll: RunnerPoll) -> Option<RunnerWork> {
         if poll.term != 0 && poll.term != self.id {
-            return Some(Work { term: self.id, ..Work::default() });
+            return Some(RunnerWork { term: self.id, ..RunnerWork::default() });
         }
         // A runner repeats its reports only after the answer to its tickets.
         let mut wait = if poll.tickets.is_empty() { POLL_WAIT } else { Duration::ZERO };
@@ -318,41 +344,48 @@ impl Term {
         );
         if !self.holds() {
             for (_, job) in &jobs {
-                job.0.claim.is_handed_out().store(false, Ordering::SeqCst);
+                job.0.claim.is_dispatched().store(false, Ordering::SeqCst);
             }
             return None;
         }
         self.roster.note(&runner, !invocations.is_empty());
         let claims = self.jobs.lock().claims(&runner, Instant::now());
-        Some(Work { term: self.id, cancel, invocations, claims })
+        Some(RunnerWork { term: self.id, cancel, invocations, claims })
     }
 
-    pub(super) fn report(&self, mut report: Report) {
-        if report.ending == Ending::Isolated {
+    pub(super) fn report(&self, mut report: InvocationReport) {
+        if report.ending == InvocationEnd::Isolated {
             if let Some(claim) = self.custody.claim(&report.id) {
                 claim.is_isolated().store(true, Ordering::SeqCst);
             }
             return;
         }
         // Only the coordinator that had the event could hand it out again.
-        if report.ending == Ending::Busy && !report.id.starts_with(&format!("{:016x}", self.id)) {
-            (report.ending, report.payload) = (Ending::Lost, "its runner was full".into());
+        if report.ending == InvocationEnd::Busy
+            && !report.id.starts_with(&format!("{:016x}", self.id))
+        {
+            (report.ending, report.payload) = (InvocationEnd::Lost, "its runner was full".into());
         }
         self.jobs.lock().report(report);
     }
 
-    fn invocation(&self, id: String, call: &Call, found: &Resolved) -> Option<Invocation> {
+    fn invocation(
+        &self,
+        id: String,
+        call: &InvokeCall,
+        found: &ResolvedFunction,
+    ) -> Option<FunctionInvocation> {
         let Some(environment) = environment(&self.backend, found) else {
-            self.jobs.lock().report(Report {
+            self.jobs.lock().report(InvocationReport {
                 id,
-                ending: Ending::Lost,
+                ending: InvocationEnd::Lost,
                 payload: "no credentials could be issued for its role".into(),
-                ..Report::default()
+                ..InvocationReport::default()
             });
             return None;
         };
         self.note_start(&call.function.key);
-        Some(Invocation {
+        Some(FunctionInvocation {
             ticket: self.custody.issue(&id, call, found.version_arn()),
             needs_lease: call.ticket.is_ordered || found.function.reserved_concurrency.is_some(),
             is_suspect: self.losses.is_suspect(call),
@@ -362,7 +395,7 @@ impl Term {
             client_context: call.client_context.clone(),
             trace: call.trace.clone(),
             wants_tail: call.wants_tail,
-            demand: Needs::of(found, call.is_awaited).demand,
+            demand: RunnerRequirements::of(found, call.is_awaited).demand,
             payload: call.payload.clone(),
             environment,
         })
@@ -376,18 +409,21 @@ impl Term {
     }
 }
 
-fn job(contents: &Contents, done: oneshot::Sender<Report>) -> Job<Contents> {
+fn job(
+    contents: &Contents,
+    done: oneshot::Sender<InvocationReport>,
+) -> ScheduledInvocation<Contents> {
     let (call, found) = &**contents;
-    Job {
+    ScheduledInvocation {
         function: found.name.key.clone(),
-        needs: Needs::of(found, call.is_awaited),
+        needs: RunnerRequirements::of(found, call.is_awaited),
         bytes: call.payload.len(),
         contents: contents.clone(),
         done,
     }
 }
 
-fn environment(backend: &Backend, found: &Resolved) -> Option<Environment> {
+fn environment(backend: &Backend, found: &ResolvedFunction) -> Option<ProcessEnvironment> {
     let (key, version, config) = (&found.name.key, &found.version, &found.version.config);
     let session = node_identity::ServiceSession {
         account: &key.account,
@@ -397,12 +433,12 @@ fn environment(backend: &Backend, found: &Resolved) -> Option<Environment> {
         lifetime: SESSION + START_MAX,
     };
     let (issued, role_id) = session.issue(backend)?;
-    let file = |code: &crate::function::Code| Code {
+    let file = |code: &crate::function::CodeReference| CodeArchive {
         id: format!("{} {}", found.name.unqualified_arn(), code.id),
         sha256: code.sha256.clone(),
         bytes: code.bytes,
     };
-    Some(Environment {
+    Some(ProcessEnvironment {
         // Sessions end with their role, so a new role of the same name needs new processes.
         id: format!("{} {} {role_id}", found.version_arn(), version.revision),
         account: key.account.clone(),
@@ -419,7 +455,7 @@ fn environment(backend: &Backend, found: &Resolved) -> Option<Environment> {
         code: file(&version.code),
         layers: config.layers.iter().map(|layer| file(&layer.code)).collect(),
         role: config.role.clone(),
-        credentials: Credentials {
+        credentials: FunctionCredentials {
             access_key_id: issued.access_key_id,
             secret: issued.secret,
             token: issued.token,

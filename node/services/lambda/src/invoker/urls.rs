@@ -9,32 +9,32 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use http::StatusCode;
 use http::header::{CONTENT_LENGTH, HeaderMap, HeaderValue};
-use node_core::access::Mode;
-use node_core::http_client::{Answer, AnswerLimits, Client, Functions};
+use node_core::access::AccessMode;
+use node_core::http_client::{EndpointResponse, FunctionEndpoints, HttpClient, ResponseLimits};
 use node_core::service::Backend;
 use serde_json::json;
 use tokio::time::{Instant, timeout};
 
 use super::START_WAIT;
-use super::call::{Call, LIMIT_EXCEEDED, Outcome, Ran};
+use super::call::{FunctionResult, InvokeCall, InvokeOutcome, LIMIT_EXCEEDED};
 use crate::function::FunctionName;
 
 /// How long a URL may take beyond its function's timeout, to start a process or report the timeout.
 const GRACE: Duration = Duration::from_secs(5);
 
 #[derive(Clone)]
-pub(super) struct Urls {
-    functions: Functions,
-    client: Client,
+pub(super) struct CodeUrls {
+    functions: FunctionEndpoints,
+    client: HttpClient,
     serves_all_accounts: bool,
 }
 
-impl Urls {
-    pub(super) fn new(backend: &Backend, functions: Functions) -> Urls {
-        Urls {
+impl CodeUrls {
+    pub(super) fn new(backend: &Backend, functions: FunctionEndpoints) -> CodeUrls {
+        CodeUrls {
             functions,
-            client: Client::new(backend.env.net.clone(), true),
-            serves_all_accounts: backend.access.mode() != Mode::Enforce,
+            client: HttpClient::new(backend.env.net.clone(), true),
+            serves_all_accounts: backend.access.mode() != AccessMode::Enforce,
         }
     }
 
@@ -57,18 +57,18 @@ impl Urls {
     pub(super) async fn invoke(
         &self,
         url: String,
-        call: Call,
+        call: InvokeCall,
         version: &str,
         limit: Duration,
-    ) -> Outcome {
+    ) -> InvokeOutcome {
         let permit = match self.functions.limit(&call.function.arn()) {
             Some(limit) => match timeout(START_WAIT, limit.permits.acquire_owned()).await {
                 Ok(permit) => permit.ok(),
-                Err(_) => return Outcome::Throttled(LIMIT_EXCEEDED.to_owned()),
+                Err(_) => return InvokeOutcome::Throttled(LIMIT_EXCEEDED.to_owned()),
             },
             None => None,
         };
-        let limits = AnswerLimits { timeout: limit + GRACE, bytes_max: PAYLOAD_BYTES_MAX };
+        let limits = ResponseLimits { timeout: limit + GRACE, bytes_max: PAYLOAD_BYTES_MAX };
         let (client, began) = (self.client.clone(), Instant::now());
         // A URL cannot be told to stop. So the call outlives its caller, and keeps its permit.
         let answer = tokio::spawn(async move {
@@ -80,7 +80,9 @@ impl Urls {
             Err(reason) if began.elapsed() >= limits.timeout => {
                 failure("Sandbox.Timedout", &reason)
             }
-            Err(reason) => Outcome::Lost(format!("the function's URL did not answer: {reason}")),
+            Err(reason) => {
+                InvokeOutcome::Lost(format!("the function's URL did not answer: {reason}"))
+            }
         };
         if let Some(ran) = outcome.ran() {
             ran.version = version.to_owned();
@@ -90,7 +92,7 @@ impl Urls {
     }
 }
 
-fn headers(call: &Call) -> HeaderMap {
+fn headers(call: &InvokeCall) -> HeaderMap {
     let context = call.client_context.as_ref().map(|json| STANDARD.encode(json));
     let mut headers = HeaderMap::new();
     for (name, value) in [
@@ -107,9 +109,9 @@ fn headers(call: &Call) -> HeaderMap {
     headers
 }
 
-fn read(Answer { status, headers, body }: Answer) -> Outcome {
+fn read(EndpointResponse { status, headers, body }: EndpointResponse) -> InvokeOutcome {
     if status == StatusCode::TOO_MANY_REQUESTS {
-        return Outcome::Throttled(LIMIT_EXCEEDED.to_owned());
+        return InvokeOutcome::Throttled(LIMIT_EXCEEDED.to_owned());
     }
     if !status.is_success() {
         let start = excerpt(&String::from_utf8_lossy(&body));
@@ -122,21 +124,21 @@ fn read(Answer { status, headers, body }: Answer) -> Outcome {
         return failure("Runtime.InvalidResponse", "The URL's answer is incomplete or too large");
     }
     let tail = headers.get("x-amz-log-result").and_then(|tail| STANDARD.decode(tail).ok());
-    let ran = Ran {
+    let ran = FunctionResult {
         log_tail: String::from_utf8_lossy(&tail.unwrap_or_default()).into_owned(),
         payload: body,
-        ..Ran::default()
+        ..FunctionResult::default()
     };
     match function_error(&headers, &ran.payload) {
         Some(error) if error.starts_with("Task timed out") => failure("Sandbox.Timedout", &error),
-        Some(_) => Outcome::Failed(ran),
-        None => Outcome::Succeeded(ran),
+        Some(_) => InvokeOutcome::Failed(ran),
+        None => InvokeOutcome::Succeeded(ran),
     }
 }
 
-fn failure(kind: &str, message: &str) -> Outcome {
-    Outcome::Failed(Ran {
+fn failure(kind: &str, message: &str) -> InvokeOutcome {
+    InvokeOutcome::Failed(FunctionResult {
         payload: json!({"errorType": kind, "errorMessage": message}).to_string().into(),
-        ..Ran::default()
+        ..FunctionResult::default()
     })
 }

@@ -13,7 +13,7 @@ use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError};
 use api_wire::page;
 use api_wire::timestamp::Timestamp;
-use node_core::access::{Keys, Target};
+use node_core::access::{ConditionKeys, PolicyTarget};
 use node_core::service::client::unexpected_reply;
 use node_core::service::random_id;
 use node_core::service::update::set_attributes;
@@ -23,10 +23,10 @@ use raft::command::catalog::{
     ResourceType,
 };
 
-use super::record::{self, Mapping, Source, Start};
+use super::record::{self, MappingSource, MappingStart, SourceMapping};
 use super::{settings, status, stream};
 use crate::Context;
-use crate::destinations::{self, Role};
+use crate::destinations::{self, ExecutionRole};
 use crate::function::{self, FunctionName};
 
 /// As on AWS, whatever `MaxItems` is.
@@ -44,8 +44,8 @@ pub(crate) async fn create_event_source_mapping(
     let uuid = random_id(&backend.env).to_string();
     let mut mapping = settings::defaults(&input, &context.call.caller, uuid, now_ms(context)?)?;
     change(context, &mut mapping, &settings::as_update(input)).await?;
-    if let Source::Stream(own) = &mut mapping.source
-        && own.start == Start::Latest
+    if let MappingSource::Stream(own) = &mut mapping.source
+        && own.start == MappingStart::Latest
     {
         own.start_indexes = stream::ends(backend, &mapping.source_arn).await?;
     }
@@ -60,7 +60,7 @@ pub(crate) async fn create_event_source_mapping(
         CatalogAnswer::Resource(record) => {
             Ok(settings::describe(parse(&record)?, "Creating", None))
         }
-        CatalogAnswer::Rejected(why) => Err(rejected(&mapping, &why)),
+        CatalogAnswer::Rejected(rejection) => Err(rejected(&mapping, &rejection)),
         other => Err(unexpected_reply(&other)),
     }
 }
@@ -85,7 +85,8 @@ pub(crate) async fn update_event_source_mapping(
         *planned.lock() = mapping;
         Ok(Some(command))
     };
-    let record = context.update_catalog(plan, |why| rejected(&planned.lock(), why)).await?;
+    let record =
+        context.update_catalog(plan, |rejection| rejected(&planned.lock(), rejection)).await?;
     Ok(describe(context, parse(&record)?, Some(state)).await)
 }
 
@@ -129,19 +130,19 @@ pub(crate) async fn list_event_source_mappings(
     input: ListEventSourceMappingsInput,
 ) -> Result<ListEventSourceMappingsOutput, ApiError> {
     let first = record::key_of(context, "");
-    let list = page::List::of(&["mappings", &first.account, &first.region]);
+    let list = page::ListIdentity::of(&["mappings", &first.account, &first.region]);
     let after = input.marker.map(|marker| list.open(&marker)).transpose();
     let after = after.map_err(|_| invalid("Invalid marker."))?;
     let parse = |name: String| FunctionName::parse(&context.call.caller, &name, None);
     let function = input.function_name.map(parse).transpose()?.map(|name| name.arn());
-    let is_wanted = |mapping: &Mapping| {
+    let is_wanted = |mapping: &SourceMapping| {
         function.iter().all(|arn| *arn == mapping.function_arn)
             && input.event_source_arn.iter().all(|arn| *arn == mapping.source_arn)
     };
     context.catch_up().await?;
     // The quota bounds this scan.
     let (mappings, has_more) = context.backend.catalog.read(|catalog| {
-        let all = catalog.resources(&first, after.as_deref()).filter_map(Mapping::of);
+        let all = catalog.resources(&first, after.as_deref()).filter_map(SourceMapping::of);
         page::take(
             all.filter(is_wanted),
             input.max_items.unwrap_or(PAGE_MAX).min(PAGE_MAX) as usize,
@@ -158,7 +159,7 @@ pub(crate) async fn list_event_source_mappings(
 /// Applies a request, and checks that the result can work.
 async fn change(
     context: &Context<'_>,
-    mapping: &mut Mapping,
+    mapping: &mut SourceMapping,
     input: &UpdateEventSourceMappingInput,
 ) -> Result<(), ApiError> {
     settings::apply(mapping, input)?;
@@ -175,8 +176,9 @@ async fn change(
     mapping.function_arn = name.arn();
     let function = function::resolve(context.backend, &name);
     let version = function.ok_or_else(|| invalid("Function does not exist"))?.version;
-    let role = Role { function_arn: &mapping.function_arn, role_arn: &version.config.role };
-    let Source::Stream(own) = &mapping.source else {
+    let role =
+        ExecutionRole { function_arn: &mapping.function_arn, role_arn: &version.config.role };
+    let MappingSource::Stream(own) = &mapping.source else {
         return check_queue(context, &mapping.source_arn, role, version.config.timeout_seconds);
     };
     stream::check(context.backend, &mapping.source_arn, role)?;
@@ -189,17 +191,17 @@ async fn change(
 fn check_queue(
     context: &Context<'_>,
     arn: &str,
-    role: Role<'_>,
+    role: ExecutionRole<'_>,
     timeout_seconds: u32,
 ) -> Result<(), ApiError> {
     let (backend, arn) = (context.backend, Arn::parse(arn).ok_or_else(error::internal_failure)?);
     // Permissions come first, so that a caller learns nothing about the queues of others.
     let session = role.session(backend).map_err(|error| invalid(error.to_string()))?;
-    let target = context.target(arn).unwrap_or_else(|| Target::named(arn).into());
+    let target = context.target(arn).unwrap_or_else(|| PolicyTarget::named(arn).into());
     for operation in ["ReceiveMessage", "DeleteMessage", "GetQueueAttributes"] {
         let action = format!("sqs:{operation}");
         ensure!(
-            backend.access.check(&session, &action, &target, &Keys::default()).is_ok(),
+            backend.access.check(&session, &action, &target, &ConditionKeys::default()).is_ok(),
             "The function execution role does not have permissions to call {operation} on SQS"
         );
     }
@@ -222,37 +224,40 @@ fn check_queue(
     Ok(())
 }
 
-fn parse(record: &ResourceRecord) -> Result<Mapping, ApiError> {
-    Mapping::of(record).ok_or_else(|| unexpected_reply(record))
+fn parse(record: &ResourceRecord) -> Result<SourceMapping, ApiError> {
+    SourceMapping::of(record).ok_or_else(|| unexpected_reply(record))
 }
 
-fn rejected(mapping: &Mapping, why: &CatalogRejection) -> ApiError {
-    match why.reason() {
+fn rejected(mapping: &SourceMapping, rejection: &CatalogRejection) -> ApiError {
+    match rejection.reason() {
         RejectionReason::NoSuchResource => missing(),
-        RejectionReason::ResourceDiffers => duplicate(mapping, &why.subject),
-        _ => unexpected_reply(why),
+        RejectionReason::ResourceDiffers => duplicate(mapping, &rejection.subject),
+        _ => unexpected_reply(rejection),
     }
 }
 
 async fn describe(
     context: &Context<'_>,
-    mapping: Mapping,
+    mapping: SourceMapping,
     transition: Option<&str>,
 ) -> EventSourceMappingConfiguration {
     let result = match mapping.source {
-        Source::Queue(_) => None,
-        Source::Stream(_) => status::read(context.backend, &mapping.uuid).await.last_result,
+        MappingSource::Queue(_) => None,
+        MappingSource::Stream(_) => status::read(context.backend, &mapping.uuid).await.last_result,
     };
     let state = if mapping.enabled { "Enabled" } else { "Disabled" };
     settings::describe(mapping, transition.unwrap_or(state), result)
 }
 
 /// One of the caller's mappings, and its record.
-async fn find(context: &Context<'_>, uuid: &str) -> Result<(Mapping, ResourceRecord), ApiError> {
+async fn find(
+    context: &Context<'_>,
+    uuid: &str,
+) -> Result<(SourceMapping, ResourceRecord), ApiError> {
     context.catch_up().await?;
     let found = context.backend.catalog.read(|catalog| {
         let record = catalog.resource(&record::key_of(context, uuid))?;
-        Some((Mapping::of(record)?, record.clone()))
+        Some((SourceMapping::of(record)?, record.clone()))
     });
     found.ok_or_else(missing)
 }
@@ -265,12 +270,12 @@ fn missing() -> ApiError {
     not_found("The resource you requested does not exist.")
 }
 
-fn duplicate(mapping: &Mapping, uuid: &str) -> ApiError {
+fn duplicate(mapping: &SourceMapping, uuid: &str) -> ApiError {
     let (source, function) = (&mapping.source_arn, mapping.function_name());
     let pair = format!("arn (\" {source} \") and function (\" {function} \")");
     let subject = match mapping.source {
-        Source::Queue(_) => format!("An event source mapping with SQS {pair}"),
-        Source::Stream(_) => format!("The event source {pair} provided mapping"),
+        MappingSource::Queue(_) => format!("An event source mapping with SQS {pair}"),
+        MappingSource::Stream(_) => format!("The event source {pair} provided mapping"),
     };
     conflict(format!(
         "{subject} already exists. Please update or delete the existing mapping with UUID {uuid}"

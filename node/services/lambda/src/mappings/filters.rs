@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use api_lambda::ensure;
 use api_lambda::errors::invalid;
-use api_sns::filter::{EventPattern, Matcher, Published};
+use api_sns::filter::{EventPattern, FilterInput, FilterMatcher};
 use api_wire::error::ApiError;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
@@ -18,9 +18,9 @@ const VALUES_PER_PASS: usize = 16;
 
 /// The compiled patterns of a mapping.
 #[derive(Default)]
-pub(crate) struct Filters {
+pub(crate) struct MappingFilters {
     /// `None` if every record matches.
-    matcher: Option<Matcher<usize>>,
+    matcher: Option<FilterMatcher<usize>>,
     /// The alternatives of all patterns.
     alternatives: Vec<Compiled>,
     values: usize,
@@ -33,10 +33,11 @@ struct Compiled {
     needs_json: bool,
 }
 
-impl Filters {
-    pub(super) fn parse(texts: &[String]) -> Result<Filters, ApiError> {
+impl MappingFilters {
+    pub(super) fn parse(texts: &[String]) -> Result<MappingFilters, ApiError> {
         ensure!(texts.len() <= PATTERNS_MAX, "A mapping can have at most {PATTERNS_MAX} filters.");
-        let (mut filters, mut policies, mut matches_all) = (Filters::default(), Vec::new(), false);
+        let (mut filters, mut policies, mut matches_all) =
+            (MappingFilters::default(), Vec::new(), false);
         for (number, text) in (1_usize..).zip(texts) {
             if text.split_whitespace().collect::<String>() == "{}" {
                 matches_all = true;
@@ -54,7 +55,7 @@ impl Filters {
             }
         }
         if !matches_all && !policies.is_empty() {
-            filters.matcher = Some(Matcher::new(policies.iter().enumerate()));
+            filters.matcher = Some(FilterMatcher::new(policies.iter().enumerate()));
         }
         Ok(filters)
     }
@@ -86,7 +87,8 @@ impl Filters {
             document += &format!(",\"{name}\":{value}");
         }
         document.push('}');
-        let matching = matcher.matching(&Published { attributes: &[], body: document.as_bytes() });
+        let matching =
+            matcher.matching(&FilterInput { attributes: &[], body: document.as_bytes() });
         self.alternatives.iter().any(|alternative| {
             (is_json || !alternative.needs_json)
                 && alternative.policies.clone().all(|id| matching.binary_search(&id).is_ok())
@@ -118,7 +120,8 @@ mod tests {
             (wide, r#"{"a":1,"b":1,"c":1,"d":1,"e":1,"f":1}"#, true),
             (wide, r#"{"a":1,"b":1,"c":1,"d":1,"e":1,"f":2}"#, false),
         ] {
-            let filters = Filters::parse(&[r#"{"never":[1]}"#.into(), pattern.into()]).unwrap();
+            let filters =
+                MappingFilters::parse(&[r#"{"never":[1]}"#.into(), pattern.into()]).unwrap();
             let record = json!({"id": "own", "body": payload});
             let found = filters.matches(&record, "body", payload.as_bytes());
             assert_eq!(found, expected, "{pattern} on {payload}");

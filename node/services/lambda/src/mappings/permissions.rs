@@ -6,20 +6,20 @@ use api_lambda::{
 };
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use node_core::access::{Keys, Requester, Target, request_tags};
-use node_core::service::{Backend, Request};
+use node_core::access::{ConditionKeys, PolicyTarget, Requester, request_tags};
+use node_core::service::{Backend, ServiceRequest};
 
-use super::record::{self, Mapping};
-use crate::Lambda;
+use super::record::{self, SourceMapping};
+use crate::LambdaService;
 use crate::function::FunctionName;
 
 const GET: &str = "lambda:GetEventSourceMapping";
 const FUNCTION_ARN: &str = "lambda:FunctionArn";
 
-node_core::permissions! { Lambda, |context, input|
+node_core::permissions! { LambdaService, |context, input|
     CreateEventSourceMappingInput => create(context, input);
     ListEventSourceMappingsInput
-        => context.authorize(&context.action(), &Target::any(), &Keys::default());
+        => context.authorize(&context.action(), &PolicyTarget::any(), &ConditionKeys::default());
     // `GetEventSourceMappingStatus` has the same input and the same action.
     GetEventSourceMappingInput => check(context, GET, &input.uuid, None);
     DeleteEventSourceMappingInput => check(context, &context.action(), &input.uuid, None);
@@ -28,35 +28,39 @@ node_core::permissions! { Lambda, |context, input|
 }
 
 /// The tags of a mapping, if the ARN names one.
-pub(crate) fn target(backend: &Backend, arn: Arn<'_>) -> Option<Target> {
+pub(crate) fn target(backend: &Backend, arn: Arn<'_>) -> Option<PolicyTarget> {
     let key =
         record::key(arn.account, arn.region, arn.resource.strip_prefix("event-source-mapping:")?);
     let tags = backend.catalog.read(|catalog| Some(catalog.resource(&key)?.tags.clone()))?;
-    Some(Target::new(record::arn(&key), "", &tags))
+    Some(PolicyTarget::new(record::arn(&key), "", &tags))
 }
 
 /// Whether a caller may read a mapping's status. A denial is not recorded, because no call fails.
-pub(super) fn may_get(backend: &Backend, caller: &Requester, mapping: &Mapping) -> bool {
-    let (arn, keys) = (mapping.arn(), Keys::default().with(FUNCTION_ARN, &*mapping.function_arn));
+pub(super) fn may_get(backend: &Backend, caller: &Requester, mapping: &SourceMapping) -> bool {
+    let (arn, keys) =
+        (mapping.arn(), ConditionKeys::default().with(FUNCTION_ARN, &*mapping.function_arn));
     let found = Arn::parse(&arn).and_then(|arn| target(backend, arn));
     found.is_some_and(|found| backend.access.denial(caller, GET, &found, &keys).is_none())
 }
 
 /// Creating a mapping with tags also needs the permission to tag.
-fn create(request: &Request<'_>, input: &CreateEventSourceMappingInput) -> Result<(), ApiError> {
+fn create(
+    request: &ServiceRequest<'_>,
+    input: &CreateEventSourceMappingInput,
+) -> Result<(), ApiError> {
     let function = FunctionName::parse(&request.call.caller, &input.function_name, None)?;
     let keys = request_tags(input.tags.iter().flatten()).with(FUNCTION_ARN, function.arn());
-    request.authorize(&request.action(), &Target::any(), &keys)?;
+    request.authorize(&request.action(), &PolicyTarget::any(), &keys)?;
     if input.tags.iter().any(|tags| !tags.is_empty()) {
         let any = record::arn(&record::key_of(request, "*"));
-        request.authorize("lambda:TagResource", &Target::named(any), &keys)?;
+        request.authorize("lambda:TagResource", &PolicyTarget::named(any), &keys)?;
     }
     Ok(())
 }
 
 /// The caller needs the action for the mapping's function, and for the one that it would get.
 fn check(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     action: &str,
     uuid: &str,
     new_function: Option<&str>,
@@ -64,9 +68,9 @@ fn check(
     let key = record::key_of(request, uuid);
     let stored = request.backend.catalog.read(|catalog| catalog.resource(&key).cloned());
     let stored = stored.unwrap_or_default();
-    let target = Target::new(record::arn(&key), "", &stored.tags);
-    let keys = |arn: String| Keys::default().with(FUNCTION_ARN, arn);
-    let own = Mapping::of(&stored).map(|mapping| keys(mapping.function_arn));
+    let target = PolicyTarget::new(record::arn(&key), "", &stored.tags);
+    let keys = |arn: String| ConditionKeys::default().with(FUNCTION_ARN, arn);
+    let own = SourceMapping::of(&stored).map(|mapping| keys(mapping.function_arn));
     request.authorize(action, &target, &own.unwrap_or_default())?;
     new_function.map_or(Ok(()), |name| {
         let function = FunctionName::parse(&request.call.caller, name, None)?;

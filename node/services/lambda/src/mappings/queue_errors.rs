@@ -7,7 +7,7 @@ use futures::future::join_all;
 use node_core::access::Requester;
 use node_core::service::Backend;
 
-use super::record::{self, Mapping};
+use super::record::{self, SourceMapping};
 use super::{permissions, status};
 
 /// The most mappings whose status one call reads.
@@ -37,7 +37,7 @@ pub async fn queue_errors(
         let first = record::key(account, region, "");
         // The quota bounds this scan.
         backend.catalog.read(|catalog| {
-            let all = catalog.resources(&first, None).filter_map(Mapping::of);
+            let all = catalog.resources(&first, None).filter_map(SourceMapping::of);
             mappings.extend(all.filter(|mapping| sources.contains(&mapping.source_arn)));
         });
     }
@@ -47,7 +47,7 @@ pub async fn queue_errors(
     let mut all = Vec::from_iter(mappings.into_iter().zip(statuses));
     all.sort_by_key(|(_, status)| status.last_error_ms);
     let mut errors = BTreeMap::new();
-    for (Mapping { source_arn, function_arn, .. }, status) in all {
+    for (SourceMapping { source_arn, function_arn, .. }, status) in all {
         if let Some(message) = status.last_error {
             let time_ms = status.last_error_ms;
             errors.insert(source_arn, QueueError { function_arn, message, time_ms });

@@ -3,21 +3,21 @@
 use std::collections::BTreeMap;
 
 use api_wire::arn::Arn;
-use node_core::service::Request;
-use node_core::service::update::Attributes;
+use node_core::service::ServiceRequest;
+use node_core::service::update::AttributeStrings;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};
 
-use super::filters::Filters;
+use super::filters::MappingFilters;
 
-/// The attribute that has the [`Mapping`] as JSON.
+/// The attribute that has the [`SourceMapping`] as JSON.
 const SETTINGS: &str = "Settings";
 /// The attribute that has the source and the function. The catalog keeps it unique.
 const PAIR: &str = "Pair";
 
 /// A source, a function, and how batches get from one to the other. Field names are on disk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Mapping {
+pub(crate) struct SourceMapping {
     pub(crate) uuid: String,
     pub(crate) account: String,
     pub(crate) region: String,
@@ -34,12 +34,12 @@ pub(crate) struct Mapping {
     pub(crate) reports_item_failures: bool,
     /// The groups of `MetricsConfig`, which are only shown.
     pub(crate) metrics: Vec<String>,
-    pub(crate) source: Source,
+    pub(crate) source: MappingSource,
 }
 
 /// The settings that depend on the kind of source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Source {
+pub(crate) enum MappingSource {
     Queue(QueueSettings),
     Stream(StreamSettings),
 }
@@ -47,12 +47,12 @@ pub(crate) enum Source {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct QueueSettings {
     pub(crate) maximum_concurrency: Option<u32>,
-    pub(crate) pollers: Pollers,
+    pub(crate) pollers: PollerSettings,
 }
 
 /// The members of `ProvisionedPollerConfig`. Only the maximum has an effect.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Pollers {
+pub(crate) struct PollerSettings {
     pub(crate) min: Option<u32>,
     pub(crate) max: Option<u32>,
     pub(crate) group: Option<String>,
@@ -60,8 +60,8 @@ pub(crate) struct Pollers {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct StreamSettings {
-    pub(crate) start: Start,
-    /// For [`Start::Latest`], the end of each shard when the mapping was created.
+    pub(crate) start: MappingStart,
+    /// For [`MappingStart::Latest`], the end of each shard when the mapping was created.
     pub(crate) start_indexes: BTreeMap<u64, u64>,
     pub(crate) parallelization_factor: u32,
     pub(crate) bisects: bool,
@@ -75,7 +75,7 @@ pub(crate) struct StreamSettings {
 
 /// Where a new mapping starts to read a stream.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Start {
+pub(crate) enum MappingStart {
     #[default]
     TrimHorizon,
     Latest,
@@ -83,12 +83,12 @@ pub(crate) enum Start {
     AtTimestamp(u64),
 }
 
-impl Mapping {
-    pub(crate) fn of(record: &ResourceRecord) -> Option<Mapping> {
+impl SourceMapping {
+    pub(crate) fn of(record: &ResourceRecord) -> Option<SourceMapping> {
         serde_json::from_str(record.attributes.get(SETTINGS)?).ok()
     }
 
-    pub(super) fn attributes(&self) -> Attributes {
+    pub(super) fn attributes(&self) -> AttributeStrings {
         let settings = serde_json::to_string(self).expect("a mapping has only plain values");
         [(SETTINGS.to_owned(), settings), (PAIR.to_owned(), self.pair())].into()
     }
@@ -112,12 +112,12 @@ impl Mapping {
     }
 
     pub(crate) fn is_fifo(&self) -> bool {
-        matches!(self.source, Source::Queue(_)) && self.source_arn.ends_with(".fifo")
+        matches!(self.source, MappingSource::Queue(_)) && self.source_arn.ends_with(".fifo")
     }
 
     /// Compiles the patterns. They were checked before they were stored.
-    pub(crate) fn filters(&self) -> Filters {
-        Filters::parse(&self.patterns).unwrap_or_default()
+    pub(crate) fn filters(&self) -> MappingFilters {
+        MappingFilters::parse(&self.patterns).unwrap_or_default()
     }
 }
 
@@ -127,7 +127,7 @@ pub(super) fn arn(key: &ResourceKey) -> String {
 }
 
 /// The key of one of the caller's mappings.
-pub(super) fn key_of(request: &Request<'_>, uuid: &str) -> ResourceKey {
+pub(super) fn key_of(request: &ServiceRequest<'_>, uuid: &str) -> ResourceKey {
     let caller = &request.call.caller;
     key(caller.account.as_str(), caller.region.as_str(), uuid)
 }

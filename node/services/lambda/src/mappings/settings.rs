@@ -1,4 +1,4 @@
-//! Converts between the members of requests and responses, and a [`Mapping`].
+//! Converts between the members of requests and responses, and a [`SourceMapping`].
 
 use api_lambda::errors::invalid;
 use api_lambda::{
@@ -13,8 +13,10 @@ use api_wire::sigv4::Caller;
 use api_wire::timestamp::Timestamp;
 use api_wire::validation::Enumeration;
 
-use super::filters::Filters;
-use super::record::{Mapping, Pollers, QueueSettings, Source, Start, StreamSettings};
+use super::filters::MappingFilters;
+use super::record::{
+    MappingSource, MappingStart, PollerSettings, QueueSettings, SourceMapping, StreamSettings,
+};
 use crate::control::settings::{has_items, is_set};
 
 /// A new mapping with the defaults of its source, and without a function.
@@ -23,7 +25,7 @@ pub(super) fn defaults(
     caller: &Caller,
     uuid: String,
     now_ms: u64,
-) -> Result<Mapping, ApiError> {
+) -> Result<SourceMapping, ApiError> {
     reject(&[
         ("Queues", has_items(&input.queues)),
         ("SelfManagedEventSource", input.self_managed_event_source.is_some()),
@@ -37,7 +39,7 @@ pub(super) fn defaults(
                 ("StartingPosition", input.starting_position.is_some()),
                 ("StartingPositionTimestamp", input.starting_position_timestamp.is_some()),
             ])?;
-            (10, Source::Queue(QueueSettings::default()))
+            (10, MappingSource::Queue(QueueSettings::default()))
         }
         "kinesis" => {
             let settings = StreamSettings {
@@ -45,7 +47,7 @@ pub(super) fn defaults(
                 parallelization_factor: 1,
                 ..StreamSettings::default()
             };
-            (100, Source::Stream(settings))
+            (100, MappingSource::Stream(settings))
         }
         _ => {
             return Err(invalid("Unrecognized event source. It must be in SQS or Kinesis."));
@@ -54,7 +56,7 @@ pub(super) fn defaults(
     let region = caller.region.as_str();
     let canonical = Arn::new(arn.service, region, arn.account, arn.resource);
     ensure!(canonical.is_named_by(arn), "Event source region must match Lambda region {region}.");
-    Ok(Mapping {
+    Ok(SourceMapping {
         uuid,
         account: caller.account.to_string(),
         region: region.to_owned(),
@@ -72,15 +74,15 @@ pub(super) fn defaults(
     })
 }
 
-fn start(input: &CreateEventSourceMappingInput, now_ms: u64) -> Result<Start, ApiError> {
+fn start(input: &CreateEventSourceMappingInput, now_ms: u64) -> Result<MappingStart, ApiError> {
     match (input.starting_position, input.starting_position_timestamp) {
-        (Some(EventSourcePosition::TrimHorizon), None) => Ok(Start::TrimHorizon),
-        (Some(EventSourcePosition::Latest), None) => Ok(Start::Latest),
+        (Some(EventSourcePosition::TrimHorizon), None) => Ok(MappingStart::TrimHorizon),
+        (Some(EventSourcePosition::Latest), None) => Ok(MappingStart::Latest),
         (Some(EventSourcePosition::AtTimestamp), Some(time)) => {
             // The caller's clock may be a little ahead.
             let is_past = time.as_millis() <= now_ms + 60_000;
             ensure!(is_past, "StartingPositionTimestamp cannot be in the future.");
-            Ok(Start::AtTimestamp(time.as_millis()))
+            Ok(MappingStart::AtTimestamp(time.as_millis()))
         }
         (Some(_), _) => Err(invalid(
             "StartingPositionTimestamp is required with AT_TIMESTAMP, and only valid with it.",
@@ -122,7 +124,7 @@ pub(super) fn as_update(input: CreateEventSourceMappingInput) -> UpdateEventSour
 
 /// Changes the settings that the input has, except for the function.
 pub(super) fn apply(
-    mapping: &mut Mapping,
+    mapping: &mut SourceMapping,
     input: &UpdateEventSourceMappingInput,
 ) -> Result<(), ApiError> {
     reject(&[
@@ -156,7 +158,7 @@ pub(super) fn apply(
     if let Some(criteria) = &input.filter_criteria {
         let filters = criteria.filters.iter().flatten();
         mapping.patterns = filters.map(|it| it.pattern.clone().unwrap_or_default()).collect();
-        Filters::parse(&mapping.patterns)?;
+        MappingFilters::parse(&mapping.patterns)?;
     }
     let (is_small, has_window) = (mapping.batch_size <= 10, mapping.batching_window_seconds > 0);
     if mapping.is_fifo() {
@@ -164,9 +166,9 @@ pub(super) fn apply(
         ensure!(is_small, "Maximum batch size for FIFO queues is 10");
     }
     match &mut mapping.source {
-        Source::Stream(stream) => apply_to_stream(stream, input),
-        Source::Queue(queue) if is_small || has_window => apply_to_queue(queue, input),
-        Source::Queue(_) => Err(invalid(
+        MappingSource::Stream(stream) => apply_to_stream(stream, input),
+        MappingSource::Queue(queue) if is_small || has_window => apply_to_queue(queue, input),
+        MappingSource::Queue(_) => Err(invalid(
             "Maximum batch window in seconds must be greater than 0 if maximum batch size is \
              greater than 10",
         )),
@@ -219,12 +221,12 @@ fn apply_to_stream(
         "Tumbling windows need a ParallelizationFactor of 1."
     );
     let scales = input.scaling_config.iter().any(|it| it.maximum_concurrency.is_some());
-    let has_pollers = pollers(input).is_some_and(|given| given != Pollers::default());
+    let has_pollers = pollers(input).is_some_and(|given| given != PollerSettings::default());
     reject(&[("ScalingConfig", scales), ("ProvisionedPollerConfig", has_pollers)])
 }
 
-fn pollers(input: &UpdateEventSourceMappingInput) -> Option<Pollers> {
-    input.provisioned_poller_config.clone().map(|given| Pollers {
+fn pollers(input: &UpdateEventSourceMappingInput) -> Option<PollerSettings> {
+    input.provisioned_poller_config.clone().map(|given| PollerSettings {
         min: given.minimum_pollers,
         max: given.maximum_pollers,
         group: given.poller_group_name,
@@ -233,7 +235,7 @@ fn pollers(input: &UpdateEventSourceMappingInput) -> Option<Pollers> {
 
 /// The mapping in a response. `result` is that of the last batch of a stream, if there was one.
 pub(super) fn describe(
-    mapping: Mapping,
+    mapping: SourceMapping,
     state: &str,
     result: Option<String>,
 ) -> EventSourceMappingConfiguration {
@@ -258,11 +260,11 @@ pub(super) fn describe(
         ..Default::default()
     };
     match mapping.source {
-        Source::Queue(QueueSettings { maximum_concurrency, pollers }) => {
+        MappingSource::Queue(QueueSettings { maximum_concurrency, pollers }) => {
             EventSourceMappingConfiguration {
                 state_transition_reason: Some("USER_INITIATED".to_owned()),
                 scaling_config: maximum_concurrency.map(|_| ScalingConfig { maximum_concurrency }),
-                provisioned_poller_config: (pollers != Pollers::default()).then_some(
+                provisioned_poller_config: (pollers != PollerSettings::default()).then_some(
                     ProvisionedPollerConfig {
                         minimum_pollers: pollers.min,
                         maximum_pollers: pollers.max,
@@ -272,11 +274,11 @@ pub(super) fn describe(
                 ..common
             }
         }
-        Source::Stream(stream) => {
+        MappingSource::Stream(stream) => {
             let (position, time) = match stream.start {
-                Start::TrimHorizon => (EventSourcePosition::TrimHorizon, None),
-                Start::Latest => (EventSourcePosition::Latest, None),
-                Start::AtTimestamp(ms) => (EventSourcePosition::AtTimestamp, Some(ms)),
+                MappingStart::TrimHorizon => (EventSourcePosition::TrimHorizon, None),
+                MappingStart::Latest => (EventSourcePosition::Latest, None),
+                MappingStart::AtTimestamp(ms) => (EventSourcePosition::AtTimestamp, Some(ms)),
             };
             let limit = |own: Option<u32>| Some(own.map_or(-1, |number| number as i32));
             EventSourceMappingConfiguration {

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
-use super::store::{NO_SHARD, Stored, read_here};
+use super::store::{NO_SHARD, StoredMappingItem, read_here};
 
 /// The shortest time between two writes.
 const WRITE_INTERVAL: Duration = Duration::from_secs(5);
@@ -19,7 +19,7 @@ const ERROR_CHARS_MAX: usize = 500;
 
 /// What a mapping last reported.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Status {
+pub(crate) struct MappingStatus {
     /// `OK` or `PROBLEM: ...`. `None` before the first batch.
     pub(crate) last_result: Option<String>,
     /// The last problem. It stays after a success.
@@ -31,21 +31,21 @@ pub(crate) struct Status {
 }
 
 /// A mapping's status. It is empty while its partition does not answer.
-pub(crate) async fn read(backend: &Backend, uuid: &str) -> Status {
-    let stored = timeout(READ_TIMEOUT, Stored::read(backend, uuid, NO_SHARD)).await;
+pub(crate) async fn read(backend: &Backend, uuid: &str) -> MappingStatus {
+    let stored = timeout(READ_TIMEOUT, StoredMappingItem::read(backend, uuid, NO_SHARD)).await;
     stored.ok().and_then(|stored| stored.ok()?.value).unwrap_or_default()
 }
 
 /// The error of a mapping's last batch and its lag, if this node has a replica of its status.
 pub fn mapping_state(backend: &Backend, uuid: &str) -> Option<(Option<String>, u64)> {
-    let status: Status = read_here(backend, uuid, NO_SHARD)??;
+    let status: MappingStatus = read_here(backend, uuid, NO_SHARD)??;
     let error = status.last_error.filter(|_| status.last_result.as_deref() != Some("OK"));
     Some((error, status.lag_ms))
 }
 
 /// Collects the status of a running mapping in memory.
 #[derive(Default)]
-pub(crate) struct Reporter(watch::Sender<Observed>);
+pub(crate) struct MappingReporter(watch::Sender<Observed>);
 
 /// What this coordinator has seen. `None` keeps what an earlier one stored.
 #[derive(Clone, Default)]
@@ -56,7 +56,7 @@ struct Observed {
     lags_ms: Option<BTreeMap<u64, u64>>,
 }
 
-impl Reporter {
+impl MappingReporter {
     pub(crate) fn succeeded(&self) {
         self.0.send_if_modified(|seen| !std::mem::replace(&mut seen.is_ok, true));
     }
@@ -110,7 +110,7 @@ async fn write(
     seen: &Observed,
     stored_failures: u64,
 ) -> Result<Write, ApiError> {
-    let mut stored = Stored::<Status>::read(backend, uuid, NO_SHARD).await?;
+    let mut stored = StoredMappingItem::<MappingStatus>::read(backend, uuid, NO_SHARD).await?;
     let before = stored.value.clone().unwrap_or_default();
     let mut status = before.clone();
     if seen.failures > stored_failures {

@@ -30,7 +30,7 @@ pub(super) const WAITING: u64 = u64::MAX;
 const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
 
 /// An item, as it was last read or written.
-pub(super) struct Stored<T> {
+pub(super) struct StoredMappingItem<T> {
     /// `None` if there is no item.
     pub(super) value: Option<T>,
     group: GroupId,
@@ -38,13 +38,13 @@ pub(super) struct Stored<T> {
     version: u64,
 }
 
-impl<T: Clone + PartialEq + Serialize + DeserializeOwned> Stored<T> {
+impl<T: Clone + PartialEq + Serialize + DeserializeOwned> StoredMappingItem<T> {
     pub(super) async fn read(backend: &Backend, uuid: &str, shard: u64) -> Result<Self, ApiError> {
         let group = partitions::group_of(backend, uuid).ok_or_else(service_unavailable)?;
         let key = key(uuid, shard);
         let item = ItemStore::OfGroup(backend, group).get(&key).await?;
         let value = item.as_ref().map(|item| serde_json::from_slice(&item.value));
-        Ok(Stored {
+        Ok(StoredMappingItem {
             value: value.transpose().map_err(|_| service_unavailable())?,
             group,
             key,

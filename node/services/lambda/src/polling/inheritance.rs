@@ -3,15 +3,15 @@
 use futures::future::join_all;
 use tokio::time::{Instant, sleep_until};
 
-use super::{Consumer, unless_retired};
-use crate::task::Task;
+use super::{QueueConsumer, unless_retired};
+use crate::task::LambdaTask;
 
 /// Waits for adopted batches, and hides their messages again. `None` once the task is retired.
 ///
 /// With a `start`, it also returns when the poller may begin to receive, and then with no `start`.
 /// An earlier receive could exceed a limit, or make a dead letter of a message that is running.
-pub(super) async fn next<C: Consumer>(
-    task: &Task,
+pub(super) async fn next<C: QueueConsumer>(
+    task: &LambdaTask,
     consumer: &C,
     start: Option<Instant>,
 ) -> Option<(Vec<C::Batch>, Option<Instant>)> {
@@ -32,7 +32,7 @@ pub(super) async fn next<C: Consumer>(
     Some((join_all(resuming).await.into_iter().flatten().collect(), start))
 }
 
-async fn until_open(task: &Task, start: Option<Instant>) {
+async fn until_open(task: &LambdaTask, start: Option<Instant>) {
     let Some(start) = start else {
         return std::future::pending().await;
     };

@@ -7,29 +7,30 @@ use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::service::{Backend, fresh_invocation};
 use raft::command::queue::{
-    ChangeVisibility, Outcome, QueueAnswer, QueueOp, Receipt, UndoReceive, VisibilityEntry,
+    ChangeVisibility, DeliveryReceipt, QueueAnswer, QueueOp, QueueOutcome, UndoReceive,
+    VisibilityEntry,
 };
 use raft::types::GroupId;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use super::ask;
+use super::execute;
 
 /// Deliveries with a common visibility timeout.
-pub(crate) struct Lease<'a> {
+pub(crate) struct VisibilityLease<'a> {
     backend: &'a Backend,
-    receipts: BTreeMap<GroupId, (Partition, Vec<Receipt>)>,
+    receipts: BTreeMap<GroupId, (Partition, Vec<DeliveryReceipt>)>,
     pub(crate) visibility: Duration,
     /// No delivery's timeout began before this.
     since: Instant,
 }
 
-impl<'a> Lease<'a> {
+impl<'a> VisibilityLease<'a> {
     /// An empty lease. Create it before the first receive.
-    pub(crate) fn new(backend: &'a Backend, visibility: Duration) -> Lease<'a> {
-        Lease { backend, receipts: BTreeMap::new(), visibility, since: Instant::now() }
+    pub(crate) fn new(backend: &'a Backend, visibility: Duration) -> VisibilityLease<'a> {
+        VisibilityLease { backend, receipts: BTreeMap::new(), visibility, since: Instant::now() }
     }
 
-    pub(crate) fn add(&mut self, partition: &Partition, receipt: Receipt) {
+    pub(crate) fn add(&mut self, partition: &Partition, receipt: DeliveryReceipt) {
         let entry = self.receipts.entry(partition.group);
         entry.or_insert_with(|| (partition.clone(), Vec::new())).1.push(receipt);
     }
@@ -77,21 +78,21 @@ impl<'a> Lease<'a> {
         self.change(delay, |entries| QueueOp::ChangeVisibility(ChangeVisibility { entries })).await
     }
 
-    /// Like [`Lease::hide`], but the deliveries no longer count as receives.
+    /// Like [`VisibilityLease::hide`], but the deliveries no longer count as receives.
     pub(crate) async fn undo(&self, delay: Duration) {
         let undo = |entries| QueueOp::UndoReceive(UndoReceive { entries, attempt: String::new() });
         self.change(delay, undo).await;
     }
 
     async fn change(&self, delay: Duration, op: fn(Vec<VisibilityEntry>) -> QueueOp) -> bool {
-        let entry = |receipt: &Receipt| VisibilityEntry {
+        let entry = |receipt: &DeliveryReceipt| VisibilityEntry {
             receipt: Some(*receipt),
             visibility_ms: delay.as_millis() as u64,
         };
         let mut commands = Vec::new();
         for (partition, receipts) in self.receipts.values() {
             let op = op(receipts.iter().map(entry).collect());
-            commands.push(ask(
+            commands.push(execute(
                 self.backend,
                 partition,
                 fresh_invocation(&self.backend.env),
@@ -100,7 +101,7 @@ impl<'a> Lease<'a> {
             ));
         }
         // A function may delete its messages itself.
-        let held = [Outcome::Done, Outcome::NoSuchMessage].map(i32::from);
+        let held = [QueueOutcome::Done, QueueOutcome::NoSuchMessage].map(i32::from);
         join_all(commands).await.iter().all(|answer| match answer {
             Some(QueueAnswer::Outcomes(all)) => all.outcomes.iter().all(|one| held.contains(one)),
             _ => false,

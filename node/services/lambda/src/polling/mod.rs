@@ -10,20 +10,20 @@ use bytes::Bytes;
 use futures::stream::FuturesUnordered;
 use futures::{FutureExt, StreamExt};
 use node_core::routing::catalog::Partition;
-use node_core::routing::router::Command;
+use node_core::routing::router::RoutedCommand;
 use node_core::service::Backend;
 use prost::Message;
-use raft::command::queue::{QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive};
+use raft::command::queue::{QueueAnswer, QueueCommand, QueueOp, QueueReply, ReceiveMessages};
 use raft::env::Backoff;
 use tokio::time::{Instant, sleep_until};
 
-use crate::invoker::Detached;
-use crate::task::Task;
+use crate::invoker::DetachedInvocation;
+use crate::task::LambdaTask;
 
 mod inheritance;
 mod lease;
 
-pub(crate) use lease::Lease;
+pub(crate) use lease::VisibilityLease;
 
 /// AWS's limit on the concurrent batches of a queue.
 pub(crate) const CONCURRENCY_MAX: u32 = 1_250;
@@ -43,7 +43,7 @@ pub(crate) const AFTER_ERROR: Backoff =
 pub(crate) const UNAVAILABLE: &str = "The queue is not available.";
 
 /// A queue, and what is done with its messages.
-pub(crate) trait Consumer {
+pub(crate) trait QueueConsumer {
     type Batch;
 
     /// The current limit on concurrent batches.
@@ -59,19 +59,19 @@ pub(crate) trait Consumer {
     fn owner(&self) -> String;
 
     /// Holds the messages of an adopted invocation again. `None` cancels it.
-    async fn resume(&self, adopted: Detached) -> Option<Self::Batch>;
+    async fn resume(&self, adopted: DetachedInvocation) -> Option<Self::Batch>;
 
     /// Whether more messages are likely to follow.
     fn is_full(batch: &Self::Batch) -> bool;
 
-    async fn process(&self, batch: Self::Batch) -> Verdict;
+    async fn process(&self, batch: Self::Batch) -> CapacitySignal;
 
-    /// Reports an error of [`Consumer::wait`] or [`Consumer::take`].
+    /// Reports an error of [`QueueConsumer::wait`] or [`QueueConsumer::take`].
     fn report(&self, problem: &str);
 }
 
 /// What the end of a batch says about the function's capacity.
-pub(crate) enum Verdict {
+pub(crate) enum CapacitySignal {
     Done,
     /// The function failed as a whole.
     Failed,
@@ -80,7 +80,7 @@ pub(crate) enum Verdict {
 }
 
 /// Runs until the task is retired and all batches have ended. It receives nothing before `start`.
-pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C, start: Instant) {
+pub(crate) async fn run<C: QueueConsumer>(task: &LambdaTask, consumer: &C, start: Instant) {
     let (mut inheriting, mut is_open) = (FuturesUnordered::new(), false);
     inheriting.push(inheritance::next(task, consumer, Some(start)));
     let (mut taking, mut running) = (FuturesUnordered::new(), FuturesUnordered::new());
@@ -104,10 +104,10 @@ pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C, start: Instant) 
             biased;
             Some(verdict) = running.next() => {
                 (limit, pause) = match verdict {
-                    Verdict::Done if running.is_empty() => (CONCURRENCY_FIRST, Duration::ZERO),
-                    Verdict::Done => (limit, Duration::ZERO),
-                    Verdict::Failed => ((limit - 1).max(1), AFTER_FAILURE.next(pause)),
-                    Verdict::NotRun => (limit.div_ceil(2), AFTER_FAILURE.next(pause)),
+                    CapacitySignal::Done if running.is_empty() => (CONCURRENCY_FIRST, Duration::ZERO),
+                    CapacitySignal::Done => (limit, Duration::ZERO),
+                    CapacitySignal::Failed => ((limit - 1).max(1), AFTER_FAILURE.next(pause)),
+                    CapacitySignal::NotRun => (limit.div_ceil(2), AFTER_FAILURE.next(pause)),
                 };
                 resume_at = Instant::now() + pause;
             }
@@ -141,8 +141,8 @@ pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C, start: Instant) 
 }
 
 /// Only a poller's single receive waits for messages.
-async fn next_batch<C: Consumer>(
-    task: &Task,
+async fn next_batch<C: QueueConsumer>(
+    task: &LambdaTask,
     consumer: &C,
     start: Instant,
     receives: usize,
@@ -165,15 +165,18 @@ async fn next_batch<C: Consumer>(
     Ok(batch)
 }
 
-pub(crate) fn is_retired(task: &Task) -> bool {
-    tokio::task::unconstrained(task.retired()).now_or_never().is_some()
+pub(crate) fn is_retired(task: &LambdaTask) -> bool {
+    tokio::task::unconstrained(task.until_retired()).now_or_never().is_some()
 }
 
 /// Cancels `work` when the task is retired.
-pub(crate) async fn unless_retired<T>(task: &Task, work: impl Future<Output = T>) -> Option<T> {
+pub(crate) async fn unless_retired<T>(
+    task: &LambdaTask,
+    work: impl Future<Output = T>,
+) -> Option<T> {
     tokio::select! {
         biased;
-        () = task.retired() => None,
+        () = task.until_retired() => None,
         output = work => Some(output),
     }
 }
@@ -185,25 +188,25 @@ pub(crate) async fn has_message(
     wait: Duration,
 ) -> Result<bool, String> {
     // A receive of no messages only waits. Its reply is the same after a timeout.
-    let receive = QueueOp::Receive(Receive {
+    let receive = QueueOp::Receive(ReceiveMessages {
         partitions: partitions.len() as u32,
         visibility_ms: 1,
-        ..Receive::default()
+        ..ReceiveMessages::default()
     });
-    let (begun, mut polls) = (Instant::now(), FuturesUnordered::new());
+    let (started, mut polls) = (Instant::now(), FuturesUnordered::new());
     for partition in partitions {
-        polls.push(ask(backend, partition, Bytes::new(), receive.clone(), Some(wait)));
+        polls.push(execute(backend, partition, Bytes::new(), receive.clone(), Some(wait)));
     }
     while let Some(answer) = polls.next().await {
         if answer.is_some() {
-            return Ok(begun.elapsed() + EMPTY_PAUSE < wait);
+            return Ok(started.elapsed() + EMPTY_PAUSE < wait);
         }
     }
     Err(UNAVAILABLE.to_owned())
 }
 
 /// Runs a command on a partition. `wait` is for receives. `None` if the outcome is unknown.
-pub(crate) async fn ask(
+pub(crate) async fn execute(
     backend: &Backend,
     partition: &Partition,
     invocation: Bytes,
@@ -211,7 +214,7 @@ pub(crate) async fn ask(
     wait: Option<Duration>,
 ) -> Option<QueueAnswer> {
     let op = Some(op);
-    let command = Command {
+    let command = RoutedCommand {
         group: partition.group,
         replicas: partition.replicas.clone(),
         bytes: QueueCommand { invocation, op }.encode_to_vec().into(),

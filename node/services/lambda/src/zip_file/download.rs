@@ -12,14 +12,14 @@ use futures::stream::{self, StreamExt};
 use http::header::{CONTENT_LENGTH, CONTENT_TYPE};
 use http::request::Parts;
 use http::{Method, Response, StatusCode};
-use node_core::routing::catalog::View;
-use node_core::service::{Backend, Request, Responding};
+use node_core::routing::catalog::ResourceView;
+use node_core::service::{Backend, PendingResponse, ServiceRequest};
 use node_shared::code::{CodeFile, PIECE_BYTES, SECRET, key, read};
 use raft::command::catalog::ResourceKey;
-use raft::env::{Charge, Connection, Share};
+use raft::env::{ConnectionMeter, MemoryCharge, MemoryShare};
 use ring::hmac;
 
-use crate::function::Function;
+use crate::function::FunctionRecord;
 
 /// No bucket can have this name.
 const PATH: &str = "/_function-code/";
@@ -30,7 +30,7 @@ const HELD_BYTES_MAX: u64 = 2 * PIECE_BYTES;
 /// A piece keeps its download's charge until it is written.
 struct Piece {
     bytes: Bytes,
-    _charge: Arc<Charge>,
+    _charge: Arc<MemoryCharge>,
 }
 
 impl AsRef<[u8]> for Piece {
@@ -40,12 +40,12 @@ impl AsRef<[u8]> for Piece {
 }
 
 pub(crate) fn url(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     function: &ResourceKey,
     id: &str,
 ) -> Result<String, ApiError> {
     let (backend, key) = (request.backend, key(function, id));
-    let secret = backend.catalog.resource_here(&key).and_then(|zip| secret(&zip));
+    let secret = backend.catalog.local_resource(&key).and_then(|zip| secret(&zip));
     let (secret, now) = secret.zip(backend.env.clock.stamp()).ok_or_else(service_unavailable)?;
     let expires = (now.0 + VALID_MS).to_string();
     let signature = hex::encode(hmac::sign(&secret, expires.as_bytes()));
@@ -56,7 +56,7 @@ pub(crate) fn url(
     Ok(format!("{base}{PATH}{key}/{expires}/{signature}"))
 }
 
-pub(crate) fn route<'a>(backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+pub(crate) fn route<'a>(backend: &'a Backend, head: &'a Parts) -> Option<PendingResponse<'a>> {
     let path = head.uri.path().strip_prefix(PATH).filter(|_| head.method == Method::GET)?;
     Some(Box::pin(async move {
         download(backend, head, path).await.unwrap_or_else(|status| {
@@ -81,7 +81,8 @@ async fn download(
     };
     let (account, region) = (account.to_owned(), region.to_owned());
     let key = key(&ResourceKey { account, region, ..ResourceKey::default() }, id);
-    let zip = backend.catalog.resource::<CodeFile<Function>>(&key, backend.limits.timeout).await;
+    let zip =
+        backend.catalog.resource::<CodeFile<FunctionRecord>>(&key, backend.limits.timeout).await;
     let zip = zip.map_err(|_| unavailable)?.ok_or(denied)?;
     let now = backend.env.clock.stamp().ok_or(unavailable)?;
     if !is_valid(&secret(&zip).ok_or(denied)?, expires, signature, now.0) {
@@ -92,7 +93,7 @@ async fn download(
     let pieces = stream::iter((0..zip.bytes).step_by(PIECE_BYTES as usize)).then(move |offset| {
         let (backend, key, _charge) = (backend.clone(), key.clone(), charge.clone());
         async move {
-            let read = read::<Function>(&backend, &key, &key.name, offset).await;
+            let read = read::<FunctionRecord>(&backend, &key, &key.name, offset).await;
             read.map(|bytes| Bytes::from_owner(Piece { bytes, _charge }))
         }
     });
@@ -102,9 +103,9 @@ async fn download(
 }
 
 /// `None` if the account has no room on this node.
-fn charge(head: &Parts, account: &str, file_bytes: u64) -> Option<Charge> {
-    let connection = head.extensions.get::<Connection>()?;
-    connection.verify(account, &mut Share::default()).then_some(())?;
+fn charge(head: &Parts, account: &str, file_bytes: u64) -> Option<MemoryCharge> {
+    let connection = head.extensions.get::<ConnectionMeter>()?;
+    connection.verify(account, &mut MemoryShare::default()).then_some(())?;
     connection.charge_reply(file_bytes.min(HELD_BYTES_MAX) as usize)
 }
 
@@ -113,7 +114,7 @@ fn is_valid(secret: &hmac::Key, expires: &str, signature: &str, now_ms: u64) -> 
         && expires.parse().is_ok_and(|expires_ms: u64| now_ms < expires_ms)
 }
 
-fn secret(zip: &View<CodeFile<Function>>) -> Option<hmac::Key> {
+fn secret(zip: &ResourceView<CodeFile<FunctionRecord>>) -> Option<hmac::Key> {
     Some(hmac::Key::new(hmac::HMAC_SHA256, zip.record.attributes.get(SECRET)?.as_bytes()))
 }
 

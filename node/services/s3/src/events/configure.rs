@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use api_s3::notification::{self, Kind, Record, Rule, invalid_destinations};
+use api_s3::notification::{
+    self, NotificationRule, NotificationTargetKind, S3EventRecord, invalid_destinations,
+};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use api_wire::protocol::Body;
@@ -10,18 +12,18 @@ use http::header::CONTENT_TYPE;
 use http::{HeaderValue, Response};
 use node_core::access::Requester;
 use node_core::service::create::create_once_free;
-use node_core::service::destinations::{Transfer, TransferError};
-use node_core::service::{Request, fresh_invocation, random_id};
-use raft::command::events::{Commit, EventsOp};
+use node_core::service::destinations::{MessageTransfer, TransferError};
+use node_core::service::{ServiceRequest, fresh_invocation, random_id};
+use raft::command::events::{CommitEvents, EventsOp};
 use raft::types::GroupId;
 
 use super::{RULES, api_error, event, new_group, rules_of, sender, to_json};
-use crate::bucket::Bucket;
+use crate::bucket::GatewayBucket;
 
 const SKIP_VALIDATION: &str = "x-amz-skip-destination-validation";
 
 /// The XML of a bucket's rules.
-pub(crate) fn get_bucket_notification_configuration(bucket: &Bucket) -> Response<Body> {
+pub(crate) fn get_bucket_notification_configuration(bucket: &GatewayBucket) -> Response<Body> {
     let mut response = Response::new(Body::Whole(notification::document(rules_of(bucket))));
     response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("application/xml"));
     response
@@ -30,8 +32,8 @@ pub(crate) fn get_bucket_notification_configuration(bucket: &Bucket) -> Response
 /// Replaces the rules of a bucket. Unless the caller skips validation, each destination must admit
 /// the bucket. Queues and topics then get a test event.
 pub(crate) async fn put_bucket_notification_configuration(
-    request: &Request<'_>,
-    bucket: &Bucket,
+    request: &ServiceRequest<'_>,
+    bucket: &GatewayBucket,
     body: &[u8],
 ) -> Result<(), ApiError> {
     let backend = request.backend;
@@ -41,38 +43,38 @@ pub(crate) async fn put_bucket_notification_configuration(
     }
     let skips = request.head.headers.get(SKIP_VALIDATION);
     let skips = skips.is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"true"));
-    let tested: BTreeMap<&str, &Rule> = match skips {
+    let tested: BTreeMap<&str, &NotificationRule> = match skips {
         true => BTreeMap::new(),
         false => rules.iter().map(|rule| (rule.destination.as_str(), rule)).collect(),
     };
-    let test = Record {
+    let test = S3EventRecord {
         time_ms: backend.catalog.time().0,
         owner: bucket.owner.clone(),
         region: bucket.region.clone(),
         request_id: request.request_id.to_owned(),
-        ..Record::default()
+        ..S3EventRecord::default()
     };
     validate(request, &sender(&bucket.name, &test), &tested).await?;
     let group = find_or_create_group(request, bucket).await?;
     store(request, bucket, to_json(&rules)).await?;
     let events = tested
         .values()
-        .filter(|rule| rule.kind() != Kind::Function)
+        .filter(|rule| rule.kind() != NotificationTargetKind::Function)
         .map(|rule| event(rule, &bucket.name, "", &test))
         .collect();
-    let commit = EventsOp::Commit(Commit { events, ..Commit::default() });
+    let commit = EventsOp::Commit(CommitEvents { events, ..CommitEvents::default() });
     let sent = backend.internal().events(group, request.invocation.clone(), commit).await;
     sent.map(drop).map_err(api_error)
 }
 
 async fn validate(
-    request: &Request<'_>,
+    request: &ServiceRequest<'_>,
     sender: &Requester,
-    destinations: &BTreeMap<&str, &Rule>,
+    destinations: &BTreeMap<&str, &NotificationRule>,
 ) -> Result<(), ApiError> {
     let mut failures = Vec::new();
     for (arn, rule) in destinations {
-        let probe = Transfer {
+        let probe = MessageTransfer {
             sender,
             to: Arn::parse(arn).ok_or_else(internal_failure)?,
             partition: 0,
@@ -82,15 +84,15 @@ async fn validate(
             messages: &[],
         };
         let kind = match rule.kind() {
-            Kind::Queue => "queue",
-            Kind::Topic => "topic",
-            Kind::Function => "function",
+            NotificationTargetKind::Queue => "queue",
+            NotificationTargetKind::Topic => "topic",
+            NotificationTargetKind::Function => "function",
         };
-        let why = match request.backend.destinations.transfer(probe).await {
+        let reason = match request.backend.destinations.transfer(probe).await {
             Ok(_) => continue,
             Err(TransferError::Unavailable) => return Err(service_unavailable()),
             Err(TransferError::Missing) => format!("The destination {kind} does not exist"),
-            Err(TransferError::Denied) if rule.kind() == Kind::Function => {
+            Err(TransferError::Denied) if rule.kind() == NotificationTargetKind::Function => {
                 format!("Not authorized to invoke function [{arn}]")
             }
             Err(TransferError::Denied) => {
@@ -98,7 +100,7 @@ async fn validate(
             }
             Err(TransferError::Key(error)) => error.to_string(),
         };
-        failures.push((*arn, why));
+        failures.push((*arn, reason));
     }
     match failures.is_empty() {
         true => Ok(()),
@@ -106,7 +108,10 @@ async fn validate(
     }
 }
 
-async fn find_or_create_group(request: &Request<'_>, bucket: &Bucket) -> Result<GroupId, ApiError> {
+async fn find_or_create_group(
+    request: &ServiceRequest<'_>,
+    bucket: &GatewayBucket,
+) -> Result<GroupId, ApiError> {
     let create = new_group(bucket, request.backend.partitions.replicas);
     let invocation = fresh_invocation(&request.backend.env);
     let record =
@@ -114,6 +119,10 @@ async fn find_or_create_group(request: &Request<'_>, bucket: &Bucket) -> Result<
     record.partitions.first().copied().map(GroupId).ok_or_else(internal_failure)
 }
 
-async fn store(request: &Request<'_>, bucket: &Bucket, rules: String) -> Result<(), ApiError> {
+async fn store(
+    request: &ServiceRequest<'_>,
+    bucket: &GatewayBucket,
+    rules: String,
+) -> Result<(), ApiError> {
     bucket.set(request, &[(RULES, rules)], &|_| Ok(())).await
 }

@@ -8,7 +8,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_s3::notification::{EventType, Record, Rule};
+use api_s3::notification::{EventType, NotificationRule, S3EventRecord};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
 use bytes::Bytes;
@@ -18,46 +18,46 @@ use node_core::routing::router::RouteError;
 use node_core::service::Backend;
 use node_core::service::destinations::Destinations;
 use node_core::workers::Workers;
-use node_object_store::{self as store, ObjectInfo, Store};
+use node_object_store::{self as store, ObjectInfo, ObjectStore};
 use raft::command::catalog::{CreateResource, ResourceKey, ResourceType};
-use raft::command::events::{Event, EventsOp, Numbers};
+use raft::command::events::{BucketEvent, EntryNumbers, EventsOp};
 use raft::env::Env;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::events::Events as State;
+use raft::machine::events::EventsMachine as State;
 use raft::types::{GroupId, Millis};
 
-use crate::bucket::Bucket;
+use crate::bucket::GatewayBucket;
 use crate::metrics::EventTotals;
 
 pub(crate) mod configure;
-mod courier;
 mod intent;
+mod sender;
 mod settler;
 mod uploads;
 
-pub(crate) use intent::{Cause, Written};
+pub(crate) use intent::{WriteCause, WrittenObject};
 
 /// The attribute of a bucket's record that holds its rules, as JSON.
 const RULES: &str = "Notifications";
 
 /// Raises and delivers events.
 #[derive(Clone)]
-pub(crate) struct Events {
+pub(crate) struct BucketEvents {
     env: Env,
     internal: InternalClient,
     groups: Arc<Groups>,
     destinations: Destinations,
-    store: Arc<dyn Store>,
+    store: Arc<dyn ObjectStore>,
     timeout: Duration,
     /// The replicas of a new group.
     replicas: u32,
     pub(crate) totals: Arc<EventTotals>,
 }
 
-impl Events {
-    pub(crate) fn new(backend: &Backend, store: Arc<dyn Store>) -> Events {
-        Events {
+impl BucketEvents {
+    pub(crate) fn new(backend: &Backend, store: Arc<dyn ObjectStore>) -> BucketEvents {
+        BucketEvents {
             env: backend.env.clone(),
             internal: backend.internal(),
             groups: backend.groups.clone(),
@@ -70,22 +70,22 @@ impl Events {
     }
 
     pub(crate) fn add_workers(&self, workers: &mut Workers) {
-        workers.add(courier::Courier(self.clone()));
-        workers.add(settler::Settler(self.clone()));
+        workers.add(sender::EventSender(self.clone()));
+        workers.add(settler::IntentSettler(self.clone()));
     }
 
     /// The intents and events in the groups that this node leads.
     pub(crate) fn backlog(&self) -> usize {
-        let led = self.groups.list().into_iter().filter(|group| group.leadership().leads);
-        led.map(|group| read(&group, State::backlog)).sum()
+        let led_group = self.groups.list().into_iter().filter(|group| group.leadership().leads);
+        led_group.map(|group| read(&group, State::backlog)).sum()
     }
 
-    fn group_of(&self, bucket: &Bucket) -> Option<GroupId> {
+    fn group_of(&self, bucket: &GatewayBucket) -> Option<GroupId> {
         let (resource, catalog) = (resource_of(bucket), &self.internal.catalog);
         catalog.read(|c| c.resource(&resource)?.partitions.first().copied()).map(GroupId)
     }
 
-    fn led(&self, id: GroupId) -> Option<Arc<Group>> {
+    fn led_group(&self, id: GroupId) -> Option<Arc<Group>> {
         self.groups.get(id).filter(|group| group.leadership().leads)
     }
 
@@ -97,7 +97,7 @@ impl Events {
     /// Reserves a sequencer for each intent, and returns the first. Look at the objects only after
     /// this: a write that the look misses then gets a higher one.
     async fn reserve(&self, group: GroupId, intents: &[u64]) -> Result<u64, RouteError> {
-        let reserve = EventsOp::Reserve(Numbers { numbers: intents.to_vec() });
+        let reserve = EventsOp::Reserve(EntryNumbers { numbers: intents.to_vec() });
         Ok(self.internal.events(group, Bytes::new(), reserve).await?.first)
     }
 
@@ -121,7 +121,7 @@ fn read<T: Default>(group: &Group, read: impl Fn(&State) -> T) -> T {
 }
 
 /// The resource whose group has the events of a bucket.
-fn resource_of(bucket: &Bucket) -> ResourceKey {
+fn resource_of(bucket: &GatewayBucket) -> ResourceKey {
     ResourceKey {
         resource_type: ResourceType::BucketEvents.into(),
         account: bucket.owner.clone(),
@@ -132,27 +132,27 @@ fn resource_of(bucket: &Bucket) -> ResourceKey {
 }
 
 /// The command that creates that resource, unless it exists.
-fn new_group(bucket: &Bucket, replicas: u32) -> CreateResource {
+fn new_group(bucket: &GatewayBucket, replicas: u32) -> CreateResource {
     let key = Some(resource_of(bucket));
     CreateResource { key, partitions: 1, replicas, ..CreateResource::default() }
 }
 
-pub(crate) fn rules_of(bucket: &Bucket) -> Vec<Rule> {
+pub(crate) fn rules_of(bucket: &GatewayBucket) -> Vec<NotificationRule> {
     bucket.setting(RULES).unwrap_or_default()
 }
 
 /// S3, acting for the bucket of a record.
-fn sender(bucket: &str, record: &Record) -> Requester {
+fn sender(bucket: &str, record: &S3EventRecord) -> Requester {
     let source = record.bucket_arn(bucket);
     Requester::service_in("s3.amazonaws.com", &source, &record.owner, &record.region)
 }
 
-fn event(rule: &Rule, bucket: &str, key: &str, record: &Record) -> Event {
+fn event(rule: &NotificationRule, bucket: &str, key: &str, record: &S3EventRecord) -> BucketEvent {
     // A destination takes events only in order, so it must not have a second spelling.
     let arn = Arn::parse(&rule.destination);
     let arn =
         arn.map(|arn| Arn::new(arn.service, arn.region, arn.account, arn.resource).to_string());
-    Event {
+    BucketEvent {
         destination: arn.unwrap_or_default(),
         object: format!("{bucket}/{key}"),
         state: String::new(),
@@ -161,11 +161,17 @@ fn event(rule: &Rule, bucket: &str, key: &str, record: &Record) -> Event {
 }
 
 /// The event of an intent whose write has happened.
-fn completed(intent: &Event, size: u64, etag: &str, version: String, time: Millis) -> Event {
+fn completed(
+    intent: &BucketEvent,
+    size: u64,
+    etag: &str,
+    version: String,
+    time: Millis,
+) -> BucketEvent {
     let etag = etag.trim_matches('"').to_owned();
-    let record = Record { size, etag, version, time_ms: time.0, ..record_of(intent) };
+    let record = S3EventRecord { size, etag, version, time_ms: time.0, ..record_of(intent) };
     let name = record.kind.map_or("", EventType::name);
-    Event {
+    BucketEvent {
         state: format!("{name} {} {}", record.etag, record.version),
         details: to_json(&record),
         ..intent.clone()
@@ -173,11 +179,11 @@ fn completed(intent: &Event, size: u64, etag: &str, version: String, time: Milli
 }
 
 /// An event's bucket and key.
-fn place_of(event: &Event) -> (&str, &str) {
+fn bucket_and_key(event: &BucketEvent) -> (&str, &str) {
     event.object.split_once('/').unwrap_or_default()
 }
 
-fn record_of(event: &Event) -> Record {
+fn record_of(event: &BucketEvent) -> S3EventRecord {
     serde_json::from_str(&event.details).unwrap_or_default()
 }
 

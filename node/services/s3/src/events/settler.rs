@@ -7,64 +7,64 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_s3::notification::{EventType, Record};
+use api_s3::notification::{EventType, S3EventRecord};
 use api_wire::error::ApiError;
 use chrono::DateTime;
 use futures::future::join_all;
 use http::header::LAST_MODIFIED;
-use node_core::workers::frame::{Need, Turn, Worker};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
 use node_object_store::{self as store, ObjectInfo};
-use raft::command::events::{Commit, EventsOp};
+use raft::command::events::{CommitEvents, EventsOp};
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
-use raft::machine::events::Entry;
-use raft::planted::{Bug, planted};
+use raft::machine::WorkerWake;
+use raft::machine::events::EventEntry;
+use raft::planted::{PlantedBug, planted};
 use raft::types::{GroupId, Millis};
 
 use super::uploads::OwnUpload;
-use super::{Events, api_error, completed, place_of, read, record_of};
+use super::{BucketEvents, api_error, bucket_and_key, completed, read, record_of};
 
 /// The intents of a group that are settled at once.
-const AT_ONCE: usize = 32;
+const CONCURRENCY_MAX: usize = 32;
 /// How far the store's clock may be behind the cluster's.
 const SKEW_MS: u64 = 60_000;
 /// The looks at each intent. The last comes after 8 minutes, and a copy may take 5.
-const LOOKS: u32 = 6;
+const CHECKS: u32 = 6;
 /// The looks at an intent for which the store has only errors. They take about a day.
-const LOOKS_MAX: u32 = 32;
+const CHECKS_MAX: u32 = 32;
 /// The pause while the store is away, or after the group has failed to commit.
 const BLOCKED_PAUSE: Duration = Duration::from_secs(1);
 
-pub(super) struct Settler(pub(super) Events);
+pub(super) struct IntentSettler(pub(super) BucketEvents);
 
-impl Worker for Settler {
+impl Worker for IntentSettler {
     const NAME: &'static str = "s3_intents";
     const TURNS_MAX: usize = 8;
     const BYTES_MAX: usize = 0;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Outbox)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Outbox)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.0.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         let end = read(group, |events| events.next_lease_end());
         match end.map(|end| end.0.saturating_sub(time(group).0)) {
-            None => Need::Nothing,
-            Some(0) => Need::Turn,
-            Some(left_ms) => Need::Look(Duration::from_millis(left_ms)),
+            None => WorkNeed::Nothing,
+            Some(0) => WorkNeed::Turn,
+            Some(left_ms) => WorkNeed::CheckAfter(Duration::from_millis(left_ms)),
         }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
-        let group = self.0.led(turn.group)?;
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
+        let group = self.0.led_group(turn.group)?;
         let now = time(&group);
-        let intents: Vec<(u64, Entry)> = read(&group, |events| {
-            let first = events.abandoned(now).take(AT_ONCE);
+        let intents: Vec<(u64, EventEntry)> = read(&group, |events| {
+            let first = events.abandoned(now).take(CONCURRENCY_MAX);
             first.map(|(number, intent)| (number, intent.clone())).collect()
         });
         let all = intents.iter().map(|(number, intent)| self.settle(turn.group, *number, intent));
@@ -75,30 +75,35 @@ impl Worker for Settler {
     }
 }
 
-impl Settler {
-    async fn settle(&self, group: GroupId, number: u64, intent: &Entry) -> Result<(), ApiError> {
+impl IntentSettler {
+    async fn settle(
+        &self,
+        group: GroupId,
+        number: u64,
+        intent: &EventEntry,
+    ) -> Result<(), ApiError> {
         // An outage costs no log entry, and uses up no look.
-        self.0.store.ready(place_of(&intent.event).0).await?;
+        self.0.store.ready(bucket_and_key(&intent.event).0).await?;
         let commit = match OwnUpload::of(&intent.event) {
             Some(upload) => {
-                let looks_again = self.look_at_upload(&upload, intent.looks).await;
-                Commit { looks_again, ..Commit::default() }
+                let checks_again = self.check_upload(&upload, intent.looks).await;
+                CommitEvents { looks_again: checks_again, ..CommitEvents::default() }
             }
-            None => self.look_at_object(group, number, intent).await?,
+            None => self.check_object(group, number, intent).await?,
         };
-        let commit = Commit { intents: vec![number], settles: true, ..commit };
+        let commit = CommitEvents { intents: vec![number], settles: true, ..commit };
         self.0.send(group, EventsOp::Commit(commit)).await.map_err(api_error)
     }
 
     /// Aborts an upload. Returns whether its intent needs another look.
-    async fn look_at_upload(&self, upload: &OwnUpload, earlier_looks: u32) -> bool {
+    async fn check_upload(&self, upload: &OwnUpload, earlier_checks: u32) -> bool {
         // A lease also ends while its group has no leader. A live writer renews it after that.
-        if earlier_looks == 0 {
+        if earlier_checks == 0 {
             return true;
         }
         match self.0.abort(upload).await {
             Ok(()) => false,
-            Err(_) if earlier_looks < LOOKS_MAX => true,
+            Err(_) if earlier_checks < CHECKS_MAX => true,
             Err(error) => {
                 tracing::warn!(%error, "cannot abort an abandoned multipart upload");
                 false
@@ -106,19 +111,21 @@ impl Settler {
         }
     }
 
-    async fn look_at_object(
+    async fn check_object(
         &self,
         group: GroupId,
         number: u64,
-        intent: &Entry,
-    ) -> Result<Commit, ApiError> {
-        let (looks, intent) = (intent.looks.saturating_add(1), &intent.event);
-        let ((bucket, key), record) = (place_of(intent), record_of(intent));
+        intent: &EventEntry,
+    ) -> Result<CommitEvents, ApiError> {
+        let (checks, intent) = (intent.looks.saturating_add(1), &intent.event);
+        let ((bucket, key), record) = (bucket_and_key(intent), record_of(intent));
         let sequencers = vec![self.0.reserve(group, &[number]).await.map_err(api_error)?];
-        let mut commit = Commit { sequencers, looks_again: looks < LOOKS, ..Commit::default() };
+        let mut commit =
+            CommitEvents { sequencers, looks_again: checks < CHECKS, ..CommitEvents::default() };
         match self.0.stat(bucket, key, &record.version).await {
             Ok(object)
-                if may_have_happened(&record, object.as_ref()) && !planted(Bug::EventUnsettled) =>
+                if may_have_happened(&record, object.as_ref())
+                    && !planted(PlantedBug::EventUnsettled) =>
             {
                 let version = object.as_ref().and_then(|it| store::version(&it.headers));
                 let version = version.unwrap_or_else(|| record.version.clone());
@@ -127,7 +134,7 @@ impl Settler {
                 commit.events.push(completed(intent, size, &etag, version, Millis(record.time_ms)));
             }
             Ok(_) => {}
-            Err(_) if looks < LOOKS_MAX => commit.looks_again = true,
+            Err(_) if checks < CHECKS_MAX => commit.looks_again = true,
             Err(error) => {
                 tracing::warn!(bucket, %error, "cannot learn from the store whether a write happened");
                 self.0.totals.count(0, 1);
@@ -142,7 +149,7 @@ fn time(group: &Group) -> Millis {
 }
 
 /// Whether an object's state can be the result of the intended write.
-fn may_have_happened(intent: &Record, object: Option<&ObjectInfo>) -> bool {
+fn may_have_happened(intent: &S3EventRecord, object: Option<&ObjectInfo>) -> bool {
     match (intent.kind, object) {
         (Some(EventType::Delete | EventType::DeleteMarker), object) => object.is_none(),
         (Some(EventType::Put | EventType::Post | EventType::Copy), Some(object)) => {
@@ -171,7 +178,7 @@ mod tests {
             headers: [(LAST_MODIFIED, date)].into_iter().collect(),
         };
         let happened = |kind, time_ms| {
-            let intent = Record { kind: Some(kind), time_ms, ..Record::default() };
+            let intent = S3EventRecord { kind: Some(kind), time_ms, ..S3EventRecord::default() };
             [Some(&object), None].map(|object| may_have_happened(&intent, object))
         };
         assert_eq!(happened(EventType::Put, 70_000), [true, false]);

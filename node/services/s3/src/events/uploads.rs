@@ -8,13 +8,13 @@ use api_wire::error::{ApiError, service_unavailable};
 use node_core::service::fresh_invocation;
 use node_object_store::{StoreRequest, found};
 use raft::command::catalog::CatalogOp;
-use raft::command::events::{Begin, Event, EventsOp, Numbers};
+use raft::command::events::{BeginIntents, BucketEvent, EntryNumbers, EventsOp};
 use raft::types::GroupId;
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
 
-use super::{Events, api_error, new_group, to_json};
-use crate::bucket::Bucket;
+use super::{BucketEvents, api_error, new_group, to_json};
+use crate::bucket::GatewayBucket;
 
 /// A multipart upload in the store.
 #[derive(Clone, Serialize, Deserialize)]
@@ -26,20 +26,20 @@ pub(super) struct OwnUpload {
 
 impl OwnUpload {
     /// The upload that an intent stands for. Only such an intent has no destination.
-    pub(super) fn of(intent: &Event) -> Option<OwnUpload> {
+    pub(super) fn of(intent: &BucketEvent) -> Option<OwnUpload> {
         serde_json::from_str(&intent.details).ok().filter(|_| intent.destination.is_empty())
     }
 
-    fn intent(&self) -> Event {
+    fn intent(&self) -> BucketEvent {
         // No key has a backslash, so this overlaps no write.
         let object = format!("{}/\\{}", self.bucket, self.id);
-        Event { object, details: to_json(self), ..Event::default() }
+        BucketEvent { object, details: to_json(self), ..BucketEvent::default() }
     }
 }
 
 /// An upload in progress. Dropping it aborts the upload, so that its parts take no room.
-pub(crate) struct Unfinished {
-    events: Events,
+pub(crate) struct UnfinishedUpload {
+    events: BucketEvents,
     /// `None` once it is complete.
     upload: Option<OwnUpload>,
     /// The group and the number of its intent.
@@ -48,13 +48,13 @@ pub(crate) struct Unfinished {
     renewal: JoinSet<()>,
 }
 
-impl Unfinished {
+impl UnfinishedUpload {
     pub(crate) fn complete(mut self) {
         self.upload = None;
     }
 }
 
-impl Drop for Unfinished {
+impl Drop for UnfinishedUpload {
     fn drop(&mut self) {
         let (events, upload, intent) = (self.events.clone(), self.upload.take(), self.intent);
         let Ok(runtime) = tokio::runtime::Handle::try_current() else {
@@ -68,21 +68,26 @@ impl Drop for Unfinished {
                 return;
             }
             if let Some((group, number)) = intent {
-                let remove = EventsOp::Remove(Numbers { numbers: vec![number] });
+                let remove = EventsOp::Remove(EntryNumbers { numbers: vec![number] });
                 let _ = events.send(group, remove).await;
             }
         });
     }
 }
 
-impl Events {
+impl BucketEvents {
     /// Records a new upload. It goes on even if that fails: Firehose must be able to empty a full
     /// disk, which takes no intent.
-    pub(crate) async fn track_upload(&self, bucket: &Bucket, key: &str, id: &str) -> Unfinished {
+    pub(crate) async fn track_upload(
+        &self,
+        bucket: &GatewayBucket,
+        key: &str,
+        id: &str,
+    ) -> UnfinishedUpload {
         let upload =
             OwnUpload { bucket: bucket.name.clone(), key: key.to_owned(), id: id.to_owned() };
         let intent = upload.intent();
-        let mut unfinished = Unfinished {
+        let mut unfinished = UnfinishedUpload {
             events: self.clone(),
             upload: Some(upload),
             intent: None,
@@ -109,20 +114,24 @@ impl Events {
         }
     }
 
-    async fn record(&self, bucket: &Bucket, intent: Event) -> Result<(GroupId, u64), ApiError> {
+    async fn record(
+        &self,
+        bucket: &GatewayBucket,
+        intent: BucketEvent,
+    ) -> Result<(GroupId, u64), ApiError> {
         let group = match self.group_of(bucket) {
             Some(group) => group,
             None => self.create_group(bucket).await?,
         };
-        let begin = EventsOp::Begin(Begin { intents: vec![intent] });
-        let begun = self.internal.events(group, fresh_invocation(&self.env), begin);
-        match begun.await.map_err(api_error)?.first {
+        let begin = EventsOp::Begin(BeginIntents { intents: vec![intent] });
+        let started = self.internal.events(group, fresh_invocation(&self.env), begin);
+        match started.await.map_err(api_error)?.first {
             0 => Err(errors::slow_down()),
             number => Ok((group, number)),
         }
     }
 
-    async fn create_group(&self, bucket: &Bucket) -> Result<GroupId, ApiError> {
+    async fn create_group(&self, bucket: &GatewayBucket) -> Result<GroupId, ApiError> {
         let create = CatalogOp::CreateResource(new_group(bucket, self.replicas));
         self.internal.catalog(create).await.map_err(api_error)?;
         self.internal.catalog.catch_up(self.timeout).await.map_err(|_| service_unavailable())?;

@@ -16,10 +16,10 @@ use node_core::service::Taggable;
 use node_object_store::{self as store, found};
 use serde_json::json;
 
-use super::{Context, Reply, empty, listing, store_settings};
-use crate::bucket::{self, Bucket, OWNERSHIP};
+use super::{S3Context, S3Reply, empty, listing, store_settings};
+use crate::bucket::{self, GatewayBucket, OWNERSHIP};
 
-pub(super) async fn create_bucket(cx: &Context<'_>, tags: Tags) -> Reply {
+pub(super) async fn create_bucket(cx: &S3Context<'_>, tags: Tags) -> S3Reply {
     let (wanted, name) = (&cx.bucket, &cx.bucket.name);
     let store = &*cx.objects.store;
     // The store is asked first. If the gateway created its bucket, the record is then visible.
@@ -57,14 +57,14 @@ pub(super) async fn create_bucket(cx: &Context<'_>, tags: Tags) -> Reply {
     Ok(response)
 }
 
-pub(super) async fn head_bucket(cx: &Context<'_>) -> Reply {
+pub(super) async fn head_bucket(cx: &S3Context<'_>) -> S3Reply {
     cx.forward().await?;
     let mut response = empty(StatusCode::OK);
     set_header(response.headers_mut(), "x-amz-bucket-region", &cx.bucket.region)?;
     Ok(response)
 }
 
-pub(super) async fn delete_bucket(cx: &Context<'_>) -> Reply {
+pub(super) async fn delete_bucket(cx: &S3Context<'_>) -> S3Reply {
     // SeaweedFS would delete the objects with their bucket.
     if let Some(is_empty) = found(listing::is_empty(cx).await)? {
         if !is_empty {
@@ -79,19 +79,19 @@ pub(super) async fn delete_bucket(cx: &Context<'_>) -> Reply {
     Ok(empty(StatusCode::NO_CONTENT))
 }
 
-pub(super) fn get_bucket_location(cx: &Context<'_>) -> Response<Body> {
+pub(super) fn get_bucket_location(cx: &S3Context<'_>) -> Response<Body> {
     let region = Some(&cx.bucket.region).filter(|region| *region != "us-east-1");
     xml::reply("LocationConstraint", json!({"$text": region}))
 }
 
-pub(super) async fn list_buckets(cx: &Context<'_>) -> Reply {
+pub(super) async fn list_buckets(cx: &S3Context<'_>) -> S3Reply {
     let owner = &cx.bucket.owner;
     let mut all = BTreeMap::new();
     cx.objects.catch_up().await?;
     cx.request.backend.catalog.read(|catalog| {
         for record in catalog.resources(&bucket::key(""), None) {
             let name = record.key.as_ref().map_or("", |key| &key.name);
-            let bucket = Bucket::summary(name, record);
+            let bucket = GatewayBucket::summary(name, record);
             all.insert(name.to_owned(), (bucket, xml::time(record.created_ms)));
         }
     });
@@ -116,7 +116,7 @@ pub(super) async fn list_buckets(cx: &Context<'_>) -> Reply {
     Ok(xml::reply("ListAllMyBucketsResult", content))
 }
 
-pub(super) fn get_bucket_tagging(cx: &Context<'_>) -> Reply {
+pub(super) fn get_bucket_tagging(cx: &S3Context<'_>) -> S3Reply {
     match cx.bucket.tags() {
         tags if tags.is_empty() => {
             Err(ApiError::new(&errors::NO_SUCH_TAG_SET, "The TagSet does not exist"))
@@ -125,13 +125,13 @@ pub(super) fn get_bucket_tagging(cx: &Context<'_>) -> Reply {
     }
 }
 
-pub(super) fn list_tags_for_resource(cx: &Context<'_>) -> Response<Body> {
+pub(super) fn list_tags_for_resource(cx: &S3Context<'_>) -> Response<Body> {
     let content = json!({"Tags": {"Tag": tags::to_list(cx.bucket.tags())}});
     xml::reply("ListTagsForResourceResult", content)
 }
 
 /// S3's operations replace all tags. Those of S3 Control add or remove some.
-pub(super) async fn change_tags(cx: &Context<'_>, tags: Tags) -> Reply {
+pub(super) async fn change_tags(cx: &S3Context<'_>, tags: Tags) -> S3Reply {
     let tag_keys: Vec<String> = match cx.input.operation {
         Operation::TagResource => Vec::new(),
         Operation::UntagResource => cx.input.values("tagKeys").map(str::to_owned).collect(),

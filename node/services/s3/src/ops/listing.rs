@@ -5,18 +5,18 @@
 //! own continuation tokens, passes on only markers inside the prefix, and filters the answer.
 
 use api_s3::versions::{self, ListedVersion, VersionListing, VersionPage};
-use api_s3::xml::{self, Listing, Page};
+use api_s3::xml::{self, Listing, ObjectPage};
 use api_s3::{Operation, errors, names};
 use api_wire::error::ApiError;
 use node_object_store::{self as store, StoreRequest};
 use serde_json::{Value, json};
 
-use super::{Context, Reply};
+use super::{S3Context, S3Reply};
 
 /// S3's limit and default.
 const PAGE_LENGTH_MAX: usize = 1000;
 
-pub(super) async fn list_objects(cx: &Context<'_>) -> Reply {
+pub(super) async fn list_objects(cx: &S3Context<'_>) -> S3Reply {
     let (operation, given) = (cx.input.operation, |name: &str| cx.input.parameters.get(name));
     let encode = |text: &String| encoded(cx, text);
     let marker = ["marker", "start-after", "key-marker"].into_iter().find_map(given);
@@ -67,7 +67,7 @@ pub(super) async fn list_objects(cx: &Context<'_>) -> Reply {
     Ok(xml::reply("ListBucketResult", content))
 }
 
-async fn list_versions(cx: &Context<'_>, after: &str, length: usize) -> Reply {
+async fn list_versions(cx: &S3Context<'_>, after: &str, length: usize) -> S3Reply {
     let page = read_versions(cx, after, length).await?;
     let show = |listed: &ListedVersion| {
         let mut version = json!(listed);
@@ -85,7 +85,7 @@ async fn list_versions(cx: &Context<'_>, after: &str, length: usize) -> Reply {
     Ok(xml::reply("ListVersionsResult", content))
 }
 
-pub(super) async fn list_multipart_uploads(cx: &Context<'_>) -> Reply {
+pub(super) async fn list_multipart_uploads(cx: &S3Context<'_>) -> S3Reply {
     let prefix = parameter(cx, "prefix");
     if cx.objects.can_hold_below(&cx.bucket.name, prefix).await? {
         return cx.forward().await;
@@ -95,7 +95,7 @@ pub(super) async fn list_multipart_uploads(cx: &Context<'_>) -> Reply {
 }
 
 /// Whether the request's bucket has no objects, old versions or delete markers.
-pub(super) async fn is_empty(cx: &Context<'_>) -> Result<bool, ApiError> {
+pub(super) async fn is_empty(cx: &S3Context<'_>) -> Result<bool, ApiError> {
     if has_versions(cx).await? {
         let page = read_versions(cx, "", 1).await?;
         return Ok(page.versions.is_empty() && page.markers.is_empty() && page.next.is_none());
@@ -104,12 +104,12 @@ pub(super) async fn is_empty(cx: &Context<'_>) -> Result<bool, ApiError> {
     Ok(page.objects.is_empty() && page.next.is_none())
 }
 
-async fn has_versions(cx: &Context<'_>) -> Result<bool, ApiError> {
+async fn has_versions(cx: &S3Context<'_>) -> Result<bool, ApiError> {
     Ok(store::versioning(&*cx.objects.store, &cx.bucket.name).await?.is_some())
 }
 
 /// The members that all listings of objects have.
-fn frame(cx: &Context<'_>, length: usize, prefixes: &[String], is_truncated: bool) -> Value {
+fn frame(cx: &S3Context<'_>, length: usize, prefixes: &[String], is_truncated: bool) -> Value {
     let given = |name: &str| cx.input.parameters.get(name).map(|text| encoded(cx, text));
     let prefixes = Vec::from_iter(prefixes.iter().map(|name| json!({"Prefix": encoded(cx, name)})));
     json!({
@@ -120,7 +120,7 @@ fn frame(cx: &Context<'_>, length: usize, prefixes: &[String], is_truncated: boo
     })
 }
 
-fn encoded(cx: &Context<'_>, name: &str) -> String {
+fn encoded(cx: &S3Context<'_>, name: &str) -> String {
     if parameter(cx, "encoding-type").is_empty() {
         name.to_owned()
     } else {
@@ -128,7 +128,7 @@ fn encoded(cx: &Context<'_>, name: &str) -> String {
     }
 }
 
-fn parameter<'a>(cx: &Context<'a>, name: &str) -> &'a str {
+fn parameter<'a>(cx: &S3Context<'a>, name: &str) -> &'a str {
     cx.input.parameters.get(name).map_or("", String::as_str)
 }
 
@@ -140,7 +140,7 @@ fn marker_in(token: &str) -> Result<String, ApiError> {
 
 /// The store's request for a page, unless the page must be empty.
 async fn page_request(
-    cx: &Context<'_>,
+    cx: &S3Context<'_>,
     operation: Operation,
     after: &str,
     length: usize,
@@ -169,11 +169,11 @@ async fn page_request(
     Ok(Some(request))
 }
 
-async fn read_page(cx: &Context<'_>, after: &str, length: usize) -> Result<Page, ApiError> {
+async fn read_page(cx: &S3Context<'_>, after: &str, length: usize) -> Result<ObjectPage, ApiError> {
     let Some(request) = page_request(cx, Operation::ListObjects, after, length).await? else {
-        return Ok(Page::default());
+        return Ok(ObjectPage::default());
     };
-    let listing: Listing = store::ask(&*cx.objects.store, request).await?;
+    let listing: Listing = store::request_document(&*cx.objects.store, request).await?;
     let mut page = listing.page().ok_or_else(store::nonsense)?;
     let is_wanted = |name: &String| name.starts_with(parameter(cx, "prefix")) && name != after;
     page.objects.retain(|object| is_wanted(&object.key));
@@ -185,7 +185,7 @@ async fn read_page(cx: &Context<'_>, after: &str, length: usize) -> Result<Page,
 }
 
 async fn read_versions(
-    cx: &Context<'_>,
+    cx: &S3Context<'_>,
     after: &str,
     length: usize,
 ) -> Result<VersionPage, ApiError> {
@@ -193,7 +193,7 @@ async fn read_versions(
     else {
         return Ok(VersionPage::default());
     };
-    let listing: VersionListing = store::ask(&*cx.objects.store, request).await?;
+    let listing: VersionListing = store::request_document(&*cx.objects.store, request).await?;
     let mut page = listing.page().ok_or_else(store::nonsense)?;
     let prefix = parameter(cx, "prefix");
     page.versions.retain(|version| version.key.starts_with(prefix));

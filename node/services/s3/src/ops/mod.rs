@@ -3,8 +3,8 @@
 use std::ops::RangeInclusive;
 
 use api_s3::Operation;
-use api_s3::form::Form;
-use api_s3::input::Input;
+use api_s3::form::UploadForm;
+use api_s3::input::S3Input;
 use api_s3::xml::{self, BUCKET_TAGS_MAX, Completion, Deletion, OBJECT_TAGS_MAX};
 use api_wire::error::{self, ApiError};
 use api_wire::protocol::{Body, ByteStream};
@@ -12,14 +12,14 @@ use api_wire::tags::Tags;
 use api_wire::types::Region;
 use bytes::Bytes;
 use http::{Response, StatusCode};
-use node_core::service::Request;
+use node_core::service::ServiceRequest;
 use node_object_store::StoreRequest;
 use serde_json::Value;
 
-use crate::bucket::{Bucket, OWNERSHIP, PUBLIC_ACCESS_BLOCK};
-use crate::events::{Cause, configure};
-use crate::objects::Objects;
-use crate::transfer::{Checksums, Pieces};
+use crate::bucket::{GatewayBucket, OWNERSHIP, PUBLIC_ACCESS_BLOCK};
+use crate::events::{WriteCause, configure};
+use crate::objects::GatewayObjects;
+use crate::transfer::{BodyChecksums, BodyPieces};
 
 mod access;
 mod buckets;
@@ -30,25 +30,25 @@ mod store_settings;
 /// The largest document that is parsed on a runtime thread.
 const INLINE_BYTES_MAX: usize = 32 << 10;
 
-pub(crate) type Reply = Result<Response<Body>, ApiError>;
+pub(crate) type S3Reply = Result<Response<Body>, ApiError>;
 /// Objects, each with the reason why it may not be deleted.
 type Verdicts = Vec<(Deletion, Result<(), ApiError>)>;
 
 /// A handler's view of a request.
-pub(crate) struct Context<'a> {
-    pub(crate) request: &'a Request<'a>,
-    pub(crate) objects: &'a Objects,
-    pub(crate) input: &'a Input,
+pub(crate) struct S3Context<'a> {
+    pub(crate) request: &'a ServiceRequest<'a>,
+    pub(crate) objects: &'a GatewayObjects,
+    pub(crate) input: &'a S3Input,
     /// For `CreateBucket` and `ListBuckets`, it has the caller's account and the requested region.
-    pub(crate) bucket: Bucket,
+    pub(crate) bucket: GatewayBucket,
 }
 
 /// What a request's body holds.
-pub(crate) enum Content<'a> {
+pub(crate) enum RequestContent<'a> {
     /// An object or a part, with its declared length.
-    Data(ByteStream, Option<u64>, Checksums),
+    Data(ByteStream, Option<u64>, BodyChecksums),
     /// A form, its file's allowed size in bytes, and the file.
-    File(Form, RangeInclusive<u64>, Pieces<'a>),
+    File(UploadForm, RangeInclusive<u64>, BodyPieces<'a>),
     NewBucket(Option<Region>, Tags),
     Tags(Tags),
     Parts(Completion),
@@ -60,13 +60,14 @@ pub(crate) enum Content<'a> {
     Other(Bytes),
 }
 
-impl Content<'static> {
+impl RequestContent<'static> {
     /// Parses a document. A large one would block a runtime thread.
     pub(crate) async fn of(operation: Operation, document: Bytes) -> Result<Self, ApiError> {
         if document.len() <= INLINE_BYTES_MAX {
-            return Content::parse(operation, document);
+            return RequestContent::parse(operation, document);
         }
-        let parsing = tokio::task::spawn_blocking(move || Content::parse(operation, document));
+        let parsing =
+            tokio::task::spawn_blocking(move || RequestContent::parse(operation, document));
         parsing.await.map_err(|_| error::internal_failure())?
     }
 
@@ -74,40 +75,44 @@ impl Content<'static> {
         Ok(match operation {
             Operation::CreateBucket => {
                 let (region, tags) = xml::bucket_configuration(&document)?;
-                Content::NewBucket(region, tags)
+                RequestContent::NewBucket(region, tags)
             }
             Operation::PutBucketTagging | Operation::TagResource => {
-                Content::Tags(xml::tags(&document, BUCKET_TAGS_MAX)?)
+                RequestContent::Tags(xml::tags(&document, BUCKET_TAGS_MAX)?)
             }
-            Operation::PutObjectTagging => Content::Tags(xml::tags(&document, OBJECT_TAGS_MAX)?),
+            Operation::PutObjectTagging => {
+                RequestContent::Tags(xml::tags(&document, OBJECT_TAGS_MAX)?)
+            }
             Operation::DeleteObjects => {
                 let (keys, is_quiet) = xml::deletions(&document)?;
                 let keys = keys.into_iter().map(|key| (key, Ok(()))).collect();
-                Content::Deletions { keys, is_quiet }
+                RequestContent::Deletions { keys, is_quiet }
             }
-            Operation::CompleteMultipartUpload => Content::Parts(Completion::parse(&document)?),
-            _ => Content::Other(document),
+            Operation::CompleteMultipartUpload => {
+                RequestContent::Parts(Completion::parse(&document)?)
+            }
+            _ => RequestContent::Other(document),
         })
     }
 }
 
-impl Content<'_> {
+impl RequestContent<'_> {
     pub(crate) fn tags(&self) -> Tags {
         match self {
-            Content::NewBucket(_, tags) | Content::Tags(tags) => tags.clone(),
+            RequestContent::NewBucket(_, tags) | RequestContent::Tags(tags) => tags.clone(),
             _ => Tags::new(),
         }
     }
 
     fn document(&self) -> Bytes {
         match self {
-            Content::Other(document) => document.clone(),
+            RequestContent::Other(document) => document.clone(),
             _ => Bytes::new(),
         }
     }
 }
 
-pub(crate) async fn execute(cx: &Context<'_>, content: Content<'_>) -> Reply {
+pub(crate) async fn execute(cx: &S3Context<'_>, content: RequestContent<'_>) -> S3Reply {
     use Operation::*;
     cx.check_names().await?;
     let (tags, document) = (content.tags(), content.document());
@@ -150,17 +155,17 @@ pub(crate) async fn execute(cx: &Context<'_>, content: Content<'_>) -> Reply {
         (GetBucketLifecycleConfiguration, _) => store_settings::get_lifecycle(cx).await,
         (PutBucketLifecycleConfiguration, _) => store_settings::put_lifecycle(cx, &document).await,
         (DeleteBucketLifecycle, _) => store_settings::delete_bucket_lifecycle(cx).await,
-        (PutObject | UploadPart, Content::Data(data, length, checksums)) => {
+        (PutObject | UploadPart, RequestContent::Data(data, length, checksums)) => {
             objects::put_object(cx, data, length, checksums).await
         }
-        (PostObject, Content::File(form, sizes, file)) => {
+        (PostObject, RequestContent::File(form, sizes, file)) => {
             objects::post_object(cx, &form, sizes, file).await
         }
         (GetObject | HeadObject, _) => objects::get_object(cx).await,
-        (DeleteObjects, Content::Deletions { keys, is_quiet }) => {
+        (DeleteObjects, RequestContent::Deletions { keys, is_quiet }) => {
             objects::delete_objects(cx, keys, is_quiet).await
         }
-        (CompleteMultipartUpload, Content::Parts(completion)) => {
+        (CompleteMultipartUpload, RequestContent::Parts(completion)) => {
             objects::complete_multipart_upload(cx, completion).await
         }
         (PutObjectTagging, _) => objects::put_object_tagging(cx, tags).await,
@@ -178,7 +183,7 @@ pub(crate) async fn execute(cx: &Context<'_>, content: Content<'_>) -> Reply {
     }
 }
 
-impl Context<'_> {
+impl S3Context<'_> {
     /// Fails for a key or a version that the store cannot have, and might take for another.
     async fn check_names(&self) -> Result<(), ApiError> {
         let (input, objects) = (self.input, self.objects);
@@ -193,13 +198,13 @@ impl Context<'_> {
     }
 
     /// Keeps a setting in the bucket's record, as JSON.
-    async fn keep(&self, name: &str, setting: Value) -> Reply {
+    async fn keep(&self, name: &str, setting: Value) -> S3Reply {
         self.bucket.set(self.request, &[(name, setting.to_string())], &|_| Ok(())).await?;
         Ok(empty(StatusCode::OK))
     }
 
     /// Deletes a setting that a new bucket has.
-    async fn delete_default(&self, name: &str) -> Reply {
+    async fn delete_default(&self, name: &str) -> S3Reply {
         self.keep(name, Value::Null).await?;
         Ok(empty(StatusCode::NO_CONTENT))
     }
@@ -214,8 +219,8 @@ impl Context<'_> {
         }
     }
 
-    fn cause(&self) -> Cause<'_> {
-        Cause {
+    fn cause(&self) -> WriteCause<'_> {
+        WriteCause {
             operation: self.input.operation,
             bucket: &self.bucket,
             requester: &self.request.requester,
@@ -225,12 +230,12 @@ impl Context<'_> {
     }
 
     /// Passes on a request that changes no object.
-    async fn forward(&self) -> Reply {
+    async fn forward(&self) -> S3Reply {
         self.objects.store.call(self.for_store(Body::default())).await
     }
 
     /// Passes on a request that changes an object.
-    async fn write(&self, body: Body) -> Reply {
+    async fn write(&self, body: Body) -> S3Reply {
         self.objects.write_one(self.cause(), self.for_store(body)).await
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use api_s3::form::Form;
+use api_s3::form::UploadForm;
 use api_s3::input::{header, set_header};
 use api_s3::payload::UPLOAD_BYTES_MAX;
 use api_s3::routes::{ENCRYPTION, STORAGE_CLASS, VERSION_ID};
@@ -18,8 +18,8 @@ use http::{HeaderMap, StatusCode};
 use node_object_store::{self as store, StoreRequest};
 use serde_json::{Value, json};
 
-use super::{Context, Reply, Verdicts, empty};
-use crate::transfer::{Checksums, Pieces};
+use super::{S3Context, S3Reply, Verdicts, empty};
+use crate::transfer::{BodyChecksums, BodyPieces};
 
 /// A body up to this size is verified before the store is called. An empty one must be, because
 /// it has no last piece to withhold.
@@ -27,11 +27,11 @@ const SMALL_BYTES: usize = 64 << 10;
 
 /// Also `UploadPart`.
 pub(super) async fn put_object(
-    cx: &Context<'_>,
+    cx: &S3Context<'_>,
     data: ByteStream,
     length: Option<u64>,
-    checksums: Checksums,
-) -> Reply {
+    checksums: BodyChecksums,
+) -> S3Reply {
     let missing = || ApiError::new(&errors::MISSING_CONTENT_LENGTH, "An upload needs a length.");
     let length = length.ok_or_else(missing)?;
     if length > UPLOAD_BYTES_MAX {
@@ -55,11 +55,11 @@ pub(super) async fn put_object(
 }
 
 pub(super) async fn post_object(
-    cx: &Context<'_>,
-    form: &Form,
+    cx: &S3Context<'_>,
+    form: &UploadForm,
     sizes: RangeInclusive<u64>,
-    file: Pieces<'_>,
-) -> Reply {
+    file: BodyPieces<'_>,
+) -> S3Reply {
     let (input, location) = (cx.input, location(cx)?);
     let redirect = form.0.get("success_action_redirect").or(form.0.get("redirect"));
     // S3 ignores a URL that it cannot read.
@@ -91,7 +91,7 @@ pub(super) async fn post_object(
 }
 
 /// Fails unless the file has one of these sizes.
-fn sized(file: Pieces<'_>, sizes: RangeInclusive<u64>) -> Pieces<'_> {
+fn sized(file: BodyPieces<'_>, sizes: RangeInclusive<u64>) -> BodyPieces<'_> {
     let (min, max) = sizes.into_inner();
     let pieces = stream::try_unfold((file, 0), move |(mut file, size)| async move {
         let piece = file.try_next().await?;
@@ -108,7 +108,7 @@ fn sized(file: Pieces<'_>, sizes: RangeInclusive<u64>) -> Pieces<'_> {
 }
 
 /// Also `HeadObject`.
-pub(super) async fn get_object(cx: &Context<'_>) -> Reply {
+pub(super) async fn get_object(cx: &S3Context<'_>) -> S3Reply {
     let mut request = cx.for_store(Body::default());
     let (overrides, own): (BTreeMap<_, _>, BTreeMap<_, _>) =
         std::mem::take(&mut request.parameters)
@@ -122,11 +122,11 @@ pub(super) async fn get_object(cx: &Context<'_>) -> Reply {
     Ok(response)
 }
 
-pub(super) async fn put_object_tagging(cx: &Context<'_>, tags: Tags) -> Reply {
+pub(super) async fn put_object_tagging(cx: &S3Context<'_>, tags: Tags) -> S3Reply {
     cx.write(Body::Whole(xml::document("Tagging", &xml::tagging(tags)))).await
 }
 
-pub(super) async fn copy_object(cx: &Context<'_>) -> Reply {
+pub(super) async fn copy_object(cx: &S3Context<'_>) -> S3Reply {
     let (input, given) = (cx.input, &cx.request.head.headers);
     let is_onto_itself = input.source.as_ref().is_some_and(|source| {
         source.bucket == input.bucket && source.key == input.key && source.version.is_none()
@@ -146,7 +146,7 @@ pub(super) async fn copy_object(cx: &Context<'_>) -> Reply {
 
 /// Streams the part through this node. SeaweedFS's own copy would neither decrypt the source nor
 /// encrypt the part, and so damage the object without an error.
-pub(super) async fn upload_part_copy(cx: &Context<'_>) -> Reply {
+pub(super) async fn upload_part_copy(cx: &S3Context<'_>) -> S3Reply {
     let (input, store) = (cx.input, &cx.objects.store);
     let source = input.source.as_ref().ok_or_else(error::internal_failure)?;
     let mut get = StoreRequest::new(Operation::GetObject, &source.bucket, &source.key)
@@ -185,7 +185,11 @@ pub(super) async fn upload_part_copy(cx: &Context<'_>) -> Reply {
     Ok(reply)
 }
 
-pub(super) async fn delete_objects(cx: &Context<'_>, mut keys: Verdicts, is_quiet: bool) -> Reply {
+pub(super) async fn delete_objects(
+    cx: &S3Context<'_>,
+    mut keys: Verdicts,
+    is_quiet: bool,
+) -> S3Reply {
     let mut has_versions = None;
     for (object, verdict) in &mut keys {
         let id = object.version.as_deref();
@@ -226,7 +230,10 @@ pub(super) async fn delete_objects(cx: &Context<'_>, mut keys: Verdicts, is_quie
 }
 
 /// The store's document would have the store's own URL.
-pub(super) async fn complete_multipart_upload(cx: &Context<'_>, completion: Completion) -> Reply {
+pub(super) async fn complete_multipart_upload(
+    cx: &S3Context<'_>,
+    completion: Completion,
+) -> S3Reply {
     let location = location(cx)?;
     let response = cx.write(completion.body()).await?;
     let etag = format!("\"{}\"", store::etag(&response).ok_or_else(store::nonsense)?);
@@ -244,12 +251,12 @@ fn describe_write(reply: &mut HeaderMap, of_store: &HeaderMap) {
     }
 }
 
-fn created(cx: &Context<'_>, location: &str, etag: &str) -> Value {
+fn created(cx: &S3Context<'_>, location: &str, etag: &str) -> Value {
     json!({"Location": location, "Bucket": cx.input.bucket, "Key": cx.input.key, "ETag": etag})
 }
 
 /// The object's URL.
-fn location(cx: &Context<'_>) -> Result<String, ApiError> {
+fn location(cx: &S3Context<'_>) -> Result<String, ApiError> {
     let origin = cx.request.endpoint()?.to_string();
     let origin = Vec::from_iter(origin.split('/').take(3)).join("/");
     let (bucket, key) = (&cx.input.bucket, names::encode_path(&cx.input.key));

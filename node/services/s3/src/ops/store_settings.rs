@@ -13,13 +13,13 @@ use http::{Response, StatusCode};
 use node_object_store::{self as store, StoreRequest};
 use serde_json::{Value, json};
 
-use super::{Context, Reply, empty};
+use super::{S3Context, S3Reply, empty};
 use crate::bucket::{ENCRYPTION, VERSIONING};
 
 /// Enough for 1,000 rules.
 const LIFECYCLE_BYTES_MAX: usize = 1 << 20;
 
-pub(super) async fn get_bucket_versioning(cx: &Context<'_>) -> Reply {
+pub(super) async fn get_bucket_versioning(cx: &S3Context<'_>) -> S3Reply {
     let mut shown: Versioning = cx.bucket.setting(VERSIONING).unwrap_or_default();
     let status = store::versioning(&*cx.objects.store, &cx.bucket.name).await?;
     if status.is_some() || shown.is_enabled() {
@@ -28,13 +28,13 @@ pub(super) async fn get_bucket_versioning(cx: &Context<'_>) -> Reply {
     Ok(xml::reply("VersioningConfiguration", json!(shown)))
 }
 
-pub(super) async fn put_bucket_versioning(cx: &Context<'_>, document: &[u8]) -> Reply {
-    const WHAT: &str = "versioning, so Status cannot be Enabled";
+pub(super) async fn put_bucket_versioning(cx: &S3Context<'_>, document: &[u8]) -> S3Reply {
+    const SETTING: &str = "versioning, so Status cannot be Enabled";
     let (wanted, store) = (Versioning::parse(document)?, &*cx.objects.store);
     // `Suspended` is already true of a bucket that has never kept versions.
     if wanted.is_enabled() || store::versioning(store, &cx.bucket.name).await?.is_some() {
         let body = xml::reply("VersioningConfiguration", json!({"Status": wanted.status}));
-        configure(cx, body.into_body(), WHAT).await?;
+        configure(cx, body.into_body(), SETTING).await?;
         if store::versioning(store, &cx.bucket.name).await? != wanted.status {
             return Err(errors::store_failed("it does not show the new versioning"));
         }
@@ -42,7 +42,7 @@ pub(super) async fn put_bucket_versioning(cx: &Context<'_>, document: &[u8]) -> 
     cx.keep(VERSIONING, json!(wanted)).await
 }
 
-pub(super) async fn get_bucket_encryption(cx: &Context<'_>) -> Reply {
+pub(super) async fn get_bucket_encryption(cx: &S3Context<'_>) -> S3Reply {
     let message = "The server side encryption configuration was not found";
     match (cx.forward().await, cx.bucket.setting::<Value>(ENCRYPTION)) {
         (Err(error), _) if !error.is(&errors::NOT_IMPLEMENTED) => Err(error),
@@ -52,20 +52,20 @@ pub(super) async fn get_bucket_encryption(cx: &Context<'_>) -> Reply {
     }
 }
 
-pub(super) async fn put_bucket_encryption(cx: &Context<'_>, document: &[u8]) -> Reply {
+pub(super) async fn put_bucket_encryption(cx: &S3Context<'_>, document: &[u8]) -> S3Reply {
     let given = settings::encryption(document)?;
     let body = xml::reply("ServerSideEncryptionConfiguration", settings::default_encryption());
     configure(cx, body.into_body(), "default encryption").await?;
     cx.keep(ENCRYPTION, given).await
 }
 
-pub(super) async fn delete_bucket_encryption(cx: &Context<'_>) -> Reply {
+pub(super) async fn delete_bucket_encryption(cx: &S3Context<'_>) -> S3Reply {
     remove(cx, Operation::GetBucketEncryption, Operation::DeleteBucketEncryption).await?;
     cx.bucket.set(cx.request, &[(ENCRYPTION, String::new())], &|_| Ok(())).await?;
     Ok(empty(StatusCode::NO_CONTENT))
 }
 
-pub(super) async fn get_lifecycle(cx: &Context<'_>) -> Reply {
+pub(super) async fn get_lifecycle(cx: &S3Context<'_>) -> S3Reply {
     let missing =
         || ApiError::new(&errors::NO_LIFECYCLE, "The lifecycle configuration does not exist");
     let (head, body) = match cx.forward().await {
@@ -85,8 +85,8 @@ pub(super) async fn get_lifecycle(cx: &Context<'_>) -> Reply {
     Ok(response)
 }
 
-pub(super) async fn put_lifecycle(cx: &Context<'_>, document: &[u8]) -> Reply {
-    const WHAT: &str = "this LifecycleConfiguration";
+pub(super) async fn put_lifecycle(cx: &S3Context<'_>, document: &[u8]) -> S3Reply {
+    const SETTING: &str = "this LifecycleConfiguration";
     let lifecycle = Lifecycle::parse(document)?;
     for prefix in lifecycle.prefixes() {
         if names::escapes(prefix) || !cx.objects.can_hold_below(&cx.bucket.name, prefix).await? {
@@ -96,28 +96,28 @@ pub(super) async fn put_lifecycle(cx: &Context<'_>, document: &[u8]) -> Reply {
     let _lock = cx.objects.lock_lifecycles().await?;
     // SeaweedFS goes on expiring objects by a rule that was replaced, until the whole lifecycle is
     // deleted. The first call makes sure that the store accepts the new one.
-    configure(cx, lifecycle.body(), WHAT).await?;
+    configure(cx, lifecycle.body(), SETTING).await?;
     remove_lifecycle(cx).await?;
-    configure(cx, lifecycle.body(), WHAT).await?;
+    configure(cx, lifecycle.body(), SETTING).await?;
     Ok(empty(StatusCode::OK))
 }
 
-pub(super) async fn delete_bucket_lifecycle(cx: &Context<'_>) -> Reply {
+pub(super) async fn delete_bucket_lifecycle(cx: &S3Context<'_>) -> S3Reply {
     let _lock = cx.objects.lock_lifecycles().await?;
     remove_lifecycle(cx).await?;
     Ok(empty(StatusCode::NO_CONTENT))
 }
 
-async fn remove_lifecycle(cx: &Context<'_>) -> Result<(), ApiError> {
+async fn remove_lifecycle(cx: &S3Context<'_>) -> Result<(), ApiError> {
     remove(cx, Operation::GetBucketLifecycleConfiguration, Operation::DeleteBucketLifecycle).await
 }
 
 /// Sends the request's operation with a document. `what` is the object of a sentence.
-async fn configure(cx: &Context<'_>, document: Body, what: &str) -> Result<(), ApiError> {
+async fn configure(cx: &S3Context<'_>, document: Body, setting: &str) -> Result<(), ApiError> {
     let request = cx.for_store(document);
     match cx.objects.store.call(request).await {
         Err(error) if error.is(&errors::NOT_IMPLEMENTED) => {
-            let message = format!("The object store does not support {what}.");
+            let message = format!("The object store does not support {setting}.");
             Err(ApiError::new(&errors::NOT_IMPLEMENTED, message))
         }
         answer => answer.map(drop),
@@ -125,7 +125,7 @@ async fn configure(cx: &Context<'_>, document: Body, what: &str) -> Result<(), A
 }
 
 /// Deletes a setting if the store shows it.
-async fn remove(cx: &Context<'_>, get: Operation, delete: Operation) -> Result<(), ApiError> {
+async fn remove(cx: &S3Context<'_>, get: Operation, delete: Operation) -> Result<(), ApiError> {
     let absent = [&errors::NOT_IMPLEMENTED, &errors::NO_ENCRYPTION, &errors::NO_LIFECYCLE];
     for operation in [get, delete] {
         match cx.objects.store.call(StoreRequest::new(operation, &cx.bucket.name, "")).await {

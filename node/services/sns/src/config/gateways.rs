@@ -2,21 +2,21 @@
 
 use std::sync::Arc;
 
-use node_core::http_client::Functions;
+use node_core::http_client::FunctionEndpoints;
 
-use crate::inbox::Inbox;
+use crate::inbox::DevInbox;
 
 /// The gateway settings. A protocol that lacks its gateway cannot be subscribed.
 #[derive(Clone, Debug, Default)]
-pub struct Gateways {
+pub struct GatewayConfig {
     /// The mail server.
-    pub mail: Option<Mail>,
+    pub mail: Option<SmtpConfig>,
     /// The URL of the SMS gateway.
     pub texts: Option<String>,
     /// Receives emails and SMS messages that have no gateway. Only `dev` has an inbox.
-    pub inbox: Option<Arc<Inbox>>,
+    pub inbox: Option<Arc<DevInbox>>,
     /// The Lambda endpoints and their limits.
-    pub functions: Functions,
+    pub functions: FunctionEndpoints,
     /// Overrides the address of Firebase Cloud Messaging.
     pub fcm: Option<String>,
     /// Overrides the addresses of the Apple Push Notification service.
@@ -25,7 +25,7 @@ pub struct Gateways {
 
 /// SMTP settings.
 #[derive(Clone, Debug)]
-pub struct Mail {
+pub struct SmtpConfig {
     /// The server's URL, such as `smtps://user:password@smtp.example.com`.
     pub url: String,
     /// The sender's address.

@@ -3,9 +3,9 @@
 mod gateways;
 mod signatures;
 
-pub use gateways::{Gateways, Mail};
+pub use gateways::{GatewayConfig, SmtpConfig};
 pub use node_rsa::TextDigest;
-pub use signatures::{Cryptography, NewKey, Signatures, SigningKey};
+pub use signatures::{NewSigningKey, SignatureConfig, SigningBackend, SigningKey};
 
 /// Delivery settings for topics.
 #[derive(Clone, Debug, Default)]
@@ -13,7 +13,7 @@ pub struct SnsConfig {
     /// Whether topics also deliver to HTTP endpoints with private addresses.
     pub private_endpoints: bool,
     /// How notifications are signed.
-    pub signatures: Signatures,
+    pub signatures: SignatureConfig,
     /// External gateways: email, SMS, push and Lambda.
-    pub gateways: Gateways,
+    pub gateways: GatewayConfig,
 }

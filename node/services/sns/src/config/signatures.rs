@@ -8,21 +8,21 @@ use node_rsa::TextDigest;
 
 /// Selects which notifications are signed, and the implementation that signs them.
 #[derive(Clone, Debug, Default)]
-pub struct Signatures {
+pub struct SignatureConfig {
     /// Whether notifications to queues are left unsigned, unless their topic sets
     /// `SignatureVersion`.
     pub unsigned_for_queues: bool,
     /// A replacement for RSA. `None` except in the simulation.
-    pub cryptography: Option<Arc<dyn Cryptography>>,
+    pub cryptography: Option<Arc<dyn SigningBackend>>,
 }
 
 /// Generates keys and signatures. The simulation replaces it, because RSA needs system randomness
 /// and its own threads. Either would make a run nondeterministic.
-pub trait Cryptography: Debug + Send + Sync {
+pub trait SigningBackend: Debug + Send + Sync {
     /// Generates a key. This may take seconds, and must not block the caller's thread.
-    fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewKey>>;
+    fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewSigningKey>>;
 
-    /// Reads [`NewKey::private_key`].
+    /// Reads [`NewSigningKey::private_key`].
     ///
     /// # Errors
     /// If the string is not such a key.
@@ -30,8 +30,8 @@ pub trait Cryptography: Debug + Send + Sync {
 }
 
 /// A new key and its certificate, as stored in the catalog.
-pub struct NewKey {
-    /// The key, in a form that only [`Cryptography::read`] knows.
+pub struct NewSigningKey {
+    /// The key, in a form that only [`SigningBackend::read`] knows.
     pub private_key: String,
     /// The certificate, in PEM.
     pub certificate: String,

@@ -3,8 +3,8 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use api_sns::delivery_policy::Outcome;
-use node_core::metrics::Page;
+use api_sns::delivery_policy::DeliveryOutcome;
+use node_core::metrics::MetricsPage;
 use raft::histogram::Histogram;
 
 use super::{APPLICATION_EVENTS, ENDPOINT_DURATION, ENDPOINT_MESSAGES_GIVEN_UP, ENDPOINT_REQUESTS};
@@ -14,13 +14,13 @@ type Durations = Histogram<1_000_000, 17>;
 
 /// Counts delivery outcomes.
 #[derive(Default)]
-pub(crate) struct Deliveries {
+pub(crate) struct EndpointMetrics {
     durations: Durations,
     delivered: AtomicU64,
     failed: AtomicU64,
     rejected: AtomicU64,
-    spared: AtomicU64,
-    buried: AtomicU64,
+    skipped: AtomicU64,
+    dead_lettered: AtomicU64,
     lost: AtomicU64,
     events_published: AtomicU64,
     events_dropped: AtomicU64,
@@ -30,25 +30,25 @@ fn count(counter: &AtomicU64) {
     counter.fetch_add(1, Ordering::Relaxed);
 }
 
-impl Deliveries {
+impl EndpointMetrics {
     /// Counts a request that was sent, whether or not it was answered.
-    pub(crate) fn attempted(&self, outcome: Outcome, took: Duration) {
+    pub(crate) fn attempted(&self, outcome: DeliveryOutcome, took: Duration) {
         self.durations.count_time(took);
         count(match outcome {
-            Outcome::Delivered => &self.delivered,
-            Outcome::Retry => &self.failed,
-            Outcome::Rejected => &self.rejected,
+            DeliveryOutcome::Delivered => &self.delivered,
+            DeliveryOutcome::Retry => &self.failed,
+            DeliveryOutcome::Rejected => &self.rejected,
         });
     }
 
     /// Counts a request that was skipped because the endpoint is down.
-    pub(crate) fn spared(&self) {
-        count(&self.spared);
+    pub(crate) fn skipped(&self) {
+        count(&self.skipped);
     }
 
     /// Counts a message that went to a dead-letter queue.
-    pub(crate) fn buried(&self) {
-        count(&self.buried);
+    pub(crate) fn dead_lettered(&self) {
+        count(&self.dead_lettered);
     }
 
     /// Counts a message that was dropped without a dead-letter queue.
@@ -57,18 +57,18 @@ impl Deliveries {
     }
 
     /// Counts events that have left the outbox of a platform application.
-    pub(crate) fn announced(&self, published: usize, dropped: usize) {
+    pub(crate) fn count_events(&self, published: usize, dropped: usize) {
         self.events_published.fetch_add(published as u64, Ordering::Relaxed);
         self.events_dropped.fetch_add(dropped as u64, Ordering::Relaxed);
     }
 
-    pub(crate) fn collect(&self, page: &mut Page) {
+    pub(crate) fn collect(&self, page: &mut MetricsPage) {
         let read = |counter: &AtomicU64| counter.load(Ordering::Relaxed);
         for (outcome, counter) in [
             ("delivered", &self.delivered),
             ("failed", &self.failed),
             ("refused", &self.rejected),
-            ("not_sent", &self.spared),
+            ("not_sent", &self.skipped),
         ] {
             page.counter(&ENDPOINT_REQUESTS, [outcome.into()], read(counter));
         }
@@ -76,8 +76,8 @@ impl Deliveries {
         {
             page.counter(&APPLICATION_EVENTS, [outcome.into()], read(counter));
         }
-        page.histogram(&ENDPOINT_DURATION, [], &self.durations.counted());
-        for (to, counter) in [("dead_letters", &self.buried), ("nowhere", &self.lost)] {
+        page.histogram(&ENDPOINT_DURATION, [], &self.durations.snapshot());
+        for (to, counter) in [("dead_letters", &self.dead_lettered), ("nowhere", &self.lost)] {
             page.counter(&ENDPOINT_MESSAGES_GIVEN_UP, [to.into()], read(counter));
         }
     }

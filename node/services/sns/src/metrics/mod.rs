@@ -5,8 +5,8 @@ mod deliveries;
 pub(crate) mod subscriptions;
 pub(crate) mod topics;
 
-pub(crate) use deliveries::Deliveries;
-pub(crate) use topics::Topics;
+pub(crate) use deliveries::EndpointMetrics;
+pub(crate) use topics::TopicMetrics;
 
 node_core::declare_metrics! {
     /// The metrics of SNS.

@@ -44,9 +44,9 @@ type Generation = BTreeMap<u128, Box<Entry>>;
 
 /// The current and the previous generation of entries.
 #[derive(Default)]
-pub(crate) struct Subscriptions(Mutex<[Generation; 2]>);
+pub(crate) struct SubscriptionMetrics(Mutex<[Generation; 2]>);
 
-impl Subscriptions {
+impl SubscriptionMetrics {
     pub(crate) fn delivered(&self, id: &[u8], count: u64) {
         let now = Instant::now();
         self.update(id, |entry| {

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use api_sns::filter::Unmatched;
+use api_sns::filter::FilterMismatch;
 use node_core::keys::KeyError;
-use node_core::meters::{Meters, Tally};
-use node_core::metrics::Page;
+use node_core::meters::{MeterTally, Meters};
+use node_core::metrics::MetricsPage;
 use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
 use tokio::time::Instant;
 
-use super::subscriptions::Subscriptions;
+use super::subscriptions::SubscriptionMetrics;
 use super::{
     TOPIC_DELIVERED, TOPIC_FAILED, TOPIC_FILTERED, TOPIC_KEY_WAITS, TOPIC_PUBLISHED,
     TOPIC_REDRIVEN, TOPIC_REDRIVES_FAILED, TOPICS_LEFT_OUT,
@@ -44,16 +44,16 @@ pub(crate) struct TopicTotals {
 }
 
 /// The counters of all topics that this node has served.
-pub(crate) struct Topics {
+pub(crate) struct TopicMetrics {
     totals: Mutex<BTreeMap<ResourceKey, TopicTotals>>,
     pub(crate) meters: Meters,
-    pub(crate) subscriptions: Subscriptions,
+    pub(crate) subscriptions: SubscriptionMetrics,
 }
 
-impl Topics {
-    pub(crate) fn new(meters: Meters) -> Topics {
+impl TopicMetrics {
+    pub(crate) fn new(meters: Meters) -> TopicMetrics {
         let totals = Mutex::default();
-        Topics { totals, meters, subscriptions: Subscriptions::default() }
+        TopicMetrics { totals, meters, subscriptions: SubscriptionMetrics::default() }
     }
 
     /// Updates a topic's counters, and passes the outcomes of notifications on to CloudWatch.
@@ -75,15 +75,15 @@ impl Topics {
     }
 
     /// Counts published messages, by their sizes in bytes.
-    pub(crate) fn published(&self, topic: &ResourceKey, sizes: Tally) {
+    pub(crate) fn published(&self, topic: &ResourceKey, sizes: MeterTally) {
         self.count(topic, |totals| totals.published += sizes.count);
         self.meters.record(Some(topic), |events| meters::published(events, sizes));
     }
 
     /// Counts notifications that a filter policy rejected.
-    pub(crate) fn filtered(&self, topic: &ResourceKey, why: Unmatched, count: u64) {
-        self.count(topic, |totals| *totals.filtered.entry(name(why)).or_default() += count);
-        self.meters.record(Some(topic), |events| meters::filtered(events, why, count));
+    pub(crate) fn filtered(&self, topic: &ResourceKey, reason: FilterMismatch, count: u64) {
+        self.count(topic, |totals| *totals.filtered.entry(name(reason)).or_default() += count);
+        self.meters.record(Some(topic), |events| meters::filtered(events, reason, count));
     }
 
     /// Reports that deliveries wait for a KMS key.
@@ -98,7 +98,7 @@ impl Topics {
     }
 
     /// Writes the counters of existing topics to `page`, and drops those of deleted topics.
-    pub(crate) fn collect(&self, exists: impl Fn(&ResourceKey) -> bool, page: &mut Page) {
+    pub(crate) fn collect(&self, exists: impl Fn(&ResourceKey) -> bool, page: &mut MetricsPage) {
         let mut topics = self.totals.lock();
         topics.retain(|topic, _| exists(topic));
         page.gauge(&TOPICS_LEFT_OUT, [], topics.len().saturating_sub(TOPICS_MAX));
@@ -121,12 +121,12 @@ impl Topics {
 }
 
 /// The metric label for a reason.
-fn name(why: Unmatched) -> &'static str {
-    match why {
-        Unmatched::ByAttributes => "attributes",
-        Unmatched::NoAttributes => "no_attributes",
-        Unmatched::InvalidAttributes => "invalid_attributes",
-        Unmatched::ByBody => "body",
-        Unmatched::InvalidBody => "invalid_body",
+fn name(reason: FilterMismatch) -> &'static str {
+    match reason {
+        FilterMismatch::ByAttributes => "attributes",
+        FilterMismatch::NoAttributes => "no_attributes",
+        FilterMismatch::InvalidAttributes => "invalid_attributes",
+        FilterMismatch::ByBody => "body",
+        FilterMismatch::InvalidBody => "invalid_body",
     }
 }

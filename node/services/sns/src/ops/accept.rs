@@ -2,38 +2,38 @@
 
 use api_sns::policy::default_policy;
 use api_sns::topic_arn::TopicRef;
-use node_core::access::{Keys, Target};
-use node_core::meters::Tally;
+use node_core::access::{ConditionKeys, PolicyTarget};
+use node_core::meters::MeterTally;
 use node_core::service::Backend;
-use node_core::service::destinations::{Transfer, TransferError};
+use node_core::service::destinations::{MessageTransfer, TransferError};
 use node_sqs::accept::attributes;
 use prost::Message as _;
-use raft::command::topic::{Accept, MessageFields, PublishEntry, TopicOp};
+use raft::command::topic::{AcceptPublished, MessageFields, PublishEntry, TopicOp};
 
 use crate::Sns;
-use crate::view::{Topic, TopicViewExt, topic_key};
+use crate::view::{TopicResource, TopicViewExt, topic_key};
 
 /// See [`Service::accept`](node_core::service::Service::accept).
 pub(crate) async fn accept(
     sns: &Sns,
     backend: &Backend,
-    transfer: Transfer<'_>,
+    transfer: MessageTransfer<'_>,
 ) -> Result<usize, TransferError> {
-    let Transfer { sender, to, .. } = transfer;
+    let MessageTransfer { sender, to, .. } = transfer;
     let arn = TopicRef::read(&to.to_string()).ok_or(TransferError::Missing)?;
     let name = topic_key(&arn);
-    let topic = backend.catalog.resource::<Topic>(&name, backend.limits.timeout).await;
+    let topic = backend.catalog.resource::<TopicResource>(&name, backend.limits.timeout).await;
     let topic = topic.map_err(|_| TransferError::Unavailable)?;
     let topic = topic.filter(|topic| !topic.settings.fifo).ok_or(TransferError::Missing)?;
     let mut target = topic.target(to);
     if target.policy.is_none() {
         // The default policy is not stored. It admits services that act for the topic's owner.
-        target = Target::new(&target.arn, &default_policy(&arn), &target.tags).into();
+        target = PolicyTarget::new(&target.arn, &default_policy(&arn), &target.tags).into();
     }
-    let checked = backend.access.check(sender, "SNS:Publish", &target, &Keys::default());
+    let checked = backend.access.check(sender, "SNS:Publish", &target, &ConditionKeys::default());
     checked.map_err(|_| TransferError::Denied)?;
     let key = backend.sealer.key(topic.encryption.as_ref(), Some(sender)).await?;
-    let mut accept = Accept { origin: transfer.origin, ..Accept::default() };
+    let mut accept = AcceptPublished { origin: transfer.origin, ..AcceptPublished::default() };
     let mut sizes = Vec::new();
     for message in transfer.messages {
         if message.body.len() > topic.settings.message_bytes_max {
@@ -54,7 +54,7 @@ pub(crate) async fn accept(
         });
     }
     let accepted = accept.entries.len();
-    if let Some(sizes) = Tally::of(sizes) {
+    if let Some(sizes) = MeterTally::of(sizes) {
         backend.internal().topic(topic.log().group, TopicOp::Accept(accept)).await?;
         sns.topics.published(&name, sizes);
     }

@@ -6,7 +6,7 @@ use api_wire::protocol::Body;
 use http::header::CONTENT_TYPE;
 use http::request::Parts;
 use http::{HeaderValue, Method, Response, StatusCode};
-use node_core::service::{Backend, Responding};
+use node_core::service::{Backend, PendingResponse};
 
 use crate::signing;
 
@@ -14,7 +14,10 @@ use crate::signing;
 const TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Handles a request if it is for a certificate.
-pub(crate) fn certificate<'a>(backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+pub(crate) fn certificate<'a>(
+    backend: &'a Backend,
+    head: &'a Parts,
+) -> Option<PendingResponse<'a>> {
     let path = head.uri.path();
     if head.method != Method::GET || !signing::is_certificate(path) {
         return None;

@@ -3,28 +3,28 @@
 use std::sync::Arc;
 
 use api_wire::error;
-use node_core::routing::catalog::{Resource, View};
+use node_core::routing::catalog::{ParsedResource, ResourceView};
 use node_core::service::create::create_once_free;
 use node_core::service::fresh_invocation;
-use node_core::service::update::Attributes;
+use node_core::service::update::AttributeStrings;
 use raft::command::catalog::{CreateResource, ResourceKey};
 
 use super::{Context, Result};
 
 /// Finds or creates a resource. Its parent resource must exist.
-pub(super) async fn find_or_make<R: Resource>(
+pub(super) async fn find_or_make<R: ParsedResource>(
     context: &Context<'_>,
     key: &ResourceKey,
-) -> Result<Arc<View<R>>> {
-    find_or_make_with(context, key, Attributes::new()).await
+) -> Result<Arc<ResourceView<R>>> {
+    find_or_make_with(context, key, AttributeStrings::new()).await
 }
 
 /// Like [`find_or_make`]. A new resource gets these attributes, and an existing one keeps its own.
-pub(super) async fn find_or_make_with<R: Resource>(
+pub(super) async fn find_or_make_with<R: ParsedResource>(
     context: &Context<'_>,
     key: &ResourceKey,
-    complete: Attributes,
-) -> Result<Arc<View<R>>> {
+    complete: AttributeStrings,
+) -> Result<Arc<ResourceView<R>>> {
     if let Some(known) = context.resource::<R>(key).await? {
         return Ok(known);
     }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use api_sns::delivery_policy::EffectivePolicy;
 use api_sns::errors;
-use api_sns::notification::{Confirmation, ConfirmationKind, subscribe_url};
+use api_sns::notification::{ConfirmationKind, SubscriptionConfirmation, subscribe_url};
 use api_sns::subscription_arn::SubscriptionId;
 use api_sns::topic_arn::TopicRef;
 use api_sqs::queue_url::QueueRef;
@@ -16,20 +16,23 @@ use node_core::service::{fresh_invocation, random_id};
 use node_sqs::view::key_of;
 use prost::Message;
 use raft::command::queue::{
-    Accept, Attributes, Incoming, QueueCommand, QueueOp, QueueReply, Send, SendEntry,
-    origin_of_subscription,
+    AcceptMessages, IncomingMessage, QueueCommand, QueueOp, QueueReply, SendEntry, SendMessages,
+    StoredAttributes, origin_of_subscription,
 };
-use raft::command::topic::{DeliveryFields, DeliveryKind, Subscription};
+use raft::command::topic::{DeliveryFields, DeliveryKind, TopicSubscription};
 
 use super::{Context, Result, unexpected_reply};
 use crate::links::LinkKey;
 use crate::permissions::{PRINCIPAL, admitting_queue};
-use crate::view::{Deliveries, Topic, TopicView, TopicViewExt, deliveries_key, topic_key};
+use crate::view::{
+    DeliveryQueue, TopicResource, TopicView, TopicViewExt, deliveries_key, topic_key,
+};
 use crate::workers::queue_key::KeyedQueue;
 
 /// The key for the links of a topic that has had a subscription with a confirmation.
 pub(super) async fn link_key(context: &Context<'_>, topic: &TopicRef) -> Result<LinkKey> {
-    let deliveries = context.resource::<Deliveries<Topic>>(&deliveries_key(topic)).await?;
+    let deliveries =
+        context.resource::<DeliveryQueue<TopicResource>>(&deliveries_key(topic)).await?;
     Ok(LinkKey::of(&deliveries.ok_or_else(errors::topic_does_not_exist)?.record))
 }
 
@@ -38,11 +41,12 @@ pub(super) async fn send(
     context: &Context<'_>,
     topic: &TopicRef,
     view: &TopicView,
-    subscription: &Subscription,
+    subscription: &TopicSubscription,
     kind: DeliveryKind,
     token: &str,
 ) -> Result<()> {
-    let deliveries = context.resource::<Deliveries<Topic>>(&deliveries_key(topic)).await?;
+    let deliveries =
+        context.resource::<DeliveryQueue<TopicResource>>(&deliveries_key(topic)).await?;
     let deliveries = deliveries.ok_or_else(errors::topic_does_not_exist)?;
     let now = context.backend.env.clock.now();
     let attributes = &view.record.attributes;
@@ -60,15 +64,15 @@ pub(super) async fn send(
     };
     let id = subscription.id.as_ref().try_into();
     let id = SubscriptionId(id.map_err(|_| unexpected_reply(subscription))?);
-    let message = Incoming {
+    let message = IncomingMessage {
         // Later confirmations have higher numbers, and each number is accepted once.
         number: now.0,
         attributes: fields.encode_to_vec().into(),
         group: id.to_string(),
         published: true,
-        ..Incoming::default()
+        ..IncomingMessage::default()
     };
-    let accept = Accept {
+    let accept = AcceptMessages {
         // No notification uses this origin here, because dead letters go to other queues.
         origin: origin_of_subscription(view.log().group, subscription.number, true),
         messages: vec![message],
@@ -103,7 +107,8 @@ pub(super) async fn send_to_queue(
     // In a FIFO queue it has a message group of its own, so any partition may hold it.
     let id =
         if queue.view.settings.fifo { hex::encode(&context.invocation) } else { String::new() };
-    let attributes = Attributes { sender_id: PRINCIPAL.to_owned(), ..Attributes::default() };
+    let attributes =
+        StoredAttributes { sender_id: PRINCIPAL.to_owned(), ..StoredAttributes::default() };
     let entry = SendEntry {
         body: queue.stored(body),
         attributes: attributes.encode_to_vec().into(),
@@ -111,7 +116,7 @@ pub(super) async fn send_to_queue(
         group: id.clone(),
         deduplication_id: id,
     };
-    let (group, send) = (queue.view.partition(0).group, Send { entries: vec![entry] });
+    let (group, send) = (queue.view.partition(0).group, SendMessages { entries: vec![entry] });
     let internal = backend.internal();
     let sent = internal.queue_once(group, context.invocation.clone(), QueueOp::Send(send)).await;
     sent.map_err(|_| service_unavailable())?;
@@ -128,7 +133,7 @@ async fn confirmation_body(
 ) -> Result<Bytes> {
     let (backend, signing) = (context.backend, &context.service.signing);
     let url = subscribe_url(&backend.addresses.own(), topic_arn, token);
-    let confirmation = Confirmation {
+    let confirmation = SubscriptionConfirmation {
         kind: ConfirmationKind::Subscribe,
         message_id: random_id(&backend.env),
         topic_arn,

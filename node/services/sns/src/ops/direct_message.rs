@@ -5,14 +5,16 @@ use std::time::Duration;
 
 use api_wire::types::MessageId;
 use bytes::Bytes;
-use node_core::routing::catalog::{Resource, View};
+use node_core::routing::catalog::{ParsedResource, ResourceView};
 use prost::Message;
-use raft::command::queue::{QueueAnswer, QueueCommand, QueueOp, QueueReply, Send, SendEntry};
+use raft::command::queue::{
+    QueueAnswer, QueueCommand, QueueOp, QueueReply, SendEntry, SendMessages,
+};
 use raft::command::topic::DeliveryFields;
 
 use super::companions::find_or_make;
 use super::{Context, Result, unexpected_reply};
-use crate::view::Deliveries;
+use crate::view::DeliveryQueue;
 
 /// A message to one endpoint.
 pub(super) struct DirectMessage {
@@ -26,15 +28,15 @@ pub(super) struct DirectMessage {
 }
 
 /// Enqueues a message once per invocation, and returns its id.
-pub(super) async fn send<S: Resource>(
+pub(super) async fn send<S: ParsedResource>(
     context: &Context<'_>,
     invocation: Bytes,
-    sender: &View<S>,
+    sender: &ResourceView<S>,
     message: DirectMessage,
 ) -> Result<MessageId> {
     let key = sender.record.key.clone().unwrap_or_default();
-    let key = key.with_type(Deliveries::<S>::TYPE);
-    let deliveries = find_or_make::<Deliveries<S>>(context, &key).await?;
+    let key = key.with_type(DeliveryQueue::<S>::TYPE);
+    let deliveries = find_or_make::<DeliveryQueue<S>>(context, &key).await?;
     let fields = DeliveryFields {
         published_ms: context.backend.env.clock.now().0,
         endpoint: message.endpoint.clone(),
@@ -49,7 +51,7 @@ pub(super) async fn send<S: Resource>(
         ..SendEntry::default()
     };
     let command =
-        QueueCommand { invocation, op: Some(QueueOp::Send(Send { entries: vec![entry] })) };
+        QueueCommand { invocation, op: Some(QueueOp::Send(SendMessages { entries: vec![entry] })) };
     let (to, command) = (deliveries.partition(0), command.encode_to_vec().into());
     let waited = &mut Duration::default();
     let reply: Option<QueueReply> = context.partition_reply(to, command, None, waited).await?;

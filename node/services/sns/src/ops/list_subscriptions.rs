@@ -1,6 +1,6 @@
 //! Lists subscriptions.
 
-use api_sns::endpoint::{Endpoint, Protocol};
+use api_sns::endpoint::{DeliveryProtocol, SubscriptionEndpoint};
 use api_sns::page::{AccountListing, PAGE_LENGTH};
 use api_sns::subscription_arn::SubscriptionRef;
 use api_sns::topic_arn::TopicRef;
@@ -10,13 +10,13 @@ use api_sns::{
 };
 use api_wire::types::AccountId;
 use futures::future::join_all;
-use raft::command::topic::{List, Subscription};
+use raft::command::topic::{ListTopicSubscriptions, TopicSubscription};
 
 use super::topics::own_topics;
 use super::{
     Context, Result, current_topic, read_subscriptions, subscription_ref, unexpected_reply,
 };
-use crate::view::{Topic, TopicView, topic_key};
+use crate::view::{TopicResource, TopicView, topic_key};
 
 /// Number of topics queried concurrently.
 const TOPICS_AT_ONCE: usize = 16;
@@ -34,11 +34,11 @@ pub(super) async fn list_subscriptions(
     topics.extend(own_topics(context, first, usize::MAX).await?);
     let mut listed = Vec::new();
     for topics in topics.chunks(TOPICS_AT_ONCE) {
-        let asked = topics.iter().map(|topic| {
+        let requests = topics.iter().map(|topic| {
             let after = after.filter(|last| last.topic == *topic);
-            ask(context, topic, after)
+            list_if_exists(context, topic, after)
         });
-        for of_topic in join_all(asked).await {
+        for of_topic in join_all(requests).await {
             listed.extend(of_topic?);
         }
         if listed.len() > PAGE_LENGTH {
@@ -48,12 +48,12 @@ pub(super) async fn list_subscriptions(
     Ok(ListSubscriptionsOutput::new(&input.page, listed.into_iter()))
 }
 
-async fn ask(
+async fn list_if_exists(
     context: &Context<'_>,
     topic: &TopicRef,
     after: Option<&SubscriptionRef>,
 ) -> Result<Vec<ListedSubscription>> {
-    match context.resource::<Topic>(&topic_key(topic)).await? {
+    match context.resource::<TopicResource>(&topic_key(topic)).await? {
         Some(view) => of_topic(context, topic, &view, after).await,
         // The topic was deleted meanwhile.
         None => Ok(Vec::new()),
@@ -67,17 +67,17 @@ pub(super) async fn of_topic(
     view: &TopicView,
     after: Option<&SubscriptionRef>,
 ) -> Result<Vec<ListedSubscription>> {
-    let list = List {
+    let list = ListTopicSubscriptions {
         after: after.map_or_else(Vec::new, |last| last.id.0.to_vec()).into(),
         max: PAGE_LENGTH as u32 + 1,
-        ..List::default()
+        ..ListTopicSubscriptions::default()
     };
     let subscriptions = read_subscriptions(context, view, list).await?.subscriptions;
     let listed = subscriptions.iter().map(|one| listed(topic, one));
     listed.collect()
 }
 
-fn listed(topic: &TopicRef, subscription: &Subscription) -> Result<ListedSubscription> {
+fn listed(topic: &TopicRef, subscription: &TopicSubscription) -> Result<ListedSubscription> {
     Ok(ListedSubscription {
         subscription: subscription_ref(topic, subscription)?,
         owner: owner(subscription)?,
@@ -87,14 +87,14 @@ fn listed(topic: &TopicRef, subscription: &Subscription) -> Result<ListedSubscri
 }
 
 /// The account that subscribed.
-pub(super) fn owner(subscription: &Subscription) -> Result<AccountId> {
+pub(super) fn owner(subscription: &TopicSubscription) -> Result<AccountId> {
     AccountId::parse(&subscription.owner).ok_or_else(|| unexpected_reply(subscription))
 }
 
 /// The subscribed endpoint.
-pub(super) fn endpoint(subscription: &Subscription) -> Result<Endpoint> {
-    let protocol = Protocol::named(&subscription.protocol);
-    Ok(Endpoint {
+pub(super) fn endpoint(subscription: &TopicSubscription) -> Result<SubscriptionEndpoint> {
+    let protocol = DeliveryProtocol::named(&subscription.protocol);
+    Ok(SubscriptionEndpoint {
         protocol: protocol.ok_or_else(|| unexpected_reply(subscription))?,
         address: subscription.endpoint.clone(),
     })

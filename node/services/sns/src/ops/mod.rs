@@ -10,8 +10,8 @@ use api_wire::error::ApiError;
 use node_core::service::client::unexpected_reply;
 use prost::Message;
 use raft::command::topic::{
-    List, Listed, SUBSCRIPTION_BYTES_MAX, Subscription, TopicAnswer, TopicCommand, TopicOp,
-    TopicRejection,
+    ListTopicSubscriptions, ListedSubscriptions, SUBSCRIPTION_BYTES_MAX, TopicAnswer, TopicCommand,
+    TopicOp, TopicRejection, TopicSubscription,
 };
 
 use crate::Sns;
@@ -47,7 +47,7 @@ use tags::*;
 use topic_attributes::*;
 use topics::*;
 
-type Context<'a> = node_core::service::Context<'a, Sns>;
+type Context<'a> = node_core::service::HandlerContext<'a, Sns>;
 type Result<T> = std::result::Result<T, ApiError>;
 
 api_sns::with_handlers!(node_core::handlers! { Sns serves api_sns; });
@@ -65,7 +65,7 @@ async fn current_topic(context: &Context<'_>, topic: &TopicRef) -> Result<Arc<To
 }
 
 /// Runs an operation on a topic's group.
-async fn ask_topic(context: &Context<'_>, topic: &TopicView, op: TopicOp) -> Result<TopicAnswer> {
+async fn call_topic(context: &Context<'_>, topic: &TopicView, op: TopicOp) -> Result<TopicAnswer> {
     let command = TopicCommand { invocation: context.invocation.clone(), op: Some(op) };
     let command = command.encode_to_vec().into();
     let reply =
@@ -82,9 +82,9 @@ async fn ask_topic(context: &Context<'_>, topic: &TopicView, op: TopicOp) -> Res
 async fn read_subscriptions(
     context: &Context<'_>,
     topic: &TopicView,
-    list: List,
-) -> Result<Listed> {
-    match ask_topic(context, topic, TopicOp::List(list)).await? {
+    list: ListTopicSubscriptions,
+) -> Result<ListedSubscriptions> {
+    match call_topic(context, topic, TopicOp::List(list)).await? {
         TopicAnswer::Listed(listed) => Ok(listed),
         other => Err(unexpected_reply(&other)),
     }
@@ -94,10 +94,14 @@ async fn read_subscriptions(
 async fn find_subscription(
     context: &Context<'_>,
     subscription: &SubscriptionRef,
-) -> Result<(Arc<TopicView>, Subscription)> {
+) -> Result<(Arc<TopicView>, TopicSubscription)> {
     let topic = context.resource(&topic_key(&subscription.topic)).await?;
     let topic = topic.ok_or_else(errors::subscription_does_not_exist)?;
-    let list = List { id: subscription.id.0.to_vec().into(), max: 1, ..List::default() };
+    let list = ListTopicSubscriptions {
+        id: subscription.id.0.to_vec().into(),
+        max: 1,
+        ..ListTopicSubscriptions::default()
+    };
     let mut listed = read_subscriptions(context, &topic, list).await?;
     let found = listed.subscriptions.pop().ok_or_else(errors::subscription_does_not_exist)?;
     check_owner(context, &subscription.topic, &found)?;
@@ -105,7 +109,7 @@ async fn find_subscription(
 }
 
 /// The ARN of a subscription of a topic.
-fn subscription_ref(topic: &TopicRef, subscription: &Subscription) -> Result<SubscriptionRef> {
+fn subscription_ref(topic: &TopicRef, subscription: &TopicSubscription) -> Result<SubscriptionRef> {
     let id = subscription.id.as_ref().try_into();
     Ok(SubscriptionRef {
         topic: topic.clone(),

@@ -3,20 +3,20 @@
 
 use std::sync::Arc;
 
-use api_sns::message::Published;
+use api_sns::message::PublishedMessage;
 use api_sns::page::{AccountListing, PAGE_LENGTH};
 use api_sns::platform::{
-    ApplicationRef, DeviceAttributes, EndpointRef, EventType, NewPlatformApplication,
+    ApplicationRef, DeviceAttributes, EndpointEventType, EndpointRef, NewPlatformApplication,
     NewPlatformEndpoint, OnPlatformApplication, OnPlatformEndpoint, PlatformApplicationUpdate,
     PlatformEndpointListing, PlatformEndpointUpdate,
 };
 use api_sns::push;
 use api_sns::{
     CreatePlatformApplicationOutput, CreatePlatformEndpointOutput, DeleteEndpointInput,
-    DeletePlatformApplicationInput, Done, GetEndpointAttributesInput, GetEndpointAttributesOutput,
-    GetPlatformApplicationAttributesInput, GetPlatformApplicationAttributesOutput,
-    ListEndpointsByPlatformApplicationOutput, ListPlatformApplicationsInput,
-    ListPlatformApplicationsOutput, errors,
+    DeletePlatformApplicationInput, EmptyOutput, GetEndpointAttributesInput,
+    GetEndpointAttributesOutput, GetPlatformApplicationAttributesInput,
+    GetPlatformApplicationAttributesOutput, ListEndpointsByPlatformApplicationOutput,
+    ListPlatformApplicationsInput, ListPlatformApplicationsOutput, errors,
 };
 use api_wire::error::{ApiError, service_unavailable};
 use api_wire::types::MessageId;
@@ -28,7 +28,7 @@ use prost::Message;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceType,
 };
-use raft::command::items::{Device, EventCause, Item, ItemEvent, RemoveItem};
+use raft::command::items::{EventCause, ItemEvent, PushDevice, RemoveItem, StoredItem};
 
 use super::direct_message::{self, DirectMessage};
 use super::publish::attributes;
@@ -59,8 +59,9 @@ pub(super) async fn find_device(
 }
 
 /// Decodes an endpoint's attributes from its item.
-fn device_attributes(item: &Item) -> Result<DeviceAttributes> {
-    let device = Device::decode(item.value.clone()).map_err(|error| unexpected_reply(&error))?;
+fn device_attributes(item: &StoredItem) -> Result<DeviceAttributes> {
+    let device =
+        PushDevice::decode(item.value.clone()).map_err(|error| unexpected_reply(&error))?;
     Ok(DeviceAttributes {
         token: device.token,
         user_data: device.user_data,
@@ -71,7 +72,7 @@ fn device_attributes(item: &Item) -> Result<DeviceAttributes> {
 
 /// An endpoint's item. Tokens are unique within an application.
 fn content(attributes: DeviceAttributes, event: Option<ItemEvent>) -> ItemContent {
-    let device = Device {
+    let device = PushDevice {
         token: attributes.token,
         user_data: attributes.user_data,
         enabled: attributes.enabled,
@@ -82,15 +83,15 @@ fn content(attributes: DeviceAttributes, event: Option<ItemEvent>) -> ItemConten
 }
 
 /// The existing endpoint that already has the token.
-fn exists(application: &ApplicationRef, item: &Item) -> Result<EndpointRef> {
+fn endpoint_of_item(application: &ApplicationRef, item: &StoredItem) -> Result<EndpointRef> {
     let id = item.key.as_ref().try_into();
     let id = MessageId(id.map_err(|_| unexpected_reply(item))?);
     Ok(EndpointRef::new(application.clone(), id))
 }
 
 /// [`errors::endpoint_exists`] for the endpoint of an item.
-fn taken(application: &ApplicationRef, item: &Item) -> ApiError {
-    match exists(application, item) {
+fn token_taken_error(application: &ApplicationRef, item: &StoredItem) -> ApiError {
+    match endpoint_of_item(application, item) {
         Ok(endpoint) => errors::endpoint_exists(&endpoint),
         Err(error) => error,
     }
@@ -147,26 +148,26 @@ pub(super) async fn get_platform_application_attributes(
 pub(super) async fn set_platform_application_attributes(
     context: &Context<'_>,
     input: PlatformApplicationUpdate,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let key = application_key(&input.application);
     let missing = errors::application_does_not_exist;
     let change = |view: &ApplicationView| Ok(input.change()?.apply_to(&view.record.attributes));
     context.update(&key, missing, change).await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 /// Deletes an application and its endpoints. Succeeds if it does not exist.
 pub(super) async fn delete_platform_application(
     context: &Context<'_>,
     input: OnPlatformApplication<DeletePlatformApplicationInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let delete = CatalogOp::DeleteResource(application_key(&input.application));
     match context.catalog_answer(delete).await? {
-        CatalogAnswer::Done(_) => Ok(Done {}),
+        CatalogAnswer::Done(_) => Ok(EmptyOutput {}),
         CatalogAnswer::Rejected(rejection)
             if rejection.reason() == RejectionReason::NoSuchResource =>
         {
-            Ok(Done {})
+            Ok(EmptyOutput {})
         }
         other => Err(unexpected_reply(&other)),
     }
@@ -182,14 +183,15 @@ pub(super) async fn create_platform_endpoint(
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
     let new = EndpointRef::new(input.application.clone(), random_id(&context.backend.env));
-    let event = event_of(context.backend, &application, &new, EventType::EndpointCreated, None);
+    let event =
+        event_of(context.backend, &application, &new, EndpointEventType::EndpointCreated, None);
     let store = ItemStore::of(context, &application);
     let written = store.put(&new.id.0, 0, content(input.attributes.clone(), event)).await?;
     let endpoint = match written {
         PutOutcome::Written(_) => new,
         PutOutcome::Changed(None) => return Err(service_unavailable()),
         PutOutcome::Changed(Some(item)) | PutOutcome::AliasTaken(item) => {
-            let endpoint = exists(&input.application, &item)?;
+            let endpoint = endpoint_of_item(&input.application, &item)?;
             if device_attributes(&item)? != input.attributes {
                 return Err(errors::endpoint_exists(&endpoint));
             }
@@ -208,7 +210,7 @@ pub(super) async fn list_endpoints_by_platform_application(
     let after = input.page.after().copied().unwrap_or_default();
     let items = ItemStore::of(context, &application).page(after, PAGE_LENGTH as u32 + 1).await?;
     let listed = items.iter().map(|item| {
-        let endpoint = exists(&input.application, item)?;
+        let endpoint = endpoint_of_item(&input.application, item)?;
         Ok((item.number, endpoint, device_attributes(item)?))
     });
     let listed: Vec<_> = listed.collect::<Result<_>>()?;
@@ -229,22 +231,27 @@ pub(super) async fn get_endpoint_attributes(
 pub(super) async fn set_endpoint_attributes(
     context: &Context<'_>,
     input: PlatformEndpointUpdate,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     context.catch_up().await?;
     let missing = errors::endpoint_does_not_exist;
     let endpoint = &input.endpoint;
     let application = find_application(context, &endpoint.application, missing).await?;
-    let change = |item: Option<&Item>| {
+    let change = |item: Option<&StoredItem>| {
         let device = device_attributes(item.ok_or_else(missing)?)?;
         let changed = device.clone().changed(input.change.clone());
-        let event =
-            event_of(context.backend, &application, endpoint, EventType::EndpointUpdated, None);
+        let event = event_of(
+            context.backend,
+            &application,
+            endpoint,
+            EndpointEventType::EndpointUpdated,
+            None,
+        );
         // A retry finds its own change, and must not report it again.
         Ok((changed != device).then(|| content(changed, event)))
     };
     match ItemStore::of(context, &application).update(endpoint.id.0, &change).await? {
-        Some(other) => Err(taken(&endpoint.application, &other)),
-        None => Ok(Done {}),
+        Some(other) => Err(token_taken_error(&endpoint.application, &other)),
+        None => Ok(EmptyOutput {}),
     }
 }
 
@@ -252,27 +259,33 @@ pub(super) async fn set_endpoint_attributes(
 pub(super) async fn delete_endpoint(
     context: &Context<'_>,
     input: OnPlatformEndpoint<DeleteEndpointInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     context.catch_up().await?;
     let (endpoint, key) = (&input.endpoint, application_key(&input.endpoint.application));
     if let Some(application) = context.resource::<PlatformApplication>(&key).await? {
         let (store, key) =
             (ItemStore::of(context, &application), Bytes::copy_from_slice(&endpoint.id.0));
-        match event_of(context.backend, &application, endpoint, EventType::EndpointDeleted, None) {
+        match event_of(
+            context.backend,
+            &application,
+            endpoint,
+            EndpointEventType::EndpointDeleted,
+            None,
+        ) {
             Some(event) => {
                 store.announce(event, EventCause::Remove(RemoveItem { key })).await?;
             }
             None => store.remove(key).await?,
         }
     }
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 /// Publishes a message to one platform endpoint.
 pub(super) async fn publish_to_endpoint(
     context: &Context<'_>,
     endpoint: &EndpointRef,
-    message: Published,
+    message: PublishedMessage,
 ) -> Result<MessageId> {
     let missing = errors::no_such_endpoint;
     let application = find_application(context, &endpoint.application, missing).await?;
@@ -292,13 +305,13 @@ pub(super) async fn publish_to_endpoint(
     if !platform.is_reachable() {
         return Err(errors::no_push_service("TargetArn", platform));
     }
-    push::Message { text: &String::from_utf8_lossy(text), structured, attributes: &[] }
+    push::PushMessage { text: &String::from_utf8_lossy(text), structured, attributes: &[] }
         .check_size(platform)?;
-    let alone = DirectMessage {
+    let direct = DirectMessage {
         endpoint: endpoint.to_string(),
         text: text.clone(),
         structured,
         attributes: attributes(message.attributes, &context.call),
     };
-    direct_message::send(context, context.invocation.clone(), &application, alone).await
+    direct_message::send(context, context.invocation.clone(), &application, direct).await
 }

@@ -1,25 +1,25 @@
 //! Publishes messages to a topic, a platform endpoint or a phone.
 
-use api_sns::message::{Published, trace};
+use api_sns::message::{PublishedMessage, trace};
 use api_sns::{
     BatchPublication, Publication, PublishBatchOutput, PublishBatchResultEntry, PublishOutput,
     PublishTarget, errors,
 };
-use api_sqs::batch::{Entry, Failed};
+use api_sqs::batch::{BatchRequestEntry, FailedBatchEntry};
 use api_sqs::message_attributes;
 use api_sqs::sequence_number::SequenceNumber;
 use api_wire::error;
 use api_wire::types::MessageId;
 use bytes::Bytes;
-use node_core::meters::Tally;
+use node_core::meters::MeterTally;
 use node_core::sealing::{KeyErrors, SealingKey};
-use node_core::service::Call;
+use node_core::service::ServiceApiCall;
 use node_sqs::view::first_sequence_number;
 use prost::Message;
-use raft::command::queue::{Attributes, MessageAttribute, SentEntry};
-use raft::command::topic::{MessageFields, Publish, PublishEntry, TopicAnswer, TopicOp};
+use raft::command::queue::{MessageAttribute, SentEntry, StoredAttributes};
+use raft::command::topic::{MessageFields, PublishEntry, PublishMessages, TopicAnswer, TopicOp};
 
-use super::{Context, Result, ask_topic, find_topic, platform, sms, unexpected_reply};
+use super::{Context, Result, call_topic, find_topic, platform, sms, unexpected_reply};
 use crate::view::TopicView;
 
 static KEY_ERRORS: KeyErrors = KeyErrors {
@@ -58,18 +58,18 @@ struct Added {
 async fn add(
     context: &Context<'_>,
     topic: &TopicView,
-    messages: Vec<Published>,
+    messages: Vec<PublishedMessage>,
 ) -> Result<Vec<Added>> {
     let sealer = &context.backend.sealer;
     let key = sealer.key(topic.encryption.as_ref(), Some(&context.requester)).await;
     let key = key.map_err(|error| KEY_ERRORS.of(&error))?;
-    let sizes = Tally::of(messages.iter().map(|message| message.size() as u64));
+    let sizes = MeterTally::of(messages.iter().map(|message| message.size() as u64));
     let messages = messages.into_iter();
     let entries: Vec<PublishEntry> =
         messages.map(|message| entry(message, &context.call, key.as_deref())).collect();
     let wanted = entries.len();
-    let publish = TopicOp::Publish(Publish { entries });
-    match ask_topic(context, topic, publish).await? {
+    let publish = TopicOp::Publish(PublishMessages { entries });
+    match call_topic(context, topic, publish).await? {
         TopicAnswer::Published(sent) if sent.entries.len() == wanted => {
             if let (Some(key), Some(sizes)) = (&topic.record.key, sizes) {
                 context.service.topics.published(key, sizes);
@@ -92,7 +92,11 @@ fn added(topic: &TopicView, sent: &SentEntry) -> Result<Added> {
     })
 }
 
-fn entry(message: Published, call: &Call, key: Option<&SealingKey>) -> PublishEntry {
+fn entry(
+    message: PublishedMessage,
+    call: &ServiceApiCall,
+    key: Option<&SealingKey>,
+) -> PublishEntry {
     let (body, bodies) = match message.structure {
         Some(texts) => texts.into_parts(),
         None => (message.body, Default::default()),
@@ -117,18 +121,21 @@ fn entry(message: Published, call: &Call, key: Option<&SealingKey>) -> PublishEn
 }
 
 /// Encodes a message's attributes for storage.
-pub(super) fn attributes(own: Vec<message_attributes::MessageAttribute>, call: &Call) -> Bytes {
+pub(super) fn attributes(
+    own: Vec<message_attributes::MessageAttribute>,
+    call: &ServiceApiCall,
+) -> Bytes {
     let own = own.into_iter().map(|a| MessageAttribute {
         name: a.name,
         data_type: a.data_type,
         value: a.value,
     });
     let trace = trace(call.trace.as_deref());
-    let attributes = Attributes {
+    let attributes = StoredAttributes {
         message: own.collect(),
         sender_id: call.caller.account.to_string(),
         trace_header: trace.unwrap_or_default().to_owned(),
-        ..Attributes::default()
+        ..StoredAttributes::default()
     };
     attributes.encode_to_vec().into()
 }
@@ -140,13 +147,13 @@ pub(super) async fn publish_batch(
     let topic = find_topic(context, &input.topic).await?;
     let mut output = PublishBatchOutput::default();
     let (mut ids, mut messages) = (Vec::new(), Vec::new());
-    for Entry { id, content } in input.prepare(&topic.settings)? {
+    for BatchRequestEntry { id, content } in input.prepare(&topic.settings)? {
         match content {
             Ok(message) => {
                 ids.push(id);
                 messages.push(message);
             }
-            Err(error) => output.failed.push(Failed::new(id, &error)),
+            Err(error) => output.failed.push(FailedBatchEntry::new(id, &error)),
         }
     }
     if messages.is_empty() {

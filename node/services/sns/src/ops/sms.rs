@@ -6,8 +6,8 @@
 
 use std::sync::Arc;
 
-use api_sns::endpoint::Protocol;
-use api_sns::message::Published;
+use api_sns::endpoint::DeliveryProtocol;
+use api_sns::message::PublishedMessage;
 use api_sns::page::AccountListing;
 use api_sns::sms::{
     NewSandboxNumber, OnPhoneNumber, PhoneNumber, SandboxNumber, SandboxVerification,
@@ -26,7 +26,7 @@ use api_wire::error;
 use api_wire::types::MessageId;
 use node_core::service::fresh_invocation;
 use node_shared::items::ItemStore;
-use raft::command::items::{Item, Phone, TextItemKind};
+use raft::command::items::{PhoneRecord, StoredItem, TextItemKind};
 
 use super::companions::find_or_make;
 use super::direct_message::{self, DirectMessage};
@@ -57,11 +57,11 @@ async fn ensure_text_messages(context: &Context<'_>) -> Result<Arc<TextMessagesV
 }
 
 /// All of the account's known phone numbers, sorted.
-async fn read_phones(context: &Context<'_>) -> Result<Vec<(PhoneNumber, Phone)>> {
+async fn read_phones(context: &Context<'_>) -> Result<Vec<(PhoneNumber, PhoneRecord)>> {
     let Some(view) = known_text_messages(context).await? else {
         return Ok(Vec::new());
     };
-    let mut items: Vec<Item> = Vec::new();
+    let mut items: Vec<StoredItem> = Vec::new();
     loop {
         let after = items.last().map_or(0, |last| last.number);
         let page = ItemStore::of(context, &view).page(after, u32::MAX).await?;
@@ -80,10 +80,10 @@ async fn read_phones(context: &Context<'_>) -> Result<Vec<(PhoneNumber, Phone)>>
 }
 
 /// The numbers after the end of the previous page.
-fn behind(
-    phones: Vec<(PhoneNumber, Phone)>,
+fn numbers_after(
+    phones: Vec<(PhoneNumber, PhoneRecord)>,
     after: Option<&PhoneNumber>,
-) -> impl Iterator<Item = (PhoneNumber, Phone)> {
+) -> impl Iterator<Item = (PhoneNumber, PhoneRecord)> {
     phones.into_iter().filter(move |(number, _)| after.is_none_or(|after| number > after))
 }
 
@@ -128,7 +128,7 @@ pub(super) async fn list_phone_numbers_opted_out(
     context: &Context<'_>,
     input: AccountListing<ListPhoneNumbersOptedOutInput>,
 ) -> Result<ListPhoneNumbersOptedOutOutput> {
-    let phones = behind(read_phones(context).await?, input.page.after());
+    let phones = numbers_after(read_phones(context).await?, input.page.after());
     let opted_out = phones.filter(|(_, phone)| phone.opted_out);
     Ok(ListPhoneNumbersOptedOutOutput::new(&input.page, opted_out.map(|(number, _)| number)))
 }
@@ -139,7 +139,7 @@ pub(super) async fn opt_in_phone_number(
     input: OnPhoneNumber<OptInPhoneNumberInput>,
 ) -> Result<OptInPhoneNumberOutput> {
     if let Some(view) = known_text_messages(context).await? {
-        let change = |phone| Ok(Phone { opted_out: false, ..phone });
+        let change = |phone| Ok(PhoneRecord { opted_out: false, ..phone });
         change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
     }
     Ok(OptInPhoneNumberOutput {})
@@ -166,7 +166,7 @@ pub(super) async fn create_sms_sandbox_phone_number(
     context: &Context<'_>,
     input: NewSandboxNumber,
 ) -> Result<CreateSmsSandboxPhoneNumberOutput> {
-    check_gateway(context, Protocol::Sms)?;
+    check_gateway(context, DeliveryProtocol::Sms)?;
     let view = ensure_text_messages(context).await?;
     if read_phone(ItemStore::of(context, &view), input.number.as_str()).await?.opted_out {
         return Err(errors::phone_number_opted_out());
@@ -180,7 +180,7 @@ pub(super) async fn create_sms_sandbox_phone_number(
     let password = format!("{:06}", random % PASSWORD_DIGITS);
     let now = context.backend.env.clock.now().0;
     let change = |phone| {
-        Ok(Phone {
+        Ok(PhoneRecord {
             sandboxed: true,
             verified: false,
             password: password.clone(),
@@ -208,7 +208,7 @@ pub(super) async fn verify_sms_sandbox_phone_number(
     let view = known_text_messages(context).await?;
     let view = view.ok_or_else(errors::phone_number_not_in_sandbox)?;
     let now = context.backend.env.clock.now().0;
-    let change = |phone: Phone| {
+    let change = |phone: PhoneRecord| {
         if !phone.sandboxed {
             return Err(errors::phone_number_not_in_sandbox());
         }
@@ -216,7 +216,7 @@ pub(super) async fn verify_sms_sandbox_phone_number(
         if !is_fresh || phone.password != input.password.as_str() {
             return Err(errors::wrong_one_time_password());
         }
-        Ok(Phone { verified: true, ..phone })
+        Ok(PhoneRecord { verified: true, ..phone })
     };
     change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
     Ok(VerifySmsSandboxPhoneNumberOutput {})
@@ -226,7 +226,7 @@ pub(super) async fn list_sms_sandbox_phone_numbers(
     context: &Context<'_>,
     input: AccountListing<ListSmsSandboxPhoneNumbersInput>,
 ) -> Result<ListSmsSandboxPhoneNumbersOutput> {
-    let phones = behind(read_phones(context).await?, input.page.after());
+    let phones = numbers_after(read_phones(context).await?, input.page.after());
     let sandboxed = phones.filter(|(_, phone)| phone.sandboxed);
     let listed =
         sandboxed.map(|(number, phone)| SandboxNumber { number, verified: phone.verified });
@@ -239,8 +239,12 @@ pub(super) async fn delete_sms_sandbox_phone_number(
 ) -> Result<DeleteSmsSandboxPhoneNumberOutput> {
     let view = known_text_messages(context).await?;
     let view = view.ok_or_else(errors::phone_number_not_in_sandbox)?;
-    let change = |phone: Phone| match phone.sandboxed {
-        true => Ok(Phone { number: phone.number, opted_out: phone.opted_out, ..Phone::default() }),
+    let change = |phone: PhoneRecord| match phone.sandboxed {
+        true => Ok(PhoneRecord {
+            number: phone.number,
+            opted_out: phone.opted_out,
+            ..PhoneRecord::default()
+        }),
         false => Err(errors::phone_number_not_in_sandbox()),
     };
     change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
@@ -251,15 +255,15 @@ pub(super) async fn delete_sms_sandbox_phone_number(
 pub(super) async fn publish_to_phone(
     context: &Context<'_>,
     number: &PhoneNumber,
-    message: Published,
+    message: PublishedMessage,
 ) -> Result<MessageId> {
-    check_gateway(context, Protocol::Sms)?;
+    check_gateway(context, DeliveryProtocol::Sms)?;
     let view = ensure_text_messages(context).await?;
-    let alone = DirectMessage {
+    let direct = DirectMessage {
         endpoint: number.to_string(),
-        text: message.text(Protocol::Sms).clone(),
+        text: message.text(DeliveryProtocol::Sms).clone(),
         structured: false,
         attributes: attributes(message.attributes, &context.call),
     };
-    direct_message::send(context, context.invocation.clone(), &view, alone).await
+    direct_message::send(context, context.invocation.clone(), &view, direct).await
 }

@@ -2,19 +2,19 @@
 
 use std::time::Duration;
 
-use api_sns::endpoint::{Endpoint, Protocol};
+use api_sns::endpoint::{DeliveryProtocol, SubscriptionEndpoint};
 use api_sns::platform::EndpointRef;
 use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
 use api_sns::{
-    ConfirmSubscriptionOutput, ConfirmationAttempt, Done, NewSubscription, OnSubscription,
+    ConfirmSubscriptionOutput, ConfirmationAttempt, EmptyOutput, NewSubscription, OnSubscription,
     SubscribeOutput, UnsubscribeInput, errors,
 };
 use bytes::Bytes;
-use node_core::service::functions::Location;
-use node_core::service::update::Attributes;
+use node_core::service::functions::FunctionLocation;
+use node_core::service::update::AttributeStrings;
 use raft::command::topic::{
-    Confirm, DeliveryKind, Subscribe, Subscription, TopicAnswer, TopicOp, TopicRejection,
-    Unsubscribe,
+    ConfirmSubscription, CreateSubscription, DeliveryKind, EndSubscription, TopicAnswer, TopicOp,
+    TopicRejection, TopicSubscription,
 };
 
 use super::companions::find_or_make_with;
@@ -22,11 +22,11 @@ use super::confirmations::{self, link_key};
 use super::platform::find_device;
 use super::subscription_attributes::replay;
 use super::{
-    Context, Result, ask_topic, find_subscription, find_topic, subscription_ref, unexpected_reply,
+    Context, Result, call_topic, find_subscription, find_topic, subscription_ref, unexpected_reply,
 };
 use crate::links::{LinkKey, issuer_of};
 use crate::view::{
-    Deliveries, PlatformApplication, Topic, TopicView, TopicViewExt, application_key,
+    DeliveryQueue, PlatformApplication, TopicResource, TopicView, TopicViewExt, application_key,
     deliveries_key, topic_key,
 };
 
@@ -48,23 +48,23 @@ pub(super) async fn subscribe(
         true => quotas.fifo_subscriptions,
         false => quotas.subscriptions,
     };
-    let subscribe = Subscribe {
+    let subscribe = CreateSubscription {
         // A topic counts subscriptions in a `u32` anyway.
         quota: u32::try_from(quota).ok(),
         subscription: Some(wanted),
         replay: SubscriptionSettings::of(&input.attributes).replay.map(replay),
         given: input.attributes,
     };
-    let subscription = match ask_topic(context, &topic, TopicOp::Subscribe(subscribe)).await? {
+    let subscription = match call_topic(context, &topic, TopicOp::Subscribe(subscribe)).await? {
         TopicAnswer::Subscription(subscription) => subscription,
-        TopicAnswer::Rejected(why) => {
-            return Err(match TopicRejection::try_from(why) {
+        TopicAnswer::Rejected(reason) => {
+            return Err(match TopicRejection::try_from(reason) {
                 Ok(TopicRejection::SubscriptionDiffers) => {
                     errors::subscription_has_other_attributes()
                 }
                 Ok(TopicRejection::TooManySubscriptions) => errors::too_many_subscriptions(),
                 Ok(TopicRejection::TooManyReminders) => context.call.framing.throttled(),
-                _ => unexpected_reply(&why),
+                _ => unexpected_reply(&reason),
             });
         }
         other => return Err(unexpected_reply(&other)),
@@ -86,22 +86,23 @@ async fn prepare(
     context: &Context<'_>,
     input: &NewSubscription,
     topic: &TopicView,
-) -> Result<Subscription> {
+) -> Result<TopicSubscription> {
     let (protocol, env) = (input.endpoint.protocol, &context.backend.env);
     let needs_confirmation = input.endpoint.needs_confirmation(&context.call.caller.account);
-    let mut subscription = Subscription {
+    let mut subscription = TopicSubscription {
         protocol: protocol.to_string(),
         endpoint: input.endpoint.address.clone(),
         owner: context.call.caller.account.to_string(),
         principal: context.requester.identity.principal.arn().to_owned(),
         attributes: stored_attributes(context, input).await?,
-        ..Subscription::default()
+        ..TopicSubscription::default()
     };
     let signing = &context.service.signing;
-    if needs_confirmation || !matches!(protocol, Protocol::Sqs | Protocol::Firehose) {
+    if needs_confirmation || !matches!(protocol, DeliveryProtocol::Sqs | DeliveryProtocol::Firehose)
+    {
         let (key, attributes) = (deliveries_key(&input.topic), LinkKey::new_attributes(env));
-        find_or_make_with::<Deliveries<Topic>>(context, &key, attributes).await?;
-    } else if protocol == Protocol::Sqs
+        find_or_make_with::<DeliveryQueue<TopicResource>>(context, &key, attributes).await?;
+    } else if protocol == DeliveryProtocol::Sqs
         && signing.for_queues(&topic.settings).is_some()
         && !SubscriptionSettings::of(&input.attributes).raw
     {
@@ -118,10 +119,10 @@ async fn prepare(
 }
 
 /// Checks that messages can reach an endpoint. A queue need not exist yet.
-async fn check_endpoint(context: &Context<'_>, endpoint: &Endpoint) -> Result<()> {
+async fn check_endpoint(context: &Context<'_>, endpoint: &SubscriptionEndpoint) -> Result<()> {
     check_gateway(context, endpoint.protocol)?;
     match endpoint.protocol {
-        Protocol::Application => {
+        DeliveryProtocol::Application => {
             let device = EndpointRef::read(&endpoint.address);
             let device = device.ok_or_else(errors::endpoint_does_not_exist)?;
             let key = application_key(&device.application);
@@ -162,13 +163,13 @@ pub(super) async fn confirm_subscription(
     // AWS reports a missing topic as an unknown token.
     let topic = context.resource(&topic_key(&name)).await?;
     let topic = topic.ok_or_else(unknown)?;
-    let confirm = Confirm {
+    let confirm = ConfirmSubscription {
         token: input.token.clone(),
         // AWS: this counts only if the request is signed.
         authenticated: input.authenticate_on_unsubscribe
             && context.call.caller.access_key.is_some(),
     };
-    match ask_topic(context, &topic, TopicOp::Confirm(confirm)).await? {
+    match call_topic(context, &topic, TopicOp::Confirm(confirm)).await? {
         TopicAnswer::Subscription(subscription) => Ok(ConfirmSubscriptionOutput {
             subscription_arn: Some(subscription_ref(&name, &subscription)?.to_string()),
         }),
@@ -181,11 +182,11 @@ pub(super) async fn confirm_subscription(
 pub(super) async fn unsubscribe(
     context: &Context<'_>,
     input: OnSubscription<UnsubscribeInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let found = find_subscription(context, &input.subscription).await;
     let (topic, subscription) = match found {
         Err(error) if error == errors::subscription_does_not_exist() => {
-            return Ok(Done {});
+            return Ok(EmptyOutput {});
         }
         found => found?,
     };
@@ -195,46 +196,46 @@ pub(super) async fn unsubscribe(
     if subscription.authenticated && context.call.caller.access_key.is_none() {
         return Err(errors::unsubscribe_needs_signature());
     }
-    let token = match asks_endpoint(context, &subscription) {
+    let token = match needs_unsubscribe_confirmation(context, &subscription) {
         true => link_key(context, &input.subscription.topic).await?.new_token(topic.log().group)?,
         false => String::new(),
     };
-    let end = Unsubscribe { id: subscription.id.clone(), token: token.clone() };
-    ask_topic(context, &topic, TopicOp::Unsubscribe(end)).await?;
+    let end = EndSubscription { id: subscription.id.clone(), token: token.clone() };
+    call_topic(context, &topic, TopicOp::Unsubscribe(end)).await?;
     if !token.is_empty() {
         let (name, kind) = (&input.subscription.topic, DeliveryKind::UnsubscribeConfirmation);
         confirmations::send(context, name, &topic, &subscription, kind, &token).await?;
     }
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 /// AWS lets an endpoint restore a subscription that someone other than its owner ended, for example
 /// through the unsubscribe link.
-fn asks_endpoint(context: &Context<'_>, subscription: &Subscription) -> bool {
+fn needs_unsubscribe_confirmation(context: &Context<'_>, subscription: &TopicSubscription) -> bool {
     let caller = &context.call.caller;
     let is_owner = caller.access_key.is_some() && caller.account.as_str() == subscription.owner;
-    let protocol = Protocol::named(&subscription.protocol);
-    !is_owner && matches!(protocol, Some(Protocol::Http | Protocol::Https))
+    let protocol = DeliveryProtocol::named(&subscription.protocol);
+    !is_owner && matches!(protocol, Some(DeliveryProtocol::Http | DeliveryProtocol::Https))
 }
 
 /// Checks that this node has a gateway for a protocol.
 ///
 /// # Errors
 /// `InvalidParameter`, naming the flag that configures the gateway.
-pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result<()> {
+pub(super) fn check_gateway(context: &Context<'_>, protocol: DeliveryProtocol) -> Result<()> {
     let gateways = &context.service.config.gateways;
     let has_inbox = gateways.inbox.is_some();
     let (is_there, flag) = match protocol {
-        Protocol::Email | Protocol::EmailJson => {
+        DeliveryProtocol::Email | DeliveryProtocol::EmailJson => {
             (has_inbox || gateways.mail.is_some(), "--smtp-url")
         }
-        Protocol::Sms => (has_inbox || gateways.texts.is_some(), "--sms-gateway"),
-        Protocol::Application
-        | Protocol::Firehose
-        | Protocol::Http
-        | Protocol::Https
-        | Protocol::Lambda
-        | Protocol::Sqs => (true, ""),
+        DeliveryProtocol::Sms => (has_inbox || gateways.texts.is_some(), "--sms-gateway"),
+        DeliveryProtocol::Application
+        | DeliveryProtocol::Firehose
+        | DeliveryProtocol::Http
+        | DeliveryProtocol::Https
+        | DeliveryProtocol::Lambda
+        | DeliveryProtocol::Sqs => (true, ""),
     };
     match is_there {
         true => Ok(()),
@@ -243,10 +244,13 @@ pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result
 }
 
 /// The attributes of a new subscription, with the hidden one for a function.
-async fn stored_attributes(context: &Context<'_>, input: &NewSubscription) -> Result<Attributes> {
+async fn stored_attributes(
+    context: &Context<'_>,
+    input: &NewSubscription,
+) -> Result<AttributeStrings> {
     let mut attributes = input.attributes.clone();
-    if input.endpoint.protocol == Protocol::Lambda
-        && let Location::Catalog = find_function(context, &input.endpoint.address).await?
+    if input.endpoint.protocol == DeliveryProtocol::Lambda
+        && let FunctionLocation::Catalog = find_function(context, &input.endpoint.address).await?
     {
         attributes.insert(CREATED_FUNCTION.to_owned(), true.to_string());
     }
@@ -254,7 +258,7 @@ async fn stored_attributes(context: &Context<'_>, input: &NewSubscription) -> Re
 }
 
 /// Finds a function that the caller may subscribe. Its policy is checked at each delivery.
-async fn find_function(context: &Context<'_>, arn: &str) -> Result<Location> {
+async fn find_function(context: &Context<'_>, arn: &str) -> Result<FunctionLocation> {
     context.catch_up().await?;
     let location = context.backend.destinations.locate(arn);
     crate::permissions::check_function(context, arn, location.as_ref())?;

@@ -1,17 +1,17 @@
 //! A subscription's attributes.
 
 use api_sns::delivery_policy::EffectivePolicy;
-use api_sns::endpoint::Protocol;
-use api_sns::subscription_attributes::{SubscriptionInfo, shown};
+use api_sns::endpoint::DeliveryProtocol;
+use api_sns::subscription_attributes::{SubscriptionInfo, visible_attributes};
 use api_sns::{
-    Done, GetSubscriptionAttributesInput, GetSubscriptionAttributesOutput, OnSubscription,
+    EmptyOutput, GetSubscriptionAttributesInput, GetSubscriptionAttributesOutput, OnSubscription,
     SubscriptionUpdate, errors,
 };
 use api_wire::timestamp::Timestamp;
-use raft::command::topic::{Replay, SetSubscription, TopicAnswer, TopicOp};
+use raft::command::topic::{ArchiveReplay, SetSubscription, TopicAnswer, TopicOp};
 
 use super::list_subscriptions::{endpoint, owner};
-use super::{Context, Result, ask_topic, find_subscription, unexpected_reply};
+use super::{Context, Result, call_topic, find_subscription, unexpected_reply};
 use crate::permissions::{check_attributes, check_change};
 
 pub(super) async fn get_subscription_attributes(
@@ -20,7 +20,7 @@ pub(super) async fn get_subscription_attributes(
 ) -> Result<GetSubscriptionAttributesOutput> {
     let (topic, subscription) = find_subscription(context, &input.subscription).await?;
     let endpoint = endpoint(&subscription)?;
-    let has_policy = matches!(endpoint.protocol, Protocol::Http | Protocol::Https);
+    let has_policy = matches!(endpoint.protocol, DeliveryProtocol::Http | DeliveryProtocol::Https);
     let policy = || {
         let of_topic = &topic.record.attributes;
         EffectivePolicy::of_attributes(of_topic, &subscription.attributes).to_json()
@@ -36,14 +36,14 @@ pub(super) async fn get_subscription_attributes(
         subscription: input.subscription,
     };
     Ok(GetSubscriptionAttributesOutput {
-        attributes: Some(shown(&subscription.attributes, &described)),
+        attributes: Some(visible_attributes(&subscription.attributes, &described)),
     })
 }
 
 pub(super) async fn set_subscription_attributes(
     context: &Context<'_>,
     input: SubscriptionUpdate,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let (topic, subscription) = find_subscription(context, &input.subscription).await?;
     check_change(context, &input.subscription.topic, &subscription)?;
     let before = &subscription.attributes;
@@ -57,8 +57,8 @@ pub(super) async fn set_subscription_attributes(
     changes.retain(|name, value| before.get(name).map_or("", String::as_str) != value);
     check_attributes(context, &input.subscription.topic, &changes)?;
     let set = SetSubscription { id: subscription.id.clone(), changes, replay };
-    match ask_topic(context, &topic, TopicOp::SetSubscription(set)).await? {
-        TopicAnswer::Subscription(_) => Ok(Done {}),
+    match call_topic(context, &topic, TopicOp::SetSubscription(set)).await? {
+        TopicAnswer::Subscription(_) => Ok(EmptyOutput {}),
         // The only possible rejection: the subscription has ended meanwhile.
         TopicAnswer::Rejected(_) => Err(errors::subscription_does_not_exist()),
         other => Err(unexpected_reply(&other)),
@@ -66,8 +66,8 @@ pub(super) async fn set_subscription_attributes(
 }
 
 /// Converts a replay policy to the state machine's form.
-pub(super) fn replay(replay: api_sns::subscription_attributes::Replay) -> Replay {
-    Replay {
+pub(super) fn replay(replay: api_sns::subscription_attributes::ReplayRange) -> ArchiveReplay {
+    ArchiveReplay {
         from_ms: replay.from.as_millis(),
         until_ms: replay.until.map_or(0, Timestamp::as_millis),
     }

@@ -1,18 +1,18 @@
 //! A topic's attributes and its access policy.
 
-use api_sns::endpoint::Protocol;
+use api_sns::endpoint::DeliveryProtocol;
 use api_sns::topic_arn::TopicRef;
-use api_sns::topic_attributes::{SubscriptionCounts, shown};
+use api_sns::topic_attributes::{SubscriptionTotals, visible_attributes};
 use api_sns::{
-    Done, EmptyDataProtectionPolicy, GetDataProtectionPolicyInput, GetDataProtectionPolicyOutput,
-    GetTopicAttributesInput, GetTopicAttributesOutput, OnTopic, TopicGrant, TopicRevocation,
-    TopicUpdate, errors, policy,
+    EmptyDataProtectionPolicy, EmptyOutput, GetDataProtectionPolicyInput,
+    GetDataProtectionPolicyOutput, GetTopicAttributesInput, GetTopicAttributesOutput, OnTopic,
+    TopicGrant, TopicRevocation, TopicUpdate, errors, policy,
 };
 use api_wire::timestamp::Timestamp;
-use node_core::service::update::Attributes;
-use raft::command::topic::{List, TopicOp};
+use node_core::service::update::AttributeStrings;
+use raft::command::topic::{ListTopicSubscriptions, TopicOp};
 
-use super::{Context, Result, ask_topic, current_topic, read_subscriptions};
+use super::{Context, Result, call_topic, current_topic, read_subscriptions};
 use crate::view::{TopicView, TopicViewExt, topic_key};
 
 /// Maximum number of subscriptions whose protocols are checked. Only the topic's maximum message
@@ -24,8 +24,8 @@ pub(super) async fn get_topic_attributes(
     input: OnTopic<GetTopicAttributesInput>,
 ) -> Result<GetTopicAttributesOutput> {
     let topic = current_topic(context, &input.topic).await?;
-    let listed = read_subscriptions(context, &topic, List::default()).await?;
-    let counts = SubscriptionCounts {
+    let listed = read_subscriptions(context, &topic, ListTopicSubscriptions::default()).await?;
+    let counts = SubscriptionTotals {
         confirmed: listed.confirmed,
         pending: listed.pending,
         deleted: listed.deleted,
@@ -34,20 +34,26 @@ pub(super) async fn get_topic_attributes(
     let archive_begin = Timestamp::from_millis(listed.archive_begin_ms);
     let archive_begin = archive_begin.filter(|_| listed.archive_begin_ms > 0);
     Ok(GetTopicAttributesOutput {
-        attributes: Some(shown(&input.topic, &topic.record.attributes, counts, archive_begin)),
+        attributes: Some(visible_attributes(
+            &input.topic,
+            &topic.record.attributes,
+            counts,
+            archive_begin,
+        )),
     })
 }
 
 pub(super) async fn set_topic_attributes(
     context: &Context<'_>,
     input: TopicUpdate,
-) -> Result<Done> {
-    let mut subscribed: Vec<Protocol> = Vec::new();
+) -> Result<EmptyOutput> {
+    let mut subscribed: Vec<DeliveryProtocol> = Vec::new();
     if input.change.depends_on_subscriptions() {
         let topic = current_topic(context, &input.topic).await?;
-        let list = List { max: SUBSCRIPTIONS_MAX, ..List::default() };
+        let list =
+            ListTopicSubscriptions { max: SUBSCRIPTIONS_MAX, ..ListTopicSubscriptions::default() };
         let listed = read_subscriptions(context, &topic, list).await?.subscriptions;
-        let protocols = listed.iter().filter_map(|one| Protocol::named(&one.protocol));
+        let protocols = listed.iter().filter_map(|one| DeliveryProtocol::named(&one.protocol));
         subscribed.extend(protocols);
     }
     change_topic(context, &input.topic, |topic| {
@@ -59,28 +65,31 @@ pub(super) async fn set_topic_attributes(
     // replica may also lag when the old retention period ends.
     if input.change.is_of_archive() {
         let topic = current_topic(context, &input.topic).await?;
-        ask_topic(context, &topic, TopicOp::Configure(topic.configure())).await?;
+        call_topic(context, &topic, TopicOp::Configure(topic.configure())).await?;
     }
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
-pub(super) async fn add_permission(context: &Context<'_>, input: TopicGrant) -> Result<Done> {
+pub(super) async fn add_permission(
+    context: &Context<'_>,
+    input: TopicGrant,
+) -> Result<EmptyOutput> {
     change_topic(context, &input.topic, |topic| {
         policy::with_permission(&topic.record.attributes, &input)
     })
     .await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 pub(super) async fn remove_permission(
     context: &Context<'_>,
     input: TopicRevocation,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     change_topic(context, &input.topic, |topic| {
         Ok(policy::without_permission(&topic.record.attributes, &input))
     })
     .await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 pub(super) async fn get_data_protection_policy(
@@ -94,16 +103,16 @@ pub(super) async fn get_data_protection_policy(
 pub(super) async fn put_data_protection_policy(
     context: &Context<'_>,
     input: EmptyDataProtectionPolicy,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     current_topic(context, &input.topic).await?;
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 /// `change` returns the topic's new attributes.
 async fn change_topic(
     context: &Context<'_>,
     topic: &TopicRef,
-    change: impl Fn(&TopicView) -> Result<Attributes> + Sync,
+    change: impl Fn(&TopicView) -> Result<AttributeStrings> + Sync,
 ) -> Result<()> {
     context.update(&topic_key(topic), errors::topic_does_not_exist, change).await
 }

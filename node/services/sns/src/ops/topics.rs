@@ -4,7 +4,7 @@ use api_sns::page::{AccountListing, PAGE_LENGTH};
 use api_sns::topic_arn::TopicRef;
 use api_sns::topic_name::TopicName;
 use api_sns::{
-    CreateTopicOutput, DeleteTopicInput, Done, ListTopicsInput, ListTopicsOutput, NewTopic,
+    CreateTopicOutput, DeleteTopicInput, EmptyOutput, ListTopicsInput, ListTopicsOutput, NewTopic,
     OnTopic, errors,
 };
 use node_core::service::create::create_once_free;
@@ -13,7 +13,7 @@ use raft::command::catalog::{
 };
 
 use super::{Context, Result, unexpected_reply};
-use crate::view::{Topic, topic_key};
+use crate::view::{TopicResource, topic_key};
 
 pub(super) async fn create_topic(
     context: &Context<'_>,
@@ -47,18 +47,18 @@ pub(super) async fn create_topic(
 pub(super) async fn delete_topic(
     context: &Context<'_>,
     input: OnTopic<DeleteTopicInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let key = topic_key(&input.topic);
-    let topic = context.resource::<Topic>(&key).await?;
+    let topic = context.resource::<TopicResource>(&key).await?;
     if topic.is_some_and(|topic| topic.settings.archive_ms.is_some()) {
         return Err(errors::topic_has_archive());
     }
     match context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
-        CatalogAnswer::Done(_) => Ok(Done {}),
+        CatalogAnswer::Done(_) => Ok(EmptyOutput {}),
         CatalogAnswer::Rejected(rejection)
             if rejection.reason() == RejectionReason::NoSuchResource =>
         {
-            Ok(Done {})
+            Ok(EmptyOutput {})
         }
         other => Err(unexpected_reply(&other)),
     }

@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::{BoxFuture, try_join_all};
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_rsa::TextDigest;
 use parking_lot::Mutex;
 use raft::types::NodeId;
@@ -30,14 +30,14 @@ const LANES_MAX: usize = 16;
 const REST: Duration = Duration::from_secs(10);
 
 /// Asks a node for signatures. The answer is empty if it is busy, and `None` if it is late.
-pub(super) type Ask<'a> =
+pub(super) type RequestSignatures<'a> =
     dyn Fn(NodeId, Vec<TextDigest>) -> BoxFuture<'a, Option<Vec<String>>> + Send + Sync + 'a;
 
 /// What this node knows about its helpers.
 #[derive(Default)]
-pub(super) struct Helpers {
+pub(super) struct SigningHelpers {
     /// When each node that has failed may be asked again.
-    resting: Mutex<BTreeMap<NodeId, Instant>>,
+    backoff: Mutex<BTreeMap<NodeId, Instant>>,
     signed_here: AtomicU64,
     signed_by_helpers: AtomicU64,
     failures: AtomicU64,
@@ -46,13 +46,13 @@ pub(super) struct Helpers {
 /// The work that lanes share.
 struct Batch<'a, 'b> {
     key: &'a Arc<dyn SigningKey>,
-    ask: &'a Ask<'b>,
+    request: &'a RequestSignatures<'b>,
     chunks: Vec<&'a [TextDigest]>,
     /// The index of the first chunk that no lane has taken.
     next: AtomicUsize,
 }
 
-impl Helpers {
+impl SigningHelpers {
     /// Returns the signatures in the order of the digests. `others` are asked in their order.
     ///
     /// # Errors
@@ -62,16 +62,20 @@ impl Helpers {
         key: &Arc<dyn SigningKey>,
         digests: &[TextDigest],
         mut others: Vec<NodeId>,
-        ask: &Ask<'_>,
+        request: &RequestSignatures<'_>,
     ) -> anyhow::Result<Vec<String>> {
         let threads = key.threads().clamp(1, LANES_MAX);
         let size = digests.len().div_ceil(threads).clamp(1, CHUNK_MAX);
-        let batch =
-            Batch { key, ask, chunks: digests.chunks(size).collect(), next: AtomicUsize::new(0) };
+        let batch = Batch {
+            key,
+            request,
+            chunks: digests.chunks(size).collect(),
+            next: AtomicUsize::new(0),
+        };
         {
-            let (mut resting, now) = (self.resting.lock(), Instant::now());
-            resting.retain(|_, until| *until > now);
-            others.retain(|node| !resting.contains_key(node));
+            let (mut backoff, now) = (self.backoff.lock(), Instant::now());
+            backoff.retain(|_, until| *until > now);
+            others.retain(|node| !backoff.contains_key(node));
         }
         // Helpers probably have as many threads as this node. One with fewer answers "busy".
         let helpers = others.repeat(threads).into_iter().map(Some);
@@ -95,7 +99,7 @@ impl Helpers {
                 return Ok(signed);
             };
             if let Some(node) = helper {
-                let answer = (batch.ask)(node, chunk.to_vec()).await;
+                let answer = (batch.request)(node, chunk.to_vec()).await;
                 if let Some(signatures) = self.verified(&**batch.key, node, chunk, answer) {
                     signed.push((index, signatures));
                     continue;
@@ -131,11 +135,11 @@ impl Helpers {
             None => {}
         }
         self.failures.fetch_add(1, Ordering::Relaxed);
-        self.resting.lock().insert(node, Instant::now() + REST);
+        self.backoff.lock().insert(node, Instant::now() + REST);
         None
     }
 
-    pub(super) fn collect(&self, page: &mut Page) {
+    pub(super) fn collect(&self, page: &mut MetricsPage) {
         for (by, count) in [("self", &self.signed_here), ("helper", &self.signed_by_helpers)] {
             page.counter(&SIGNATURES, [by.into()], count.load(Ordering::Relaxed));
         }
@@ -191,22 +195,22 @@ mod tests {
     type Answer = fn(Vec<String>) -> Option<Vec<String>>;
 
     /// Signs a batch, checks the result, and returns how often the helper was asked.
-    async fn asked(helpers: &Helpers, count: u8, answer: Answer) -> usize {
+    async fn asked(helpers: &SigningHelpers, count: u8, answer: Answer) -> usize {
         let digests: Vec<_> = (0..count).map(|n| TextDigest::sha1(&[n])).collect();
         let key: Arc<dyn SigningKey> = Arc::new(Hex);
         let calls = AtomicUsize::new(0);
-        let ask = |_: NodeId, chunk: Vec<TextDigest>| {
+        let request = |_: NodeId, chunk: Vec<TextDigest>| {
             calls.fetch_add(1, Ordering::Relaxed);
             sleep(CHUNK_TIME * 2).map(move |()| answer(right(&chunk))).boxed()
         };
-        let signatures = helpers.sign(&key, &digests, vec![HELPER], &ask).await.unwrap();
+        let signatures = helpers.sign(&key, &digests, vec![HELPER], &request).await.unwrap();
         assert_eq!(signatures, right(&digests));
         calls.load(Ordering::Relaxed)
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_large_batch_is_shared_and_nothing_is_signed_twice() {
-        let helpers = Helpers::default();
+        let helpers = SigningHelpers::default();
         assert!(asked(&helpers, 250, Some).await > 2);
         let here = helpers.signed_here.load(Ordering::Relaxed);
         let there = helpers.signed_by_helpers.load(Ordering::Relaxed);
@@ -217,13 +221,13 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_small_batch_stays_on_this_node() {
         for count in [0, 1, 32] {
-            assert_eq!(asked(&Helpers::default(), count, Some).await, 0);
+            assert_eq!(asked(&SigningHelpers::default(), count, Some).await, 0);
         }
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_busy_helper_is_asked_again_in_the_next_batch() {
-        let helpers = Helpers::default();
+        let helpers = SigningHelpers::default();
         for _ in 0..2 {
             assert_eq!(asked(&helpers, 250, |_| Some(Vec::new())).await, 2);
         }
@@ -238,7 +242,7 @@ mod tests {
             |all| Some([&all[..all.len() - 1], &all[..1]].concat()),
         ];
         for failure in failures {
-            let helpers = Helpers::default();
+            let helpers = SigningHelpers::default();
             assert_eq!(asked(&helpers, 250, failure).await, 2);
             assert_eq!(asked(&helpers, 250, Some).await, 0);
             tokio::time::advance(REST).await;

@@ -12,7 +12,7 @@ use tokio::sync::Semaphore;
 use tokio_rustls::rustls::pki_types::PrivatePkcs8KeyDer;
 use x509_parser::pem::parse_x509_pem;
 
-use crate::config::{Cryptography, NewKey, SigningKey};
+use crate::config::{NewSigningKey, SigningBackend, SigningKey};
 
 /// AWS's Java library rejects certificates with any other name.
 const COMMON_NAME: &str = "sns.amazonaws.com";
@@ -30,10 +30,10 @@ static THREADS: LazyLock<Semaphore> = LazyLock::new(|| Semaphore::new(*THREAD_CO
 
 /// RSA with 2,048 bits, as SNS uses it.
 #[derive(Debug)]
-pub(super) struct Rsa;
+pub(super) struct RsaBackend;
 
-impl Cryptography for Rsa {
-    fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewKey>> {
+impl SigningBackend for RsaBackend {
+    fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewSigningKey>> {
         Box::pin(compute(generate))
     }
 
@@ -81,7 +81,7 @@ async fn compute<T: Send + 'static>(
 
 /// May take a second. The private key is stored as the certificate's fingerprint, a space, and
 /// PKCS #8 in base64.
-fn generate() -> anyhow::Result<NewKey> {
+fn generate() -> anyhow::Result<NewSigningKey> {
     let key = node_rsa::generate_pkcs8()?;
     let pair = PrivatePkcs8KeyDer::from(key.as_slice());
     let pair = KeyPair::from_pkcs8_der_and_sign_algo(&pair, &PKCS_RSA_SHA256)?;
@@ -91,7 +91,10 @@ fn generate() -> anyhow::Result<NewKey> {
     name.push(DnType::OrganizationName, "Millrace");
     let certificate = params.self_signed(&pair)?.pem();
     let fingerprint = fingerprint(&certificate).context("the certificate has no digest")?;
-    Ok(NewKey { private_key: format!("{fingerprint} {}", STANDARD.encode(&key)), certificate })
+    Ok(NewSigningKey {
+        private_key: format!("{fingerprint} {}", STANDARD.encode(&key)),
+        certificate,
+    })
 }
 
 /// The fingerprint that appears in a certificate's path.
@@ -109,7 +112,7 @@ struct Key {
 }
 
 impl Key {
-    /// Reads [`NewKey::private_key`].
+    /// Reads [`NewSigningKey::private_key`].
     fn read(text: &str) -> anyhow::Result<Key> {
         let (fingerprint, key) = text.split_once(' ').context("the key is malformed")?;
         let rsa = RsaKey::from_pkcs8(&STANDARD.decode(key)?)?;

@@ -14,12 +14,12 @@ use std::time::Duration;
 use anyhow::Context;
 use api_sns::notification::SignatureVersion;
 use api_sns::topic_attributes::{self, TopicSettings};
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use futures::FutureExt;
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
-use node_core::routing::router::{Answerer, Question, answer_as};
+use node_core::routing::router::{Answerer, NodeQuestion, answer_as};
 use node_rsa::TextDigest;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
@@ -29,15 +29,15 @@ use raft::types::NodeId;
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, OnceCell};
 
-use crate::config::{Cryptography, Signatures, SigningKey};
+use crate::config::{SignatureConfig, SigningBackend, SigningKey};
 
 mod helpers;
 mod key;
 mod recent;
 
-use helpers::{CHUNK_MAX, Helpers};
-use key::Rsa;
-use recent::Recent;
+use helpers::{CHUNK_MAX, SigningHelpers};
+use key::RsaBackend;
+use recent::RecentSignatures;
 
 /// The prefix of a certificate's path, before the fingerprint.
 const PATH: &str = "/SimpleNotificationService-";
@@ -49,19 +49,19 @@ const CERTIFICATE: &str = "Certificate";
 const CATALOG_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Signs messages with the cluster's key.
-pub(crate) struct Signing {
+pub(crate) struct ClusterSigner {
     /// The base of certificate URLs.
-    endpoint: Endpoint,
+    endpoint: EndpointUrl,
     unsigned_for_queues: bool,
     source: Arc<KeySource>,
-    recent: Recent,
-    helpers: Helpers,
+    recent: RecentSignatures,
+    helpers: SigningHelpers,
 }
 
 /// Loads or generates the cluster's key.
 struct KeySource {
     internal: InternalClient,
-    cryptography: Arc<dyn Cryptography>,
+    cryptography: Arc<dyn SigningBackend>,
     key: OnceCell<Arc<dyn SigningKey>>,
     /// Held while the key is loaded or generated.
     finding: Arc<Mutex<()>>,
@@ -69,19 +69,19 @@ struct KeySource {
 
 /// A signature, with the data needed to verify it.
 #[derive(Clone)]
-pub(crate) struct Signature {
+pub(crate) struct NotificationSignature {
     version: SignatureVersion,
     value: String,
     certificate_url: String,
 }
 
-impl Signature {
+impl NotificationSignature {
     /// Calls `write` with a `Signer` that returns this signature.
     pub(crate) fn with_signer<T>(
         &self,
-        write: impl FnOnce(&api_sns::notification::Signer<'_>) -> T,
+        write: impl FnOnce(&api_sns::notification::NotificationSigner<'_>) -> T,
     ) -> T {
-        write(&api_sns::notification::Signer {
+        write(&api_sns::notification::NotificationSigner {
             version: self.version,
             certificate_url: &self.certificate_url,
             sign: &|_| self.value.clone(),
@@ -89,24 +89,24 @@ impl Signature {
     }
 }
 
-impl Signing {
+impl ClusterSigner {
     /// `endpoint` is the base of certificate URLs.
     pub(crate) fn new(
         internal: InternalClient,
-        endpoint: Endpoint,
-        config: &Signatures,
-    ) -> Signing {
-        Signing {
+        endpoint: EndpointUrl,
+        config: &SignatureConfig,
+    ) -> ClusterSigner {
+        ClusterSigner {
             endpoint,
             unsigned_for_queues: config.unsigned_for_queues,
             source: Arc::new(KeySource {
                 internal,
-                cryptography: config.cryptography.clone().unwrap_or_else(|| Arc::new(Rsa)),
+                cryptography: config.cryptography.clone().unwrap_or_else(|| Arc::new(RsaBackend)),
                 key: OnceCell::new(),
                 finding: Arc::default(),
             }),
-            recent: Recent::default(),
-            helpers: Helpers::default(),
+            recent: RecentSignatures::default(),
+            helpers: SigningHelpers::default(),
         }
     }
 
@@ -135,16 +135,16 @@ impl Signing {
         &self,
         version: topic_attributes::SignatureVersion,
         text: String,
-    ) -> anyhow::Result<Signature> {
+    ) -> anyhow::Result<NotificationSignature> {
         self.sign_all(version, vec![text]).await?.pop().context("a signature is missing")
     }
 
-    /// Like [`Signing::sign`], for many messages. The signatures are in the order of the strings.
+    /// Like [`ClusterSigner::sign`], for many messages. The signatures are in the order of the strings.
     pub(crate) async fn sign_all(
         &self,
         version: topic_attributes::SignatureVersion,
         texts: Vec<String>,
-    ) -> anyhow::Result<Vec<Signature>> {
+    ) -> anyhow::Result<Vec<NotificationSignature>> {
         let key = self.source.key().await?;
         let (version, hash): (_, fn(&[u8]) -> TextDigest) = match version {
             topic_attributes::SignatureVersion::V1 => (SignatureVersion::Sha1, TextDigest::sha1),
@@ -156,7 +156,8 @@ impl Signing {
         let sign = |missing: Vec<TextDigest>| self.compute(&key, missing).boxed();
         let values = self.recent.get(&digests, sign).await?;
         let url = format!("{}{PATH}{}{EXTENSION}", self.endpoint, key.fingerprint());
-        let signature = |value| Signature { version, value, certificate_url: url.clone() };
+        let signature =
+            |value| NotificationSignature { version, value, certificate_url: url.clone() };
         Ok(values.into_iter().map(signature).collect())
     }
 
@@ -166,26 +167,26 @@ impl Signing {
         digests: Vec<TextDigest>,
     ) -> anyhow::Result<Vec<String>> {
         let router = &self.source.internal.router;
-        let (me, mut others) = (router.me(), router.members());
+        let (me, mut others) = (router.node_id(), router.members());
         others.retain(|node| *node != me);
         // Each node starts with its successor, so that leaders do not all ask the same helper.
         others.sort_by_key(|node| node.0.wrapping_sub(me.0));
-        let ask = |node: NodeId, chunk: Vec<TextDigest>| {
-            let question = SignDigests(chunk.iter().map(|one| one.as_bytes().to_vec()).collect());
-            async move { router.ask(node, &question).await }.boxed()
+        let request_signatures = |node: NodeId, chunk: Vec<TextDigest>| {
+            let request = SignDigests(chunk.iter().map(|one| one.as_bytes().to_vec()).collect());
+            async move { router.ask(node, &request).await }.boxed()
         };
-        self.helpers.sign(key, &digests, others, &ask).await
+        self.helpers.sign(key, &digests, others, &request_signatures).await
     }
 
     /// Answers another node that asks for help.
-    pub(crate) async fn help(&self, asked: ServiceMessage) -> Option<ServiceMessage> {
-        if asked.head != SignDigests::NAME {
+    pub(crate) async fn sign_for_peer(&self, request: ServiceMessage) -> Option<ServiceMessage> {
+        if request.head != SignDigests::NAME {
             return None;
         }
-        answer_as::<SignDigests>(self, asked).await
+        answer_as::<SignDigests>(self, request).await
     }
 
-    pub(crate) fn collect(&self, page: &mut Page) {
+    pub(crate) fn collect(&self, page: &mut MetricsPage) {
         self.helpers.collect(page);
     }
 }
@@ -195,19 +196,19 @@ impl Signing {
 #[derive(Serialize, Deserialize)]
 struct SignDigests(Vec<Vec<u8>>);
 
-impl Answerer for Signing {
+impl Answerer for ClusterSigner {
     const SERVICE: &'static str = "sns";
     const IS_WORTH_CONNECTING: bool = false;
 }
 
-impl Question for SignDigests {
+impl NodeQuestion for SignDigests {
     const NAME: &'static str = "sign-digests";
     /// A round waits this long for a helper that hangs.
     const TIMEOUT: Duration = Duration::from_millis(250);
-    type Answerer = Signing;
+    type Answerer = ClusterSigner;
     type Answer = Vec<String>;
 
-    async fn answer(self, signing: &Signing) -> Option<Vec<String>> {
+    async fn answer(self, signing: &ClusterSigner) -> Option<Vec<String>> {
         let digests: Option<Vec<_>> =
             self.0.iter().map(|bytes| TextDigest::from_bytes(bytes)).collect();
         let digests = digests.filter(|digests| digests.len() <= CHUNK_MAX)?;

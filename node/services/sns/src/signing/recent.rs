@@ -13,35 +13,35 @@ use parking_lot::Mutex;
 const KEPT_MAX: usize = 16_384;
 
 /// The place of one signature. It is locked while that is computed.
-type Place = Arc<tokio::sync::Mutex<Option<String>>>;
+type SignatureSlot = Arc<tokio::sync::Mutex<Option<String>>>;
 
 /// Signatures keyed by the signed digest. Each is computed once.
 #[derive(Default)]
-pub(super) struct Recent(Mutex<Kept>);
+pub(super) struct RecentSignatures(Mutex<Kept>);
 
 #[derive(Default)]
 struct Kept {
-    by_digest: BTreeMap<TextDigest, Place>,
+    by_digest: BTreeMap<TextDigest, SignatureSlot>,
     in_order: VecDeque<TextDigest>,
 }
 
-impl Recent {
+impl RecentSignatures {
     /// The signature of each digest. `sign` gets those that are neither known nor being signed.
     pub(super) async fn get<'a>(
         &self,
         digests: &[TextDigest],
         sign: impl Fn(Vec<TextDigest>) -> BoxFuture<'a, anyhow::Result<Vec<String>>>,
     ) -> anyhow::Result<Vec<String>> {
-        let (mut places, mut missing, mut claims) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut slots, mut missing, mut claims) = (Vec::new(), Vec::new(), Vec::new());
         for &digest in digests {
-            let place = self.0.lock().place(digest);
-            if let Ok(claim) = place.clone().try_lock_owned()
+            let slot = self.0.lock().slot(digest);
+            if let Ok(claim) = slot.clone().try_lock_owned()
                 && claim.is_none()
             {
                 missing.push(digest);
                 claims.push(claim);
             }
-            places.push((digest, place));
+            slots.push((digest, slot));
         }
         let signed = if missing.is_empty() { Vec::new() } else { sign(missing).await? };
         for (mut claim, signature) in claims.into_iter().zip(signed) {
@@ -49,8 +49,8 @@ impl Recent {
         }
         // All claims are released, so two callers never wait for each other.
         let mut signatures = Vec::new();
-        for (digest, place) in places {
-            let mut signature = place.lock().await;
+        for (digest, slot) in slots {
+            let mut signature = slot.lock().await;
             if signature.is_none() {
                 // The caller that had claimed it failed or was cancelled.
                 *signature = sign(vec![digest]).await?.pop();
@@ -62,7 +62,7 @@ impl Recent {
 }
 
 impl Kept {
-    fn place(&mut self, digest: TextDigest) -> Place {
+    fn slot(&mut self, digest: TextDigest) -> SignatureSlot {
         if let Some(known) = self.by_digest.get(&digest) {
             return known.clone();
         }
@@ -83,7 +83,11 @@ mod tests {
     use super::*;
 
     /// Gets the signatures of numbers, and notes in `signed` those that it computes.
-    async fn get(recent: &Recent, signed: &Mutex<Vec<u8>>, numbers: &[u8]) -> Vec<String> {
+    async fn get(
+        recent: &RecentSignatures,
+        signed: &Mutex<Vec<u8>>,
+        numbers: &[u8],
+    ) -> Vec<String> {
         let digests: Vec<_> = numbers.iter().map(|n| TextDigest::Sha1([*n; 20])).collect();
         let sign = |digests: Vec<TextDigest>| {
             let signing = async move {
@@ -99,7 +103,7 @@ mod tests {
 
     #[tokio::test]
     async fn overlapping_batches_sign_each_digest_once() {
-        let (recent, signed) = (Recent::default(), Mutex::new(Vec::new()));
+        let (recent, signed) = (RecentSignatures::default(), Mutex::new(Vec::new()));
         let (first, second) =
             tokio::join!(get(&recent, &signed, &[1, 2, 1]), get(&recent, &signed, &[3, 2]));
         assert_eq!(first, ["1", "2", "1"]);
@@ -112,7 +116,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_cancelled_batch_leaves_its_digests_to_a_caller_that_waits() {
-        let (recent, signed) = (Recent::default(), Mutex::new(Vec::new()));
+        let (recent, signed) = (RecentSignatures::default(), Mutex::new(Vec::new()));
         let mut cancelled = Box::pin(get(&recent, &signed, &[1, 2]));
         let mut waiting = Box::pin(get(&recent, &signed, &[2]));
         assert!(cancelled.as_mut().now_or_never().is_none());
@@ -125,10 +129,10 @@ mod tests {
     fn the_oldest_signatures_are_forgotten() {
         let mut kept = Kept::default();
         let name = |n: usize| TextDigest::sha1(&n.to_le_bytes());
-        let first = kept.place(name(0));
-        assert!(Arc::ptr_eq(&first, &kept.place(name(0))));
-        (1..=KEPT_MAX).for_each(|n| drop(kept.place(name(n))));
+        let first = kept.slot(name(0));
+        assert!(Arc::ptr_eq(&first, &kept.slot(name(0))));
+        (1..=KEPT_MAX).for_each(|n| drop(kept.slot(name(n))));
         assert_eq!((kept.by_digest.len(), kept.in_order.len()), (KEPT_MAX, KEPT_MAX));
-        assert!(!Arc::ptr_eq(&first, &kept.place(name(0))));
+        assert!(!Arc::ptr_eq(&first, &kept.slot(name(0))));
     }
 }

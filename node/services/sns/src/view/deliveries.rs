@@ -4,9 +4,9 @@ use std::marker::PhantomData;
 
 use api_sns::topic_arn::TopicRef;
 use node_core::routing::catalog::CatalogView;
-use node_core::routing::catalog::Resource;
+use node_core::routing::catalog::ParsedResource;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
-use raft::command::queue::Configure;
+use raft::command::queue::ConfigureQueue;
 
 use super::topic::topic_key;
 
@@ -15,27 +15,27 @@ use super::topic::topic_key;
 const RETENTION_MS: u64 = 24 * 24 * 60 * 60 * 1000;
 
 /// A hidden queue that holds the messages of `S` for its endpoints.
-pub(crate) struct Deliveries<S>(PhantomData<fn() -> S>);
+pub(crate) struct DeliveryQueue<S>(PhantomData<fn() -> S>);
 
-impl<S: Resource> Resource for Deliveries<S> {
+impl<S: ParsedResource> ParsedResource for DeliveryQueue<S> {
     const TYPE: ResourceType = S::TYPE.deliveries().expect("such a resource delivers");
 
-    fn parse(_: &ResourceRecord) -> Deliveries<S> {
-        Deliveries(PhantomData)
+    fn parse(_: &ResourceRecord) -> DeliveryQueue<S> {
+        DeliveryQueue(PhantomData)
     }
 }
 
 /// The queue machine settings for the delivery queue of an `S`.
-pub(super) fn configure<S: Resource>(
+pub(super) fn configure<S: ParsedResource>(
     catalog: &CatalogView,
     key: &ResourceKey,
-) -> Option<Configure> {
-    let view = catalog.resource_here::<Deliveries<S>>(key)?;
-    Some(Configure {
+) -> Option<ConfigureQueue> {
+    let view = catalog.local_resource::<DeliveryQueue<S>>(key)?;
+    Some(ConfigureQueue {
         version: view.record.version,
         retention_ms: RETENTION_MS,
         partitions: view.partitions.len() as u32,
-        ..Configure::default()
+        ..ConfigureQueue::default()
     })
 }
 

@@ -1,12 +1,12 @@
 //! The parsed view of a platform application.
 
 use api_sns::platform::{
-    ApplicationName, ApplicationRef, ApplicationSettings, EndpointRef, EventType, FailedPush,
-    Platform,
+    ApplicationName, ApplicationRef, ApplicationSettings, EndpointEventType, EndpointRef,
+    FailedPush, PushPlatform,
 };
 use api_wire::timestamp::Timestamp;
 use api_wire::types::{AccountId, Region};
-use node_core::routing::catalog::{Resource, View};
+use node_core::routing::catalog::{ParsedResource, ResourceView};
 use node_core::service::Backend;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use raft::command::items::ItemEvent;
@@ -18,9 +18,9 @@ pub(crate) struct PlatformApplication {
 }
 
 /// A platform application's view. Its only partition stores its endpoints.
-pub(crate) type ApplicationView = View<PlatformApplication>;
+pub(crate) type ApplicationView = ResourceView<PlatformApplication>;
 
-impl Resource for PlatformApplication {
+impl ParsedResource for PlatformApplication {
     const TYPE: ResourceType = ResourceType::PlatformApplication;
 
     fn parse(record: &ResourceRecord) -> PlatformApplication {
@@ -33,7 +33,7 @@ pub(crate) fn event_of(
     backend: &Backend,
     application: &ApplicationView,
     endpoint: &EndpointRef,
-    event: EventType,
+    event: EndpointEventType,
     push: Option<FailedPush>,
 ) -> Option<ItemEvent> {
     event.topic(&application.record.attributes)?;
@@ -57,7 +57,7 @@ pub(crate) fn application_of(key: &ResourceKey) -> Option<ApplicationRef> {
     Some(ApplicationRef::new(
         Region::parse(&key.region)?,
         AccountId::parse(&key.account)?,
-        Platform::named(platform)?,
+        PushPlatform::named(platform)?,
         ApplicationName::parse(name)?,
     ))
 }

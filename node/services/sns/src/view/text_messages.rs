@@ -1,7 +1,7 @@
 //! The parsed view of an account's SMS resource in a region.
 
 use api_sns::sms::SmsSettings;
-use node_core::routing::catalog::{Resource, View};
+use node_core::routing::catalog::{ParsedResource, ResourceView};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
 /// The resource's name. An account has one per region.
@@ -14,9 +14,9 @@ pub(crate) struct TextMessages {
 }
 
 /// The view of an account's SMS resource. Its only partition stores the phone numbers.
-pub(crate) type TextMessagesView = View<TextMessages>;
+pub(crate) type TextMessagesView = ResourceView<TextMessages>;
 
-impl Resource for TextMessages {
+impl ParsedResource for TextMessages {
     const TYPE: ResourceType = ResourceType::TextMessages;
 
     fn parse(record: &ResourceRecord) -> TextMessages {

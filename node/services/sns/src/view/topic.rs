@@ -4,34 +4,37 @@ use api_sns::topic_arn::TopicRef;
 use api_sns::topic_attributes::TopicSettings;
 use api_sns::topic_name::TopicName;
 use api_wire::types::{AccountId, Region};
-use node_core::routing::catalog::{Partition, Resource, View};
-use node_core::sealing::Encryption;
+use node_core::routing::catalog::{ParsedResource, Partition, ResourceView};
+use node_core::sealing::ResourceEncryption;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
-use raft::command::topic::Configure;
+use raft::command::topic::ConfigureTopic;
 
 /// A topic's attributes in typed form.
-pub struct Topic {
+pub struct TopicResource {
     /// The settings that apply to publishing.
     pub settings: TopicSettings,
     /// The KMS key for new messages.
-    pub encryption: Option<Encryption>,
+    pub encryption: Option<ResourceEncryption>,
 }
 
 /// A topic's record, partition and parsed attributes.
-pub(crate) type TopicView = View<Topic>;
+pub(crate) type TopicView = ResourceView<TopicResource>;
 
-impl Resource for Topic {
+impl ParsedResource for TopicResource {
     const TYPE: ResourceType = ResourceType::Topic;
 
-    fn parse(record: &ResourceRecord) -> Topic {
-        Topic { settings: TopicSettings::of(&record.attributes), encryption: encryption(record) }
+    fn parse(record: &ResourceRecord) -> TopicResource {
+        TopicResource {
+            settings: TopicSettings::of(&record.attributes),
+            encryption: encryption(record),
+        }
     }
 }
 
-fn encryption(record: &ResourceRecord) -> Option<Encryption> {
+fn encryption(record: &ResourceRecord) -> Option<ResourceEncryption> {
     let key_id = record.attributes.get("KmsMasterKeyId").filter(|id| !id.is_empty())?;
     let topic = topic_of(record.key.as_ref()?)?;
-    Some(Encryption::new(key_id, topic.to_string(), None))
+    Some(ResourceEncryption::new(key_id, topic.to_string(), None))
 }
 
 /// Values derived from a topic's settings and record.
@@ -40,7 +43,7 @@ pub(crate) trait TopicViewExt {
     fn log(&self) -> &Partition;
 
     /// The settings that the topic's state machine needs.
-    fn configure(&self) -> Configure;
+    fn configure(&self) -> ConfigureTopic;
 }
 
 impl TopicViewExt for TopicView {
@@ -48,8 +51,8 @@ impl TopicViewExt for TopicView {
         self.partition(0)
     }
 
-    fn configure(&self) -> Configure {
-        Configure {
+    fn configure(&self) -> ConfigureTopic {
+        ConfigureTopic {
             version: self.record.version,
             deduplicate_by_group: self.settings.deduplicate_by_group,
             archive_ms: self.settings.archive_ms.unwrap_or_default(),

@@ -4,21 +4,21 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_sns::platform::EventType;
+use api_sns::platform::EndpointEventType;
 use api_wire::arn::Arn;
 use node_core::access::Requester;
 use node_core::keys::KeyError;
 use node_core::service::Backend;
-use node_core::service::destinations::{Numbered, Transfer, TransferError};
-use node_core::workers::frame::{Need, Turn, Worker};
+use node_core::service::destinations::{MessageTransfer, NumberedMessage, TransferError};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
 use raft::command::items::{ItemEvent, ItemsOp};
 use raft::command::queue::origin_of_subscription;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use raft::types::GroupId;
 
-use crate::metrics::Deliveries;
+use crate::metrics::EndpointMetrics;
 use crate::permissions::PRINCIPAL;
 use crate::view::{PlatformApplication, application_of};
 
@@ -28,7 +28,7 @@ const BLOCKED_PAUSE: Duration = Duration::from_secs(1);
 
 pub(crate) struct ApplicationEvents {
     pub(crate) backend: Backend,
-    pub(crate) metrics: Arc<Deliveries>,
+    pub(crate) metrics: Arc<EndpointMetrics>,
 }
 
 impl Worker for ApplicationEvents {
@@ -36,19 +36,19 @@ impl Worker for ApplicationEvents {
     const TURNS_MAX: usize = 64;
     const BYTES_MAX: usize = 0;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Outbox)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Outbox)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.backend.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
-        if waiting(group, 1).is_empty() { Need::Nothing } else { Need::Turn }
+    fn check(&self, group: &Group) -> WorkNeed {
+        if waiting(group, 1).is_empty() { WorkNeed::Nothing } else { WorkNeed::Turn }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let (backend, group) = (&self.backend, self.groups().get(turn.group)?);
         let batch = waiting(&group, BATCH_MAX);
         let (last, mut dropped) = (batch.last()?.0, 0_usize);
@@ -56,7 +56,7 @@ impl Worker for ApplicationEvents {
         if backend.catalog.catch_up(backend.limits.timeout).await.is_err() {
             return Some(BLOCKED_PAUSE);
         }
-        for event in EventType::ALL {
+        for event in EndpointEventType::ALL {
             let messages = messages(&batch, event);
             if messages.is_empty() {
                 continue;
@@ -78,7 +78,7 @@ impl Worker for ApplicationEvents {
         if backend.internal().items(turn.group, ItemsOp::Announced(last)).await.is_err() {
             return Some(BLOCKED_PAUSE);
         }
-        self.metrics.announced(batch.len().saturating_sub(dropped), dropped);
+        self.metrics.count_events(batch.len().saturating_sub(dropped), dropped);
         Some(Duration::ZERO)
     }
 }
@@ -88,18 +88,18 @@ impl ApplicationEvents {
     async fn publish(
         &self,
         group: GroupId,
-        event: EventType,
-        messages: &[Numbered],
+        event: EndpointEventType,
+        messages: &[NumberedMessage],
     ) -> Result<usize, TransferError> {
         let catalog = &self.backend.catalog;
         let key = catalog.read(|c| c.group(group)?.resource.clone());
         let key = key.ok_or(TransferError::Missing)?;
-        let view = catalog.resource_here::<PlatformApplication>(&key);
+        let view = catalog.local_resource::<PlatformApplication>(&key);
         let view = view.filter(|view| view.of_group(group).is_some());
         let (view, application) = view.zip(application_of(&key)).ok_or(TransferError::Missing)?;
         let topic = event.topic(&view.record.attributes).and_then(Arn::parse);
         let sender = Requester::service(PRINCIPAL, &application.to_string());
-        let transfer = Transfer {
+        let transfer = MessageTransfer {
             sender: &sender,
             to: topic.ok_or(TransferError::Missing)?,
             partition: 0,
@@ -120,8 +120,8 @@ fn waiting(group: &Group, limit: usize) -> Vec<(u64, ItemEvent)> {
     })
 }
 
-fn messages(batch: &[(u64, ItemEvent)], event: EventType) -> Vec<Numbered> {
+fn messages(batch: &[(u64, ItemEvent)], event: EndpointEventType) -> Vec<NumberedMessage> {
     let own = batch.iter().filter(|(_, stored)| stored.kind == event as u32).cloned();
-    own.map(|(number, stored)| Numbered { number, body: stored.body, trace: String::new() })
+    own.map(|(number, stored)| NumberedMessage { number, body: stored.body, trace: String::new() })
         .collect()
 }

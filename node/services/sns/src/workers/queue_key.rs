@@ -11,7 +11,7 @@ use node_sqs::view::QueueView;
 use raft::command::catalog::ResourceKey;
 use raft::types::GroupId;
 
-use crate::metrics::Topics;
+use crate::metrics::TopicMetrics;
 use crate::view::topic_of;
 
 /// A queue, with the topic's data key for it if it is encrypted.
@@ -29,7 +29,7 @@ impl KeyedQueue {
         queue: Option<Arc<QueueView>>,
         topic: &ResourceKey,
         sealer: &Sealer,
-        totals: &Topics,
+        totals: &TopicMetrics,
     ) -> Result<Option<KeyedQueue>, RouteError> {
         let Some(view) = queue else {
             return Ok(None);

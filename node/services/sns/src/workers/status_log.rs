@@ -10,12 +10,12 @@ use std::time::Duration;
 
 use api_sns::delivery_status::DeliveryStatus;
 use api_wire::arn::Arn;
-use api_wire::error::{ApiError, Fault, access_denied};
+use api_wire::error::{ApiError, FaultParty, access_denied};
 use api_wire::types::MessageId;
 use futures::StreamExt;
 use node_core::service::{Backend, fresh_invocation, random_id};
-use node_core::workers::frame::{Guard, Sweep};
-use node_shared::logs::{self, Append, Event};
+use node_core::workers::frame::{PanicGuard, Sweep};
+use node_shared::logs::{self, LogAppend, ServiceLogEvent};
 use parking_lot::Mutex;
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::env::Env;
@@ -42,7 +42,7 @@ pub(crate) struct StatusLines {
 
 #[derive(Default)]
 struct Pending {
-    lines: BTreeMap<Source, Vec<Event>>,
+    lines: BTreeMap<Source, Vec<ServiceLogEvent>>,
     bytes: usize,
 }
 
@@ -66,7 +66,8 @@ impl StatusLines {
 
     /// `sender` is a topic, a platform application, or an account's text messages.
     pub(crate) fn add(&self, sender: &ResourceKey, role: &str, status: &DeliveryStatus<'_>) {
-        let event = Event { time_ms: status.ended.as_millis(), message: status.to_string() };
+        let event =
+            ServiceLogEvent { time_ms: status.ended.as_millis(), message: status.to_string() };
         let is_success = status.is_success;
         let source = Source { sender: sender.clone(), is_success, role: role.to_owned() };
         let mut pending = self.pending.lock();
@@ -89,7 +90,7 @@ pub(crate) struct StatusWriter {
 impl Sweep for StatusWriter {
     const NAME: &'static str = "delivery_status";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         self.lines.has_lines.notified().await;
         let stream = random_id(&self.backend.env).to_string();
         loop {
@@ -104,7 +105,7 @@ impl Sweep for StatusWriter {
 
 impl StatusWriter {
     /// Drops the rest after a failure, so that a broken group delays the others little.
-    async fn write_all(&self, source: Source, stream: &str, events: Vec<Event>) {
+    async fn write_all(&self, source: Source, stream: &str, events: Vec<ServiceLogEvent>) {
         let (arn, group) = source.names();
         let mut left = events.len();
         for part in events.chunks(LINES_PER_WRITE) {
@@ -121,7 +122,7 @@ impl StatusWriter {
         &self,
         source: &Source,
         [arn, group, stream]: [&str; 3],
-        events: &[Event],
+        events: &[ServiceLogEvent],
     ) -> Result<(), ApiError> {
         let Backend { access, catalog, env, .. } = &self.backend;
         let session = node_identity::service_session(access, catalog, PRINCIPAL, arn, &source.role);
@@ -130,9 +131,9 @@ impl StatusWriter {
         let (key, mut attempts) = (fresh_invocation(env), 1..ATTEMPTS_MAX);
         loop {
             let id = key.clone();
-            let append = Append { sender: &sender, account, region, group, stream, id, events };
+            let append = LogAppend { sender: &sender, account, region, group, stream, id, events };
             let written = logs::append(&self.backend, append).await;
-            let may_pass = written.as_ref().is_err_and(|e| e.spec().fault == Fault::Receiver);
+            let may_pass = written.as_ref().is_err_and(|e| e.spec().fault == FaultParty::Receiver);
             if !may_pass || attempts.next().is_none() {
                 return written;
             }

@@ -18,7 +18,7 @@ use node_core::routing::catalog::{CatalogView, rank, replicas};
 use node_core::service::Backend;
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::peers::pb::CountsReply;
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use raft::types::{GroupId, NodeId};
 use tokio::time::{Instant, timeout_at};
 
@@ -40,13 +40,13 @@ const DORMANT_MIN: usize = 256;
 
 /// The queues that this node reports.
 #[derive(Default)]
-pub(crate) struct Sampler {
+pub(crate) struct QueueSampler {
     /// The catalog's versions and the reachable nodes that `queues` was derived from.
     basis: (u64, u64, Vec<NodeId>),
-    queues: BTreeMap<ResourceKey, Watched>,
+    queues: BTreeMap<ResourceKey, SampledQueue>,
 }
 
-struct Watched {
+struct SampledQueue {
     partitions: Vec<u64>,
     /// The last answers of all partitions. Empty if one was silent.
     counts: Vec<CountsReply>,
@@ -56,11 +56,11 @@ struct Watched {
     is_active: bool,
 }
 
-impl Sampler {
+impl QueueSampler {
     /// Reports the queues that may have changed since the last call.
     pub(crate) async fn sample(&mut self, backend: &Backend, gauges: &mut Gauges) {
         self.follow_catalog(&backend.catalog, gauges).await;
-        let (now, mut asked) = (Instant::now(), Vec::new());
+        let (now, mut due) = (Instant::now(), Vec::new());
         let mut room = (self.queues.len() / SPREAD_TICKS).max(DORMANT_MIN);
         for (key, queue) in &mut self.queues {
             tokio::task::consume_budget().await;
@@ -69,19 +69,19 @@ impl Sampler {
             }
             let was_active = queue.is_active;
             if queue.may_have_changed(now, |id| backend.groups.take_parked_use(id)) {
-                asked.push((key, queue));
+                due.push((key, queue));
             } else if queue.is_active != was_active {
                 queue.report(key, gauges);
             }
         }
         // Silent queues go last and take turns, because their timeouts can use up the tick.
-        asked.sort_by_key(|(_, queue)| queue.silent_at);
-        let mut asked = asked.into_iter();
+        due.sort_by_key(|(_, queue)| queue.silent_at);
+        let mut due = due.into_iter();
         let mut waiting = futures::stream::FuturesUnordered::new();
         loop {
-            for (key, queue) in asked.by_ref().take(AT_ONCE_MAX - waiting.len()) {
+            for (key, queue) in due.by_ref().take(AT_ONCE_MAX - waiting.len()) {
                 waiting.push(async move {
-                    queue.ask(backend, now + TICK_TIMEOUT).await;
+                    queue.query(backend, now + TICK_TIMEOUT).await;
                     (key, queue)
                 });
             }
@@ -99,7 +99,7 @@ impl Sampler {
         let basis = catalog.read(|c| {
             let nodes = c.nodes().map(|node| NodeId(node.node_id));
             let reachable = nodes.filter(|node| peers.is_connected(*node));
-            (c.version(), c.placements(), reachable.collect::<Vec<_>>())
+            (c.version(), c.placement_changes(), reachable.collect::<Vec<_>>())
         });
         if basis == self.basis {
             return;
@@ -115,11 +115,11 @@ impl Sampler {
                 for record in records.by_ref().take(PAGE_GROUPS) {
                     if let (Some(key), Some(first)) = (&record.key, record.partitions.first())
                         && let Some(first) = c.group(GroupId(*first))
-                        && rank(first, peers.me(), |node| basis.2.contains(&node)) == Some(0)
+                        && rank(first, peers.node_id(), |node| basis.2.contains(&node)) == Some(0)
                     {
                         let known = former.remove(key);
                         let known = known.filter(|queue| queue.partitions == record.partitions);
-                        let queue = known.unwrap_or_else(|| Watched::new(&record.partitions));
+                        let queue = known.unwrap_or_else(|| SampledQueue::new(&record.partitions));
                         self.queues.insert(key.clone(), queue);
                     }
                 }
@@ -135,9 +135,9 @@ impl Sampler {
     }
 }
 
-impl Watched {
-    fn new(partitions: &[u64]) -> Watched {
-        Watched {
+impl SampledQueue {
+    fn new(partitions: &[u64]) -> SampledQueue {
+        SampledQueue {
             partitions: partitions.to_vec(),
             counts: Vec::new(),
             silent_at: None,
@@ -180,7 +180,7 @@ impl Watched {
         is_changed
     }
 
-    async fn ask(&mut self, backend: &Backend, until: Instant) {
+    async fn query(&mut self, backend: &Backend, until: Instant) {
         let before = std::mem::take(&mut self.counts);
         if Instant::now() >= until {
             return;
@@ -189,7 +189,7 @@ impl Watched {
         let answers = self.partitions.iter().map(|id| counts(backend, GroupId(*id), until));
         self.counts = join_all(answers).await.into_iter().flatten().collect();
         // A sum without one partition would be too low, and an alarm would remove workers.
-        if self.counts.len() < self.partitions.len() && !planted(Bug::GaugePartial) {
+        if self.counts.len() < self.partitions.len() && !planted(PlantedBug::GaugePartial) {
             self.counts.clear();
         }
         self.silent_at = self.counts.is_empty().then(Instant::now);
@@ -221,9 +221,9 @@ async fn counts(backend: &Backend, id: GroupId, until: Instant) -> Option<Counts
 mod tests {
     use super::*;
 
-    fn parked(visible: u64) -> Watched {
+    fn parked(visible: u64) -> SampledQueue {
         let counts = vec![CountsReply { parked: true, last: 7, visible, ..CountsReply::default() }];
-        Watched { counts, ..Watched::new(&[1]) }
+        SampledQueue { counts, ..SampledQueue::new(&[1]) }
     }
 
     #[test]
@@ -236,7 +236,7 @@ mod tests {
 
     #[test]
     fn only_the_first_report_of_a_dormant_queue_waits_for_room() {
-        let (new, mut room) = (Watched::new(&[1, 2]), 1);
+        let (new, mut room) = (SampledQueue::new(&[1, 2]), 1);
         assert!(!new.must_wait(&mut room, |_| true));
         assert!(new.must_wait(&mut room, |_| true));
         assert!(!new.must_wait(&mut room, |id| id == GroupId(1)));

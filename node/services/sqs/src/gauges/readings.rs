@@ -1,6 +1,6 @@
 //! Adds the counts of a queue's partitions into one value for each gauge.
 
-use node_core::meters::{Reading, Readings};
+use node_core::meters::{GaugeReading, GaugeReadings};
 use raft::peers::pb::{CountsReply, GroupCounts};
 use raft::types::Millis;
 
@@ -20,7 +20,7 @@ const QUIET: [&str; 4] = [
 ];
 
 /// The gauges of a queue, from the answers of all its partitions.
-pub(super) fn readings(partitions: &[CountsReply], is_fifo: bool) -> Readings {
+pub(super) fn readings(partitions: &[CountsReply], is_fifo: bool) -> GaugeReadings {
     let mut readings = backlog(ALL, partitions);
     if is_fifo {
         let busy = partitions.iter().map(|counts| match counts.in_flight {
@@ -28,20 +28,21 @@ pub(super) fn readings(partitions: &[CountsReply], is_fifo: bool) -> Readings {
             messages => Some(counts.groups?.busy.min(messages)),
         });
         let metric = SQS.count("ApproximateNumberOfGroupsWithInflightMessages");
-        readings.extend(busy.sum::<Option<u64>>().map(|busy| (metric, Reading::Number(busy))));
+        readings.extend(busy.sum::<Option<u64>>().map(|busy| (metric, GaugeReading::Number(busy))));
     } else if let Some(noisy) = partitions.iter().filter_map(|c| Some(c.groups?.busy)).max() {
         // A group of a standard queue is in all partitions, so a sum would count it repeatedly.
-        readings.push((SQS.count("ApproximateNumberOfNoisyGroups"), Reading::Number(noisy)));
+        readings.push((SQS.count("ApproximateNumberOfNoisyGroups"), GaugeReading::Number(noisy)));
         readings.extend(backlog(QUIET, &Vec::from_iter(partitions.iter().map(quiet))));
     }
     readings
 }
 
-fn backlog(names: [&'static str; 4], partitions: &[CountsReply]) -> Readings {
+fn backlog(names: [&'static str; 4], partitions: &[CountsReply]) -> GaugeReadings {
     let [visible, in_flight, delayed, age] = names;
-    let sum = |count: fn(&CountsReply) -> u64| Reading::Number(partitions.iter().map(count).sum());
+    let sum =
+        |count: fn(&CountsReply) -> u64| GaugeReading::Number(partitions.iter().map(count).sum());
     let oldest = partitions.iter().filter_map(|counts| counts.oldest_sent_ms).min();
-    let oldest = oldest.map_or(Reading::Number(0), |sent| Reading::Age(Millis(sent)));
+    let oldest = oldest.map_or(GaugeReading::Number(0), |sent| GaugeReading::Age(Millis(sent)));
     vec![
         (SQS.count(visible), sum(|counts| counts.visible)),
         (SQS.count(in_flight), sum(|counts| counts.in_flight)),

@@ -1,12 +1,12 @@
 //! The metrics of queues.
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::service::Backend;
 use raft::command::catalog::ResourceType;
 
 mod queues;
 
-use queues::Queues;
+use queues::QueueMetrics;
 
 /// Groups that a scrape looks at before it yields to other tasks.
 const GROUPS_AT_ONCE: usize = 64;
@@ -50,11 +50,11 @@ node_core::declare_metrics! {
 }
 
 /// Adds this node's queue metrics to `page`. `grown` counts the times it has added partitions.
-pub(crate) async fn collect(backend: &Backend, grown: u64, page: &mut Page) {
+pub(crate) async fn collect(backend: &Backend, grown: u64, page: &mut MetricsPage) {
     let (catalog, now) = (&backend.catalog, backend.env.clock.now());
-    let mut queues = Queues::default();
+    let mut queues = QueueMetrics::default();
     for some in backend.groups.list().chunks(GROUPS_AT_ONCE) {
-        some.iter().for_each(|group| queues.look(group, catalog, now));
+        some.iter().for_each(|group| queues.scan(group, catalog, now));
         tokio::task::yield_now().await;
     }
     let is_connected = |node| catalog.peers().is_connected(node);

@@ -8,14 +8,14 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::pages::PAGE_GROUPS;
 use node_core::routing::catalog::{CatalogView, rank};
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::ParkedMessages;
-use raft::machine::queue::{MessageCounts, QueueStats, Totals};
+use raft::machine::queue::{MessageCounts, QueueReplicaTotals, QueueStats};
 use raft::types::{GroupId, Millis, NodeId};
 
 use crate::metrics::{
@@ -30,17 +30,17 @@ const CHANGES_MAX: usize = 10_000;
 
 /// Statistics of the queues whose partitions this node leads.
 #[derive(Default)]
-pub(super) struct Queues(BTreeMap<ResourceKey, Queue>);
+pub(super) struct QueueMetrics(BTreeMap<ResourceKey, QueueMetricValues>);
 
 #[derive(Default)]
-struct Queue {
+struct QueueMetricValues {
     counts: MessageCounts,
     expired: u64,
     oldest_sent: Option<Millis>,
-    partitions: Vec<(GroupId, Totals)>,
+    partitions: Vec<(GroupId, QueueReplicaTotals)>,
 }
 
-impl Queue {
+impl QueueMetricValues {
     fn add_parked(&mut self, parked: &ParkedMessages) {
         self.counts.visible += parked.visible();
         self.counts.in_flight += parked.in_flight;
@@ -64,9 +64,9 @@ impl Queue {
     }
 }
 
-impl Queues {
+impl QueueMetrics {
     /// Adds a group's statistics if it is a queue partition that this node leads with a lease.
-    pub(super) fn look(&mut self, group: &Group, catalog: &CatalogView, now: Millis) {
+    pub(super) fn scan(&mut self, group: &Group, catalog: &CatalogView, now: Millis) {
         if !group.leads_with_lease() {
             return;
         }
@@ -93,14 +93,15 @@ impl Queues {
         catalog: &CatalogView,
         is_there: impl Fn(NodeId) -> bool,
     ) {
-        let (me, mut after) = (catalog.group().me(), GroupId::CATALOG);
+        let (node_id, mut after) = (catalog.group().node_id(), GroupId::CATALOG);
         loop {
             let page = groups.parked_after(after, PAGE_GROUPS);
             let Some((last, _)) = page.last() else { return };
             after = *last;
             catalog.read(|c| {
                 for (id, parked) in &page {
-                    let mine = c.group(*id).filter(|record| rank(record, me, &is_there) == Some(0));
+                    let mine =
+                        c.group(*id).filter(|record| rank(record, node_id, &is_there) == Some(0));
                     let key = mine.and_then(|record| record.resource.as_ref());
                     if let Some(key) = key.filter(|key| is_queue(key)) {
                         self.0.entry(key.clone()).or_default().add_parked(parked);
@@ -122,7 +123,7 @@ impl Queues {
     }
 
     /// Writes the metrics to `page`. Up to `queues_max` queues get their own series.
-    pub(super) fn collect(self, now: Millis, queues_max: usize, page: &mut Page) {
+    pub(super) fn collect(self, now: Millis, queues_max: usize, page: &mut MetricsPage) {
         let sum = |count: fn(&MessageCounts) -> u64| {
             self.0.values().map(|queue| count(&queue.counts)).sum::<u64>()
         };
@@ -156,7 +157,7 @@ fn is_queue(key: &ResourceKey) -> bool {
     key.resource_type() == ResourceType::Queue
 }
 
-fn show(key: &ResourceKey, queue: &Queue, now: Millis, page: &mut Page) {
+fn show(key: &ResourceKey, queue: &QueueMetricValues, now: Millis, page: &mut MetricsPage) {
     let labels =
         || [key.account.clone().into(), key.region.clone().into(), key.name.clone().into()];
     page.gauge(&QUEUE_VISIBLE, labels(), queue.counts.visible);
@@ -197,19 +198,19 @@ mod tests {
             counts: MessageCounts { visible, in_flight: 1, delayed: 2 },
             oldest_sent: oldest_sent.map(Millis),
             expired: 3,
-            totals: Totals { sent: 9, received: 8, deleted: 7, expired: 2 },
+            totals: QueueReplicaTotals { sent: 9, received: 8, deleted: 7, expired: 2 },
         }
     }
 
-    fn page(queues: Queues) -> Page {
-        let mut page = Page::new(METRICS);
+    fn page(queues: QueueMetrics) -> MetricsPage {
+        let mut page = MetricsPage::new(METRICS);
         queues.collect(NOW, QUEUES_MAX, &mut page);
         page
     }
 
     /// Two partitions of one queue, and another queue.
-    fn some() -> Page {
-        let mut queues = Queues::default();
+    fn some() -> MetricsPage {
+        let mut queues = QueueMetrics::default();
         queues.add(key("a"), GroupId(1), &stats(5, Some(97_500)));
         queues.add(key("a"), GroupId(2), &stats(6, Some(90_000)));
         queues.add(key("b"), GroupId(3), &stats(0, None));
@@ -236,7 +237,7 @@ mod tests {
 
     #[test]
     fn of_too_many_queues_the_busiest_and_the_deepest_are_shown() {
-        let mut queues = Queues::default();
+        let mut queues = QueueMetrics::default();
         for n in 0..QUEUES_MAX as u64 + 10 {
             queues.add(key(&format!("queue-{n:05}")), GroupId(n + 1), &stats(n % 7, None));
         }

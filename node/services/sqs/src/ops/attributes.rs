@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use api_sqs::queue_url::QueueRef;
-use api_sqs::{Done, GetQueueAttributes, GetQueueAttributesOutput, QueueState, SetQueueAttributes};
+use api_sqs::{
+    EmptyOutput, GetQueueAttributes, GetQueueAttributesOutput, QueueState, SetQueueAttributes,
+};
 use api_wire::error;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
@@ -11,11 +13,11 @@ use node_core::service::update::set_attributes;
 use raft::command::queue::QueueOp;
 use raft::peers::pb::CountsReply;
 
-use super::{Context, Result, ask_partition, current_queue, find_queue, rejections};
+use super::{Context, Result, call_partition, current_queue, find_queue, rejections};
 use crate::view::QueueViewExt;
 
 /// Timeout for sending new settings to a partition.
-const TELLING_MAX: Duration = Duration::from_secs(1);
+const NOTIFY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Message counts come from the partition leaders.
 pub(super) async fn get_queue_attributes(
@@ -50,29 +52,31 @@ pub(super) async fn get_queue_attributes(
 pub(super) async fn set_queue_attributes(
     context: &Context<'_>,
     input: SetQueueAttributes,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let plan = || async {
         let queue = find_queue(context, &input.queue).await?;
         let changes = input.changes.clone().apply_to(&queue.record.attributes)?;
         Ok(Some(set_attributes(&queue.record, changes)))
     };
     let redrive_policy = input.redrive_policy.as_deref();
-    context.update_catalog(plan, |why| rejections::of_attributes(why, redrive_policy)).await?;
-    tell_partitions(context, &input.queue).await;
-    Ok(Done {})
+    context
+        .update_catalog(plan, |rejection| rejections::of_attributes(rejection, redrive_policy))
+        .await?;
+    notify_partitions(context, &input.queue).await;
+    Ok(EmptyOutput {})
 }
 
 /// Sends the new settings to all partitions now, rather than with their next commands. A shorter
 /// delay must wake waiters earlier, and a longer retention must apply before messages expire. An
 /// unreachable partition gets the settings with its next command.
-async fn tell_partitions(context: &Context<'_>, queue: &QueueRef) {
+async fn notify_partitions(context: &Context<'_>, queue: &QueueRef) {
     let Ok(queue) = find_queue(context, queue).await else {
         return;
     };
-    let tell = queue.partitions.iter().map(async |partition| {
+    let notifications = queue.partitions.iter().map(async |partition| {
         let configure = QueueOp::Configure(queue.configure());
-        let configured = ask_partition(context, partition, configure, None);
-        let _ = tokio::time::timeout(TELLING_MAX, configured).await;
+        let configured = call_partition(context, partition, configure, None);
+        let _ = tokio::time::timeout(NOTIFY_TIMEOUT, configured).await;
     });
-    join_all(tell).await;
+    join_all(notifications).await;
 }

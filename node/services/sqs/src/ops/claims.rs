@@ -7,10 +7,12 @@
 use api_wire::error;
 use futures::future::try_join_all;
 use node_core::routing::catalog::Partition;
-use raft::command::queue::{Claim, ClaimEntry, Holder, QueueAnswer, QueueOp, SendEntry, SentEntry};
+use raft::command::queue::{
+    ClaimEntry, ClaimHolder, ClaimIds, QueueAnswer, QueueOp, SendEntry, SentEntry,
+};
 
-use super::send::{Added, added, put_by_group};
-use super::{Context, Result, ask_partition, unexpected_reply};
+use super::send::{AddedMessage, added, put_by_group};
+use super::{Context, Result, call_partition, unexpected_reply};
 use crate::view::{QueueView, QueueViewExt};
 
 /// Adds the messages whose ids no other partition holds, and finds the originals of the others.
@@ -19,7 +21,7 @@ pub(super) async fn put(
     context: &Context<'_>,
     queue: &QueueView,
     entries: Vec<SendEntry>,
-) -> Result<Vec<Result<Added>>> {
+) -> Result<Vec<Result<AddedMessage>>> {
     let wanted = entries.iter().map(|entry| ClaimEntry {
         deduplication_id: entry.deduplication_id.clone(),
         place: queue.share(&entry.group) as u64,
@@ -52,8 +54,8 @@ async fn settle(
     context: &Context<'_>,
     queue: &QueueView,
     entry: &ClaimEntry,
-    mut holder: Holder,
-) -> Result<Holder> {
+    mut holder: ClaimHolder,
+) -> Result<ClaimHolder> {
     holder.message = None;
     if !holder.is_repeated {
         return Ok(holder);
@@ -72,8 +74,8 @@ async fn original(
     context: &Context<'_>,
     queue: &QueueView,
     id: &str,
-    holder: &Holder,
-) -> Result<Added> {
+    holder: &ClaimHolder,
+) -> Result<AddedMessage> {
     let message = match &holder.message {
         Some(message) => Some(message.clone()),
         None => find(context, queue, id, holder).await?,
@@ -88,14 +90,14 @@ async fn find(
     context: &Context<'_>,
     queue: &QueueView,
     id: &str,
-    holder: &Holder,
+    holder: &ClaimHolder,
 ) -> Result<Option<SentEntry>> {
     let entry = ClaimEntry { deduplication_id: id.to_owned(), place: holder.place, renews: false };
     let mut found = claim(context, partition_of(queue, holder)?, vec![entry]).await?;
     Ok(found.pop().and_then(|holder| holder.message))
 }
 
-fn partition_of<'a>(queue: &'a QueueView, holder: &Holder) -> Result<&'a Partition> {
+fn partition_of<'a>(queue: &'a QueueView, holder: &ClaimHolder) -> Result<&'a Partition> {
     let partition = queue.partitions.get(holder.place as usize);
     partition.ok_or_else(|| unexpected_reply(holder))
 }
@@ -104,9 +106,9 @@ async fn claim(
     context: &Context<'_>,
     partition: &Partition,
     entries: Vec<ClaimEntry>,
-) -> Result<Vec<Holder>> {
+) -> Result<Vec<ClaimHolder>> {
     let count = entries.len();
-    match ask_partition(context, partition, QueueOp::Claim(Claim { entries }), None).await? {
+    match call_partition(context, partition, QueueOp::Claim(ClaimIds { entries }), None).await? {
         QueueAnswer::Claimed(claimed) if claimed.holders.len() == count => Ok(claimed.holders),
         other => Err(unexpected_reply(&other)),
     }

@@ -11,8 +11,8 @@ use node_core::sealing::KeyErrors;
 use raft::command::queue::{QueueOp, SendEntry, UndoReceive, VisibilityEntry};
 use raft::types::GroupId;
 
-use super::receive_from_partitions::Deliveries;
-use super::{Context, Result, ask_partition};
+use super::receive_from_partitions::PartitionDeliveries;
+use super::{Context, Result, call_partition};
 use crate::view::QueueView;
 
 static KEY_ERRORS: KeyErrors = KeyErrors {
@@ -46,11 +46,12 @@ pub(super) async fn open(
     context: &Context<'_>,
     queue: &QueueView,
     input: &ReceiveMessage,
-    deliveries: Deliveries,
-) -> Result<Deliveries> {
+    deliveries: PartitionDeliveries,
+) -> Result<PartitionDeliveries> {
     let sealer = &context.backend.sealer;
     let mut opener = sealer.opener(queue.encryption.as_ref(), Some(&context.requester));
-    let (mut opened, mut withheld, mut failure) = (Deliveries::new(), Deliveries::new(), None);
+    let (mut opened, mut withheld, mut failure) =
+        (PartitionDeliveries::new(), PartitionDeliveries::new(), None);
     for (partition, mut message) in deliveries {
         // A FIFO message must not overtake an unreadable one of its group.
         if queue.settings.fifo && withheld.iter().any(|(_, other)| other.group == message.group) {
@@ -77,10 +78,10 @@ async fn undo(
     context: &Context<'_>,
     queue: &QueueView,
     input: &ReceiveMessage,
-    withheld: Deliveries,
+    withheld: PartitionDeliveries,
 ) {
-    let asked_ms = input.visibility_timeout_seconds.map(|seconds| u64::from(seconds) * 1000);
-    let timeout_ms = asked_ms.unwrap_or(queue.settings.visibility_timeout_ms);
+    let requested_ms = input.visibility_timeout_seconds.map(|seconds| u64::from(seconds) * 1000);
+    let timeout_ms = requested_ms.unwrap_or(queue.settings.visibility_timeout_ms);
     let mut by_partition: BTreeMap<GroupId, Vec<VisibilityEntry>> = BTreeMap::new();
     for (group, message) in withheld {
         let is_current = match &queue.encryption {
@@ -96,7 +97,7 @@ async fn undo(
     for (group, entries) in by_partition {
         let attempt = input.attempt_id.clone().unwrap_or_default();
         let undo = QueueOp::UndoReceive(UndoReceive { entries, attempt });
-        commands.extend(queue.of_group(group).map(|to| ask_partition(context, to, undo, None)));
+        commands.extend(queue.of_group(group).map(|to| call_partition(context, to, undo, None)));
     }
     // If this fails, the receive counts like one whose reply was lost.
     join_all(commands).await;

@@ -48,7 +48,7 @@ use receive::receive_message;
 use send::{send_message, send_message_batch};
 use tags::{list_queue_tags, tag_queue, untag_queue};
 
-type Context<'a> = node_core::service::Context<'a, Sqs>;
+type Context<'a> = node_core::service::HandlerContext<'a, Sqs>;
 type Result<T> = std::result::Result<T, ApiError>;
 
 api_sqs::with_handlers!(node_core::handlers! { Sqs serves api_sqs; });
@@ -68,7 +68,7 @@ async fn current_queue(context: &Context<'_>, queue: &QueueRef) -> Result<Arc<Qu
 }
 
 /// Runs a catalog command and converts a rejection to an error.
-async fn ask_catalog(context: &Context<'_>, op: CatalogOp) -> Result<CatalogAnswer> {
+async fn call_catalog(context: &Context<'_>, op: CatalogOp) -> Result<CatalogAnswer> {
     match context.catalog_answer(op).await? {
         CatalogAnswer::Rejected(rejection) => Err(rejections::error(&rejection)),
         answer => Ok(answer),
@@ -76,7 +76,7 @@ async fn ask_catalog(context: &Context<'_>, op: CatalogOp) -> Result<CatalogAnsw
 }
 
 /// Runs an operation on a partition. `wait` applies to receives.
-async fn ask_partition(
+async fn call_partition(
     context: &Context<'_>,
     partition: &Partition,
     op: QueueOp,
@@ -126,7 +126,7 @@ fn message_id(bytes: &Bytes) -> Result<MessageId> {
 /// and their count is fixed, so numbers are unique within a queue.
 fn sequence_number(queue: &QueueView, group: GroupId, sequence: u64) -> Option<SequenceNumber> {
     let mut partitions = queue.partitions.iter();
-    let place = partitions.position(|partition| partition.group == group)? as u128;
-    let count = u128::from(sequence) * queue.partitions.len() as u128 + place;
+    let index = partitions.position(|partition| partition.group == group)? as u128;
+    let count = u128::from(sequence) * queue.partitions.len() as u128 + index;
     queue.settings.fifo.then(|| first_sequence_number(&queue.record).plus(count))
 }

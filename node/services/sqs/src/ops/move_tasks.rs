@@ -13,7 +13,7 @@ use bytes::Bytes;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, ResourceKey};
 use raft::command::move_tasks::{CancelMoveTask, MoveStatus, MoveTask, StartMoveTask};
 
-use super::{Context, Result, ask_catalog, message_id, unexpected_reply};
+use super::{Context, Result, call_catalog, message_id, unexpected_reply};
 use crate::view::key_of;
 
 pub(super) async fn start_message_move_task(
@@ -60,11 +60,11 @@ pub(super) async fn list_message_move_tasks(
         Some(latest.cloned().collect())
     });
     let tasks = tasks.ok_or_else(|| errors::resource_not_found("SourceArn"))?;
-    let results = tasks.iter().map(|task| shown(task, &input));
+    let results = tasks.iter().map(|task| task_entry(task, &input));
     Ok(ListMessageMoveTasksOutput { results: results.collect::<Result<_>>()? })
 }
 
-fn shown(task: &MoveTask, input: &ListMessageMoveTasks) -> Result<MoveTaskEntry> {
+fn task_entry(task: &MoveTask, input: &ListMessageMoveTasks) -> Result<MoveTaskEntry> {
     let MessageId(id) = message_id(&task.id)?;
     let source = input.source.clone();
     let status = match task.status() {
@@ -96,13 +96,13 @@ pub(super) fn arn(key: &ResourceKey) -> Result<QueueArn> {
 
 /// Runs a move task command. These operations report a missing source queue with their own error.
 async fn perform(context: &Context<'_>, op: CatalogOp) -> Result<MoveTask> {
-    let answer = ask_catalog(context, op).await;
-    match answer.map_err(in_other_words)? {
+    let answer = call_catalog(context, op).await;
+    match answer.map_err(as_move_task_error)? {
         CatalogAnswer::MoveTask(task) => Ok(*task),
         other => Err(unexpected_reply(&other)),
     }
 }
 
-fn in_other_words(error: ApiError) -> ApiError {
+fn as_move_task_error(error: ApiError) -> ApiError {
     if error.is(&QUEUE_DOES_NOT_EXIST) { errors::resource_not_found("SourceArn") } else { error }
 }

@@ -3,19 +3,19 @@
 use api_sqs::attributes::QueueSettings;
 use api_sqs::queue_url::{QueueRef, queue_url};
 use api_sqs::{
-    CreateQueue, CreateQueueOutput, DeleteQueueInput, Done, GetQueueUrl, GetQueueUrlOutput,
+    CreateQueue, CreateQueueOutput, DeleteQueueInput, EmptyOutput, GetQueueUrl, GetQueueUrlOutput,
     ListDeadLetterSourceQueues, ListDeadLetterSourceQueuesOutput, ListQueues, ListQueuesOutput,
     OnQueue, PurgeQueueInput, errors,
 };
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use api_wire::types::{AccountId, Region};
 use http::header::USER_AGENT;
 use node_core::routing::catalog::Partition;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceKey, ResourceType};
-use raft::command::queue::{Outcome, Purge, QueueAnswer, QueueOp};
+use raft::command::queue::{PurgeMessages, QueueAnswer, QueueOp, QueueOutcome};
 
 use super::{
-    Context, Result, ask_catalog, ask_partition, current_queue, rejections, unexpected_reply,
+    Context, Result, call_catalog, call_partition, current_queue, rejections, unexpected_reply,
 };
 use crate::view::key_of;
 
@@ -62,7 +62,7 @@ pub(super) async fn create_queue(
 async fn until_closed(context: &Context<'_>, key: &ResourceKey) -> Result<()> {
     let until = tokio::time::Instant::now() + context.backend.limits.timeout;
     context.catch_up().await?;
-    let is_closed = context.backend.catalog.comes_true(until, |c| !c.is_closing(key)).await;
+    let is_closed = context.backend.catalog.wait_until(until, |c| !c.is_closing(key)).await;
     is_closed.then_some(()).ok_or_else(api_wire::error::service_unavailable)
 }
 
@@ -80,42 +80,42 @@ fn partitions(context: &Context<'_>, settings: &QueueSettings) -> u32 {
 pub(super) async fn delete_queue(
     context: &Context<'_>,
     input: OnQueue<DeleteQueueInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let key = key_of(&input.queue);
-    ask_catalog(context, CatalogOp::DeleteResource(key)).await?;
-    Ok(Done {})
+    call_catalog(context, CatalogOp::DeleteResource(key)).await?;
+    Ok(EmptyOutput {})
 }
 
 pub(super) async fn purge_queue(
     context: &Context<'_>,
     input: OnQueue<PurgeQueueInput>,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let queue = current_queue(context, &input.queue).await?;
     // The first partition decides whether the purge is allowed. A retry gets the same decision and
     // continues with the other partitions.
     for (number, partition) in queue.partitions.iter().enumerate() {
         let forced = number > 0 || context.service.config.skips_cooldowns;
-        if purge_partition(context, partition, forced).await? == Outcome::PurgeInProgress {
+        if purge_partition(context, partition, forced).await? == QueueOutcome::PurgeInProgress {
             return Err(errors::purge_queue_in_progress(input.queue.name.as_str()));
         }
     }
-    Ok(Done {})
+    Ok(EmptyOutput {})
 }
 
 async fn purge_partition(
     context: &Context<'_>,
     partition: &Partition,
     forced: bool,
-) -> Result<Outcome> {
-    let op = QueueOp::Purge(Purge { forced });
-    let answer = ask_partition(context, partition, op, None).await?;
+) -> Result<QueueOutcome> {
+    let op = QueueOp::Purge(PurgeMessages { forced });
+    let answer = call_partition(context, partition, op, None).await?;
     let outcome = match &answer {
         QueueAnswer::Outcomes(outcomes) => outcomes.outcomes.first().copied(),
         QueueAnswer::Rejected(outcome) => Some(*outcome),
         _ => None,
     };
-    match outcome.map(Outcome::try_from) {
-        Some(Ok(outcome @ (Outcome::Done | Outcome::PurgeInProgress))) => Ok(outcome),
+    match outcome.map(QueueOutcome::try_from) {
+        Some(Ok(outcome @ (QueueOutcome::Done | QueueOutcome::PurgeInProgress))) => Ok(outcome),
         _ => Err(unexpected_reply(&answer)),
     }
 }
@@ -166,7 +166,7 @@ pub(super) async fn list_dead_letter_source_queues(
 
 /// Builds the URLs of queues in one region.
 struct Urls {
-    endpoint: Endpoint,
+    endpoint: EndpointUrl,
     /// The region in the URLs. The default region is omitted.
     region: Region,
 }

@@ -3,25 +3,29 @@
 use std::iter;
 use std::sync::Arc;
 
-use api_sqs::batch::{BatchOutput, DoneEntry, Entry, EntryId, Failed};
+use api_sqs::batch::{BatchOutput, BatchRequestEntry, DoneEntry, EntryId, FailedBatchEntry};
 use api_sqs::queue_url::QueueRef;
 use api_sqs::receipt::ReceiptHandle;
 use api_sqs::{
-    Change, ChangeMessageVisibility, ChangeMessageVisibilityBatch, DeleteMessage,
-    DeleteMessageBatch, Done, errors,
+    ChangeMessageVisibility, ChangeMessageVisibilityBatch, DeleteMessage, DeleteMessageBatch,
+    EmptyOutput, VisibilityTimeoutChange, errors,
 };
 use api_wire::error;
 use node_core::routing::catalog::Partition;
 use raft::command::queue::{
-    ChangeVisibility, Delete, Outcome, QueueAnswer, QueueOp, Receipt, VisibilityEntry,
+    ChangeVisibility, DeleteMessages, DeliveryReceipt, QueueAnswer, QueueOp, QueueOutcome,
+    VisibilityEntry,
 };
 use raft::types::GroupId;
 
-use super::{Context, Result, ask_partition, current_queue, find_queue, unexpected_reply};
+use super::{Context, Result, call_partition, current_queue, find_queue, unexpected_reply};
 use crate::meters;
 use crate::view::QueueView;
 
-pub(super) async fn delete_message(context: &Context<'_>, input: DeleteMessage) -> Result<Done> {
+pub(super) async fn delete_message(
+    context: &Context<'_>,
+    input: DeleteMessage,
+) -> Result<EmptyOutput> {
     let handle = match input.receipt {
         Ok(handle) => handle,
         // A missing queue takes precedence over this error.
@@ -29,8 +33,8 @@ pub(super) async fn delete_message(context: &Context<'_>, input: DeleteMessage) 
     };
     let queue = queue_of(context, &input.queue, iter::once(&handle)).await?;
     let partition = partition(&handle, &queue)?;
-    let op = QueueOp::Delete(Delete { receipts: vec![receipt(&handle)] });
-    let answer = ask_partition(context, partition, op, None).await?;
+    let op = QueueOp::Delete(DeleteMessages { receipts: vec![receipt(&handle)] });
+    let answer = call_partition(context, partition, op, None).await?;
     single(&answer, &handle, 0).inspect(|_| note_deleted(context, &queue, 1))
 }
 
@@ -49,13 +53,13 @@ pub(super) async fn delete_message_batch(
 }
 
 fn delete_command(handles: Vec<&ReceiptHandle>) -> QueueOp {
-    QueueOp::Delete(Delete { receipts: handles.into_iter().map(receipt).collect() })
+    QueueOp::Delete(DeleteMessages { receipts: handles.into_iter().map(receipt).collect() })
 }
 
 pub(super) async fn change_message_visibility(
     context: &Context<'_>,
     input: ChangeMessageVisibility,
-) -> Result<Done> {
+) -> Result<EmptyOutput> {
     let change = match input.change {
         Ok(change) => change,
         // A missing queue takes precedence over this error.
@@ -64,11 +68,11 @@ pub(super) async fn change_message_visibility(
     let queue = queue_of(context, &input.queue, iter::once(&change.receipt)).await?;
     let partition = partition(&change.receipt, &queue)?;
     let op = QueueOp::ChangeVisibility(ChangeVisibility { entries: vec![entry(&change)] });
-    let answer = ask_partition(context, partition, op, None).await?;
+    let answer = call_partition(context, partition, op, None).await?;
     single(&answer, &change.receipt, change.visibility_timeout_seconds)
 }
 
-pub(super) fn entry(change: &Change) -> VisibilityEntry {
+pub(super) fn entry(change: &VisibilityTimeoutChange) -> VisibilityEntry {
     VisibilityEntry {
         receipt: Some(receipt(&change.receipt)),
         visibility_ms: u64::from(change.visibility_timeout_seconds) * 1000,
@@ -79,19 +83,20 @@ pub(super) async fn change_message_visibility_batch(
     context: &Context<'_>,
     input: ChangeMessageVisibilityBatch,
 ) -> Result<BatchOutput<DoneEntry>> {
-    let asked = |change: &Change| (change.receipt, change.visibility_timeout_seconds);
-    batch(context, &input.queue, input.entries, asked, change_command).await
+    let receipt_and_timeout =
+        |change: &VisibilityTimeoutChange| (change.receipt, change.visibility_timeout_seconds);
+    batch(context, &input.queue, input.entries, receipt_and_timeout, change_command).await
 }
 
-fn change_command(changes: Vec<&Change>) -> QueueOp {
+fn change_command(changes: Vec<&VisibilityTimeoutChange>) -> QueueOp {
     QueueOp::ChangeVisibility(ChangeVisibility {
         entries: changes.into_iter().map(entry).collect(),
     })
 }
 
 /// Converts a handle to its partition-local receipt.
-pub(super) fn receipt(handle: &ReceiptHandle) -> Receipt {
-    Receipt { sequence: handle.sequence, delivery: handle.delivery }
+pub(super) fn receipt(handle: &ReceiptHandle) -> DeliveryReceipt {
+    DeliveryReceipt { sequence: handle.sequence, delivery: handle.delivery }
 }
 
 /// Looks up the queue. Catches up with the catalog if a handle names an unknown partition, which
@@ -115,7 +120,11 @@ pub(super) fn partition<'a>(handle: &ReceiptHandle, queue: &'a QueueView) -> Res
 }
 
 /// The result of a command with a single receipt.
-fn single(answer: &QueueAnswer, handle: &ReceiptHandle, timeout_seconds: u32) -> Result<Done> {
+fn single(
+    answer: &QueueAnswer,
+    handle: &ReceiptHandle,
+    timeout_seconds: u32,
+) -> Result<EmptyOutput> {
     match answer {
         QueueAnswer::Outcomes(outcomes) if outcomes.outcomes.len() == 1 => {
             outcome(outcomes.outcomes[0], handle, timeout_seconds)
@@ -125,13 +134,15 @@ fn single(answer: &QueueAnswer, handle: &ReceiptHandle, timeout_seconds: u32) ->
 }
 
 /// Converts an outcome to the client's result.
-fn outcome(outcome: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result<Done> {
-    match Outcome::try_from(outcome) {
-        Ok(Outcome::Done) => Ok(Done {}),
-        Ok(Outcome::ReceiptExpired) => Err(errors::receipt_handle_expired(handle)),
-        Ok(Outcome::NoSuchMessage) => Err(errors::message_does_not_exist(handle)),
-        Ok(Outcome::NotInFlight) => Err(errors::message_not_inflight()),
-        Ok(Outcome::BeyondTwelveHours) => Err(errors::total_visibility_too_long(timeout_seconds)),
+fn outcome(outcome: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result<EmptyOutput> {
+    match QueueOutcome::try_from(outcome) {
+        Ok(QueueOutcome::Done) => Ok(EmptyOutput {}),
+        Ok(QueueOutcome::ReceiptExpired) => Err(errors::receipt_handle_expired(handle)),
+        Ok(QueueOutcome::NoSuchMessage) => Err(errors::message_does_not_exist(handle)),
+        Ok(QueueOutcome::NotInFlight) => Err(errors::message_not_inflight()),
+        Ok(QueueOutcome::BeyondTwelveHours) => {
+            Err(errors::total_visibility_too_long(timeout_seconds))
+        }
         other => {
             tracing::error!(?other, "unexpected outcome for a receipt handle");
             Err(error::internal_failure())
@@ -140,10 +151,14 @@ fn outcome(outcome: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result
 }
 
 /// Like `outcome`, for a batch entry. Some error messages are shorter in batches.
-fn outcome_in_batch(code: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result<Done> {
-    match Outcome::try_from(code) {
-        Ok(Outcome::ReceiptExpired) => Err(errors::receipt_handle_expired_in_batch()),
-        Ok(Outcome::NoSuchMessage) => Err(errors::message_is_gone_in_batch()),
+fn outcome_in_batch(
+    code: i32,
+    handle: &ReceiptHandle,
+    timeout_seconds: u32,
+) -> Result<EmptyOutput> {
+    match QueueOutcome::try_from(code) {
+        Ok(QueueOutcome::ReceiptExpired) => Err(errors::receipt_handle_expired_in_batch()),
+        Ok(QueueOutcome::NoSuchMessage) => Err(errors::message_is_gone_in_batch()),
         _ => outcome(code, handle, timeout_seconds),
     }
 }
@@ -152,31 +167,33 @@ fn outcome_in_batch(code: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> 
 pub(super) async fn batch<T>(
     context: &Context<'_>,
     name: &QueueRef,
-    entries: Vec<Entry<T>>,
-    asked: impl Fn(&T) -> Asked,
+    entries: Vec<BatchRequestEntry<T>>,
+    receipt_and_timeout: impl Fn(&T) -> ReceiptAndTimeout,
     command: impl Fn(Vec<&T>) -> QueueOp,
 ) -> Result<BatchOutput<DoneEntry>> {
     let contents = entries.iter().filter_map(|entry| entry.content.as_ref().ok());
-    let handles: Vec<ReceiptHandle> = contents.map(|content| asked(content).0).collect();
+    let handles: Vec<ReceiptHandle> =
+        contents.map(|content| receipt_and_timeout(content).0).collect();
     let queue = &*queue_of(context, name, handles.iter()).await?;
-    let (good, batch) = sort(entries, queue, &asked);
-    let mut outcomes = vec![0; good.len()];
+    let (valid, batch) = split_valid(entries, queue, &receipt_and_timeout);
+    let mut outcomes = vec![0; valid.len()];
     for partition in &queue.partitions {
-        let of_it = |entry: &&T| asked(entry).0.group == partition.group.0;
-        let places: Vec<usize> = (0..good.len()).filter(|place| of_it(&&good[*place])).collect();
-        if places.is_empty() {
+        let is_in_partition = |entry: &&T| receipt_and_timeout(entry).0.group == partition.group.0;
+        let positions: Vec<usize> =
+            (0..valid.len()).filter(|position| is_in_partition(&&valid[*position])).collect();
+        if positions.is_empty() {
             continue;
         }
-        let op = command(places.iter().map(|place| &good[*place]).collect());
+        let op = command(positions.iter().map(|position| &valid[*position]).collect());
         let is_delete = matches!(op, QueueOp::Delete(_));
-        match ask_partition(context, partition, op, None).await? {
-            QueueAnswer::Outcomes(answer) if answer.outcomes.len() == places.len() => {
+        match call_partition(context, partition, op, None).await? {
+            QueueAnswer::Outcomes(answer) if answer.outcomes.len() == positions.len() => {
                 if is_delete {
-                    let done = answer.outcomes().filter(|outcome| *outcome == Outcome::Done);
+                    let done = answer.outcomes().filter(|outcome| *outcome == QueueOutcome::Done);
                     note_deleted(context, queue, done.count());
                 }
-                let answered = places.into_iter().zip(answer.outcomes);
-                answered.for_each(|(place, outcome)| outcomes[place] = outcome);
+                let answered = positions.into_iter().zip(answer.outcomes);
+                answered.for_each(|(position, outcome)| outcomes[position] = outcome);
             }
             other => return Err(unexpected_reply(&other)),
         }
@@ -185,45 +202,45 @@ pub(super) async fn batch<T>(
 }
 
 /// An entry's receipt handle and its new visibility timeout in seconds.
-type Asked = (ReceiptHandle, u32);
+type ReceiptAndTimeout = (ReceiptHandle, u32);
 
 /// A batch in progress. Valid entries await their outcomes; the others are already rejected.
-struct Batch {
-    entries: Vec<(EntryId, Result<Asked>)>,
+struct ReceiptBatch {
+    entries: Vec<(EntryId, Result<ReceiptAndTimeout>)>,
 }
 
 /// Splits a batch into the valid entries and the state needed to build the response.
-fn sort<T>(
-    entries: Vec<Entry<T>>,
+fn split_valid<T>(
+    entries: Vec<BatchRequestEntry<T>>,
     queue: &QueueView,
-    asked: impl Fn(&T) -> Asked,
-) -> (Vec<T>, Batch) {
-    let mut good = Vec::with_capacity(entries.len());
-    let sorted = entries.into_iter().map(|Entry { id, content }| {
-        let fate = content.and_then(|content| {
-            let asked = asked(&content);
-            partition(&asked.0, queue)?;
-            good.push(content);
-            Ok(asked)
+    receipt_and_timeout: impl Fn(&T) -> ReceiptAndTimeout,
+) -> (Vec<T>, ReceiptBatch) {
+    let mut valid = Vec::with_capacity(entries.len());
+    let sorted = entries.into_iter().map(|BatchRequestEntry { id, content }| {
+        let result = content.and_then(|content| {
+            let receipt_and_timeout = receipt_and_timeout(&content);
+            partition(&receipt_and_timeout.0, queue)?;
+            valid.push(content);
+            Ok(receipt_and_timeout)
         });
-        (id, fate)
+        (id, result)
     });
     let entries = sorted.collect();
-    (good, Batch { entries })
+    (valid, ReceiptBatch { entries })
 }
 
-impl Batch {
+impl ReceiptBatch {
     /// Builds the response from the outcomes of the valid entries.
     fn finish(self, outcomes: Vec<i32>) -> Result<BatchOutput<DoneEntry>> {
         let mut outcomes = outcomes.into_iter();
         let mut output = BatchOutput::default();
-        for (id, fate) in self.entries {
-            let fate = fate.and_then(|(handle, timeout)| {
+        for (id, result) in self.entries {
+            let result = result.and_then(|(handle, timeout)| {
                 outcome_in_batch(outcomes.next().unwrap_or_default(), &handle, timeout)
             });
-            match fate {
-                Ok(Done {}) => output.successful.push(DoneEntry { id }),
-                Err(error) => output.failed.push(Failed::new(id, &error)),
+            match result {
+                Ok(EmptyOutput {}) => output.successful.push(DoneEntry { id }),
+                Err(error) => output.failed.push(FailedBatchEntry::new(id, &error)),
             }
         }
         Ok(output)

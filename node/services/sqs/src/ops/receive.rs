@@ -8,16 +8,16 @@ use api_sqs::{DeliveredMessage, ReceiveMessage, ReceiveMessageOutput, errors};
 use node_core::routing::catalog::Partition;
 use node_core::sealing::is_envelope;
 use prost::Message;
-use raft::command::queue::{Attributes, Delivered, Outcome, Receive};
+use raft::command::queue::{DeliveredMessage, QueueOutcome, ReceiveMessages, StoredAttributes};
 use raft::types::GroupId;
 
-use super::receive_from_partitions::{self, Answer};
+use super::receive_from_partitions::{self, CombinedAnswer};
 use super::{
     Context, Result, encryption, find_queue, message_id, sequence_number, unexpected_reply,
 };
-use crate::handover::Handover;
+use crate::handover::ReceiveHandover;
 use crate::meters;
-use crate::view::{Queue, QueueView};
+use crate::view::{ParsedQueue, QueueView};
 
 pub(super) async fn receive_message(
     context: &Context<'_>,
@@ -25,7 +25,7 @@ pub(super) async fn receive_message(
 ) -> Result<ReceiveMessageOutput> {
     let queue = find_queue(context, &input.queue).await?;
     let seconds = |own: Option<u32>, queues_ms: u64| own.map_or(queues_ms, |s| u64::from(s) * 1000);
-    let command = |queue: &QueueView, partition: &Partition| Receive {
+    let command = |queue: &QueueView, partition: &Partition| ReceiveMessages {
         max: input.messages_max,
         visibility_ms: seconds(
             input.visibility_timeout_seconds,
@@ -36,17 +36,19 @@ pub(super) async fn receive_message(
         attempt: input.attempt_id.clone().unwrap_or_default(),
         again: false,
         partitions: queue.partitions.len() as u32,
-        ..Receive::default()
+        ..ReceiveMessages::default()
     };
     let wait = Duration::from_millis(seconds(input.wait_seconds, queue.settings.receive_wait_ms));
     let has_attempt = queue.settings.fifo && input.attempt_id.is_some();
-    let again =
-        receive_from_partitions::Again { call: context.may_be_retry(), attempt: has_attempt };
+    let again = receive_from_partitions::ReceiveRetry {
+        call: context.may_be_retry(),
+        attempt: has_attempt,
+    };
     let receiving = context.service.consumers.receiving(&queue, &context.requester);
     let taken =
         receive_from_partitions::take(context, &input.queue, queue, command, wait, again).await?;
     match taken.answer {
-        Answer::Received(mut deliveries) => {
+        CombinedAnswer::Received(mut deliveries) => {
             if deliveries.iter().any(|(_, message)| is_envelope(&message.body)) {
                 let opened = encryption::open(context, &taken.queue, &input, deliveries);
                 deliveries = Box::pin(opened).await?;
@@ -59,18 +61,22 @@ pub(super) async fn receive_message(
             let delivered =
                 deliveries.map(|(group, message)| delivered(&taken.queue, group, message));
             let mut delivered = delivered.collect::<Result<Vec<_>>>()?;
-            if let Some(handover) = context.head.extensions.get::<Handover>() {
+            if let Some(handover) = context.head.extensions.get::<ReceiveHandover>() {
                 handover.put(std::mem::take(&mut delivered), input.selection.clone());
             }
             Ok(ReceiveMessageOutput::new(delivered, &input.selection))
         }
-        Answer::Rejected(outcome) if outcome == i32::from(Outcome::TooManyInFlight) => {
+        CombinedAnswer::Rejected(outcome)
+            if outcome == i32::from(QueueOutcome::TooManyInFlight) =>
+        {
             Err(errors::too_many_in_flight())
         }
-        Answer::Rejected(outcome) if outcome == i32::from(Outcome::AttemptNotRetryable) => {
+        CombinedAnswer::Rejected(outcome)
+            if outcome == i32::from(QueueOutcome::AttemptNotRetryable) =>
+        {
             Err(errors::attempt_not_retryable(input.attempt_id.as_deref().unwrap_or_default()))
         }
-        Answer::Rejected(outcome) => Err(unexpected_reply(&outcome)),
+        CombinedAnswer::Rejected(outcome) => Err(unexpected_reply(&outcome)),
     }
 }
 
@@ -79,7 +85,7 @@ pub(super) async fn receive_message(
 fn dead_letters(context: &Context<'_>, queue: &QueueView, partition: &Partition) -> Vec<u64> {
     let target = queue.redrive.as_ref();
     let Some(target) =
-        target.and_then(|(_, key)| context.backend.catalog.resource_here::<Queue>(key))
+        target.and_then(|(_, key)| context.backend.catalog.local_resource::<ParsedQueue>(key))
     else {
         return Vec::new();
     };
@@ -89,10 +95,14 @@ fn dead_letters(context: &Context<'_>, queue: &QueueView, partition: &Partition)
     vec![target.partition(partition.group.0).group.0]
 }
 
-fn delivered(queue: &QueueView, group: GroupId, message: Delivered) -> Result<DeliveredMessage> {
+fn delivered(
+    queue: &QueueView,
+    group: GroupId,
+    message: DeliveredMessage,
+) -> Result<DeliveredMessage> {
     let receipt = message.receipt.unwrap_or_default();
     // The sending node encoded the attributes. Treat undecodable ones as empty.
-    let attributes = Attributes::decode(message.attributes).unwrap_or_default();
+    let attributes = StoredAttributes::decode(message.attributes).unwrap_or_default();
     Ok(DeliveredMessage {
         receipt: ReceiptHandle {
             group: group.0,

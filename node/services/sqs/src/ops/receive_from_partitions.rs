@@ -31,20 +31,20 @@ use futures::StreamExt;
 use futures::future::join_all;
 use futures::stream::FuturesUnordered;
 use node_core::routing::catalog::Partition;
-use raft::command::queue::{Delivered, Outcome, QueueAnswer, QueueOp, Receive};
+use raft::command::queue::{DeliveredMessage, QueueAnswer, QueueOp, QueueOutcome, ReceiveMessages};
 use raft::types::GroupId;
 use tokio::time::Instant;
 
 use super::{
-    Context, Result, ask_partition, current_queue, encode_command, send_command_waiting,
+    Context, Result, call_partition, current_queue, encode_command, send_command_waiting,
     unexpected_reply,
 };
 use crate::view::QueueView;
-use crate::watches::{LongPoll, Turn, WatchKey, Watches};
+use crate::watches::{LongPoll, PollWatches, SweepGuard, WatchKey};
 
 /// Timeout for recovering the messages of an earlier try. It does not apply to receives with an
 /// attempt id, which need a definite answer.
-const RECOLLECTION: Duration = Duration::from_secs(1);
+const RECOVERY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Maximum wait for other partitions once a receive already has messages.
 const OTHERS_LIMIT: Duration = Duration::from_millis(250);
@@ -53,22 +53,22 @@ const OTHERS_LIMIT: Duration = Duration::from_millis(250);
 const ROUNDING: Duration = Duration::from_millis(1);
 
 /// The result of a receive.
-pub(super) struct Taken {
+pub(super) struct ReceiveResult {
     pub(super) queue: Arc<QueueView>,
-    pub(super) answer: Answer,
+    pub(super) answer: CombinedAnswer,
 }
 
 /// The combined answer of the partitions.
-pub(super) enum Answer {
+pub(super) enum CombinedAnswer {
     /// The received messages, possibly none.
-    Received(Deliveries),
+    Received(PartitionDeliveries),
     /// The outcome with which the receive was rejected.
     Rejected(i32),
 }
 
 /// Whether this receive may be a retry.
 #[derive(Clone, Copy)]
-pub(super) struct Again {
+pub(super) struct ReceiveRetry {
     /// The call itself may have been tried before.
     pub(super) call: bool,
     /// FIFO: another call may have used the same attempt id.
@@ -80,31 +80,31 @@ pub(super) async fn take(
     context: &Context<'_>,
     name: &QueueRef,
     mut queue: Arc<QueueView>,
-    command: impl Fn(&QueueView, &Partition) -> Receive,
+    command: impl Fn(&QueueView, &Partition) -> ReceiveMessages,
     wait: Duration,
-    again: Again,
-) -> Result<Taken> {
+    again: ReceiveRetry,
+) -> Result<ReceiveResult> {
     let deadline = Instant::now() + wait;
     loop {
         let of_queue = |partition: &Partition| command(&queue, partition);
         let left = deadline.saturating_duration_since(Instant::now());
         let answer = take_from(context, &queue, &of_queue, left, again).await?;
-        if !matches!(answer, Answer::Rejected(outcome) if outcome == i32::from(Outcome::QueueGrew))
+        if !matches!(answer, CombinedAnswer::Rejected(outcome) if outcome == i32::from(QueueOutcome::QueueGrew))
         {
-            return Ok(Taken { queue, answer });
+            return Ok(ReceiveResult { queue, answer });
         }
         queue = current_queue(context, name).await?;
     }
 }
 
-/// Like `take`, for the known partitions only. [`Outcome::QueueGrew`] means that there are more.
+/// Like `take`, for the known partitions only. [`QueueOutcome::QueueGrew`] means that there are more.
 async fn take_from(
     context: &Context<'_>,
     queue: &QueueView,
-    command: &impl Fn(&Partition) -> Receive,
+    command: &impl Fn(&Partition) -> ReceiveMessages,
     wait: Duration,
-    again: Again,
-) -> Result<Answer> {
+    again: ReceiveRetry,
+) -> Result<CombinedAnswer> {
     if let [only] = &queue.partitions[..] {
         let bytes = encode_command(context, QueueOp::Receive(command(only)));
         let mut waited = Duration::ZERO;
@@ -116,7 +116,9 @@ async fn take_from(
     }
     let deadline = Instant::now() + wait;
     let is_retry = again.call || again.attempt;
-    if is_retry && let Some(given) = given_before(context, queue, command, again.attempt).await? {
+    if is_retry
+        && let Some(given) = recover_earlier_result(context, queue, command, again.attempt).await?
+    {
         return Ok(given);
     }
     let Some(first) = queue.partitions.first().filter(|_| !wait.is_zero()) else {
@@ -128,16 +130,16 @@ async fn take_from(
         leaves_visible: command(first).visibility_ms == 0,
     };
     // Partitions answer a retry from what they remember of it, so it shares nothing.
-    let own = Watches::default();
+    let own = PollWatches::default();
     let watches = if is_retry { &own } else { &context.service.watches };
     let mut poll = watches.join(key, deadline);
     if let Some(answer) = long_poll(context, queue, command, &mut poll, deadline).await? {
         return Ok(answer);
     }
     poll.retire();
-    let _turn = poll.turn().await;
+    let _sweep_guard = poll.lock_sweep().await;
     if poll.was_empty() && !is_retry {
-        return Ok(Answer::Received(Vec::new()));
+        return Ok(CombinedAnswer::Received(Vec::new()));
     }
     let sweep = poll.begin_sweep();
     let gathered = last_sweep(context, queue, command, context.number()).await;
@@ -151,17 +153,17 @@ async fn take_from(
 async fn long_poll(
     context: &Context<'_>,
     queue: &QueueView,
-    command: &impl Fn(&Partition) -> Receive,
+    command: &impl Fn(&Partition) -> ReceiveMessages,
     poll: &mut LongPoll<'_>,
     deadline: Instant,
-) -> Result<Option<Answer>> {
+) -> Result<Option<CombinedAnswer>> {
     let mut first = context.number();
-    let mut turn = follow_unasked(context, poll, deadline).await;
+    let mut sweep_guard = follow_before_sweep(context, poll, deadline).await;
     while Instant::now() < deadline {
         if !poll.is_watcher() {
             // Skip leaderless partitions. The wait below covers them.
             let may_be_led =
-                |partition: &&Partition| context.backend.router.may_be_led(partition.group);
+                |partition: &&Partition| context.backend.router.may_have_leader(partition.group);
             let led: Vec<&Partition> = queue.partitions_from(first).filter(may_be_led).collect();
             let (is_all, sweep) = (led.len() == queue.partitions.len(), poll.begin_sweep());
             let gathered = gather(context, led.into_iter(), command, queue.settings.fifo).await;
@@ -171,40 +173,45 @@ async fn long_poll(
             if is_all && gathered.is_empty() {
                 poll.note_empty(sweep);
             }
-            drop(turn.take());
+            drop(sweep_guard.take());
             if follow(context, poll, deadline).await {
                 continue;
             }
             poll.watch();
         }
         let left = deadline.saturating_duration_since(Instant::now());
-        let (place, answer) = wait_for_any(context, queue, command, poll, left + ROUNDING).await?;
+        let (index, answer) = wait_for_any(context, queue, command, poll, left + ROUNDING).await?;
         if Instant::now() < deadline {
             poll.alert();
         }
-        if matches!(answer, QueueAnswer::Rejected(why) if why == i32::from(Outcome::QueueGrew)) {
-            return Ok(Some(Answer::Rejected(Outcome::QueueGrew.into())));
+        if matches!(answer, QueueAnswer::Rejected(reason) if reason == i32::from(QueueOutcome::QueueGrew))
+        {
+            return Ok(Some(CombinedAnswer::Rejected(QueueOutcome::QueueGrew.into())));
         }
-        first = place as u64;
+        first = index as u64;
     }
     Ok(None)
 }
 
 /// Like [`follow`], for a poll that has asked no partition. It also ends if the poll has to sweep,
 /// because the watchers may have missed a message that was there before it began.
-async fn follow_unasked(context: &Context<'_>, poll: &mut LongPoll<'_>, deadline: Instant) -> Turn {
+async fn follow_before_sweep(
+    context: &Context<'_>,
+    poll: &mut LongPoll<'_>,
+    deadline: Instant,
+) -> SweepGuard {
     let woken = poll.follow()?;
     let begun = Instant::now();
     let doubt = tokio::select! {
         // A poll that was woken may be a watcher now, and must stay one.
         biased;
         _ = tokio::time::timeout_at(deadline, woken) => None,
-        turn = poll.until_in_doubt() => Some(turn),
+        sweep_guard = poll.until_in_doubt() => Some(sweep_guard),
     };
     context.waited.add(begun.elapsed());
-    let turn = doubt?;
+    let sweep_guard = doubt?;
     poll.step_out();
-    turn
+    sweep_guard
 }
 
 /// Waits on this node while other polls watch the partitions. Returns whether it has waited.
@@ -221,42 +228,42 @@ async fn follow(context: &Context<'_>, poll: &mut LongPoll<'_>, deadline: Instan
 
 /// Combines the results. A failure or rejection counts only if there are no messages. The in-flight
 /// limit counts only if all partitions have reached it.
-fn conclude(gathered: Gathered) -> Result<Answer> {
+fn conclude(gathered: Gathered) -> Result<CombinedAnswer> {
     let has_some = !gathered.deliveries.is_empty();
-    let is_full = gathered.rejection == Some(Outcome::TooManyInFlight.into());
+    let is_full = gathered.rejection == Some(QueueOutcome::TooManyInFlight.into());
     // Other partitions are below the limit but empty.
     let is_empty = is_full && gathered.had_none;
     match (gathered.failure, gathered.rejection) {
         (Some(error), _) if !has_some => Err(error),
-        (_, Some(outcome)) if !has_some && !is_empty => Ok(Answer::Rejected(outcome)),
-        _ => Ok(Answer::Received(gathered.deliveries)),
+        (_, Some(outcome)) if !has_some && !is_empty => Ok(CombinedAnswer::Rejected(outcome)),
+        _ => Ok(CombinedAnswer::Received(gathered.deliveries)),
     }
 }
 
 /// Returns the messages that an earlier try of this receive got, if any. A FIFO attempt got them
 /// from one partition. On a standard queue they may come from several.
-async fn given_before(
+async fn recover_earlier_result(
     context: &Context<'_>,
     queue: &QueueView,
-    command: &impl Fn(&Partition) -> Receive,
+    command: &impl Fn(&Partition) -> ReceiveMessages,
     must_know: bool,
-) -> Result<Option<Answer>> {
-    let asked = queue.partitions.iter().map(async |partition| {
-        let again = Receive { again: true, ..command(partition) };
+) -> Result<Option<CombinedAnswer>> {
+    let requests = queue.partitions.iter().map(async |partition| {
+        let again = ReceiveMessages { again: true, ..command(partition) };
         let answer =
-            ask_partition(context, partition, QueueOp::Receive(again), Some(Duration::ZERO));
+            call_partition(context, partition, QueueOp::Receive(again), Some(Duration::ZERO));
         (partition.group, answer.await)
     });
-    let mut asked: FuturesUnordered<_> = asked.collect();
+    let mut requests: FuturesUnordered<_> = requests.collect();
     let mut given = Gathered::default();
-    let mut limit = if must_know { Duration::MAX } else { RECOLLECTION };
-    while let Ok(Some((group, answer))) = tokio::time::timeout(limit, asked.next()).await {
+    let mut limit = if must_know { Duration::MAX } else { RECOVERY_TIMEOUT };
+    while let Ok(Some((group, answer))) = tokio::time::timeout(limit, requests.next()).await {
         given.add(group, answer);
         if let Some(outcome) = given.rejection {
             // An attempt whose messages would exceed the in-flight limit gets no messages at all.
-            let is_full = outcome == i32::from(Outcome::TooManyInFlight);
-            let nothing = Answer::Received(Vec::new());
-            return Ok(Some(if is_full { nothing } else { Answer::Rejected(outcome) }));
+            let is_full = outcome == i32::from(QueueOutcome::TooManyInFlight);
+            let nothing = CombinedAnswer::Received(Vec::new());
+            return Ok(Some(if is_full { nothing } else { CombinedAnswer::Rejected(outcome) }));
         }
         if !given.deliveries.is_empty() {
             if queue.settings.fifo {
@@ -278,19 +285,19 @@ async fn given_before(
         let max = queue.partitions.first().map_or(0, |first| command(first).max);
         given.deliveries.truncate(max as usize);
     }
-    Ok(Some(Answer::Received(given.deliveries)))
+    Ok(Some(CombinedAnswer::Received(given.deliveries)))
 }
 
 /// Asks all partitions when no wait time is left, leaderless ones last.
 async fn last_sweep(
     context: &Context<'_>,
     queue: &QueueView,
-    command: &impl Fn(&Partition) -> Receive,
+    command: &impl Fn(&Partition) -> ReceiveMessages,
     first: u64,
 ) -> Gathered {
     let all = queue.partitions_from(first);
     let (led, leaderless): (Vec<&Partition>, Vec<&Partition>) =
-        all.partition(|partition| context.backend.router.may_be_led(partition.group));
+        all.partition(|partition| context.backend.router.may_have_leader(partition.group));
     let mut gathered = gather(context, led.into_iter(), command, queue.settings.fifo).await;
     if gathered.deliveries.is_empty() {
         let others = gather(context, leaderless.into_iter(), command, queue.settings.fifo).await;
@@ -309,17 +316,17 @@ async fn last_sweep(
 async fn wait_for_any(
     context: &Context<'_>,
     queue: &QueueView,
-    command: &impl Fn(&Partition) -> Receive,
+    command: &impl Fn(&Partition) -> ReceiveMessages,
     poll: &LongPoll<'_>,
     wait: Duration,
 ) -> Result<(usize, QueueAnswer)> {
     let begun = Instant::now();
-    let waiting = queue.partitions.iter().enumerate().map(async |(place, partition)| {
+    let waiting = queue.partitions.iter().enumerate().map(async |(index, partition)| {
         // A receive for zero messages only waits for a notification.
-        let only_tell = Receive { max: 0, ..command(partition) };
+        let notify_only = ReceiveMessages { max: 0, ..command(partition) };
         let answer =
-            ask_partition(context, partition, QueueOp::Receive(only_tell), Some(wait)).await?;
-        Ok((place, answer))
+            call_partition(context, partition, QueueOp::Receive(notify_only), Some(wait)).await?;
+        Ok((index, answer))
     });
     let mut waiting: FuturesUnordered<_> = waiting.collect();
     let mut first = Err(error::service_unavailable());
@@ -337,12 +344,12 @@ async fn wait_for_any(
 }
 
 /// Messages, each with its partition.
-pub(super) type Deliveries = Vec<(GroupId, Delivered)>;
+pub(super) type PartitionDeliveries = Vec<(GroupId, DeliveredMessage)>;
 
 /// The accumulated answers of partitions.
 #[derive(Default)]
 struct Gathered {
-    deliveries: Deliveries,
+    deliveries: PartitionDeliveries,
     /// Whether any partition was empty.
     had_none: bool,
     /// A partition's rejection, if any. An empty result is not a rejection.
@@ -359,7 +366,7 @@ impl Gathered {
 
     /// Whether a long poll returns this at once.
     fn ends_poll(&self) -> bool {
-        let is_full = self.rejection == Some(Outcome::TooManyInFlight.into());
+        let is_full = self.rejection == Some(QueueOutcome::TooManyInFlight.into());
         let is_rejected = self.rejection.is_some() && !is_full;
         // Do not retry if the queue is deleted or overloaded.
         let failure = self.failure.as_ref();
@@ -378,7 +385,7 @@ impl Gathered {
             }
             Ok(QueueAnswer::Rejected(outcome)) => {
                 // Any other rejection takes precedence over the in-flight limit.
-                let is_full = outcome == i32::from(Outcome::TooManyInFlight);
+                let is_full = outcome == i32::from(QueueOutcome::TooManyInFlight);
                 if !is_full || self.rejection.is_none() {
                     self.rejection = Some(outcome);
                 }
@@ -394,8 +401,8 @@ impl Gathered {
 async fn gather<'a>(
     context: &Context<'_>,
     partitions: impl Iterator<Item = &'a Partition>,
-    command: &impl Fn(&Partition) -> Receive,
-    in_turn: bool,
+    command: &impl Fn(&Partition) -> ReceiveMessages,
+    is_sequential: bool,
 ) -> Gathered {
     let mut gathered = Gathered::default();
     let mut left: Vec<&Partition> = partitions.collect();
@@ -403,25 +410,25 @@ async fn gather<'a>(
     let mut is_first = true;
     while !left.is_empty() && (gathered.deliveries.len() as u32) < wanted {
         let more = wanted - gathered.deliveries.len() as u32;
-        let shares = match is_first || in_turn {
+        let shares = match is_first || is_sequential {
             true => vec![(left.remove(0), more)],
-            false => share_out(context, &mut left, more, &mut gathered).await,
+            false => allocate_shares(context, &mut left, more, &mut gathered).await,
         };
         is_first = false;
-        let asked = shares.into_iter().map(async |(partition, max)| {
-            let receive = Receive { max, ..command(partition) };
+        let requests = shares.into_iter().map(async |(partition, max)| {
+            let receive = ReceiveMessages { max, ..command(partition) };
             let answer =
-                ask_partition(context, partition, QueueOp::Receive(receive), Some(Duration::ZERO));
+                call_partition(context, partition, QueueOp::Receive(receive), Some(Duration::ZERO));
             (partition.group, answer.await)
         });
-        for (group, answer) in join_all(asked).await {
+        for (group, answer) in join_all(requests).await {
             gathered.add(group, answer);
         }
-        if in_turn && !gathered.deliveries.is_empty() {
+        if is_sequential && !gathered.deliveries.is_empty() {
             break;
         }
     }
-    if !in_turn {
+    if !is_sequential {
         // On a retry, a partition returns its earlier messages even if fewer are requested now.
         gathered.deliveries.truncate(wanted as usize);
     }
@@ -430,7 +437,7 @@ async fn gather<'a>(
 
 /// Decides how many messages to request from each partition, based on the leaders' counts.
 /// Non-empty partitions that are not needed yet stay in `left`.
-async fn share_out<'a>(
+async fn allocate_shares<'a>(
     context: &Context<'_>,
     left: &mut Vec<&'a Partition>,
     mut more: u32,

@@ -10,7 +10,7 @@
 
 use std::collections::BTreeMap;
 
-use api_sqs::batch::{BatchOutput, Entry, Failed};
+use api_sqs::batch::{BatchOutput, BatchRequestEntry, FailedBatchEntry};
 use api_sqs::message::{PreparedMessage, SentBy};
 use api_sqs::queue_url::QueueRef;
 use api_sqs::sequence_number::SequenceNumber;
@@ -19,11 +19,12 @@ use api_wire::error;
 use api_wire::types::MessageId;
 use bytes::Bytes;
 use futures::future::join_all;
-use node_core::meters::Tally;
+use node_core::meters::MeterTally;
 use node_core::routing::catalog::Partition;
 use prost::Message as _;
 use raft::command::queue::{
-    Attributes, Fence, MessageAttribute, Outcome, QueueAnswer, QueueOp, Send, SendEntry, SentEntry,
+    FenceSend, MessageAttribute, QueueAnswer, QueueOp, QueueOutcome, SendEntry, SendMessages,
+    SentEntry, StoredAttributes,
 };
 
 use super::{
@@ -62,13 +63,15 @@ pub(super) async fn send_message_batch(
     let count = input.entries.len();
     output.successful.reserve(count);
     let (mut taken, mut messages) = (Vec::with_capacity(count), Vec::with_capacity(count));
-    for Entry { id, content } in input.prepare(&queue.settings, context.call.trace.as_deref())? {
+    for BatchRequestEntry { id, content } in
+        input.prepare(&queue.settings, context.call.trace.as_deref())?
+    {
         match content {
             Ok(message) => {
                 taken.push((id, message.digests, size(&message)));
                 messages.push(message);
             }
-            Err(error) => output.failed.push(Failed::new(id, &error)),
+            Err(error) => output.failed.push(FailedBatchEntry::new(id, &error)),
         }
     }
     if messages.is_empty() {
@@ -84,7 +87,7 @@ pub(super) async fn send_message_batch(
                 added.id,
                 added.sequence,
             )),
-            Err(error) => output.failed.push(Failed::new(id, &error)),
+            Err(error) => output.failed.push(FailedBatchEntry::new(id, &error)),
         }
     }
     Ok(output)
@@ -100,10 +103,10 @@ fn size(message: &PreparedMessage) -> u64 {
 fn record<'a>(
     context: &Context<'_>,
     queue: &QueueView,
-    outcomes: impl Iterator<Item = (&'a Result<Added>, u64)>,
+    outcomes: impl Iterator<Item = (&'a Result<AddedMessage>, u64)>,
 ) {
     let mut duplicates = 0;
-    let sizes = Tally::of(outcomes.filter_map(|(added, bytes)| {
+    let sizes = MeterTally::of(outcomes.filter_map(|(added, bytes)| {
         let is_duplicate = added.as_ref().ok()?.is_duplicate;
         duplicates += usize::from(is_duplicate);
         (!is_duplicate).then_some(bytes)
@@ -115,7 +118,7 @@ fn record<'a>(
 }
 
 /// A message that is in the queue.
-pub(super) struct Added {
+pub(super) struct AddedMessage {
     pub(super) id: MessageId,
     pub(super) sequence: Option<SequenceNumber>,
     is_duplicate: bool,
@@ -128,7 +131,7 @@ pub(super) async fn put(
     name: &QueueRef,
     queue: &QueueView,
     messages: Vec<PreparedMessage>,
-) -> Result<Vec<Result<Added>>> {
+) -> Result<Vec<Result<AddedMessage>>> {
     let mut entries: Vec<SendEntry> = messages.into_iter().map(|m| entry(context, m)).collect();
     if queue.encryption.is_some() {
         encryption::seal(context, queue, &mut entries).await?;
@@ -140,9 +143,9 @@ pub(super) async fn put(
         return put_by_group(context, queue, entries).await;
     }
     let wanted = entries.len();
-    let (place, sent) = put_anywhere(context, name, queue, entries).await?;
-    let sent = same_number(sent, wanted)?;
-    let added = sent.into_iter().map(|sent| added(queue, &place, &sent));
+    let (location, sent) = put_anywhere(context, name, queue, entries).await?;
+    let sent = expect_sent_entries(sent, wanted)?;
+    let added = sent.into_iter().map(|sent| added(queue, &location, &sent));
     Ok(added.collect())
 }
 
@@ -151,30 +154,30 @@ pub(super) async fn put_by_group(
     context: &Context<'_>,
     queue: &QueueView,
     entries: Vec<SendEntry>,
-) -> Result<Vec<Result<Added>>> {
+) -> Result<Vec<Result<AddedMessage>>> {
     let mut shares: BTreeMap<usize, (Vec<usize>, Vec<SendEntry>)> = BTreeMap::new();
     let count = entries.len();
-    for (place, entry) in entries.into_iter().enumerate() {
-        let (places, of_it) = shares.entry(queue.share(&entry.group)).or_default();
-        places.push(place);
-        of_it.push(entry);
+    for (location, entry) in entries.into_iter().enumerate() {
+        let (positions, share_entries) = shares.entry(queue.share(&entry.group)).or_default();
+        positions.push(location);
+        share_entries.push(entry);
     }
-    let puts = shares.into_iter().map(async |(share, (places, entries))| {
+    let puts = shares.into_iter().map(async |(share, (positions, entries))| {
         let partition = &queue.partitions[share];
-        let command = encode_command(context, QueueOp::Send(Send { entries }));
+        let command = encode_command(context, QueueOp::Send(SendMessages { entries }));
         let answer = send_command(context, partition, command, None).await;
-        let sent = answer.and_then(|answer| same_number(answer, places.len()));
-        (partition, places, sent)
+        let sent = answer.and_then(|answer| expect_sent_entries(answer, positions.len()));
+        (partition, positions, sent)
     });
     let done = join_all(puts).await;
     if let Some(error) = failure_of_all(&done) {
         return Err(error);
     }
-    let mut all: Vec<Option<Result<Added>>> = (0..count).map(|_| None).collect();
-    for (partition, places, sent) in done {
-        for (turn, place) in places.into_iter().enumerate() {
-            all[place] = Some(match &sent {
-                Ok(sent) => added(queue, partition, &sent[turn]),
+    let mut all: Vec<Option<Result<AddedMessage>>> = (0..count).map(|_| None).collect();
+    for (partition, positions, sent) in done {
+        for (index, location) in positions.into_iter().enumerate() {
+            all[location] = Some(match &sent {
+                Ok(sent) => added(queue, partition, &sent[index]),
                 Err(error) => Err(error.clone()),
             });
         }
@@ -196,7 +199,7 @@ async fn put_anywhere(
     queue: &QueueView,
     entries: Vec<SendEntry>,
 ) -> Result<(Partition, QueueAnswer)> {
-    let command = encode_command(context, QueueOp::Send(Send { entries }));
+    let command = encode_command(context, QueueOp::Send(SendMessages { entries }));
     // An earlier attempt may have seen a growth that this node has not seen yet.
     let mut newer = match context.may_be_retry() {
         true => Some(current_queue(context, name).await?),
@@ -209,17 +212,17 @@ async fn put_anywhere(
             for earlier in
                 queue.earlier_partitions(context.number(), context.backend.env.clock.now())
             {
-                let fence = encode_command(context, QueueOp::Fence(Fence {}));
+                let fence = encode_command(context, QueueOp::Fence(FenceSend {}));
                 let answer = send_command(context, earlier, fence, None).await?;
                 if !is_fenced(&answer) {
                     return Ok((earlier.clone(), answer));
                 }
             }
         }
-        let place = queue.partition(context.number());
-        let answer = send_command(context, place, command.clone(), None).await?;
+        let location = queue.partition(context.number());
+        let answer = send_command(context, location, command.clone(), None).await?;
         if !is_fenced(&answer) {
-            return Ok((place.clone(), answer));
+            return Ok((location.clone(), answer));
         }
         newer = Some(current_queue(context, name).await?);
     }
@@ -227,18 +230,22 @@ async fn put_anywhere(
 }
 
 fn is_fenced(answer: &QueueAnswer) -> bool {
-    *answer == QueueAnswer::Rejected(Outcome::Fenced.into())
+    *answer == QueueAnswer::Rejected(QueueOutcome::Fenced.into())
 }
 
-fn same_number(answer: QueueAnswer, wanted: usize) -> Result<Vec<SentEntry>> {
+fn expect_sent_entries(answer: QueueAnswer, wanted: usize) -> Result<Vec<SentEntry>> {
     match answer {
         QueueAnswer::Sent(sent) if sent.entries.len() == wanted => Ok(sent.entries),
         other => Err(unexpected_reply(&other)),
     }
 }
 
-pub(super) fn added(queue: &QueueView, partition: &Partition, sent: &SentEntry) -> Result<Added> {
-    Ok(Added {
+pub(super) fn added(
+    queue: &QueueView,
+    partition: &Partition,
+    sent: &SentEntry,
+) -> Result<AddedMessage> {
+    Ok(AddedMessage {
         id: message_id(&sent.message_id)?,
         sequence: sequence_number(queue, partition.group, sent.sequence),
         is_duplicate: sent.is_duplicate,
@@ -246,7 +253,7 @@ pub(super) fn added(queue: &QueueView, partition: &Partition, sent: &SentEntry) 
 }
 
 fn entry(context: &Context<'_>, message: PreparedMessage) -> SendEntry {
-    let attributes = Attributes {
+    let attributes = StoredAttributes {
         message: message
             .attributes
             .into_iter()
@@ -256,7 +263,7 @@ fn entry(context: &Context<'_>, message: PreparedMessage) -> SendEntry {
         sender_id: context.sender_id(),
         // Only an internal call has one.
         origin: context.head.extensions.get().cloned(),
-        ..Attributes::default()
+        ..StoredAttributes::default()
     };
     SendEntry {
         body: message.body,

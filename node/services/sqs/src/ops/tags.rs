@@ -3,7 +3,7 @@
 use api_sqs::queue_url::QueueRef;
 use api_sqs::tags::TAGS_MAX;
 use api_sqs::{
-    Done, ListQueueTagsInput, ListQueueTagsOutput, OnQueue, TagQueue, UntagQueue, errors,
+    EmptyOutput, ListQueueTagsInput, ListQueueTagsOutput, OnQueue, TagQueue, UntagQueue, errors,
 };
 use node_core::service::Taggable;
 
@@ -17,12 +17,12 @@ pub(super) async fn list_queue_tags(
     Ok(ListQueueTagsOutput { tags: taggable(&input.queue).list(context).await? })
 }
 
-pub(super) async fn tag_queue(context: &Context<'_>, input: TagQueue) -> Result<Done> {
-    taggable(&input.queue).tag(context, input.tags).await.map(|()| Done {})
+pub(super) async fn tag_queue(context: &Context<'_>, input: TagQueue) -> Result<EmptyOutput> {
+    taggable(&input.queue).tag(context, input.tags).await.map(|()| EmptyOutput {})
 }
 
-pub(super) async fn untag_queue(context: &Context<'_>, input: UntagQueue) -> Result<Done> {
-    taggable(&input.queue).untag(context, input.keys).await.map(|()| Done {})
+pub(super) async fn untag_queue(context: &Context<'_>, input: UntagQueue) -> Result<EmptyOutput> {
+    taggable(&input.queue).untag(context, input.keys).await.map(|()| EmptyOutput {})
 }
 
 fn taggable(queue: &QueueRef) -> Taggable {

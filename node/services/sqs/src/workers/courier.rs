@@ -16,13 +16,15 @@ use futures::future::join_all;
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::router::RouteError;
-use node_core::workers::frame::{Budget, Need, Turn, Worker};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerBudget, WorkerTurn};
 use prost::Message;
-use raft::command::queue::{Accept, Acknowledge, Attributes, Delivered, Incoming, QueueOp};
+use raft::command::queue::{
+    AcceptMessages, AcknowledgeOutbox, DeliveredMessage, IncomingMessage, QueueOp, StoredAttributes,
+};
 use raft::env::Clock;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use raft::machine::catalog::arn;
 use raft::machine::queue::{OutboxEntry, Queue};
 use raft::types::{GroupId, Millis};
@@ -34,7 +36,7 @@ const MESSAGES_MAX: usize = 100;
 const BYTES_MAX: usize = 1 << 20;
 
 /// The worker that drains partition outboxes.
-pub(crate) struct Courier {
+pub(crate) struct DeadLetterCourier {
     /// Sends the worker's commands.
     pub internal: InternalClient,
     /// The Raft groups on this node.
@@ -43,27 +45,27 @@ pub(crate) struct Courier {
     pub clock: Arc<dyn Clock>,
 }
 
-impl Worker for Courier {
+impl Worker for DeadLetterCourier {
     const NAME: &'static str = "courier";
     const TURNS_MAX: usize = 64;
     const BYTES_MAX: usize = 64 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Outbox)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Outbox)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         let replica = group.replica();
         let has_outgoing =
             replica.read(|machine| machine.as_queue().is_some_and(Queue::has_outgoing));
-        if has_outgoing { Need::Turn } else { Need::Nothing }
+        if has_outgoing { WorkNeed::Turn } else { WorkNeed::Nothing }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         while let Some(group) = self.led(turn.group) {
             match self.carry(&group, turn.budget()).await {
                 Some(true) if turn.is_over() => return Some(Duration::ZERO),
@@ -76,13 +78,13 @@ impl Worker for Courier {
     }
 }
 
-impl Courier {
+impl DeadLetterCourier {
     fn led(&self, id: GroupId) -> Option<Arc<Group>> {
         self.groups.get(id).filter(|group| group.leadership().leads)
     }
 
     /// Transfers the next messages. Returns whether there were any, or `None` if they are blocked.
-    async fn carry(&self, group: &Group, budget: &Budget) -> Option<bool> {
+    async fn carry(&self, group: &Group, budget: &WorkerBudget) -> Option<bool> {
         if group.is_outbox_paused() {
             return None;
         }
@@ -118,7 +120,7 @@ impl Courier {
         &self,
         origin: GroupId,
         target: GroupId,
-        run: Vec<(OutboxEntry, Delivered)>,
+        run: Vec<(OutboxEntry, DeliveredMessage)>,
     ) -> Result<(), RouteError> {
         let up_to = run.last().map_or(0, |(entry, _)| entry.number);
         let Some(from) = self.internal.catalog.read(|c| c.group(origin).cloned()) else {
@@ -130,25 +132,25 @@ impl Courier {
             .into_iter()
             .map(|message| incoming(message, &source, &self.internal.catalog, now))
             .collect();
-        let accept = Accept { origin: origin.0, messages, ended_before: 0 };
+        let accept = AcceptMessages { origin: origin.0, messages, ended_before: 0 };
         let returned = match self.internal.queue(target, QueueOp::Accept(accept)).await {
             Ok(()) => false,
             Err(RouteError::NoSuchGroup(_)) => true,
             Err(error) => return Err(error),
         };
-        let acknowledged = Acknowledge { target: target.0, up_to, returned };
+        let acknowledged = AcknowledgeOutbox { target: target.0, up_to, returned };
         self.internal.queue(origin, QueueOp::Acknowledge(acknowledged)).await
     }
 }
 
 fn incoming(
-    (entry, mut message): (OutboxEntry, Delivered),
+    (entry, mut message): (OutboxEntry, DeliveredMessage),
     source: &str,
     catalog: &CatalogView,
     now: Millis,
-) -> Incoming {
+) -> IncomingMessage {
     // The sending node encoded the attributes. Treat undecodable ones as empty.
-    let mut attributes = Attributes::decode(message.attributes).unwrap_or_default();
+    let mut attributes = StoredAttributes::decode(message.attributes).unwrap_or_default();
     let is_dead_letter = entry.task == 0 && entry.redriven.is_none();
     if is_dead_letter {
         source.clone_into(&mut attributes.dead_letter_source);
@@ -175,7 +177,7 @@ fn incoming(
     } else {
         message.deduplication_id
     };
-    Incoming {
+    IncomingMessage {
         number: entry.number,
         message_id: message.message_id,
         body: message.body,
@@ -185,6 +187,6 @@ fn incoming(
         group: message.group,
         deduplication_id,
         made_new: entry.task != 0,
-        ..Incoming::default()
+        ..IncomingMessage::default()
     }
 }

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use node_core::routing::internal_client::InternalClient;
-use node_core::workers::partition_scaling::Growing;
+use node_core::workers::partition_scaling::GrowthHooks;
 use raft::command::queue::QueueOp;
 
-use crate::view::{Queue, QueueView, QueueViewExt};
+use crate::view::{ParsedQueue, QueueView, QueueViewExt};
 
 /// How long a partition may take to learn of a growth.
 const TIMEOUT: Duration = Duration::from_secs(2);
@@ -22,11 +22,11 @@ pub(crate) struct GrowingQueues {
     pub grown: Arc<AtomicU64>,
 }
 
-impl Growing for GrowingQueues {
+impl GrowthHooks for GrowingQueues {
     const NAME: &'static str = "partition_scaling";
-    type Resource = Queue;
+    type Resource = ParsedQueue;
 
-    fn may_grow(queue: &Queue) -> bool {
+    fn may_grow(queue: &ParsedQueue) -> bool {
         !queue.settings.fifo
     }
 

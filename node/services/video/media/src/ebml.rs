@@ -53,11 +53,11 @@ pub const UNKNOWN_SEGMENT: [u8; 5] = [0x18, 0x53, 0x80, 0x67, 0xFF];
 
 /// Bytes that are not EBML.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Malformed;
+pub struct MalformedEbml;
 
 /// The start of an element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Head {
+pub struct ElementHead {
     /// The id, with its length marker.
     pub id: u32,
     /// The size of the body. `None` if it is unknown.
@@ -66,22 +66,22 @@ pub struct Head {
     pub bytes: usize,
 }
 
-impl Head {
+impl ElementHead {
     /// Reads the head at the start of `bytes`. `None` if it is incomplete.
     ///
     /// # Errors
     /// If the id is longer than 4 bytes, or the size is longer than 8.
-    pub fn parse(bytes: &[u8]) -> Result<Option<Head>, Malformed> {
+    pub fn parse(bytes: &[u8]) -> Result<Option<ElementHead>, MalformedEbml> {
         if bytes.first().is_some_and(|first| *first < 0x10) {
-            return Err(Malformed);
+            return Err(MalformedEbml);
         }
         let Some((id, id_bytes)) = vint(bytes) else {
             return Ok(None);
         };
         if bytes.get(id_bytes) == Some(&0) {
-            return Err(Malformed);
+            return Err(MalformedEbml);
         }
-        Ok(vint(&bytes[id_bytes..]).map(|(size, size_bytes)| Head {
+        Ok(vint(&bytes[id_bytes..]).map(|(size, size_bytes)| ElementHead {
             id: id as u32 | 1 << (7 * id_bytes),
             size: (size + 1 != 1 << (7 * size_bytes)).then_some(size),
             bytes: id_bytes + size_bytes,
@@ -97,16 +97,16 @@ pub(crate) fn vint(bytes: &[u8]) -> Option<(u64, usize)> {
 
 /// The ids and bodies of consecutive elements. One of unknown size takes the rest. An error is the
 /// last item.
-pub fn children(mut bytes: &[u8]) -> impl Iterator<Item = Result<(u32, &[u8]), Malformed>> {
+pub fn children(mut bytes: &[u8]) -> impl Iterator<Item = Result<(u32, &[u8]), MalformedEbml>> {
     std::iter::from_fn(move || {
         let all = Some(std::mem::take(&mut bytes)).filter(|all| !all.is_empty())?;
-        let child = Head::parse(all).ok().flatten().and_then(|head| {
+        let child = ElementHead::parse(all).ok().flatten().and_then(|head| {
             let rest = &all[head.bytes..];
             let size = head.size.map_or(Ok(rest.len()), usize::try_from).ok()?;
             bytes = rest.get(size..)?;
             Some((head.id, &rest[..size]))
         });
-        Some(child.ok_or(Malformed))
+        Some(child.ok_or(MalformedEbml))
     })
 }
 

@@ -4,7 +4,7 @@ use bytes::Bytes;
 
 use crate::ebml::{self, find, vint};
 use crate::nal;
-use crate::tracks::{Track, Tracks, Unplayable};
+use crate::tracks::{PlayableTrack, PlayableTracks, UnplayableMedia};
 
 /// Of one track in one fragment: 20 seconds at 250 frames a second.
 const FRAMES_MAX: usize = 5_000;
@@ -12,8 +12,8 @@ const FRAMES_MAX: usize = 5_000;
 const ELEMENTS_MAX: usize = 100_000;
 /// The most that repeated parameter sets add to a fragment. It is enough for 600 usual key frames.
 const REPEATED_BYTES_MAX: usize = 64 << 10;
-const TOO_MANY: Unplayable = Unplayable::Frame("a fragment has too many frames");
-const MALFORMED: Unplayable = Unplayable::Frame("a block is malformed");
+const TOO_MANY: UnplayableMedia = UnplayableMedia::Frame("a fragment has too many frames");
+const MALFORMED: UnplayableMedia = UnplayableMedia::Frame("a block is malformed");
 /// Types of H.265's NAL units.
 const BLA: u8 = 16;
 const CRA: u8 = 21;
@@ -24,7 +24,7 @@ const FIXED_LACING: u8 = 0x04;
 
 /// A picture, or a packet of audio.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Frame {
+pub struct MediaFrame {
     /// The presentation time, relative to the cluster's timecode.
     pub time_ns: i64,
     /// Whether decoding can start here.
@@ -37,7 +37,11 @@ pub struct Frame {
 ///
 /// # Errors
 /// If a block or a picture is malformed, or there are too many frames.
-pub fn frames(tracks: &Tracks, track: &Track, fragment: &Bytes) -> Result<Vec<Frame>, Unplayable> {
+pub fn frames(
+    tracks: &PlayableTracks,
+    track: &PlayableTrack,
+    fragment: &Bytes,
+) -> Result<Vec<MediaFrame>, UnplayableMedia> {
     let (mut frames, mut count) = (Vec::new(), 0);
     let mut children = ebml::children(find(fragment, ebml::CLUSTER).ok_or(MALFORMED)?);
     for child in children.by_ref().take(ELEMENTS_MAX) {
@@ -63,7 +67,7 @@ pub fn frames(tracks: &Tracks, track: &Track, fragment: &Bytes) -> Result<Vec<Fr
             return Err(TOO_MANY);
         }
         for data in laced.into_iter().filter(|data| !data.is_empty()) {
-            frames.push(Frame {
+            frames.push(MediaFrame {
                 time_ns,
                 // AWS's producers do not flag audio.
                 is_key: is_key.unwrap_or(flags & KEY_FLAG != 0) || !track.is_video(),
@@ -79,7 +83,7 @@ pub fn frames(tracks: &Tracks, track: &Track, fragment: &Bytes) -> Result<Vec<Fr
 }
 
 /// Removes the frames that are shown before a leading key frame. They refer to earlier fragments.
-pub fn drop_leading_frames(track: &Track, frames: &mut Vec<Frame>) {
+pub fn drop_leading_frames(track: &PlayableTrack, frames: &mut Vec<MediaFrame>) {
     if let Some(key) = frames.first().filter(|frame| frame.is_key && track.is_video()) {
         let start_ns = key.time_ns;
         frames.retain(|frame| frame.time_ns >= start_ns);
@@ -88,7 +92,7 @@ pub fn drop_leading_frames(track: &Track, frames: &mut Vec<Frame>) {
 
 /// Makes a leading CRA picture a BLA picture, for a decoder that has had other video before. It
 /// then counts pictures anew (H.265, 7.4.2.2).
-pub fn mark_splice(track: &Track, frames: &mut [Frame]) {
+pub fn mark_splice(track: &PlayableTrack, frames: &mut [MediaFrame]) {
     if let Some(first) = frames.first_mut().filter(|frame| frame.is_key && track.is_hevc()) {
         let mut data = first.data.to_vec();
         for (at, _) in nal::units(&first.data).filter(|(_, unit)| nal::hevc_type(unit) == CRA) {
@@ -99,7 +103,7 @@ pub fn mark_splice(track: &Track, frames: &mut [Frame]) {
 }
 
 /// Puts the track's parameter sets into key frames, for a decoder that started with others.
-pub fn repeat_parameter_sets(track: &Track, frames: &mut [Frame]) {
+pub fn repeat_parameter_sets(track: &PlayableTrack, frames: &mut [MediaFrame]) {
     let keys = frames.iter_mut().filter(|frame| frame.is_key && track.is_video());
     for frame in keys.take(REPEATED_BYTES_MAX / track.parameter_sets.len().max(1)) {
         // An access unit delimiter must stay first.
@@ -112,8 +116,9 @@ pub fn repeat_parameter_sets(track: &Track, frames: &mut [Frame]) {
     }
 }
 
-fn from_annex_b(picture: &[u8]) -> Result<Bytes, Unplayable> {
-    let units = nal::annex_b(picture).ok_or(Unplayable::Frame("a frame has no valid NAL units"))?;
+fn from_annex_b(picture: &[u8]) -> Result<Bytes, UnplayableMedia> {
+    let units =
+        nal::annex_b(picture).ok_or(UnplayableMedia::Frame("a frame has no valid NAL units"))?;
     Ok(nal::with_lengths(units).into())
 }
 
@@ -168,12 +173,12 @@ mod tests {
 
     #[test]
     fn block_groups_with_start_codes() {
-        let header = write::header(&[write::Track {
+        let header = write::header(&[write::HeaderTrack {
             codec_id: "V_MPEG4/ISO/AVC",
             codec_private: b"\0\0\0\x01\x67\x42\0\x1e\0\0\x01\x68\xce".to_vec(),
             kind: TrackKind::Video { width: 2, height: 2 },
         }]);
-        let tracks = Tracks::parse(&header).unwrap();
+        let tracks = PlayableTracks::parse(&header).unwrap();
         assert_eq!(tracks.video().codec_name, "avc1.42001e");
         let cluster = Bytes::from_static(
             b"\x1f\x43\xb6\x75\xff\

@@ -9,8 +9,8 @@ use mp4_atom::{
     SttsEntry, Tfdt, Traf, Trak, Trex, Trun, TrunEntry, Url,
 };
 
-use crate::frames::Frame;
-use crate::tracks::{Track, Unplayable};
+use crate::frames::MediaFrame;
+use crate::tracks::{PlayableTrack, UnplayableMedia};
 
 const TICKS_PER_MS: i64 = 90;
 /// The ticks in a second, for all tracks.
@@ -21,7 +21,7 @@ const MDAT_HEAD_BYTES: usize = 8;
 
 /// Where a fragment is on the timeline of a file.
 #[derive(Clone, Debug)]
-pub struct Placement {
+pub struct TimelinePosition {
     /// The time of the cluster's timecode.
     pub cluster_ms: i64,
     /// From the end of the previous fragment to the end of this one.
@@ -29,7 +29,7 @@ pub struct Placement {
 }
 
 /// Video is track 1 of a file, and audio is track 2.
-fn id(track: &Track) -> u32 {
+fn id(track: &PlayableTrack) -> u32 {
     if track.is_video() { 1 } else { 2 }
 }
 
@@ -37,7 +37,7 @@ fn id(track: &Track) -> u32 {
 ///
 /// # Errors
 /// If MP4 cannot hold the track's codec data.
-pub fn init_segment(track: &Track) -> Result<Vec<u8>, Unplayable> {
+pub fn init_segment(track: &PlayableTrack) -> Result<Vec<u8>, UnplayableMedia> {
     let mut moov = moov(vec![trak(track)]);
     let trex =
         vec![Trex { track_id: id(track), default_sample_description_index: 1, ..Trex::default() }];
@@ -50,11 +50,11 @@ pub fn init_segment(track: &Track) -> Result<Vec<u8>, Unplayable> {
 /// # Errors
 /// If MP4 cannot hold the frames' times.
 pub fn segment_head(
-    track: &Track,
-    frames: &[Frame],
-    placement: &Placement,
+    track: &PlayableTrack,
+    frames: &[MediaFrame],
+    placement: &TimelinePosition,
     sequence_number: u32,
-) -> Result<Vec<u8>, Unplayable> {
+) -> Result<Vec<u8>, UnplayableMedia> {
     let mut samples = Samples::default();
     samples.extend(track, frames, placement);
     let entries = samples.all.iter().zip(samples.durations());
@@ -77,15 +77,20 @@ pub fn segment_head(
 
 /// The index of a plain MP4 file. It precedes the frames, so a player can start early.
 #[derive(Default)]
-pub struct Clip {
+pub struct ClipIndex {
     tracks: [Option<(Trak, Samples)>; 2],
     data_bytes: usize,
     g711_name: Option<[u8; 4]>,
 }
 
-impl Clip {
+impl ClipIndex {
     /// Adds the frames that one track has in one fragment.
-    pub fn add(&mut self, track: &Track, frames: &[Frame], placement: &Placement) {
+    pub fn add(
+        &mut self,
+        track: &PlayableTrack,
+        frames: &[MediaFrame],
+        placement: &TimelinePosition,
+    ) {
         if frames.is_empty() {
             return;
         }
@@ -112,10 +117,10 @@ impl Clip {
     ///
     /// # Errors
     /// If the video has no key frame, or MP4 cannot hold the frames' times or sizes.
-    pub fn head(self) -> Result<Vec<u8>, Unplayable> {
+    pub fn head(self) -> Result<Vec<u8>, UnplayableMedia> {
         let mut video = self.tracks[0].iter().flat_map(|(_, samples)| &samples.all);
         if !video.any(|sample| sample.is_key) {
-            return Err(Unplayable::Frame("the video has no key frame"));
+            return Err(UnplayableMedia::Frame("the video has no key frame"));
         }
         let tracks = self.tracks.into_iter().flatten();
         let mut moov = moov(tracks.map(|(trak, samples)| samples.index(trak)).collect());
@@ -145,8 +150,13 @@ struct Samples {
 }
 
 impl Samples {
-    fn extend(&mut self, track: &Track, frames: &[Frame], placement: &Placement) {
-        let shown = |frame: &Frame| {
+    fn extend(
+        &mut self,
+        track: &PlayableTrack,
+        frames: &[MediaFrame],
+        placement: &TimelinePosition,
+    ) {
+        let shown = |frame: &MediaFrame| {
             ticks(placement.cluster_ms) + frame.time_ns / 1_000 * TICKS_PER_MS / 1_000
         };
         let span = ticks(placement.span_ms.start)..ticks(placement.span_ms.end);
@@ -214,7 +224,7 @@ fn ticks(ms: i64) -> i64 {
     ms.clamp(-(1 << 50), 1 << 50) * TICKS_PER_MS
 }
 
-fn trak(track: &Track) -> Trak {
+fn trak(track: &PlayableTrack) -> Trak {
     let mut trak = Trak::default();
     let (header, media) = (&mut trak.tkhd, &mut trak.mdia);
     header.track_id = id(track);
@@ -245,12 +255,12 @@ fn moov(trak: Vec<Trak>) -> Moov {
     moov
 }
 
-fn g711_name(track: &Track) -> Option<[u8; 4]> {
+fn g711_name(track: &PlayableTrack) -> Option<[u8; 4]> {
     track.codec_name.as_bytes().try_into().ok().filter(|_| track.is_g711())
 }
 
 /// `g711_name` replaces the type of the last track's sample entry.
-fn file_head(moov: &Moov, g711_name: Option<[u8; 4]>) -> Result<Vec<u8>, Unplayable> {
+fn file_head(moov: &Moov, g711_name: Option<[u8; 4]>) -> Result<Vec<u8>, UnplayableMedia> {
     let ftyp = Ftyp {
         major_brand: b"iso6".into(),
         minor_version: 0,
@@ -262,7 +272,7 @@ fn file_head(moov: &Moov, g711_name: Option<[u8; 4]>) -> Result<Vec<u8>, Unplaya
         let table = path.into_iter().try_fold(&mut boxes[..], last_box);
         // The version, the count of entries and the entry's size come first.
         let entry = table.and_then(|table| table.get_mut(12..16));
-        entry.ok_or(Unplayable::CodecData)?.copy_from_slice(&name);
+        entry.ok_or(UnplayableMedia::CodecData)?.copy_from_slice(&name);
     }
     Ok([encode(&ftyp)?, boxes].concat())
 }
@@ -280,17 +290,17 @@ fn last_box<'a>(mut boxes: &'a mut [u8], kind: &[u8; 4]) -> Option<&'a mut [u8]>
     found
 }
 
-fn with_mdat(mut boxes: Vec<u8>, data_bytes: usize) -> Result<Vec<u8>, Unplayable> {
+fn with_mdat(mut boxes: Vec<u8>, data_bytes: usize) -> Result<Vec<u8>, UnplayableMedia> {
     if boxes.len() + data_bytes > i32::MAX as usize {
-        return Err(Unplayable::Frame("the frames are too large for MP4"));
+        return Err(UnplayableMedia::Frame("the frames are too large for MP4"));
     }
     boxes.extend(((MDAT_HEAD_BYTES + data_bytes) as u32).to_be_bytes());
     boxes.extend(b"mdat");
     Ok(boxes)
 }
 
-fn encode(atom: &impl Encode) -> Result<Vec<u8>, Unplayable> {
+fn encode(atom: &impl Encode) -> Result<Vec<u8>, UnplayableMedia> {
     let mut bytes = Vec::new();
-    atom.encode(&mut bytes).map_err(|_| Unplayable::Frame("a value is too large for MP4"))?;
+    atom.encode(&mut bytes).map_err(|_| UnplayableMedia::Frame("a value is too large for MP4"))?;
     Ok(bytes)
 }

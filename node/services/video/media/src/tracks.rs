@@ -21,7 +21,7 @@ const AAC_FRAME_SAMPLES: i64 = 1_024;
 
 /// Why stored media cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Unplayable {
+pub enum UnplayableMedia {
     /// A track has this unsupported codec. It is empty if there is no video.
     #[error("the codec {0:?} is not H.264 or H.265 video, or AAC or G.711 audio")]
     Codec(String),
@@ -37,16 +37,16 @@ pub enum Unplayable {
 }
 
 /// The first video track and the first audio track of a header.
-pub struct Tracks {
+pub struct PlayableTracks {
     /// The unit of timecodes.
     pub(crate) timecode_ns: u32,
-    video: Track,
-    audio: Option<Result<Track, Unplayable>>,
+    video: PlayableTrack,
+    audio: Option<Result<PlayableTrack, UnplayableMedia>>,
 }
 
 /// A track with a supported codec.
 #[derive(Clone, Debug)]
-pub struct Track {
+pub struct PlayableTrack {
     /// Its number in blocks.
     pub number: u64,
     /// In pixels. It is 0 for audio, and if the header does not tell.
@@ -64,43 +64,43 @@ pub struct Track {
     pub(crate) parameter_sets: Vec<u8>,
 }
 
-impl Tracks {
+impl PlayableTracks {
     /// Reads the elements that precede the first cluster.
     ///
     /// # Errors
     /// If there is no playable video.
-    pub fn parse(header: &[u8]) -> Result<Tracks, Unplayable> {
+    pub fn parse(header: &[u8]) -> Result<PlayableTracks, UnplayableMedia> {
         let segment = find(header, ebml::SEGMENT).unwrap_or(header);
         let scale = find(segment, ebml::INFO).and_then(|info| uint(info, ebml::TIMESTAMP_SCALE));
         let of_type = |wanted| {
             find_all(find(segment, ebml::TRACKS)?, ebml::TRACK_ENTRY)
                 .find(|entry| uint(entry, ebml::TRACK_TYPE) == Some(wanted))
-                .map(|entry| Track::parse(entry, wanted))
+                .map(|entry| PlayableTrack::parse(entry, wanted))
         };
-        Ok(Tracks {
+        Ok(PlayableTracks {
             timecode_ns: scale.unwrap_or(1_000_000),
-            video: of_type(VIDEO_TYPE).ok_or(Unplayable::Codec(String::new()))??,
+            video: of_type(VIDEO_TYPE).ok_or(UnplayableMedia::Codec(String::new()))??,
             audio: of_type(AUDIO_TYPE),
         })
     }
 
     /// The video track.
-    pub fn video(&self) -> &Track {
+    pub fn video(&self) -> &PlayableTrack {
         &self.video
     }
 
     /// The video track, and then the audio track if it is playable.
-    pub fn all(&self) -> Vec<Track> {
+    pub fn all(&self) -> Vec<PlayableTrack> {
         std::iter::once(self.video.clone()).chain(self.audio.clone().and_then(Result::ok)).collect()
     }
 
     /// Why the audio track is left out.
-    pub fn audio_fault(&self) -> Option<&Unplayable> {
+    pub fn audio_error(&self) -> Option<&UnplayableMedia> {
         self.audio.as_ref()?.as_ref().err()
     }
 }
 
-impl Track {
+impl PlayableTrack {
     /// Whether it is video rather than audio.
     pub fn is_video(&self) -> bool {
         self.codec.visual().is_some()
@@ -121,7 +121,7 @@ impl Track {
     }
 
     /// Whether a decoder for `earlier` can go on with this track, given its parameter sets.
-    pub fn can_follow(&self, earlier: &Track) -> bool {
+    pub fn can_follow(&self, earlier: &PlayableTrack) -> bool {
         match (&self.codec, &earlier.codec) {
             (Codec::Avc1(_), Codec::Avc1(_)) | (Codec::Hvc1(_), Codec::Hvc1(_)) => true,
             (this, other) => this == other && self.codec_name == earlier.codec_name,
@@ -129,7 +129,7 @@ impl Track {
     }
 
     /// A video track as [`write::header`] takes it.
-    pub fn for_matroska(&self) -> Option<write::Track> {
+    pub fn for_matroska(&self) -> Option<write::HeaderTrack> {
         let mut codec_private = Vec::new();
         let (codec_id, encoded) = match &self.codec {
             Codec::Avc1(avc) => ("V_MPEG4/ISO/AVC", avc.avcc.encode_body(&mut codec_private)),
@@ -138,20 +138,20 @@ impl Track {
         };
         let (width, height) = (self.width.into(), self.height.into());
         let kind = write::TrackKind::Video { width, height };
-        encoded.is_ok().then_some(write::Track { codec_id, codec_private, kind })
+        encoded.is_ok().then_some(write::HeaderTrack { codec_id, codec_private, kind })
     }
 
-    fn parse(entry: &[u8], track_type: u64) -> Result<Track, Unplayable> {
+    fn parse(entry: &[u8], track_type: u64) -> Result<PlayableTrack, UnplayableMedia> {
         let codec_id = ebml::text(find(entry, ebml::CODEC_ID).unwrap_or_default());
         let configure = match (track_type, &*codec_id) {
-            (VIDEO_TYPE, "V_MPEG4/ISO/AVC") => Track::with_avc,
-            (VIDEO_TYPE, "V_MPEGH/ISO/HEVC") => Track::with_hevc,
-            (AUDIO_TYPE, "A_AAC") => Track::with_aac,
-            (AUDIO_TYPE, "A_MS/ACM") => Track::with_g711,
-            _ => return Err(Unplayable::Codec(codec_id.chars().take(64).collect())),
+            (VIDEO_TYPE, "V_MPEG4/ISO/AVC") => PlayableTrack::with_avc,
+            (VIDEO_TYPE, "V_MPEGH/ISO/HEVC") => PlayableTrack::with_hevc,
+            (AUDIO_TYPE, "A_AAC") => PlayableTrack::with_aac,
+            (AUDIO_TYPE, "A_MS/ACM") => PlayableTrack::with_g711,
+            _ => return Err(UnplayableMedia::Codec(codec_id.chars().take(64).collect())),
         };
         let pixels = |id| find(entry, ebml::VIDEO).and_then(|video| uint(video, id)).unwrap_or(0);
-        let track = Track {
+        let track = PlayableTrack {
             number: uint(entry, ebml::TRACK_NUMBER).unwrap_or(0),
             width: pixels(ebml::PIXEL_WIDTH),
             height: pixels(ebml::PIXEL_HEIGHT),
@@ -163,14 +163,14 @@ impl Track {
         };
         let data = find(entry, ebml::CODEC_PRIVATE).filter(|data| !data.is_empty());
         if data.is_some_and(|data| data.len() > CODEC_DATA_BYTES_MAX) {
-            return Err(Unplayable::CodecData);
+            return Err(UnplayableMedia::CodecData);
         }
-        configure(track, data.ok_or(Unplayable::NoCodecData)?)
+        configure(track, data.ok_or(UnplayableMedia::NoCodecData)?)
             .filter(|track| track.parameter_sets.len() <= PARAMETER_SETS_BYTES_MAX)
-            .ok_or(Unplayable::CodecData)
+            .ok_or(UnplayableMedia::CodecData)
     }
 
-    fn with_avc(mut self, data: &[u8]) -> Option<Track> {
+    fn with_avc(mut self, data: &[u8]) -> Option<PlayableTrack> {
         let unit = |kind| nal::annex_b(data)?.find(|unit| unit[0] & 0x1F == kind);
         let avcc = match unit(7).zip(unit(8)) {
             Some((sps, pps)) => Avcc::new(sps, pps),
@@ -187,7 +187,7 @@ impl Track {
         Some(self)
     }
 
-    fn with_hevc(mut self, mut data: &[u8]) -> Option<Track> {
+    fn with_hevc(mut self, mut data: &[u8]) -> Option<PlayableTrack> {
         let hvcc = Hvcc::decode_body(&mut data).ok();
         let hvcc = hvcc.filter(|hvcc| hvcc.length_size_minus_one == 3)?;
         let sets = hvcc.arrays.iter().filter(|array| (32..=34).contains(&array.nal_unit_type));
@@ -205,7 +205,7 @@ impl Track {
         Some(self)
     }
 
-    fn with_aac(mut self, mut data: &[u8]) -> Option<Track> {
+    fn with_aac(mut self, mut data: &[u8]) -> Option<PlayableTrack> {
         let config = DecoderSpecific::decode(&mut data).ok().filter(|config| config.profile > 0)?;
         let rate = *SAMPLE_RATES.get(usize::from(config.freq_index))?;
         self.frame_ns = AAC_FRAME_SAMPLES * 1_000_000_000 / i64::from(rate);
@@ -226,7 +226,7 @@ impl Track {
     }
 
     /// The data is a WAVEFORMATEX: the format, the channels and the rate, in little-endian order.
-    fn with_g711(mut self, data: &[u8]) -> Option<Track> {
+    fn with_g711(mut self, data: &[u8]) -> Option<PlayableTrack> {
         let [format, 0, channels @ 1..=2, 0, low, high, 0, 0] = *data.first_chunk::<8>()? else {
             return None;
         };

@@ -14,7 +14,7 @@ pub const MU_LAW: u8 = 7;
 
 /// A track of a header.
 #[derive(Clone, Debug)]
-pub struct Track {
+pub struct HeaderTrack {
     /// Matroska's name of the codec, such as `V_MPEG4/ISO/AVC`.
     pub codec_id: &'static str,
     /// The decoder's configuration.
@@ -32,7 +32,7 @@ pub enum TrackKind {
 
 /// A frame in a cluster.
 #[derive(Clone, Copy, Debug)]
-pub struct Block<'a> {
+pub struct ClusterBlock<'a> {
     /// The track's number, from 1 to 126.
     pub track: u8,
     /// The presentation time, from the cluster's timecode.
@@ -44,7 +44,7 @@ pub struct Block<'a> {
 }
 
 /// Everything before the first cluster. Tracks are numbered from 1. The Segment's size is unknown.
-pub fn header(tracks: &[Track]) -> Vec<u8> {
+pub fn header(tracks: &[HeaderTrack]) -> Vec<u8> {
     let document = [
         element(DOC_TYPE, b"matroska"),
         number(DOC_TYPE_VERSION, 2),
@@ -68,7 +68,7 @@ pub fn wave_format(format: u8, sample_rate: u32, channels: u16) -> Vec<u8> {
 }
 
 /// A cluster of known size. The blocks are in decoding order.
-pub fn cluster(timecode: u64, blocks: &[Block<'_>]) -> Vec<u8> {
+pub fn cluster(timecode: u64, blocks: &[ClusterBlock<'_>]) -> Vec<u8> {
     let mut body = number(TIMESTAMP, timecode);
     for block in blocks {
         let [high, low] = block.offset.to_be_bytes();
@@ -93,7 +93,7 @@ pub fn element(id: u32, body: &[u8]) -> Vec<u8> {
     [&head(id, body.len()), body].concat()
 }
 
-fn track_entry((position, track): (u64, &Track)) -> Vec<u8> {
+fn track_entry((position, track): (u64, &HeaderTrack)) -> Vec<u8> {
     let (kind, format) = match track.kind {
         TrackKind::Video { width, height } => {
             let sides = [number(PIXEL_WIDTH, width.into()), number(PIXEL_HEIGHT, height.into())];
@@ -136,7 +136,7 @@ fn shortest(value: u64) -> Vec<u8> {
 #[test]
 fn sizes_at_the_border_of_a_length_stay_known() {
     for (size, bytes) in [(0, 2), (126, 2), (127, 3), (16_382, 3), (16_383, 4)] {
-        let read = Head::parse(&head(VOID, size)).unwrap().unwrap();
+        let read = ElementHead::parse(&head(VOID, size)).unwrap().unwrap();
         assert_eq!((read.id, read.size, read.bytes), (VOID, Some(size as u64), bytes));
     }
 }

@@ -11,14 +11,14 @@ use serde::Serialize;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep_until};
 
-use crate::store::{StoreError, format_number};
+use crate::store::{VideoStoreError, format_number};
 
 /// The C producer discards a read of more than 1,024 bytes, so lines go out in smaller bursts.
 const BURST_LINES: usize = 3;
 const BURST_INTERVAL: Duration = Duration::from_millis(5);
 
 /// The sending end of a response.
-pub(super) struct Acks {
+pub(super) struct AckSender {
     lines: mpsc::Sender<Bytes>,
     /// The earliest times of the next lines.
     due: [Instant; BURST_LINES],
@@ -38,29 +38,30 @@ struct Line {
     #[serde(skip_serializing_if = "Option::is_none")]
     fragment_number: Option<String>,
     #[serde(flatten)]
-    failure: Option<Failure>,
+    failure: Option<CaptureFailure>,
 }
 
 /// An acknowledgement.
 #[derive(Clone, Copy)]
-pub(super) enum Ack {
+pub(super) enum FragmentAck {
     Buffering,
     Received,
     Persisted,
     Idle,
-    Error(Failure),
+    Error(CaptureFailure),
 }
 
-impl Acks {
+impl AckSender {
     /// The sending end and the response's body.
-    pub(super) fn new() -> (Acks, ByteStream) {
+    pub(super) fn new() -> (AckSender, ByteStream) {
         let (lines, mut receiver) = mpsc::channel(1);
-        let acks = Acks { lines, due: [Instant::now(); BURST_LINES], timecode: None, number: None };
+        let acks =
+            AckSender { lines, due: [Instant::now(); BURST_LINES], timecode: None, number: None };
         (acks, stream::poll_fn(move |context| receiver.poll_recv(context)).map(Ok).boxed())
     }
 
     /// Waits while the producer does not read. The edge disconnects it after a timeout.
-    pub(super) async fn send(&mut self, ack: Ack) {
+    pub(super) async fn send(&mut self, ack: FragmentAck) {
         let of_fragment = |event_type, failure| Line {
             event_type,
             fragment_timecode: self.timecode,
@@ -68,11 +69,11 @@ impl Acks {
             failure,
         };
         let line = match ack {
-            Ack::Buffering => of_fragment("BUFFERING", None),
-            Ack::Received => of_fragment("RECEIVED", None),
-            Ack::Persisted => of_fragment("PERSISTED", None),
-            Ack::Error(failure) => of_fragment("ERROR", Some(failure)),
-            Ack::Idle => Line { event_type: "IDLE", ..Line::default() },
+            FragmentAck::Buffering => of_fragment("BUFFERING", None),
+            FragmentAck::Received => of_fragment("RECEIVED", None),
+            FragmentAck::Persisted => of_fragment("PERSISTED", None),
+            FragmentAck::Error(failure) => of_fragment("ERROR", Some(failure)),
+            FragmentAck::Idle => Line { event_type: "IDLE", ..Line::default() },
         };
         let line = serde_json::to_string(&line).expect("strings and numbers are JSON") + "\n";
         if self.due[0] > Instant::now() {
@@ -93,29 +94,30 @@ impl Acks {
 /// An error that ends the request. Producers discard a fragment after most ids from 4000 to 4012,
 /// so those are never used for the cluster's own problems.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub(crate) struct Failure {
+pub(crate) struct CaptureFailure {
     #[serde(rename = "ErrorCode")]
     pub(crate) code: &'static str,
     #[serde(rename = "ErrorId")]
     pub(crate) id: u16,
 }
 
-impl Failure {
-    pub(super) const UNREADABLE: Failure = failure(4000, "STREAM_READ_ERROR");
-    pub(super) const OPEN_TOO_LONG: Failure = failure(4003, "MAX_CONNECTION_DURATION_REACHED");
-    pub(super) const INVALID_TIME: Failure = failure(4007, "INVALID_PRODUCER_TIMESTAMP");
-    pub(super) const DELETED: Failure = failure(4008, "STREAM_NOT_ACTIVE");
-    pub(crate) const INTERNAL: Failure = failure(5000, "INTERNAL_ERROR");
+impl CaptureFailure {
+    pub(super) const UNREADABLE: CaptureFailure = failure(4000, "STREAM_READ_ERROR");
+    pub(super) const OPEN_TOO_LONG: CaptureFailure =
+        failure(4003, "MAX_CONNECTION_DURATION_REACHED");
+    pub(super) const INVALID_TIME: CaptureFailure = failure(4007, "INVALID_PRODUCER_TIMESTAMP");
+    pub(super) const DELETED: CaptureFailure = failure(4008, "STREAM_NOT_ACTIVE");
+    pub(crate) const INTERNAL: CaptureFailure = failure(5000, "INTERNAL_ERROR");
 }
 
-const fn failure(id: u16, code: &'static str) -> Failure {
-    Failure { code, id }
+const fn failure(id: u16, code: &'static str) -> CaptureFailure {
+    CaptureFailure { code, id }
 }
 
-impl From<SplitError> for Failure {
-    fn from(error: SplitError) -> Failure {
+impl From<SplitError> for CaptureFailure {
+    fn from(error: SplitError) -> CaptureFailure {
         match error {
-            SplitError::Truncated | SplitError::Interrupted => Failure::UNREADABLE,
+            SplitError::Truncated | SplitError::Interrupted => CaptureFailure::UNREADABLE,
             SplitError::TooLarge => failure(4001, "MAX_FRAGMENT_SIZE_REACHED"),
             SplitError::TooLong => failure(4002, "MAX_FRAGMENT_DURATION_REACHED"),
             SplitError::TimecodeGoesBack => failure(4004, "FRAGMENT_TIMECODE_LESSER_THAN_PREVIOUS"),
@@ -128,19 +130,21 @@ impl From<SplitError> for Failure {
     }
 }
 
-impl From<StoreError> for Failure {
-    fn from(error: StoreError) -> Failure {
+impl From<VideoStoreError> for CaptureFailure {
+    fn from(error: VideoStoreError) -> CaptureFailure {
         match error {
-            StoreError::Deleted => Failure::DELETED,
-            StoreError::Key(KeyError::Denied(_)) => failure(4500, "KMS_KEY_ACCESS_DENIED"),
-            StoreError::Key(KeyError::Disabled(_)) => failure(4501, "KMS_KEY_DISABLED"),
-            StoreError::Key(KeyError::PendingDeletion(_)) => failure(4505, "KMS_KEY_INVALID_STATE"),
-            StoreError::Key(KeyError::NotFound(_)) => failure(4506, "KMS_KEY_NOT_FOUND"),
-            StoreError::Throttled => failure(5001, "ARCHIVAL_ERROR"),
-            StoreError::Key(_)
-            | StoreError::Expired
-            | StoreError::Unavailable
-            | StoreError::Damaged => Failure::INTERNAL,
+            VideoStoreError::Deleted => CaptureFailure::DELETED,
+            VideoStoreError::Key(KeyError::Denied(_)) => failure(4500, "KMS_KEY_ACCESS_DENIED"),
+            VideoStoreError::Key(KeyError::Disabled(_)) => failure(4501, "KMS_KEY_DISABLED"),
+            VideoStoreError::Key(KeyError::PendingDeletion(_)) => {
+                failure(4505, "KMS_KEY_INVALID_STATE")
+            }
+            VideoStoreError::Key(KeyError::NotFound(_)) => failure(4506, "KMS_KEY_NOT_FOUND"),
+            VideoStoreError::Throttled => failure(5001, "ARCHIVAL_ERROR"),
+            VideoStoreError::Key(_)
+            | VideoStoreError::Expired
+            | VideoStoreError::Unavailable
+            | VideoStoreError::Damaged => CaptureFailure::INTERNAL,
         }
     }
 }
@@ -151,11 +155,11 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_burst_fits_the_c_producers_buffer() {
-        let (mut acks, lines) = Acks::new();
+        let (mut acks, lines) = AckSender::new();
         (acks.timecode, acks.number) = (Some(u64::MAX), Some(1));
         tokio::spawn(async move {
             for _ in 0..30 {
-                acks.send(Ack::Persisted).await;
+                acks.send(FragmentAck::Persisted).await;
             }
         });
         let lines: Vec<_> = lines.map(|line| (Instant::now(), line.unwrap().len())).collect().await;

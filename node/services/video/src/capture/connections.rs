@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use api_video::specs;
 use api_wire::error::ApiError;
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::service::Backend;
 use parking_lot::Mutex;
 
@@ -14,11 +14,11 @@ use crate::{Result, metrics};
 const CONNECTIONS_MAX: u64 = 1_024;
 /// A connection holds up to 2 MiB: its read buffer, its header, and one part with its command. All
 /// together get a quarter of the node's memory.
-const MEMORY_BYTES_FOR_EACH: u64 = 8 << 20;
+const MEMORY_BYTES_PER_CONNECTION: u64 = 8 << 20;
 /// One camera's credentials must not be enough to lock out the others.
-const FOR_ONE_STREAM_MAX: u64 = 8;
+const CONNECTIONS_PER_STREAM_MAX: u64 = 8;
 
-pub(crate) struct Connections {
+pub(crate) struct CaptureConnections {
     max: u64,
     counts: Arc<Mutex<Counts>>,
 }
@@ -34,34 +34,37 @@ struct Counts {
 }
 
 /// An open connection.
-pub(super) struct Connection {
+pub(super) struct CaptureConnection {
     arn: String,
     counts: Arc<Mutex<Counts>>,
 }
 
-impl Connections {
-    pub(crate) fn new(backend: &Backend) -> Connections {
+impl CaptureConnections {
+    pub(crate) fn new(backend: &Backend) -> CaptureConnections {
         let memory_bytes = backend.env.host.memory_limit().unwrap_or(u64::MAX);
-        Connections {
-            max: (memory_bytes / MEMORY_BYTES_FOR_EACH).clamp(FOR_ONE_STREAM_MAX, CONNECTIONS_MAX),
+        CaptureConnections {
+            max: (memory_bytes / MEMORY_BYTES_PER_CONNECTION)
+                .clamp(CONNECTIONS_PER_STREAM_MAX, CONNECTIONS_MAX),
             counts: Arc::default(),
         }
     }
 
-    pub(super) fn open(&self, arn: &str) -> Result<Connection> {
+    pub(super) fn open(&self, arn: &str) -> Result<CaptureConnection> {
         let open = &mut self.counts.lock().open;
-        if open.values().sum::<u64>() >= self.max || open.get(arn) == Some(&FOR_ONE_STREAM_MAX) {
+        if open.values().sum::<u64>() >= self.max
+            || open.get(arn) == Some(&CONNECTIONS_PER_STREAM_MAX)
+        {
             let message = format!(
-                "This node accepts {} PutMedia connections, and {FOR_ONE_STREAM_MAX} for one stream.",
+                "This node accepts {} PutMedia connections, and {CONNECTIONS_PER_STREAM_MAX} for one stream.",
                 self.max
             );
             return Err(ApiError::new(&specs::CONNECTION_LIMIT_EXCEEDED, message));
         }
         *open.entry(arn.to_owned()).or_default() += 1;
-        Ok(Connection { arn: arn.to_owned(), counts: self.counts.clone() })
+        Ok(CaptureConnection { arn: arn.to_owned(), counts: self.counts.clone() })
     }
 
-    pub(crate) fn collect(&self, page: &mut Page) {
+    pub(crate) fn collect(&self, page: &mut MetricsPage) {
         let counts = self.counts.lock();
         page.gauge(&metrics::PRODUCERS, [], counts.open.values().sum::<u64>());
         page.counter(&metrics::FRAGMENTS_RECEIVED, [], counts.fragments);
@@ -73,7 +76,7 @@ impl Connections {
     }
 }
 
-impl Connection {
+impl CaptureConnection {
     pub(super) fn count_fragment(&self, bytes: u64, is_resend: bool) {
         let mut counts = self.counts.lock();
         counts.fragments += 1;
@@ -86,7 +89,7 @@ impl Connection {
     }
 }
 
-impl Drop for Connection {
+impl Drop for CaptureConnection {
     fn drop(&mut self) {
         let open = &mut self.counts.lock().open;
         if let Some((arn, count @ 2..)) = open.remove_entry(&self.arn) {

@@ -7,10 +7,10 @@ use api_wire::protocol::ByteStream;
 use bytes::Bytes;
 use futures::StreamExt;
 use futures::future::BoxFuture;
-use node_media::matroska::{Event, SplitError, Splitter};
+use node_media::matroska::{MatroskaEvent, MatroskaSplitter, SplitError};
 use tokio::time::{Instant, timeout};
 
-use super::acks::Failure;
+use super::acks::CaptureFailure;
 
 /// How long a complete cluster waits for tags. ffmpeg is silent until its next cluster is complete.
 const TAGS_TIMEOUT: Duration = Duration::from_millis(20);
@@ -21,8 +21,8 @@ const CONNECTION_DURATION_MAX: Duration = Duration::from_secs(45 * 60);
 
 /// What the producer did next.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Step {
-    Media(Event),
+pub(super) enum CaptureStep {
+    Media(MatroskaEvent),
     /// It has sent nothing for a while.
     Idle,
     /// It ended the body after a complete fragment.
@@ -31,23 +31,23 @@ pub(super) enum Step {
     Abandoned,
 }
 
-pub(super) struct Input {
+pub(super) struct CaptureInput {
     /// `None` after its end.
     body: Option<ByteStream>,
     piece: Bytes,
-    splitter: Splitter,
+    splitter: MatroskaSplitter,
     /// Completes when the node begins to stop.
     stopping: BoxFuture<'static, ()>,
     opened: Instant,
     silence: Duration,
 }
 
-impl Input {
-    pub(super) fn new(body: ByteStream, stopping: BoxFuture<'static, ()>) -> Input {
-        Input {
+impl CaptureInput {
+    pub(super) fn new(body: ByteStream, stopping: BoxFuture<'static, ()>) -> CaptureInput {
+        CaptureInput {
             body: Some(body),
             piece: Bytes::new(),
-            splitter: Splitter::default(),
+            splitter: MatroskaSplitter::default(),
             stopping,
             opened: Instant::now(),
             silence: Duration::ZERO,
@@ -55,36 +55,36 @@ impl Input {
     }
 
     /// The next step. It must not be called after an error.
-    pub(super) async fn next(&mut self) -> Result<Step, Failure> {
+    pub(super) async fn next(&mut self) -> Result<CaptureStep, CaptureFailure> {
         loop {
             match self.splitter.next(&mut self.piece) {
-                Ok(Some(event)) => return Ok(Step::Media(event)),
+                Ok(Some(event)) => return Ok(CaptureStep::Media(event)),
                 Ok(None) => {}
                 // AWS's producers do this when they change connections. After an error they would
                 // discard the fragment.
-                Err(SplitError::Interrupted) => return Ok(Step::Abandoned),
+                Err(SplitError::Interrupted) => return Ok(CaptureStep::Abandoned),
                 Err(error) => {
                     tracing::debug!(%error, "rejected a producer's Matroska");
                     return Err(error.into());
                 }
             }
             let Some(body) = &mut self.body else {
-                return Ok(Step::Finished);
+                return Ok(CaptureStep::Finished);
             };
             if self.opened.elapsed() >= CONNECTION_DURATION_MAX {
-                return Err(Failure::OPEN_TOO_LONG);
+                return Err(CaptureFailure::OPEN_TOO_LONG);
             }
             let may_cut = self.splitter.may_cut();
             let wait_max = if may_cut { TAGS_TIMEOUT } else { IDLE_INTERVAL };
             let read = tokio::select! {
                 // A busy producer must not delay the node's end.
                 biased;
-                () = &mut self.stopping => return Err(Failure::INTERNAL),
+                () = &mut self.stopping => return Err(CaptureFailure::INTERNAL),
                 read = timeout(wait_max, body.next()) => read,
             };
             match read {
                 Ok(Some(Ok(piece))) => (self.piece, self.silence) = (piece, Duration::ZERO),
-                Ok(Some(Err(_))) => return Err(Failure::UNREADABLE),
+                Ok(Some(Err(_))) => return Err(CaptureFailure::UNREADABLE),
                 Ok(None) => {
                     self.body = None;
                     self.splitter.finish();
@@ -93,9 +93,9 @@ impl Input {
                 Err(_) => {
                     self.silence += IDLE_INTERVAL;
                     return Ok(if self.silence < SILENCE_MAX {
-                        Step::Idle
+                        CaptureStep::Idle
                     } else {
-                        Step::Abandoned
+                        CaptureStep::Abandoned
                     });
                 }
             }
@@ -113,11 +113,11 @@ mod tests {
     use super::*;
 
     /// The step that ends a body without fragments, and its time in seconds.
-    async fn end(body: ByteStream) -> (Result<Step, Failure>, u64) {
-        let mut input = Input::new(body, Box::pin(pending()));
+    async fn end(body: ByteStream) -> (Result<CaptureStep, CaptureFailure>, u64) {
+        let mut input = CaptureInput::new(body, Box::pin(pending()));
         loop {
             match input.next().await {
-                Ok(Step::Idle) => {}
+                Ok(CaptureStep::Idle) => {}
                 last => return (last, input.opened.elapsed().as_secs()),
             }
         }
@@ -125,12 +125,12 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn silence_and_age_end_a_request() {
-        assert_eq!(end(stream::pending().boxed()).await, (Ok(Step::Abandoned), 30));
+        assert_eq!(end(stream::pending().boxed()).await, (Ok(CaptureStep::Abandoned), 30));
         let pieces = stream::iter([write::header(&[])]).chain(stream::repeat(write::tags(&[])));
         let slow = pieces.then(|piece| async {
             tokio::time::sleep(Duration::from_secs(20)).await;
             Ok(piece.into())
         });
-        assert_eq!(end(slow.boxed()).await, (Err(Failure::OPEN_TOO_LONG), 45 * 60));
+        assert_eq!(end(slow.boxed()).await, (Err(CaptureFailure::OPEN_TOO_LONG), 45 * 60));
     }
 }

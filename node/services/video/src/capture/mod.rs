@@ -8,21 +8,21 @@ use api_wire::sigv4::{Caller, Signature};
 use api_wire::timestamp::Timestamp;
 use http::request::Parts;
 use http::{Method, Response};
-use node_core::service::{Arrival, Call, Operation, Streamed};
+use node_core::service::{DynOperation, ServiceApiCall, StreamedResponse, StreamingRequest};
 
-use crate::store::Store;
-use crate::{Result, Video, permissions, streams};
+use crate::store::VideoStore;
+use crate::{Result, VideoService, permissions, streams};
 
 mod acks;
 mod connections;
 mod input;
 mod session;
 
-use acks::Acks;
-pub(crate) use acks::Failure;
-pub(crate) use connections::Connections;
-use input::Input;
-use session::Session;
+use acks::AckSender;
+pub(crate) use acks::CaptureFailure;
+pub(crate) use connections::CaptureConnections;
+use input::CaptureInput;
+use session::CaptureSession;
 
 /// AWS's models do not have this operation.
 static PUT_MEDIA: OperationSpec =
@@ -34,15 +34,18 @@ pub(crate) fn claims(head: &Parts) -> bool {
     head.uri.path() == "/putMedia" && head.method == Method::POST
 }
 
-pub(crate) async fn put_media(video: &Video, arrival: &Arrival<'_>) -> Response<Body> {
+pub(crate) async fn put_media(
+    video: &VideoService,
+    arrival: &StreamingRequest<'_>,
+) -> Response<Body> {
     let started = start(video, arrival).await;
     started.unwrap_or_else(|error| FRAMING.fail(&error, arrival.request_id))
 }
 
-async fn start(video: &Video, arrival: &Arrival<'_>) -> Result<Response<Body>> {
+async fn start(video: &VideoService, arrival: &StreamingRequest<'_>) -> Result<Response<Body>> {
     let head = arrival.head;
     let caller = Caller::of(&Signature::of(header(head, "authorization"), head.uri.query()))?;
-    let call = Call::streamed(Operation(&PUT_MEDIA), caller, FRAMING, &head.headers);
+    let call = ServiceApiCall::streamed(DynOperation(&PUT_MEDIA), caller, FRAMING, &head.headers);
     let verify = |secret: &str, now_ms| verify(head, secret, now_ms);
     let mut request = arrival.authenticate(call, head, &verify).await?;
     let named = (header(head, "x-amzn-stream-name"), header(head, "x-amzn-stream-arn"));
@@ -53,14 +56,15 @@ async fn start(video: &Video, arrival: &Arrival<'_>) -> Result<Response<Body>> {
     let stream = streams::current(&request, &named).await?;
     let origin_ms = origin_ms(head, backend.env.clock.now().0)?;
     let connection = video.connections.open(&stream.arn)?;
-    let store = Store::new(backend, &stream, Some(request.requester.clone()));
+    let store = VideoStore::new(backend, &stream, Some(request.requester.clone()));
     store.check_key().await?;
-    let (acks, lines) = Acks::new();
-    let session = Session { backend: backend.clone(), stream, store, origin_ms, acks, connection };
+    let (acks, lines) = AckSender::new();
+    let session =
+        CaptureSession { backend: backend.clone(), stream, store, origin_ms, acks, connection };
     arrival.keep_reading(Box::new(|body, stopping| {
-        Box::pin(session.run(Input::new(body, Box::pin(stopping.cancelled_owned()))))
+        Box::pin(session.run(CaptureInput::new(body, Box::pin(stopping.cancelled_owned()))))
     }));
-    Ok(Streamed::raw(&request, "application/json", lines).0)
+    Ok(StreamedResponse::raw(&request, "application/json", lines).0)
 }
 
 /// No producer signs the body. Each signs its own placeholder, and the C producer does not name it.

@@ -14,8 +14,8 @@ use api_video::errors::{self, ensure};
 use api_video::{Format, GetImagesInput};
 use api_wire::error::internal_failure;
 use bytes::Bytes;
-use node_media::frames::Frame;
-use node_media::write::Track;
+use node_media::frames::MediaFrame;
+use node_media::write::HeaderTrack;
 use node_media::{ebml, write};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::process::{Child, Command};
@@ -70,8 +70,8 @@ impl<'a> Ffmpeg<'a> {
     /// If ffmpeg reaches a bound, only the first times are answered, but at least one.
     pub(super) async fn decode(
         &self,
-        track: &Track,
-        frames: &[Frame],
+        track: &HeaderTrack,
+        frames: &[MediaFrame],
         times_ns: &[i64],
     ) -> Result<Vec<Option<Bytes>>> {
         let mut shown: Vec<usize> = (0..frames.len()).collect();
@@ -142,8 +142,8 @@ fn restrict(child: &Child) -> io::Result<()> {
 /// Sends a frame for each timecode, and collects the output. `None` if that is cut short.
 async fn exchange(
     mut child: Child,
-    track: &Track,
-    frames: &[Frame],
+    track: &HeaderTrack,
+    frames: &[MediaFrame],
     timecodes: &[u64],
     output: &mut Vec<u8>,
 ) -> Option<()> {
@@ -151,8 +151,12 @@ async fn exchange(
     let send = async move {
         stdin.write_all(&write::header(std::slice::from_ref(track))).await?;
         for (frame, timecode) in frames.iter().zip(timecodes) {
-            let block =
-                write::Block { track: 1, offset: 0, is_key: frame.is_key, data: &frame.data };
+            let block = write::ClusterBlock {
+                track: 1,
+                offset: 0,
+                is_key: frame.is_key,
+                data: &frame.data,
+            };
             stdin.write_all(&write::cluster(*timecode, &[block])).await?;
         }
         io::Result::Ok(())

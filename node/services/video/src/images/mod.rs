@@ -7,13 +7,13 @@ use api_video::{GetImagesInput, GetImagesOutput, Image, ImageError, ImageSelecto
 use api_wire::timestamp::Timestamp;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
-use node_media::frames::{Frame, frames};
-use node_media::tracks::Tracks;
-use node_media::write::Track;
+use node_media::frames::{MediaFrame, frames};
+use node_media::tracks::PlayableTracks;
+use node_media::write::HeaderTrack;
 use tokio::time::{Instant, timeout};
 
-use crate::read::{Origin, parse_token, store_of, token};
-use crate::store::{Fragment, Select, Store, StoreError};
+use crate::read::{TimestampOrigin, parse_token, store_of, token};
+use crate::store::{FragmentFilter, FragmentRow, VideoStore, VideoStoreError};
 use crate::{Context, Result, streams};
 
 mod ffmpeg;
@@ -51,8 +51,8 @@ pub(crate) async fn get_images(
     ensure!((start..=end).contains(&from), "The NextToken is not valid for this request.");
     let times: Vec<u64> = (from..=end).step_by(interval as usize).collect();
     let origin = match input.image_selector_type {
-        ImageSelectorType::ServerTimestamp => Origin::Server,
-        ImageSelectorType::ProducerTimestamp => Origin::Producer,
+        ImageSelectorType::ServerTimestamp => TimestampOrigin::Server,
+        ImageSelectorType::ProducerTimestamp => TimestampOrigin::Producer,
     };
     origin.check_end(context, &stream, end)?;
 
@@ -74,12 +74,12 @@ pub(crate) async fn get_images(
 
 /// A moment in a fragment.
 struct Sample {
-    fragment: Fragment,
+    fragment: FragmentRow,
     offset_ns: i64,
 }
 
 /// `None` if nothing was recorded at this time.
-async fn locate(store: &Store, origin: Origin, time: u64) -> Result<Option<Sample>> {
+async fn locate(store: &VideoStore, origin: TimestampOrigin, time: u64) -> Result<Option<Sample>> {
     let Some(fragment) = origin.newest_at(store, time).await? else {
         return Ok(None);
     };
@@ -94,7 +94,7 @@ async fn locate(store: &Store, origin: Origin, time: u64) -> Result<Option<Sampl
 
 /// The images of the first samples, in Base64. There is at least one.
 async fn page(
-    store: &Store,
+    store: &VideoStore,
     ffmpeg: &Ffmpeg<'_>,
     samples: &[Option<Sample>],
 ) -> Result<Vec<Result<String, ImageError>>> {
@@ -116,7 +116,7 @@ async fn page(
                 images.resize(images.len() + offsets.len(), Err(ImageError::MediaError));
                 continue;
             }
-            Err(StoreError::Expired) => {
+            Err(VideoStoreError::Expired) => {
                 images.push(Err(ImageError::NoMedia));
                 continue;
             }
@@ -141,15 +141,15 @@ async fn page(
 /// The video frames from the key frame before the first offset until after the last. Without such
 /// a key frame, they start at the next one. Their times count from the fragment's start.
 async fn decodable(
-    store: &Store,
-    fragment: &Fragment,
+    store: &VideoStore,
+    fragment: &FragmentRow,
     offsets_ns: &[i64],
-) -> Result<Option<(Track, Vec<Frame>)>, StoreError> {
-    let Ok(tracks) = Tracks::parse(&store.header(fragment).await?) else {
+) -> Result<Option<(HeaderTrack, Vec<MediaFrame>)>, VideoStoreError> {
+    let Ok(tracks) = PlayableTracks::parse(&store.header(fragment).await?) else {
         return Ok(None);
     };
     let track = tracks.video();
-    let frames_of = |other: &Fragment, bytes: Bytes| {
+    let frames_of = |other: &FragmentRow, bytes: Bytes| {
         // Without a break, neighbours are only seconds apart.
         let shift_ns = other.producer_ms.wrapping_sub(fragment.producer_ms) as i64 * 1_000_000;
         let mut found = frames(&tracks, track, &bytes).ok()?;
@@ -161,9 +161,9 @@ async fn decodable(
     let Some(mut all) = frames_of(fragment, store.whole(fragment).await?) else {
         return Ok(None);
     };
-    let is_start = |frame: &Frame| frame.is_key && frame.time_ns <= offsets_ns[0];
+    let is_start = |frame: &MediaFrame| frame.is_key && frame.time_ns <= offsets_ns[0];
     if !all.iter().any(is_start) && fragment.position > 0 {
-        let select = Select::ALL.positions(..fragment.position);
+        let select = FragmentFilter::ALL.positions(..fragment.position);
         let mut bytes = 0;
         for earlier in store.last(select, EARLIER_FRAGMENTS_MAX).await?.into_iter().rev() {
             bytes += earlier.bytes;
@@ -182,7 +182,8 @@ async fn decodable(
     // B-frames that are shown near the end may be stored in the next fragment.
     let near_end_ns = (fragment.duration_ms as i64 - GAP_MS_MAX as i64) * 1_000_000;
     if offsets_ns.last() >= Some(&near_end_ns)
-        && let Some(next) = store.first(Select::ALL.numbers(fragment.number + 1..), 1).await?.pop()
+        && let Some(next) =
+            store.first(FragmentFilter::ALL.numbers(fragment.number + 1..), 1).await?.pop()
         && next.breaks == fragment.breaks
         && next.bytes <= EARLIER_BYTES_MAX
     {

@@ -11,14 +11,14 @@ use api_wire::error::service_unavailable;
 use bytes::Bytes;
 use node_core::access::Requester;
 use node_core::service::Backend;
-use node_core::service::destinations::{Numbered, Transfer, TransferError};
+use node_core::service::destinations::{MessageTransfer, NumberedMessage, TransferError};
 
-use crate::streams::{self, Settings, VideoStream};
+use crate::streams::{self, VideoStream, VideoStreamSettings};
 use crate::{Context, Result};
 
-mod courier;
+mod notifier;
 
-pub(crate) use courier::{Courier, Outcomes};
+pub(crate) use notifier::{FragmentNotifier, NotificationOutcomes};
 
 /// The Matroska tag that asks for a notification.
 const TRIGGER: &str = "AWS_KINESISVIDEO_NOTIFICATION";
@@ -60,7 +60,7 @@ pub(crate) async fn update_notification_configuration(
             _ => errors::invalid(format!("Cannot publish to a standard topic {topic}: {error}.")),
         })?;
     }
-    let change = |settings: &mut Settings| {
+    let change = |settings: &mut VideoStreamSettings| {
         (settings.topic_arn, settings.notifies) = (topic.cloned(), notifies);
         Ok(())
     };
@@ -90,9 +90,9 @@ async fn publish(
     backend: &Backend,
     stream: &VideoStream,
     topic: &str,
-    messages: &[Numbered],
+    messages: &[NumberedMessage],
 ) -> Result<usize, TransferError> {
-    let transfer = Transfer {
+    let transfer = MessageTransfer {
         sender: &Requester::service("kinesisvideo.amazonaws.com", &stream.arn),
         to: Arn::parse(topic).ok_or(TransferError::Missing)?,
         partition: 0,

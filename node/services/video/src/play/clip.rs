@@ -6,16 +6,16 @@ use std::collections::BTreeMap;
 use api_video::{ClipFragmentSelectorType, GetClipInput};
 use futures::stream::{self, StreamExt, TryStreamExt};
 use http::header::CONTENT_LENGTH;
-use node_core::service::Streamed;
-use node_media::frames::Frame;
-use node_media::mp4::Clip;
-use node_media::tracks::Track;
+use node_core::service::StreamedResponse;
+use node_media::frames::MediaFrame;
+use node_media::mp4::ClipIndex;
+use node_media::tracks::PlayableTrack;
 
-use super::media::{self, Content, Media};
-use super::selection::Selection;
+use super::media::{self, LoadedFragment, MediaContent};
+use super::selection::FragmentSelection;
 use super::{take, unplayable};
 use crate::metrics::VIDEO;
-use crate::store::{Fragment, Store};
+use crate::store::{FragmentRow, VideoStore};
 use crate::{Context, Result, streams};
 
 /// AWS's limits. A clip ends where it reaches one.
@@ -24,9 +24,12 @@ const BYTES_MAX: usize = 100_000_000;
 /// Bounds the index. It allows an hour at 60 frames a second, with audio.
 const FRAMES_MAX: usize = 400_000;
 
-pub(crate) async fn get_clip(context: &Context<'_>, input: GetClipInput) -> Result<Streamed> {
+pub(crate) async fn get_clip(
+    context: &Context<'_>,
+    input: GetClipInput,
+) -> Result<StreamedResponse> {
     let selector = &input.clip_fragment_selector;
-    let selection = Selection::new(
+    let selection = FragmentSelection::new(
         selector.fragment_selector_type == ClipFragmentSelectorType::ProducerTimestamp,
         selector.timestamp_range.start_timestamp,
         Some(selector.timestamp_range.end_timestamp),
@@ -35,7 +38,7 @@ pub(crate) async fn get_clip(context: &Context<'_>, input: GetClipInput) -> Resu
     stream.check_retention()?;
     selection.check_end(context, &stream)?;
     let slot = take(&context.service.playback.clips, 1)?;
-    let store = Store::new(context.backend, &stream, Some(context.requester.clone()));
+    let store = VideoStore::new(context.backend, &stream, Some(context.requester.clone()));
     let mut fragments = selection.oldest(&store, FRAGMENTS_MAX).await?;
     if selection.by_producer {
         // A time that returns after a break belongs to a duplicate.
@@ -52,22 +55,23 @@ pub(crate) async fn get_clip(context: &Context<'_>, input: GetClipInput) -> Resu
         events.add(VIDEO.count("GetClip.Requests"), 1);
         events.add(VIDEO.bytes("GetClip.OutgoingBytes"), content.bytes as u64);
     });
-    let mut reply = Streamed::raw(context, "video/mp4", media::holding(content.pieces, slot));
+    let mut reply =
+        StreamedResponse::raw(context, "video/mp4", media::holding(content.pieces, slot));
     reply.0.headers_mut().insert(CONTENT_LENGTH, content.bytes.into());
     Ok(reply)
 }
 
 #[derive(Clone)]
 struct Source {
-    store: Store,
+    store: VideoStore,
     /// Those of the first fragment.
-    tracks: Vec<Track>,
+    tracks: Vec<PlayableTrack>,
     first_breaks: u64,
 }
 
 impl Source {
-    async fn clip(self, fragments: Vec<Fragment>) -> Result<Content> {
-        let (mut clip, mut included) = (Clip::default(), Vec::new());
+    async fn clip(self, fragments: Vec<FragmentRow>) -> Result<MediaContent> {
+        let (mut clip, mut included) = (ClipIndex::default(), Vec::new());
         let (mut frame_count, mut length_ms) = (0, 0);
         for fragment in fragments {
             let (_held, frames) = self.read(&fragment).await?;
@@ -91,13 +95,13 @@ impl Source {
             }
         });
         let data_bytes = clip.data_bytes();
-        let head = Content::new(clip.head().map_err(unplayable)?);
+        let head = MediaContent::new(clip.head().map_err(unplayable)?);
         Ok(head.followed_by(data_bytes, data.try_flatten().boxed()))
     }
 
     /// A fragment, and its frames for each track.
-    async fn read(&self, fragment: &Fragment) -> Result<(Media, Vec<Vec<Frame>>)> {
-        let media = Media::read(&self.store, fragment, self.first_breaks).await?;
+    async fn read(&self, fragment: &FragmentRow) -> Result<(LoadedFragment, Vec<Vec<MediaFrame>>)> {
+        let media = LoadedFragment::read(&self.store, fragment, self.first_breaks).await?;
         let frames: Result<_> = self.tracks.iter().map(|track| media.frames(track)).collect();
         Ok((media, frames?))
     }

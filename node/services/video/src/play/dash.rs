@@ -2,17 +2,17 @@
 
 use api_wire::timestamp::Timestamp;
 use node_media::mp4::TIMESCALE;
-use node_media::tracks::Track;
+use node_media::tracks::PlayableTrack;
 
 use super::media::span_ms;
-use super::session::{Mode, Session, Window};
+use super::session::{PlaybackSession, PlaybackWindow, SessionMode};
 use crate::store::format_number;
 
 pub(super) fn manifest(
     token: &str,
-    session: &Session,
-    window: &Window,
-    tracks: &[Track],
+    session: &PlaybackSession,
+    window: &PlaybackWindow,
+    tracks: &[PlayableTrack],
     now_ms: u64,
 ) -> String {
     let mut text = format!(
@@ -51,11 +51,11 @@ pub(super) fn manifest(
 
 /// The manifest's attributes about time. It has no `timeShiftBufferDepth`: after a pause of the
 /// camera the timeline lags behind the clock, and players would skip what is new.
-fn timing(session: &Session, window: &Window, now_ms: u64) -> String {
+fn timing(session: &PlaybackSession, window: &PlaybackWindow, now_ms: u64) -> String {
     let duration = |ms: u64| format!("\"PT{:.3}S\"", ms as f64 / 1_000.0);
     let kind = match session.mode() {
-        Mode::OnDemand => "type=\"static\"".to_owned(),
-        Mode::Live | Mode::LiveReplay => format!(
+        SessionMode::OnDemand => "type=\"static\"".to_owned(),
+        SessionMode::Live | SessionMode::LiveReplay => format!(
             "type=\"dynamic\" availabilityStartTime=\"{}\" publishTime=\"{}\" \
              suggestedPresentationDelay={}",
             time(session.live_since_ms),
@@ -73,7 +73,7 @@ fn timing(session: &Session, window: &Window, now_ms: u64) -> String {
     format!("{kind} {end} minBufferTime={}", duration(window.longest_ms()))
 }
 
-fn timeline(session: &Session, window: &Window) -> String {
+fn timeline(session: &PlaybackSession, window: &PlaybackWindow) -> String {
     let ticks = |ms: u64| ms * u64::from(TIMESCALE / 1_000);
     let mut text = String::new();
     for fragment in &window.fragments {

@@ -1,13 +1,17 @@
 //! The playlists of HLS (RFC 8216). Their URLs are relative, so they work behind any proxy.
 
 use api_wire::timestamp::Timestamp;
-use node_media::tracks::Track;
+use node_media::tracks::PlayableTrack;
 
 use super::media::span_ms;
-use super::session::{Discontinuities, Mode, Session, Window};
-use crate::store::{Fragment, format_number};
+use super::session::{DiscontinuityPolicy, PlaybackSession, PlaybackWindow, SessionMode};
+use crate::store::{FragmentRow, format_number};
 
-pub(super) fn master_playlist(token: &str, window: &Window, tracks: &[Track]) -> String {
+pub(super) fn master_playlist(
+    token: &str,
+    window: &PlaybackWindow,
+    tracks: &[PlayableTrack],
+) -> String {
     let url = |track| format!("getHLSMediaPlaylist.m3u8?SessionToken={token}&TrackNumber={track}");
     let codecs = Vec::from_iter(tracks.iter().map(|track| &*track.codec_name)).join(",");
     let mut text = "#EXTM3U\n".to_owned();
@@ -26,14 +30,14 @@ pub(super) fn master_playlist(token: &str, window: &Window, tracks: &[Track]) ->
 
 pub(super) fn media_playlist(
     token: &str,
-    session: &Session,
-    window: &Window,
+    session: &PlaybackSession,
+    window: &PlaybackWindow,
     track: usize,
 ) -> String {
-    let discontinuities = |fragment: &Fragment| match session.discontinuities() {
-        Discontinuities::Never => 0,
-        Discontinuities::Always => fragment.position - session.first_position,
-        Discontinuities::AtBreaks => fragment.breaks - session.first_breaks,
+    let discontinuities = |fragment: &FragmentRow| match session.discontinuities() {
+        DiscontinuityPolicy::Never => 0,
+        DiscontinuityPolicy::Always => fragment.position - session.first_position,
+        DiscontinuityPolicy::AtBreaks => fragment.breaks - session.first_breaks,
     };
     let mut previous = &window.fragments[0];
     let mut text = format!(
@@ -44,17 +48,17 @@ pub(super) fn media_playlist(
         discontinuities(previous),
     );
     text += match session.mode() {
-        Mode::Live => "",
-        Mode::LiveReplay => "#EXT-X-START:TIME-OFFSET=0\n",
-        Mode::OnDemand => "#EXT-X-PLAYLIST-TYPE:VOD\n",
+        SessionMode::Live => "",
+        SessionMode::LiveReplay => "#EXT-X-START:TIME-OFFSET=0\n",
+        SessionMode::OnDemand => "#EXT-X-PLAYLIST-TYPE:VOD\n",
     };
-    if window.fragments.iter().all(Fragment::is_independent) {
+    if window.fragments.iter().all(FragmentRow::is_independent) {
         text += "#EXT-X-INDEPENDENT-SEGMENTS\n";
     }
     let query = format!("SessionToken={token}&TrackNumber={track}");
     // ffmpeg's last fragment often has only audio. hls.js stalls if the video ends with an empty
     // segment, or if the audio has more discontinuities than the video.
-    let has_video = |one: &&Fragment| one.duration_ms > 0 || one.starts_with_key;
+    let has_video = |one: &&FragmentRow| one.duration_ms > 0 || one.starts_with_key;
     let last = window.fragments.iter().rfind(has_video).unwrap_or(previous);
     let listed = window.fragments.iter().take_while(|one| match track {
         1 => one.position <= last.position,

@@ -7,17 +7,19 @@ use api_wire::error::ApiError;
 use api_wire::protocol::ByteStream;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt};
-use node_media::frames::{Frame, drop_leading_frames, frames, mark_splice, repeat_parameter_sets};
-use node_media::mp4::Placement;
-use node_media::tracks::{Track, Tracks};
+use node_media::frames::{
+    MediaFrame, drop_leading_frames, frames, mark_splice, repeat_parameter_sets,
+};
+use node_media::mp4::TimelinePosition;
+use node_media::tracks::{PlayableTrack, PlayableTracks};
 
 use super::unplayable;
 use crate::Result;
-use crate::store::{Fragment, Select, Store};
+use crate::store::{FragmentFilter, FragmentRow, VideoStore};
 
 /// A fragment in memory.
-pub(super) struct Media {
-    header: Tracks,
+pub(super) struct LoadedFragment {
+    header: PlayableTracks,
     /// It holds a share of the store's budget, which also stands for converted frames.
     bytes: Bytes,
     /// Whether the decoder may have other parameter sets.
@@ -26,14 +28,14 @@ pub(super) struct Media {
     is_cut_open: bool,
 }
 
-impl Media {
+impl LoadedFragment {
     /// `first_breaks` is the count of breaks at the start of the clip or the session.
     pub(super) async fn read(
-        store: &Store,
-        fragment: &Fragment,
+        store: &VideoStore,
+        fragment: &FragmentRow,
         first_breaks: u64,
-    ) -> Result<Media> {
-        Ok(Media {
+    ) -> Result<LoadedFragment> {
+        Ok(LoadedFragment {
             header: header(store, fragment).await?,
             bytes: store.whole(fragment).await?,
             is_after_break: fragment.breaks != first_breaks,
@@ -42,7 +44,7 @@ impl Media {
     }
 
     /// The frames for a decoder that was set up for `wanted`. A missing track has none.
-    pub(super) fn frames(&self, wanted: &Track) -> Result<Vec<Frame>> {
+    pub(super) fn frames(&self, wanted: &PlayableTrack) -> Result<Vec<MediaFrame>> {
         let tracks = self.header.all();
         let Some(track) = tracks.iter().find(|track| track.is_video() == wanted.is_video()) else {
             return Ok(Vec::new());
@@ -65,25 +67,25 @@ impl Media {
     }
 
     /// The data of some of its frames.
-    pub(super) fn send(self, frames: Vec<Frame>) -> ByteStream {
+    pub(super) fn send(self, frames: Vec<MediaFrame>) -> ByteStream {
         holding(stream::iter(frames).map(|frame| Ok(frame.data)).boxed(), self.bytes)
     }
 }
 
 /// A reply of known length.
-pub(super) struct Content {
+pub(super) struct MediaContent {
     pub(super) bytes: usize,
     pub(super) pieces: ByteStream,
 }
 
-impl Content {
-    pub(super) fn new(head: impl Into<Bytes>) -> Content {
+impl MediaContent {
+    pub(super) fn new(head: impl Into<Bytes>) -> MediaContent {
         let head: Bytes = head.into();
-        Content { bytes: head.len(), pieces: stream::iter([Ok(head)]).boxed() }
+        MediaContent { bytes: head.len(), pieces: stream::iter([Ok(head)]).boxed() }
     }
 
-    pub(super) fn followed_by(self, bytes: usize, pieces: ByteStream) -> Content {
-        Content { bytes: self.bytes + bytes, pieces: self.pieces.chain(pieces).boxed() }
+    pub(super) fn followed_by(self, bytes: usize, pieces: ByteStream) -> MediaContent {
+        MediaContent { bytes: self.bytes + bytes, pieces: self.pieces.chain(pieces).boxed() }
     }
 }
 
@@ -100,34 +102,37 @@ pub(super) fn holding(pieces: ByteStream, held: impl Send + Sync + 'static) -> B
 }
 
 /// The fragment's video track, and then perhaps its audio track.
-pub(super) async fn tracks(store: &Store, fragment: &Fragment) -> Result<Vec<Track>> {
+pub(super) async fn tracks(
+    store: &VideoStore,
+    fragment: &FragmentRow,
+) -> Result<Vec<PlayableTrack>> {
     Ok(header(store, fragment).await?.all())
 }
 
 /// Whether it is the first stored fragment, or the first after a break.
-async fn starts_run(store: &Store, fragment: &Fragment) -> Result<bool> {
+async fn starts_run(store: &VideoStore, fragment: &FragmentRow) -> Result<bool> {
     // After a break, a fragment is placed exactly at the end of its predecessor.
     if fragment.timeline_ms != fragment.elapsed_ms {
         return Ok(false);
     }
-    let before = store.last(Select::ALL.positions(..fragment.position), 1).await?;
+    let before = store.last(FragmentFilter::ALL.positions(..fragment.position), 1).await?;
     Ok(before.last().is_none_or(|before| before.breaks != fragment.breaks))
 }
 
-async fn header(store: &Store, fragment: &Fragment) -> Result<Tracks> {
-    Tracks::parse(&store.header(fragment).await?).map_err(unplayable)
+async fn header(store: &VideoStore, fragment: &FragmentRow) -> Result<PlayableTracks> {
+    PlayableTracks::parse(&store.header(fragment).await?).map_err(unplayable)
 }
 
 /// The fragment's place on a timeline that starts at `origin_ms` of the stream's own.
-pub(super) fn placement(fragment: &Fragment, origin_ms: u64) -> Placement {
+pub(super) fn placement(fragment: &FragmentRow, origin_ms: u64) -> TimelinePosition {
     let relative = |ms: u64| ms.wrapping_sub(origin_ms) as i64;
-    Placement {
+    TimelinePosition {
         cluster_ms: relative(fragment.timeline_ms),
         span_ms: relative(fragment.elapsed_ms)..relative(fragment.elapsed_ms + span_ms(fragment)),
     }
 }
 
 /// The time from this fragment to the next one on the stream's timeline.
-pub(super) fn span_ms(fragment: &Fragment) -> u64 {
+pub(super) fn span_ms(fragment: &FragmentRow) -> u64 {
     (fragment.timeline_ms + fragment.duration_ms).saturating_sub(fragment.elapsed_ms).max(1)
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use api_video::{errors, specs};
 use api_wire::error::ApiError;
-use node_media::tracks::Unplayable;
+use node_media::tracks::UnplayableMedia;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 mod clip;
@@ -31,14 +31,14 @@ const CLIPS_MAX: usize = 8;
 const REPLIES_MAX: usize = 1_024;
 
 /// Bounds the playback on one node. The store bounds the bytes of fragments.
-pub(crate) struct Slots {
+pub(crate) struct PlaybackSlots {
     clips: Arc<Semaphore>,
     replies: Arc<Semaphore>,
 }
 
-impl Default for Slots {
-    fn default() -> Slots {
-        Slots {
+impl Default for PlaybackSlots {
+    fn default() -> PlaybackSlots {
+        PlaybackSlots {
             clips: Arc::new(Semaphore::new(CLIPS_MAX)),
             replies: Arc::new(Semaphore::new(REPLIES_MAX)),
         }
@@ -49,12 +49,12 @@ fn take(slots: &Arc<Semaphore>, count: u32) -> Result<OwnedSemaphorePermit> {
     slots.clone().try_acquire_many_owned(count).map_err(|_| errors::throttled())
 }
 
-pub(crate) fn unplayable(error: Unplayable) -> ApiError {
+pub(crate) fn unplayable(error: UnplayableMedia) -> ApiError {
     let spec = match error {
-        Unplayable::Codec(_) => &specs::UNSUPPORTED_STREAM_MEDIA_TYPE,
-        Unplayable::NoCodecData => &specs::MISSING_CODEC_PRIVATE_DATA,
-        Unplayable::CodecData => &specs::INVALID_CODEC_PRIVATE_DATA,
-        Unplayable::Frame(_) => &specs::INVALID_MEDIA_FRAME,
+        UnplayableMedia::Codec(_) => &specs::UNSUPPORTED_STREAM_MEDIA_TYPE,
+        UnplayableMedia::NoCodecData => &specs::MISSING_CODEC_PRIVATE_DATA,
+        UnplayableMedia::CodecData => &specs::INVALID_CODEC_PRIVATE_DATA,
+        UnplayableMedia::Frame(_) => &specs::INVALID_MEDIA_FRAME,
     };
     ApiError::new(spec, format!("The media cannot be played: {error}."))
 }

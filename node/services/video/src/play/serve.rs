@@ -10,17 +10,17 @@ use api_wire::protocol::Body;
 use http::header::{ACCESS_CONTROL_ALLOW_ORIGIN, CACHE_CONTROL, CONTENT_LENGTH, CONTENT_TYPE};
 use http::request::Parts;
 use http::{Method, Response};
-use node_core::service::{Arrival, Backend};
+use node_core::service::{Backend, StreamingRequest};
 use node_media::mp4;
-use node_media::tracks::Track;
+use node_media::tracks::PlayableTrack;
 use ring::hmac;
 
-use super::media::{self, Content, Media};
-use super::session::{Discontinuities, FORBIDDEN, KEY_PURPOSE, Session, invalid_token};
+use super::media::{self, LoadedFragment, MediaContent};
+use super::session::{DiscontinuityPolicy, FORBIDDEN, KEY_PURPOSE, PlaybackSession, invalid_token};
 use super::{dash, hls, take, unplayable};
 use crate::metrics::VIDEO;
-use crate::store::{Fragment, Select, Store, parse_number};
-use crate::{Result, Video, streams};
+use crate::store::{FragmentFilter, FragmentRow, VideoStore, parse_number};
+use crate::{Result, VideoService, streams};
 
 /// A playlist takes one more slot for this many fragments, which need about 50 KB.
 const FRAGMENTS_PER_SLOT: u32 = 100;
@@ -75,7 +75,7 @@ pub(crate) fn claims(head: &Parts) -> bool {
     matches!(head.method, Method::GET | Method::HEAD) && File::of(head).is_some()
 }
 
-pub(crate) async fn serve(video: &Video, arrival: &Arrival<'_>) -> Response<Body> {
+pub(crate) async fn serve(video: &VideoService, arrival: &StreamingRequest<'_>) -> Response<Body> {
     let answered = answer(video, arrival).await;
     if answered.as_ref().is_err_and(|error| error.is(&FORBIDDEN)) {
         let (access, head) = (&arrival.backend().access, arrival.head);
@@ -111,7 +111,10 @@ fn status(error: &ApiError) -> u16 {
     }
 }
 
-async fn answer(video: &Video, arrival: &Arrival<'_>) -> Result<(&'static str, Content)> {
+async fn answer(
+    video: &VideoService,
+    arrival: &StreamingRequest<'_>,
+) -> Result<(&'static str, MediaContent)> {
     let (backend, uri) = (arrival.backend(), &arrival.head.uri);
     let file = File::of(arrival.head).ok_or_else(internal_failure)?;
     let (metric, content_type) = file.row();
@@ -119,7 +122,7 @@ async fn answer(video: &Video, arrival: &Arrival<'_>) -> Result<(&'static str, C
     let query = Query(uri.query().unwrap_or_default());
     let token = query.text("SessionToken").ok_or_else(invalid_token)?;
     let now_ms = backend.env.clock.stamp().ok_or_else(service_unavailable)?.0;
-    let session = Session::verify(token, &key(backend).await?, now_ms)?;
+    let session = PlaybackSession::verify(token, &key(backend).await?, now_ms)?;
     if session.is_dash != uri.path().starts_with("/dash/") {
         return Err(invalid_token());
     }
@@ -130,7 +133,7 @@ async fn answer(video: &Video, arrival: &Arrival<'_>) -> Result<(&'static str, C
     let slots = take(&video.playback.replies, slots)?;
     let stream = streams::by_arn(backend, &session.stream_arn).await?;
     stream.check_retention()?;
-    let store = Store::new(backend, &stream, None);
+    let store = VideoStore::new(backend, &stream, None);
     let viewer = Viewer { query, token, session, store, now_ms };
     let mut content = viewer.content(file).await?;
     backend.meters.record(stream.record.key.as_ref(), |events| {
@@ -156,62 +159,67 @@ async fn key(backend: &Backend) -> Result<hmac::Key> {
 struct Viewer<'a> {
     query: Query<'a>,
     token: &'a str,
-    session: Session,
-    store: Store,
+    session: PlaybackSession,
+    store: VideoStore,
     now_ms: u64,
 }
 
 impl Viewer<'_> {
-    async fn content(&self, file: File) -> Result<Content> {
+    async fn content(&self, file: File) -> Result<MediaContent> {
         let (token, session, store) = (self.token, &self.session, &self.store);
         Ok(match file {
             File::MasterPlaylist | File::Manifest => {
                 let window = session.window(store, self.now_ms).await?;
                 let tracks = self.tracks_for(&window.fragments[0]).await?;
-                Content::new(match session.is_dash {
+                MediaContent::new(match session.is_dash {
                     true => dash::manifest(token, session, &window, &tracks, self.now_ms),
                     false => hls::master_playlist(token, &window, &tracks),
                 })
             }
             File::MediaPlaylist => {
                 let window = session.window(store, self.now_ms).await?;
-                Content::new(hls::media_playlist(token, session, &window, self.track_number()?))
+                MediaContent::new(hls::media_playlist(
+                    token,
+                    session,
+                    &window,
+                    self.track_number()?,
+                ))
             }
             File::InitSegment => {
                 let run = self.query.number("Run")?.unwrap_or(0);
                 let track = self.track_for(&session.start_of_run(store, run).await?).await?;
-                Content::new(mp4::init_segment(&track).map_err(unplayable)?)
+                MediaContent::new(mp4::init_segment(&track).map_err(unplayable)?)
             }
             File::MediaSegment => self.media_segment().await?,
         })
     }
 
-    async fn media_segment(&self) -> Result<Content> {
+    async fn media_segment(&self) -> Result<MediaContent> {
         let (session, store) = (&self.session, &self.store);
         let number = self.query.text("FragmentNumber").and_then(parse_number);
         let select = match (number, self.query.number::<u32>("SequenceNumber")?) {
-            (Some(number), None) => Select::ALL.numbers(number..=number),
+            (Some(number), None) => FragmentFilter::ALL.numbers(number..=number),
             (None, Some(sequence @ 1..)) => {
                 let position = session.first_position + u64::from(sequence - 1);
-                Select::ALL.positions(position..=position)
+                FragmentFilter::ALL.positions(position..=position)
             }
             _ => return Err(invalid("A valid FragmentNumber or SequenceNumber is required.")),
         };
         let fragment = session.fragment(store, select).await?;
         let track = self.track_for(&fragment).await?;
-        let media = Media::read(store, &fragment, session.first_breaks).await?;
+        let media = LoadedFragment::read(store, &fragment, session.first_breaks).await?;
         let frames = media.frames(&track)?;
         let placement = media::placement(&fragment, session.origin_ms);
         let sequence = session.sequence_number(&fragment) as u32;
         let head = mp4::segment_head(&track, &frames, &placement, sequence).map_err(unplayable)?;
         let bytes = frames.iter().map(|frame| frame.data.len()).sum();
-        Ok(Content::new(head).followed_by(bytes, media.send(frames)))
+        Ok(MediaContent::new(head).followed_by(bytes, media.send(frames)))
     }
 
     /// The tracks of the initialization segments that a player uses for this fragment.
-    async fn tracks_for(&self, fragment: &Fragment) -> Result<Vec<Track>> {
+    async fn tracks_for(&self, fragment: &FragmentRow) -> Result<Vec<PlayableTrack>> {
         let (session, store) = (&self.session, &self.store);
-        let is_one_run = session.discontinuities() == Discontinuities::Never;
+        let is_one_run = session.discontinuities() == DiscontinuityPolicy::Never;
         let mut tracks = if is_one_run && fragment.breaks != session.first_breaks {
             media::tracks(store, &session.start_of_run(store, 0).await?).await?
         } else {
@@ -222,7 +230,7 @@ impl Viewer<'_> {
         Ok(tracks)
     }
 
-    async fn track_for(&self, fragment: &Fragment) -> Result<Track> {
+    async fn track_for(&self, fragment: &FragmentRow) -> Result<PlayableTrack> {
         let track = self.tracks_for(fragment).await?.into_iter().nth(self.track_number()? - 1);
         track.ok_or_else(|| not_found("The fragment has no such track."))
     }

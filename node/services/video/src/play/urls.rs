@@ -5,10 +5,10 @@ use api_video::*;
 use api_wire::error::service_unavailable;
 use api_wire::timestamp::Timestamp;
 
-use super::selection::Selection;
-use super::session::{Discontinuities, KEY_PURPOSE, LATE_MS_MAX, Mode, Session};
+use super::selection::FragmentSelection;
+use super::session::{DiscontinuityPolicy, KEY_PURPOSE, LATE_MS_MAX, PlaybackSession, SessionMode};
 use super::{media, no_fragments};
-use crate::store::{Fragment, Select, Store};
+use crate::store::{FragmentFilter, FragmentRow, VideoStore};
 use crate::{Context, Result, streams};
 
 const DEFAULT_SECONDS: u32 = 300;
@@ -31,9 +31,9 @@ pub(crate) async fn get_hls_streaming_session_url(
     let range = selector.and_then(|selector| selector.timestamp_range.as_ref());
     let options = Options {
         mode: match input.playback_mode {
-            None | Some(HlsPlaybackMode::Live) => Mode::Live,
-            Some(HlsPlaybackMode::LiveReplay) => Mode::LiveReplay,
-            Some(HlsPlaybackMode::OnDemand) => Mode::OnDemand,
+            None | Some(HlsPlaybackMode::Live) => SessionMode::Live,
+            Some(HlsPlaybackMode::LiveReplay) => SessionMode::LiveReplay,
+            Some(HlsPlaybackMode::OnDemand) => SessionMode::OnDemand,
         },
         by_producer: selector.and_then(|selector| selector.fragment_selector_type)
             == Some(HlsFragmentSelectorType::ProducerTimestamp),
@@ -46,11 +46,11 @@ pub(crate) async fn get_hls_streaming_session_url(
     session.shows_times =
         input.display_fragment_timestamp == Some(HlsDisplayFragmentTimestamp::Always);
     session.set_discontinuities(match input.discontinuity_mode {
-        None if options.by_producer => Discontinuities::Never,
+        None if options.by_producer => DiscontinuityPolicy::Never,
         None => session.discontinuities(),
-        Some(HlsDiscontinuityMode::Always) => Discontinuities::Always,
-        Some(HlsDiscontinuityMode::Never) => Discontinuities::Never,
-        Some(HlsDiscontinuityMode::OnDiscontinuity) => Discontinuities::AtBreaks,
+        Some(HlsDiscontinuityMode::Always) => DiscontinuityPolicy::Always,
+        Some(HlsDiscontinuityMode::Never) => DiscontinuityPolicy::Never,
+        Some(HlsDiscontinuityMode::OnDiscontinuity) => DiscontinuityPolicy::AtBreaks,
     });
     let url = url(context, "hls/v1/getHLSMasterPlaylist.m3u8", &session).await?;
     Ok(GetHlsStreamingSessionUrlOutput { hls_streaming_session_url: Some(url) })
@@ -64,9 +64,9 @@ pub(crate) async fn get_dash_streaming_session_url(
     let range = selector.and_then(|selector| selector.timestamp_range.as_ref());
     let options = Options {
         mode: match input.playback_mode {
-            None | Some(DashPlaybackMode::Live) => Mode::Live,
-            Some(DashPlaybackMode::LiveReplay) => Mode::LiveReplay,
-            Some(DashPlaybackMode::OnDemand) => Mode::OnDemand,
+            None | Some(DashPlaybackMode::Live) => SessionMode::Live,
+            Some(DashPlaybackMode::LiveReplay) => SessionMode::LiveReplay,
+            Some(DashPlaybackMode::OnDemand) => SessionMode::OnDemand,
         },
         by_producer: selector.and_then(|selector| selector.fragment_selector_type)
             == Some(DashFragmentSelectorType::ProducerTimestamp),
@@ -75,9 +75,9 @@ pub(crate) async fn get_dash_streaming_session_url(
         seconds: input.expires,
         fragments_max: input.max_manifest_fragment_results,
     };
-    let session = Session {
+    let session = PlaybackSession {
         is_dash: true,
-        discontinuities: Discontinuities::Never.into(),
+        discontinuities: DiscontinuityPolicy::Never.into(),
         shows_times: input.display_fragment_timestamp == Some(DashDisplayFragmentTimestamp::Always),
         shows_numbers: input.display_fragment_number == Some(DashDisplayFragmentNumber::Always),
         ..options.start_session(context, &input).await?
@@ -88,7 +88,7 @@ pub(crate) async fn get_dash_streaming_session_url(
 
 /// The options that HLS and DASH share.
 struct Options {
-    mode: Mode,
+    mode: SessionMode,
     by_producer: bool,
     start: Option<Timestamp>,
     end: Option<Timestamp>,
@@ -101,24 +101,26 @@ impl Options {
         &self,
         context: &Context<'_>,
         input: &impl NamesStream,
-    ) -> Result<Session> {
+    ) -> Result<PlaybackSession> {
         let selection = self.selection()?;
         let stream = streams::find(context, input).await?;
         stream.check_retention()?;
         selection.check_end(context, &stream)?;
-        let store = Store::new(context.backend, &stream, Some(context.requester.clone()));
+        let store = VideoStore::new(context.backend, &stream, Some(context.requester.clone()));
         let limit = self.fragments_max.unwrap_or(match self.mode {
-            Mode::Live | Mode::LiveReplay => DEFAULT_LIVE_FRAGMENTS,
-            Mode::OnDemand => DEFAULT_ON_DEMAND_FRAGMENTS,
+            SessionMode::Live | SessionMode::LiveReplay => DEFAULT_LIVE_FRAGMENTS,
+            SessionMode::OnDemand => DEFAULT_ON_DEMAND_FRAGMENTS,
         }) as usize;
         let mut fragments = match self.mode {
-            Mode::Live => store.last(Select::ALL, limit).await?,
-            Mode::LiveReplay => selection.oldest(&store, limit.min(FIRST_REPLAY_FRAGMENTS)).await?,
-            Mode::OnDemand => selection.oldest(&store, limit).await?,
+            SessionMode::Live => store.last(FragmentFilter::ALL, limit).await?,
+            SessionMode::LiveReplay => {
+                selection.oldest(&store, limit.min(FIRST_REPLAY_FRAGMENTS)).await?
+            }
+            SessionMode::OnDemand => selection.oldest(&store, limit).await?,
         };
         let now_ms = context.backend.env.clock.stamp().ok_or_else(service_unavailable)?.0;
         let last = fragments.last().cloned().ok_or_else(no_fragments)?;
-        if self.mode == Mode::Live {
+        if self.mode == SessionMode::Live {
             if last.server_ms + last.duration_ms + LATE_MS_MAX < now_ms {
                 return Err(no_fragments());
             }
@@ -126,57 +128,61 @@ impl Options {
             fragments.retain(|fragment| fragment.breaks == last.breaks);
         }
         // After a discontinuity, players drop frames up to the next key frame.
-        let discontinuities = if fragments.iter().all(Fragment::is_independent) {
-            Discontinuities::Always
+        let discontinuities = if fragments.iter().all(FragmentRow::is_independent) {
+            DiscontinuityPolicy::Always
         } else {
-            Discontinuities::AtBreaks
+            DiscontinuityPolicy::AtBreaks
         };
         fragments.drain(..first_key(&fragments).unwrap_or(0));
         let first = &fragments[0];
         // This checks the codecs, and that the caller may decrypt.
         media::tracks(&store, first).await?;
-        Ok(Session {
+        Ok(PlaybackSession {
             stream_arn: stream.arn.clone(),
             expires_ms: now_ms + u64::from(self.seconds.unwrap_or(DEFAULT_SECONDS)) * 1_000,
             mode: self.mode.into(),
             selection: selection.starting_at(first),
-            fragments_max: if self.mode == Mode::OnDemand { fragments.len() } else { limit } as u32,
+            fragments_max: if self.mode == SessionMode::OnDemand { fragments.len() } else { limit }
+                as u32,
             first_position: first.position,
             first_breaks: first.breaks,
             origin_ms: first.elapsed_ms,
             live_since_ms: now_ms.saturating_sub(fragments.iter().map(media::span_ms).sum()),
             discontinuities: discontinuities.into(),
-            ..Session::default()
+            ..PlaybackSession::default()
         })
     }
 
-    fn selection(&self) -> Result<Selection> {
+    fn selection(&self) -> Result<FragmentSelection> {
         let start = match (self.mode, self.start, self.end) {
-            (Mode::Live, None, None) => Ok(Timestamp::default()),
-            (Mode::LiveReplay, Some(start), _) | (Mode::OnDemand, Some(start), Some(_)) => {
-                Ok(start)
+            (SessionMode::Live, None, None) => Ok(Timestamp::default()),
+            (SessionMode::LiveReplay, Some(start), _)
+            | (SessionMode::OnDemand, Some(start), Some(_)) => Ok(start),
+            (SessionMode::Live, ..) => Err("PlaybackMode LIVE takes no TimestampRange."),
+            (SessionMode::LiveReplay, ..) => {
+                Err("PlaybackMode LIVE_REPLAY needs a StartTimestamp.")
             }
-            (Mode::Live, ..) => Err("PlaybackMode LIVE takes no TimestampRange."),
-            (Mode::LiveReplay, ..) => Err("PlaybackMode LIVE_REPLAY needs a StartTimestamp."),
-            (Mode::OnDemand, None, None) => {
+            (SessionMode::OnDemand, None, None) => {
                 Err("The FragmentSelector is required for ON_DEMAND PlaybackMode.")
             }
-            (Mode::OnDemand, ..) => Err("PlaybackMode ON_DEMAND needs a complete TimestampRange."),
+            (SessionMode::OnDemand, ..) => {
+                Err("PlaybackMode ON_DEMAND needs a complete TimestampRange.")
+            }
         };
-        Selection::new(self.by_producer, start.map_err(invalid)?, self.end)
+        FragmentSelection::new(self.by_producer, start.map_err(invalid)?, self.end)
     }
 }
 
 /// The index of an early fragment that starts with a key frame. Players may stall on any other.
-fn first_key(fragments: &[Fragment]) -> Option<usize> {
+fn first_key(fragments: &[FragmentRow]) -> Option<usize> {
     let first = fragments.first()?;
-    let is_early = |fragment: &&Fragment| {
+    let is_early = |fragment: &&FragmentRow| {
         fragment.breaks == first.breaks && fragment.elapsed_ms <= first.elapsed_ms + SKIPPED_MS_MAX
     };
     fragments.iter().take_while(is_early).position(|fragment| fragment.starts_with_key)
 }
 
-async fn url(context: &Context<'_>, path: &str, session: &Session) -> Result<String> {
+async fn url(context: &Context<'_>, path: &str, session: &PlaybackSession) -> Result<String> {
     node_identity::prepare_sessions(context).await?;
     let key =
         node_identity::signing_key(context.backend, KEY_PURPOSE).ok_or_else(service_unavailable)?;

@@ -14,16 +14,18 @@ use api_wire::error::ApiError;
 use api_wire::protocol::ByteStream;
 use bytes::Bytes;
 use futures::{StreamExt, stream};
-use node_core::meters::{Events, Meters};
-use node_core::service::Streamed;
+use node_core::meters::{MeteredEvents, Meters};
+use node_core::service::StreamedResponse;
 use node_media::{ebml, write};
 use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::Instant;
 
-use super::{Origin, store_of};
-use crate::capture::Failure;
+use super::{TimestampOrigin, store_of};
+use crate::capture::CaptureFailure;
 use crate::metrics::VIDEO;
-use crate::store::{Fragment, Select, Store, StoreError, format_number, parse_number};
+use crate::store::{
+    FragmentFilter, FragmentRow, VideoStore, VideoStoreError, format_number, parse_number,
+};
 use crate::{Context, Result, VideoStream, streams};
 
 /// The most responses that a node sends at a time.
@@ -34,13 +36,16 @@ const CONNECTION_MAX: Duration = Duration::from_secs(45 * 60);
 const BATCH: usize = 64;
 const NUMBER_TAG: &str = "AWS_KINESISVIDEO_FRAGMENT_NUMBER";
 
-pub(crate) async fn get_media(context: &Context<'_>, input: GetMediaInput) -> Result<Streamed> {
+pub(crate) async fn get_media(
+    context: &Context<'_>,
+    input: GetMediaInput,
+) -> Result<StreamedResponse> {
     let stream = streams::find(context, &input).await?;
     let reader = Reader::new(context, stream, "GetMedia.Requests").ok_or_else(|| {
         let message = format!("This node already serves {READERS_MAX} readers.");
         ApiError::new(&specs::CONNECTION_LIMIT_EXCEEDED, message)
     })?;
-    let newest = reader.store.last(Select::ALL, 1).await?.pop().unwrap_or_default();
+    let newest = reader.store.last(FragmentFilter::ALL, 1).await?.pop().unwrap_or_default();
     let follower = Follower {
         select: start(&reader.store, input.start_selector, &newest).await?,
         reader,
@@ -56,13 +61,13 @@ pub(crate) async fn get_media(context: &Context<'_>, input: GetMediaInput) -> Re
             Err(error) => Some((failure(error, None), None)),
         }
     });
-    Ok(Streamed::raw(context, "video/webm", documents.flatten().boxed()))
+    Ok(StreamedResponse::raw(context, "video/webm", documents.flatten().boxed()))
 }
 
 pub(crate) async fn get_media_for_fragment_list(
     context: &Context<'_>,
     input: GetMediaForFragmentListInput,
-) -> Result<Streamed> {
+) -> Result<StreamedResponse> {
     let stream = streams::find(context, &input).await?;
     let numbers: Result<VecDeque<u64>> = input.fragments.iter().map(|text| number(text)).collect();
     let reader = Reader::new(context, stream, "GetMediaForFragmentList.Requests");
@@ -75,24 +80,28 @@ pub(crate) async fn get_media_for_fragment_list(
         });
         Some((document, (reader, numbers)))
     });
-    Ok(Streamed::raw(context, "video/webm", documents.flatten().boxed()))
+    Ok(StreamedResponse::raw(context, "video/webm", documents.flatten().boxed()))
 }
 
 /// A selection whose first fragment is the one to start with. That one may not exist yet.
-async fn start(store: &Store, selector: StartSelector, newest: &Fragment) -> Result<Select> {
+async fn start(
+    store: &VideoStore,
+    selector: StartSelector,
+    newest: &FragmentRow,
+) -> Result<FragmentFilter> {
     use StartSelectorType::*;
     let missing = |name| errors::invalid(format!("This StartSelectorType requires {name}."));
     let after = |text: Option<String>, name| {
         let number = number(&text.ok_or_else(|| missing(name))?)?;
-        Ok(Select::ALL.numbers(number.saturating_add(1)..))
+        Ok(FragmentFilter::ALL.numbers(number.saturating_add(1)..))
     };
     let origin = match selector.start_selector_type {
-        Earliest => return Ok(Select::ALL),
-        Now => return Ok(Select::ALL.numbers(newest.number..)),
+        Earliest => return Ok(FragmentFilter::ALL),
+        Now => return Ok(FragmentFilter::ALL.numbers(newest.number..)),
         FragmentNumber => return after(selector.after_fragment_number, "AfterFragmentNumber"),
         ContinuationToken => return after(selector.continuation_token, "ContinuationToken"),
-        ServerTimestamp => Origin::Server,
-        ProducerTimestamp => Origin::Producer,
+        ServerTimestamp => TimestampOrigin::Server,
+        ProducerTimestamp => TimestampOrigin::Producer,
     };
     let time = selector.start_timestamp.ok_or_else(|| missing("StartTimestamp"))?.as_millis();
     if let Some(holder) = origin.newest_at(store, time).await?
@@ -114,16 +123,16 @@ fn number(text: &str) -> Result<u64> {
 struct Follower {
     reader: Reader,
     /// Selects what follows the last fragment that was taken from `found`.
-    select: Select,
-    found: VecDeque<Fragment>,
-    newest: Fragment,
+    select: FragmentFilter,
+    found: VecDeque<FragmentRow>,
+    newest: FragmentRow,
     /// The position of the next fragment, once one was sent.
     position: Option<u64>,
     deadline: Instant,
 }
 
 impl Follower {
-    async fn next(&mut self) -> Result<Option<ByteStream>, StoreError> {
+    async fn next(&mut self) -> Result<Option<ByteStream>, VideoStoreError> {
         while Instant::now() < self.deadline {
             if self.found.is_empty() {
                 self.find().await?;
@@ -133,18 +142,18 @@ impl Follower {
             };
             if self.position.is_some_and(|next| next < fragment.position) {
                 // Expiry takes the oldest fragments. Any other gap is a declared loss.
-                let oldest = self.reader.store.first(Select::ALL, 1).await?.pop();
+                let oldest = self.reader.store.first(FragmentFilter::ALL, 1).await?.pop();
                 if oldest.is_none_or(|oldest| oldest.position >= fragment.position) {
-                    return Err(StoreError::Expired);
+                    return Err(VideoStoreError::Expired);
                 }
             }
-            self.select = Select::ALL.numbers(fragment.number + 1..);
+            self.select = FragmentFilter::ALL.numbers(fragment.number + 1..);
             if self.position.is_none() && self.lacks_later_part(&fragment).await {
                 continue;
             }
             let document = match self.reader.document(&fragment).await {
                 // The oldest fragment is always about to expire.
-                Err(StoreError::Expired) if self.position.is_none() => continue,
+                Err(VideoStoreError::Expired) if self.position.is_none() => continue,
                 document => document?,
             };
             self.position = Some(fragment.position + 1);
@@ -165,17 +174,17 @@ impl Follower {
 
     /// A lost part in the middle of a fragment aborts the response. The reader's next call starts
     /// with that fragment, and must get past it.
-    async fn lacks_later_part(&self, fragment: &Fragment) -> bool {
+    async fn lacks_later_part(&self, fragment: &FragmentRow) -> bool {
         for index in 1..fragment.parts() {
             if let Err(error) = self.reader.store.part(fragment, index).await {
-                return matches!(error, StoreError::Expired);
+                return matches!(error, VideoStoreError::Expired);
             }
         }
         false
     }
 
     /// Waits for fragments until the next one is three seconds overdue.
-    async fn find(&mut self) -> Result<(), StoreError> {
+    async fn find(&mut self) -> Result<(), VideoStoreError> {
         let store = &self.reader.store;
         // A start selector applies only to the first fragment.
         let limit = if self.position.is_some() { BATCH } else { 1 };
@@ -185,7 +194,7 @@ impl Follower {
             if let Some(last) = found.last().cloned() {
                 self.newest = match found.len() < limit {
                     true => last,
-                    false => store.last(Select::ALL, 1).await?.pop().unwrap_or(last),
+                    false => store.last(FragmentFilter::ALL, 1).await?.pop().unwrap_or(last),
                 };
                 self.found = found.into();
                 break;
@@ -197,7 +206,7 @@ impl Follower {
 
 /// Makes the documents of one response.
 struct Reader {
-    store: Store,
+    store: VideoStore,
     stream: Arc<VideoStream>,
     meters: Meters,
     /// The last fragment's header, and its id.
@@ -223,8 +232,8 @@ impl Reader {
         Some(reader)
     }
 
-    async fn listed(&mut self, number: u64) -> Result<ByteStream, StoreError> {
-        let fragment = self.store.by_number(number).await?.ok_or(StoreError::Expired)?;
+    async fn listed(&mut self, number: u64) -> Result<ByteStream, VideoStoreError> {
+        let fragment = self.store.by_number(number).await?.ok_or(VideoStoreError::Expired)?;
         let document = self.document(&fragment).await?;
         self.record(|events| {
             events.add(VIDEO.count("GetMediaForFragmentList.OutgoingFragments"), 1);
@@ -235,7 +244,7 @@ impl Reader {
 
     /// The first part is read at once, so that most failures can be reported in tags. A failure in
     /// a later part aborts the transfer, because no tag can follow half a cluster.
-    async fn document(&mut self, fragment: &Fragment) -> Result<ByteStream, StoreError> {
+    async fn document(&mut self, fragment: &FragmentRow) -> Result<ByteStream, VideoStoreError> {
         let header = match self.header.take() {
             Some((id, header)) if id == fragment.header_id => header,
             _ => self.store.header(fragment).await?,
@@ -256,20 +265,22 @@ impl Reader {
         Ok(stream::iter([header, tags.into(), first].map(Ok)).chain(rest).boxed())
     }
 
-    fn record(&self, record: impl FnOnce(&mut Events)) {
+    fn record(&self, record: impl FnOnce(&mut MeteredEvents)) {
         self.meters.record(self.stream.record.key.as_ref(), record);
     }
 }
 
 /// The document that ends a response with an error. Its form and the id 3000 were recorded on AWS.
-fn failure(error: StoreError, number: Option<u64>) -> ByteStream {
-    let Failure { id, code } = match error {
-        StoreError::Expired | StoreError::Deleted => {
-            Failure { id: 3000, code: "FRAGMENT_NOT_FOUND" }
+fn failure(error: VideoStoreError, number: Option<u64>) -> ByteStream {
+    let CaptureFailure { id, code } = match error {
+        VideoStoreError::Expired | VideoStoreError::Deleted => {
+            CaptureFailure { id: 3000, code: "FRAGMENT_NOT_FOUND" }
         }
-        StoreError::Key(_) => error.into(),
-        StoreError::Damaged => Failure { code: "DATA_DAMAGED", ..Failure::INTERNAL },
-        StoreError::Throttled | StoreError::Unavailable => Failure::INTERNAL,
+        VideoStoreError::Key(_) => error.into(),
+        VideoStoreError::Damaged => {
+            CaptureFailure { code: "DATA_DAMAGED", ..CaptureFailure::INTERNAL }
+        }
+        VideoStoreError::Throttled | VideoStoreError::Unavailable => CaptureFailure::INTERNAL,
     };
     let (id, number) = (id.to_string(), number.map(format_number));
     let mut tags = vec![("AWS_KINESISVIDEO_ERROR_CODE", code), ("AWS_KINESISVIDEO_ERROR_ID", &id)];

@@ -7,7 +7,7 @@ use api_video::{FragmentSelectorType, ListFragmentsInput, ListFragmentsOutput};
 use api_wire::timestamp::Timestamp;
 use base64::prelude::{BASE64_STANDARD, Engine};
 
-use crate::store::{Fragment, Select, Store, format_number};
+use crate::store::{FragmentFilter, FragmentRow, VideoStore, format_number};
 use crate::{Context, Result, VideoStream, streams};
 
 mod media;
@@ -35,7 +35,7 @@ pub(crate) async fn list_fragments(
         (None, None) => [0, 0, 0, u64::MAX],
     };
     ensure!(start <= end, "EndTimestamp must not be before StartTimestamp.");
-    let origin = if by_producer == 0 { Origin::Server } else { Origin::Producer };
+    let origin = if by_producer == 0 { TimestampOrigin::Server } else { TimestampOrigin::Producer };
     origin.check_end(context, &stream, end)?;
     let select = origin.within(start..=end).numbers(number..);
     let limit = input.max_results.unwrap_or(PAGE_MAX) as usize;
@@ -58,27 +58,27 @@ pub(crate) async fn list_fragments(
 }
 
 /// The store of a stream, which uses the KMS key with the caller's permissions.
-pub(crate) fn store_of(context: &Context<'_>, stream: &VideoStream) -> Store {
-    Store::new(context.backend, stream, Some(context.requester.clone()))
+pub(crate) fn store_of(context: &Context<'_>, stream: &VideoStream) -> VideoStore {
+    VideoStore::new(context.backend, stream, Some(context.requester.clone()))
 }
 
 /// One of a fragment's two timestamps.
 #[derive(Clone, Copy)]
-pub(crate) enum Origin {
+pub(crate) enum TimestampOrigin {
     Server,
     Producer,
 }
 
-impl Origin {
-    pub(crate) fn start_of(self, fragment: &Fragment) -> u64 {
+impl TimestampOrigin {
+    pub(crate) fn start_of(self, fragment: &FragmentRow) -> u64 {
         match self {
-            Origin::Server => fragment.server_ms,
-            Origin::Producer => fragment.producer_ms,
+            TimestampOrigin::Server => fragment.server_ms,
+            TimestampOrigin::Producer => fragment.producer_ms,
         }
     }
 
     /// The first millisecond after the fragment.
-    pub(crate) fn end_of(self, fragment: &Fragment) -> u64 {
+    pub(crate) fn end_of(self, fragment: &FragmentRow) -> u64 {
         self.start_of(fragment).saturating_add(fragment.duration_ms.max(1))
     }
 
@@ -93,22 +93,26 @@ impl Origin {
         let retention_ms = u64::from(stream.retention_hours) * 3_600_000;
         let oldest = context.backend.env.clock.now().0.saturating_sub(retention_ms);
         ensure!(
-            matches!(self, Origin::Producer) || end >= oldest,
+            matches!(self, TimestampOrigin::Producer) || end >= oldest,
             "End timestamp {end} is outside of the stream retention period."
         );
         Ok(())
     }
 
     /// Selects the fragments that start within `times`.
-    pub(crate) fn within(self, times: RangeInclusive<u64>) -> Select {
+    pub(crate) fn within(self, times: RangeInclusive<u64>) -> FragmentFilter {
         match self {
-            Origin::Server => Select::ALL.server_ms(times),
-            Origin::Producer => Select::ALL.producer_ms(times),
+            TimestampOrigin::Server => FragmentFilter::ALL.server_ms(times),
+            TimestampOrigin::Producer => FragmentFilter::ALL.producer_ms(times),
         }
     }
 
     /// The newest fragment that holds `time`, or else the one that ended last before it.
-    pub(crate) async fn newest_at(self, store: &Store, time: u64) -> Result<Option<Fragment>> {
+    pub(crate) async fn newest_at(
+        self,
+        store: &VideoStore,
+        time: u64,
+    ) -> Result<Option<FragmentRow>> {
         let select = self.within(time.saturating_sub(LOOK_BACK_MS)..=time);
         // Producer times may go back, so the newest candidate need not be the right one.
         let candidates = store.last(select, PAGE_MAX as usize).await?.into_iter();

@@ -7,11 +7,11 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use node_core::routing::kinds::{Execution, KindHandler};
-use node_core::routing::local::{Done, Local};
+use node_core::routing::local::{CommandOutcome, LocalExecutor};
 use prost::Message;
 use raft::command::video::{VideoCommand, VideoOp};
 use raft::group::ProposeError;
-use raft::machine::Reply;
+use raft::machine::MachineReply;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
@@ -19,18 +19,24 @@ use tokio::time::Instant;
 pub struct VideoHandler;
 
 impl KindHandler for VideoHandler {
-    fn receive(&self, local: &Local, id: GroupId, command: Bytes, wait: Duration) -> Execution {
+    fn receive(
+        &self,
+        local: &LocalExecutor,
+        id: GroupId,
+        command: Bytes,
+        wait: Duration,
+    ) -> Execution {
         Box::pin(query(local.clone(), id, command, wait))
     }
 }
 
 /// Answers a query. If it finds no fragment, it waits up to `wait` for one.
 async fn query(
-    local: Local,
+    local: LocalExecutor,
     id: GroupId,
     command: Bytes,
     wait: Duration,
-) -> Result<Done, ProposeError> {
+) -> Result<CommandOutcome, ProposeError> {
     let deadline = Instant::now() + wait;
     let op = VideoCommand::decode(command).unwrap_or_default().op;
     let group = local.open(id).await?;
@@ -38,7 +44,7 @@ async fn query(
         group.note_use();
         let (mut applied, seen) = (group.replica().applied(), group.leadership());
         if !group.leads_with_lease() {
-            group.confirmed().await?;
+            group.confirm_leadership().await?;
         }
         // The retention may have changed. The leader puts new settings before any command.
         if local.newer_settings(&group).is_some() {
@@ -48,14 +54,14 @@ async fn query(
         let found = group.replica().read(|m| m.as_video()?.query(op.as_ref()?, group.time(m)));
         // A replica that was closed meanwhile looks empty.
         if !group.leads_with_lease() {
-            group.confirmed().await?;
+            group.confirm_leadership().await?;
         }
         let Some(found) = found else {
-            return Ok(Done::at_once(Reply::Unintelligible));
+            return Ok(CommandOutcome::immediate(MachineReply::Unintelligible));
         };
         let reply = group.read_payloads(found).await?;
         if !reply.fragments.is_empty() || reply.resume.is_some() || Instant::now() >= deadline {
-            return Ok(Done::at_once(Reply::of(reply)));
+            return Ok(CommandOutcome::immediate(MachineReply::of(reply)));
         }
         tokio::select! {
             // The order does not matter: every branch only triggers another read.

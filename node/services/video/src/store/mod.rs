@@ -12,19 +12,19 @@ use node_core::keys::KeyError;
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::router::RouteError;
-use node_core::sealing::{Encryption, Sealer};
+use node_core::sealing::{ResourceEncryption, Sealer};
 use node_core::service::Backend;
 use raft::command::catalog::ResourceKey;
-use raft::command::shard::Configure;
-pub(crate) use raft::command::video::{Fragment, Select};
+use raft::command::shard::ConfigureShard;
+pub(crate) use raft::command::video::{FragmentFilter, FragmentRow};
 use raft::command::video::{VideoCommand, VideoOp, VideoReply};
 use raft::env::{Backoff, Clock};
 use raft::machine::Machine;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-use crate::Video;
-use crate::streams::{KEY_ERRORS, Settings, VideoStream};
+use crate::VideoService;
+use crate::streams::{KEY_ERRORS, VideoStream, VideoStreamSettings};
 
 mod handler;
 mod reader;
@@ -32,7 +32,7 @@ mod writer;
 
 pub use handler::VideoHandler;
 pub(crate) use reader::ReadBudget;
-pub(crate) use writer::{Closing, Writer};
+pub(crate) use writer::{FragmentEnd, FragmentWriter};
 
 /// Fills a fragment number up to AWS's 47 digits.
 const NUMBER_PREFIX: &str = "913438523331814323926820626";
@@ -46,29 +46,29 @@ const OUTAGE_MAX: Duration = Duration::from_secs(30);
 const THROTTLED_MAX: Duration = Duration::from_secs(5);
 const RETRY: Backoff = Backoff::new(Duration::from_millis(20), Duration::from_millis(500));
 
-type Result<T> = std::result::Result<T, StoreError>;
+type Result<T> = std::result::Result<T, VideoStoreError>;
 
 /// One caller's access to one stream.
 #[derive(Clone)]
-pub(crate) struct Store {
+pub(crate) struct VideoStore {
     group: GroupId,
     client: InternalClient,
     clock: Arc<dyn Clock>,
     sealer: Arc<Sealer>,
-    encryption: Option<Arc<Encryption>>,
+    encryption: Option<Arc<ResourceEncryption>>,
     requester: Option<Arc<Requester>>,
     budget: ReadBudget,
 }
 
-impl Store {
+impl VideoStore {
     /// Without a requester, the state of the stream's key applies, but not its policy.
     pub(crate) fn new(
         backend: &Backend,
         stream: &VideoStream,
         requester: Option<Requester>,
-    ) -> Store {
-        let budget = backend.with_service(|video: &Video| video.read_budget.clone());
-        Store {
+    ) -> VideoStore {
+        let budget = backend.with_service(|video: &VideoService| video.read_budget.clone());
+        VideoStore {
             group: stream.partition(0).group,
             client: backend.internal(),
             clock: backend.env.clock.clone(),
@@ -86,33 +86,33 @@ impl Store {
 
     /// Waits for the time, which a node may not know just after its start.
     async fn now_ms(&self) -> Result<u64> {
-        let begun = Instant::now();
-        while begun.elapsed() < OUTAGE_MAX {
+        let started = Instant::now();
+        while started.elapsed() < OUTAGE_MAX {
             if let Some(now) = self.clock.stamp() {
                 return Ok(now.0);
             }
             tokio::time::sleep(RETRY.pause(0)).await;
         }
-        Err(StoreError::Unavailable)
+        Err(VideoStoreError::Unavailable)
     }
 
     /// `wait` is set for a query. The router retries through an election. Writes are retried for
     /// longer, because an error would cost the producer its connection.
     async fn execute(&self, op: VideoOp, wait: Option<Duration>) -> Result<VideoReply> {
-        let (command, begun, mut attempt) = (VideoCommand::encoded(op), Instant::now(), 0);
+        let (command, started, mut attempt) = (VideoCommand::encoded(op), Instant::now(), 0);
         loop {
             let (error, wait_max) =
                 match self.client.execute(self.group, command.clone(), wait).await {
                     Ok(reply) => return Ok(reply),
-                    Err(RouteError::NoSuchGroup(_)) => return Err(StoreError::Deleted),
-                    Err(RouteError::Damaged(_)) => return Err(StoreError::Damaged),
-                    Err(RouteError::Busy(_)) => (StoreError::Throttled, THROTTLED_MAX),
+                    Err(RouteError::NoSuchGroup(_)) => return Err(VideoStoreError::Deleted),
+                    Err(RouteError::Damaged(_)) => return Err(VideoStoreError::Damaged),
+                    Err(RouteError::Busy(_)) => (VideoStoreError::Throttled, THROTTLED_MAX),
                     Err(RouteError::Unavailable(_)) if wait.is_none() => {
-                        (StoreError::Unavailable, OUTAGE_MAX)
+                        (VideoStoreError::Unavailable, OUTAGE_MAX)
                     }
-                    Err(_) => return Err(StoreError::Unavailable),
+                    Err(_) => return Err(VideoStoreError::Unavailable),
                 };
-            if begun.elapsed() >= wait_max {
+            if started.elapsed() >= wait_max {
                 return Err(error);
             }
             tokio::time::sleep(RETRY.pause(attempt)).await;
@@ -128,7 +128,7 @@ pub(crate) fn newer_settings(
     machine: &Machine,
 ) -> Option<Bytes> {
     let known = machine.as_video()?.config_version();
-    let stream = catalog.resource_here::<Settings>(key)?;
+    let stream = catalog.local_resource::<VideoStreamSettings>(key)?;
     (stream.record.version > known).then(|| VideoCommand::encoded(settings(&stream)))
 }
 
@@ -137,12 +137,12 @@ fn settings(stream: &VideoStream) -> VideoOp {
         0 => (BUFFER_MS, BUFFER_BYTES),
         hours => (u64::from(hours) * 3_600_000, 0),
     };
-    VideoOp::Configure(Configure {
+    VideoOp::Configure(ConfigureShard {
         version: stream.record.version,
         retention_ms,
         bytes_max,
         kept_since_ms: stream.kept_since_ms,
-        ..Configure::default()
+        ..ConfigureShard::default()
     })
 }
 
@@ -159,7 +159,7 @@ pub(crate) fn parse_number(text: &str) -> Option<u64> {
 
 /// Why a read or a write failed.
 #[derive(Debug)]
-pub(crate) enum StoreError {
+pub(crate) enum VideoStoreError {
     /// The stream was deleted.
     Deleted,
     /// The fragment has expired, or was open for too long.
@@ -174,30 +174,30 @@ pub(crate) enum StoreError {
     Key(KeyError),
 }
 
-impl fmt::Display for StoreError {
+impl fmt::Display for VideoStoreError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            StoreError::Deleted => "the stream was deleted",
-            StoreError::Expired => "the fragment has expired",
-            StoreError::Throttled => "the stream is throttled",
-            StoreError::Unavailable => "the stream is unavailable",
-            StoreError::Damaged => "the stream's data is missing or damaged",
-            StoreError::Key(error) => return write!(f, "{error}"),
+            VideoStoreError::Deleted => "the stream was deleted",
+            VideoStoreError::Expired => "the fragment has expired",
+            VideoStoreError::Throttled => "the stream is throttled",
+            VideoStoreError::Unavailable => "the stream is unavailable",
+            VideoStoreError::Damaged => "the stream's data is missing or damaged",
+            VideoStoreError::Key(error) => return write!(f, "{error}"),
         })
     }
 }
 
-impl std::error::Error for StoreError {}
+impl std::error::Error for VideoStoreError {}
 
-impl From<StoreError> for ApiError {
-    fn from(error: StoreError) -> ApiError {
+impl From<VideoStoreError> for ApiError {
+    fn from(error: VideoStoreError) -> ApiError {
         match error {
-            StoreError::Deleted => errors::stream_not_found(),
-            StoreError::Expired => errors::not_found("The fragment has expired."),
-            StoreError::Throttled => errors::throttled(),
-            StoreError::Unavailable => service_unavailable(),
-            StoreError::Damaged => data_damaged(),
-            StoreError::Key(error) => KEY_ERRORS.of(&error),
+            VideoStoreError::Deleted => errors::stream_not_found(),
+            VideoStoreError::Expired => errors::not_found("The fragment has expired."),
+            VideoStoreError::Throttled => errors::throttled(),
+            VideoStoreError::Unavailable => service_unavailable(),
+            VideoStoreError::Damaged => data_damaged(),
+            VideoStoreError::Key(error) => KEY_ERRORS.of(&error),
         }
     }
 }

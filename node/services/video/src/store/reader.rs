@@ -5,11 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use raft::command::video::{List, ReadPart, VideoOp};
+use raft::command::video::{ListFragments, ReadPart, VideoOp};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::Instant;
 
-use super::{Fragment, Result, Select, Store, StoreError};
+use super::{FragmentFilter, FragmentRow, Result, VideoStore, VideoStoreError};
 
 /// The most bytes of whole fragments that a node holds.
 const BUDGET_BYTES: u32 = 128 << 20;
@@ -38,54 +38,62 @@ impl AsRef<[u8]> for Counted {
     }
 }
 
-impl Store {
+impl VideoStore {
     /// The oldest `limit` selected fragments.
-    pub(crate) async fn first(&self, select: Select, limit: usize) -> Result<Vec<Fragment>> {
+    pub(crate) async fn first(
+        &self,
+        select: FragmentFilter,
+        limit: usize,
+    ) -> Result<Vec<FragmentRow>> {
         self.wait(select, limit, Duration::ZERO).await
     }
 
-    /// Like [`Store::first`], but waits up to `wait` if there are none.
+    /// Like [`VideoStore::first`], but waits up to `wait` if there are none.
     pub(crate) async fn wait(
         &self,
-        select: Select,
+        select: FragmentFilter,
         limit: usize,
         wait: Duration,
-    ) -> Result<Vec<Fragment>> {
+    ) -> Result<Vec<FragmentRow>> {
         self.list(query(select, limit), Instant::now() + wait).await
     }
 
     /// The newest `limit` selected fragments.
-    pub(crate) async fn last(&self, select: Select, limit: usize) -> Result<Vec<Fragment>> {
-        let list = List { is_reverse: true, ..query(select, limit) };
+    pub(crate) async fn last(
+        &self,
+        select: FragmentFilter,
+        limit: usize,
+    ) -> Result<Vec<FragmentRow>> {
+        let list = ListFragments { is_reverse: true, ..query(select, limit) };
         let mut fragments = self.list(list, Instant::now()).await?;
         fragments.reverse();
         Ok(fragments)
     }
 
-    pub(crate) async fn by_number(&self, number: u64) -> Result<Option<Fragment>> {
-        Ok(self.first(Select::ALL.numbers(number..=number), 1).await?.pop())
+    pub(crate) async fn by_number(&self, number: u64) -> Result<Option<FragmentRow>> {
+        Ok(self.first(FragmentFilter::ALL.numbers(number..=number), 1).await?.pop())
     }
 
     /// The header of the request that brought a fragment.
-    pub(crate) async fn header(&self, fragment: &Fragment) -> Result<Bytes> {
-        let select = Select::ALL.numbers(fragment.number..=fragment.number);
-        let list = List { wants_header: true, ..query(select, 1) };
+    pub(crate) async fn header(&self, fragment: &FragmentRow) -> Result<Bytes> {
+        let select = FragmentFilter::ALL.numbers(fragment.number..=fragment.number);
+        let list = ListFragments { wants_header: true, ..query(select, 1) };
         self.data(fragment, VideoOp::List(list)).await
     }
 
-    /// One of [`Fragment::parts`].
-    pub(crate) async fn part(&self, fragment: &Fragment, index: usize) -> Result<Bytes> {
-        let block = *fragment.blocks.get(index).ok_or(StoreError::Expired)?;
+    /// One of [`FragmentRow::parts`].
+    pub(crate) async fn part(&self, fragment: &FragmentRow, index: usize) -> Result<Bytes> {
+        let block = *fragment.blocks.get(index).ok_or(VideoStoreError::Expired)?;
         let reserved = fragment.reserved;
         self.data(fragment, VideoOp::Read(ReadPart { reserved, block })).await
     }
 
     /// All parts in one piece. It counts against the node's budget until its last slice is dropped.
-    pub(crate) async fn whole(&self, fragment: &Fragment) -> Result<Bytes> {
+    pub(crate) async fn whole(&self, fragment: &FragmentRow) -> Result<Bytes> {
         let size = fragment.bytes.min(BUDGET_BYTES.into()) as u32;
         let share = self.budget.0.clone().acquire_many_owned(size);
         let Ok(Ok(_share)) = tokio::time::timeout(BUDGET_TIMEOUT, share).await else {
-            return Err(StoreError::Throttled);
+            return Err(VideoStoreError::Throttled);
         };
         let bytes = if fragment.parts() == 1 {
             self.part(fragment, 0).await?
@@ -100,7 +108,7 @@ impl Store {
     }
 
     /// Lists page by page.
-    async fn list(&self, mut list: List, deadline: Instant) -> Result<Vec<Fragment>> {
+    async fn list(&self, mut list: ListFragments, deadline: Instant) -> Result<Vec<FragmentRow>> {
         let mut fragments = Vec::new();
         while list.limit > 0 {
             let wait = match fragments.is_empty() {
@@ -119,17 +127,17 @@ impl Store {
         Ok(fragments)
     }
 
-    async fn data(&self, fragment: &Fragment, query: VideoOp) -> Result<Bytes> {
+    async fn data(&self, fragment: &FragmentRow, query: VideoOp) -> Result<Bytes> {
         let reply = self.execute(query, Some(Duration::ZERO)).await?;
-        let mut data = reply.data.ok_or(StoreError::Expired)?;
+        let mut data = reply.data.ok_or(VideoStoreError::Expired)?;
         if fragment.is_sealed {
             let mut opener = self.sealer.opener(None, self.requester.as_deref());
-            opener.open(&mut data).await.map_err(StoreError::Key)?;
+            opener.open(&mut data).await.map_err(VideoStoreError::Key)?;
         }
         Ok(data)
     }
 }
 
-fn query(select: Select, limit: usize) -> List {
-    List { select, limit: limit as u64, ..List::default() }
+fn query(select: FragmentFilter, limit: usize) -> ListFragments {
+    ListFragments { select, limit: limit as u64, ..ListFragments::default() }
 }

@@ -8,17 +8,17 @@ use std::sync::Arc;
 
 use bytes::{Bytes, BytesMut};
 use node_core::sealing::SealingKey;
-use raft::command::video::{Append, Close, VideoOp};
+use raft::command::video::{AppendPart, CloseFragment, VideoOp};
 use ring::digest::{self, SHA256};
 
-use super::{Fragment, Result, Store, StoreError};
+use super::{FragmentRow, Result, VideoStore, VideoStoreError};
 
 /// The size of a full part.
 const PART_BYTES: usize = 512 << 10;
 
 /// One connection's writer. Drop it after an error or a cancelled call.
-pub(crate) struct Writer {
-    store: Store,
+pub(crate) struct FragmentWriter {
+    store: VideoStore,
     /// Sealed by the first fragment, if the stream has a key.
     header: Bytes,
     header_id: u64,
@@ -28,14 +28,14 @@ pub(crate) struct Writer {
     /// The number for the next fragment.
     reserved: Option<u64>,
     /// The open fragment's row, data key, digest and unwritten bytes.
-    row: Fragment,
+    row: FragmentRow,
     key: Option<Arc<SealingKey>>,
     digest: digest::Context,
     part: BytesMut,
 }
 
 /// What is known of a fragment at its end.
-pub(crate) struct Closing {
+pub(crate) struct FragmentEnd {
     pub(crate) producer_ms: u64,
     pub(crate) duration_ms: u64,
     pub(crate) starts_with_key: bool,
@@ -45,24 +45,24 @@ pub(crate) struct Closing {
 }
 
 /// A fragment that is on disk on a majority of replicas.
-pub(crate) struct Persisted {
-    /// Differs from the number of [`Writer::begin`] if the fragment was resent or overtaken.
+pub(crate) struct PersistedFragment {
+    /// Differs from the number of [`FragmentWriter::begin`] if the fragment was resent or overtaken.
     pub(crate) number: u64,
     pub(crate) is_resend: bool,
 }
 
-impl Store {
+impl VideoStore {
     /// A writer for fragments that have this header.
-    pub(crate) fn writer(&self, header: Bytes) -> Writer {
+    pub(crate) fn writer(&self, header: Bytes) -> FragmentWriter {
         let hash = digest::digest(&SHA256, &header);
-        Writer {
+        FragmentWriter {
             store: self.clone(),
             header,
             header_id: hash.as_ref().iter().fold(0, |id, byte| (id << 8) | u64::from(*byte)),
             connection: None,
             connected_ms: self.clock.stamp().map_or(u64::MAX, |now| now.0),
             reserved: None,
-            row: Fragment::default(),
+            row: FragmentRow::default(),
             key: None,
             digest: digest::Context::new(&SHA256),
             part: BytesMut::new(),
@@ -76,11 +76,11 @@ impl Store {
 
     async fn key(&self) -> Result<Option<Arc<SealingKey>>> {
         let key = self.sealer.key(self.encryption.as_deref(), self.requester.as_deref());
-        key.await.map_err(StoreError::Key)
+        key.await.map_err(VideoStoreError::Key)
     }
 }
 
-impl Writer {
+impl FragmentWriter {
     /// Opens a fragment, and returns its likely number. A fragment that is still open is abandoned.
     pub(crate) async fn begin(&mut self) -> Result<u64> {
         self.key = self.store.key().await?;
@@ -92,13 +92,13 @@ impl Writer {
             self.connection = Some(reserved);
             self.header = self.seal(self.header.clone());
         }
-        self.row = Fragment {
+        self.row = FragmentRow {
             reserved,
             server_ms: self.store.now_ms().await?,
             header: Some(self.header.clone()),
             header_id: self.header_id,
             is_sealed: self.key.is_some(),
-            ..Fragment::default()
+            ..FragmentRow::default()
         };
         self.digest = digest::Context::new(&SHA256);
         self.part.clear();
@@ -117,7 +117,7 @@ impl Writer {
         while !bytes.is_empty() {
             if self.part.len() == PART_BYTES {
                 let (reserved, data) = (self.row.reserved, self.take_part());
-                let append = VideoOp::Append(Append { reserved, data });
+                let append = VideoOp::Append(AppendPart { reserved, data });
                 self.row.blocks.push(self.store.execute(append, None).await?.block);
             }
             let room = PART_BYTES - self.part.len();
@@ -131,9 +131,9 @@ impl Writer {
     }
 
     /// Makes the open fragment durable and visible.
-    pub(crate) async fn close(&mut self, closing: Closing) -> Result<Persisted> {
-        let close = Box::new(Close {
-            fragment: Fragment {
+    pub(crate) async fn close(&mut self, closing: FragmentEnd) -> Result<PersistedFragment> {
+        let close = Box::new(CloseFragment {
+            fragment: FragmentRow {
                 producer_ms: closing.producer_ms,
                 duration_ms: closing.duration_ms,
                 starts_with_key: closing.starts_with_key,
@@ -148,8 +148,8 @@ impl Writer {
         });
         let reply = self.store.execute(VideoOp::Close(close), None).await?;
         self.reserved = Some(reply.reserved);
-        Ok(Persisted {
-            number: reply.number.ok_or(StoreError::Expired)?,
+        Ok(PersistedFragment {
+            number: reply.number.ok_or(VideoStoreError::Expired)?,
             is_resend: reply.is_resend,
         })
     }

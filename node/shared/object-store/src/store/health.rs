@@ -44,7 +44,7 @@ struct FailedProbe {
 }
 
 /// A call in progress. It counts as failed unless it is answered, also if its caller gives up.
-pub(super) struct Attempt<'a> {
+pub(super) struct StoreAttempt<'a> {
     health: &'a StoreHealth,
     pub(super) is_answered: bool,
 }
@@ -57,8 +57,8 @@ impl StoreHealth {
         entry.or_insert_with(|| Arc::new(StoreHealth { endpoint, ..Self::default() })).clone()
     }
 
-    pub(super) fn attempt(&self) -> Attempt<'_> {
-        Attempt { health: self, is_answered: false }
+    pub(super) fn attempt(&self) -> StoreAttempt<'_> {
+        StoreAttempt { health: self, is_answered: false }
     }
 
     /// Returns at once unless the store is failing. It then runs `probe`, or shares the failure of
@@ -105,7 +105,7 @@ impl StoreHealth {
     }
 }
 
-impl Drop for Attempt<'_> {
+impl Drop for StoreAttempt<'_> {
     fn drop(&mut self) {
         if self.is_answered {
             self.health.failures.store(0, Relaxed);

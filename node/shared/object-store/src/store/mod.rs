@@ -15,12 +15,12 @@ mod directory;
 mod health;
 mod remote;
 
-pub use directory::Directory;
-pub(crate) use remote::Remote;
+pub use directory::DirectoryStore;
 pub use remote::RemoteConfig;
+pub(crate) use remote::RemoteStore;
 
 /// An object store. It checks no permissions and raises no events.
-pub trait Store: Debug + Send + Sync {
+pub trait ObjectStore: Debug + Send + Sync {
     /// Executes one S3 operation. A success has the status, headers and XML of S3's response.
     ///
     /// # Errors
@@ -113,7 +113,7 @@ pub struct ObjectInfo {
 
 /// Looks up an object or a version. Returns `None` if it or its bucket is missing.
 pub async fn stat(
-    store: &dyn Store,
+    store: &dyn ObjectStore,
     bucket: &str,
     key: &str,
     version: Option<&str>,
@@ -131,7 +131,7 @@ pub async fn stat(
 }
 
 /// Whether the store has a bucket.
-pub async fn has_bucket(store: &dyn Store, bucket: &str) -> Result<bool, ApiError> {
+pub async fn has_bucket(store: &dyn ObjectStore, bucket: &str) -> Result<bool, ApiError> {
     let request = StoreRequest::new(Operation::HeadBucket, bucket, "");
     Ok(found(store.call(request).await)?.is_some())
 }
@@ -139,10 +139,10 @@ pub async fn has_bucket(store: &dyn Store, bucket: &str) -> Result<bool, ApiErro
 /// A bucket's versioning, `Enabled` or `Suspended`. `None` if it has never kept versions.
 ///
 /// # Errors
-/// As for [`ask`].
-pub async fn versioning(store: &dyn Store, bucket: &str) -> Result<Option<String>, ApiError> {
+/// As for [`request_document`].
+pub async fn versioning(store: &dyn ObjectStore, bucket: &str) -> Result<Option<String>, ApiError> {
     let request = StoreRequest::new(Operation::GetBucketVersioning, bucket, "");
-    match ask::<xml::StoreAnswer>(store, request).await {
+    match request_document::<xml::StoreAnswer>(store, request).await {
         Err(error) if error.is(&errors::NOT_IMPLEMENTED) => Ok(None),
         answer => Ok(Some(answer?.status).filter(|status| !status.is_empty())),
     }
@@ -178,9 +178,9 @@ pub fn etag(response: &Response<Body>) -> Option<String> {
 /// Executes an operation, and reads the document of its response.
 ///
 /// # Errors
-/// As for [`Store::call`], or if the document is malformed.
-pub async fn ask<T: serde::de::DeserializeOwned>(
-    store: &dyn Store,
+/// As for [`ObjectStore::call`], or if the document is malformed.
+pub async fn request_document<T: serde::de::DeserializeOwned>(
+    store: &dyn ObjectStore,
     request: StoreRequest,
 ) -> Result<T, ApiError> {
     // Enough for a listing of 1,000 of the longest keys.
@@ -204,7 +204,7 @@ pub fn no_store() -> ApiError {
 #[derive(Debug)]
 pub(crate) struct NoStore;
 
-impl Store for NoStore {
+impl ObjectStore for NoStore {
     fn call(&self, _: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>> {
         Box::pin(async { Err(no_store()) })
     }

@@ -9,7 +9,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use api_s3::errors::{self, store_failed};
 use api_s3::input::{header, set_header};
-use api_s3::routes::{self, Scope};
+use api_s3::routes::{self, PathScope};
 use api_s3::source::CopySource;
 use api_s3::{Operation, names, payload, versions, xml};
 use api_wire::error::{self, ApiError};
@@ -21,7 +21,7 @@ use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
 use http::header::CONTENT_LENGTH;
 use http::{HeaderMap, Request, Response, StatusCode};
-use node_core::http_client::{ANSWER_BYTES_MAX, StreamingClient};
+use node_core::http_client::{RESPONSE_BODY_BYTES_MAX, StreamingClient};
 use raft::env::Env;
 use serde_json::json;
 use tokio::sync::{OnceCell, watch};
@@ -29,7 +29,9 @@ use tokio::time::timeout;
 
 use super::chunks::{self, ChunkSigner};
 use super::health::StoreHealth;
-use super::{Store, StoreRequest, ask, etag, nonsense, stat, version, versioning};
+use super::{
+    ObjectStore, StoreRequest, etag, nonsense, request_document, stat, version, versioning,
+};
 
 /// How long the store may neither read nor answer.
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
@@ -58,7 +60,7 @@ impl fmt::Debug for RemoteConfig {
     }
 }
 
-pub(crate) struct Remote {
+pub(crate) struct RemoteStore {
     config: RemoteConfig,
     client: StreamingClient,
     health: Arc<StoreHealth>,
@@ -67,13 +69,13 @@ pub(crate) struct Remote {
     env: Env,
 }
 
-impl fmt::Debug for Remote {
+impl fmt::Debug for RemoteStore {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.config.fmt(f)
     }
 }
 
-impl Store for Remote {
+impl ObjectStore for RemoteStore {
     fn call(&self, request: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>> {
         Box::pin(async move {
             self.ready(&request.bucket).await?;
@@ -111,11 +113,11 @@ impl Store for Remote {
     }
 }
 
-impl Remote {
-    pub(crate) fn new(config: RemoteConfig, env: &Env) -> Remote {
+impl RemoteStore {
+    pub(crate) fn new(config: RemoteConfig, env: &Env) -> RemoteStore {
         let health = StoreHealth::of(&config.endpoint);
         let client = StreamingClient::new(env.net.clone());
-        Remote { config, client, health, keeps_segments: OnceCell::new(), env: env.clone() }
+        RemoteStore { config, client, health, keeps_segments: OnceCell::new(), env: env.clone() }
     }
 
     /// Succeeds if the store answers, even with a denial.
@@ -130,13 +132,13 @@ impl Remote {
 
     async fn execute(&self, request: StoreRequest) -> Result<Response<Body>, ApiError> {
         let operation = request.operation;
-        let patience = if copies(operation) { COPY_TIMEOUT } else { STALL_TIMEOUT };
+        let stall_timeout = if copies(operation) { COPY_TIMEOUT } else { STALL_TIMEOUT };
         let request = self.prepare(self.with_checksum(request).await?)?;
         let mut attempt = self.health.attempt();
-        let response = self.send(request, patience).await?;
+        let response = self.send(request, stall_timeout).await?;
         attempt.is_answered = !is_outage(response.status());
         drop(attempt);
-        timeout(patience, interpret(operation, response)).await.map_err(|_| stalled())?
+        timeout(stall_timeout, interpret(operation, response)).await.map_err(|_| stalled())?
     }
 
     /// SeaweedFS takes `a//b` for `a/b`, which would bypass a policy that protects the latter.
@@ -158,7 +160,7 @@ impl Remote {
             Err(error) => return Err(error),
         };
         let list = StoreRequest::new(Operation::ListObjects, bucket, "").with("prefix", &key);
-        let listing = ask::<xml::Listing>(self, list).await;
+        let listing = request_document::<xml::Listing>(self, list).await;
         let delete = StoreRequest::new(Operation::DeleteObject, bucket, &key);
         self.execute(delete.of_version(id.as_deref())).await?;
         Ok(listing?.page().ok_or_else(nonsense)?.objects.iter().any(|object| object.key == key))
@@ -207,7 +209,8 @@ impl Remote {
             .with("encoding-type", "url")
             .with("max-keys", 1)
             .with("prefix", key);
-        let page = ask::<xml::Listing>(self, list).await?.page().ok_or_else(nonsense)?;
+        let page =
+            request_document::<xml::Listing>(self, list).await?.page().ok_or_else(nonsense)?;
         Ok(page.objects.iter().all(|object| object.key != key))
     }
 
@@ -307,7 +310,7 @@ impl Remote {
     async fn send(
         &self,
         mut request: Request<Body>,
-        patience: Duration,
+        stall_timeout: Duration,
     ) -> Result<Response<Body>, ApiError> {
         let signer = self.sign(&mut request)?;
         let progress = Arc::new(watch::Sender::new(None));
@@ -324,7 +327,7 @@ impl Remote {
                     Some(error) => Err(error),
                     None => sent.map_err(store_failed),
                 },
-                moved = timeout(patience, watching.changed()) => {
+                moved = timeout(stall_timeout, watching.changed()) => {
                     drop(moved.map_err(|_| stalled())?);
                 }
             }
@@ -359,7 +362,7 @@ async fn interpret(
     if is_success && route.method == "GET" {
         return Ok(relayed.map(|_| response.into_body()));
     }
-    let body = response.into_body().read(ANSWER_BYTES_MAX).await.map_err(|_| nonsense())?;
+    let body = response.into_body().read(RESPONSE_BODY_BYTES_MAX).await.map_err(|_| nonsense())?;
     let answer: xml::StoreAnswer = xml::parse(&body).unwrap_or_default();
     // A copy that fails late has status 200 and an error's document.
     if !is_success || !answer.code.is_empty() {
@@ -404,7 +407,7 @@ fn relayed_headers(headers: &HeaderMap) -> HeaderMap {
 }
 
 fn copies(operation: Operation) -> bool {
-    operation.route().scope == Scope::Copy || operation == Operation::CompleteMultipartUpload
+    operation.route().scope == PathScope::Copy || operation == Operation::CompleteMultipartUpload
 }
 
 fn is_outage(status: StatusCode) -> bool {

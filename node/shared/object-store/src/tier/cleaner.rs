@@ -11,12 +11,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use node_core::routing::catalog::pages::each_group;
-use node_core::routing::router::Command;
+use node_core::routing::router::RoutedCommand;
 use node_core::service::Backend;
-use node_core::workers::frame::{Guard, Sweep};
+use node_core::workers::frame::{PanicGuard, Sweep};
 use raft::machine::MachineKind;
-use raft::machine::tier::{ObjectId, Objects};
-use raft::planted::{Bug, planted};
+use raft::machine::tier::{ObjectId, TierObjects};
+use raft::planted::{PlantedBug, planted};
 use raft::types::{GroupId, NodeId};
 use tokio::time::{Instant, sleep};
 
@@ -36,7 +36,7 @@ const LISTED_MAX: usize = 2_000_000;
 /// Objects that are examined under a replica's lock at a time.
 const AT_ONCE: usize = 1000;
 
-pub(super) struct Cleaner {
+pub(super) struct TierCleaner {
     pub(super) tier: Arc<Tier>,
     pub(super) backend: Backend,
 }
@@ -50,10 +50,10 @@ struct Findings {
     undecided: BTreeMap<GroupId, (ObjectId, Instant)>,
 }
 
-impl Sweep for Cleaner {
+impl Sweep for TierCleaner {
     const NAME: &'static str = "tier_cleanup";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         let interval = self.tier.config.delete_after.div_f32(2.0);
         let (catalog, mut findings) = (&self.backend.catalog, Findings::default());
         let mut is_urgent = true;
@@ -73,7 +73,7 @@ impl Sweep for Cleaner {
     }
 }
 
-impl Cleaner {
+impl TierCleaner {
     async fn delete(&self, findings: &mut Findings) -> Result<(), String> {
         let (dead, mut errors) = (findings.dead.iter(), Vec::<String>::new());
         let due = dead.filter(|(_, since)| since.elapsed() >= self.tier.config.delete_after);
@@ -92,7 +92,7 @@ impl Cleaner {
 
     async fn list(&self, findings: &mut Findings) -> Result<(), String> {
         let (mut marker, mut group, mut listed) = (String::new(), GroupId::CATALOG, Vec::new());
-        let (mut is_mine, mut mine) = (false, BTreeSet::new());
+        let (mut is_assigned, mut assigned) = (false, BTreeSet::new());
         let (mut unlisted, known) = (self.groups_with_objects().await, self.tier.damage());
         loop {
             let page = self.tier.prefix.list("", &marker).await?;
@@ -105,25 +105,25 @@ impl Cleaner {
             for ((owner, object), bytes) in Vec::from_iter(page.iter().filter_map(named)) {
                 if owner != group {
                     self.examine(group, &listed, findings).await;
-                    if unlisted.remove(&group) && is_mine {
+                    if unlisted.remove(&group) && is_assigned {
                         self.audit(group, &listed).await?;
                     }
                     listed.clear();
-                    (group, is_mine) = (owner, self.cleans(owner));
-                    mine.extend(is_mine.then_some(group));
+                    (group, is_assigned) = (owner, self.is_assigned_here(owner));
+                    assigned.extend(is_assigned.then_some(group));
                 }
-                if is_mine && !findings.dead.contains_key(&(group, object)) {
+                if is_assigned && !findings.dead.contains_key(&(group, object)) {
                     listed.push((object, bytes));
                 }
             }
-            if !is_mine || listed.len() >= LISTED_MAX {
+            if !is_assigned || listed.len() >= LISTED_MAX {
                 // Names are hexadecimal, so this follows all of the group's.
                 marker = marker.max(prefix(group) + "g");
             }
         }
         self.examine(group, &listed, findings).await;
-        findings.undecided.retain(|group, _| mine.contains(group));
-        if unlisted.remove(&group) && is_mine {
+        findings.undecided.retain(|group, _| assigned.contains(group));
+        if unlisted.remove(&group) && is_assigned {
             self.audit(group, &listed).await?;
         }
         for group in unlisted {
@@ -146,14 +146,14 @@ impl Cleaner {
             }
         })
         .await;
-        let mut mine = BTreeSet::new();
+        let mut assigned = BTreeSet::new();
         for id in groups {
             let is_empty = self.backend.groups.get(id).is_none()
                 && self.backend.groups.parked_messages(id).is_some_and(|it| it.count == 0);
-            mine.extend((!is_empty && is_first_member(&self.backend, id)).then_some(id));
+            assigned.extend((!is_empty && is_first_member(&self.backend, id)).then_some(id));
             tokio::task::consume_budget().await;
         }
-        mine
+        assigned
     }
 
     /// Checks the live objects that a listing lacks, or has with another size. The listing alone
@@ -165,7 +165,8 @@ impl Cleaner {
         };
         let mut next = 0;
         loop {
-            let some = table.read(|objects| Vec::from_iter(objects.from(next).take(AT_ONCE)));
+            let some =
+                table.read(|objects| Vec::from_iter(objects.from_sequence(next).take(AT_ONCE)));
             let some = some.unwrap_or_default();
             let Some(last) = some.last() else { return Ok(()) };
             next = last.id.sequence.saturating_add(1);
@@ -185,13 +186,13 @@ impl Cleaner {
     }
 
     /// Whether a group is this node's to clean. It does no harm if two nodes think so.
-    fn cleans(&self, group: GroupId) -> bool {
+    fn is_assigned_here(&self, group: GroupId) -> bool {
         let (catalog, peers) = (&self.backend.catalog, self.backend.catalog.peers());
         if !catalog.read(|catalog| catalog.was_deleted(group)) {
             return is_first_member(&self.backend, group);
         }
         let nodes = catalog.nodes().into_iter().map(|node| NodeId(node.node_id));
-        nodes.filter(|node| peers.is_connected(*node)).min() == Some(peers.me())
+        nodes.filter(|node| peers.is_connected(*node)).min() == Some(peers.node_id())
     }
 
     /// Notes which of a group's objects are dead.
@@ -202,24 +203,24 @@ impl Cleaner {
         findings: &mut Findings,
     ) -> Option<()> {
         let (newest, groups, now) = (listed.last()?.0, &self.backend.groups, Instant::now());
-        let mut condemn = |(object, _): &(ObjectId, u64)| {
+        let mut mark_dead = |(object, _): &(ObjectId, u64)| {
             if findings.dead.len() < DEAD_MAX {
                 findings.dead.insert((id, *object), now);
             }
         };
         if self.backend.catalog.read(|catalog| catalog.was_deleted(id)) {
-            listed.iter().for_each(condemn);
+            listed.iter().for_each(mark_dead);
             return None;
         }
         let table = ObjectTable::of(&self.backend, id).await?;
         let mut fence = None;
         for some in listed.chunks(AT_ONCE) {
-            let judge = |objects: &Objects| {
+            let judge = |objects: &TierObjects| {
                 let is_dead = |it: &&(ObjectId, u64)| {
-                    objects.is_garbage(it.0) || planted(Bug::LiveObjectDeleted)
+                    objects.is_garbage(it.0) || planted(PlantedBug::LiveObjectDeleted)
                 };
-                some.iter().filter(is_dead).for_each(&mut condemn);
-                (objects.sequence() == newest.sequence).then(|| objects.fence())
+                some.iter().filter(is_dead).for_each(&mut mark_dead);
+                (objects.sequence() == newest.sequence).then(|| objects.fence_command())
             };
             fence = table.read(judge)?;
             tokio::task::yield_now().await;
@@ -230,8 +231,12 @@ impl Cleaner {
         findings.undecided.insert(id, (newest, since));
         if since.elapsed() >= TIMEOUT {
             // After the fence, the upload's command cannot commit. The next pass finds an orphan.
-            let command =
-                Command { group: id, replicas: [groups.me()].into(), bytes: fence, receive: None };
+            let command = RoutedCommand {
+                group: id,
+                replicas: [groups.node_id()].into(),
+                bytes: fence,
+                receive: None,
+            };
             self.backend.router.command(command).await.ok()?;
         }
         Some(())

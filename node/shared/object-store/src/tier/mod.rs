@@ -9,15 +9,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::service::Backend;
 use node_core::workers::Workers;
 use parking_lot::Mutex;
 use raft::env::Env;
-use raft::env::encryption::{Cipher, Context, Purpose};
+use raft::env::encryption::{Cipher, CipherContext, CipherPurpose};
 use raft::group::{DamagedObject, Group};
 use raft::machine::tables::OBJECTS;
-use raft::machine::tier::{ObjectId, ObjectRef, Objects};
+use raft::machine::tier::{ObjectId, ObjectRef, TierObjects};
 use raft::types::GroupId;
 
 use crate::config::TierConfig;
@@ -33,7 +33,7 @@ mod watcher;
 const PAGE_BYTES: u64 = 1 << 20;
 
 /// A node's tiered storage, which may be off.
-pub struct Tiering {
+pub struct TieredStorage {
     tier: Option<Arc<Tier>>,
     totals: Arc<TierTotals>,
 }
@@ -53,7 +53,7 @@ struct Tier {
 /// Where a node finds a group's objects.
 enum ObjectTable {
     Open(Arc<Group>),
-    Parked(Box<Objects>),
+    Parked(Box<TierObjects>),
 }
 
 impl ObjectTable {
@@ -62,11 +62,11 @@ impl ObjectTable {
         let Some(rows) = backend.groups.parked_rows(id, OBJECTS).await else {
             return backend.groups.get(id).map(ObjectTable::Open);
         };
-        let loaded = backend.env.io.compute(|| Objects::from_values(rows)).await;
+        let loaded = backend.env.io.compute(|| TierObjects::from_values(rows)).await;
         Some(ObjectTable::Parked(Box::new(loaded.ok()?.ok()?)))
     }
 
-    fn read<T>(&self, mut read: impl FnMut(&Objects) -> T) -> Option<T> {
+    fn read<T>(&self, mut read: impl FnMut(&TierObjects) -> T) -> Option<T> {
         match self {
             ObjectTable::Open(group) => {
                 group.replica().read(|machine| machine.objects().map(&mut read))
@@ -76,9 +76,9 @@ impl ObjectTable {
     }
 }
 
-impl Tiering {
+impl TieredStorage {
     /// Lets the node's replicas read from the bucket.
-    pub fn start(backend: &Backend, config: Option<&TierConfig>) -> Tiering {
+    pub fn start(backend: &Backend, config: Option<&TierConfig>) -> TieredStorage {
         let (totals, cluster) = (Arc::<TierTotals>::default(), backend.catalog.peers().cluster());
         let tier = config.map(|config| {
             assert!(!cluster.is_empty(), "services start after the node has joined");
@@ -92,23 +92,25 @@ impl Tiering {
             })
         });
         backend.groups.set_bucket(match &tier {
-            Some(tier) => Box::new(reader::Reader::new(tier.clone())),
+            Some(tier) => Box::new(reader::CachingTierReader::new(tier.clone())),
             None => Box::new(reader::NoBucket(totals.clone())),
         });
-        Tiering { tier, totals }
+        TieredStorage { tier, totals }
     }
 
     pub fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
         if let Some(tier) = &self.tier {
-            let uploader = uploader::Uploader::new(tier.clone(), backend.clone());
+            let uploader = uploader::TierUploader::new(tier.clone(), backend.clone());
             workers.add(uploader.clone());
             workers.add_sweep(uploader);
-            workers.add_sweep(cleaner::Cleaner { tier: tier.clone(), backend: backend.clone() });
-            workers.add_sweep(watcher::Watcher { tier: tier.clone(), backend: backend.clone() });
+            workers
+                .add_sweep(cleaner::TierCleaner { tier: tier.clone(), backend: backend.clone() });
+            workers
+                .add_sweep(watcher::TierWatcher { tier: tier.clone(), backend: backend.clone() });
         }
     }
 
-    pub fn collect(&self, page: &mut Page) {
+    pub fn collect(&self, page: &mut MetricsPage) {
         self.totals.collect(page, self.tier.as_ref().map_or(0, |tier| tier.damaged.lock().len()));
     }
 }
@@ -129,8 +131,8 @@ fn parse_key(text: &str) -> Option<(GroupId, ObjectId)> {
 }
 
 /// Binds a page to its place. The key stands for the group, so a restore can copy objects verbatim.
-fn context(object: ObjectId, page: u64) -> Context {
-    Context(Purpose::Object, [object.sequence, object.nonce, page, 0])
+fn context(object: ObjectId, page: u64) -> CipherContext {
+    CipherContext(CipherPurpose::Object, [object.sequence, object.nonce, page, 0])
 }
 
 /// Whether a stored object is the one that was uploaded.
@@ -155,8 +157,8 @@ pub fn is_whole_object(env: &Env, object: &ObjectRef, stored: &[u8]) -> bool {
 fn is_first_member(backend: &Backend, group: GroupId) -> bool {
     let peers = backend.catalog.peers();
     let rank = backend.catalog.read(|catalog| {
-        let is_there = |node| peers.is_connected(node);
-        node_core::routing::catalog::rank(catalog.group(group)?, peers.me(), is_there)
+        let is_reachable = |node| peers.is_connected(node);
+        node_core::routing::catalog::rank(catalog.group(group)?, peers.node_id(), is_reachable)
     });
     rank == Some(0)
 }

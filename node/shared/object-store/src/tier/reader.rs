@@ -13,7 +13,7 @@ use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
 use parking_lot::Mutex;
 use raft::env::encryption::Cipher;
-use raft::group::{Bucket, DamagedObject, ProposeError, TierHealth};
+use raft::group::{DamagedObject, ProposeError, TierHealth, TierReader};
 use raft::machine::tier::{ObjectId, ObjectRef, RemoteRead};
 use raft::types::GroupId;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -46,7 +46,7 @@ enum ReadError {
     Failed(String),
     Missing,
     /// The store has sent other bytes than were uploaded.
-    Wrong,
+    Corrupt,
 }
 
 impl ReadError {
@@ -55,7 +55,7 @@ impl ReadError {
     }
 }
 
-pub(super) struct Reader {
+pub(super) struct CachingTierReader {
     tier: Arc<Tier>,
     admitted: Semaphore,
     running: Semaphore,
@@ -63,7 +63,7 @@ pub(super) struct Reader {
     cache: Arc<Mutex<Cache>>,
 }
 
-impl Bucket for Reader {
+impl TierReader for CachingTierReader {
     fn location(&self) -> Option<String> {
         Some(self.tier.prefix.location())
     }
@@ -74,9 +74,9 @@ impl Bucket for Reader {
         read: &'a mut RemoteRead,
     ) -> BoxFuture<'a, Result<(), ProposeError>> {
         Box::pin(async move {
-            let outcome = timeout(READ_TIMEOUT, self.insist(group, read)).await;
+            let outcome = timeout(READ_TIMEOUT, self.read_with_retries(group, read)).await;
             let outcome = outcome.unwrap_or_else(|_| Err(ReadError::failed("the read timed out")));
-            let (Err(error), Some((object, _))) = (outcome, read.needs()) else {
+            let (Err(error), Some((object, _))) = (outcome, read.next_range()) else {
                 return Ok(());
             };
             if let ReadError::Failed(reason) = error {
@@ -85,7 +85,7 @@ impl Bucket for Reader {
                 return Err(ProposeError::Bucket);
             }
             let is_missing = matches!(error, ReadError::Missing);
-            self.tier.note_damage(DamagedObject { group, object, is_missing });
+            self.tier.record_damage(DamagedObject { group, object, is_missing });
             Err(ProposeError::Damaged)
         })
     }
@@ -107,9 +107,9 @@ impl Bucket for Reader {
     }
 }
 
-impl Reader {
-    pub(super) fn new(tier: Arc<Tier>) -> Reader {
-        Reader {
+impl CachingTierReader {
+    pub(super) fn new(tier: Arc<Tier>) -> CachingTierReader {
+        CachingTierReader {
             tier,
             admitted: Semaphore::new(ADMITTED_MAX),
             running: Semaphore::new(RUNNING_MAX),
@@ -119,27 +119,31 @@ impl Reader {
     }
 
     /// Repeats a read while the store denies the object, or sends wrong bytes.
-    async fn insist(&self, group: GroupId, read: &mut RemoteRead) -> Result<(), ReadError> {
+    async fn read_with_retries(
+        &self,
+        group: GroupId,
+        read: &mut RemoteRead,
+    ) -> Result<(), ReadError> {
         for _ in 1..ATTEMPTS {
-            match self.supply(group, read).await {
-                Err(ReadError::Missing | ReadError::Wrong) => sleep(ATTEMPT_PAUSE).await,
+            match self.read_once(group, read).await {
+                Err(ReadError::Missing | ReadError::Corrupt) => sleep(ATTEMPT_PAUSE).await,
                 outcome => return outcome,
             }
         }
-        self.supply(group, read).await
+        self.read_once(group, read).await
     }
 
-    async fn supply(&self, group: GroupId, read: &mut RemoteRead) -> Result<(), ReadError> {
+    async fn read_once(&self, group: GroupId, read: &mut RemoteRead) -> Result<(), ReadError> {
         let admitted = self.admitted.try_acquire();
         let _admitted = admitted.map_err(|_| ReadError::failed("too many reads are waiting"))?;
         let _running = self.running.acquire().await;
-        while let Some((object, range)) = read.needs() {
+        while let Some((object, range)) = read.next_range() {
             let bytes = self.read(group, object, range.clone()).await?;
             if read.supply(bytes).is_err() {
                 // The store may answer correctly next time.
                 let mut cache = self.cache.lock();
                 pages_of(&range).for_each(|page| cache.remove((group, object.id, page)));
-                return Err(ReadError::Wrong);
+                return Err(ReadError::Corrupt);
             }
         }
         Ok(())
@@ -152,7 +156,7 @@ impl Reader {
         range: Range<u64>,
     ) -> Result<Bytes, ReadError> {
         if range.start > range.end || range.end > object.bytes {
-            return Err(ReadError::Wrong);
+            return Err(ReadError::Corrupt);
         }
         let (numbers, mut pages) = (pages_of(&range), Vec::new());
         for number in numbers.clone() {
@@ -235,11 +239,11 @@ async fn download(
     let stored = stored.map_err(|_| ReadError::failed("the store is too slow"))?;
     let mut stored = Vec::from(stored.map_err(ReadError::Failed)?.ok_or(ReadError::Missing)?);
     if stored.len() as u64 != length {
-        return Err(ReadError::Wrong);
+        return Err(ReadError::Corrupt);
     }
     let plain = cipher.decrypt(context(object, number), &mut stored);
     // The buffer has grown by doubling. A copy keeps the cache within its size.
-    let plain = Bytes::copy_from_slice(plain.map_err(|_| ReadError::Wrong)?);
+    let plain = Bytes::copy_from_slice(plain.map_err(|_| ReadError::Corrupt)?);
     tier.totals.reads.succeed(length);
     Ok(plain)
 }
@@ -288,7 +292,7 @@ impl Cache {
 /// The reader of a node without `--tier-url`.
 pub(super) struct NoBucket(pub(super) Arc<TierTotals>);
 
-impl Bucket for NoBucket {
+impl TierReader for NoBucket {
     fn complete<'a>(
         &'a self,
         group: GroupId,

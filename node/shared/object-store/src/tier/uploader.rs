@@ -8,15 +8,15 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use node_core::service::Backend;
-use node_core::workers::frame::{Guard, Need, Sweep, Turn, Worker, after};
+use node_core::workers::frame::{PanicGuard, Sweep, WorkNeed, Worker, WorkerTurn, after};
 use parking_lot::Mutex;
 use raft::env::Backoff;
 use raft::env::encryption::Cipher;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::tier::{ObjectId, Policy, Upload};
-use raft::machine::{ParkedMessages, Wake};
-use raft::planted::{Bug, planted};
+use raft::machine::tier::{ObjectId, TierPolicy, TierUpload};
+use raft::machine::{ParkedMessages, WorkerWake};
+use raft::planted::{PlantedBug, planted};
 use raft::types::{GroupId, Millis, NodeId};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -39,7 +39,7 @@ const COMPARISON_AGE_MAX: Duration = Duration::from_secs(2);
 const RETRY: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(20));
 
 #[derive(Clone)]
-pub(super) struct Uploader {
+pub(super) struct TierUploader {
     tier: Arc<Tier>,
     backend: Backend,
     /// After a failure of the store: the pause for all groups, and its end.
@@ -48,31 +48,31 @@ pub(super) struct Uploader {
     compared: Arc<Mutex<Option<(Instant, bool)>>>,
 }
 
-impl Worker for Uploader {
+impl Worker for TierUploader {
     const NAME: &'static str = "tier_uploads";
     const TURNS_MAX: usize = 2;
     const BYTES_MAX: usize = 160 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        wake == Wake::NewLeader
+    fn wakes_on(wake: WorkerWake) -> bool {
+        wake == WorkerWake::NewLeader
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.backend.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         if group.replica().read(|machine| machine.objects().is_none()) {
-            return Need::Nothing;
+            return WorkNeed::Nothing;
         }
         let is_paused = self.paused.lock().is_some_and(|(_, end)| Instant::now() < end);
         if !is_paused && group.leads_with_lease() && self.due_in(group).is_some() {
-            return Need::Turn;
+            return WorkNeed::Turn;
         }
-        Need::Look(INTERVAL)
+        WorkNeed::CheckAfter(INTERVAL)
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let group = self.groups().get(turn.group)?;
         let keep_open = async {
             loop {
@@ -90,10 +90,10 @@ impl Worker for Uploader {
     }
 }
 
-impl Sweep for Uploader {
+impl Sweep for TierUploader {
     const NAME: &'static str = "tier_wakes";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         let mut interval = self.groups().cadence().every(PARKED_INTERVAL);
         let mut last = GroupId::CATALOG;
         loop {
@@ -113,7 +113,7 @@ impl Sweep for Uploader {
                         && self.due(id, now, |policy| parked_due_at(&messages, policy)).is_some()
                         && is_first_member(&self.backend, id)
                     {
-                        self.groups().open_soon(id);
+                        self.groups().request_wake(id);
                         left -= 1;
                     }
                     if left == 0 {
@@ -126,9 +126,9 @@ impl Sweep for Uploader {
     }
 }
 
-impl Uploader {
-    pub(super) fn new(tier: Arc<Tier>, backend: Backend) -> Uploader {
-        Uploader { tier, backend, paused: Arc::default(), compared: Arc::default() }
+impl TierUploader {
+    pub(super) fn new(tier: Arc<Tier>, backend: Backend) -> TierUploader {
+        TierUploader { tier, backend, paused: Arc::default(), compared: Arc::default() }
     }
 
     /// Whether the other nodes would look for an object where this one puts it.
@@ -145,7 +145,7 @@ impl Uploader {
         compared.is_ok()
     }
 
-    fn due_in(&self, group: &Group) -> Option<Policy> {
+    fn due_in(&self, group: &Group) -> Option<TierPolicy> {
         let replica = group.replica();
         let now = group.knows_time().then(|| replica.read(|machine| group.time(machine)))?;
         self.due(group.id(), now, |policy| replica.read(|m| m.upload_due_at(policy)))
@@ -156,10 +156,10 @@ impl Uploader {
         &self,
         group: GroupId,
         now: Millis,
-        due_at: impl Fn(&Policy) -> Option<Millis>,
-    ) -> Option<Policy> {
-        let is_due = |policy: &Policy| due_at(policy).is_some_and(|due| due <= now);
-        let mut policy = Policy {
+        due_at: impl Fn(&TierPolicy) -> Option<Millis>,
+    ) -> Option<TierPolicy> {
+        let is_due = |policy: &TierPolicy| due_at(policy).is_some_and(|due| due <= now);
+        let mut policy = TierPolicy {
             local: Millis(self.tier.config.local_retention.as_millis() as u64),
             wait: FILL_WAIT,
             object_bytes: self.tier.config.object_bytes,
@@ -173,21 +173,21 @@ impl Uploader {
         let open = self.groups().get(group);
         let is_throttled =
             is_throttled || open.is_some_and(|open| open.is_too_large_for_a_follower());
-        if is_throttled || self.groups().is_pressed() {
+        if is_throttled || self.groups().has_disk_pressure() {
             policy.local = Millis(0);
         }
         // This looks only at the oldest block, which is usually too young.
-        if !is_due(&Policy { object_bytes: 1, ..policy }) {
+        if !is_due(&TierPolicy { object_bytes: 1, ..policy }) {
             return None;
         }
         let object_bytes = policy.object_bytes.div_ceil(URGENT_DIVISOR);
-        if is_throttled && is_due(&Policy { object_bytes, ..policy }) {
+        if is_throttled && is_due(&TierPolicy { object_bytes, ..policy }) {
             policy.wait = Millis(0);
         }
         Some(policy).filter(is_due)
     }
 
-    async fn upload(&self, turn: &Turn, group: &Group) -> Option<()> {
+    async fn upload(&self, turn: &WorkerTurn, group: &Group) -> Option<()> {
         if !self.is_location_shared().await {
             return None;
         }
@@ -202,7 +202,7 @@ impl Uploader {
         let (object, command) = self.build(group, upload, bytes).await?;
         let bytes = object.len();
         match self.tier.prefix.put(&name, object).await {
-            Err(error) if !planted(Bug::TieredUnwritten) => {
+            Err(error) if !planted(PlantedBug::TieredUnwritten) => {
                 self.tier.totals.uploads.fail(&format!("cannot upload {name}: {error}"));
                 let mut paused = self.paused.lock();
                 let pause = RETRY.next(paused.map_or(Duration::ZERO, |(pause, _)| pause));
@@ -219,7 +219,7 @@ impl Uploader {
     async fn build(
         &self,
         group: &Group,
-        mut upload: Upload,
+        mut upload: TierUpload,
         bytes: usize,
     ) -> Option<(Bytes, Bytes)> {
         let cipher = Cipher::of_key(upload.key(), self.backend.env.random.clone());
@@ -239,7 +239,7 @@ impl Uploader {
 }
 
 /// A parked group need not wait for more blocks if it surely has enough for an object.
-fn parked_due_at(messages: &ParkedMessages, policy: &Policy) -> Option<Millis> {
+fn parked_due_at(messages: &ParkedMessages, policy: &TierPolicy) -> Option<Millis> {
     let all_old = Millis(messages.newest_sent_ms).after(policy.local);
     let is_enough = messages.bytes >= 2 * policy.object_bytes;
     messages.upload_due_at(policy).map(|due| if is_enough { due.min(all_old) } else { due })

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use node_core::service::Backend;
-use node_core::workers::frame::{Guard, Sweep};
+use node_core::workers::frame::{PanicGuard, Sweep};
 use raft::env::encryption::Cipher;
 use raft::group::DamagedObject;
 use raft::machine::tier::{ObjectId, ObjectRef};
@@ -20,21 +20,21 @@ const INTERVAL: Duration = Duration::from_secs(10);
 /// Damaged objects that a node lists. It finds others once these are dealt with.
 const DAMAGED_MAX: usize = 10_000;
 
-pub(super) struct Watcher {
+pub(super) struct TierWatcher {
     pub(super) tier: Arc<Tier>,
     pub(super) backend: Backend,
 }
 
-impl Sweep for Watcher {
+impl Sweep for TierWatcher {
     const NAME: &'static str = "tier_watch";
 
-    async fn sweep(&self, _: &Guard) {
+    async fn sweep(&self, _: &PanicGuard) {
         let mut interval = self.backend.groups.cadence().every(INTERVAL);
         loop {
             interval.tick().await;
             let groups = BTreeSet::from_iter(self.tier.damaged.lock().keys().map(|name| name.0));
             for group in groups {
-                self.forget_needless(group).await;
+                self.forget_obsolete(group).await;
             }
             // No key sorts after this marker, so the listing only probes the store.
             if self.tier.totals.error().is_some() && self.tier.prefix.list("", "z").await.is_ok() {
@@ -44,14 +44,13 @@ impl Sweep for Watcher {
     }
 }
 
-impl Watcher {
+impl TierWatcher {
     /// Forgets objects that have expired or were declared lost, and those of a group that has left.
-    async fn forget_needless(&self, id: GroupId) {
-        let me = self.backend.groups.me().0;
-        let is_here = self
-            .backend
-            .catalog
-            .read(|catalog| catalog.group(id).is_some_and(|record| record.members.contains(&me)));
+    async fn forget_obsolete(&self, id: GroupId) {
+        let node_id = self.backend.groups.node_id().0;
+        let is_here = self.backend.catalog.read(|catalog| {
+            catalog.group(id).is_some_and(|record| record.members.contains(&node_id))
+        });
         let table = ObjectTable::of(&self.backend, id).await;
         self.tier.damaged.lock().retain(|(group, object), _| {
             let is_needed = || table.as_ref()?.read(|objects| objects.get(*object).is_some());
@@ -61,7 +60,7 @@ impl Watcher {
 }
 
 impl Tier {
-    pub(super) fn note_damage(&self, damage: DamagedObject) {
+    pub(super) fn record_damage(&self, damage: DamagedObject) {
         let name = (damage.group, damage.object.id);
         if self.may_list_damage() && self.damaged.lock().insert(name, damage).is_none() {
             let (key, is_missing) = (key(name.0, name.1), damage.is_missing);
@@ -92,7 +91,7 @@ impl Tier {
         group: GroupId,
         object: ObjectRef,
     ) -> Result<Option<DamagedObject>, String> {
-        let _alone = self.checking.lock().await;
+        let _guard = self.checking.lock().await;
         // One more byte shows whether the object is too long.
         let end = self.stored_bytes(&object).saturating_add(1);
         let stored = self.prefix.get(&key(group, object.id), Some(0..end), end as usize).await?;
@@ -103,7 +102,7 @@ impl Tier {
             return Ok(None);
         }
         let damage = DamagedObject { group, object, is_missing };
-        self.note_damage(damage);
+        self.record_damage(damage);
         Ok(Some(damage))
     }
 

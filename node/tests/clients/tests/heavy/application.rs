@@ -6,49 +6,49 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use harness::poll;
-use harness::root::Keys;
+use harness::root::TestCredentials;
 use harness::streams::{STREAM, post};
 use serde_json::{Value, json};
 
-use super::history::{Event, History};
+use super::history::{WorkerEvent, WorkerHistory};
 use super::program::Program;
 use super::rules;
-use super::stage::Stage;
+use super::stage::HeavyStage;
 use super::users;
 use crate::tools::compiled;
 
 /// How long any step may take. The library looks for leases to hand out every 20 seconds.
-const LIMIT: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 /// More than there are: a worker runs until it is killed.
 const RECORDS: &str = "2000000000";
 const SECONDS: &str = "600";
 /// Violations to print.
 const SHOWN: usize = 20;
 
-pub(super) struct Application {
+pub(super) struct ConsumerApplication {
     name: &'static str,
     mode: &'static str,
     /// The URL of the cluster.
     endpoint: String,
     /// The certificate that it trusts.
     trusted: PathBuf,
-    keys: Keys,
+    keys: TestCredentials,
     directory: PathBuf,
     workers: Vec<Program>,
-    history: History,
+    history: WorkerHistory,
 }
 
 /// A worker that was killed.
-pub(super) struct Death {
+pub(super) struct KilledWorker {
     worker: usize,
     /// The shards that it read.
     orphans: BTreeSet<String>,
     at: Instant,
 }
 
-impl Application {
+impl ConsumerApplication {
     /// Starts a worker, which reads by `polling` or by `fan-out`.
-    pub(super) fn start(stage: &Stage, name: &'static str, mode: &'static str) -> Self {
+    pub(super) fn start(stage: &HeavyStage, name: &'static str, mode: &'static str) -> Self {
         // Either would do. So both are tested.
         let scheme = match mode {
             "fan-out" => "https",
@@ -62,7 +62,7 @@ impl Application {
             keys: users::consumer(stage.node(), name, mode),
             directory: stage.directory().to_owned(),
             workers: Vec::new(),
-            history: History::default(),
+            history: WorkerHistory::default(),
         };
         application.start_worker();
         application
@@ -84,7 +84,7 @@ impl Application {
     /// Starts another worker. The library must have chosen a leader before: of two workers that
     /// start an application at the same time, one gives up.
     pub(super) fn add_worker(&mut self, node: SocketAddr) {
-        poll::until(LIMIT, "a leader of the workers", || self.leader(node)).unwrap();
+        poll::until(TIMEOUT, "a leader of the workers", || self.leader(node)).unwrap();
         self.start_worker();
     }
 
@@ -98,12 +98,16 @@ impl Application {
     }
 
     /// Waits until the workers have printed what makes this true.
-    fn until<T>(&mut self, what: &str, mut ask: impl FnMut(&History) -> Option<T>) -> T {
-        let what = format!("{}: {what}", self.name);
-        let found = poll::until(LIMIT, &what, || {
+    fn until<T>(
+        &mut self,
+        description: &str,
+        mut ask: impl FnMut(&WorkerHistory) -> Option<T>,
+    ) -> T {
+        let description = format!("{}: {description}", self.name);
+        let found = poll::until(TIMEOUT, &description, || {
             for (number, worker) in self.workers.iter_mut().enumerate() {
                 while let Some(line) = worker.next_line() {
-                    let event = Event::parse(number, &line);
+                    let event = WorkerEvent::parse(number, &line);
                     self.history.add(event.unwrap_or_else(|| panic!("{line}")));
                 }
             }
@@ -114,11 +118,13 @@ impl Application {
 
     /// Returns once the workers have begun to read these shards.
     pub(super) fn until_reading(&mut self, shards: &BTreeSet<String>) {
-        self.until("leases of shards", |history| shards.is_subset(&history.begun).then_some(()));
+        self.until("leases of shards", |history| {
+            shards.is_subset(&history.started_shards).then_some(())
+        });
     }
 
     /// Kills a worker that reads shards, and starts another one.
-    pub(super) fn replace_worker(&mut self, node: SocketAddr) -> Death {
+    pub(super) fn replace_worker(&mut self, node: SocketAddr) -> KilledWorker {
         // If the leader dies, the library hands out no leases for two minutes.
         let leader = self.leader(node).unwrap();
         let worker = (0..self.workers.len()).find(|number| self.worker(*number) != leader);
@@ -130,11 +136,11 @@ impl Application {
         self.workers[worker].kill();
         let at = Instant::now();
         self.start_worker();
-        Death { worker, orphans, at }
+        KilledWorker { worker, orphans, at }
     }
 
     /// Returns once others read all shards of a dead worker, and prints how long that took.
-    pub(super) fn until_taken_over(&mut self, death: Death) {
+    pub(super) fn until_taken_over(&mut self, death: KilledWorker) {
         let living: Vec<usize> = (0..self.workers.len()).filter(|n| *n != death.worker).collect();
         self.until("the leases of a dead worker", |history| {
             let held = living.iter().flat_map(|worker| history.held(*worker));

@@ -3,11 +3,11 @@
 
 use std::process::Command;
 
-use harness::Load;
+use harness::TestLoad;
 
 #[test]
 fn workers_follow_a_backlog_through_a_failover() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut example = Command::new("../deploy/examples/worker_fleet/run");
     example.args(["--binary", env!("CARGO_BIN_EXE_millrace")]);
     assert!(example.status().unwrap().success());

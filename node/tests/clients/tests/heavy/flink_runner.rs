@@ -2,13 +2,13 @@
 
 use std::process::Command;
 
-use harness::{Cluster, Load, Ports, root, run};
+use harness::{PortBlock, TestCluster, TestLoad, root, run};
 
 use crate::lambda::script;
 use crate::tools::{flink, run_script};
 
 pub(crate) fn scenario(name: &str) -> Command {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     flink::install("FLINK-2_3");
     let mut script = script("analytics/flink_runner.py");
     script.arg(name);
@@ -18,7 +18,7 @@ pub(crate) fn scenario(name: &str) -> Command {
 fn pass(name: &str) {
     let mut script = scenario(name);
     root::sign_in(&mut script);
-    let cluster = Cluster::start_enforcing(1, &[]);
+    let cluster = TestCluster::start_enforcing(1, &[]);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
 
@@ -50,6 +50,6 @@ fn a_job_is_failing_until_it_recovers() {
 #[test]
 fn dev_runs_applications_across_restarts_and_resets() {
     let mut script = scenario("in_dev");
-    let ports = Ports::reserve().unwrap();
+    let ports = PortBlock::reserve().unwrap();
     run(script.arg(ports.address(0).port().to_string())).unwrap();
 }

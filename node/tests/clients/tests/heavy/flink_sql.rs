@@ -1,6 +1,6 @@
 //! The long forms of the tests of SQL applications.
 
-use harness::{Load, Ports, run};
+use harness::{PortBlock, TestLoad, run};
 
 use crate::flink_sql::pass_on_nodes;
 use crate::lambda::script;
@@ -10,8 +10,8 @@ use crate::tools::flink;
 fn the_walkthrough_gets_past_bad_records_and_repeats_no_window() {
     flink::install("FLINK-2_3");
     let mut script = script("analytics/flink_bad_records.py");
-    Load::Heavy.reserve();
-    let ports = Ports::reserve().unwrap();
+    TestLoad::Heavy.reserve();
+    let ports = PortBlock::reserve().unwrap();
     run(script.arg(ports.address(0).port().to_string())).unwrap();
 }
 

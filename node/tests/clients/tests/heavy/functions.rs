@@ -2,11 +2,11 @@
 
 use std::process::Command;
 
-use harness::Load;
+use harness::TestLoad;
 
 #[test]
 fn uploads_become_thumbnails_through_a_restart() {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let mut example = Command::new("../deploy/examples/video_pipeline/run");
     example.arg("--binary").arg(harness::millrace_command().get_program());
     assert!(example.status().unwrap().success());

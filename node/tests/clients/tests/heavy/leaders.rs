@@ -4,25 +4,25 @@
 use harness::root;
 use harness::streams::STREAM;
 
-use super::application::Application;
+use super::application::ConsumerApplication;
 use super::producer::Producer;
-use super::stage::Stage;
+use super::stage::HeavyStage;
 use crate::tools::venv;
 
-const DEATHS: usize = 10;
+const KILLS: usize = 10;
 /// Records that are written after each death before the node comes back.
 const PROGRESS: usize = 60;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn readers_get_all_records_while_leaders_die() {
-    let mut stage = Stage::new(1).await;
+    let mut stage = HeavyStage::new(1).await;
     let mut traffic = venv::script("kinesis/traffic.py");
     root::sign_in(&mut traffic).args([&format!("http://{}", stage.address), STREAM]);
     let mut traffic = Producer::start(traffic, stage.directory());
-    let mut application = Application::start(&stage, "subscribes", "fan-out");
+    let mut application = ConsumerApplication::start(&stage, "subscribes", "fan-out");
     application.until_reading(&stage.open_shards());
 
-    for death in 0..DEATHS {
+    for death in 0..KILLS {
         let victim = stage.cluster.leader_of(STREAM);
         println!("death {death}: node {}", victim + 1);
         stage.cluster.kill(victim);

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use harness::streams::{STREAM, create_stream};
-use harness::{Authority, Cluster, Load, run};
+use harness::{Authority, TestCluster, TestLoad, run};
 
 use super::users;
 use crate::tools::compiled;
@@ -14,11 +14,12 @@ const LIMIT_SECONDS: &str = "240";
 
 #[test]
 fn the_client_library_reads_what_the_producer_library_writes() {
-    Load::Heavy.reserve();
+    TestLoad::Heavy.reserve();
     let directory = tempfile::tempdir().unwrap();
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
-    let cluster = Cluster::start_enforcing(3, &["--api-tls-dir", certificate.to_str().unwrap()]);
+    let cluster =
+        TestCluster::start_enforcing(3, &["--api-tls-dir", certificate.to_str().unwrap()]);
     let [first, second, _] = cluster.addresses()[..] else { unreachable!("three nodes") };
     create_stream(first, 2);
 

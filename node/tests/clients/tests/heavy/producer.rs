@@ -9,9 +9,9 @@ use harness::poll;
 
 use super::program::Program;
 
-const PROGRESS_LIMIT: Duration = Duration::from_secs(60);
+const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 /// The program may wait for readers of its own.
-const FINISH_LIMIT: Duration = Duration::from_secs(90);
+const FINISH_TIMEOUT: Duration = Duration::from_secs(90);
 
 pub(super) struct Producer {
     program: Program,
@@ -45,12 +45,12 @@ impl Producer {
             more += self.read();
             (more >= records).then_some(())
         };
-        poll::until(PROGRESS_LIMIT, "more records in the stream", is_enough).unwrap();
+        poll::until(PROGRESS_TIMEOUT, "more records in the stream", is_enough).unwrap();
     }
 
     /// Has it end with success. Gives the last number of each key.
     pub(super) fn finish(mut self) -> BTreeMap<String, u64> {
-        self.program.finish(FINISH_LIMIT);
+        self.program.finish(FINISH_TIMEOUT);
         self.read();
         assert!(!self.last.is_empty());
         self.last

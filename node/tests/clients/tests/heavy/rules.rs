@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::history::{Event, What};
+use super::history::{WorkerAction, WorkerEvent};
 
 /// A worker's reading of a shard.
 #[derive(Default)]
@@ -24,12 +24,12 @@ struct Check<'a> {
 }
 
 /// Says what should not have happened.
-pub(super) fn violations(events: &[Event]) -> Vec<String> {
-    let mut events: Vec<&Event> = events.iter().collect();
+pub(super) fn violations(events: &[WorkerEvent]) -> Vec<String> {
+    let mut events: Vec<&WorkerEvent> = events.iter().collect();
     events.sort_by_key(|event| event.at_ms);
     let mut check = Check::default();
     for event in events {
-        if let Some(rule) = check.broken(event) {
+        if let Some(rule) = check.violated_rule(event) {
             check.violations.push(format!("{rule}: {event:?}"));
         }
     }
@@ -38,21 +38,21 @@ pub(super) fn violations(events: &[Event]) -> Vec<String> {
 
 impl<'a> Check<'a> {
     /// The rule that an event breaks.
-    fn broken(&mut self, event: &'a Event) -> Option<&'static str> {
+    fn violated_rule(&mut self, event: &'a WorkerEvent) -> Option<&'static str> {
         let shard = event.shard.as_str();
-        match &event.what {
-            What::Lease { after } => {
+        match &event.action {
+            WorkerAction::Lease { after } => {
                 let lease = Lease { after, ..Lease::default() };
                 self.leases.insert((event.worker, shard), lease);
                 let checkpoint = self.checkpoints.get(shard).copied().unwrap_or_default();
                 (after.as_str() < checkpoint).then_some("a lease begins before the last checkpoint")
             }
-            What::Checkpoint { place } => {
+            WorkerAction::Checkpoint { place } => {
                 let last = self.checkpoints.entry(shard).or_default();
                 *last = (*last).max(place);
                 None
             }
-            What::Record { place, key, number } => {
+            WorkerAction::Record { place, key, number } => {
                 let Some(lease) = self.leases.get_mut(&(event.worker, shard)) else {
                     return Some("a record comes without a lease");
                 };
@@ -68,22 +68,22 @@ impl<'a> Check<'a> {
                     () => None,
                 }
             }
-            What::Lost | What::Ended => None,
+            WorkerAction::Lost | WorkerAction::Ended => None,
         }
     }
 }
 
 #[test]
 fn each_rule_can_be_broken() {
-    let broken = |lines: &[&str]| {
-        let events = lines.iter().map(|line| Event::parse(0, line).unwrap());
+    let violated_rule = |lines: &[&str]| {
+        let events = lines.iter().map(|line| WorkerEvent::parse(0, line).unwrap());
         let violations = violations(&events.collect::<Vec<_>>());
         let rules = violations.iter().filter_map(|text| text.split_once(':'));
         rules.map(|(rule, _)| rule.to_owned()).collect::<Vec<_>>()
     };
     let good =
         ["1 lease s TRIM_HORIZON", "2 record s 11 k 0", "3 record s 12 k 1", "4 checkpoint s 11"];
-    let then = |lines: &[&str]| broken(&[&good, lines].concat());
+    let then = |lines: &[&str]| violated_rule(&[&good, lines].concat());
     assert_eq!(then(&["5 lease s 11", "6 record s 12 k 1"]), [""; 0]);
     assert_eq!(then(&["5 lease s 10"]), ["a lease begins before the last checkpoint"]);
     assert_eq!(then(&["5 record t 13 k 2"]), ["a record comes without a lease"]);

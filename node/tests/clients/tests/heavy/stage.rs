@@ -5,12 +5,12 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use harness::streams::{STREAM, call, create_stream};
-use harness::{Authority, Balancer, Cluster, Load};
+use harness::{Authority, Balancer, TestCluster, TestLoad};
 use serde_json::json;
 use tempfile::TempDir;
 
-pub(super) struct Stage {
-    pub(super) cluster: Cluster,
+pub(super) struct HeavyStage {
+    pub(super) cluster: TestCluster,
     directory: TempDir,
     /// The balancer's.
     pub(super) address: SocketAddr,
@@ -19,14 +19,14 @@ pub(super) struct Stage {
     _balancer: Balancer,
 }
 
-impl Stage {
+impl HeavyStage {
     pub(super) async fn new(shards: usize) -> Self {
-        Load::Heavy.reserve();
+        TestLoad::Heavy.reserve();
         let directory = tempfile::tempdir().unwrap();
         let authority = Authority::new(&directory.path().join("made"), "orders");
         let certificate = authority.api("127.0.0.1");
         let cluster =
-            Cluster::start_enforcing(3, &["--api-tls-dir", certificate.to_str().unwrap()]);
+            TestCluster::start_enforcing(3, &["--api-tls-dir", certificate.to_str().unwrap()]);
         let address = cluster.spare_address();
         create_stream(cluster.addresses()[0], shards);
         Self {

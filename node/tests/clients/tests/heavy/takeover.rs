@@ -6,9 +6,9 @@ use std::process::Command;
 use harness::streams::{STREAM, call, until_active};
 use serde_json::json;
 
-use super::application::Application;
+use super::application::ConsumerApplication;
 use super::producer::Producer;
-use super::stage::Stage;
+use super::stage::HeavyStage;
 use super::users;
 use crate::tools::compiled;
 
@@ -19,11 +19,11 @@ const PRODUCER_SECONDS: &str = "600";
 
 #[tokio::test(flavor = "multi_thread")]
 async fn consumers_go_on_while_shards_change_and_workers_die() {
-    let mut stage = Stage::new(4).await;
+    let mut stage = HeavyStage::new(4).await;
     let node = stage.node();
     let producer = Producer::start(endless(stage.address), stage.directory());
     let mut applications = [("polls", "polling"), ("subscribes", "fan-out")]
-        .map(|(name, mode)| Application::start(&stage, name, mode));
+        .map(|(name, mode)| ConsumerApplication::start(&stage, name, mode));
     applications.iter_mut().for_each(|all| all.add_worker(node));
     let parents = stage.open_shards();
     applications.iter_mut().for_each(|all| all.until_reading(&parents));

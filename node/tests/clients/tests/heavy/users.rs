@@ -2,18 +2,18 @@
 
 use std::net::SocketAddr;
 
-use harness::root::{Keys, create_user};
+use harness::root::{TestCredentials, create_user};
 use harness::streams::STREAM;
 use serde_json::{Value, json};
 
 /// The user of the producer library.
-pub(super) fn producer(node: SocketAddr) -> Keys {
+pub(super) fn producer(node: SocketAddr) -> TestCredentials {
     let actions = "PutRecords ListShards DescribeStreamSummary";
     create_user(node, "producer", &allow("kinesis", &format!("stream/{STREAM}"), actions))
 }
 
 /// The user of an application of the client library, which reads by `polling` or by `fan-out`.
-pub(super) fn consumer(node: SocketAddr, application: &str, mode: &str) -> Keys {
+pub(super) fn consumer(node: SocketAddr, application: &str, mode: &str) -> TestCredentials {
     let (stream, table) = (format!("stream/{STREAM}"), format!("table/{application}"));
     let mut statements = vec![
         allow("kinesis", &stream, "DescribeStreamSummary ListShards"),

@@ -4,40 +4,40 @@ use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
-use harness::{Cluster, Load, SharedCluster, root};
+use harness::{SharedCluster, TestCluster, TestLoad, root};
 
 /// Runs scripts one after another on the shared cluster. Each gets the nodes' URLs as arguments and
 /// must succeed. All are run, even if one fails.
 pub(crate) fn pass(scripts: impl IntoIterator<Item = Command>) {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     pass_on(&SharedCluster::join(), scripts);
 }
 
 /// Like [`pass`], on a cluster of their own whose nodes have further flags.
 pub(crate) fn pass_with(flags: &[&str], scripts: impl IntoIterator<Item = Command>) {
-    Load::Busy.reserve();
-    let cluster = Cluster::start_with(3, flags);
+    TestLoad::Busy.reserve();
+    let cluster = TestCluster::start_with(3, flags);
     pass_on(&cluster, scripts);
 }
 
 /// Like [`pass_with`], in `enforce` mode. The scripts get the root credentials.
 pub(crate) fn pass_enforcing(flags: &[&str], scripts: impl IntoIterator<Item = Command>) {
-    Load::Busy.reserve();
+    TestLoad::Busy.reserve();
     let scripts = scripts.into_iter().map(|mut script| {
         root::sign_in(&mut script);
         script
     });
-    pass_on(&Cluster::start_enforcing(3, flags), scripts);
+    pass_on(&TestCluster::start_enforcing(3, flags), scripts);
 }
 
-fn pass_on(cluster: &Cluster, scripts: impl IntoIterator<Item = Command>) {
+fn pass_on(cluster: &TestCluster, scripts: impl IntoIterator<Item = Command>) {
     let results = scripts.into_iter().map(|script| run_script(script, cluster));
     let failures: Vec<String> = results.filter_map(Result::err).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Runs a script with the URLs of a cluster's nodes as arguments, and shows what it printed.
-pub(crate) fn run_script(mut script: Command, cluster: &Cluster) -> Result<(), String> {
+pub(crate) fn run_script(mut script: Command, cluster: &TestCluster) -> Result<(), String> {
     let began = Instant::now();
     let out = script.args(cluster.endpoints()).output();
     let out = out.map_err(|e| format!("{script:?}: {e}"))?;
@@ -52,7 +52,7 @@ pub(crate) fn run_script(mut script: Command, cluster: &Cluster) -> Result<(), S
 
 /// Runs a script that must succeed. At each line `kill`, this kills and restarts the next of three
 /// nodes, and answers with a line.
-pub(crate) fn pass_with_kills(mut script: Command, cluster: &mut Cluster) {
+pub(crate) fn pass_with_kills(mut script: Command, cluster: &mut TestCluster) {
     script.stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = script.spawn().unwrap();
     let mut node = 0;

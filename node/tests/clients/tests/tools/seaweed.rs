@@ -6,7 +6,7 @@ use std::net::TcpStream;
 use std::process::{Child, Command};
 use std::time::Duration;
 
-use harness::{Ports, poll};
+use harness::{PortBlock, poll};
 use tempfile::TempDir;
 
 use super::conda_program;
@@ -20,7 +20,7 @@ const SERVERS: [&str; 4] = ["s3", "master", "volume", "filer"];
 pub(crate) struct Seaweed {
     child: Option<Child>,
     directory: TempDir,
-    ports: Ports,
+    ports: PortBlock,
     endpoint: String,
     credentials_file: String,
 }
@@ -28,7 +28,7 @@ pub(crate) struct Seaweed {
 impl Seaweed {
     /// Starts an empty store, and waits until it takes writes.
     pub(crate) fn start() -> Seaweed {
-        let (directory, ports) = (tempfile::tempdir().unwrap(), Ports::reserve().unwrap());
+        let (directory, ports) = (tempfile::tempdir().unwrap(), PortBlock::reserve().unwrap());
         let credentials = directory.path().join("credentials");
         fs::write(&credentials, format!("{KEY_ID}:{SECRET}\n")).unwrap();
         let mut store = Seaweed {

@@ -8,17 +8,17 @@ use aws_sdk_sqs::types::QueueAttributeName as Attribute;
 use aws_sdk_sqs::types::{DeleteMessageBatchRequestEntry, Message, MessageSystemAttributeName};
 use sim_tests::services::sqs::rules::unreceived;
 
-use super::recorder::Recorder;
+use super::recorder::TrafficRecorder;
 
 /// A queue under test.
 #[derive(Clone)]
-pub struct Queue {
+pub struct TrafficQueue {
     pub name: &'static str,
     pub url: String,
     pub visibility: Duration,
 }
 
-impl Queue {
+impl TrafficQueue {
     /// Creates it; FIFO if its name says so.
     pub async fn create(client: &Client, name: &'static str, visibility: Duration) -> Self {
         let mut call = client
@@ -42,8 +42,8 @@ impl Queue {
 /// Sends one message; the group counts on FIFO queues only.
 pub async fn send(
     client: &Client,
-    queue: &Queue,
-    recorder: &Recorder,
+    queue: &TrafficQueue,
+    recorder: &TrafficRecorder,
     body: String,
     group: String,
 ) {
@@ -55,7 +55,12 @@ pub async fn send(
 }
 
 /// Receives once and deletes what came, one by one or as a batch.
-pub(super) async fn receive_once(client: &Client, queue: &Queue, recorder: &Recorder, call: usize) {
+pub(super) async fn receive_once(
+    client: &Client,
+    queue: &TrafficQueue,
+    recorder: &TrafficRecorder,
+    call: usize,
+) {
     let began = recorder.now();
     let receive = client
         .receive_message()
@@ -76,14 +81,24 @@ pub(super) async fn receive_once(client: &Client, queue: &Queue, recorder: &Reco
     }
 }
 
-async fn delete(client: &Client, queue: &Queue, recorder: &Recorder, message: &Message) {
+async fn delete(
+    client: &Client,
+    queue: &TrafficQueue,
+    recorder: &TrafficRecorder,
+    message: &Message,
+) {
     let began = recorder.now();
     let call = client.delete_message().queue_url(&queue.url);
     let reply = call.set_receipt_handle(message.receipt_handle.clone()).send().await;
     recorder.deleted(message.message_id().unwrap_or_default(), began, reply.is_ok());
 }
 
-async fn delete_batch(client: &Client, queue: &Queue, recorder: &Recorder, messages: &[Message]) {
+async fn delete_batch(
+    client: &Client,
+    queue: &TrafficQueue,
+    recorder: &TrafficRecorder,
+    messages: &[Message],
+) {
     if messages.is_empty() {
         return;
     }
@@ -109,8 +124,8 @@ async fn delete_batch(client: &Client, queue: &Queue, recorder: &Recorder, messa
 /// Whether every acknowledged message has come and the queue says that it has none.
 pub(super) async fn is_empty(
     client: &Client,
-    queue: &Queue,
-    recorder: &Recorder,
+    queue: &TrafficQueue,
+    recorder: &TrafficRecorder,
 ) -> Result<(), String> {
     let history = recorder.history();
     let missing = unreceived(&history);

@@ -12,16 +12,16 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
-pub use sim_tests::services::sqs::facts::Facts;
-use sim_tests::services::sqs::facts::Fate;
+use sim_tests::services::sqs::facts::CallResult;
+pub use sim_tests::services::sqs::facts::QueueHistory;
 use sim_tests::services::sqs::rules::unreceived;
 pub use sim_tests::services::sqs::rules::violations;
 use tokio::task::JoinSet;
 use tokio::time::{MissedTickBehavior, interval, timeout};
 use tokio_util::sync::CancellationToken;
 
-pub use self::calls::{Queue, send};
-pub use self::recorder::Recorder;
+pub use self::calls::{TrafficQueue, send};
+pub use self::recorder::TrafficRecorder;
 
 /// Longer than a client's call, so that a reply never arrives after its messages' timeout.
 pub const VISIBILITY: Duration = Duration::from_secs(12);
@@ -37,26 +37,26 @@ const GROUPS_PER_PRODUCER: usize = 5;
 const PACE: Duration = Duration::from_millis(20);
 /// How long the queue may take to become empty once the producers have stopped.
 const DRAIN_LIMIT: Duration = Duration::from_secs(90);
-const LOOK_INTERVAL: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Running producers and consumers.
-pub struct Traffic {
+pub struct QueueTraffic {
     pub name: &'static str,
-    pub recorder: Arc<Recorder>,
+    pub recorder: Arc<TrafficRecorder>,
     producers: JoinSet<()>,
     consumers: JoinSet<()>,
     stop_sending: CancellationToken,
     stop_receiving: CancellationToken,
     client: Client,
-    queue: Queue,
+    queue: TrafficQueue,
 }
 
-impl Traffic {
+impl QueueTraffic {
     /// Starts them.
-    pub fn start(client: &Client, queue: &Queue) -> Self {
+    pub fn start(client: &Client, queue: &TrafficQueue) -> Self {
         let mut traffic = Self {
             name: queue.name,
-            recorder: Arc::new(Recorder::new(queue.visibility)),
+            recorder: Arc::new(TrafficRecorder::new(queue.visibility)),
             producers: JoinSet::new(),
             consumers: JoinSet::new(),
             stop_sending: CancellationToken::new(),
@@ -84,12 +84,12 @@ impl Traffic {
         traffic
     }
 
-    fn parts(&self) -> (Client, Queue, Arc<Recorder>) {
+    fn parts(&self) -> (Client, TrafficQueue, Arc<TrafficRecorder>) {
         (self.client.clone(), self.queue.clone(), self.recorder.clone())
     }
 
     /// Stops the producers, lets the consumers empty the queue, and returns all that was seen.
-    pub async fn drain(mut self) -> Facts {
+    pub async fn drain(mut self) -> QueueHistory {
         self.stop_sending.cancel();
         join(&mut self.producers).await;
         let emptied = await_empty(&self.client, &self.queue, &self.recorder).await;
@@ -111,12 +111,12 @@ impl Traffic {
 }
 
 /// Counts the sends that failed after all of the SDK's retries.
-pub fn failed_sends(history: &Facts) -> usize {
-    history.sends.iter().filter(|send| send.fate != Fate::Done).count()
+pub fn failed_sends(history: &QueueHistory) -> usize {
+    history.sends.iter().filter(|send| send.result != CallResult::Done).count()
 }
 
 /// Waits until every queue has acknowledged some more sends.
-pub async fn progress(traffic: &[Traffic]) {
+pub async fn progress(traffic: &[QueueTraffic]) {
     let goals: Vec<usize> =
         traffic.iter().map(|one| one.recorder.acknowledged() + PROGRESS).collect();
     for (one, more) in traffic.iter().zip(goals) {
@@ -134,8 +134,8 @@ async fn join(tasks: &mut JoinSet<()>) {
 
 async fn produce(
     client: Client,
-    queue: Queue,
-    recorder: Arc<Recorder>,
+    queue: TrafficQueue,
+    recorder: Arc<TrafficRecorder>,
     id: usize,
     stop: CancellationToken,
 ) {
@@ -153,8 +153,8 @@ async fn produce(
 
 async fn consume(
     client: Client,
-    queue: Queue,
-    recorder: Arc<Recorder>,
+    queue: TrafficQueue,
+    recorder: Arc<TrafficRecorder>,
     calls: Arc<AtomicUsize>,
     stop: CancellationToken,
 ) {
@@ -165,7 +165,11 @@ async fn consume(
 }
 
 /// Receives and deletes with one consumer until nothing is left.
-pub async fn receive_all(client: &Client, queue: &Queue, recorder: Recorder) -> Facts {
+pub async fn receive_all(
+    client: &Client,
+    queue: &TrafficQueue,
+    recorder: TrafficRecorder,
+) -> QueueHistory {
     let mut empty = Err("never looked".to_owned());
     let began = Instant::now();
     let mut call = 0;
@@ -178,11 +182,15 @@ pub async fn receive_all(client: &Client, queue: &Queue, recorder: Recorder) -> 
     recorder.history()
 }
 
-async fn await_empty(client: &Client, queue: &Queue, recorder: &Recorder) -> Result<(), String> {
+async fn await_empty(
+    client: &Client,
+    queue: &TrafficQueue,
+    recorder: &TrafficRecorder,
+) -> Result<(), String> {
     let began = Instant::now();
-    let mut looks = interval(LOOK_INTERVAL);
+    let mut polls = interval(POLL_INTERVAL);
     loop {
-        looks.tick().await;
+        polls.tick().await;
         match calls::is_empty(client, queue, recorder).await {
             Err(left) if began.elapsed() > DRAIN_LIMIT => return Err(left),
             Err(_) => {}

@@ -10,25 +10,28 @@ use aws_sdk_sqs::operation::send_message::SendMessageOutput;
 use aws_sdk_sqs::types::Message;
 use aws_sdk_sqs::types::MessageSystemAttributeName::{ApproximateReceiveCount, MessageGroupId};
 use parking_lot::Mutex;
-use sim_tests::services::sqs::facts::{Delete, Delivery, Facts, Fate, Send, Span};
+use sim_tests::services::sqs::facts::{
+    CallResult, DeleteFact, DeliveryFact, QueueHistory, SendFact, TimeBounds,
+};
 use tokio::sync::watch;
 
 /// The default of SQS. No message expires during a test.
 const RETENTION: Duration = Duration::from_secs(345_600);
 
 /// Collects the history of one queue from many clients.
-pub struct Recorder {
+pub struct TrafficRecorder {
     start: Instant,
     calls: AtomicUsize,
-    history: Mutex<Facts>,
+    history: Mutex<QueueHistory>,
     acknowledged: watch::Sender<usize>,
 }
 
-impl Recorder {
+impl TrafficRecorder {
     /// An empty history of a queue with this visibility timeout.
     pub fn new(visibility: Duration) -> Self {
-        let mut history = Facts::default();
-        (history.visibility, history.retention) = (Span::of(visibility), Span::of(RETENTION));
+        let mut history = QueueHistory::default();
+        (history.visibility, history.retention) =
+            (TimeBounds::of(visibility), TimeBounds::of(RETENTION));
         Self {
             start: Instant::now(),
             calls: AtomicUsize::new(0),
@@ -55,7 +58,7 @@ impl Recorder {
         reply: Option<&SendMessageOutput>,
     ) {
         let mut history = self.history.lock();
-        history.sends.push(Send {
+        history.sends.push(SendFact {
             call: self.next_call(),
             body,
             group,
@@ -63,7 +66,7 @@ impl Recorder {
             delay: None,
             began,
             ended: self.now(),
-            fate: fate(reply.is_some()),
+            result: fate(reply.is_some()),
             message_id: reply.and_then(|reply| reply.message_id.clone()).unwrap_or_default(),
             sequence: reply.and_then(|reply| reply.sequence_number()?.parse().ok()),
         });
@@ -78,7 +81,7 @@ impl Recorder {
         for message in messages {
             let attribute = |name| message.attributes()?.get(&name);
             let count = attribute(ApproximateReceiveCount).and_then(|count| count.parse().ok());
-            history.deliveries.push(Delivery {
+            history.deliveries.push(DeliveryFact {
                 call,
                 body: text(message.body()),
                 message_id: text(message.message_id()),
@@ -96,12 +99,12 @@ impl Recorder {
     /// Records a delete that has just ended.
     pub(super) fn deleted(&self, message_id: &str, began: Duration, success: bool) {
         let mut history = self.history.lock();
-        history.deletes.push(Delete {
+        history.deletes.push(DeleteFact {
             call: self.next_call(),
             message_id: message_id.to_owned(),
             began,
             ended: self.now(),
-            fate: fate(success),
+            result: fate(success),
         });
     }
 
@@ -118,12 +121,12 @@ impl Recorder {
     }
 
     /// What was seen so far.
-    pub fn history(&self) -> Facts {
+    pub fn history(&self) -> QueueHistory {
         self.history.lock().clone()
     }
 }
 
 /// A failed call may still have taken effect, in one of the SDK's attempts.
-fn fate(success: bool) -> Fate {
-    if success { Fate::Done } else { Fate::Unknown }
+fn fate(success: bool) -> CallResult {
+    if success { CallResult::Done } else { CallResult::Unknown }
 }

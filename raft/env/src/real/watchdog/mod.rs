@@ -24,18 +24,18 @@ use crate::histogram::Histogram;
 /// A poll that lasts this long is reported as a stall.
 const STALL_MIN: Duration = Duration::from_millis(50);
 /// The interval between checks, and so their precision.
-const LOOK: Duration = Duration::from_millis(25);
+const CHECK_INTERVAL: Duration = Duration::from_millis(25);
 /// The interval on an idle node, because each check wakes a thread.
-const LOOK_IDLE: Duration = Duration::from_millis(250);
+const IDLE_CHECK_INTERVAL: Duration = Duration::from_millis(250);
 /// A node is idle after this many checks in a row have found no thread within a poll.
-const IDLE_LOOKS: u32 = 20;
+const CHECKS_UNTIL_IDLE: u32 = 20;
 
 /// Watches the threads of one runtime.
 #[derive(Default)]
 pub struct Watchdog {
-    threads: Mutex<Vec<Arc<Pulse>>>,
+    threads: Mutex<Vec<Arc<PollCounter>>>,
     /// The source locations at which tasks were spawned, keyed by the `Location`'s address.
-    places: Mutex<FxHashMap<usize, &'static Location<'static>>>,
+    locations: Mutex<FxHashMap<usize, &'static Location<'static>>>,
     /// From 50 ms to 51 s.
     lasted_ns: Histogram<50_000_000, 12>,
     longest_ns: AtomicU64,
@@ -43,17 +43,17 @@ pub struct Watchdog {
 }
 
 /// The counter that one runtime thread advances at each poll.
-struct Pulse {
+struct PollCounter {
     thread: String,
     /// Rises at the start and at the end of each poll, so it is odd during a poll.
     count: AtomicU64,
     /// The address of the `Location` at which the current task was spawned.
-    place: AtomicUsize,
+    location: AtomicUsize,
 }
 
 thread_local! {
     /// This thread's counter. A thread belongs to one runtime for its whole life.
-    static BEAT: OnceCell<Arc<Pulse>> = const { OnceCell::new() };
+    static COUNTER: OnceCell<Arc<PollCounter>> = const { OnceCell::new() };
     /// The spawn locations that this thread has registered, so that most spawns take no lock.
     static KNOWN: RefCell<FxHashSet<usize>> = RefCell::default();
 }
@@ -75,73 +75,76 @@ impl Watchdog {
     ///
     /// # Errors
     /// If the thread cannot be started.
-    pub fn start(self: &Arc<Self>, tell: impl FnMut(Stall) + Send + 'static) -> io::Result<()> {
+    pub fn start(
+        self: &Arc<Self>,
+        report: impl FnMut(ThreadStall) + Send + 'static,
+    ) -> io::Result<()> {
         let watchdog = Arc::downgrade(self);
-        let look = move || {
-            let (mut watcher, mut before) = (Watcher::new(tell), Instant::now());
+        let check = move || {
+            let (mut watcher, mut before) = (Watcher::new(report), Instant::now());
             while let Some(watchdog) = watchdog.upgrade() {
                 let now = Instant::now();
                 // If this thread was delayed too, the whole process was paused, and no task is to
                 // blame.
-                watcher.look(&watchdog, (now - before).min(2 * LOOK));
+                watcher.check(&watchdog, (now - before).min(2 * CHECK_INTERVAL));
                 before = now;
                 drop(watchdog);
                 std::thread::sleep(watcher.pause());
             }
         };
         let thread = std::thread::Builder::new().name("watchdog".to_owned());
-        thread.spawn(look).map(drop)
+        thread.spawn(check).map(drop)
     }
 
     /// The stalls so far.
     pub fn stats(&self) -> StallStats {
         StallStats {
-            lasted_ns: self.lasted_ns.counted(),
+            lasted_ns: self.lasted_ns.snapshot(),
             longest: Duration::from_nanos(self.longest_ns.load(Ordering::Relaxed)),
             now: self.now.load(Ordering::Relaxed),
         }
     }
 
     fn spawned(&self, task: &TaskMeta<'_>) {
-        let place = task.spawned_at();
-        let is_new = KNOWN.with_borrow_mut(|known| known.insert(address(place)));
+        let location = task.spawned_at();
+        let is_new = KNOWN.with_borrow_mut(|known| known.insert(address(location)));
         if is_new {
-            self.places.lock().insert(address(place), place);
+            self.locations.lock().insert(address(location), location);
         }
     }
 
     fn begins(&self, task: &TaskMeta<'_>) {
-        BEAT.with(|beat| {
-            let beat = beat.get_or_init(|| self.register());
-            beat.place.store(address(task.spawned_at()), Ordering::Relaxed);
-            step(beat);
+        COUNTER.with(|counter| {
+            let counter = counter.get_or_init(|| self.register());
+            counter.location.store(address(task.spawned_at()), Ordering::Relaxed);
+            step(counter);
         });
     }
 
-    fn register(&self) -> Arc<Pulse> {
+    fn register(&self) -> Arc<PollCounter> {
         let thread = std::thread::current();
-        let beat = Arc::new(Pulse {
+        let counter = Arc::new(PollCounter {
             thread: thread.name().unwrap_or_default().to_owned(),
             count: AtomicU64::new(0),
-            place: AtomicUsize::new(0),
+            location: AtomicUsize::new(0),
         });
-        self.threads.lock().push(beat.clone());
-        beat
+        self.threads.lock().push(counter.clone());
+        counter
     }
 }
 
 fn ends() {
-    BEAT.with(|beat| beat.get().map(|beat| step(beat)));
+    COUNTER.with(|counter| counter.get().map(|counter| step(counter)));
 }
 
 /// Advances the counter. Only its own thread writes it, so no atomic addition is needed.
-fn step(beat: &Pulse) {
-    let count = beat.count.load(Ordering::Relaxed);
-    beat.count.store(count + 1, Ordering::Release);
+fn step(counter: &PollCounter) {
+    let count = counter.count.load(Ordering::Relaxed);
+    counter.count.store(count + 1, Ordering::Release);
 }
 
-fn address(place: &'static Location<'static>) -> usize {
-    std::ptr::from_ref(place).addr()
+fn address(location: &'static Location<'static>) -> usize {
+    std::ptr::from_ref(location).addr()
 }
 
 #[cfg(test)]
@@ -149,7 +152,7 @@ mod tests;
 
 /// A stall of one thread.
 #[derive(Clone, Debug)]
-pub struct Stall {
+pub struct ThreadStall {
     /// The thread's name.
     pub thread: String,
     /// Where the stalling task was spawned.
@@ -161,99 +164,101 @@ pub struct Stall {
 }
 
 struct Watcher<T> {
-    tell: T,
-    threads: Vec<Seen>,
+    report: T,
+    threads: Vec<WatchedThread>,
     /// The checks since a thread was last found within a poll.
-    idle_looks: u32,
+    idle_checks: u32,
 }
 
 /// A thread's state at the last check.
-struct Seen {
-    beat: Arc<Pulse>,
+struct WatchedThread {
+    counter: Arc<PollCounter>,
     count: u64,
-    still: Duration,
+    stalled_for: Duration,
     /// The stall's length at its last report; zero if it was not reported.
-    told: Duration,
+    reported: Duration,
 }
 
-impl<T: FnMut(Stall)> Watcher<T> {
-    fn new(tell: T) -> Watcher<T> {
-        Watcher { tell, threads: Vec::new(), idle_looks: 0 }
+impl<T: FnMut(ThreadStall)> Watcher<T> {
+    fn new(report: T) -> Watcher<T> {
+        Watcher { report, threads: Vec::new(), idle_checks: 0 }
     }
 
     /// The time until the next check.
     fn pause(&self) -> Duration {
-        if self.idle_looks < IDLE_LOOKS { LOOK } else { LOOK_IDLE }
+        if self.idle_checks < CHECKS_UNTIL_IDLE { CHECK_INTERVAL } else { IDLE_CHECK_INTERVAL }
     }
 
     /// Checks every thread.
-    fn look(&mut self, watchdog: &Watchdog, since: Duration) {
-        self.meet(watchdog);
+    fn check(&mut self, watchdog: &Watchdog, since: Duration) {
+        self.update_threads(watchdog);
         let mut now = 0;
         for seen in &mut self.threads {
-            let count = seen.beat.count.load(Ordering::Acquire);
+            let count = seen.counter.count.load(Ordering::Acquire);
             let is_same_step = count == seen.count && count % 2 == 1;
             if !is_same_step {
-                seen.ended(watchdog, &mut self.tell);
+                seen.ended(watchdog, &mut self.report);
                 seen.count = count;
                 continue;
             }
-            seen.still += since;
-            if seen.still < STALL_MIN {
+            seen.stalled_for += since;
+            if seen.stalled_for < STALL_MIN {
                 continue;
             }
             now += 1;
-            let lasted = u64::try_from(seen.still.as_nanos()).unwrap_or(u64::MAX);
+            let lasted = u64::try_from(seen.stalled_for.as_nanos()).unwrap_or(u64::MAX);
             watchdog.longest_ns.fetch_max(lasted, Ordering::Relaxed);
-            if seen.told.is_zero() || seen.still >= 10 * seen.told {
-                seen.told = seen.still;
-                (self.tell)(seen.standstill(watchdog, false));
+            if seen.reported.is_zero() || seen.stalled_for >= 10 * seen.reported {
+                seen.reported = seen.stalled_for;
+                (self.report)(seen.to_stall(watchdog, false));
             }
         }
         watchdog.now.store(now, Ordering::Relaxed);
         let is_busy = self.threads.iter().any(|seen| seen.count % 2 == 1);
-        self.idle_looks = if is_busy { 0 } else { self.idle_looks.saturating_add(1) };
+        self.idle_checks = if is_busy { 0 } else { self.idle_checks.saturating_add(1) };
     }
 
     /// Adds new threads and removes ended ones.
-    fn meet(&mut self, watchdog: &Watchdog) {
+    fn update_threads(&mut self, watchdog: &Watchdog) {
         let mut threads = watchdog.threads.lock();
         // The watchdog and the watcher hold one reference each, and the thread holds the third.
-        threads.retain(|beat| {
-            let known = self.threads.iter().any(|seen| Arc::ptr_eq(&seen.beat, beat));
-            Arc::strong_count(beat) > 1 + usize::from(known)
+        threads.retain(|counter| {
+            let known = self.threads.iter().any(|seen| Arc::ptr_eq(&seen.counter, counter));
+            Arc::strong_count(counter) > 1 + usize::from(known)
         });
-        self.threads.retain(|seen| threads.iter().any(|beat| Arc::ptr_eq(beat, &seen.beat)));
-        for beat in threads.iter() {
-            if !self.threads.iter().any(|seen| Arc::ptr_eq(&seen.beat, beat)) {
-                self.threads.push(Seen {
-                    beat: beat.clone(),
+        self.threads
+            .retain(|seen| threads.iter().any(|counter| Arc::ptr_eq(counter, &seen.counter)));
+        for counter in threads.iter() {
+            if !self.threads.iter().any(|seen| Arc::ptr_eq(&seen.counter, counter)) {
+                self.threads.push(WatchedThread {
+                    counter: counter.clone(),
                     count: 0,
-                    still: Duration::ZERO,
-                    told: Duration::ZERO,
+                    stalled_for: Duration::ZERO,
+                    reported: Duration::ZERO,
                 });
             }
         }
     }
 }
 
-impl Seen {
+impl WatchedThread {
     /// Ends the thread's current stall, and reports the end if the stall was reported.
-    fn ended(&mut self, watchdog: &Watchdog, tell: &mut impl FnMut(Stall)) {
-        if !self.told.is_zero() {
-            watchdog.lasted_ns.count_time(self.still);
-            tell(self.standstill(watchdog, true));
+    fn ended(&mut self, watchdog: &Watchdog, report: &mut impl FnMut(ThreadStall)) {
+        if !self.reported.is_zero() {
+            watchdog.lasted_ns.count_time(self.stalled_for);
+            report(self.to_stall(watchdog, true));
         }
-        (self.still, self.told) = (Duration::ZERO, Duration::ZERO);
+        (self.stalled_for, self.reported) = (Duration::ZERO, Duration::ZERO);
     }
 
-    fn standstill(&self, watchdog: &Watchdog, over: bool) -> Stall {
+    fn to_stall(&self, watchdog: &Watchdog, over: bool) -> ThreadStall {
         // After the stall has ended, the thread may already run another task.
-        let place = (!over).then(|| self.beat.place.load(Ordering::Relaxed));
-        Stall {
-            thread: self.beat.thread.clone(),
-            spawned_at: place.and_then(|place| watchdog.places.lock().get(&place).copied()),
-            lasted: self.still,
+        let location = (!over).then(|| self.counter.location.load(Ordering::Relaxed));
+        ThreadStall {
+            thread: self.counter.thread.clone(),
+            spawned_at: location
+                .and_then(|location| watchdog.locations.lock().get(&location).copied()),
+            lasted: self.stalled_for,
             over,
         }
     }

@@ -1,8 +1,8 @@
 //! Tiered storage moves a group's oldest blocks from the nodes' disks to objects in a bucket.
 //!
 //! Long retention then needs little local disk space. The leader writes consecutive blocks to an
-//! object ([`Upload`]), and proposes a command. Each replica then drops these blocks, and keeps 64
-//! bytes for the object ([`Objects`]). A read names the byte ranges that it needs ([`RemoteRead`]).
+//! object ([`TierUpload`]), and proposes a command. Each replica then drops these blocks, and keeps 64
+//! bytes for the object ([`TierObjects`]). A read names the byte ranges that it needs ([`RemoteRead`]).
 //! The node does the I/O and the encryption, so the machine stays pure.
 //!
 //! An object contains its blocks in the format of payload files, and then an index. Replicas keep
@@ -13,24 +13,24 @@ use std::str::FromStr;
 
 use raft_types::Millis;
 
-use super::payload::Payload;
-use crate::command::tier::Extent;
+use super::payload::MessagePayload;
+use crate::command::tier::TierExtent;
 
 mod objects;
 mod read;
 mod upload;
 
-pub use objects::Objects;
-pub(crate) use read::Limits;
+pub use objects::TierObjects;
 pub use read::RemoteRead;
-pub use upload::{EncodedBlocks, Upload, UploadBlocks};
+pub(crate) use read::TierReadLimits;
+pub use upload::{EncodedBlocks, TierUpload, UploadBlocks};
 
 /// The most blocks in an object. It bounds the index, and the work of one command.
 const BLOCKS_MAX: usize = 8_192;
 
 /// Decides when blocks go to the bucket.
 #[derive(Clone, Copy, Debug)]
-pub struct Policy {
+pub struct TierPolicy {
     /// Younger blocks stay on the disks.
     pub local: Millis,
     /// Older blocks wait at most this much longer for enough others to fill an object.
@@ -71,24 +71,24 @@ pub struct ObjectRef {
 }
 
 /// A machine whose blocks can go to a bucket.
-pub(crate) trait Tiered {
-    fn objects(&self) -> &Objects;
+pub(crate) trait TieredMachine {
+    fn objects(&self) -> &TierObjects;
 
     /// The local blocks that may be uploaded once they are old enough, oldest first.
-    fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_>;
+    fn candidates(&self) -> Box<dyn Iterator<Item = (TierExtent, MessagePayload)> + '_>;
 }
 
 /// The index at the end of an object. It has one entry for each block, in order.
 #[derive(Clone, PartialEq, prost::Message)]
-struct Index {
+struct ObjectIndex {
     #[prost(message, repeated, tag = "1")]
-    entries: Vec<Entry>,
+    entries: Vec<ObjectIndexEntry>,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-struct Entry {
+struct ObjectIndexEntry {
     #[prost(message, required, tag = "1")]
-    extent: Extent,
+    extent: TierExtent,
     #[prost(uint32, tag = "2")]
     bytes: u32,
     /// The checksum with which the block's record must begin.

@@ -15,29 +15,29 @@ use prost::Message as _;
 use raft_types::Millis;
 
 use super::{BLOCKS_MAX, ObjectId, ObjectRef};
-use crate::Skip;
+use crate::RecoverySkip;
 use crate::base::outbox::Outbox;
 use crate::base::ring::NUMBERS_END;
-use crate::base::row::{Delta, LoadError, Row, numbered_key};
-use crate::command::tier::{Extent, Object, Tier};
+use crate::base::row::{Delta, LoadError, StateRow, numbered_key};
+use crate::command::tier::{TierBlocks, TierExtent, TierObject};
 use crate::tables::OBJECTS;
 
 const PAGE_OBJECTS: usize = 64;
 
 /// The live objects of a group, oldest first. Its local blocks follow them.
 #[derive(Default)]
-pub struct Objects {
-    head: Head,
+pub struct TierObjects {
+    head: TierHead,
     /// The head at the last delta.
-    saved: Head,
+    saved: TierHead,
     /// The pages have consecutive numbers, and none is empty.
-    pages: Outbox<Page, OBJECTS>,
+    pages: Outbox<TierPage, OBJECTS>,
     len: usize,
     bytes: u64,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
-struct Head {
+struct TierHead {
     #[prost(uint64, tag = "1")]
     sequence: u64,
     /// Empty until an encrypted object is accepted. Then it never changes.
@@ -53,12 +53,12 @@ struct Head {
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
-struct Page {
+struct TierPage {
     #[prost(message, repeated, tag = "1")]
-    objects: Vec<Object>,
+    objects: Vec<TierObject>,
 }
 
-impl Objects {
+impl TierObjects {
     /// The sequence of the next upload. Only a command with this sequence has an effect.
     pub fn sequence(&self) -> u64 {
         self.head.sequence
@@ -67,24 +67,24 @@ impl Objects {
     /// Whether an object has expired, or was never accepted and no longer can be. Sequences only
     /// rise, so a result of `true` is final even on a replica that lags.
     pub fn is_garbage(&self, id: ObjectId) -> bool {
-        id.sequence < self.sequence() && self.named(id).is_none()
+        id.sequence < self.sequence() && self.find_by_id(id).is_none()
     }
 
     /// Returns an object, unless it is garbage or lost.
     pub fn get(&self, id: ObjectId) -> Option<ObjectRef> {
-        self.named(id).filter(|object| !object.is_lost).map(|object| self.refer_to(object))
+        self.find_by_id(id).filter(|object| !object.is_lost).map(|object| self.refer_to(object))
     }
 
-    fn named(&self, id: ObjectId) -> Option<&Object> {
+    fn find_by_id(&self, id: ObjectId) -> Option<&TierObject> {
         let found = self.after(move |object| object.sequence < id.sequence).next();
         found.filter(|object| (object.sequence, object.nonce) == (id.sequence, id.nonce))
     }
 
     /// A command that declares an object lost. It cannot be undone.
-    pub fn loss(id: ObjectId) -> Bytes {
+    pub fn loss_command(id: ObjectId) -> Bytes {
         let ObjectId { sequence, nonce } = id;
-        let object = Object { sequence, nonce, is_lost: true, ..Object::default() };
-        Tier { object, key: Vec::new() }.into_command()
+        let object = TierObject { sequence, nonce, is_lost: true, ..TierObject::default() };
+        TierBlocks { object, key: Vec::new() }.into_command()
     }
 
     /// The range of record numbers in each lost object, in ascending order.
@@ -93,8 +93,8 @@ impl Objects {
         objects.filter(|object| object.is_lost).map(|it| it.extent.first..it.extent.end).collect()
     }
 
-    fn lose(&mut self, id: ObjectId) -> Option<()> {
-        let end = self.named(id)?.extent.end;
+    fn mark_lost(&mut self, id: ObjectId) -> Option<()> {
+        let end = self.find_by_id(id)?.extent.end;
         let (number, at) = self.pages.iter().find_map(|(number, page)| {
             let at = page.objects.binary_search_by_key(&id.sequence, |object| object.sequence);
             Some((number, at.ok()?))
@@ -105,14 +105,14 @@ impl Objects {
     }
 
     /// A command that turns all unfinished uploads into garbage.
-    pub fn fence(&self) -> Bytes {
-        let mut tier = Tier::default();
+    pub fn fence_command(&self) -> Bytes {
+        let mut tier = TierBlocks::default();
         tier.object.sequence = self.sequence();
         tier.into_command()
     }
 
     /// The objects from a sequence on, except the lost ones.
-    pub fn from(&self, sequence: u64) -> impl Iterator<Item = ObjectRef> {
+    pub fn from_sequence(&self, sequence: u64) -> impl Iterator<Item = ObjectRef> {
         let objects = self.after(move |object| object.sequence < sequence);
         objects.filter(|object| !object.is_lost).map(|object| self.refer_to(object))
     }
@@ -131,15 +131,15 @@ impl Objects {
     }
 
     pub(crate) fn memory_bytes(&self) -> u64 {
-        (self.len * size_of::<Object>()) as u64
+        (self.len * size_of::<TierObject>()) as u64
     }
 
     pub(super) fn key(&self) -> Option<[u8; 32]> {
         self.head.key[..].try_into().ok()
     }
 
-    pub(super) fn refer_to(&self, object: &Object) -> ObjectRef {
-        let Object { sequence, nonce, .. } = *object;
+    pub(super) fn refer_to(&self, object: &TierObject) -> ObjectRef {
+        let TierObject { sequence, nonce, .. } = *object;
         ObjectRef {
             id: ObjectId { sequence, nonce },
             bytes: object.bytes(),
@@ -154,22 +154,22 @@ impl Objects {
     }
 
     /// The extent of the oldest object.
-    pub(crate) fn front(&self) -> Option<Extent> {
+    pub(crate) fn front(&self) -> Option<TierExtent> {
         Some(self.pages.first()?.1.objects.first()?.extent)
     }
 
     /// The extent of the newest object.
-    pub(crate) fn back(&self) -> Option<Extent> {
+    pub(crate) fn back(&self) -> Option<TierExtent> {
         Some(self.page(self.head.last_page).last()?.extent)
     }
 
     /// The objects for a reader that starts at this number and time.
-    pub(crate) fn find(&self, from: u64, since_ms: u64) -> impl Iterator<Item = &Object> {
+    pub(crate) fn find(&self, from: u64, since_ms: u64) -> impl Iterator<Item = &TierObject> {
         self.after(move |object| object.extent.is_before(from, since_ms))
     }
 
     /// Skips the leading objects by binary search.
-    fn after(&self, is_before: impl Fn(&Object) -> bool) -> impl Iterator<Item = &Object> {
+    fn after(&self, is_before: impl Fn(&TierObject) -> bool) -> impl Iterator<Item = &TierObject> {
         let mut end = self.head.last_page + 1;
         let mut start = self.pages.first().map_or(end, |(number, _)| number);
         while start < end {
@@ -183,16 +183,20 @@ impl Objects {
         objects.skip_while(move |object| is_before(object))
     }
 
-    fn page(&self, number: u64) -> &[Object] {
+    fn page(&self, number: u64) -> &[TierObject] {
         self.pages.get(number).map_or(&[], |page| &page.objects)
     }
 
     /// Applies a command, given the `local` blocks from the oldest on. Returns how many of them the
     /// caller must drop. Blocks that were dropped during the upload do not come back.
-    pub(crate) fn commit(&mut self, tier: Tier, local: impl Iterator<Item = Extent>) -> usize {
-        let Tier { mut object, key } = tier;
+    pub(crate) fn commit(
+        &mut self,
+        tier: TierBlocks,
+        local: impl Iterator<Item = TierExtent>,
+    ) -> usize {
+        let TierBlocks { mut object, key } = tier;
         if object.is_lost {
-            self.lose(ObjectId { sequence: object.sequence, nonce: object.nonce });
+            self.mark_lost(ObjectId { sequence: object.sequence, nonce: object.nonce });
             return 0;
         }
         if object.sequence != self.head.sequence {
@@ -201,8 +205,8 @@ impl Objects {
         self.head.sequence += 1;
         let written = object.extent;
         let local = local.take_while(|block| block.end <= written.end);
-        let blocks: Vec<Extent> = local.take(BLOCKS_MAX).collect();
-        match blocks.iter().copied().reduce(Extent::with) {
+        let blocks: Vec<TierExtent> = local.take(BLOCKS_MAX).collect();
+        match blocks.iter().copied().reduce(TierExtent::with) {
             Some(all) if written.first <= all.first && written.end == all.end => {
                 object.extent = all
             }
@@ -212,7 +216,7 @@ impl Objects {
             self.head.key = key;
         }
         if !(1..PAGE_OBJECTS).contains(&self.page(self.head.last_page).len()) {
-            self.head.last_page = self.pages.push(Page::default());
+            self.head.last_page = self.pages.push(TierPage::default());
         }
         self.pages.change(self.head.last_page, |page| page.objects.push(object));
         self.len += 1;
@@ -221,13 +225,13 @@ impl Objects {
     }
 
     /// Drops the oldest objects while `is_gone` holds for them.
-    pub(crate) fn drop_while(&mut self, is_gone: impl Fn(Extent) -> bool) {
-        while self.front().is_some_and(&is_gone)
+    pub(crate) fn drop_while(&mut self, is_expired: impl Fn(TierExtent) -> bool) {
+        while self.front().is_some_and(&is_expired)
             && let Some((number, page)) = self.pages.first()
         {
-            let count = page.objects.iter().take_while(|o| is_gone(o.extent)).count();
+            let count = page.objects.iter().take_while(|o| is_expired(o.extent)).count();
             self.len -= count;
-            self.bytes -= page.objects[..count].iter().map(Object::bytes).sum::<u64>();
+            self.bytes -= page.objects[..count].iter().map(TierObject::bytes).sum::<u64>();
             match count == page.objects.len() {
                 true => self.pages.remove(number),
                 false => self.pages.change(number, |page| drop(page.objects.drain(..count))),
@@ -259,21 +263,21 @@ impl Objects {
 
     /// Skips sequences after a recovery. The lost replicas may have used more of them, and would
     /// treat new objects with those sequences as garbage.
-    pub(crate) fn skip(&mut self, skip: Skip) {
+    pub(crate) fn skip(&mut self, skip: RecoverySkip) {
         self.head.sequence += skip.numbers();
     }
 
-    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(crate) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.rows_in(0..u64::MAX).map(|(_, row)| row));
     }
 
-    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, StateRow)> {
         let head = (numbers.contains(&0) && self.sequence() > 0).then(|| (0, self.head_row()));
         head.into_iter().chain(self.pages.rows_in(numbers))
     }
 
-    fn head_row(&self) -> Row {
-        Row::encoded(numbered_key(OBJECTS, 0), &self.head)
+    fn head_row(&self) -> StateRow {
+        StateRow::encoded(numbered_key(OBJECTS, 0), &self.head)
     }
 
     /// The first row number that was issued after the last delta.
@@ -291,10 +295,10 @@ impl Objects {
     }
 
     /// Loads the rows of [`OBJECTS`], in any order.
-    pub(crate) fn load(mut rows: Vec<(Bytes, Bytes)>) -> Result<Objects, LoadError> {
+    pub(crate) fn load(mut rows: Vec<(Bytes, Bytes)>) -> Result<TierObjects, LoadError> {
         rows.sort();
         let (keys, values): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
-        let objects = Objects::from_values(values)?;
+        let objects = TierObjects::from_values(values)?;
         let head = (objects.sequence() > 0).then_some(0);
         let numbers = head.into_iter().chain(objects.pages.iter().map(|(number, _)| number));
         let is_complete = numbers.map(|number| numbered_key(OBJECTS, number)).eq(keys);
@@ -305,18 +309,18 @@ impl Objects {
     ///
     /// # Errors
     /// If they are inconsistent.
-    pub fn from_values(values: Vec<Bytes>) -> Result<Objects, LoadError> {
+    pub fn from_values(values: Vec<Bytes>) -> Result<TierObjects, LoadError> {
         let mut values = values.into_iter();
-        let head = Head::decode(values.next().unwrap_or_default()).map_err(|_| damaged())?;
+        let head = TierHead::decode(values.next().unwrap_or_default()).map_err(|_| damaged())?;
         let dropped = head.last_page.checked_sub(values.len() as u64);
         let dropped = dropped.filter(|_| head.sequence.max(head.last_page) < NUMBERS_END);
-        let mut loaded = Objects {
+        let mut loaded = TierObjects {
             pages: Outbox::after(head.last_page),
             saved: head.clone(),
             head,
-            ..Objects::default()
+            ..TierObjects::default()
         };
-        let (mut sequence, mut before) = (0, Extent::default());
+        let (mut sequence, mut before) = (0, TierExtent::default());
         for (number, value) in (dropped.ok_or_else(damaged)? + 1..).zip(values) {
             loaded.pages.load(&numbered_key(OBJECTS, number), value)?;
             let page = loaded.pages.get(number).filter(|page| !page.objects.is_empty());

@@ -1,8 +1,8 @@
 //! Plans and encodes the upload of a group's oldest blocks to a bucket.
 //!
 //! An upload is due when enough old blocks fill an object, or when the oldest has waited too long.
-//! The leader's node then takes an [`Upload`], and reads, encodes and sends it a few MiB at a time.
-//! [`Upload::finish`] returns the command that replaces those blocks with the object on all
+//! The leader's node then takes an [`TierUpload`], and reads, encodes and sends it a few MiB at a time.
+//! [`TierUpload::finish`] returns the command that replaces those blocks with the object on all
 //! replicas (`objects.rs`).
 
 use std::collections::VecDeque;
@@ -12,9 +12,11 @@ use bytes::{Buf, Bytes};
 use prost::Message as _;
 use raft_types::Millis;
 
-use super::{BLOCKS_MAX, Entry, Index, ObjectId, Objects, Policy, Tiered};
-use crate::base::payload::{Payload, Stored};
-use crate::command::tier::{Extent, Object, Tier};
+use super::{
+    BLOCKS_MAX, ObjectId, ObjectIndex, ObjectIndexEntry, TierObjects, TierPolicy, TieredMachine,
+};
+use crate::base::payload::{MessagePayload, StoredPayload};
+use crate::command::tier::{TierBlocks, TierExtent, TierObject};
 use crate::{FromFiles, Machine, ParkedMessages};
 
 /// Offsets in an object have 32 bits.
@@ -25,31 +27,31 @@ const PIECE_BYTES: u64 = 4 << 20;
 /// An object that is being written. It holds handles to its blocks, and needs no lock on the
 /// machine.
 #[derive(Clone)]
-pub struct Upload {
+pub struct TierUpload {
     id: ObjectId,
     key: Option<[u8; 32]>,
     is_key_new: bool,
-    unread: VecDeque<(Extent, Payload)>,
-    index: Index,
+    unread: VecDeque<(TierExtent, MessagePayload)>,
+    index: ObjectIndex,
     bytes: u64,
     bytes_max: u64,
 }
 
 /// Some blocks of an upload, which may be in files.
 #[derive(Clone)]
-pub struct UploadBlocks(Vec<(Extent, Payload)>);
+pub struct UploadBlocks(Vec<(TierExtent, MessagePayload)>);
 
-/// Blocks that were read and verified, for [`Upload::encode`].
-pub struct EncodedBlocks(Vec<Entry>, Vec<u8>);
+/// Blocks that were read and verified, for [`TierUpload::encode`].
+pub struct EncodedBlocks(Vec<ObjectIndexEntry>, Vec<u8>);
 
 impl Machine {
     /// The table of tiered objects, if this kind of machine has one.
-    pub fn objects(&self) -> Option<&Objects> {
-        self.0.tiered().map(Tiered::objects)
+    pub fn objects(&self) -> Option<&TierObjects> {
+        self.0.tiered().map(TieredMachine::objects)
     }
 
     /// When the next upload is due. New blocks may bring that forward.
-    pub fn upload_due_at(&self, policy: &Policy) -> Option<Millis> {
+    pub fn upload_due_at(&self, policy: &TierPolicy) -> Option<Millis> {
         self.plan(policy).map(|(due, _)| due)
     }
 
@@ -57,22 +59,23 @@ impl Machine {
     /// used only if the group has no key yet.
     pub fn due_upload(
         &self,
-        policy: &Policy,
+        policy: &TierPolicy,
         now: Millis,
         nonce: u64,
         new_key: Option<[u8; 32]>,
-    ) -> Option<Upload> {
-        let is_old = |(block, _): &(Extent, Payload)| policy.old_at(block.newest_ms) <= now;
-        self.candidates()?.next().filter(is_old)?;
+    ) -> Option<TierUpload> {
+        let is_old =
+            |(block, _): &(TierExtent, MessagePayload)| policy.old_at(block.newest_ms) <= now;
+        self.upload_candidates()?.next().filter(is_old)?;
         let (_, count) = self.plan(policy).filter(|(due, _)| *due <= now)?;
-        let (objects, blocks) = (self.objects()?, self.candidates()?.take(count));
+        let (objects, blocks) = (self.objects()?, self.upload_candidates()?.take(count));
         let sequence = objects.sequence();
-        Some(Upload {
+        Some(TierUpload {
             id: ObjectId { sequence, nonce },
             key: objects.key().or(new_key),
             is_key_new: objects.key().is_none(),
             unread: blocks.take_while(is_old).collect(),
-            index: Index::default(),
+            index: ObjectIndex::default(),
             bytes: 0,
             bytes_max: policy.bytes_max(),
         })
@@ -80,8 +83,8 @@ impl Machine {
 
     /// Returns when the next object is due, and how many blocks fit into it. An object ends before
     /// a gap in the numbers.
-    fn plan(&self, policy: &Policy) -> Option<(Millis, usize)> {
-        let mut blocks = self.candidates()?.peekable();
+    fn plan(&self, policy: &TierPolicy) -> Option<(Millis, usize)> {
+        let mut blocks = self.upload_candidates()?.peekable();
         let latest = policy.old_at(blocks.peek()?.0.newest_ms).after(policy.wait);
         let (mut count, mut bytes) = (0, 0);
         while let Some((block, payload)) = blocks.next() {
@@ -95,19 +98,21 @@ impl Machine {
         Some((latest, count))
     }
 
-    pub(crate) fn candidates(&self) -> Option<impl Iterator<Item = (Extent, Payload)>> {
-        self.0.tiered().map(Tiered::candidates)
+    pub(crate) fn upload_candidates(
+        &self,
+    ) -> Option<impl Iterator<Item = (TierExtent, MessagePayload)>> {
+        self.0.tiered().map(TieredMachine::candidates)
     }
 }
 
 impl ParkedMessages {
     /// When the parked group must reopen for an upload.
-    pub fn upload_due_at(&self, policy: &Policy) -> Option<Millis> {
+    pub fn upload_due_at(&self, policy: &TierPolicy) -> Option<Millis> {
         (self.untiered_ms > 0).then(|| policy.old_at(self.untiered_ms).after(policy.wait))
     }
 }
 
-impl Policy {
+impl TierPolicy {
     fn old_at(&self, time_ms: u64) -> Millis {
         Millis(time_ms).after(self.local)
     }
@@ -118,8 +123,8 @@ impl Policy {
 }
 
 /// A block in a run counts as the run's average.
-fn estimated_bytes(payload: &Payload) -> u64 {
-    if let Payload::OnDisk(stored) = payload
+fn estimated_bytes(payload: &MessagePayload) -> u64 {
+    if let MessagePayload::OnDisk(stored) = payload
         && let Some(run) = stored.run()
     {
         return run.bytes / (run.numbers.end - run.numbers.start);
@@ -127,7 +132,7 @@ fn estimated_bytes(payload: &Payload) -> u64 {
     payload.approximate_bytes()
 }
 
-impl Upload {
+impl TierUpload {
     /// The object's name.
     pub fn id(&self) -> ObjectId {
         self.id
@@ -168,10 +173,10 @@ impl Upload {
     pub fn finish(self) -> (Vec<u8>, Bytes) {
         let index = self.index.encode_to_vec();
         let blocks = self.index.entries.iter().map(|entry| entry.extent);
-        let object = Object {
+        let object = TierObject {
             sequence: self.id.sequence,
             nonce: self.id.nonce,
-            extent: blocks.reduce(Extent::with).unwrap_or_default(),
+            extent: blocks.reduce(TierExtent::with).unwrap_or_default(),
             index_at: u32::try_from(self.bytes).expect("an object is far smaller than 4 GiB"),
             index_bytes: index.len() as u32,
             index_checksum: crc32c::crc32c(&index),
@@ -179,7 +184,7 @@ impl Upload {
             is_lost: false,
         };
         let key = self.key.filter(|_| self.is_key_new).map_or(Vec::new(), Vec::from);
-        (index, Tier { object, key }.into_command())
+        (index, TierBlocks { object, key }.into_command())
     }
 }
 
@@ -187,25 +192,25 @@ impl FromFiles for UploadBlocks {
     type Output = EncodedBlocks;
 
     /// Always false, because encoding is too slow for a runtime thread.
-    fn has_all(&self) -> bool {
+    fn has_all_data(&self) -> bool {
         false
     }
 
     fn read(self) -> io::Result<EncodedBlocks> {
         let payloads = || self.0.iter().map(|(_, payload)| payload);
         let stored = payloads().map(|payload| match payload {
-            Payload::OnDisk(stored) if stored.run().is_none() => Some(stored.clone()),
+            MessagePayload::OnDisk(stored) if stored.run().is_none() => Some(stored.clone()),
             _ => None,
         });
-        let packed = match stored.collect::<Option<Vec<Stored>>>() {
-            Some(stored) => Stored::read_all(&stored)?,
-            None => payloads().map(Payload::fetch).collect::<io::Result<_>>()?,
+        let packed = match stored.collect::<Option<Vec<StoredPayload>>>() {
+            Some(stored) => StoredPayload::read_all(&stored)?,
+            None => payloads().map(MessagePayload::fetch).collect::<io::Result<_>>()?,
         };
         let mut bytes = Vec::with_capacity(payloads().map(estimated_bytes).sum::<u64>() as usize);
         let entries = self.0.iter().zip(packed).map(|(&(extent, _), packed)| {
             let at = bytes.len();
             packed.write_record(&mut bytes);
-            Entry {
+            ObjectIndexEntry {
                 extent,
                 bytes: (bytes.len() - at) as u32,
                 checksum: (&bytes[at..]).get_u32_le(),

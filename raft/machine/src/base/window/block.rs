@@ -10,7 +10,7 @@
 use prost::encoding::{decode_varint, encode_varint};
 use raft_types::Millis;
 
-use super::Key;
+use super::LookupKey;
 use crate::base::row::LoadError;
 
 /// A lookup that finds its key reads a whole block, so blocks are short.
@@ -26,7 +26,7 @@ const BLOCK_BYTES: usize = 96;
 const INDEX_BYTES: usize = 13;
 
 #[derive(Clone, Default)]
-pub(super) struct Block {
+pub(super) struct WindowBlock {
     pub(super) bytes: Vec<u8>,
     pub(super) entries: usize,
     oldest: Millis,
@@ -35,20 +35,20 @@ pub(super) struct Block {
 
 /// An entry, unpacked.
 #[derive(Clone, Default)]
-pub(super) struct Entry {
-    pub(super) key: Key,
+pub(super) struct WindowEntry {
+    pub(super) key: LookupKey,
     pub(super) at: Millis,
     pub(super) value: Vec<u8>,
 }
 
-impl Block {
+impl WindowBlock {
     /// Decodes a block from its row, and validates each entry with `check`.
     pub(super) fn load(
         bytes: &[u8],
-        check: impl Fn(&Entry) -> Result<(), LoadError>,
-    ) -> Result<Block, LoadError> {
-        let mut block = Block { bytes: bytes.to_vec(), ..Block::default() };
-        let (mut rest, mut entry) = (bytes, Entry::default());
+        check: impl Fn(&WindowEntry) -> Result<(), LoadError>,
+    ) -> Result<WindowBlock, LoadError> {
+        let mut block = WindowBlock { bytes: bytes.to_vec(), ..WindowBlock::default() };
+        let (mut rest, mut entry) = (bytes, WindowEntry::default());
         while block.entries == 0 || !rest.is_empty() {
             if block.entries == ENTRIES_MAX || entry.advance(&mut rest).is_none() {
                 return Err(LoadError::Damaged("a block of a window is malformed".into()));
@@ -60,14 +60,14 @@ impl Block {
     }
 
     /// Whether an entry made at `now` belongs in this block.
-    pub(super) fn takes(&self, now: Millis) -> bool {
+    pub(super) fn accepts_at(&self, now: Millis) -> bool {
         self.entries < ENTRIES_MAX
             && self.bytes.len() < BYTES_MAX
             && now < self.oldest.after(OPEN_FOR)
     }
 
     /// Appends an entry. `previous` is the value of the block's last entry, or empty.
-    pub(super) fn push(&mut self, key: &Key, at: Millis, previous: &[u8], value: &[u8]) {
+    pub(super) fn push(&mut self, key: &LookupKey, at: Millis, previous: &[u8], value: &[u8]) {
         let shared = previous.iter().zip(value).take_while(|(old, new)| old == new).count();
         self.bytes.extend_from_slice(key);
         encode_varint(at.0.wrapping_sub(self.newest.0), &mut self.bytes);
@@ -86,16 +86,16 @@ impl Block {
     }
 
     /// Calls `visitor` for each entry, the oldest first. Returns the last value.
-    pub(super) fn visit(&self, mut see: impl FnMut(&Entry)) -> Vec<u8> {
-        let (mut rest, mut entry) = (&self.bytes[..], Entry::default());
+    pub(super) fn visit(&self, mut visitor: impl FnMut(&WindowEntry)) -> Vec<u8> {
+        let (mut rest, mut entry) = (&self.bytes[..], WindowEntry::default());
         while entry.advance(&mut rest).is_some() {
-            see(&entry);
+            visitor(&entry);
         }
         entry.value
     }
 
     /// The newest entry of a key.
-    pub(super) fn find(&self, key: &Key) -> Option<Entry> {
+    pub(super) fn find(&self, key: &LookupKey) -> Option<WindowEntry> {
         let mut found = None;
         self.visit(|entry| {
             if entry.key == *key {
@@ -111,11 +111,11 @@ impl Block {
     }
 }
 
-impl Entry {
+impl WindowEntry {
     /// Decodes the next entry of `rest` over this one. Returns `None` if no valid entry follows.
     fn advance(&mut self, rest: &mut &[u8]) -> Option<()> {
         self.key = *rest.first_chunk::<16>()?;
-        *rest = &rest[size_of::<Key>()..];
+        *rest = &rest[size_of::<LookupKey>()..];
         self.at = Millis(self.at.0.wrapping_add(decode_varint(rest).ok()?));
         let shared = usize::try_from(decode_varint(rest).ok()?).ok()?;
         let own = usize::try_from(decode_varint(rest).ok()?).ok()?;

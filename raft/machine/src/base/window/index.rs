@@ -11,7 +11,7 @@
 use std::hash::{BuildHasher, RandomState};
 use std::ops::Range;
 
-use super::Key;
+use super::LookupKey;
 
 /// The parts of a large index. The top byte of a hash selects one.
 const PARTS: usize = 256;
@@ -33,7 +33,7 @@ pub(super) struct BlockIndex {
     /// The slots of all parts, used or not.
     pub(super) slots: usize,
     /// The part that shrinks next.
-    turn: usize,
+    next_to_shrink: usize,
 }
 
 /// A table with linear probing. At most four fifths of its slots are used.
@@ -45,16 +45,21 @@ struct Part {
 
 impl BlockIndex {
     pub(super) fn new() -> BlockIndex {
-        BlockIndex { hasher: RandomState::new(), parts: vec![Part::default()], slots: 0, turn: 0 }
+        BlockIndex {
+            hasher: RandomState::new(),
+            parts: vec![Part::default()],
+            slots: 0,
+            next_to_shrink: 0,
+        }
     }
 
-    pub(super) fn hash(&self, key: &Key) -> KeyHash {
+    pub(super) fn hash(&self, key: &LookupKey) -> KeyHash {
         KeyHash((self.hasher.hash_one(u128::from_le_bytes(*key)) as u32).max(1))
     }
 
     /// The `live` blocks that hold a key with this hash, in any order.
     pub(super) fn blocks(&self, hash: KeyHash, live: Range<u64>) -> impl Iterator<Item = u64> {
-        let part = &self.parts[self.place(hash)];
+        let part = &self.parts[self.part_index(hash)];
         let mut at = part.home(hash);
         let probed = std::iter::from_fn(move || {
             let slot = part.slots.get(at).copied().filter(|slot| *slot != 0)?;
@@ -68,12 +73,13 @@ impl BlockIndex {
     /// Records a key's newest block, overwriting the slot of its `former` block. So a key has one
     /// slot, however often a client repeats it.
     pub(super) fn set(&mut self, hash: KeyHash, former: Option<u64>, block: u64, live: Range<u64>) {
-        let part = &self.parts[self.place(hash)];
+        let part = &self.parts[self.part_index(hash)];
         if (part.used + 1) * 5 > part.slots.len() * 4 {
-            self.rebuild(self.place(hash), &live);
+            self.rebuild(self.part_index(hash), &live);
         }
-        let place = self.place(hash);
-        self.parts[place].put(slot(hash, block), former.map_or(0, |former| slot(hash, former)));
+        let part_index = self.part_index(hash);
+        self.parts[part_index]
+            .put(slot(hash, block), former.map_or(0, |former| slot(hash, former)));
     }
 
     /// Frees some memory, if the index is much too large for this many keys.
@@ -82,25 +88,25 @@ impl BlockIndex {
             if self.slots <= 2 * (keys + SLOTS_MIN * self.parts.len()) {
                 return;
             }
-            self.turn = (self.turn + 1) % self.parts.len();
-            self.rebuild(self.turn, &live);
+            self.next_to_shrink = (self.next_to_shrink + 1) % self.parts.len();
+            self.rebuild(self.next_to_shrink, &live);
         }
     }
 
-    fn rebuild(&mut self, place: usize, live: &Range<u64>) {
-        let mut kept = std::mem::take(&mut self.parts[place].slots);
+    fn rebuild(&mut self, part_index: usize, live: &Range<u64>) {
+        let mut kept = std::mem::take(&mut self.parts[part_index].slots);
         kept.retain(|slot| *slot != 0 && block_in(*slot, live).is_some());
         if self.parts.len() == 1 && kept.len() > UNDIVIDED_MAX {
             let mut divided = vec![Vec::new(); PARTS];
             kept.iter().for_each(|slot| divided[(slot >> 56) as usize].push(*slot));
             self.parts = divided.iter().map(|slots| Part::of(slots)).collect();
         } else {
-            self.parts[place] = Part::of(&kept);
+            self.parts[part_index] = Part::of(&kept);
         }
         self.slots = self.parts.iter().map(|part| part.slots.len()).sum();
     }
 
-    fn place(&self, hash: KeyHash) -> usize {
+    fn part_index(&self, hash: KeyHash) -> usize {
         (hash.0 >> 24) as usize & (self.parts.len() - 1)
     }
 }

@@ -13,16 +13,16 @@ use std::ops::Range;
 use bytes::Bytes;
 use raft_types::Millis;
 
-use super::ring::Ring;
-use super::row::{DeferredRows, Delta, LoadError, Row, number_in_key, numbered_key};
+use super::ring::NumberedRing;
+use super::row::{DeferredRows, Delta, LoadError, StateRow, number_in_key, numbered_key};
 
 mod block;
 mod index;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use super::index::Key;
-use block::{Block, ENTRIES_MAX, Entry};
+pub(crate) use super::index::LookupKey;
+use block::{ENTRIES_MAX, WindowBlock, WindowEntry};
 use index::{BlockIndex, KeyHash};
 
 /// The most blocks that one batch drops. That is far more than a batch can add, but still quick.
@@ -31,7 +31,7 @@ const DROPPED_AT_ONCE: usize = 4_096;
 const MANY_BLOCKS: usize = 192;
 
 /// A value that a window can store.
-pub(crate) trait Remember: Sized {
+pub(crate) trait WindowValue: Sized {
     /// Appends the encoding. Fields that consecutive values share should come first, because a
     /// block stores a common prefix once.
     fn write(&self, bytes: &mut Vec<u8>);
@@ -41,17 +41,17 @@ pub(crate) trait Remember: Sized {
 
 /// A window's limits, and its table.
 #[derive(Clone, Copy)]
-pub(crate) struct Limits {
+pub(crate) struct WindowLimits {
     pub(crate) span: Millis,
     /// Beyond this size, the oldest entries are evicted before they expire.
     pub(crate) bytes: u64,
     pub(crate) table: u8,
 }
 
-impl Limits {
+impl WindowLimits {
     /// Bounded by time alone.
-    pub(crate) const fn of_time(span: Millis, table: u8) -> Limits {
-        Limits { span, bytes: u64::MAX, table }
+    pub(crate) const fn of_time(span: Millis, table: u8) -> WindowLimits {
+        WindowLimits { span, bytes: u64::MAX, table }
     }
 }
 
@@ -61,17 +61,17 @@ pub struct WindowStats {
     /// The approximate size.
     pub bytes: u64,
     /// The entries evicted early since this replica opened. Only the catalog evicts cached replies.
-    pub forgotten_early: u64,
+    pub evicted_early: u64,
     /// When the oldest block expires. The first batch from then on frees its memory.
     pub shrinks_at: Option<Millis>,
 }
 
 /// Values that are kept for a limited time.
-pub(crate) struct Window<T> {
-    limits: Limits,
+pub(crate) struct ExpiringWindow<T> {
+    limits: WindowLimits,
     /// The time of the last batch. Lookups ignore what had expired by then.
     now: Millis,
-    blocks: Ring<Block>,
+    blocks: NumberedRing<WindowBlock>,
     index: BlockIndex,
     /// The number of the saved block that has gained entries since the last delta.
     grown: Option<u64>,
@@ -80,59 +80,59 @@ pub(crate) struct Window<T> {
     next_value: Vec<u8>,
     entries: usize,
     bytes: u64,
-    forgotten_early: u64,
+    evicted_early: u64,
     values: PhantomData<fn() -> T>,
 }
 
-impl<T: Remember> Window<T> {
-    pub(crate) fn new(limits: Limits) -> Window<T> {
-        Window {
+impl<T: WindowValue> ExpiringWindow<T> {
+    pub(crate) fn new(limits: WindowLimits) -> ExpiringWindow<T> {
+        ExpiringWindow {
             limits,
             now: Millis(0),
-            blocks: Ring::new(),
+            blocks: NumberedRing::new(),
             index: BlockIndex::new(),
             grown: None,
             last_value: Vec::new(),
             next_value: Vec::new(),
             entries: 0,
             bytes: 0,
-            forgotten_early: 0,
+            evicted_early: 0,
             values: PhantomData,
         }
     }
 
     pub(crate) fn stats(&self) -> WindowStats {
         let shrinks_at = self.blocks.front().map(|oldest| oldest.newest.after(self.limits.span));
-        WindowStats { bytes: self.bytes, forgotten_early: self.forgotten_early, shrinks_at }
+        WindowStats { bytes: self.bytes, evicted_early: self.evicted_early, shrinks_at }
     }
 
     /// The value under a key, unless it has expired.
-    pub(crate) fn get(&self, key: &Key) -> Option<T> {
+    pub(crate) fn get(&self, key: &LookupKey) -> Option<T> {
         let entry = self.unexpired(key)?;
         Some(T::read(&entry.value).expect("values are written here, or checked when they load"))
     }
 
-    fn unexpired(&self, key: &Key) -> Option<Entry> {
+    fn unexpired(&self, key: &LookupKey) -> Option<WindowEntry> {
         let (_, entry) = self.newest(self.index.hash(key), key, self.end())?;
         (entry.at.after(self.limits.span) > self.now).then_some(entry)
     }
 
     /// A key's newest entry in the blocks before `end`, and the number of its block.
-    fn newest(&self, hash: KeyHash, key: &Key, end: u64) -> Option<(u64, Entry)> {
+    fn newest(&self, hash: KeyHash, key: &LookupKey, end: u64) -> Option<(u64, WindowEntry)> {
         let numbers = self.index.blocks(hash, self.blocks.numbers().start..end);
         let found = numbers.filter_map(|n| Some((n, self.blocks.get(n)?.find(key)?)));
         found.max_by_key(|(number, _)| *number)
     }
 
     /// Stores a value. `now` must never decrease.
-    pub(crate) fn record(&mut self, key: Key, now: Millis, what: &T) {
+    pub(crate) fn record(&mut self, key: LookupKey, now: Millis, value: &T) {
         self.next_value.clear();
-        what.write(&mut self.next_value);
+        value.write(&mut self.next_value);
         self.push(&key, now);
     }
 
     /// Restarts an entry's lifetime by copying it, unless it is younger than `interval`.
-    pub(crate) fn renew(&mut self, key: &Key, now: Millis, interval: Millis) {
+    pub(crate) fn renew(&mut self, key: &LookupKey, now: Millis, interval: Millis) {
         if let Some(entry) = self.unexpired(key).filter(|entry| entry.at.after(interval) <= now) {
             self.next_value = entry.value;
             self.push(key, now);
@@ -140,14 +140,14 @@ impl<T: Remember> Window<T> {
     }
 
     /// Adds an entry with `next_value`.
-    fn push(&mut self, key: &Key, now: Millis) {
+    fn push(&mut self, key: &LookupKey, now: Millis) {
         let number = self.open_block(now);
         self.add_to_index(key, number, number + 1);
         let block = self.blocks.get_mut(number).expect("the open block is in the ring");
         self.bytes -= block.memory_bytes();
         block.push(key, now, &self.last_value, &self.next_value);
         self.bytes += block.memory_bytes();
-        if !block.takes(now) {
+        if !block.accepts_at(now) {
             block.bytes.shrink_to_fit();
         }
         self.entries += 1;
@@ -160,17 +160,19 @@ impl<T: Remember> Window<T> {
     /// The number of the block that takes an entry at `now`.
     fn open_block(&mut self, now: Millis) -> u64 {
         let last = self.blocks.numbers().next_back();
-        last.filter(|n| self.blocks.get(*n).is_some_and(|it| it.takes(now))).unwrap_or_else(|| {
-            let block = Block::default();
-            self.bytes += block.memory_bytes();
-            self.last_value.clear();
-            self.blocks.push(block)
-        })
+        last.filter(|n| self.blocks.get(*n).is_some_and(|it| it.accepts_at(now))).unwrap_or_else(
+            || {
+                let block = WindowBlock::default();
+                self.bytes += block.memory_bytes();
+                self.last_value.clear();
+                self.blocks.push(block)
+            },
+        )
     }
 
     /// Indexes a key under block `number`. All entries before block `indexed_end` are already
     /// indexed.
-    fn add_to_index(&mut self, key: &Key, number: u64, indexed_end: u64) {
+    fn add_to_index(&mut self, key: &LookupKey, number: u64, indexed_end: u64) {
         let hash = self.index.hash(key);
         let former = self.newest(hash, key, indexed_end).map(|(former, _)| former);
         self.index.set(hash, former, number, self.blocks.numbers());
@@ -188,7 +190,7 @@ impl<T: Remember> Window<T> {
             self.bytes -= block.memory_bytes();
             self.entries -= block.entries;
             if !is_old {
-                self.forgotten_early += block.entries as u64;
+                self.evicted_early += block.entries as u64;
             }
         }
         if self.entries == 0 && self.index.slots > 0 {
@@ -210,7 +212,7 @@ impl<T: Remember> Window<T> {
     }
 
     /// A row for each block.
-    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(crate) fn rows(&self, rows: &mut Vec<StateRow>) {
         rows.extend(self.blocks.numbers().filter_map(|number| self.row(number)));
     }
 
@@ -220,9 +222,9 @@ impl<T: Remember> Window<T> {
     }
 
     /// Rows of the blocks with numbers in a range.
-    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
-        let there = self.blocks.numbers();
-        let numbers = numbers.start.max(there.start)..numbers.end.min(there.end);
+    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, StateRow)> {
+        let existing = self.blocks.numbers();
+        let numbers = numbers.start.max(existing.start)..numbers.end.min(existing.end);
         numbers.filter_map(|number| Some((number, self.row(number)?)))
     }
 
@@ -263,38 +265,39 @@ impl<T: Remember> Window<T> {
         DeferredRows::new(move || shared.iter().map(|(n, block)| row(table, n, block)).collect())
     }
 
-    fn row(&self, number: u64) -> Option<Row> {
+    fn row(&self, number: u64) -> Option<StateRow> {
         Some(row(self.limits.table, number, self.blocks.get(number)?))
     }
 }
 
-fn row(table: u8, number: u64, block: &Block) -> Row {
-    Row::from((numbered_key(table, number), Bytes::copy_from_slice(&block.bytes)))
+fn row(table: u8, number: u64, block: &WindowBlock) -> StateRow {
+    StateRow::from((numbered_key(table, number), Bytes::copy_from_slice(&block.bytes)))
 }
 
 /// Gathers a window's rows while a machine is loaded.
 pub(crate) struct WindowLoader<T> {
-    window: Window<T>,
-    blocks: Vec<(u64, Block)>,
+    window: ExpiringWindow<T>,
+    blocks: Vec<(u64, WindowBlock)>,
 }
 
-impl<T: Remember> WindowLoader<T> {
-    pub(crate) fn new(limits: Limits) -> WindowLoader<T> {
-        WindowLoader { window: Window::new(limits), blocks: Vec::new() }
+impl<T: WindowValue> WindowLoader<T> {
+    pub(crate) fn new(limits: WindowLimits) -> WindowLoader<T> {
+        WindowLoader { window: ExpiringWindow::new(limits), blocks: Vec::new() }
     }
 
     /// Adds one row of the window's table.
     pub(crate) fn add(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
-        let block = Block::load(&value, |entry| T::read(&entry.value).map(drop))?;
+        let block = WindowBlock::load(&value, |entry| T::read(&entry.value).map(drop))?;
         self.blocks.push((number_in_key(key)?, block));
         Ok(())
     }
 
-    /// Builds the window and its index. `end` is the saved [`Window::end`], and `now` is the
+    /// Builds the window and its index. `end` is the saved [`ExpiringWindow::end`], and `now` is the
     /// machine's time.
-    pub(crate) fn finish(self, end: u64, now: Millis) -> Result<Window<T>, LoadError> {
-        let mut window = Window { blocks: Ring::load(self.blocks, end)?, now, ..self.window };
-        let mut keys = Vec::<Key>::new();
+    pub(crate) fn finish(self, end: u64, now: Millis) -> Result<ExpiringWindow<T>, LoadError> {
+        let mut window =
+            ExpiringWindow { blocks: NumberedRing::load(self.blocks, end)?, now, ..self.window };
+        let mut keys = Vec::<LookupKey>::new();
         for number in window.blocks.numbers() {
             let Some(block) = window.blocks.get(number) else { continue };
             window.bytes += block.memory_bytes();

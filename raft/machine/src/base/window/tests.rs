@@ -14,7 +14,7 @@ use crate::tables;
 #[derive(Clone, Debug, PartialEq)]
 struct Answer(Vec<u8>);
 
-impl Remember for Answer {
+impl WindowValue for Answer {
     fn write(&self, bytes: &mut Vec<u8>) {
         bytes.extend_from_slice(&self.0);
     }
@@ -25,30 +25,30 @@ impl Remember for Answer {
 }
 
 const SPAN: Millis = Millis(1_000);
-const LIMITS: Limits = Limits::of_time(SPAN, tables::INVOCATIONS);
+const LIMITS: WindowLimits = WindowLimits::of_time(SPAN, tables::INVOCATIONS);
 
 type Stored = BTreeMap<Bytes, Bytes>;
 
-fn key(number: u64) -> Key {
+fn key(number: u64) -> LookupKey {
     u128::from(number).to_be_bytes()
 }
 
-fn record(window: &mut Window<Answer>, number: u64, now: u64) {
+fn record(window: &mut ExpiringWindow<Answer>, number: u64, now: u64) {
     window.record(key(number), Millis(now), &Answer(vec![number as u8; 30]));
 }
 
-fn known(window: &Window<Answer>) -> Vec<u64> {
+fn known(window: &ExpiringWindow<Answer>) -> Vec<u64> {
     (0..256).filter(|number| window.get(&key(*number)).is_some()).collect()
 }
 
-fn rows_of(window: &Window<Answer>) -> Stored {
+fn rows_of(window: &ExpiringWindow<Answer>) -> Stored {
     let mut rows = Vec::new();
     window.rows(&mut rows);
     rows.into_iter().map(|row| (row.key, row.value.encode())).collect()
 }
 
 /// Rebuilds a window from its rows, as a restart does.
-fn reload(window: &Window<Answer>) -> Window<Answer> {
+fn reload(window: &ExpiringWindow<Answer>) -> ExpiringWindow<Answer> {
     let mut loader = WindowLoader::new(window.limits);
     for (key, value) in rows_of(window) {
         loader.add(&key, value).unwrap();
@@ -56,7 +56,7 @@ fn reload(window: &Window<Answer>) -> Window<Answer> {
     loader.finish(window.end(), window.now).unwrap()
 }
 
-fn store(stored: &mut Stored, window: &mut Window<Answer>, rows_max: usize) {
+fn store(stored: &mut Stored, window: &mut ExpiringWindow<Answer>, rows_max: usize) {
     let mut delta = Delta::default();
     window.take_some(rows_max, &mut delta);
     assert!(delta.puts.len() <= rows_max);
@@ -65,8 +65,9 @@ fn store(stored: &mut Stored, window: &mut Window<Answer>, rows_max: usize) {
 }
 
 #[test]
-fn a_window_is_a_map_with_expiry_through_cuts_and_restarts() {
-    let (mut plain, mut restarted) = (Window::<Answer>::new(LIMITS), Window::new(LIMITS));
+fn a_window_matches_a_model_across_deltas_and_restarts() {
+    let (mut plain, mut restarted) =
+        (ExpiringWindow::<Answer>::new(LIMITS), ExpiringWindow::new(LIMITS));
     let (mut model, mut stored) = (BTreeMap::<u64, (u64, Answer)>::new(), Stored::new());
     let mut now = 0_u64;
     for step in 0..20_000_u64 {
@@ -99,12 +100,12 @@ fn a_window_is_a_map_with_expiry_through_cuts_and_restarts() {
 #[test]
 fn a_large_window_counts_its_real_memory_and_gives_it_back() {
     const ENTRIES: u64 = 100_000;
-    let real_bytes = |window: &Window<Answer>| {
+    let real_bytes = |window: &ExpiringWindow<Answer>| {
         let blocks = window.blocks.numbers().filter_map(|number| window.blocks.get(number));
-        let blocks: usize = blocks.map(|it| size_of::<Block>() + it.bytes.capacity()).sum();
+        let blocks: usize = blocks.map(|it| size_of::<WindowBlock>() + it.bytes.capacity()).sum();
         (blocks + window.index.slots * size_of::<u64>()) as u64
     };
-    let mut window = Window::new(LIMITS);
+    let mut window = ExpiringWindow::new(LIMITS);
     (0..ENTRIES).for_each(|number| record(&mut window, number, number / 1_000));
     assert!((0..ENTRIES).step_by(7).all(|number| window.get(&key(number)).is_some()));
     assert!(real_bytes(&window) <= window.stats().bytes);
@@ -117,27 +118,27 @@ fn a_large_window_counts_its_real_memory_and_gives_it_back() {
 
 #[test]
 fn a_repeated_key_has_one_slot() {
-    let mut window = Window::new(LIMITS);
+    let mut window = ExpiringWindow::new(LIMITS);
     (0..1_000).for_each(|_| record(&mut window, 1, 0));
     let blocks = window.index.blocks(window.index.hash(&key(1)), window.blocks.numbers());
     assert_eq!(Vec::from_iter(blocks), [window.end() - 1]);
 }
 
 #[test]
-fn beyond_a_limit_of_bytes_the_oldest_go_early_and_are_counted() {
-    let mut window = Window::new(Limits { bytes: 9_000, ..LIMITS });
+fn the_oldest_entries_are_evicted_beyond_the_byte_limit() {
+    let mut window = ExpiringWindow::new(WindowLimits { bytes: 9_000, ..LIMITS });
     (0..256).for_each(|number| record(&mut window, number, 0));
     window.expire(Millis(0));
-    assert_eq!((known(&window), window.stats().forgotten_early), ((128..256).collect(), 128));
+    assert_eq!((known(&window), window.stats().evicted_early), ((128..256).collect(), 128));
     // Entries that expire on time do not count as evicted early.
     window.expire(SPAN);
-    assert_eq!((known(&window), window.stats().forgotten_early), (Vec::new(), 128));
+    assert_eq!((known(&window), window.stats().evicted_early), (Vec::new(), 128));
 }
 
 #[test]
-fn what_is_renewed_lasts_as_if_it_were_new() {
+fn a_renewed_entry_gets_a_full_lifetime() {
     let interval = Millis(100);
-    let mut window = Window::new(LIMITS);
+    let mut window = ExpiringWindow::new(LIMITS);
     record(&mut window, 1, 0);
     record(&mut window, 2, 0);
     // Neither call renews anything: key 1 is too young, and key 3 is unknown.
@@ -159,7 +160,7 @@ fn what_is_renewed_lasts_as_if_it_were_new() {
 #[test]
 fn a_malformed_block_is_rejected() {
     let entry = |rest: &[u8]| [&key(1)[..], rest].concat();
-    let load = |bytes: &[u8]| Block::load(bytes, |_| Ok(())).is_ok();
+    let load = |bytes: &[u8]| WindowBlock::load(bytes, |_| Ok(())).is_ok();
     assert!(load(&entry(&[0, 0, 1, 7]).repeat(ENTRIES_MAX)));
     assert!(!load(&entry(&[0, 0, 1, 7]).repeat(ENTRIES_MAX + 1)));
     assert!(!load(&[]) && !load(&entry(&[0, 0])));

@@ -18,15 +18,15 @@
 
 use std::collections::BTreeMap;
 
-use super::Cluster;
-use crate::catalog::Answer;
-use crate::command::catalog::{CatalogAnswer, Done, GroupRecord, ResourceKey};
+use super::CatalogCluster;
+use crate::catalog::CatalogResult;
+use crate::command::catalog::{CatalogAnswer, CatalogDone, GroupRecord, ResourceKey};
 use crate::command::cluster::CloseReplicas;
 use crate::scan::RowName;
 
 /// A deleted group that may still commit commands. Also its row in the catalog.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub(in crate::catalog) struct Closing {
+pub(in crate::catalog) struct ClosingGroup {
     #[prost(uint64, tag = "1")]
     pub(in crate::catalog) group_id: u64,
     /// The resource that owned the group.
@@ -40,15 +40,15 @@ pub(in crate::catalog) struct Closing {
     pub(in crate::catalog) harmless: u32,
 }
 
-impl Closing {
+impl ClosingGroup {
     /// A group that has just been deleted.
-    fn of(group: GroupRecord) -> Closing {
+    fn of(group: GroupRecord) -> ClosingGroup {
         let members_min = match group.is_settled() {
             true => group.replicas.len(),
             false => group.members_min as usize,
         };
         let harmless = members_min.saturating_sub(1) / 2;
-        Closing {
+        ClosingGroup {
             group_id: group.group_id,
             resource: group.resource,
             open: group.members,
@@ -56,28 +56,28 @@ impl Closing {
         }
     }
 
-    fn is_over(&self) -> bool {
+    fn has_lost_majority(&self) -> bool {
         self.open.len() <= self.harmless as usize
     }
 }
 
 /// All closing groups.
 #[derive(Default)]
-pub(in crate::catalog) struct Closings {
-    by_group: BTreeMap<u64, Closing>,
+pub(in crate::catalog) struct ClosingGroups {
+    by_group: BTreeMap<u64, ClosingGroup>,
     /// The number of closing groups that reserve each name.
     names: BTreeMap<ResourceKey, usize>,
 }
 
-impl Closings {
+impl ClosingGroups {
     /// Starts tracking a deleted group, unless it already cannot form a majority.
     pub(in crate::catalog) fn begin(&mut self, group: GroupRecord) {
-        self.insert(Closing::of(group));
+        self.insert(ClosingGroup::of(group));
     }
 
     /// Restores a closing group.
-    pub(in crate::catalog) fn insert(&mut self, closing: Closing) {
-        if closing.is_over() {
+    pub(in crate::catalog) fn insert(&mut self, closing: ClosingGroup) {
+        if closing.has_lost_majority() {
             return;
         }
         *self.names.entry(closing.resource.clone().unwrap_or_default()).or_default() += 1;
@@ -91,13 +91,13 @@ impl Closings {
         };
         let before = closing.open.len();
         closing.open.retain(|open| *open != node);
-        let is_news = closing.open.len() < before;
-        if closing.is_over()
+        let has_changed = closing.open.len() < before;
+        if closing.has_lost_majority()
             && let Some(closing) = self.by_group.remove(&group)
         {
             self.release(&closing.resource.unwrap_or_default());
         }
-        is_news
+        has_changed
     }
 
     fn release(&mut self, name: &ResourceKey) {
@@ -110,7 +110,7 @@ impl Closings {
     }
 
     /// Whether a closing group still reserves this name.
-    pub(in crate::catalog) fn holds(&self, name: &ResourceKey) -> bool {
+    pub(in crate::catalog) fn reserves_name(&self, name: &ResourceKey) -> bool {
         self.names.contains_key(name)
     }
 
@@ -121,7 +121,7 @@ impl Closings {
         waiting.map(|closing| closing.group_id)
     }
 
-    pub(in crate::catalog) fn get(&self, group: u64) -> Option<&Closing> {
+    pub(in crate::catalog) fn get(&self, group: u64) -> Option<&ClosingGroup> {
         self.by_group.get(&group)
     }
 
@@ -131,12 +131,12 @@ impl Closings {
     }
 }
 
-impl Cluster {
-    pub(in crate::catalog) fn close_replicas(&mut self, command: CloseReplicas) -> Answer {
+impl CatalogCluster {
+    pub(in crate::catalog) fn close_replicas(&mut self, command: CloseReplicas) -> CatalogResult {
         for group in command.groups {
             self.close_replica(group, command.node_id);
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
     /// Closes all replicas of a node that was removed from the cluster.

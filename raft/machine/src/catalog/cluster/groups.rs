@@ -4,16 +4,18 @@
 //! records the wanted replicas. The leader changes the membership, and reports that with
 //! `SettleGroup`. Only then may former members delete their replicas.
 
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::Cluster;
-use super::placement::{self, Places};
-use crate::catalog::{Answer, rejection};
-use crate::command::catalog::{CatalogAnswer, Done, GroupRecord, RejectionReason, ResourceKey};
+use super::CatalogCluster;
+use super::placement::{self, AvailableNodes};
+use crate::catalog::{CatalogResult, rejection};
+use crate::command::catalog::{
+    CatalogAnswer, CatalogDone, GroupRecord, RejectionReason, ResourceKey,
+};
 use crate::command::cluster::{MoveGroup, SettleGroup};
 use crate::scan::RowName;
 
-impl Cluster {
+impl CatalogCluster {
     /// Creates a group for a resource's partition. `candidates` are the reachable nodes, if known.
     pub(in crate::catalog) fn place_group(
         &mut self,
@@ -22,18 +24,18 @@ impl Cluster {
         candidates: &[u64],
     ) -> u64 {
         let mut group_id = self.next_group;
-        if planted(Bug::GroupReused) {
+        if planted(PlantedBug::GroupReused) {
             let free = (1..group_id).find(|id| !self.groups.contains_key(id));
             group_id = free.unwrap_or(group_id);
         }
         self.next_group = self.next_group.max(group_id + 1);
-        let drains = |node| self.drains(node);
-        let places = Places::new(&self.nodes, drains, candidates);
-        let replicas = self.loads.choose(&places, replicas);
+        let drains = |node| self.is_draining(node);
+        let available = AvailableNodes::new(&self.nodes, drains, candidates);
+        let replicas = self.loads.choose(&available, replicas);
         self.loads.add(&replicas);
         let group = GroupRecord {
             group_id,
-            members: placement::in_order(&replicas),
+            members: placement::sorted_ids(&replicas),
             founders: replicas.clone(),
             replicas,
             resource: Some(resource.clone()),
@@ -52,13 +54,13 @@ impl Cluster {
         replicas: u32,
         epoch: u64,
     ) {
-        let places = Places::new(&self.nodes, |node| self.drains(node), &[]);
-        let replicas = self.loads.choose(&places, replicas);
+        let available = AvailableNodes::new(&self.nodes, |node| self.is_draining(node), &[]);
+        let replicas = self.loads.choose(&available, replicas);
         self.loads.add(&replicas);
         let group = GroupRecord {
             group_id,
-            members: placement::in_order(&replicas),
-            joined: placement::in_order(&replicas),
+            members: placement::sorted_ids(&replicas),
+            joined: placement::sorted_ids(&replicas),
             founders: replicas.clone(),
             replicas,
             resource: Some(resource.clone()),
@@ -80,10 +82,10 @@ impl Cluster {
         }
     }
 
-    pub(in crate::catalog) fn move_group(&mut self, command: MoveGroup) -> Answer {
+    pub(in crate::catalog) fn move_group(&mut self, command: MoveGroup) -> CatalogResult {
         let id = command.group_id;
         let replicas = command.replicas;
-        let wanted = placement::in_order(&replicas);
+        let wanted = placement::sorted_ids(&replicas);
         let known = wanted.iter().all(|node| self.nodes.contains_key(node));
         if wanted.is_empty() || wanted.len() != replicas.len() || !known {
             return Err(rejection(RejectionReason::BadPlacement, id.to_string()));
@@ -100,19 +102,19 @@ impl Cluster {
             return Err(rejection(RejectionReason::GroupChanged, id.to_string()));
         }
         if group.replicas == replicas {
-            return Ok(CatalogAnswer::Done(Done {}));
+            return Ok(CatalogAnswer::Done(CatalogDone {}));
         }
         let members_min = match group.is_settled() {
             true => replicas.len().min(group.replicas.len()),
             false => replicas.len().min(group.members_min as usize),
         };
-        let had = placement::in_order(&group.replicas);
+        let had = placement::sorted_ids(&group.replicas);
         let is_done = group.is_settled() && had == wanted;
         let new = wanted.iter().filter(|node| !group.members.contains(node));
         group.joined.extend(new);
-        group.joined = placement::in_order(&group.joined);
+        group.joined = placement::sorted_ids(&group.joined);
         group.members.extend(&wanted);
-        group.members = placement::in_order(&group.members);
+        group.members = placement::sorted_ids(&group.members);
         self.loads.remove(&group.replicas);
         self.loads.add(&replicas);
         group.replicas = replicas;
@@ -125,10 +127,10 @@ impl Cluster {
         }
         self.group_changed(id);
         self.next_version();
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
-    pub(in crate::catalog) fn settle_group(&mut self, command: SettleGroup) -> Answer {
+    pub(in crate::catalog) fn settle_group(&mut self, command: SettleGroup) -> CatalogResult {
         let id = command.group_id;
         let Some(group) = self.groups.get_mut(&id) else {
             return Err(rejection(RejectionReason::NoSuchGroup, id.to_string()));
@@ -140,16 +142,16 @@ impl Cluster {
         if !group.is_settled() {
             group.settled = group.version;
             group.members_min = 0;
-            group.members = placement::in_order(&group.replicas);
+            group.members = placement::sorted_ids(&group.replicas);
             if group.epoch > 0 {
                 // The survivor has a replica now. If it loses that replica, it must rejoin, and not
                 // start the group empty a second time (`recovery.rs`).
                 group.joined.push(group.survivor);
-                group.joined = placement::in_order(&group.joined);
+                group.joined = placement::sorted_ids(&group.joined);
             }
             self.group_changed(id);
             self.next_version();
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 }

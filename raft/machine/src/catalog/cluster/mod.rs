@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 
 use raft_types::GroupId;
 
-use super::changes::Changes;
+use super::changes::CatalogChanges;
 use super::restore::RestoreRecord;
-use crate::Wake;
+use crate::WorkerWake;
 use crate::command::catalog::{GroupRecord, NodeRecord};
 use crate::command::cluster::NodeStanding;
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::scan::RowName;
 
 mod closings;
@@ -22,15 +22,15 @@ mod nodes;
 mod placement;
 mod recovery;
 
-use closings::Closings;
-use placement::Loads;
-pub(super) use placement::in_order;
-pub(super) use recovery::{GROUPS_STEP, NUMBERS};
+use closings::ClosingGroups;
+use placement::PlacementLoads;
+pub(super) use placement::sorted_ids;
+pub(super) use recovery::{GROUPS_STEP, VERSIONS_PER_EPOCH};
 
 /// Nodes and groups.
-pub(super) struct Cluster {
+pub(super) struct CatalogCluster {
     /// The cluster's feature level.
-    pub(super) level: Level,
+    pub(super) level: FeatureLevel,
     pub(super) next_group: u64,
     /// The number of times that the catalog was recovered.
     pub(super) epoch: u64,
@@ -43,16 +43,16 @@ pub(super) struct Cluster {
     /// Counts changes of `groups` since this replica was opened. It is not replicated.
     pub(super) placements: u64,
     /// The number of replicas and leaders on each node, derived from `groups`.
-    pub(super) loads: Loads,
-    pub(super) closings: Closings,
+    pub(super) loads: PlacementLoads,
+    pub(super) closings: ClosingGroups,
     /// The changes of the whole catalog.
-    pub(super) changes: Changes,
+    pub(super) changes: CatalogChanges,
 }
 
-impl Cluster {
-    pub(super) fn new() -> Cluster {
-        Cluster {
-            level: Level::FIRST,
+impl CatalogCluster {
+    pub(super) fn new() -> CatalogCluster {
+        CatalogCluster {
+            level: FeatureLevel::FIRST,
             next_group: GroupId::CATALOG.0 + 1,
             epoch: 0,
             restore: None,
@@ -60,9 +60,9 @@ impl Cluster {
             standings: BTreeMap::new(),
             groups: BTreeMap::new(),
             placements: 0,
-            loads: Loads::default(),
-            closings: Closings::default(),
-            changes: Changes::default(),
+            loads: PlacementLoads::default(),
+            closings: ClosingGroups::default(),
+            changes: CatalogChanges::default(),
         }
     }
 
@@ -71,7 +71,7 @@ impl Cluster {
         self.changes.next_version()
     }
 
-    pub(super) fn drains(&self, id: u64) -> bool {
+    pub(super) fn is_draining(&self, id: u64) -> bool {
         self.standings.get(&id).is_some_and(|standing| standing.draining)
     }
 
@@ -83,7 +83,7 @@ impl Cluster {
     /// Marks a group's record as changed or removed, and wakes the group's leader.
     pub(in crate::catalog) fn group_changed(&mut self, id: u64) {
         self.placements += 1;
-        self.changes.wakes.insert(Wake::Placement(GroupId(id)));
+        self.changes.wakes.insert(WorkerWake::Placement(GroupId(id)));
         self.changes.touch(RowName::Group(id));
     }
 }

@@ -4,17 +4,19 @@
 //! Raft is safe only if a voter remembers its votes. So a node id is bound to one data directory,
 //! identified by its *incarnation*. A removed node's id is never reused, for the same reason.
 
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 
-use super::{Cluster, placement};
-use crate::catalog::{Answer, rejection};
-use crate::command::catalog::{CatalogAnswer, CatalogRejection, Done, NodeRecord, RejectionReason};
+use super::{CatalogCluster, placement};
+use crate::catalog::{CatalogResult, rejection};
+use crate::command::catalog::{
+    CatalogAnswer, CatalogDone, CatalogRejection, NodeRecord, RejectionReason,
+};
 use crate::command::cluster::{AdmitNode, DrainNode, NodeStanding, RaiseLevel, RemoveNode};
-use crate::feature_level::Level;
+use crate::feature_level::FeatureLevel;
 use crate::scan::RowName;
 
-impl Cluster {
-    pub(in crate::catalog) fn register_node(&mut self, node: NodeRecord) -> Answer {
+impl CatalogCluster {
+    pub(in crate::catalog) fn register_node(&mut self, node: NodeRecord) -> CatalogResult {
         if self.is_removed(node.node_id) {
             return Err(rejection(RejectionReason::NodeRemoved, node.node_id.to_string()));
         }
@@ -28,17 +30,17 @@ impl Cluster {
         if known != Some(&node) {
             self.changes.touch(RowName::Node(node.node_id));
             if is_new {
-                self.may_have_replicas(node.node_id);
+                self.add_possible_member(node.node_id);
             }
             self.nodes.insert(node.node_id, node);
             self.next_version();
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
     /// Makes a new node a possible member of all unsettled groups. A recovered catalog may have
     /// forgotten the node, and the replicas that were placed there (`recovery.rs`).
-    fn may_have_replicas(&mut self, node: u64) {
+    fn add_possible_member(&mut self, node: u64) {
         if self.epoch == 0 {
             return;
         }
@@ -47,15 +49,15 @@ impl Cluster {
         for id in unsettled {
             if let Some(group) = self.groups.get_mut(&id) {
                 group.joined.push(node);
-                group.joined = placement::in_order(&group.joined);
+                group.joined = placement::sorted_ids(&group.joined);
                 group.members.push(node);
-                group.members = placement::in_order(&group.members);
+                group.members = placement::sorted_ids(&group.members);
                 self.group_changed(id);
             }
         }
     }
 
-    pub(in crate::catalog) fn admit_node(&mut self, command: AdmitNode) -> Answer {
+    pub(in crate::catalog) fn admit_node(&mut self, command: AdmitNode) -> CatalogResult {
         let mut node = command.node.unwrap_or_default();
         if node.incarnation.is_empty() {
             return Err(rejection(RejectionReason::NodeIsAnother, node.node_id.to_string()));
@@ -65,12 +67,12 @@ impl Cluster {
         if let Some(known) = self.nodes.values().find(same) {
             return Ok(CatalogAnswer::Node(known.clone()));
         }
-        if node.node_id == 0 || self.is_spent(node.node_id) {
+        if node.node_id == 0 || self.is_id_used(node.node_id) {
             let nodes = self.nodes.last_key_value().map_or(0, |(id, _)| *id);
             let gone = self.standings.last_key_value().map_or(0, |(id, _)| *id);
             node.node_id = nodes.max(gone).max(command.above).saturating_add(1);
         }
-        if self.is_spent(node.node_id) {
+        if self.is_id_used(node.node_id) {
             // The largest id is taken.
             return Err(rejection(RejectionReason::NodeIsAnother, node.node_id.to_string()));
         }
@@ -81,16 +83,16 @@ impl Cluster {
     }
 
     /// Whether a node id is or was in use.
-    fn is_spent(&self, id: u64) -> bool {
+    fn is_id_used(&self, id: u64) -> bool {
         self.nodes.contains_key(&id) || self.is_removed(id)
     }
 
-    pub(in crate::catalog) fn drain_node(&mut self, command: DrainNode) -> Answer {
+    pub(in crate::catalog) fn drain_node(&mut self, command: DrainNode) -> CatalogResult {
         let id = command.node_id;
         if !self.nodes.contains_key(&id) {
             return Err(self.no_such_node(id));
         }
-        if self.drains(id) != command.drain {
+        if self.is_draining(id) != command.drain {
             if command.drain {
                 let standing = NodeStanding { node_id: id, draining: true, removed: false };
                 self.standings.insert(id, standing);
@@ -100,7 +102,7 @@ impl Cluster {
             self.changes.touch(RowName::NodeStanding(id));
             self.next_version();
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
     /// The rejection for an unknown or removed node id.
@@ -113,10 +115,10 @@ impl Cluster {
         rejection(reason, id.to_string())
     }
 
-    pub(in crate::catalog) fn remove_node(&mut self, command: RemoveNode) -> Answer {
+    pub(in crate::catalog) fn remove_node(&mut self, command: RemoveNode) -> CatalogResult {
         let id = command.node_id;
         if self.is_removed(id) {
-            return Ok(CatalogAnswer::Done(Done {}));
+            return Ok(CatalogAnswer::Done(CatalogDone {}));
         }
         if !self.nodes.contains_key(&id) {
             return Err(self.no_such_node(id));
@@ -133,23 +135,23 @@ impl Cluster {
         self.changes.touch(RowName::Node(id));
         self.changes.touch(RowName::NodeStanding(id));
         self.next_version();
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
-    pub(in crate::catalog) fn raise_level(&mut self, command: RaiseLevel) -> Answer {
-        let to = Level(command.to);
+    pub(in crate::catalog) fn raise_level(&mut self, command: RaiseLevel) -> CatalogResult {
+        let to = FeatureLevel(command.to);
         if to <= self.level {
-            return Ok(CatalogAnswer::Done(Done {}));
+            return Ok(CatalogAnswer::Done(CatalogDone {}));
         }
-        if !planted(Bug::LevelTooEarly) {
-            self.check_all_know(to)?;
+        if !planted(PlantedBug::LevelTooEarly) {
+            self.check_all_support(to)?;
         }
         self.level = to;
         self.next_version();
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
-    fn check_all_know(&self, to: Level) -> Result<(), CatalogRejection> {
+    fn check_all_support(&self, to: FeatureLevel) -> Result<(), CatalogRejection> {
         let mut nodes = self.nodes.values();
         if let Some(node) = nodes.clone().find(|node| node.level() < to) {
             return Err(rejection(RejectionReason::NodeBelowLevel, node.node_id.to_string()));
@@ -168,14 +170,14 @@ impl Cluster {
         if node.level() >= self.level {
             return Ok(());
         }
-        let Level(level) = self.level;
+        let FeatureLevel(level) = self.level;
         Err(rejection(RejectionReason::NodeBelowLevel, level.to_string()))
     }
 
     /// The highest level that all nodes know, and the nodes on which an operator holds the level.
-    pub(in crate::catalog) fn level_of_nodes(&self) -> (Level, Vec<u64>) {
+    pub(in crate::catalog) fn level_of_nodes(&self) -> (FeatureLevel, Vec<u64>) {
         let lowest = self.nodes.values().map(NodeRecord::level).min();
         let held = self.nodes.values().filter(|node| node.node_version().held);
-        (lowest.unwrap_or(Level::FIRST), held.map(|node| node.node_id).collect())
+        (lowest.unwrap_or(FeatureLevel::FIRST), held.map(|node| node.node_id).collect())
     }
 }

@@ -15,42 +15,42 @@ use crate::command::catalog::NodeRecord;
 
 /// The number of replicas and preferred leaders on each node.
 #[derive(Default)]
-pub(in crate::catalog) struct Loads {
-    by_node: BTreeMap<u64, Load>,
+pub(in crate::catalog) struct PlacementLoads {
+    by_node: BTreeMap<u64, PlacementLoad>,
 }
 
 #[derive(Clone, Copy, Default)]
-struct Load {
+struct PlacementLoad {
     replicas: usize,
     leads: usize,
 }
 
 /// The nodes that may host a new group.
-pub(in crate::catalog) struct Places<'a, D> {
+pub(in crate::catalog) struct AvailableNodes<'a, D> {
     nodes: &'a BTreeMap<u64, NodeRecord>,
     drains: D,
     /// The reachable nodes; all nodes if that is unknown.
-    living: Vec<u64>,
+    reachable: Vec<u64>,
 }
 
-impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
+impl<'a, D: Fn(u64) -> bool> AvailableNodes<'a, D> {
     /// `candidates` are the nodes that answered the catalog's leader. If there are none, all nodes
     /// count as reachable.
     pub(in crate::catalog) fn new(
         nodes: &'a BTreeMap<u64, NodeRecord>,
         drains: D,
         candidates: &[u64],
-    ) -> Places<'a, D> {
+    ) -> AvailableNodes<'a, D> {
         let known = candidates.iter().filter(|node| nodes.contains_key(node));
-        let mut living = in_order(&known.copied().collect::<Vec<u64>>());
-        if living.is_empty() {
-            living = nodes.keys().copied().collect();
+        let mut reachable = sorted_ids(&known.copied().collect::<Vec<u64>>());
+        if reachable.is_empty() {
+            reachable = nodes.keys().copied().collect();
         }
-        Places { nodes, drains, living }
+        AvailableNodes { nodes, drains, reachable }
     }
 
-    fn is_away(&self, node: u64) -> bool {
-        self.living.binary_search(&node).is_err()
+    fn is_unreachable(&self, node: u64) -> bool {
+        self.reachable.binary_search(&node).is_err()
     }
 
     /// The number of replicas for a new group. A replica on an unreachable node is better than
@@ -59,29 +59,29 @@ impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
     /// replicas later.
     fn count(&self, wanted: u32) -> usize {
         let wanted = usize::try_from(wanted.max(1)).unwrap_or(usize::MAX);
-        let has_majority = (2 * self.living.len()).saturating_sub(1).max(1);
+        let has_majority = (2 * self.reachable.len()).saturating_sub(1).max(1);
         wanted.min(self.nodes.len()).min(has_majority)
     }
 }
 
-impl Loads {
+impl PlacementLoads {
     /// Chooses the nodes of a new group, the preferred leader first. If other nodes are too few, it
     /// uses draining nodes, and a minority of unreachable ones.
     pub(in crate::catalog) fn choose<D: Fn(u64) -> bool>(
         &self,
-        places: &Places<'_, D>,
+        available: &AvailableNodes<'_, D>,
         wanted: u32,
     ) -> Vec<u64> {
-        let wanted = places.count(wanted);
+        let wanted = available.count(wanted);
         let mut chosen: Vec<&NodeRecord> = Vec::with_capacity(wanted);
         while chosen.len() < wanted {
-            let free = places.nodes.values().filter(|node| !chosen.contains(node));
+            let free = available.nodes.values().filter(|node| !chosen.contains(node));
             let best = free.min_by_key(|node| {
                 let load = self.of(node.node_id);
                 (
-                    places.is_away(node.node_id),
-                    (places.drains)(node.node_id),
-                    neighbours(&chosen, node),
+                    available.is_unreachable(node.node_id),
+                    (available.drains)(node.node_id),
+                    count_in_same_zone(&chosen, node),
                     load.replicas,
                     load.leads,
                     node.node_id,
@@ -92,8 +92,8 @@ impl Loads {
         let mut chosen: Vec<u64> = chosen.into_iter().map(|node| node.node_id).collect();
         let leader = chosen.iter().enumerate().min_by_key(|(_, node)| {
             let load = self.of(**node);
-            let is_away = places.is_away(**node);
-            (is_away, (places.drains)(**node), load.leads, load.replicas, **node)
+            let is_unreachable = available.is_unreachable(**node);
+            (is_unreachable, (available.drains)(**node), load.leads, load.replicas, **node)
         });
         if let Some((position, _)) = leader {
             chosen[..=position].rotate_right(1);
@@ -119,13 +119,13 @@ impl Loads {
         }
     }
 
-    fn of(&self, node: u64) -> Load {
+    fn of(&self, node: u64) -> PlacementLoad {
         self.by_node.get(&node).copied().unwrap_or_default()
     }
 }
 
 /// Sorted node ids, as records store them.
-pub(in crate::catalog) fn in_order(nodes: &[u64]) -> Vec<u64> {
+pub(in crate::catalog) fn sorted_ids(nodes: &[u64]) -> Vec<u64> {
     let mut nodes = nodes.to_vec();
     nodes.sort_unstable();
     nodes.dedup();
@@ -133,6 +133,6 @@ pub(in crate::catalog) fn in_order(nodes: &[u64]) -> Vec<u64> {
 }
 
 /// Counts the chosen nodes in this node's zone. A node without a zone shares it with no other.
-fn neighbours(chosen: &[&NodeRecord], node: &NodeRecord) -> usize {
+fn count_in_same_zone(chosen: &[&NodeRecord], node: &NodeRecord) -> usize {
     chosen.iter().filter(|other| !node.zone.is_empty() && other.zone == node.zone).count()
 }

@@ -16,22 +16,22 @@
 //! - Groups may have moved, so none counts as settled. Any node keeps its replica until the leader
 //!   reports the wanted membership. A node without data joins, and never bootstraps.
 
-use super::{Cluster, placement};
-use crate::catalog::{Answer, rejection};
-use crate::command::catalog::{CatalogAnswer, Done, RejectionReason};
+use super::{CatalogCluster, placement};
+use crate::catalog::{CatalogResult, rejection};
+use crate::command::catalog::{CatalogAnswer, CatalogDone, RejectionReason};
 use crate::command::cluster::{EnterEpoch, RecoverGroup};
 
 /// The catalog's versions in an epoch begin at this number times the epoch.
-pub(in crate::catalog) const NUMBERS: u64 = 1 << 32;
+pub(in crate::catalog) const VERSIONS_PER_EPOCH: u64 = 1 << 32;
 /// What an epoch adds to group ids. A topic's id must fit in 35 bits
-/// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`NUMBERS`]
+/// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`VERSIONS_PER_EPOCH`]
 /// exceeds in the eighth epoch. This step leaves room for more than 400.
 pub(in crate::catalog) const GROUPS_STEP: u64 = 1 << 26;
 /// Later epochs are ignored, so that versions cannot overflow.
 const EPOCHS_MAX: u64 = 1 << 31;
 
-impl Cluster {
-    pub(in crate::catalog) fn recover_group(&mut self, command: RecoverGroup) -> Answer {
+impl CatalogCluster {
+    pub(in crate::catalog) fn recover_group(&mut self, command: RecoverGroup) -> CatalogResult {
         let (id, survivor) = (command.group_id, command.survivor);
         let Some(group) = self.groups.get_mut(&id) else {
             return Err(rejection(RejectionReason::NoSuchGroup, id.to_string()));
@@ -44,7 +44,7 @@ impl Cluster {
             return Err(rejection(RejectionReason::BadPlacement, id.to_string()));
         }
         group.joined.extend(group.members.iter().chain(&group.founders));
-        group.joined = placement::in_order(&group.joined);
+        group.joined = placement::sorted_ids(&group.joined);
         if command.begins_empty {
             // Only an initial member may start a group empty. SettleGroup ends that.
             group.founders = vec![survivor];
@@ -59,24 +59,25 @@ impl Cluster {
         group.members_min = 0;
         self.group_changed(id);
         self.next_version();
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
-    pub(in crate::catalog) fn enter_epoch(&mut self, command: EnterEpoch) -> Answer {
+    pub(in crate::catalog) fn enter_epoch(&mut self, command: EnterEpoch) -> CatalogResult {
         if command.epoch > self.epoch && command.epoch < EPOCHS_MAX {
-            let (first, epochs) = (NUMBERS * command.epoch, command.epoch - self.epoch);
+            let (first, epochs) = (VERSIONS_PER_EPOCH * command.epoch, command.epoch - self.epoch);
             self.epoch = command.epoch;
-            self.next_group = self.next_group.max(NUMBERS - GROUPS_STEP) + epochs * GROUPS_STEP;
+            self.next_group =
+                self.next_group.max(VERSIONS_PER_EPOCH - GROUPS_STEP) + epochs * GROUPS_STEP;
             self.changes.version = self.changes.version.max(first);
             if self.restore.is_some() {
                 // A restored catalog's versions may already be above `first`, so they need a step
                 // too.
-                self.changes.version += NUMBERS * epochs;
+                self.changes.version += VERSIONS_PER_EPOCH * epochs;
             }
             self.unsettle_all();
             self.next_version();
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
     fn unsettle_all(&mut self) {
@@ -85,9 +86,9 @@ impl Cluster {
         for id in groups {
             if let Some(group) = self.groups.get_mut(&id) {
                 group.joined.extend(group.founders.iter().chain(&group.members));
-                group.joined = placement::in_order(&group.joined);
+                group.joined = placement::sorted_ids(&group.joined);
                 group.members.extend(&nodes);
-                group.members = placement::in_order(&group.members);
+                group.members = placement::sorted_ids(&group.members);
                 group.version += 1;
                 self.group_changed(id);
             }

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
 use super::redrive;
-use crate::catalog::resources::Attributes;
+use crate::catalog::resources::ResourceAttributes;
 use crate::command::catalog::ResourceKey;
 
 /// The names of sources by their target.
@@ -19,7 +19,11 @@ pub(in crate::catalog) struct DeadLetterSources {
 
 impl DeadLetterSources {
     /// Indexes a queue under its dead-letter queue, if its attributes name one.
-    pub(in crate::catalog) fn add(&mut self, source: &ResourceKey, attributes: &Attributes) {
+    pub(in crate::catalog) fn add(
+        &mut self,
+        source: &ResourceKey,
+        attributes: &ResourceAttributes,
+    ) {
         if let Some(target) = target(source, attributes) {
             let sources = self.by_target.entry(target).or_default();
             sources.insert(source.name.clone());
@@ -27,7 +31,11 @@ impl DeadLetterSources {
     }
 
     /// Removes the entry that `add` made for these attributes.
-    pub(in crate::catalog) fn remove(&mut self, source: &ResourceKey, attributes: &Attributes) {
+    pub(in crate::catalog) fn remove(
+        &mut self,
+        source: &ResourceKey,
+        attributes: &ResourceAttributes,
+    ) {
         let Some(target) = target(source, attributes) else {
             return;
         };
@@ -53,8 +61,9 @@ impl DeadLetterSources {
     }
 }
 
-fn target(source: &ResourceKey, attributes: &Attributes) -> Option<ResourceKey> {
+fn target(source: &ResourceKey, attributes: &ResourceAttributes) -> Option<ResourceKey> {
     let target = redrive::target(attributes.get(redrive::POLICY)?)?;
-    let near = target.account == source.account && target.region == source.region;
-    near.then_some(target)
+    let is_same_account_and_region =
+        target.account == source.account && target.region == source.region;
+    is_same_account_and_region.then_some(target)
 }

@@ -4,7 +4,7 @@
 //! redrive policies, keep FIFO queues from gaining partitions, and reserve deleted names for a
 //! while. The submodules also edit access policies, and track the tasks that move dead letters.
 
-use super::resources::{Attributes, Records, Rules};
+use super::resources::{ResourceAttributes, ResourceRecords, ResourceRules};
 use crate::command::catalog::{CatalogRejection, ResourceKey};
 use crate::scan::RowName;
 
@@ -19,18 +19,18 @@ use move_tasks::MoveTasks;
 
 /// The catalog's state about queues.
 #[derive(Default)]
-pub(super) struct Queues {
+pub(super) struct QueueRules {
     /// The sources of each dead-letter queue, derived from their attributes.
     pub(super) dead_letter_sources: DeadLetterSources,
     pub(super) move_tasks: MoveTasks,
 }
 
-impl Rules for Queues {
+impl ResourceRules for QueueRules {
     fn check(
         &self,
-        records: &Records,
+        records: &ResourceRecords,
         key: &ResourceKey,
-        attributes: &Attributes,
+        attributes: &ResourceAttributes,
     ) -> Result<(), CatalogRejection> {
         redrive::check(records, key, attributes)
     }
@@ -48,7 +48,12 @@ impl Rules for Queues {
         true
     }
 
-    fn changed(&mut self, key: &ResourceKey, before: &Attributes, after: &Attributes) {
+    fn changed(
+        &mut self,
+        key: &ResourceKey,
+        before: &ResourceAttributes,
+        after: &ResourceAttributes,
+    ) {
         self.dead_letter_sources.remove(key, before);
         self.dead_letter_sources.add(key, after);
     }

@@ -13,11 +13,11 @@ use raft_types::{GroupId, Millis};
 
 use super::arn;
 use super::redrive::are_same_type;
-use crate::Wake;
-use crate::catalog::cluster::Cluster;
-use crate::catalog::resources::Resources;
-use crate::catalog::{Answer, rejection};
-use crate::command::catalog::{CatalogAnswer, Done, RejectionReason, ResourceKey};
+use crate::WorkerWake;
+use crate::catalog::cluster::CatalogCluster;
+use crate::catalog::resources::CatalogResources;
+use crate::catalog::{CatalogResult, rejection};
+use crate::command::catalog::{CatalogAnswer, CatalogDone, RejectionReason, ResourceKey};
 use crate::command::move_tasks::{
     CancelMoveTask, MovePart, MoveStatus, MoveTask, ReportMoveTask, StartMoveTask,
 };
@@ -66,9 +66,9 @@ impl MoveTasks {
         let source = task.source.clone().unwrap_or_default();
         let numbers = self.by_source.entry(source).or_default();
         numbers.insert(task.number);
-        let gone = if numbers.len() > KEPT { numbers.pop_first() } else { None };
+        let evicted = if numbers.len() > KEPT { numbers.pop_first() } else { None };
         self.by_number.insert(task.number, task);
-        gone.inspect(|number| {
+        evicted.inspect(|number| {
             self.by_number.remove(number);
         })
     }
@@ -83,11 +83,11 @@ impl MoveTasks {
     }
 }
 
-impl Resources {
+impl CatalogResources {
     /// Changes a task, and ends it once all its partitions have ended their parts.
     fn change_move_task(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         number: u64,
         change: impl FnOnce(&mut MoveTask),
     ) {
@@ -109,17 +109,17 @@ impl Resources {
 
     pub(in crate::catalog) fn start_move_task(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         command: StartMoveTask,
-    ) -> Answer {
+    ) -> CatalogResult {
         let source = command.source.clone().unwrap_or_default();
         let groups = self.existing(&source)?.partitions.clone();
-        if let Some(reason) = self.move_objection(&source, &command) {
+        if let Some(reason) = self.move_rejection_reason(&source, &command) {
             let subject = command.destination.as_ref().unwrap_or(&source);
             return Err(rejection(reason, arn::of_queue(subject)));
         }
-        let woken = groups.iter().map(|group| Wake::MoveTask(GroupId(*group)));
+        let woken = groups.iter().map(|group| WorkerWake::MoveTask(GroupId(*group)));
         cluster.changes.wakes.extend(woken);
         let parts = groups.into_iter().map(|group| MovePart { group, ..MovePart::default() });
         let task = MoveTask {
@@ -134,13 +134,13 @@ impl Resources {
             failure: String::new(),
         };
         cluster.changes.touch(RowName::MoveTask(task.number));
-        if let Some(gone) = self.queues.move_tasks.add(task.clone()) {
-            cluster.changes.touch(RowName::MoveTask(gone));
+        if let Some(evicted) = self.queues.move_tasks.add(task.clone()) {
+            cluster.changes.touch(RowName::MoveTask(evicted));
         }
         Ok(CatalogAnswer::MoveTask(Box::new(task)))
     }
 
-    fn move_objection(
+    fn move_rejection_reason(
         &self,
         source: &ResourceKey,
         command: &StartMoveTask,
@@ -172,9 +172,9 @@ impl Resources {
 
     pub(in crate::catalog) fn cancel_move_task(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         command: &CancelMoveTask,
-    ) -> Answer {
+    ) -> CatalogResult {
         let source = command.source.clone().unwrap_or_default();
         self.existing(&source)?;
         let task = self.queues.move_tasks.of(&source).find(|task| task.id == command.id);
@@ -192,9 +192,9 @@ impl Resources {
 
     pub(in crate::catalog) fn report_move_task(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         command: ReportMoveTask,
-    ) -> Answer {
+    ) -> CatalogResult {
         let report = command.part.unwrap_or_default();
         let concerned = self.queues.move_tasks.get(command.number).filter(|task| {
             let mut parts = task.parts.iter();
@@ -213,6 +213,6 @@ impl Resources {
                 }
             });
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 }

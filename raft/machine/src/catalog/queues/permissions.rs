@@ -5,33 +5,34 @@
 
 use std::collections::BTreeMap;
 
-use api_policy::{Editor, Permission};
+use api_policy::{PermissionGrant, PolicyEditor};
 use raft_types::Millis;
 
 use super::arn;
-use crate::catalog::cluster::Cluster;
-use crate::catalog::resources::Resources;
-use crate::catalog::{Answer, rejection};
+use crate::catalog::cluster::CatalogCluster;
+use crate::catalog::resources::CatalogResources;
+use crate::catalog::{CatalogResult, rejection};
 use crate::command::catalog::{
-    AddPermission, CatalogAnswer, Done, RejectionReason, RemovePermission,
+    AddPermission, CatalogAnswer, CatalogDone, RejectionReason, RemovePermission,
 };
 
 /// The attribute that holds the policy.
 pub(super) const POLICY: &str = "Policy";
 
-impl Resources {
+impl CatalogResources {
     pub(in crate::catalog) fn add_permission(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         command: AddPermission,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.unwrap_or_default();
         let resource = arn::of_queue(&key);
         let queue = self.existing(&key)?;
         let present = queue.attributes.get(POLICY);
-        let present = present.and_then(|json| Editor::parse(json));
-        let empty = || Editor::default().with_defaults(&format!("{resource}/SQSDefaultPolicy"));
+        let present = present.and_then(|json| PolicyEditor::parse(json));
+        let empty =
+            || PolicyEditor::default().with_defaults(&format!("{resource}/SQSDefaultPolicy"));
         let mut policy = present.unwrap_or_else(empty);
         if policy.has(&command.label) {
             return Err(rejection(RejectionReason::LabelExists, command.label));
@@ -40,7 +41,7 @@ impl Resources {
         if statements > command.statements_max as usize {
             return Err(rejection(RejectionReason::TooManyStatements, statements.to_string()));
         }
-        policy.add(&Permission {
+        policy.add(&PermissionGrant {
             label: &command.label,
             partition: api_arn::partition_of(&key.region),
             accounts: command.accounts.iter().map(String::as_str).collect(),
@@ -53,21 +54,21 @@ impl Resources {
             return Err(rejection(RejectionReason::PolicyTooLong, text.len().to_string()));
         }
         self.change_attributes(cluster, now, &key, BTreeMap::from([(POLICY.to_owned(), text)]));
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
     pub(in crate::catalog) fn remove_permission(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         command: RemovePermission,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.unwrap_or_default();
         let present = self.existing(&key)?.attributes.get(POLICY);
         let Some(present) = present else {
             return Err(rejection(RejectionReason::NoPolicy, command.label));
         };
-        let policy = Editor::parse(present);
+        let policy = PolicyEditor::parse(present);
         let Some(mut policy) = policy.filter(|policy| policy.has(&command.label)) else {
             return Err(rejection(RejectionReason::NoSuchLabel, command.label));
         };
@@ -78,6 +79,6 @@ impl Resources {
             _ => policy.into_json(),
         };
         self.change_attributes(cluster, now, &key, BTreeMap::from([(POLICY.to_owned(), json)]));
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 }

@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::arn;
 use crate::base::arn_partition;
 use crate::catalog::rejection;
-use crate::catalog::resources::{Attributes, Records};
+use crate::catalog::resources::{ResourceAttributes, ResourceRecords};
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
 
 /// The attribute that names the queue for dead letters.
@@ -21,20 +21,24 @@ const FIFO_SUFFIX: &str = ".fifo";
 /// Checks the redrive policy among `attributes`, unless it is absent or empty. The source queue
 /// need not exist yet.
 pub(super) fn check(
-    records: &Records,
+    records: &ResourceRecords,
     source: &ResourceKey,
-    attributes: &Attributes,
+    attributes: &ResourceAttributes,
 ) -> Result<(), CatalogRejection> {
     let Some(policy) = attributes.get(POLICY).filter(|policy| !policy.is_empty()) else {
         return Ok(());
     };
-    match objection(records, source, policy) {
+    match rejection_reason(records, source, policy) {
         Some(reason) => Err(rejection(reason, policy)),
         None => Ok(()),
     }
 }
 
-fn objection(records: &Records, source: &ResourceKey, policy: &str) -> Option<RejectionReason> {
+fn rejection_reason(
+    records: &ResourceRecords,
+    source: &ResourceKey,
+    policy: &str,
+) -> Option<RejectionReason> {
     let Some(target) = target(policy) else {
         return Some(RejectionReason::NoDeadLetterTarget);
     };
@@ -51,7 +55,7 @@ fn objection(records: &Records, source: &ResourceKey, policy: &str) -> Option<Re
         return Some(RejectionReason::NoDeadLetterTarget);
     };
     let allowed = queue.attributes.get(ALLOW_POLICY);
-    let denied = allowed.is_some_and(|allow| !admits(allow, source));
+    let denied = allowed.is_some_and(|allow| !allows_source(allow, source));
     denied.then_some(RejectionReason::DeadLetterTargetDenies)
 }
 
@@ -87,7 +91,7 @@ fn read(policy: &str) -> Option<(String, u64)> {
 }
 
 /// Whether a redrive allow policy lets a queue send its dead letters.
-fn admits(allow: &str, source: &ResourceKey) -> bool {
+fn allows_source(allow: &str, source: &ResourceKey) -> bool {
     let allow: Value = serde_json::from_str(allow).unwrap_or_default();
     match allow["redrivePermission"].as_str() {
         Some("denyAll") => false,

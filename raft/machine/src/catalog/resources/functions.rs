@@ -4,19 +4,19 @@
 //! exist and cannot be deleted, so the removal of unused code cannot race with an upload. The same
 //! holds for Flink applications. A function's queue needs the function, and is deleted with it.
 
-use super::rules::{Attributes, Records, Rules};
+use super::rules::{ResourceAttributes, ResourceRecords, ResourceRules};
 use crate::catalog::rejection;
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey, ResourceType};
 
 #[derive(Default)]
-pub(super) struct Functions;
+pub(super) struct FunctionRules;
 
-impl Rules for Functions {
+impl ResourceRules for FunctionRules {
     fn check(
         &self,
-        records: &Records,
+        records: &ResourceRecords,
         key: &ResourceKey,
-        attributes: &Attributes,
+        attributes: &ResourceAttributes,
     ) -> Result<(), CatalogRejection> {
         listed_code(attributes)
             .try_for_each(|name| require(records, &named(key, key.resource_type().code(), name)))
@@ -33,14 +33,14 @@ impl Rules for Functions {
 }
 
 #[derive(Default)]
-pub(super) struct Events;
+pub(super) struct FunctionEventRules;
 
-impl Rules for Events {
+impl ResourceRules for FunctionEventRules {
     fn check(
         &self,
-        records: &Records,
+        records: &ResourceRecords,
         key: &ResourceKey,
-        _: &Attributes,
+        _: &ResourceAttributes,
     ) -> Result<(), CatalogRejection> {
         require(records, &key.with_type(ResourceType::Function))
     }
@@ -48,7 +48,7 @@ impl Rules for Events {
 
 /// Whether a function or application lists this code. Any function in the account and region may
 /// list a layer's code.
-pub(super) fn is_code_in_use(records: &Records, key: &ResourceKey) -> bool {
+pub(super) fn is_code_in_use(records: &ResourceRecords, key: &ResourceKey) -> bool {
     let Some(owner) = key.code_owner() else { return false };
     let first = ResourceKey { name: String::new(), ..owner };
     let mut users = records.range(first.clone()..).take_while(|(user, _)| {
@@ -58,7 +58,7 @@ pub(super) fn is_code_in_use(records: &Records, key: &ResourceKey) -> bool {
     users.any(|(_, user)| listed_code(&user.attributes).any(|name| name == key.name))
 }
 
-fn listed_code(attributes: &Attributes) -> impl Iterator<Item = &str> {
+fn listed_code(attributes: &ResourceAttributes) -> impl Iterator<Item = &str> {
     attributes.get("Code").map_or("", String::as_str).split_whitespace()
 }
 
@@ -66,7 +66,7 @@ fn named(beside: &ResourceKey, resource_type: ResourceType, name: &str) -> Resou
     ResourceKey { name: name.to_owned(), ..beside.with_type(resource_type) }
 }
 
-fn require(records: &Records, key: &ResourceKey) -> Result<(), CatalogRejection> {
+fn require(records: &ResourceRecords, key: &ResourceKey) -> Result<(), CatalogRejection> {
     match records.contains_key(key) {
         true => Ok(()),
         false => Err(rejection(RejectionReason::NoSuchResource, &key.name)),

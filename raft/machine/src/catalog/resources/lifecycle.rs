@@ -5,41 +5,41 @@
 //! reserved until its groups have closed (`cluster/closings.rs`), and longer for some types.
 
 use raft_types::Millis;
-use raft_types::planted::{Bug, POISON_QUEUE, planted};
+use raft_types::planted::{POISON_QUEUE, PlantedBug, planted};
 
 use super::functions::is_code_in_use;
 use super::update::place_shards;
-use super::{Attributes, Resources, Rules};
-use crate::catalog::cluster::Cluster;
-use crate::catalog::{Answer, rejection};
+use super::{CatalogResources, ResourceAttributes, ResourceRules};
+use crate::catalog::cluster::CatalogCluster;
+use crate::catalog::{CatalogResult, rejection};
 use crate::command::catalog::{
-    CatalogAnswer, CreateResource, Done, RejectionReason, ResourceKey, ResourceRecord,
+    CatalogAnswer, CatalogDone, CreateResource, RejectionReason, ResourceKey, ResourceRecord,
 };
 use crate::scan::RowName;
 
 /// The most partitions that one command can create. No resource needs this many.
 pub(super) const MAX_PARTITIONS: u32 = 1_024;
 
-impl Resources {
+impl CatalogResources {
     pub(in crate::catalog) fn create(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         command: CreateResource,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.clone().unwrap_or_default();
         assert!(
-            !planted(Bug::PoisonPanics) || key.name != POISON_QUEUE,
+            !planted(PlantedBug::PoisonPanics) || key.name != POISON_QUEUE,
             "a poisoned queue was created"
         );
 
-        let is_resting = !command.skips_cooldown && self.deleted_names.contains(&key);
-        let earliest_birth = self.deleted_names.earliest_birth(&key);
+        let is_cooling_down = !command.skips_cooldown && self.deleted_names.contains(&key);
+        let earliest_birth = self.deleted_names.earliest_shard_seconds(&key);
         let (records, rules) = self.with_rules(&key);
         if let Some(existing) = records.get(&key) {
-            return agree(existing, &command, rules);
+            return match_existing(existing, &command, rules);
         }
-        if is_resting || cluster.closings.holds(&key) {
+        if is_cooling_down || cluster.closings.reserves_name(&key) {
             return Err(rejection(RejectionReason::DeletedRecently, &key.name));
         }
         if cluster.nodes.is_empty() {
@@ -78,17 +78,17 @@ impl Resources {
         };
         cluster.changes.touch(RowName::Resource(key.clone()));
         cluster.touch_shards(&record);
-        rules.changed(&key, &Attributes::new(), &record.attributes);
+        rules.changed(&key, &ResourceAttributes::new(), &record.attributes);
         records.insert(key, record.clone());
         Ok(CatalogAnswer::Resource(record))
     }
 
     pub(in crate::catalog) fn delete(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         key: ResourceKey,
-    ) -> Answer {
+    ) -> CatalogResult {
         if is_code_in_use(&self.records, &key) {
             return Err(rejection(RejectionReason::ResourceChanged, &key.name));
         }
@@ -101,7 +101,12 @@ impl Resources {
         Ok(answer)
     }
 
-    fn delete_one(&mut self, cluster: &mut Cluster, now: Millis, key: ResourceKey) -> Answer {
+    fn delete_one(
+        &mut self,
+        cluster: &mut CatalogCluster,
+        now: Millis,
+        key: ResourceKey,
+    ) -> CatalogResult {
         let (records, rules) = self.with_rules(&key);
         let Some(resource) = records.remove(&key) else {
             return Err(rejection(RejectionReason::NoSuchResource, &key.name));
@@ -118,18 +123,22 @@ impl Resources {
         cluster.changes.touch(RowName::Resource(key.clone()));
         let born = resource.stream.iter().flat_map(|stream| &stream.shards);
         let born = born.map(|shard| Millis(shard.born_seconds.saturating_mul(1_000)));
-        let youngest = born.max();
-        if has_name_cooldown || youngest.is_some() {
+        let newest_shard_time = born.max();
+        if has_name_cooldown || newest_shard_time.is_some() {
             cluster.changes.touch(RowName::DeletedName(key.clone()));
-            self.deleted_names.insert(key, youngest.unwrap_or(now));
+            self.deleted_names.insert(key, newest_shard_time.unwrap_or(now));
         }
         cluster.next_version();
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 }
 
 /// The existing resource, if it has the attributes that the caller gave (SQS compares only those).
-fn agree(existing: &ResourceRecord, command: &CreateResource, rules: &dyn Rules) -> Answer {
+fn match_existing(
+    existing: &ResourceRecord,
+    command: &CreateResource,
+    rules: &dyn ResourceRules,
+) -> CatalogResult {
     let same = |name: &str, value: &str| {
         let stored = existing.attributes.get(name).map_or("", String::as_str);
         rules.are_same(name, stored, value)

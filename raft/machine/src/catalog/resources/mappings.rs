@@ -3,7 +3,7 @@
 //! Each pair of source and function may have only one mapping. The catalog checks that while it
 //! applies the command, so two concurrent calls cannot both succeed.
 
-use super::rules::{Attributes, Records, Rules};
+use super::rules::{ResourceAttributes, ResourceRecords, ResourceRules};
 use crate::catalog::rejection;
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
 
@@ -11,15 +11,15 @@ use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
 const PAIR: &str = "Pair";
 
 #[derive(Default)]
-pub(super) struct Mappings;
+pub(super) struct MappingRules;
 
-impl Rules for Mappings {
+impl ResourceRules for MappingRules {
     /// The rejection names the other mapping. The account's quota bounds the scan.
     fn check(
         &self,
-        records: &Records,
+        records: &ResourceRecords,
         key: &ResourceKey,
-        attributes: &Attributes,
+        attributes: &ResourceAttributes,
     ) -> Result<(), CatalogRejection> {
         let Some(pair) = attributes.get(PAIR) else {
             return Ok(());

@@ -4,15 +4,15 @@
 //! So creating (`lifecycle`), changing (`update`) and limiting (`bounds`) are written once. The few
 //! differences between types are behind the trait in `rules`.
 
-use super::cluster::Cluster;
-use super::deliveries::Deliveries;
-use super::queues::Queues;
+use super::cluster::CatalogCluster;
+use super::deliveries::DeliveryRules;
+use super::queues::QueueRules;
 use super::rejection;
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey, ResourceRecord};
 use crate::scan::RowName;
-use bounds::Totals;
-use rules::{DeliveryStreams, Signers};
-use tombstones::Tombstones;
+use bounds::UsageTotals;
+use rules::{DeliveryStreamRules, GrouplessRules};
+use tombstones::NameTombstones;
 
 mod bounds;
 mod functions;
@@ -24,29 +24,29 @@ mod tombstones;
 mod transaction;
 mod update;
 
-pub(super) use rules::{Attributes, Records, Rules};
+pub(super) use rules::{ResourceAttributes, ResourceRecords, ResourceRules};
 pub(super) use shards::{has_shard_rows, without_shards};
 pub use update::GROWTH_SPAN;
 
 /// The records of all resources, and the rules for each type.
 #[derive(Default)]
-pub(super) struct Resources {
-    pub(super) records: Records,
-    pub(super) totals: Totals,
+pub(super) struct CatalogResources {
+    pub(super) records: ResourceRecords,
+    pub(super) totals: UsageTotals,
     /// Recently deleted names.
-    pub(super) deleted_names: Tombstones,
+    pub(super) deleted_names: NameTombstones,
     /// State that only queues have.
-    pub(super) queues: Queues,
-    deliveries: Deliveries,
-    delivery_streams: DeliveryStreams,
-    signers: Signers,
+    pub(super) queues: QueueRules,
+    deliveries: DeliveryRules,
+    delivery_streams: DeliveryStreamRules,
+    groupless: GrouplessRules,
     others: (),
-    functions: functions::Functions,
-    function_events: functions::Events,
-    mappings: mappings::Mappings,
+    functions: functions::FunctionRules,
+    function_events: functions::FunctionEventRules,
+    mappings: mappings::MappingRules,
 }
 
-impl Resources {
+impl CatalogResources {
     /// Returns a resource's record, or the rejection for a missing resource.
     pub(super) fn existing(
         &mut self,
@@ -57,7 +57,7 @@ impl Resources {
     }
 
     /// Gives a changed record a new version, and marks it for the next delta.
-    fn changed(&mut self, cluster: &mut Cluster, key: ResourceKey) {
+    fn changed(&mut self, cluster: &mut CatalogCluster, key: ResourceKey) {
         let version = cluster.next_version();
         if let Some(resource) = self.records.get_mut(&key) {
             resource.version = version;
@@ -69,8 +69,8 @@ impl Resources {
     pub(super) fn load(&mut self, record: ResourceRecord) {
         let key = record.key.clone().unwrap_or_default();
         let (records, rules) = self.with_rules(&key);
-        rules.changed(&key, &Attributes::new(), &record.attributes);
+        rules.changed(&key, &ResourceAttributes::new(), &record.attributes);
         records.insert(key.clone(), record);
-        self.count(&[key], u64::saturating_add);
+        self.update_totals(&[key], u64::saturating_add);
     }
 }

@@ -5,25 +5,25 @@
 
 use std::collections::BTreeMap;
 
-use super::Resources;
+use super::CatalogResources;
 use crate::command::catalog::{CatalogRejection, ResourceKey, ResourceRecord, ResourceType};
 use crate::scan::RowName;
 
 /// Attribute values by name. The API layer has already validated them.
-pub(in crate::catalog) type Attributes = BTreeMap<String, String>;
+pub(in crate::catalog) type ResourceAttributes = BTreeMap<String, String>;
 
 /// Resources by their keys.
-pub(in crate::catalog) type Records = BTreeMap<ResourceKey, ResourceRecord>;
+pub(in crate::catalog) type ResourceRecords = BTreeMap<ResourceKey, ResourceRecord>;
 
 /// The hooks of one resource type. The defaults accept everything, and give the resource groups.
-pub(in crate::catalog) trait Rules {
+pub(in crate::catalog) trait ResourceRules {
     /// Checks whether a resource may get these attributes. It need not exist yet. An empty value
     /// counts as absent.
     fn check(
         &self,
-        _records: &Records,
+        _records: &ResourceRecords,
         _key: &ResourceKey,
-        _attributes: &Attributes,
+        _attributes: &ResourceAttributes,
     ) -> Result<(), CatalogRejection> {
         Ok(())
     }
@@ -49,7 +49,13 @@ pub(in crate::catalog) trait Rules {
     }
 
     /// Called when attributes change, also on creation and deletion.
-    fn changed(&mut self, _key: &ResourceKey, _before: &Attributes, _after: &Attributes) {}
+    fn changed(
+        &mut self,
+        _key: &ResourceKey,
+        _before: &ResourceAttributes,
+        _after: &ResourceAttributes,
+    ) {
+    }
 
     /// Another resource, which is deleted with this one if it exists.
     fn dependent(&self, _key: &ResourceKey) -> Option<ResourceKey> {
@@ -63,10 +69,13 @@ pub(in crate::catalog) trait Rules {
     }
 }
 
-impl Resources {
+impl CatalogResources {
     /// Returns all records, and the rules for the type of `key`.
-    pub(super) fn with_rules(&mut self, key: &ResourceKey) -> (&mut Records, &mut dyn Rules) {
-        let rules: &mut dyn Rules = match key.resource_type() {
+    pub(super) fn with_rules(
+        &mut self,
+        key: &ResourceKey,
+    ) -> (&mut ResourceRecords, &mut dyn ResourceRules) {
+        let rules: &mut dyn ResourceRules = match key.resource_type() {
             ResourceType::Queue => &mut self.queues,
             ResourceType::BucketEvents => &mut self.others,
             ResourceType::Account
@@ -77,19 +86,19 @@ impl Resources {
             | ResourceType::InstanceProfile
             | ResourceType::OidcProvider
             | ResourceType::AccessKey
-            | ResourceType::TokenKey => &mut self.signers,
+            | ResourceType::TokenKey => &mut self.groupless,
             ResourceType::Topic
             | ResourceType::Deliveries
             | ResourceType::PlatformApplication
             | ResourceType::PushDeliveries
             | ResourceType::TextMessages
             | ResourceType::TextDeliveries => &mut self.deliveries,
-            ResourceType::Signer | ResourceType::StreamAccount => &mut self.signers,
+            ResourceType::Signer | ResourceType::StreamAccount => &mut self.groupless,
             ResourceType::Metrics | ResourceType::Stream | ResourceType::Table => &mut self.others,
             ResourceType::Alarms | ResourceType::VideoStream => &mut self.others,
-            ResourceType::Key | ResourceType::KeyAlias => &mut self.signers,
-            ResourceType::Bucket => &mut self.signers,
-            ResourceType::GlueDatabase | ResourceType::GlueTable => &mut self.signers,
+            ResourceType::Key | ResourceType::KeyAlias => &mut self.groupless,
+            ResourceType::Bucket => &mut self.groupless,
+            ResourceType::GlueDatabase | ResourceType::GlueTable => &mut self.groupless,
             ResourceType::DeliveryStream => &mut self.delivery_streams,
             ResourceType::Function | ResourceType::Application => &mut self.functions,
             ResourceType::FunctionEvents => &mut self.function_events,
@@ -104,13 +113,13 @@ impl Resources {
 }
 
 /// For types without rules of their own.
-impl Rules for () {}
+impl ResourceRules for () {}
 
 /// The rules for delivery streams, which may gain partitions.
 #[derive(Default)]
-pub(super) struct DeliveryStreams;
+pub(super) struct DeliveryStreamRules;
 
-impl Rules for DeliveryStreams {
+impl ResourceRules for DeliveryStreamRules {
     fn may_grow(&self, _key: &ResourceKey) -> bool {
         true
     }
@@ -118,9 +127,9 @@ impl Rules for DeliveryStreams {
 
 /// The rules for types that are only a record, and have no Raft groups.
 #[derive(Default)]
-pub(super) struct Signers;
+pub(super) struct GrouplessRules;
 
-impl Rules for Signers {
+impl ResourceRules for GrouplessRules {
     fn has_groups(&self) -> bool {
         false
     }

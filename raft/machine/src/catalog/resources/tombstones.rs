@@ -12,18 +12,18 @@ use raft_types::Millis;
 use crate::command::catalog::{ResourceKey, ResourceType};
 
 /// SQS rejects a queue's name for this long after its deletion.
-const SPAN: Millis = Millis(60 * 1000);
+const COOLDOWN: Millis = Millis(60 * 1000);
 
 /// Deleted names and when they were deleted.
 #[derive(Default)]
-pub(in crate::catalog) struct Tombstones {
+pub(in crate::catalog) struct NameTombstones {
     by_key: BTreeMap<ResourceKey, Millis>,
     by_time: BTreeSet<(Millis, ResourceKey)>,
     /// The number of names of each account. No entry is zero.
     by_account: BTreeMap<String, u64>,
 }
 
-impl Tombstones {
+impl NameTombstones {
     pub(super) fn len(&self) -> u64 {
         self.by_key.len() as u64
     }
@@ -38,7 +38,7 @@ impl Tombstones {
     }
 
     /// The earliest creation time, in seconds, for the shards of a new stream with this name.
-    pub(super) fn earliest_birth(&self, key: &ResourceKey) -> u64 {
+    pub(super) fn earliest_shard_seconds(&self, key: &ResourceKey) -> u64 {
         let born = self.get(key).filter(|_| key.resource_type() == ResourceType::Stream);
         born.map_or(0, |born| born.0 / 1_000 + 1)
     }
@@ -68,7 +68,7 @@ impl Tombstones {
     /// Removes the tombstones that have expired, and returns their names.
     pub(in crate::catalog) fn expire(&mut self, now: Millis) -> Vec<ResourceKey> {
         let mut expired = Vec::new();
-        while self.by_time.first().is_some_and(|(deleted, _)| deleted.after(SPAN) <= now) {
+        while self.by_time.first().is_some_and(|(deleted, _)| deleted.after(COOLDOWN) <= now) {
             if let Some((_, key)) = self.by_time.pop_first() {
                 self.by_key.remove(&key);
                 match self.len_of(&key.account) {

@@ -6,22 +6,22 @@
 
 use raft_types::Millis;
 
-use super::Resources;
+use super::CatalogResources;
 use super::bounds::bounded_bytes;
-use crate::catalog::cluster::Cluster;
-use crate::catalog::{Answer, rejection};
+use crate::catalog::cluster::CatalogCluster;
+use crate::catalog::{CatalogResult, rejection};
 use crate::command::catalog::{
-    CatalogAnswer, CatalogRejection, RECORD_BYTES_MAX, RangeRead, RejectionReason, ResourceKey,
-    ResourceRecord, ResourceType, Transaction,
+    CatalogAnswer, CatalogRejection, CatalogTransaction, RECORD_BYTES_MAX, RangeRead,
+    RejectionReason, ResourceKey, ResourceRecord, ResourceType,
 };
 
-impl Resources {
+impl CatalogResources {
     pub(in crate::catalog) fn transact(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
-        command: Transaction,
-    ) -> Answer {
+        command: CatalogTransaction,
+    ) -> CatalogResult {
         self.validate(&command)?;
         for key in command.deletes {
             if key.resource_type() == ResourceType::VideoStream && self.records.contains_key(&key) {
@@ -46,7 +46,7 @@ impl Resources {
         Ok(CatalogAnswer::Resource(command.result.unwrap_or_default()))
     }
 
-    fn validate(&self, command: &Transaction) -> Result<(), CatalogRejection> {
+    fn validate(&self, command: &CatalogTransaction) -> Result<(), CatalogRejection> {
         let reject = |reason, key: &Option<ResourceKey>| {
             Err(rejection(reason, key.as_ref().map_or("", |key| &key.name)))
         };
@@ -56,7 +56,7 @@ impl Resources {
                 return reject(RejectionReason::ResourceChanged, &read.key);
             }
         }
-        if !command.ranges.iter().all(|range| self.holds(range)) {
+        if !command.ranges.iter().all(|range| self.is_range_valid(range)) {
             return Err(rejection(RejectionReason::ResourceChanged, "a range"));
         }
         match command.puts.iter().find(|put| bounded_bytes(put) > RECORD_BYTES_MAX) {
@@ -66,7 +66,7 @@ impl Resources {
     }
 
     /// Whether a range still meets its conditions. IAM's quotas bound the length of this scan.
-    fn holds(&self, range: &RangeRead) -> bool {
+    fn is_range_valid(&self, range: &RangeRead) -> bool {
         let first = range.first.clone().unwrap_or_default();
         let records = self.records.range(&first..).take_while(|(key, _)| {
             (key.resource_type, &key.account, &key.region)

@@ -12,24 +12,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft_types::Millis;
 
 use super::lifecycle::MAX_PARTITIONS;
-use super::{Attributes, Resources, without_shards};
-use crate::catalog::cluster::Cluster;
-use crate::catalog::{Answer, rejection};
+use super::{CatalogResources, ResourceAttributes, without_shards};
+use crate::catalog::cluster::CatalogCluster;
+use crate::catalog::{CatalogResult, rejection};
 use crate::command::catalog::{
-    AddPartitions, CatalogAnswer, Done, Growth, RejectionReason, ResourceKey, SetAttributes,
-    SetStream, ShardPhase, ShardRecord, StreamRecord, TagResource, UntagResource,
+    AddPartitions, CatalogAnswer, CatalogDone, PartitionGrowth, RejectionReason, ResourceKey,
+    SetAttributes, SetStream, ShardPhase, ShardRecord, StreamRecord, TagResource, UntagResource,
 };
 
 /// How long a growth is recorded: far longer than any retry or clock skew.
 pub const GROWTH_SPAN: Millis = Millis(60 * 60 * 1000);
 
-impl Resources {
+impl CatalogResources {
     pub(in crate::catalog) fn set_attributes(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         command: SetAttributes,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.unwrap_or_default();
         let version = self.existing(&key)?.version;
         if command.version != 0 && command.version != version {
@@ -44,10 +44,10 @@ impl Resources {
     /// Changes a resource's attributes, and updates its version and the state derived from them.
     pub(in crate::catalog) fn change_attributes(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         key: &ResourceKey,
-        changes: Attributes,
+        changes: ResourceAttributes,
     ) {
         let (records, rules) = self.with_rules(key);
         let Some(resource) = records.get_mut(key) else {
@@ -63,10 +63,10 @@ impl Resources {
 
     pub(in crate::catalog) fn add_partitions(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         command: AddPartitions,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.unwrap_or_default();
         let may_grow = self.with_rules(&key).1.may_grow(&key);
         let resource = self.existing(&key)?;
@@ -75,7 +75,7 @@ impl Resources {
         // If the count differs from what the caller saw, another call has already added partitions.
         if had == command.seen && may_grow && wanted > had {
             resource.growths.retain(|growth| Millis(growth.at_ms).after(GROWTH_SPAN) > now);
-            resource.growths.push(Growth { partitions: had, at_ms: now.0 });
+            resource.growths.push(PartitionGrowth { partitions: had, at_ms: now.0 });
             let new = (had..wanted)
                 .map(|_| cluster.place_group(&key, command.replicas, &command.candidates));
             resource.partitions.extend(new);
@@ -86,10 +86,10 @@ impl Resources {
 
     pub(in crate::catalog) fn set_stream(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         command: SetStream,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.clone().unwrap_or_default();
         let resource = self.existing(&key)?;
         if resource.version != command.version {
@@ -103,7 +103,9 @@ impl Resources {
             resource.partitions =
                 place_shards(cluster, &key, &mut stream, &before, replicas, candidates);
             wake_leaders(cluster, &old.shards, &stream.shards);
-            for shard in old.shards_unlike(&stream).chain(stream.shards_unlike(&old)) {
+            for shard in
+                old.shards_differing_from(&stream).chain(stream.shards_differing_from(&old))
+            {
                 cluster.touch_shard(&key, shard.number);
             }
             let kept: BTreeSet<u64> = resource.partitions.iter().copied().collect();
@@ -123,9 +125,9 @@ impl Resources {
 
     pub(in crate::catalog) fn tag(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         command: TagResource,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.unwrap_or_default();
         let resource = self.existing(&key)?;
         let mut tags = resource.tags.clone();
@@ -137,14 +139,14 @@ impl Resources {
             resource.tags = tags;
             self.changed(cluster, key);
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
     pub(in crate::catalog) fn untag(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         command: UntagResource,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.unwrap_or_default();
         let resource = self.existing(&key)?;
         let before = resource.tags.len();
@@ -154,12 +156,12 @@ impl Resources {
         if resource.tags.len() != before {
             self.changed(cluster, key);
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 }
 
 /// Sets attributes, and removes those whose new value is empty. Returns whether anything changed.
-pub(super) fn change(attributes: &mut Attributes, changes: Attributes) -> bool {
+pub(super) fn change(attributes: &mut ResourceAttributes, changes: ResourceAttributes) -> bool {
     let mut changed = false;
     for (name, value) in changes {
         changed |= if value.is_empty() {
@@ -174,7 +176,7 @@ pub(super) fn change(attributes: &mut Attributes, changes: Attributes) -> bool {
 /// Creates a group for each shard whose group is not in `known`. Returns the groups of all shards.
 /// A shard that is created closed only links parents to children, so it gets no group.
 pub(super) fn place_shards(
-    cluster: &mut Cluster,
+    cluster: &mut CatalogCluster,
     key: &ResourceKey,
     stream: &mut StreamRecord,
     known: &[u64],
@@ -195,7 +197,7 @@ pub(super) fn place_shards(
 }
 
 /// Wakes the leader of each shard whose phase changed, so that a closing shard gets closed.
-fn wake_leaders(cluster: &mut Cluster, before: &[ShardRecord], after: &[ShardRecord]) {
+fn wake_leaders(cluster: &mut CatalogCluster, before: &[ShardRecord], after: &[ShardRecord]) {
     let phases = BTreeMap::from_iter(before.iter().map(|shard| (shard.group, shard.phase)));
     for shard in after {
         if phases.get(&shard.group).is_some_and(|phase| *phase != shard.phase) {

@@ -15,14 +15,14 @@ use super::streams::{EndShard, ShardPhase, ShardRecord, StreamRecord};
 
 /// The state of a stream's shards as clients see it.
 #[derive(Default)]
-pub struct Lineage {
+pub struct ShardLineage {
     unopened: BTreeSet<u32>,
     parents_of_unopened: BTreeSet<u32>,
 }
 
-impl Lineage {
-    pub fn of(stream: &StreamRecord) -> Lineage {
-        let mut lineage = Lineage::default();
+impl ShardLineage {
+    pub fn of(stream: &StreamRecord) -> ShardLineage {
+        let mut lineage = ShardLineage::default();
         for shard in &stream.shards {
             let has_opened = match shard.phase() {
                 ShardPhase::Awaited => false,
@@ -91,7 +91,7 @@ impl StreamRecord {
     /// Closes a closing shard, and opens the children whose ancestors are all closed. Returns the
     /// numbers of the changed shards.
     pub fn end_shard(&mut self, end: &EndShard, now: Millis) -> BTreeSet<u32> {
-        let before = Lineage::of(self);
+        let before = ShardLineage::of(self);
         let shard = self.shards.iter_mut().rfind(|shard| shard.group == end.group);
         let Some(shard) = shard.filter(|shard| shard.phase() == ShardPhase::Closing) else {
             return BTreeSet::new();
@@ -102,7 +102,7 @@ impl StreamRecord {
         shard.closed_ms = now.0;
         let mut changed = BTreeSet::from([shard.number]);
 
-        let closed = Lineage::of(self);
+        let closed = ShardLineage::of(self);
         for index in 0..self.shards.len() {
             let shard = &self.shards[index];
             if shard.phase() == ShardPhase::Awaited && closed.may_open(self, shard) {
@@ -111,7 +111,7 @@ impl StreamRecord {
             }
         }
         // A shard's retention counts from when its children take its place.
-        let after = Lineage::of(self);
+        let after = ShardLineage::of(self);
         for shard in &mut self.shards {
             if after.has_ended(shard) && !before.has_ended(shard) {
                 shard.closed_ms = now.0;
@@ -122,7 +122,7 @@ impl StreamRecord {
     }
 
     /// The shards that `other` lacks, or has in another state.
-    pub(crate) fn shards_unlike<'a>(
+    pub(crate) fn shards_differing_from<'a>(
         &'a self,
         other: &'a StreamRecord,
     ) -> impl Iterator<Item = &'a ShardRecord> {

@@ -25,17 +25,19 @@ mod targets;
 mod transaction;
 
 pub use accounts::{AccountLimit, CLUSTER_ACCOUNT, CatalogRoom};
-pub use lineage::Lineage;
+pub use lineage::ShardLineage;
 pub use quota_limits::Quotas;
-pub use quotas::{Quota, QuotaExceeded, RECORD_BYTES_MAX};
-pub use records::{GroupRecord, Growth, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
+pub use quotas::{QuotaExceeded, QuotaKind, RECORD_BYTES_MAX};
+pub use records::{
+    GroupRecord, NodeRecord, PartitionGrowth, ResourceKey, ResourceRecord, ResourceType,
+};
 pub use resources::{
     AddPartitions, AddPermission, CreateResource, RemovePermission, SetAttributes, TagResource,
     UntagResource,
 };
-pub use restore::{Restore, RestoreStage};
+pub use restore::{RestoreBackup, RestoreStage};
 pub use streams::{ConsumerRecord, EndShard, SetStream, ShardPhase, ShardRecord, StreamRecord};
-pub use transaction::{RangeRead, RecordRead, Transaction};
+pub use transaction::{CatalogTransaction, RangeRead, RecordRead};
 
 /// One command to the catalog.
 #[derive(Clone, PartialEq, prost::Message)]
@@ -122,13 +124,13 @@ pub enum CatalogOp {
     EnterEpoch(EnterEpoch),
     /// Fills an empty cluster from a backup.
     #[prost(message, tag = "40")]
-    Restore(Restore),
+    Restore(RestoreBackup),
     /// Changes the shards and consumers of a stream.
     #[prost(message, tag = "31")]
     SetStream(SetStream),
     /// Changes several IAM records at once.
     #[prost(message, boxed, tag = "32")]
-    Transaction(Box<Transaction>),
+    Transaction(Box<CatalogTransaction>),
     /// Reports that a shard has closed.
     #[prost(message, tag = "33")]
     EndShard(EndShard),
@@ -146,7 +148,7 @@ pub struct CatalogReply {
 pub enum CatalogAnswer {
     /// Success, without a result.
     #[prost(message, tag = "1")]
-    Done(Done),
+    Done(CatalogDone),
     /// The resource's record after the command.
     #[prost(message, tag = "2")]
     Resource(ResourceRecord),
@@ -163,7 +165,7 @@ pub enum CatalogAnswer {
 
 /// Success, without a result.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Done {}
+pub struct CatalogDone {}
 
 /// The reason why the catalog rejected a command.
 #[derive(Clone, PartialEq, Eq, prost::Message)]

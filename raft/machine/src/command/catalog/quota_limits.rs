@@ -3,7 +3,7 @@
 //! A node gets the limits from its flags, and writes them into each command that needs them. The
 //! catalog stores none, so its replicas agree whatever their nodes' flags are.
 
-use super::Quota;
+use super::QuotaKind;
 
 /// The quotas. The node that receives a call writes them into the call's command.
 #[derive(Clone, Copy, Debug)]
@@ -54,27 +54,27 @@ pub struct Quotas {
 
 impl Quotas {
     /// The limit of a quota that the catalog enforces.
-    pub fn limit(&self, quota: Quota) -> u64 {
+    pub fn limit(&self, quota: QuotaKind) -> u64 {
         match quota {
-            Quota::Queues => self.queues,
-            Quota::Topics => self.topics,
-            Quota::FifoTopics => self.fifo_topics,
-            Quota::PlatformApplications => self.platform_applications,
-            Quota::Streams => self.streams,
-            Quota::OnDemandStreams => self.on_demand_streams,
-            Quota::Shards => self.shards,
-            Quota::Tables => self.tables,
-            Quota::Keys => self.keys,
-            Quota::KeyAliases => self.key_aliases,
-            Quota::Buckets => self.buckets,
-            Quota::GlueObjects => self.glue_objects,
-            Quota::DeliveryStreams => self.delivery_streams,
-            Quota::Functions => self.functions,
-            Quota::EventSourceMappings => self.event_source_mappings,
-            Quota::LogGroups => self.log_groups,
-            Quota::FunctionCodeBytes => self.function_code_bytes,
-            Quota::Applications => self.applications,
-            Quota::VideoStreams => self.video_streams,
+            QuotaKind::Queues => self.queues,
+            QuotaKind::Topics => self.topics,
+            QuotaKind::FifoTopics => self.fifo_topics,
+            QuotaKind::PlatformApplications => self.platform_applications,
+            QuotaKind::Streams => self.streams,
+            QuotaKind::OnDemandStreams => self.on_demand_streams,
+            QuotaKind::Shards => self.shards,
+            QuotaKind::Tables => self.tables,
+            QuotaKind::Keys => self.keys,
+            QuotaKind::KeyAliases => self.key_aliases,
+            QuotaKind::Buckets => self.buckets,
+            QuotaKind::GlueObjects => self.glue_objects,
+            QuotaKind::DeliveryStreams => self.delivery_streams,
+            QuotaKind::Functions => self.functions,
+            QuotaKind::EventSourceMappings => self.event_source_mappings,
+            QuotaKind::LogGroups => self.log_groups,
+            QuotaKind::FunctionCodeBytes => self.function_code_bytes,
+            QuotaKind::Applications => self.applications,
+            QuotaKind::VideoStreams => self.video_streams,
         }
     }
 }

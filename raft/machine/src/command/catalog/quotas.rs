@@ -13,7 +13,7 @@ pub const RECORD_BYTES_MAX: usize = 1 << 20;
 /// The kinds of quota. The numbers are on disk, and have no gaps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, prost::Enumeration)]
 #[repr(i32)]
-pub enum Quota {
+pub enum QuotaKind {
     /// Queues of both types.
     Queues = 0,
     /// Standard topics.
@@ -57,7 +57,7 @@ pub enum Quota {
 /// Why a quota rejects a command.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct QuotaExceeded {
-    #[prost(enumeration = "Quota", tag = "1")]
+    #[prost(enumeration = "QuotaKind", tag = "1")]
     pub quota: i32,
     /// The account's limit.
     #[prost(uint64, tag = "2")]
@@ -72,18 +72,18 @@ pub struct QuotaExceeded {
 
 impl CatalogOp {
     /// Writes the limits into an operation that can add to an account's usage.
-    pub fn set_quotas(&mut self, limit: impl Fn(Quota) -> u64) {
+    pub fn set_quotas(&mut self, limit: impl Fn(QuotaKind) -> u64) {
         let limits = match self {
             CatalogOp::CreateResource(create) => &mut create.quotas,
             CatalogOp::SetStream(set) => &mut set.quotas,
             _ => return,
         };
-        let all = (0..).map_while(|number: i32| Quota::try_from(number).ok());
+        let all = (0..).map_while(|number: i32| QuotaKind::try_from(number).ok());
         *limits = all.map(|quota| (quota.into(), limit(quota))).collect();
     }
 
     /// The limit that the operation carries. Without one, the quota does not apply.
-    pub(crate) fn limit(&self, quota: Quota) -> Option<u64> {
+    pub(crate) fn limit(&self, quota: QuotaKind) -> Option<u64> {
         let limits = match self {
             CatalogOp::CreateResource(create) => &create.quotas,
             CatalogOp::SetStream(set) => &set.quotas,
@@ -95,32 +95,32 @@ impl CatalogOp {
 
 impl ResourceRecord {
     /// The resource's usage of each quota. Every resource type must declare it here.
-    pub(crate) fn usage(&self) -> BTreeMap<Quota, u64> {
+    pub(crate) fn usage(&self) -> BTreeMap<QuotaKind, u64> {
         let Some(key) = &self.key else {
             return BTreeMap::new();
         };
         let one = |quota| BTreeMap::from([(quota, 1)]);
         match key.resource_type() {
-            ResourceType::Queue => one(Quota::Queues),
-            ResourceType::Topic if key.name.ends_with(".fifo") => one(Quota::FifoTopics),
-            ResourceType::Topic => one(Quota::Topics),
-            ResourceType::PlatformApplication => one(Quota::PlatformApplications),
-            ResourceType::Stream => BTreeMap::from([(Quota::Streams, 1), self.capacity()]),
-            ResourceType::Table => one(Quota::Tables),
+            ResourceType::Queue => one(QuotaKind::Queues),
+            ResourceType::Topic if key.name.ends_with(".fifo") => one(QuotaKind::FifoTopics),
+            ResourceType::Topic => one(QuotaKind::Topics),
+            ResourceType::PlatformApplication => one(QuotaKind::PlatformApplications),
+            ResourceType::Stream => BTreeMap::from([(QuotaKind::Streams, 1), self.capacity()]),
+            ResourceType::Table => one(QuotaKind::Tables),
             ResourceType::Key if self.attributes.contains_key("ManagedFor") => BTreeMap::new(),
-            ResourceType::Key => one(Quota::Keys),
-            ResourceType::KeyAlias => one(Quota::KeyAliases),
-            ResourceType::Bucket => one(Quota::Buckets),
-            ResourceType::GlueDatabase | ResourceType::GlueTable => one(Quota::GlueObjects),
-            ResourceType::DeliveryStream => one(Quota::DeliveryStreams),
-            ResourceType::Function => one(Quota::Functions),
-            ResourceType::EventSourceMapping => one(Quota::EventSourceMappings),
-            ResourceType::LogGroup => one(Quota::LogGroups),
-            ResourceType::Application => one(Quota::Applications),
-            ResourceType::VideoStream => one(Quota::VideoStreams),
+            ResourceType::Key => one(QuotaKind::Keys),
+            ResourceType::KeyAlias => one(QuotaKind::KeyAliases),
+            ResourceType::Bucket => one(QuotaKind::Buckets),
+            ResourceType::GlueDatabase | ResourceType::GlueTable => one(QuotaKind::GlueObjects),
+            ResourceType::DeliveryStream => one(QuotaKind::DeliveryStreams),
+            ResourceType::Function => one(QuotaKind::Functions),
+            ResourceType::EventSourceMapping => one(QuotaKind::EventSourceMappings),
+            ResourceType::LogGroup => one(QuotaKind::LogGroups),
+            ResourceType::Application => one(QuotaKind::Applications),
+            ResourceType::VideoStream => one(QuotaKind::VideoStreams),
             ResourceType::FunctionCode | ResourceType::ApplicationCode => {
                 let size = self.attributes.get("CodeSize").and_then(|size| size.parse().ok());
-                BTreeMap::from([(Quota::FunctionCodeBytes, size.unwrap_or(0))])
+                BTreeMap::from([(QuotaKind::FunctionCodeBytes, size.unwrap_or(0))])
             }
             // Each belongs to a resource that is counted.
             ResourceType::Deliveries
@@ -149,12 +149,12 @@ impl ResourceRecord {
     }
 
     /// The shards of an on-demand stream do not count, as on AWS. Its scaling has its own bound.
-    fn capacity(&self) -> (Quota, u64) {
+    fn capacity(&self) -> (QuotaKind, u64) {
         if self.attributes.get("Mode").is_some_and(|mode| mode == "ON_DEMAND") {
-            return (Quota::OnDemandStreams, 1);
+            return (QuotaKind::OnDemandStreams, 1);
         }
         let shards = self.stream.iter().flat_map(|stream| &stream.shards);
         let open = shards.filter(|s| matches!(s.phase(), ShardPhase::Open | ShardPhase::Awaited));
-        (Quota::Shards, open.count() as u64)
+        (QuotaKind::Shards, open.count() as u64)
     }
 }

@@ -218,7 +218,7 @@ impl fmt::Display for ResourceKey {
 
 /// Records that a resource gained partitions, so that a retry can find its earlier partition.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Growth {
+pub struct PartitionGrowth {
     /// The partition count before.
     #[prost(uint32, tag = "1")]
     pub partitions: u32,
@@ -251,7 +251,7 @@ pub struct ResourceRecord {
     pub partitions: Vec<u64>,
     /// The growths of the last hour, oldest first.
     #[prost(message, repeated, tag = "8")]
-    pub growths: Vec<Growth>,
+    pub growths: Vec<PartitionGrowth>,
     /// A stream's shards and consumers; `None` for other resources. Its shards are the partitions.
     #[prost(message, optional, tag = "9")]
     pub stream: Option<StreamRecord>,

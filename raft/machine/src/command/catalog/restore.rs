@@ -8,7 +8,7 @@ use super::ResourceRecord;
 /// Moves a restore to a stage. It is safe to retry. A rejection's subject is a complete error
 /// message.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Restore {
+pub struct RestoreBackup {
     /// The stage to enter, or to stay in.
     #[prost(enumeration = "RestoreStage", tag = "1")]
     pub stage: i32,

@@ -144,7 +144,7 @@ impl SetStream {
         if let (Some(before), Some(after)) = (&record.stream, &mut stream) {
             let numbers = before.shards.iter().map(|shard| shard.number);
             removed.extend(numbers.filter(|number| after.shard(*number).is_none()));
-            after.shards = after.shards_unlike(before).cloned().collect();
+            after.shards = after.shards_differing_from(before).cloned().collect();
         }
         SetStream {
             key: record.key.clone(),

@@ -11,7 +11,7 @@ use super::records::{ResourceKey, ResourceRecord};
 /// Replies `Resource` with `result`, or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 #[prost(skip_debug)]
-pub struct Transaction {
+pub struct CatalogTransaction {
     /// Records that must be unchanged.
     #[prost(message, repeated, tag = "1")]
     pub reads: Vec<RecordRead>,
@@ -54,7 +54,7 @@ pub struct RangeRead {
     pub version_max: Option<u64>,
 }
 
-impl Transaction {
+impl CatalogTransaction {
     /// The keys that the transaction writes or deletes. A record without a key yields `None`.
     pub(crate) fn written(&self) -> impl Iterator<Item = Option<&ResourceKey>> {
         let puts = self.puts.iter().map(|record| record.key.as_ref());
@@ -62,7 +62,7 @@ impl Transaction {
     }
 }
 
-impl fmt::Debug for Transaction {
+impl fmt::Debug for CatalogTransaction {
     /// Shows only keys, because records hold secrets.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let keys = Vec::from_iter(self.written().flatten());

@@ -14,7 +14,10 @@ use super::set_level::SetLevel;
 
 mod values;
 
-pub use values::{Decision, Device, PendingWrite, Phone, Spend, TableItem, TextItem, TextItemKind};
+pub use values::{
+    MonthlySpend, PendingWrite, PhoneRecord, PushDevice, TableItem, TextItem, TextItemKind,
+    TransactionDecision,
+};
 
 /// An item whose key starts with this is work for the leader, such as an alarm. Its group is not
 /// parked, and writing it raises [`Wake::WorkItem`](crate::Wake::WorkItem). A digest that starts
@@ -55,7 +58,7 @@ pub enum ItemsOp {
     List(ListItems),
     /// Adds an event to the outbox, together with its cause.
     #[prost(message, tag = "7")]
-    Announce(Announce),
+    Announce(AnnounceEvent),
     /// Removes the events up to this number from the outbox.
     #[prost(uint64, tag = "8")]
     Announced(u64),
@@ -66,7 +69,7 @@ pub enum ItemsOp {
 
 /// A value in an item store, with its key and version.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Item {
+pub struct StoredItem {
     /// The key, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub key: Bytes,
@@ -111,7 +114,7 @@ pub struct RemoveItem {
 /// Applies a cause, and adds an event to the outbox if that changed something. So a retry adds
 /// none. Replies as the cause does, or [`ItemsAnswer::Full`] if the outbox has no room.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Announce {
+pub struct AnnounceEvent {
     /// The event to add to the outbox.
     #[prost(message, required, tag = "1")]
     pub event: ItemEvent,
@@ -186,43 +189,43 @@ pub struct ItemsReply {
 pub enum ItemsAnswer {
     /// Success, without a result.
     #[prost(message, tag = "1")]
-    Done(Done),
+    Done(ItemsDone),
     /// The item as it was written.
     #[prost(message, tag = "2")]
-    Written(Item),
+    Written(StoredItem),
     /// Nothing was written.
     #[prost(message, tag = "3")]
-    Conflict(Conflict),
+    Conflict(ItemConflict),
     /// Items, in the order of their numbers.
     #[prost(message, tag = "4")]
-    Found(Found),
+    Found(FoundItems),
     /// Nothing was written, because a limit was reached.
     #[prost(message, tag = "5")]
-    Full(Full),
+    Full(ItemsFull),
     /// Nothing was written, because the idempotency key was already used with other parameters.
     #[prost(message, tag = "6")]
-    Mismatch(Done),
+    Mismatch(ItemsDone),
 }
 
 /// Success, without a result.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Done {}
+pub struct ItemsDone {}
 
 /// Why an item was not written.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Conflict {
+pub struct ItemConflict {
     /// The conflicting item: the same key with another version, or the same alias. `None` if the
     /// item to replace is missing.
     #[prost(message, optional, tag = "1")]
-    pub item: Option<Item>,
+    pub item: Option<StoredItem>,
 }
 
 /// Items that were read.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Found {
+pub struct FoundItems {
     /// Sorted by number for [`ReadItems`], and by key for [`ListItems`].
     #[prost(message, repeated, tag = "1")]
-    pub items: Vec<Item>,
+    pub items: Vec<StoredItem>,
     /// Whether the range has more items, for [`ListItems`].
     #[prost(bool, tag = "2")]
     pub more: bool,
@@ -276,4 +279,4 @@ pub struct ItemWrite {
 
 /// There is no room for more items or events.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Full {}
+pub struct ItemsFull {}

@@ -12,7 +12,7 @@ use crate::command::catalog::ResourceKey;
 /// A platform endpoint: an app on a device. Its key is the endpoint's id, and its alias a digest of
 /// the token.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Device {
+pub struct PushDevice {
     /// The push service's device token.
     #[prost(string, tag = "1")]
     pub token: String,
@@ -39,15 +39,15 @@ pub struct TextItem {
 pub enum TextItemKind {
     /// A phone number.
     #[prost(message, tag = "1")]
-    Phone(Phone),
+    Phone(PhoneRecord),
     /// The month's spending.
     #[prost(message, tag = "2")]
-    Spend(Spend),
+    Spend(MonthlySpend),
 }
 
 /// A phone number's opt-out and sandbox status.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Phone {
+pub struct PhoneRecord {
     /// The number, such as `+15551234567`.
     #[prost(string, tag = "1")]
     pub number: String,
@@ -70,7 +70,7 @@ pub struct Phone {
 
 /// The cost of a month's text messages.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Spend {
+pub struct MonthlySpend {
     /// The month, as 202612.
     #[prost(uint32, tag = "1")]
     pub month: u32,
@@ -96,7 +96,7 @@ pub struct TableItem {
     pub pending: Option<PendingWrite>,
     /// The outcome of such a transaction, in place of an item. The key is the transaction's id.
     #[prost(message, optional, tag = "5")]
-    pub decision: Option<Decision>,
+    pub decision: Option<TransactionDecision>,
 }
 
 /// A write that waits for the decision about its transaction.
@@ -121,7 +121,7 @@ pub struct PendingWrite {
 
 /// The outcome of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Decision {
+pub struct TransactionDecision {
     /// Whether the transaction committed. If not, it never will.
     #[prost(bool, tag = "1")]
     pub committed: bool,

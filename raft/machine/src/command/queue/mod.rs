@@ -11,17 +11,21 @@ mod receive;
 mod selection;
 mod send;
 
-pub use moves::{Accept, Acknowledge, Incoming, Move, Moved, origin_of_subscription};
+pub use moves::{
+    AcceptMessages, AcknowledgeOutbox, IncomingMessage, MessageToMove, MoveMessages,
+    origin_of_subscription,
+};
 pub use receive::{
-    ChangeVisibility, Delete, Delivered, Receipt, Receive, Received, UndoReceive, VisibilityEntry,
+    ChangeVisibility, DeleteMessages, DeliveredMessage, DeliveryReceipt, ReceiveMessages,
+    ReceivedMessages, UndoReceive, VisibilityEntry,
 };
 pub use selection::{
-    Action, Describe, Described, Description, Edit, Select, SelectEntry, SelectOutcome, Selected,
-    SelectedEntry,
+    BodyEdit, DescribeMessages, DescribedMessages, MessageDescription, SelectAction, SelectEntry,
+    SelectMessages, SelectOutcome, SelectedEntry, SelectedMessages,
 };
 pub use send::{
-    Attributes, Claim, ClaimEntry, Claimed, Fence, Holder, MessageAttribute, Origin, Send,
-    SendEntry, Sent, SentEntry,
+    ClaimEntry, ClaimHolder, ClaimIds, ClaimedIds, DeadLetterOrigin, FenceSend, MessageAttribute,
+    SendEntry, SendMessages, SentEntry, SentMessages, StoredAttributes,
 };
 
 pub use super::set_level::SetLevel;
@@ -42,47 +46,47 @@ pub struct QueueCommand {
 pub enum QueueOp {
     /// Adds messages.
     #[prost(message, tag = "2")]
-    Send(Send),
+    Send(SendMessages),
     /// Delivers visible messages.
     #[prost(message, tag = "3")]
-    Receive(Receive),
+    Receive(ReceiveMessages),
     /// Removes received messages.
     #[prost(message, tag = "4")]
-    Delete(Delete),
+    Delete(DeleteMessages),
     /// Changes the visibility timeout of received messages.
     #[prost(message, tag = "5")]
     ChangeVisibility(ChangeVisibility),
     /// Removes every message.
     #[prost(message, tag = "6")]
-    Purge(Purge),
+    Purge(PurgeMessages),
     /// Adopts the queue's settings. Proposed by the group's leader whenever the catalog's are
     /// newer.
     #[prost(message, tag = "7")]
-    Configure(Configure),
+    Configure(ConfigureQueue),
     /// Accepts messages from another partition.
     #[prost(message, tag = "8")]
-    Accept(Accept),
+    Accept(AcceptMessages),
     /// Removes outbox entries whose messages have arrived, or never can.
     #[prost(message, tag = "9")]
-    Acknowledge(Acknowledge),
+    Acknowledge(AcknowledgeOutbox),
     /// Sends messages to another partition for a move task.
     #[prost(message, tag = "10")]
-    Move(Move),
+    Move(MoveMessages),
     /// Returns a send's reply, or ensures that the send never takes effect.
     #[prost(message, tag = "11")]
-    Fence(Fence),
+    Fence(FenceSend),
     /// Decides which partition may add the message with a deduplication id.
     #[prost(message, tag = "15")]
-    Claim(Claim),
+    Claim(ClaimIds),
     /// Takes back deliveries that never reached their consumer.
     #[prost(message, tag = "16")]
     UndoReceive(UndoReceive),
     /// Reads the sources of messages.
     #[prost(message, tag = "17")]
-    Describe(Describe),
+    Describe(DescribeMessages),
     /// Redrives, deletes or releases selected messages.
     #[prost(message, tag = "18")]
-    Select(Select),
+    Select(SelectMessages),
     /// Raises the partition's level. Proposed by the group's leader whenever the cluster's is
     /// higher.
     #[prost(message, tag = "40")]
@@ -90,7 +94,7 @@ pub enum QueueOp {
     /// Drops messages that are past their retention. Every batch does that first, so only an idle
     /// queue needs this.
     #[prost(message, tag = "50")]
-    Expire(Expire),
+    Expire(ExpireMessages),
 }
 
 /// The reply to a command.
@@ -105,39 +109,39 @@ pub struct QueueReply {
 pub enum QueueAnswer {
     /// The reply to [`Send`].
     #[prost(message, tag = "1")]
-    Sent(Sent),
+    Sent(SentMessages),
     /// The reply to [`Receive`].
     #[prost(message, tag = "2")]
-    Received(Received),
+    Received(ReceivedMessages),
     /// The reply to all other commands.
     #[prost(message, tag = "3")]
-    Outcomes(Outcomes),
-    /// The whole command was rejected: one of [`Outcome`], as a number.
-    #[prost(enumeration = "Outcome", tag = "4")]
+    Outcomes(QueueOutcomes),
+    /// The whole command was rejected: one of [`QueueOutcome`], as a number.
+    #[prost(enumeration = "QueueOutcome", tag = "4")]
     Rejected(i32),
     /// The reply to [`Claim`].
     #[prost(message, tag = "5")]
-    Claimed(Claimed),
+    Claimed(ClaimedIds),
     /// The reply to [`Describe`].
     #[prost(message, tag = "6")]
-    Described(Described),
+    Described(DescribedMessages),
     /// The reply to [`Select`].
     #[prost(message, tag = "7")]
-    Selected(Selected),
+    Selected(SelectedMessages),
 }
 
 /// The reply to commands about received messages.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Outcomes {
+pub struct QueueOutcomes {
     /// One for each receipt of the command, in order.
-    #[prost(enumeration = "Outcome", repeated, tag = "1")]
+    #[prost(enumeration = "QueueOutcome", repeated, tag = "1")]
     pub outcomes: Vec<i32>,
 }
 
 /// The outcome of one part of a command. The node maps it to an SQS error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
-pub enum Outcome {
+pub enum QueueOutcome {
     /// Never sent by this version.
     Unspecified = 0,
     /// The operation succeeded, now or earlier.
@@ -166,12 +170,12 @@ pub enum Outcome {
 /// Drops a bounded number of messages that are past their retention. The leader proposes this while
 /// there are any. Replies [`Outcomes`] with no outcome.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Expire {}
+pub struct ExpireMessages {}
 
 /// Removes every message, also those in flight and delayed. Replies [`Outcomes`]
 /// with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Purge {
+pub struct PurgeMessages {
     /// Skips the 60-second check, which the queue's first partition has already made.
     #[prost(bool, tag = "1")]
     pub forced: bool,
@@ -180,7 +184,7 @@ pub struct Purge {
 /// Copies the settings that the machine needs from the catalog. Replies [`Outcomes`] with no
 /// outcome.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Configure {
+pub struct ConfigureQueue {
     /// The version of the queue's record in the catalog. The machine ignores outdated settings.
     #[prost(uint64, tag = "1")]
     pub version: u64,

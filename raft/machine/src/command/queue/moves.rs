@@ -2,7 +2,7 @@
 //!
 //! Dead letters, redrives and a topic's deliveries all cross from one Raft group to another. A
 //! leaving message waits in its group's outbox under a rising number. The leader proposes
-//! [`Accept`] at the target, which ignores numbers that it has seen, and then [`Acknowledge`] at
+//! [`AcceptMessages`] at the target, which ignores numbers that it has seen, and then [`AcknowledgeOutbox`] at
 //! the source.
 
 use bytes::Bytes;
@@ -11,13 +11,13 @@ use raft_types::GroupId;
 /// Accepts messages from another partition, each once: an entry at or below that origin's highest
 /// number is a duplicate. Replies [`Outcomes`](super::Outcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Accept {
+pub struct AcceptMessages {
     /// The sending group, or a subscription ([`origin_of_subscription`]).
     #[prost(uint64, tag = "1")]
     pub origin: u64,
     /// The messages, by ascending number.
     #[prost(message, repeated, tag = "2")]
-    pub messages: Vec<Incoming>,
+    pub messages: Vec<IncomingMessage>,
     /// From a topic: the number of directly preceding subscriptions that have ended.
     #[prost(uint64, tag = "3")]
     pub ended_before: u64,
@@ -26,7 +26,7 @@ pub struct Accept {
 /// A message from another group. Unless it is made new, it keeps its id and, on a standard queue,
 /// its send time.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Incoming {
+pub struct IncomingMessage {
     /// The message's number in the sender's outbox.
     #[prost(uint64, tag = "1")]
     pub number: u64,
@@ -62,7 +62,7 @@ pub struct Incoming {
     pub delay_ms: u64,
 }
 
-impl Accept {
+impl AcceptMessages {
     /// Yields both origins of the subscription, each with the count of directly preceding ones that
     /// have ended. Yields nothing if that count is 0, or the sender is not a subscription.
     pub(crate) fn ended_origins(&self) -> impl Iterator<Item = (u64, u64)> + use<> {
@@ -80,7 +80,7 @@ const OF_SUBSCRIPTION: u64 = 1 << 63;
 const OF_DEAD_LETTERS: u64 = 1 << 62;
 const SUBSCRIPTION_BITS: u32 = 27;
 
-/// The value of [`Accept::origin`] for messages from a topic. Each subscription is one origin, and
+/// The value of [`AcceptMessages::origin`] for messages from a topic. Each subscription is one origin, and
 /// its dead letters are another, because a queue accepts an origin's messages only in order.
 ///
 /// # Panics
@@ -95,13 +95,13 @@ pub fn origin_of_subscription(topic: GroupId, subscription: u64, dead_letters: b
 /// first command. Of those listed here, only the ones that a receive could take are moved, in
 /// order. Replies [`Outcomes`](super::Outcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Move {
+pub struct MoveMessages {
     /// The number of the task. A command of an older task than the latest one does nothing.
     #[prost(uint64, tag = "1")]
     pub task: u64,
     /// The messages to move.
     #[prost(message, repeated, tag = "2")]
-    pub messages: Vec<Moved>,
+    pub messages: Vec<MessageToMove>,
     /// Whether this is the task's last command here.
     #[prost(bool, tag = "3")]
     pub close: bool,
@@ -109,7 +109,7 @@ pub struct Move {
 
 /// One message to move.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Moved {
+pub struct MessageToMove {
     /// The message's sequence within the partition.
     #[prost(uint64, tag = "1")]
     pub sequence: u64,
@@ -121,7 +121,7 @@ pub struct Moved {
 /// Removes all entries of the outbox up to a number that are for one partition. Replies
 /// [`Outcomes`](super::Outcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Acknowledge {
+pub struct AcknowledgeOutbox {
     /// The group of the destination partition.
     #[prost(uint64, tag = "1")]
     pub target: u64,
@@ -139,10 +139,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_subscription_speaks_for_its_own_topic() {
+    fn ended_origins_stay_within_one_topic() {
         let ended = |origin, ended_before| {
             let messages = Vec::new();
-            let accept = Accept { origin, messages, ended_before };
+            let accept = AcceptMessages { origin, messages, ended_before };
             accept.ended_origins().collect::<Vec<_>>()
         };
         let of = |subscription, dead| origin_of_subscription(GroupId(7), subscription, dead);

@@ -1,14 +1,14 @@
 //! The commands of a queue's consumers: receiving, deleting, and changing visibility timeouts.
 //!
 //! A receive hides messages for a while, so it changes the state and goes through the log. Each
-//! delivery has a [`Receipt`], which the node turns into SQS's receipt handle. Later commands name
+//! delivery has a [`DeliveryReceipt`], which the node turns into SQS's receipt handle. Later commands name
 //! the message by that receipt.
 
 use bytes::Bytes;
 
-/// Takes visible messages. Replies [`Received`].
+/// Takes visible messages. Replies [`ReceivedMessages`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Receive {
+pub struct ReceiveMessages {
     /// The limit on messages, 1 to 10. With 0 the command is never logged: the caller only waits
     /// for a message.
     #[prost(uint32, tag = "1")]
@@ -38,19 +38,19 @@ pub struct Receive {
     pub passed_over: Vec<String>,
 }
 
-/// The reply to [`Receive`]: the messages in order, if any were visible.
+/// The reply to [`ReceiveMessages`]: the messages in order, if any were visible.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Received {
+pub struct ReceivedMessages {
     #[prost(message, repeated, tag = "1")]
-    pub messages: Vec<Delivered>,
+    pub messages: Vec<DeliveredMessage>,
 }
 
 /// One delivery of one message.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Delivered {
+pub struct DeliveredMessage {
     /// The delivery that its receipt handle names.
     #[prost(message, optional, tag = "1")]
-    pub receipt: Option<Receipt>,
+    pub receipt: Option<DeliveryReceipt>,
     /// Message id, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub message_id: Bytes,
@@ -78,7 +78,7 @@ pub struct Delivered {
 
 /// The message and delivery that a receipt handle names.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Receipt {
+pub struct DeliveryReceipt {
     /// The message's sequence within the partition.
     #[prost(uint64, tag = "1")]
     pub sequence: u64,
@@ -89,9 +89,9 @@ pub struct Receipt {
 
 /// Removes messages. Replies [`Outcomes`](super::Outcomes), one for each receipt.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Delete {
+pub struct DeleteMessages {
     #[prost(message, repeated, tag = "1")]
-    pub receipts: Vec<Receipt>,
+    pub receipts: Vec<DeliveryReceipt>,
 }
 
 /// Changes visibility timeouts. Replies [`Outcomes`](super::Outcomes), one for each entry.
@@ -111,7 +111,7 @@ pub struct UndoReceive {
     /// The deliveries, and how long their messages stay invisible.
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<VisibilityEntry>,
-    /// The receive's [`Receive::attempt`].
+    /// The receive's [`ReceiveMessages::attempt`].
     #[prost(string, tag = "2")]
     pub attempt: String,
 }
@@ -120,7 +120,7 @@ pub struct UndoReceive {
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct VisibilityEntry {
     #[prost(message, optional, tag = "1")]
-    pub receipt: Option<Receipt>,
+    pub receipt: Option<DeliveryReceipt>,
     /// The new timeout, counted from now; 0 makes the message visible at once.
     #[prost(uint64, tag = "2")]
     pub visibility_ms: u64,

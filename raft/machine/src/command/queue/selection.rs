@@ -1,30 +1,30 @@
 //! The commands with which an operator redrives, deletes or releases chosen messages of a queue.
 //!
 //! SQS can act only on messages that a consumer has received. These commands name messages by their
-//! sequences instead, so they need no receipt. [`Describe`] finds where each message came from, and
-//! [`Select`] acts on it.
+//! sequences instead, so they need no receipt. [`DescribeMessages`] finds where each message came from, and
+//! [`SelectMessages`] acts on it.
 
 use bytes::Bytes;
 
 /// Reads the fields that decide where messages can be redriven. Changes nothing. Replies
-/// [`Described`].
+/// [`DescribedMessages`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Describe {
+pub struct DescribeMessages {
     #[prost(uint64, repeated, tag = "1")]
     pub sequences: Vec<u64>,
 }
 
-/// The reply to [`Describe`].
+/// The reply to [`DescribeMessages`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Described {
+pub struct DescribedMessages {
     /// The messages that exist.
     #[prost(message, repeated, tag = "1")]
-    pub messages: Vec<Description>,
+    pub messages: Vec<MessageDescription>,
 }
 
 /// A message without its content.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Description {
+pub struct MessageDescription {
     #[prost(uint64, tag = "1")]
     pub sequence: u64,
     /// Message group, or empty.
@@ -38,12 +38,12 @@ pub struct Description {
     pub attribute_bytes: u64,
 }
 
-/// Redrives, deletes or releases messages. Replies [`Selected`], or `Rejected(TooManyInFlight)` if
+/// Redrives, deletes or releases messages. Replies [`SelectedMessages`], or `Rejected(TooManyInFlight)` if
 /// the outbox is full.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Select {
+pub struct SelectMessages {
     /// What happens to the messages.
-    #[prost(enumeration = "Action", tag = "1")]
+    #[prost(enumeration = "SelectAction", tag = "1")]
     pub action: i32,
     /// The messages, by rising sequence. An entry that is out of order selects nothing.
     #[prost(message, repeated, tag = "2")]
@@ -56,7 +56,7 @@ pub struct Select {
 /// What happens to selected messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
-pub enum Action {
+pub enum SelectAction {
     /// The messages move to other partitions, through the outbox.
     Redrive = 0,
     /// The messages are removed, even if they are in flight.
@@ -77,12 +77,12 @@ pub struct SelectEntry {
     pub target: Option<u64>,
     /// For a redrive, a new body.
     #[prost(message, optional, tag = "3")]
-    pub edit: Option<Edit>,
+    pub edit: Option<BodyEdit>,
 }
 
 /// A new body for a redriven message.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Edit {
+pub struct BodyEdit {
     /// The body, as the destination stores it. It is a copy, so that it keeps no log entry alive.
     #[prost(bytes = "vec", tag = "1")]
     pub body: Vec<u8>,
@@ -91,9 +91,9 @@ pub struct Edit {
     pub sender_id: String,
 }
 
-/// The reply to [`Select`].
+/// The reply to [`SelectMessages`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Selected {
+pub struct SelectedMessages {
     /// One for each entry of the command, in order.
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<SelectedEntry>,

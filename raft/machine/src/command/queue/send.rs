@@ -1,23 +1,23 @@
 //! The commands of a queue's producers, and the stored form of a message's attributes.
 //!
-//! [`Send`] adds messages to one partition. Two more commands keep a send from taking effect twice
-//! across partitions. [`Fence`] handles a retry after the queue has gained partitions. [`Claim`]
+//! [`SendMessages`] adds messages to one partition. Two more commands keep a send from taking effect twice
+//! across partitions. [`FenceSend`] handles a retry after the queue has gained partitions. [`ClaimIds`]
 //! decides which partition may use a FIFO deduplication id.
 
 use bytes::Bytes;
 
-/// Adds messages, in order. Replies [`Sent`], an entry for each.
+/// Adds messages, in order. Replies [`SentMessages`], an entry for each.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Send {
+pub struct SendMessages {
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<SendEntry>,
 }
 
 /// Resolves an earlier attempt with the same idempotency key, which mapped to this partition before
-/// the queue grew. Replies [`Sent`] if that send took effect. Otherwise it never will: this command
+/// the queue grew. Replies [`SentMessages`] if that send took effect. Otherwise it never will: this command
 /// and the late send both get `Rejected(Fenced)`.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Fence {}
+pub struct FenceSend {}
 
 /// One message to add.
 #[derive(Clone, PartialEq, prost::Message)]
@@ -25,7 +25,7 @@ pub struct SendEntry {
     /// The body: UTF-8, or an [envelope](crate::command::envelope).
     #[prost(bytes = "bytes", tag = "1")]
     pub body: Bytes,
-    /// Message attributes and stored system attributes, an encoded [`Attributes`]; empty if there
+    /// Message attributes and stored system attributes, an encoded [`StoredAttributes`]; empty if there
     /// are none. The machine does not look inside.
     #[prost(bytes = "bytes", tag = "2")]
     pub attributes: Bytes,
@@ -43,7 +43,7 @@ pub struct SendEntry {
 
 /// The attributes of a message, as the node encodes them into [`SendEntry::attributes`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Attributes {
+pub struct StoredAttributes {
     /// Message attributes, sorted by name.
     #[prost(message, repeated, tag = "1")]
     pub message: Vec<MessageAttribute>,
@@ -61,10 +61,10 @@ pub struct Attributes {
     pub received_before: u32,
     /// How the message became a dead letter. AWS's clients never see this.
     #[prost(message, optional, boxed, tag = "6")]
-    pub origin: Option<Box<Origin>>,
+    pub origin: Option<Box<DeadLetterOrigin>>,
 }
 
-impl Attributes {
+impl StoredAttributes {
     /// The ARN of a dead letter's queue, subscription or function. Empty for other messages.
     pub fn source(&self) -> &str {
         match &self.origin {
@@ -76,7 +76,7 @@ impl Attributes {
 
 /// How a message became a dead letter.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Origin {
+pub struct DeadLetterOrigin {
     /// The ARN of the subscription or function. Empty if the message came from a queue.
     #[prost(string, tag = "1")]
     pub source: String,
@@ -104,9 +104,9 @@ pub struct MessageAttribute {
     pub value: Bytes,
 }
 
-/// The reply to [`Send`]: one entry per message, in order.
+/// The reply to [`SendMessages`]: one entry per message, in order.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Sent {
+pub struct SentMessages {
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<SentEntry>,
 }
@@ -126,13 +126,13 @@ pub struct SentEntry {
 }
 
 /// Claims deduplication ids for partitions, in order. The first claim on an id holds for five
-/// minutes. Replies [`Claimed`].
+/// minutes. Replies [`ClaimedIds`].
 ///
 /// Only a FIFO queue with several partitions and the scope `queue` needs this. Its first partition
 /// decides which partition may add the message with an id. The same command then asks that
 /// partition for the message.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Claim {
+pub struct ClaimIds {
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<ClaimEntry>,
 }
@@ -150,17 +150,17 @@ pub struct ClaimEntry {
     pub renews: bool,
 }
 
-/// The reply to [`Claim`].
+/// The reply to [`ClaimIds`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Claimed {
+pub struct ClaimedIds {
     /// One for each entry, in order.
     #[prost(message, repeated, tag = "1")]
-    pub holders: Vec<Holder>,
+    pub holders: Vec<ClaimHolder>,
 }
 
 /// The holder of a deduplication id.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Holder {
+pub struct ClaimHolder {
     /// The index of the partition that claimed the id first.
     #[prost(uint64, tag = "1")]
     pub place: u64,

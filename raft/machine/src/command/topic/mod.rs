@@ -10,15 +10,16 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use super::set_level::SetLevel;
-use crate::command::queue::Sent;
+use crate::command::queue::SentMessages;
 
 mod delivery;
 mod subscriptions;
 
 pub use delivery::{DeliveryFields, DeliveryKind};
 pub use subscriptions::{
-    Confirm, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Spread, Subscribe,
-    Subscription, Unsubscribe,
+    ArchiveReplay, ConfirmSubscription, CreateSubscription, EndSubscription,
+    ListTopicSubscriptions, ListedSubscriptions, PartitionSpread, SUBSCRIPTION_BYTES_MAX,
+    SetSubscription, TopicSubscription,
 };
 
 /// One command to a topic.
@@ -36,7 +37,7 @@ impl TopicCommand {
     pub(crate) const CONFIGURE: u32 = 9;
 
     /// Encodes a command without an idempotency key, for a node's own work.
-    pub fn own(op: TopicOp) -> Bytes {
+    pub fn encoded(op: TopicOp) -> Bytes {
         let command = TopicCommand { invocation: Bytes::new(), op: Some(op) };
         command.encode_to_vec().into()
     }
@@ -48,46 +49,46 @@ impl TopicCommand {
 pub enum TopicOp {
     /// Adds messages for all subscribers.
     #[prost(message, tag = "2")]
-    Publish(Publish),
+    Publish(PublishMessages),
     /// Records a finished round of deliveries.
     #[prost(message, tag = "3")]
-    Advance(Advance),
+    Advance(FinishRound),
     /// Creates a subscription, or returns an existing one that matches.
     #[prost(message, tag = "4")]
-    Subscribe(Subscribe),
+    Subscribe(CreateSubscription),
     /// Confirms a subscription.
     #[prost(message, tag = "5")]
-    Confirm(Confirm),
+    Confirm(ConfirmSubscription),
     /// Changes attributes of a subscription.
     #[prost(message, tag = "6")]
     SetSubscription(SetSubscription),
     /// Ends a subscription.
     #[prost(message, tag = "7")]
-    Unsubscribe(Unsubscribe),
+    Unsubscribe(EndSubscription),
     /// Reads subscriptions.
     #[prost(message, tag = "8")]
-    List(List),
+    List(ListTopicSubscriptions),
     /// Adopts the topic's settings. Proposed by the group's leader whenever the catalog's are
     /// newer.
     #[prost(message, tag = "9")]
-    Configure(Configure),
+    Configure(ConfigureTopic),
     /// Records the progress of a lagging subscriber.
     #[prost(message, tag = "10")]
-    CatchUp(Behind),
+    CatchUp(LaggingSubscriber),
     /// Adds messages from another group's outbox.
     #[prost(message, tag = "11")]
-    Accept(Accept),
+    Accept(AcceptPublished),
     /// Raises the topic's level. Proposed by the group's leader whenever the cluster's is higher.
     #[prost(message, tag = "40")]
     SetLevel(SetLevel),
     /// Replaces the oldest local data with an object in a bucket.
     #[prost(message, tag = "41")]
-    Tier(super::tier::Tier),
+    Tier(super::tier::TierBlocks),
 }
 
 /// Copies the settings that a topic's machine needs from the catalog. Replies [`Done`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Configure {
+pub struct ConfigureTopic {
     /// The version of the catalog's record.
     #[prost(uint64, tag = "1")]
     pub version: u64,
@@ -102,7 +103,7 @@ pub struct Configure {
 /// Adds messages for all subscribers, in order. Replies
 /// [`Published`](TopicAnswer::Published), with an entry for each.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Publish {
+pub struct PublishMessages {
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<PublishEntry>,
 }
@@ -110,7 +111,7 @@ pub struct Publish {
 /// Publishes messages from another group, each once: one at or below that origin's highest number
 /// is a duplicate. Replies [`Done`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Accept {
+pub struct AcceptPublished {
     /// The sending group.
     #[prost(uint64, tag = "1")]
     pub origin: u64,
@@ -157,7 +158,7 @@ pub struct MessageFields {
 /// Ends a round, in which messages up to a sequence went to all subscribers that were not behind.
 /// Does nothing if another round has ended since this one began. Replies [`Done`].
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Advance {
+pub struct FinishRound {
     /// The number of rounds that had ended when this one began.
     #[prost(uint64, tag = "1")]
     pub round: u64,
@@ -167,15 +168,15 @@ pub struct Advance {
     /// The subscribers that fell behind in this round, and those that caught up. The latter have
     /// reached `to`.
     #[prost(message, repeated, tag = "3")]
-    pub subscribers: Vec<Behind>,
+    pub subscribers: Vec<LaggingSubscriber>,
     /// Subscriptions whose queues have more partitions than they use.
     #[prost(message, repeated, tag = "4")]
-    pub grown: Vec<Grown>,
+    pub grown: Vec<GrownQueue>,
 }
 
-/// Starts a new [`Spread`] for the messages that are published from now on.
+/// Starts a new [`PartitionSpread`] for the messages that are published from now on.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Grown {
+pub struct GrownQueue {
     /// The subscription's number.
     #[prost(uint64, tag = "1")]
     pub subscription: u64,
@@ -187,7 +188,7 @@ pub struct Grown {
 /// The progress of a subscriber that is behind the others. As an operation, it records that
 /// progress, unless the subscriber is no longer behind. Replies [`Done`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Behind {
+pub struct LaggingSubscriber {
     /// The subscription's number.
     #[prost(uint64, tag = "1")]
     pub subscription: u64,
@@ -209,22 +210,22 @@ pub struct TopicReply {
 pub enum TopicAnswer {
     /// Success, without a result.
     #[prost(message, tag = "1")]
-    Done(Done),
+    Done(TopicDone),
     /// The messages that were added.
     #[prost(message, tag = "2")]
-    Published(Sent),
+    Published(SentMessages),
     /// The subscription after the command.
     #[prost(message, tag = "3")]
-    Subscription(Subscription),
+    Subscription(TopicSubscription),
     #[prost(message, tag = "4")]
-    Listed(Listed),
+    Listed(ListedSubscriptions),
     #[prost(enumeration = "TopicRejection", tag = "5")]
     Rejected(i32),
 }
 
 /// Success, without a result.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Done {}
+pub struct TopicDone {}
 
 /// Reasons for a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]

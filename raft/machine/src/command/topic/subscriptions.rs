@@ -12,7 +12,7 @@ pub const SUBSCRIPTION_BYTES_MAX: usize = 512 << 10;
 
 /// A subscription as the topic holds it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Subscription {
+pub struct TopicSubscription {
     /// Rises with each subscription of the topic.
     #[prost(uint64, tag = "1")]
     pub number: u64,
@@ -68,7 +68,7 @@ pub struct Subscription {
     /// For a standard queue, the partitions that get the messages, the oldest entry first. Messages
     /// before the first entry go to the first partition.
     #[prost(message, repeated, tag = "31")]
-    pub spreads: Vec<Spread>,
+    pub spreads: Vec<PartitionSpread>,
     /// The start of the replay, if that lies in a tiered object. `after` is then too low.
     #[prost(uint64, tag = "32")]
     pub from_ms: u64,
@@ -76,7 +76,7 @@ pub struct Subscription {
 
 /// The partitions of a standard queue that share a subscription's messages, until the next spread.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Spread {
+pub struct PartitionSpread {
     /// The spread applies to messages with higher sequences.
     #[prost(uint64, tag = "1")]
     pub after: u64,
@@ -88,7 +88,7 @@ pub struct Spread {
 
 /// Replays messages of the topic's archive to a subscription.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
-pub struct Replay {
+pub struct ArchiveReplay {
     /// The earliest publish time.
     #[prost(uint64, tag = "1")]
     pub from_ms: u64,
@@ -97,7 +97,7 @@ pub struct Replay {
     pub until_ms: u64,
 }
 
-impl Subscription {
+impl TopicSubscription {
     /// Whether the subscription waits for its confirmation, and gets no messages yet.
     pub fn is_pending(&self) -> bool {
         !self.token.is_empty()
@@ -105,27 +105,27 @@ impl Subscription {
 }
 
 /// Creates a subscription, or returns the one with the same protocol and endpoint. Replies
-/// [`Subscription`] or a rejection.
+/// [`TopicSubscription`] or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
-pub struct Subscribe {
+pub struct CreateSubscription {
     /// The topic assigns the number, the id and the first message.
     #[prost(message, optional, tag = "1")]
-    pub subscription: Option<Subscription>,
+    pub subscription: Option<TopicSubscription>,
     /// The attributes that the caller gave, in canonical form; compared with those of an existing
     /// subscription.
     #[prost(btree_map = "string, string", tag = "2")]
     pub given: BTreeMap<String, String>,
     /// The replay for a new subscription.
     #[prost(message, optional, tag = "3")]
-    pub replay: Option<Replay>,
+    pub replay: Option<ArchiveReplay>,
     /// How many subscriptions the topic may have, pending ones included.
     #[prost(uint32, optional, tag = "8")]
     pub quota: Option<u32>,
 }
 
-/// Confirms the subscription that has this token. Replies [`Subscription`] or a rejection.
+/// Confirms the subscription that has this token. Replies [`TopicSubscription`] or a rejection.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Confirm {
+pub struct ConfirmSubscription {
     #[prost(string, tag = "1")]
     pub token: String,
     /// Whether only the owner may end the subscription.
@@ -133,7 +133,7 @@ pub struct Confirm {
     pub authenticated: bool,
 }
 
-/// Changes attributes of a subscription. Replies [`Subscription`] or a rejection.
+/// Changes attributes of a subscription. Replies [`TopicSubscription`] or a rejection.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct SetSubscription {
     /// The subscription's id, 16 bytes.
@@ -144,13 +144,13 @@ pub struct SetSubscription {
     pub changes: BTreeMap<String, String>,
     /// A replay to start.
     #[prost(message, optional, tag = "3")]
-    pub replay: Option<Replay>,
+    pub replay: Option<ArchiveReplay>,
 }
 
 /// Ends a subscription, which gets no message that is published afterwards. Replies
 /// [`Done`](super::Done), even if the subscription did not exist.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Unsubscribe {
+pub struct EndSubscription {
     /// The subscription's id, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
@@ -159,9 +159,9 @@ pub struct Unsubscribe {
     pub token: String,
 }
 
-/// Reads subscriptions, in the order of their ids. Replies [`Listed`].
+/// Reads subscriptions, in the order of their ids. Replies [`ListedSubscriptions`].
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct List {
+pub struct ListTopicSubscriptions {
     /// The id of one subscription; empty for all.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
@@ -175,10 +175,10 @@ pub struct List {
 
 /// Subscriptions of a topic, and how many there are.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct Listed {
+pub struct ListedSubscriptions {
     /// The requested subscriptions.
     #[prost(message, repeated, tag = "1")]
-    pub subscriptions: Vec<Subscription>,
+    pub subscriptions: Vec<TopicSubscription>,
     /// The number of confirmed subscriptions.
     #[prost(uint64, tag = "2")]
     pub confirmed: u64,

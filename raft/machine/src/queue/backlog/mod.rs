@@ -9,17 +9,17 @@ use std::borrow::Cow;
 use std::iter::Peekable;
 use std::ops::Range;
 
-use raft_types::planted::{Bug, planted};
+use raft_types::planted::{PlantedBug, planted};
 use raft_types::{GroupId, Millis};
 
-use super::ages::Ages;
+use super::ages::AgeIndex;
 use super::delivery_order::DeliveryOrder;
-use super::messages::Messages;
-use super::outbox::Outbox;
+use super::messages::MessageMap;
+use super::outbox::QueueOutbox;
 use super::timers::Timers;
-use crate::base::message::{Message, MessageState, Turn};
-use crate::base::payload::{OVERHEAD_BYTES, Payload, Stored};
-use crate::command::queue::Delivered;
+use crate::base::message::{DeliveryTurn, MessageState, QueuedMessage};
+use crate::base::payload::{MessagePayload, OVERHEAD_BYTES, StoredPayload};
+use crate::command::queue::DeliveredMessage;
 use crate::queue::ages::StateCounts;
 use crate::queue::redelay::Redelay;
 
@@ -27,7 +27,7 @@ mod load;
 
 /// The messages of a partition, and their indexes.
 pub(super) struct Backlog {
-    messages: Messages,
+    messages: MessageMap,
     pub(super) order: DeliveryOrder,
     pub(super) timers: Timers,
     in_flight: usize,
@@ -35,51 +35,54 @@ pub(super) struct Backlog {
     bytes: u64,
     /// The memory that the messages would take if none were cold (`messages.rs`).
     memory_bytes: u64,
-    ages: Ages,
+    ages: AgeIndex,
     /// The latest position given out in the rotation of FIFO groups.
-    pub(super) last_turn: Turn,
-    pub(super) outbox: Outbox,
-    pub(super) changes: Changes,
+    pub(super) last_turn: DeliveryTurn,
+    pub(super) outbox: QueueOutbox,
+    pub(super) changes: BacklogChanges,
 }
 
 /// The changes since the last delta. A message that was added and removed since then is omitted.
 #[derive(Default)]
-pub(super) struct Changes {
+pub(super) struct BacklogChanges {
     /// Messages from this sequence on are not yet in any delta.
     pub(super) saved_end: u64,
     /// Saved messages that have changed. Each is listed once, and may have been removed since.
     pub(super) touched: Vec<u64>,
     /// Saved messages that have been removed.
-    pub(super) gone: Vec<u64>,
+    pub(super) removed: Vec<u64>,
 }
 
 impl Backlog {
     pub(super) fn new(fifo: bool) -> Backlog {
         Backlog {
-            messages: Messages::new(),
+            messages: MessageMap::new(),
             order: DeliveryOrder::new(fifo),
             timers: Timers::default(),
             in_flight: 0,
             delayed: 0,
             bytes: 0,
             memory_bytes: 0,
-            ages: Ages::default(),
-            last_turn: Turn::default(),
-            outbox: Outbox::default(),
-            changes: Changes::default(),
+            ages: AgeIndex::default(),
+            last_turn: DeliveryTurn::default(),
+            outbox: QueueOutbox::default(),
+            changes: BacklogChanges::default(),
         }
     }
 
-    pub(super) fn get(&self, sequence: u64) -> Option<Cow<'_, Message>> {
+    pub(super) fn get(&self, sequence: u64) -> Option<Cow<'_, QueuedMessage>> {
         self.messages.get(sequence)
     }
 
     /// Returns all messages in sequence order.
-    pub(super) fn iter(&self) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = (u64, Cow<'_, QueuedMessage>)> {
         self.iter_from(0)
     }
 
-    pub(super) fn iter_from(&self, sequence: u64) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
+    pub(super) fn iter_from(
+        &self,
+        sequence: u64,
+    ) -> impl Iterator<Item = (u64, Cow<'_, QueuedMessage>)> {
         self.messages.iter_from(sequence)
     }
 
@@ -110,34 +113,34 @@ impl Backlog {
     }
 
     /// Counts the messages that exist only in a chunk summary (`messages.rs`).
-    pub(super) fn cold(&self) -> u64 {
+    pub(super) fn cold_count(&self) -> u64 {
         self.messages.cold().0
     }
 
     /// Makes those of the messages cold that are ready, never received, and stored in a file.
-    pub(super) fn freeze(&mut self, mut sequences: Vec<u64>) {
+    pub(super) fn make_cold(&mut self, mut sequences: Vec<u64>) {
         sequences.sort_unstable();
         for sequence in sequences {
-            self.messages.freeze(sequence);
+            self.messages.make_cold(sequence);
         }
     }
 
     /// Adds a message. Its sequence must be higher than all earlier ones.
-    pub(super) fn add(&mut self, sequence: u64, mut message: Message) {
+    pub(super) fn add(&mut self, sequence: u64, mut message: QueuedMessage) {
         let (payload, state) = (message.payload().clone(), message.state());
-        message.is_late = self.ages.arrives(payload.sent());
-        self.last_turn = self.last_turn.max(Turn::of_sequence(sequence));
-        self.ages.put(message.at(sequence), state);
+        message.is_late = self.ages.record_arrival(payload.sent());
+        self.last_turn = self.last_turn.max(DeliveryTurn::of_sequence(sequence));
+        self.ages.insert(message.age_position(sequence), state);
         self.bytes += payload.approximate_bytes();
         self.memory_bytes += payload.memory_bytes();
         self.messages.insert(sequence, message);
-        self.count(state, 1);
+        self.adjust_count(state, 1);
         if let Some(until) = state.until() {
             self.timers.set(until, sequence);
         }
         if state != MessageState::Leaving {
             let turn = turns_in(&self.messages);
-            self.order.arrived(&payload, sequence, state, turn);
+            self.order.insert(&payload, sequence, state, turn);
         }
     }
 
@@ -146,45 +149,45 @@ impl Backlog {
             return;
         };
         let (payload, state) = (message.payload(), message.state());
-        self.ages.take(message.at(sequence), state);
+        self.ages.remove(message.age_position(sequence), state);
         self.bytes -= payload.approximate_bytes();
         self.memory_bytes -= payload.memory_bytes();
-        self.count(state, -1);
+        self.adjust_count(state, -1);
         if let Some(until) = state.until() {
             self.timers.unset(until, sequence);
         }
         if state == MessageState::Leaving {
-            self.outbox.end(sequence);
+            self.outbox.remove(sequence);
         } else {
             let turn = turns_in(&self.messages);
-            self.order.left(payload, sequence, state, turn);
+            self.order.remove(payload, sequence, state, turn);
         }
-        if sequence < self.changes.saved_end && !planted(Bug::DeleteNotSaved) {
-            self.changes.gone.push(sequence);
+        if sequence < self.changes.saved_end && !planted(PlantedBug::DeleteNotSaved) {
+            self.changes.removed.push(sequence);
         }
     }
 
     /// Changes a message's state and updates all indexes.
-    pub(super) fn put(&mut self, sequence: u64, state: MessageState) {
+    pub(super) fn set_state(&mut self, sequence: u64, state: MessageState) {
         let Some(message) = self.messages.get_mut(sequence) else {
             return;
         };
         let from = message.state();
-        message.put(state);
-        let comes_back = state == MessageState::Ready
+        message.set_state(state);
+        let is_visible_again = state == MessageState::Ready
             && matches!(from, MessageState::InFlight(_) | MessageState::Ready);
-        if comes_back && self.order.takes_turns() {
+        if is_visible_again && self.order.takes_turns() {
             self.last_turn = self.last_turn.next();
-            message.take_turn(self.last_turn);
+            message.set_turn(self.last_turn);
         }
         if !message.touched && sequence < self.changes.saved_end {
             message.touched = true;
             self.changes.touched.push(sequence);
         }
         let payload = message.payload().clone();
-        self.ages.moved(message.at(sequence), from, state);
-        self.count(from, -1);
-        self.count(state, 1);
+        self.ages.change_state(message.age_position(sequence), from, state);
+        self.adjust_count(from, -1);
+        self.adjust_count(state, 1);
         if let Some(until) = from.until() {
             self.timers.unset(until, sequence);
         }
@@ -194,43 +197,43 @@ impl Backlog {
         let turn = turns_in(&self.messages);
         match (from, state) {
             (MessageState::Leaving, _) => {
-                self.outbox.end(sequence);
-                self.order.arrived(&payload, sequence, state, turn);
+                self.outbox.remove(sequence);
+                self.order.insert(&payload, sequence, state, turn);
             }
-            (_, MessageState::Leaving) => self.order.left(&payload, sequence, from, turn),
-            _ => self.order.moved(&payload, sequence, from, state, turn),
+            (_, MessageState::Leaving) => self.order.remove(&payload, sequence, from, turn),
+            _ => self.order.change_state(&payload, sequence, from, state, turn),
         }
     }
 
     /// Replaces a payload by its location in a file, if `may_evict` is set. A payload that is
     /// already evicted always gets the new location.
-    pub(super) fn release(&mut self, sequence: u64, stored: Stored, may: bool) {
+    pub(super) fn evict_payload(&mut self, sequence: u64, stored: StoredPayload, may_evict: bool) {
         if let Some(message) = self.messages.get_mut(sequence)
-            && (may || matches!(message.payload(), Payload::OnDisk(_)))
+            && (may_evict || matches!(message.payload(), MessagePayload::OnDisk(_)))
         {
             self.memory_bytes -= message.payload().memory_bytes();
-            message.release(stored);
+            message.evict_payload(stored);
             self.memory_bytes += message.payload().memory_bytes();
         }
     }
 
     /// Changes a message's state at a client's request. Its receive attempt can then not be
     /// repeated.
-    pub(super) fn change(&mut self, sequence: u64, state: MessageState) {
+    pub(super) fn set_state_by_request(&mut self, sequence: u64, state: MessageState) {
         if let Some(message) = self.messages.get_mut(sequence) {
             message.changed = true;
         }
-        self.put(sequence, state);
+        self.set_state(sequence, state);
     }
 
     /// Moves a message to the outbox, for a move task or, with task 0, as a dead letter.
-    pub(super) fn depart(&mut self, sequence: u64, target: GroupId, task: u64) {
-        self.put(sequence, MessageState::Leaving);
-        self.outbox.begin(sequence, target, task, None);
+    pub(super) fn move_to_outbox(&mut self, sequence: u64, target: GroupId, task: u64) {
+        self.set_state(sequence, MessageState::Leaving);
+        self.outbox.insert(sequence, target, task, None);
     }
 
     /// Takes up to `max` saved messages that have changed and still exist, for a delta.
-    pub(super) fn take_touched(&mut self, max: usize) -> Vec<(u64, Cow<'_, Message>)> {
+    pub(super) fn take_touched(&mut self, max: usize) -> Vec<(u64, Cow<'_, QueuedMessage>)> {
         let kept = self.changes.touched.len().saturating_sub(max);
         let touched = self.changes.touched.split_off(kept);
         for sequence in &touched {
@@ -239,7 +242,7 @@ impl Backlog {
             }
         }
         // A message that was delayed when its payload was written can only become cold now.
-        self.freeze(touched.clone());
+        self.make_cold(touched.clone());
         touched.into_iter().filter_map(|s| Some((s, self.messages.get(s)?))).collect()
     }
 
@@ -258,7 +261,7 @@ impl Backlog {
         other
     }
 
-    fn count(&mut self, state: MessageState, difference: isize) {
+    fn adjust_count(&mut self, state: MessageState, difference: isize) {
         let count = match state {
             MessageState::Ready => return,
             MessageState::Delayed(_) => &mut self.delayed,
@@ -282,7 +285,7 @@ impl Backlog {
     pub(in crate::queue) fn sent_until(
         &self,
         until: Millis,
-    ) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
+    ) -> impl Iterator<Item = (u64, Cow<'_, QueuedMessage>)> {
         let in_order = self.in_order(self.ages.ranges()).peekable();
         let late = self.ages.late();
         let late = late.filter_map(|(_, sequence)| Some((sequence, self.get(sequence)?)));
@@ -295,7 +298,7 @@ impl Backlog {
         let messages = |range: Range<u64>| {
             let here = self.iter_from(range.start);
             let here = here.take_while(move |(sequence, _)| *sequence < range.end);
-            here.map(|(sequence, message)| (message.at(sequence), message.state()))
+            here.map(|(sequence, message)| (message.age_position(sequence), message.state()))
                 .filter(|(_, state)| *state != MessageState::Leaving)
         };
         let late = |sequence| self.get(sequence).map(|message| message.state());
@@ -321,7 +324,7 @@ impl Backlog {
     fn in_order(
         &self,
         ranges: impl Iterator<Item = Range<u64>>,
-    ) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
+    ) -> impl Iterator<Item = (u64, Cow<'_, QueuedMessage>)> {
         let messages = ranges.flat_map(|range| {
             let here = self.iter_from(range.start);
             here.take_while(move |(sequence, _)| *sequence < range.end)
@@ -335,11 +338,11 @@ impl Backlog {
     }
 
     /// Like `pick`, but skips some message groups of a standard queue.
-    pub(in crate::queue) fn pick_except(&self, passed_over: &[String], max: usize) -> Vec<u64> {
-        let with_consumers = self.in_flight.saturating_sub(self.outbox.under_way());
+    pub(in crate::queue) fn pick_except(&self, skipped_groups: &[String], max: usize) -> Vec<u64> {
+        let with_consumers = self.in_flight.saturating_sub(self.outbox.in_transit());
         let turn = turns_in(&self.messages);
         let is_ready = |sequence| turn(sequence).is_some();
-        self.order.pick(passed_over, max, with_consumers, is_ready)
+        self.order.pick(skipped_groups, max, with_consumers, is_ready)
     }
 
     /// Delivers a message and hides it until `until`. If that is `now`, the message stays visible.
@@ -348,14 +351,14 @@ impl Backlog {
         sequence: u64,
         now: Millis,
         until: Millis,
-    ) -> Option<Delivered> {
+    ) -> Option<DeliveredMessage> {
         let message = self.messages.get_mut(sequence)?;
         let delivered = message.deliver(sequence, now);
         if until > now {
-            self.order.delivered(message.payload());
-            self.put(sequence, MessageState::InFlight(until));
+            self.order.record_delivery(message.payload());
+            self.set_state(sequence, MessageState::InFlight(until));
         } else {
-            self.put(sequence, MessageState::Ready);
+            self.set_state(sequence, MessageState::Ready);
         }
         Some(delivered)
     }
@@ -365,12 +368,16 @@ impl Backlog {
         if let Some(message) = self.messages.get_mut(sequence) {
             message.undo_delivery();
         }
-        self.change(sequence, state);
+        self.set_state_by_request(sequence, state);
     }
 
     /// Returns whether a FIFO message is next in an unlocked group. Earlier messages of the group
     /// are ignored if `is_ignored` accepts them.
-    pub(in crate::queue) fn is_first(&self, sequence: u64, with: impl Fn(u64) -> bool) -> bool {
+    pub(in crate::queue) fn is_next_in_group(
+        &self,
+        sequence: u64,
+        is_ignored: impl Fn(u64) -> bool,
+    ) -> bool {
         let DeliveryOrder::Fifo(groups) = &self.order else {
             return false;
         };
@@ -378,28 +385,28 @@ impl Backlog {
         let group = message.and_then(|message| groups.get(message.payload().group()));
         group.is_some_and(|group| {
             let mut before = group.members().take_while(|member| *member < sequence);
-            group.is_open() && before.all(with)
+            group.is_open() && before.all(is_ignored)
         })
     }
 
     /// Returns the tenants of the last deliveries (`fair.rs`), to be saved in the meta row.
-    pub(in crate::queue) fn recent(&self) -> Vec<String> {
+    pub(in crate::queue) fn recent_tenants(&self) -> Vec<String> {
         match &self.order {
-            DeliveryOrder::Standard(ready) => ready.recent(),
+            DeliveryOrder::Standard(ready) => ready.recent_tenants(),
             DeliveryOrder::Fifo(_) => Vec::new(),
         }
     }
 
     /// Restores the result of `recent_tenants`.
-    pub(in crate::queue) fn load_recent(&mut self, names: &[String]) {
+    pub(in crate::queue) fn load_recent_tenants(&mut self, names: &[String]) {
         if let DeliveryOrder::Standard(ready) = &mut self.order {
-            ready.load_recent(names);
+            ready.load_recent_tenants(names);
         }
     }
 
     /// Ends up to `max` due timers, earliest first, and returns their number. Each message becomes
     /// ready, unless a pending `redelay` gives it a longer delay.
-    pub(in crate::queue) fn advance(
+    pub(in crate::queue) fn end_due_timers(
         &mut self,
         now: Millis,
         max: usize,
@@ -411,7 +418,7 @@ impl Backlog {
         {
             let state = redelay
                 .map_or(MessageState::Ready, |redelay| self.after_due(sequence, now, redelay));
-            self.put(sequence, state);
+            self.set_state(sequence, state);
             count += 1;
         }
         count as u64
@@ -425,7 +432,7 @@ impl Backlog {
 }
 
 /// Returns a lookup of each ready message's turn.
-fn turns_in(messages: &Messages) -> impl Fn(u64) -> Option<Turn> {
+fn turns_in(messages: &MessageMap) -> impl Fn(u64) -> Option<DeliveryTurn> {
     |sequence| {
         let message = messages.get(sequence)?;
         (message.state() == MessageState::Ready).then(|| message.turn())
@@ -440,14 +447,15 @@ struct ByAge<A: Iterator, B: Iterator> {
 
 impl<'a, A, B> Iterator for ByAge<A, B>
 where
-    A: Iterator<Item = (u64, Cow<'a, Message>)>,
-    B: Iterator<Item = (u64, Cow<'a, Message>)>,
+    A: Iterator<Item = (u64, Cow<'a, QueuedMessage>)>,
+    B: Iterator<Item = (u64, Cow<'a, QueuedMessage>)>,
 {
-    type Item = (u64, Cow<'a, Message>);
+    type Item = (u64, Cow<'a, QueuedMessage>);
 
-    fn next(&mut self) -> Option<(u64, Cow<'a, Message>)> {
-        let age =
-            |(sequence, message): &(u64, Cow<'_, Message>)| (message.payload().sent(), *sequence);
+    fn next(&mut self) -> Option<(u64, Cow<'a, QueuedMessage>)> {
+        let age = |(sequence, message): &(u64, Cow<'_, QueuedMessage>)| {
+            (message.payload().sent(), *sequence)
+        };
         let late = self.late.peek().map(age);
         match self.in_order.peek().map(age) {
             Some(first) if late.is_none_or(|late| first < late) => self.in_order.next(),

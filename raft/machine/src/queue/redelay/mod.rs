@@ -10,7 +10,7 @@ use std::ops::Bound;
 use raft_types::Millis;
 
 use super::Queue;
-use crate::base::message::{Message, MessageState};
+use crate::base::message::{MessageState, QueuedMessage};
 
 /// The number of timers that one batch, or one change of settings, examines.
 const PORTION: usize = 4_096;
@@ -41,15 +41,15 @@ impl Redelay {
     pub(super) fn state(
         &self,
         sequence: u64,
-        message: &Message,
+        message: &QueuedMessage,
         now: Millis,
     ) -> Option<MessageState> {
         let MessageState::Delayed(until) = message.state() else {
             return None;
         };
-        let until_now = message.payload().sent().after(Millis(self.delay_ms));
-        let is_concerned = sequence < self.end && until.0 > self.at_ms;
-        is_concerned.then(|| MessageState::delayed(until_now, now))
+        let new_until = message.payload().sent().after(Millis(self.delay_ms));
+        let is_affected = sequence < self.end && until.0 > self.at_ms;
+        is_affected.then(|| MessageState::delayed(new_until, now))
     }
 }
 
@@ -63,11 +63,11 @@ impl Queue {
             at_ms: now.0,
             ..Redelay::default()
         });
-        self.redelay_more(now);
+        self.continue_redelay(now);
     }
 
     /// Applies the new delay to the next portion of timers.
-    pub(super) fn redelay_more(&mut self, now: Millis) {
+    pub(super) fn continue_redelay(&mut self, now: Millis) {
         let Some(mut redelay) = self.redelay.take() else {
             return;
         };
@@ -85,7 +85,7 @@ impl Queue {
                 state.filter(|state| *state != message.state())
             });
             if let Some(state) = state {
-                self.backlog.put(*sequence, state);
+                self.backlog.set_state(*sequence, state);
             }
         }
         self.timers_handled += portion.len() as u64;

@@ -4,25 +4,25 @@
 //! become visible early, even if the state is reloaded halfway.
 
 use super::*;
-use crate::command::queue::{Configure, Expire, QueueOp, Send, SendEntry};
+use crate::command::queue::{ConfigureQueue, ExpireMessages, QueueOp, SendEntry, SendMessages};
 use crate::queue::testing::{apply, queue, receive};
 
 const MESSAGES: usize = 2 * PORTION + 100;
 const HOUR: u64 = 60 * 60 * 1_000;
 
 fn set_delay(queue: &mut Queue, now_ms: u64, delay_ms: u64) {
-    let configure = Configure {
+    let configure = ConfigureQueue {
         version: queue.config_version() + 1,
         fifo: true,
         retention_ms: HOUR,
         delay_ms: Some(delay_ms),
-        ..Configure::default()
+        ..ConfigureQueue::default()
     };
     apply(queue, now_ms, QueueOp::Configure(configure));
 }
 
 fn tick(queue: &mut Queue, now_ms: u64) {
-    apply(queue, now_ms, QueueOp::Expire(Expire {}));
+    apply(queue, now_ms, QueueOp::Expire(ExpireMessages {}));
 }
 
 /// Builds a queue whose messages were sent at 1 s with a delay of 5 s, each in its own group.
@@ -36,7 +36,7 @@ fn delayed() -> Queue {
         ..SendEntry::default()
     });
     let entries = entries.collect();
-    apply(&mut queue, 1_000, QueueOp::Send(Send { entries }));
+    apply(&mut queue, 1_000, QueueOp::Send(SendMessages { entries }));
     queue
 }
 
@@ -51,14 +51,14 @@ fn messages_get_a_longer_delay_in_portions_and_none_is_early() {
     let mut queue = delayed();
     set_delay(&mut queue, 2_000, 60_000);
     assert_eq!(with_deadline(&queue, 61_000), PORTION);
-    assert!(queue.has_much_due(Millis(2_000)), "a leader has to propose ticks");
+    assert!(queue.timers_may_exceed_batch(Millis(2_000)), "a leader has to propose ticks");
     // The remaining work survives a reload from rows.
     let rows = queue.all_rows().into_iter().map(|row| (row.key, row.value.encode()));
     queue = Queue::load(rows, Vec::new()).unwrap();
 
     // The old delay ends before the leader has proposed a tick.
     assert_eq!(receive(&mut queue, 6_000, 10, 1_000).len(), 0);
-    while queue.has_many_due(Millis(6_000)) {
+    while queue.timers_need_tick(Millis(6_000)) {
         let before = queue.timed_events();
         tick(&mut queue, 6_000);
         assert!(queue.timed_events() > before, "it seems that nothing was done");

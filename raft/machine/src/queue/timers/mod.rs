@@ -16,19 +16,19 @@ use raft_types::Millis;
 
 use super::Queue;
 use crate::base::message::MessageState;
-use crate::command::queue::Receipt;
+use crate::command::queue::DeliveryReceipt;
 
 /// The limit on timers that one batch ends.
 pub const DUE_MAX: usize = 4_096;
 /// With more due timers than this, a batch that is proposed now may not end them all.
-const DUE_MUCH: usize = DUE_MAX / 2;
+const DUE_NEAR_LIMIT: usize = DUE_MAX / 2;
 /// With more due timers than this, the leader should propose a tick before the work grows.
-const DUE_MANY: usize = 1_024;
+const DUE_TICK_THRESHOLD: usize = 1_024;
 
 impl Queue {
     /// Ends up to `DUE_MAX` due timers.
     pub(super) fn end_timers(&mut self, now: Millis) {
-        self.timers_handled += self.backlog.advance(now, DUE_MAX, self.redelay.as_ref());
+        self.timers_handled += self.backlog.end_due_timers(now, DUE_MAX, self.redelay.as_ref());
     }
 
     /// Makes one message ready if it is overdue, regardless of the batch's limit.
@@ -36,12 +36,12 @@ impl Queue {
         let (now, state) = (self.clock.now(), self.backlog.get(sequence).map(|m| m.state()));
         let until = state.and_then(MessageState::until);
         if until.is_some_and(|until| until <= now) {
-            self.backlog.put(sequence, MessageState::Ready);
+            self.backlog.set_state(sequence, MessageState::Ready);
         }
     }
 
     /// Returns whether a message is still in flight under this receipt's delivery.
-    pub(super) fn is_held_by(&self, receipt: &Receipt) -> bool {
+    pub(super) fn is_held_by(&self, receipt: &DeliveryReceipt) -> bool {
         self.backlog.get(receipt.sequence).is_some_and(|message| {
             message.state().is_in_flight_at(self.clock.now())
                 && message.history().receive_count == receipt.delivery
@@ -57,12 +57,12 @@ impl Queue {
     /// Returns when the leader should propose its next tick: once something can be dropped, or many
     /// timers are due. Returns `None` if no tick is needed before the next command.
     pub fn next_tick(&self, now: Millis) -> Option<Millis> {
-        if self.has_expired(now) || self.has_many_due(now) {
+        if self.has_expired(now) || self.timers_need_tick(now) {
             return Some(now);
         }
         let oldest = self.oldest_at(self.clock.clamp(now));
         let expiry = oldest.map(|sent| sent.after(self.settings.retention));
-        let many_due = self.backlog.timers.more_than(DUE_MANY);
+        let many_due = self.backlog.timers.when_more_due_than(DUE_TICK_THRESHOLD);
         let windows = self.windows_expire_at().map(|at| at.max(now));
         expiry.into_iter().chain(many_due).chain(windows).min()
     }
@@ -75,13 +75,13 @@ impl Queue {
     }
 
     /// Returns whether enough timer work has built up at `now` to justify a tick.
-    pub(crate) fn has_many_due(&self, now: Millis) -> bool {
-        self.redelay.is_some() || self.has_more_due(now, DUE_MANY)
+    pub(crate) fn timers_need_tick(&self, now: Millis) -> bool {
+        self.redelay.is_some() || self.has_more_due(now, DUE_TICK_THRESHOLD)
     }
 
     /// Returns whether a batch at `now`, or soon after, may be unable to handle all due timers.
-    pub fn has_much_due(&self, now: Millis) -> bool {
-        self.redelay.is_some() || self.has_more_due(now, DUE_MUCH)
+    pub fn timers_may_exceed_batch(&self, now: Millis) -> bool {
+        self.redelay.is_some() || self.has_more_due(now, DUE_NEAR_LIMIT)
     }
 
     fn has_more_due(&self, now: Millis, than: usize) -> bool {
@@ -129,7 +129,7 @@ impl Timers {
     }
 
     /// Returns when more than `count` timers will be due, or `None` if there are not that many.
-    fn more_than(&self, count: usize) -> Option<Millis> {
+    fn when_more_due_than(&self, count: usize) -> Option<Millis> {
         let more = (self.deadlines.len() > count).then(|| self.deadlines.iter().nth(count));
         more.flatten().map(|(deadline, _)| *deadline)
     }

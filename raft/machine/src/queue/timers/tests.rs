@@ -8,8 +8,8 @@ use bytes::Bytes;
 
 use super::*;
 use crate::command::queue::{
-    ChangeVisibility, Configure, Delete, Expire, Outcome, QueueAnswer, QueueOp, Receive, Send,
-    SendEntry, VisibilityEntry,
+    ChangeVisibility, ConfigureQueue, DeleteMessages, ExpireMessages, QueueAnswer, QueueOp,
+    QueueOutcome, ReceiveMessages, SendEntry, SendMessages, VisibilityEntry,
 };
 use crate::queue::testing::{apply, queue, receive, send};
 
@@ -21,7 +21,8 @@ const DUE: u64 = 1_000 + DELAY;
 
 fn delayed(fifo: bool) -> Queue {
     let mut queue = queue(DAY);
-    let configure = Configure { version: 2, fifo, retention_ms: DAY, ..Configure::default() };
+    let configure =
+        ConfigureQueue { version: 2, fifo, retention_ms: DAY, ..ConfigureQueue::default() };
     apply(&mut queue, 1_000, QueueOp::Configure(configure));
     let entries = (0..MESSAGES).map(|number| SendEntry {
         body: Bytes::from(number.to_string()),
@@ -31,18 +32,21 @@ fn delayed(fifo: bool) -> Queue {
         ..SendEntry::default()
     });
     let entries = entries.collect();
-    apply(&mut queue, 1_000, QueueOp::Send(Send { entries }));
+    apply(&mut queue, 1_000, QueueOp::Send(SendMessages { entries }));
     queue
 }
 
 #[test]
-fn what_one_batch_makes_visible_is_bounded_and_readers_see_it_all() {
+fn a_batch_ends_a_bounded_number_of_timers_but_readers_count_all() {
     let mut queue = delayed(false);
-    assert!(!queue.has_much_due(Millis(DUE - 1)) && queue.has_much_due(Millis(DUE)));
+    assert!(
+        !queue.timers_may_exceed_batch(Millis(DUE - 1))
+            && queue.timers_may_exceed_batch(Millis(DUE))
+    );
     let mut ended = Vec::new();
-    while queue.has_much_due(Millis(DUE)) {
+    while queue.timers_may_exceed_batch(Millis(DUE)) {
         let before = queue.timed_events();
-        apply(&mut queue, DUE, QueueOp::Expire(Expire {}));
+        apply(&mut queue, DUE, QueueOp::Expire(ExpireMessages {}));
         ended.push((queue.timed_events() - before) as usize);
         assert_eq!(queue.counts(Millis(DUE)).visible as usize, MESSAGES);
         assert_eq!(queue.visible_count(Millis(DUE)) as usize, MESSAGES);
@@ -60,13 +64,14 @@ fn a_fifo_group_keeps_its_order_while_some_of_it_is_overdue() {
     while got.len() < MESSAGES {
         let messages = receive(&mut queue, DUE, 10, 1_000);
         assert!(!messages.is_empty(), "after {}", got.len());
-        let receipts: Vec<Receipt> =
+        let receipts: Vec<DeliveryReceipt> =
             messages.iter().filter_map(|message| message.receipt).collect();
         got.extend(receipts.iter().map(|receipt| receipt.sequence));
-        apply(&mut queue, DUE, QueueOp::Delete(Delete { receipts }));
+        apply(&mut queue, DUE, QueueOp::Delete(DeleteMessages { receipts }));
     }
-    let group = |place: u64| got.iter().copied().filter(move |sequence| sequence % 3 == place);
-    assert!((0..3).all(|place| group(place).is_sorted()));
+    let group =
+        |remainder: u64| got.iter().copied().filter(move |sequence| sequence % 3 == remainder);
+    assert!((0..3).all(|remainder| group(remainder).is_sorted()));
 }
 
 /// An overdue message is still stored as in flight, but its receipt is no longer valid.
@@ -75,15 +80,17 @@ fn a_receipt_ends_with_its_timeout_though_the_message_is_overdue() {
     let (_, receipt) = delayed_and_held();
     let entry = VisibilityEntry { receipt: Some(receipt), visibility_ms: 1_000 };
     let change = QueueOp::ChangeVisibility(ChangeVisibility { entries: vec![entry] });
-    let delete = QueueOp::Delete(Delete { receipts: vec![receipt] });
-    for (op, outcome) in [(change, Outcome::NotInFlight), (delete, Outcome::ReceiptExpired)] {
+    let delete = QueueOp::Delete(DeleteMessages { receipts: vec![receipt] });
+    for (op, outcome) in
+        [(change, QueueOutcome::NotInFlight), (delete, QueueOutcome::ReceiptExpired)]
+    {
         let (mut queue, _) = delayed_and_held();
         let answer = apply(&mut queue, DUE, op);
         assert!(queue.backlog.in_flight() == 1, "it is not overdue");
-        let QueueAnswer::Outcomes(told) = answer else {
+        let QueueAnswer::Outcomes(reply) = answer else {
             panic!("{answer:?}");
         };
-        assert_eq!(told.outcomes, [i32::from(outcome)]);
+        assert_eq!(reply.outcomes, [i32::from(outcome)]);
     }
     // The attempt can be repeated, because no other consumer can have received the message.
     let (mut queue, _) = delayed_and_held();
@@ -91,9 +98,13 @@ fn a_receipt_ends_with_its_timeout_though_the_message_is_overdue() {
 }
 
 /// Receives one message under a fixed attempt id.
-fn attempt(queue: &mut Queue, now_ms: u64) -> Receipt {
-    let receive =
-        Receive { max: 1, visibility_ms: DELAY, attempt: "a".into(), ..Receive::default() };
+fn attempt(queue: &mut Queue, now_ms: u64) -> DeliveryReceipt {
+    let receive = ReceiveMessages {
+        max: 1,
+        visibility_ms: DELAY,
+        attempt: "a".into(),
+        ..ReceiveMessages::default()
+    };
     match apply(queue, now_ms, QueueOp::Receive(receive)) {
         QueueAnswer::Received(received) => received.messages[0].receipt.unwrap(),
         other => panic!("{other:?}"),
@@ -101,24 +112,24 @@ fn attempt(queue: &mut Queue, now_ms: u64) -> Receipt {
 }
 
 /// Adds an in-flight message whose timer ends with all the others, but is processed last.
-fn delayed_and_held() -> (Queue, Receipt) {
+fn delayed_and_held() -> (Queue, DeliveryReceipt) {
     let mut queue = delayed(true);
     let entry =
         SendEntry { group: "held".into(), deduplication_id: "held".into(), ..SendEntry::default() };
     let entries = vec![entry];
-    apply(&mut queue, 1_000, QueueOp::Send(Send { entries }));
+    apply(&mut queue, 1_000, QueueOp::Send(SendMessages { entries }));
     let receipt = attempt(&mut queue, 1_000);
     (queue, receipt)
 }
 
 #[test]
-fn what_is_dropped_before_its_turn_is_no_timer_any_more() {
+fn an_overdue_message_that_expires_loses_its_timer() {
     let mut queue = delayed(false);
-    apply(&mut queue, DUE, QueueOp::Expire(Expire {}));
+    apply(&mut queue, DUE, QueueOp::Expire(ExpireMessages {}));
     send(&mut queue, DUE, 1);
     for _ in 0..4 {
-        apply(&mut queue, 1_000 + DAY, QueueOp::Expire(Expire {}));
+        apply(&mut queue, 1_000 + DAY, QueueOp::Expire(ExpireMessages {}));
     }
     assert_eq!((queue.backlog.len(), queue.backlog.delayed()), (1, 0));
-    assert!(!queue.has_many_due(Millis(u64::MAX)));
+    assert!(!queue.timers_need_tick(Millis(u64::MAX)));
 }

@@ -11,36 +11,36 @@ use prost::Message as _;
 use raft_types::Millis;
 
 use super::Shard;
-use super::log_streams::StreamTable;
+use super::log_streams::LogStreamTable;
 use super::open_block::{BLOCK_RECORDS, OpenBlock};
-use super::producers::Producers;
+use super::producers::ProducerTable;
 use super::read::body;
-use super::records::Summary;
-use super::throughput::Throughput;
-use crate::base::chunk::Chunk;
-use crate::base::clock::Clock;
+use super::records::BlockSummary;
+use super::throughput::WriteUsage;
+use crate::base::chunk::PayloadChunk;
+use crate::base::clock::MachineClock;
 use crate::base::inbox::Inbox;
 use crate::base::message_row::MessageRow;
-use crate::base::payload::Payload;
+use crate::base::payload::MessagePayload;
 use crate::base::ring::NUMBERS_END;
-use crate::base::row::{Delta, LoadError, Row, number_in_key, single_key};
+use crate::base::row::{Delta, LoadError, StateRow, number_in_key, single_key};
 use crate::base::window::WindowLoader;
 use crate::base::{idempotency, skip};
-use crate::command::buffer::Buffer;
-use crate::command::shard::Configure;
-use crate::feature_level::Level;
+use crate::command::buffer::BufferProgress;
+use crate::command::shard::ConfigureShard;
+use crate::feature_level::FeatureLevel;
 use crate::scan::ScanCursor;
-use crate::shard::blocks::{Block, Blocks};
+use crate::shard::blocks::{SealedBlock, SealedBlocks};
 use crate::shard::records;
 use crate::tables;
-use crate::tier::Objects;
+use crate::tier::TierObjects;
 
 /// The version of the rows' format. It rises when older code could no longer read them.
 const FORMAT: u32 = 1;
 
 /// The meta row, which holds the shard's settings and counters.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct MetaRecord {
+pub(super) struct ShardMetaRecord {
     #[prost(uint32, tag = "1")]
     format: u32,
     #[prost(uint64, tag = "2")]
@@ -48,7 +48,7 @@ pub(super) struct MetaRecord {
     #[prost(uint32, tag = "3")]
     level: u32,
     #[prost(message, optional, tag = "4")]
-    settings: Option<Configure>,
+    settings: Option<ConfigureShard>,
     #[prost(bool, tag = "5")]
     is_closed: bool,
     /// The index of the first record of the open block.
@@ -59,20 +59,20 @@ pub(super) struct MetaRecord {
     #[prost(uint64, tag = "8")]
     kept_since_ms: u64,
     #[prost(message, optional, tag = "9")]
-    throughput: Option<Throughput>,
+    throughput: Option<WriteUsage>,
     #[prost(uint64, tag = "10")]
     blocks_end: u64,
     #[prost(uint64, tag = "11")]
     invocations_end: u64,
     #[prost(message, optional, tag = "12")]
-    buffer: Option<Buffer>,
+    buffer: Option<BufferProgress>,
     #[prost(uint64, tag = "13")]
     lead_ms: u64,
 }
 
 impl Shard {
-    fn meta(&self) -> MetaRecord {
-        MetaRecord {
+    fn meta(&self) -> ShardMetaRecord {
+        ShardMetaRecord {
             format: FORMAT,
             now_ms: self.clock.now().0,
             level: self.level.0,
@@ -89,8 +89,8 @@ impl Shard {
         }
     }
 
-    pub(super) fn all_rows(&self) -> Vec<Row> {
-        let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+    pub(super) fn all_rows(&self) -> Vec<StateRow> {
+        let mut rows = vec![StateRow::encoded(single_key(tables::META), &self.meta())];
         self.invocations.rows(&mut rows);
         rows.extend(self.blocks.payload_rows(0..u64::MAX).map(|(_, row)| row));
         self.inbox.rows(&mut rows);
@@ -107,16 +107,16 @@ impl Shard {
         ScanCursor::of(vec![self.invocations.saved_end(), blocks, blocks, self.objects.saved_end()])
     }
 
-    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
-        let mut rows = cursor.take_whole(|| {
-            let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
+        let mut rows = cursor.take_unnumbered(|| {
+            let mut rows = vec![StateRow::encoded(single_key(tables::META), &self.meta())];
             self.inbox.rows(&mut rows);
             self.open.rows(&mut rows);
             self.producers.rows(&mut rows);
             self.log_streams.rows(&mut rows);
             rows
         });
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+        let mut bytes = rows.iter().map(StateRow::approximate_bytes).sum();
         while bytes < bytes_max && !cursor.is_done() {
             let range = cursor.next..cursor.ends[cursor.table - 1];
             let (rows, bytes) = (&mut rows, &mut bytes);
@@ -134,7 +134,7 @@ impl Shard {
         let mut delta = Delta::default();
         let meta = self.meta();
         if self.saved_meta.as_ref() != Some(&meta) {
-            delta.puts.push(Row::encoded(single_key(tables::META), &meta));
+            delta.puts.push(StateRow::encoded(single_key(tables::META), &meta));
             self.saved_meta = Some(meta);
         }
         self.invocations.take_delta(&mut delta);
@@ -149,14 +149,14 @@ impl Shard {
 
     pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
-        chunks: Vec<Chunk>,
+        chunks: Vec<PayloadChunk>,
     ) -> Result<Shard, LoadError> {
         let mut meta = None;
         let mut invocations = WindowLoader::new(idempotency::LIMITS);
         let (mut payloads, mut summaries) = (BTreeMap::new(), BTreeMap::new());
         let (mut pages, mut inbox) = (BTreeMap::new(), Inbox::default());
-        let (mut producers, mut objects) = (Producers::default(), Vec::new());
-        let mut log_streams = StreamTable::default();
+        let (mut producers, mut objects) = (ProducerTable::default(), Vec::new());
+        let mut log_streams = LogStreamTable::default();
         for (key, value) in rows {
             match key.first() {
                 Some(&tables::META) => meta = Some(decode_meta(value)?),
@@ -167,7 +167,7 @@ impl Shard {
                 }
                 Some(&tables::INBOX) => inbox.load(&key, value)?,
                 Some(&tables::BLOCKS) => {
-                    let summary = Summary::decode(value)
+                    let summary = BlockSummary::decode(value)
                         .map_err(|error| LoadError::undecodable(tables::BLOCKS, error))?;
                     summaries.insert(number_in_key(&key)?, summary);
                 }
@@ -178,24 +178,24 @@ impl Shard {
                 table => return Err(LoadError::unknown_table(table, "a shard")),
             }
         }
-        for row in chunks.into_iter().flat_map(Chunk::rows) {
+        for row in chunks.into_iter().flat_map(PayloadChunk::rows) {
             let (number, row) = row?;
             payloads.insert(number, row.into_payload());
         }
         let meta = meta.ok_or_else(|| damaged("the meta row is missing"))?;
         let blocks = join(payloads, summaries)?;
         let open = OpenBlock::load(meta.open_first, pages.into_iter().collect())?;
-        let objects = Objects::load(objects)?;
+        let objects = TierObjects::load(objects)?;
         check_order(&objects, &blocks, open.summary(), &meta)?;
         Ok(Shard {
-            clock: Clock::at(Millis(meta.now_ms)),
-            level: Level(meta.level),
+            clock: MachineClock::at(Millis(meta.now_ms)),
+            level: FeatureLevel(meta.level),
             settings: meta.settings.unwrap_or_default(),
             is_closed: meta.is_closed,
             objects,
-            blocks: Blocks::load(blocks, meta.blocks_end)?,
+            blocks: SealedBlocks::load(blocks, meta.blocks_end)?,
             open,
-            source: None,
+            current_entry: None,
             last_arrived: Millis(meta.last_arrived_ms),
             kept_since: Millis(meta.kept_since_ms),
             throughput: meta.throughput.unwrap_or_default(),
@@ -205,7 +205,7 @@ impl Shard {
             lead_ms: meta.lead_ms,
             buffer: meta.buffer.clone(),
             inbox,
-            has_news: false,
+            buffer_changed: false,
             saved_meta: Some(meta),
         })
     }
@@ -216,22 +216,24 @@ mod tests;
 
 /// Pairs each payload with its summary, and checks that they match.
 fn join(
-    payloads: BTreeMap<u64, Payload>,
-    mut summaries: BTreeMap<u64, Summary>,
-) -> Result<Vec<(u64, Block)>, LoadError> {
+    payloads: BTreeMap<u64, MessagePayload>,
+    mut summaries: BTreeMap<u64, BlockSummary>,
+) -> Result<Vec<(u64, SealedBlock)>, LoadError> {
     let blocks = payloads.into_iter().map(|(number, payload)| {
         let summary = summaries.remove(&number);
         let summary = summary.ok_or_else(|| damaged("a block without a summary"))?;
-        let is_sound = match &payload {
+        let is_valid = match &payload {
             lost if lost.is_known_placeholder() => true,
-            Payload::InMemory(packed) => {
+            MessagePayload::InMemory(packed) => {
                 records::summarize(summary.first, &body(packed)) == Ok(summary)
             }
             // Loading reads no payload file, so only the size can be checked.
-            Payload::OnDisk(_) => payload.approximate_bytes() > records::encoded_bytes(&summary),
+            MessagePayload::OnDisk(_) => {
+                payload.approximate_bytes() > records::encoded_bytes(&summary)
+            }
         };
-        match is_sound && (1..=BLOCK_RECORDS).contains(&summary.count) {
-            true => Ok((number, Block { summary, payload })),
+        match is_valid && (1..=BLOCK_RECORDS).contains(&summary.count) {
+            true => Ok((number, SealedBlock { summary, payload })),
             false => Err(damaged("a block does not match its summary")),
         }
     });
@@ -244,14 +246,14 @@ fn join(
 
 /// Rejects records that are not in order of index and time.
 fn check_order(
-    objects: &Objects,
-    blocks: &[(u64, Block)],
-    open: &Summary,
-    meta: &MetaRecord,
+    objects: &TierObjects,
+    blocks: &[(u64, SealedBlock)],
+    open: &BlockSummary,
+    meta: &ShardMetaRecord,
 ) -> Result<(), LoadError> {
     let blocks = blocks.iter().map(|(_, block)| block.summary);
-    let objects = objects.find(0, 0).map(Summary::of_object);
-    let mut before: Option<Summary> = None;
+    let objects = objects.find(0, 0).map(BlockSummary::of_object);
+    let mut before: Option<BlockSummary> = None;
     for next in objects.chain(blocks).chain([*open]) {
         let follows = before.is_none_or(|before| {
             skip::follows(before.end(), next.first)
@@ -271,14 +273,14 @@ fn check_order(
     Ok(())
 }
 
-fn damaged(what: &str) -> LoadError {
-    LoadError::Damaged(format!("a shard: {what}"))
+fn damaged(reason: &str) -> LoadError {
+    LoadError::Damaged(format!("a shard: {reason}"))
 }
 
 /// Decodes the meta row, and rejects an unknown format.
-fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
-    let meta =
-        MetaRecord::decode(value).map_err(|error| LoadError::undecodable(tables::META, error))?;
+fn decode_meta(value: Bytes) -> Result<ShardMetaRecord, LoadError> {
+    let meta = ShardMetaRecord::decode(value)
+        .map_err(|error| LoadError::undecodable(tables::META, error))?;
     match meta.format {
         FORMAT => Ok(meta),
         found => Err(LoadError::format("a shard", found, FORMAT)),

@@ -7,7 +7,7 @@ use bytes::Bytes;
 
 use super::*;
 use crate::base::row::numbered_key;
-use crate::shard::records::Summary;
+use crate::shard::records::BlockSummary;
 use crate::shard::tests::{put, shard};
 use crate::{LoadError, Machine, MachineKind};
 
@@ -33,7 +33,7 @@ fn load_with<T: prost::Message + Default>(
     change: impl FnOnce(&mut T),
 ) -> Result<(), LoadError> {
     let mut rows = rows();
-    let (_, value) = rows.iter_mut().find(|(there, _)| there == key).unwrap();
+    let (_, value) = rows.iter_mut().find(|(row_key, _)| row_key == key).unwrap();
     let mut record = T::decode(value.clone()).unwrap();
     change(&mut record);
     *value = record.encode_to_vec().into();
@@ -47,7 +47,7 @@ fn assert_damaged(loaded: Result<(), LoadError>) {
 
 #[test]
 fn counts_that_do_not_fit_the_rest_are_rejected() {
-    let with = |change: fn(&mut MetaRecord)| load_with(&single_key(tables::META), change);
+    let with = |change: fn(&mut ShardMetaRecord)| load_with(&single_key(tables::META), change);
     assert_eq!(with(|_| {}), Ok(()));
     assert_damaged(with(|meta| meta.open_first = 3));
     assert_damaged(with(|meta| meta.open_first = u64::MAX));
@@ -62,12 +62,12 @@ fn counts_that_do_not_fit_the_rest_are_rejected() {
 #[test]
 fn a_summary_of_other_records_is_rejected() {
     let second = numbered_key(tables::BLOCKS, 1);
-    let with = |change: fn(&mut Summary)| load_with(&second, change);
+    let with = |change: fn(&mut BlockSummary)| load_with(&second, change);
     assert_eq!(with(|_| {}), Ok(()));
     assert_damaged(with(|summary| summary.first = 0));
     assert_damaged(with(|summary| summary.count = 2));
     assert_damaged(with(|summary| summary.bytes += 1));
-    assert_damaged(with(|summary| *summary = Summary::default()));
+    assert_damaged(with(|summary| *summary = BlockSummary::default()));
 }
 
 #[test]
@@ -81,11 +81,11 @@ fn each_row_of_a_block_is_needed() {
 }
 
 #[test]
-fn pages_that_are_no_records_are_rejected() {
+fn pages_with_invalid_records_are_rejected() {
     for number in 0..2 {
         let mut rows = rows();
         let key = numbered_key(tables::OPEN_RECORDS, number);
-        let (_, value) = rows.iter_mut().find(|(there, _)| *there == key).unwrap();
+        let (_, value) = rows.iter_mut().find(|(row_key, _)| *row_key == key).unwrap();
         value.truncate(value.len() - 1);
         assert_damaged(load(rows));
     }

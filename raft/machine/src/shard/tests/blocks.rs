@@ -10,7 +10,7 @@ use raft_types::DiskFile;
 
 use super::*;
 use crate::base::chunk::ChunkWriter;
-use crate::base::payload::Stored;
+use crate::base::payload::StoredPayload;
 use crate::{Delta, RowValue};
 
 fn file(dir: &tempfile::TempDir) -> Arc<dyn DiskFile> {
@@ -19,7 +19,7 @@ fn file(dir: &tempfile::TempDir) -> Arc<dyn DiskFile> {
 }
 
 /// Puts the payloads of a delta into a file, as a checkpoint does.
-fn store(file: &Arc<dyn DiskFile>, delta: &Delta) -> Vec<(u64, Stored)> {
+fn store(file: &Arc<dyn DiskFile>, delta: &Delta) -> Vec<(u64, StoredPayload)> {
     let start = u32::try_from(file.len().unwrap()).unwrap();
     let mut chunk = ChunkWriter::default();
     for row in &delta.puts {
@@ -44,7 +44,7 @@ fn memory_and_rows_do_not_grow_with_records() {
             let delta = shard.take_delta();
             // A delta has two rows for each new block, the open block's pages, and the meta row.
             assert!(delta.puts.len() < 30, "{} rows", delta.puts.len());
-            shard.release(store(&file, &delta), 1);
+            shard.evict_payloads(store(&file, &delta), 1);
         }
     }
     let rows = shard.rows().len();
@@ -56,10 +56,10 @@ fn memory_and_rows_do_not_grow_with_records() {
     let everything = indexes(&shard, 1_000, 0);
     assert!(everything.into_iter().eq(0..100_000));
     let has_all = |from| {
-        let question =
+        let request =
             ReadRecords { from, records_max: 10, bytes_max: u64::MAX, ..ReadRecords::default() };
-        let found = shard.as_shard().unwrap().read(&question, Millis(1_000));
-        found.has_all()
+        let found = shard.as_shard().unwrap().read(&request, Millis(1_000));
+        found.has_all_data()
     };
     assert!(has_all(90_000) && !has_all(50_000));
 }
@@ -73,7 +73,7 @@ fn an_open_block_that_has_not_changed_costs_nothing() {
     put(&mut shard, 10, &[1_000]);
     // The delta has one page, and the meta row with the throughput.
     let delta = shard.take_delta();
-    let bytes: usize = delta.puts.iter().map(Row::approximate_bytes).sum();
+    let bytes: usize = delta.puts.iter().map(StateRow::approximate_bytes).sum();
     assert!(delta.puts.len() == 2 && bytes < 40 << 10, "{bytes} bytes");
 }
 
@@ -92,9 +92,9 @@ fn large_records_take_no_answer_beyond_ten_mebibytes() {
     let mut shard = shard(1_000_000);
     put(&mut shard, 10, &[4 << 20, 4 << 20, 4 << 20, 10 << 20]);
     let next = |from| {
-        let question =
+        let request =
             ReadRecords { from, records_max: 10, bytes_max: 9 << 20, ..ReadRecords::default() };
-        read(&shard, 10, question).next
+        read(&shard, 10, request).next
     };
     assert_eq!([0, 2, 3].map(next), [2, 3, 4]);
 }

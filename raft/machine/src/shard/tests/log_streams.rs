@@ -6,7 +6,7 @@
 use super::*;
 use crate::command::log_streams::{LOG_STREAMS_MAX, ListStreams, PutEvents, StreamName};
 
-const DONE: ShardAnswer = ShardAnswer::Done(Done {});
+const DONE: ShardAnswer = ShardAnswer::Done(ShardDone {});
 
 fn create(shard: &mut Machine, now_ms: u64, name: &str) -> ShardAnswer {
     apply(shard, now_ms, b"", ShardOp::CreateStream(StreamName { name: name.to_owned() }))

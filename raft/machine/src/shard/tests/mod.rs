@@ -6,10 +6,10 @@
 
 use super::*;
 use crate::command::shard::{
-    CloseShard, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry, Records,
-    ShardRejection, Span,
+    CloseShard, ExpireRecords, PlacedRecords, PutRecords, ReadRecords, RecallRecords, RecordEntry,
+    RecordsPage, ShardRejection, ShardSpan,
 };
-use crate::{FromFiles, Machine, Row};
+use crate::{FromFiles, Machine, StateRow};
 
 mod blocks;
 mod buffer;
@@ -26,13 +26,13 @@ pub(super) fn shard(retention_ms: u64) -> Machine {
 }
 
 fn configure(shard: &mut Machine, now_ms: u64, version: u64, retention_ms: u64) {
-    let settings = Configure { version, retention_ms, ..Configure::default() };
+    let settings = ConfigureShard { version, retention_ms, ..ConfigureShard::default() };
     apply(shard, now_ms, b"", ShardOp::Configure(settings));
 }
 
-fn reply(shard: &mut Machine, now_ms: u64, invocation: &'static [u8], op: ShardOp) -> Reply {
+fn reply(shard: &mut Machine, now_ms: u64, invocation: &'static [u8], op: ShardOp) -> MachineReply {
     let command = ShardCommand { invocation: Bytes::from_static(invocation), op: Some(op) };
-    let mut replies = shard.apply(&Batch {
+    let mut replies = shard.apply(&CommandBatch {
         now_ms,
         seed: now_ms,
         commands: vec![command.encode_to_vec().into()],
@@ -46,7 +46,7 @@ fn apply(shard: &mut Machine, now_ms: u64, invocation: &'static [u8], op: ShardO
 }
 
 /// Puts records of these sizes, and returns their positions.
-pub(super) fn put(shard: &mut Machine, now_ms: u64, sizes: &[usize]) -> Placed {
+pub(super) fn put(shard: &mut Machine, now_ms: u64, sizes: &[usize]) -> PlacedRecords {
     match apply(shard, now_ms, b"", ShardOp::Put(records_of(sizes))) {
         ShardAnswer::Placed(placed) => placed,
         other => panic!("{other:?}"),
@@ -62,8 +62,8 @@ fn records_of(sizes: &[usize]) -> PutRecords {
     PutRecords { entries: entries.collect() }
 }
 
-fn read(shard: &Machine, now_ms: u64, question: ReadRecords) -> Records {
-    let found = shard.as_shard().unwrap().read(&question, Millis(now_ms));
+fn read(shard: &Machine, now_ms: u64, request: ReadRecords) -> RecordsPage {
+    let found = shard.as_shard().unwrap().read(&request, Millis(now_ms));
     found.read().unwrap()
 }
 
@@ -75,11 +75,11 @@ fn indexes(shard: &Machine, now_ms: u64, from: u64) -> Vec<u64> {
     found.iter().map(|record| record.index).collect()
 }
 
-fn span(shard: &Machine, now_ms: u64) -> Span {
+fn span(shard: &Machine, now_ms: u64) -> ShardSpan {
     shard.as_shard().unwrap().span(Millis(now_ms))
 }
 
-fn encoded(rows: Vec<Row>) -> Vec<(Bytes, Bytes)> {
+fn encoded(rows: Vec<StateRow>) -> Vec<(Bytes, Bytes)> {
     let rows = rows.into_iter();
     rows.map(|row| (row.key, row.value.encode())).collect()
 }
@@ -92,35 +92,34 @@ fn reloaded(shard: &Machine) -> Machine {
 }
 
 #[test]
-fn records_are_read_in_their_order_from_any_place() {
+fn records_are_read_in_order_from_any_position() {
     let mut shard = shard(1_000);
     let placed = put(&mut shard, 10, &[1, 2, 3]);
     assert_eq!((placed.first, placed.arrived_ms, &placed.numbers[..]), (0, 10, &[0, 1, 2][..]));
     assert_eq!(put(&mut shard, 20, &[4]).first, 3);
-    let question =
-        ReadRecords { from: 1, records_max: 2, bytes_max: 100, ..ReadRecords::default() };
-    let found = read(&shard, 20, question);
+    let request = ReadRecords { from: 1, records_max: 2, bytes_max: 100, ..ReadRecords::default() };
+    let found = read(&shard, 20, request);
     let sizes: Vec<usize> = found.records.iter().map(|record| record.data.len()).collect();
     assert_eq!((&sizes[..], found.next, found.next_arrived_ms), (&[2, 3][..], 3, 20));
     assert_eq!(found.records[0].key(), "k");
     // The first record that reaches the limit is the last one.
-    let few_bytes = ReadRecords { records_max: 9, bytes_max: 4, ..question };
+    let few_bytes = ReadRecords { records_max: 9, bytes_max: 4, ..request };
     assert_eq!(read(&shard, 20, few_bytes).next, 3);
     let none = ReadRecords { bytes_max: 0, ..few_bytes };
     assert_eq!(read(&shard, 20, none).next, 2);
     // A read at or beyond the end finds nothing, and keeps its position.
     for (from, next) in [(4, 4), (9, 9)] {
-        let found = read(&shard, 20, ReadRecords { from, ..question });
+        let found = read(&shard, 20, ReadRecords { from, ..request });
         assert_eq!((found.records.len(), found.next, found.next_arrived_ms), (0, next, 0));
     }
-    let since = ReadRecords { since_ms: 11, ..question };
+    let since = ReadRecords { since_ms: 11, ..request };
     assert_eq!(read(&shard, 20, since).records[0].index, 3);
-    let future = ReadRecords { since_ms: 21, ..question };
+    let future = ReadRecords { since_ms: 21, ..request };
     assert_eq!(read(&shard, 20, future).next, 4);
 }
 
 #[test]
-fn load_is_what_has_come_since_a_time() {
+fn load_counts_the_records_since_a_time() {
     let mut shard = shard(1_000);
     put(&mut shard, 100, &[9; 10]);
     put(&mut shard, 200, &[19; 4_096]);
@@ -141,7 +140,8 @@ fn with_no_records_asked_for_there_is_only_the_span() {
     let mut shard = shard(1_000);
     put(&mut shard, 10, &[1, 2, 3]);
     let found = read(&shard, 15, ReadRecords::default());
-    let expected = Span { first: 0, end: 3, last_arrived_ms: 10, is_closed: false, now_ms: 15 };
+    let expected =
+        ShardSpan { first: 0, end: 3, last_arrived_ms: 10, is_closed: false, now_ms: 15 };
     assert_eq!((found.records.len(), found.span), (0, Some(expected)));
 }
 
@@ -151,13 +151,14 @@ fn a_repeated_call_puts_nothing_and_is_answered_as_before() {
     let put = |shard: &mut Machine, now_ms, call| {
         apply(shard, now_ms, call, ShardOp::Put(records_of(&[1, 2])))
     };
-    let recall =
-        |shard: &mut Machine, now_ms, call| apply(shard, now_ms, call, ShardOp::Recall(Recall {}));
+    let recall = |shard: &mut Machine, now_ms, call| {
+        apply(shard, now_ms, call, ShardOp::Recall(RecallRecords {}))
+    };
     let first = put(&mut shard, 10, &[1; 16]);
     let mut shard = reloaded(&shard);
     assert_eq!(put(&mut shard, 20, &[1; 16]), first);
     assert_eq!(recall(&mut shard, 20, &[1; 16]), first);
-    assert_eq!(recall(&mut shard, 20, &[2; 16]), ShardAnswer::Placed(Placed::default()));
+    assert_eq!(recall(&mut shard, 20, &[2; 16]), ShardAnswer::Placed(PlacedRecords::default()));
     assert_eq!(span(&shard, 20).end, 2);
 
     // A closed shard still answers retries, but takes no new records.
@@ -169,19 +170,19 @@ fn a_repeated_call_puts_nothing_and_is_answered_as_before() {
     assert_eq!(put(&mut shard, 40, &[1; 16]), first);
     let closed = ShardAnswer::Rejected(ShardRejection::Closed.into());
     assert_eq!(put(&mut shard, 40, &[2; 16]), closed);
-    assert_eq!(recall(&mut shard, 40, &[2; 16]), ShardAnswer::Placed(Placed::default()));
+    assert_eq!(recall(&mut shard, 40, &[2; 16]), ShardAnswer::Placed(PlacedRecords::default()));
     let again = apply(&mut shard, 30, b"", ShardOp::Close(CloseShard {}));
-    assert_eq!(again, ShardAnswer::Span(Span { now_ms: 40, ..last }));
+    assert_eq!(again, ShardAnswer::Span(ShardSpan { now_ms: 40, ..last }));
 }
 
 #[test]
-fn what_belongs_into_no_log_changes_nothing() {
+fn reads_and_invalid_puts_are_not_applied() {
     let mut shard = shard(1_000);
     let long_key = RecordEntry { partition_key: "k".repeat(1 << 16), ..RecordEntry::default() };
     let put = PutRecords { entries: vec![long_key] };
     for op in [ShardOp::Read(ReadRecords::default()), ShardOp::Put(put)] {
         let reply = reply(&mut shard, 10, b"", op);
-        assert!(matches!(reply, Reply::Unintelligible), "{reply:?}");
+        assert!(matches!(reply, MachineReply::Unintelligible), "{reply:?}");
     }
     assert_eq!(span(&shard, 10).end, 0);
 }

@@ -4,14 +4,14 @@
 //! large range of indexes. Here the survivor ends at index 2, and the reader resumes at 50.
 
 use super::*;
-use crate::Skip;
+use crate::RecoverySkip;
 use crate::base::skip::STEP;
 
 #[test]
 fn a_reader_beyond_the_survivors_end_gets_all_new_records() {
     let mut shard = shard(60_000);
     put(&mut shard, 1_000, &[1, 2]);
-    shard.skip_numbers(Skip::ONCE);
+    shard.skip_numbers(RecoverySkip::ONCE);
     let mut shard = Machine::load(MachineKind::Shard, encoded(shard.rows())).unwrap();
     assert_eq!(span(&shard, 1_000).end, STEP + 2);
     assert_eq!(put(&mut shard, 1_000, &[3]).first, STEP + 2);

@@ -10,7 +10,7 @@ use crate::ParkedMessages;
 const LARGE: usize = 600 << 10;
 
 fn expire(shard: &mut Machine, now_ms: u64) {
-    apply(shard, now_ms, b"", ShardOp::Expire(Expire {}));
+    apply(shard, now_ms, b"", ShardOp::Expire(ExpireRecords {}));
 }
 
 fn has_expired(shard: &Machine, now_ms: u64) -> bool {
@@ -51,7 +51,7 @@ fn records_that_are_too_old_are_hidden_and_dropped_with_their_block() {
 fn the_oldest_blocks_beyond_a_limit_of_bytes_are_dropped() {
     let mut shard = shard(1_000);
     let settings =
-        Configure { version: 2, bytes_max: 5 * LARGE as u64 / 2, ..Configure::default() };
+        ConfigureShard { version: 2, bytes_max: 5 * LARGE as u64 / 2, ..ConfigureShard::default() };
     apply(&mut shard, 10, b"", ShardOp::Configure(settings));
     for _ in 0..5 {
         put(&mut shard, 10, &[LARGE]);
@@ -81,11 +81,11 @@ fn a_longer_retention_brings_nothing_back() {
 fn kept_after_late_settings() -> Vec<u64> {
     let mut shard = Machine::new(MachineKind::Shard);
     let settings = |version, retention_ms, kept_since_ms| {
-        ShardOp::Configure(Configure {
+        ShardOp::Configure(ConfigureShard {
             version,
             retention_ms,
             kept_since_ms,
-            ..Configure::default()
+            ..ConfigureShard::default()
         })
     };
     let history = [
@@ -95,7 +95,11 @@ fn kept_after_late_settings() -> Vec<u64> {
         (5_000, settings(2, 100_000, 201)),
     ];
     for (now_ms, op) in history {
-        shard.apply(&Batch { now_ms, commands: vec![ShardCommand::own(op)], ..Batch::default() });
+        shard.apply(&CommandBatch {
+            now_ms,
+            commands: vec![ShardCommand::encoded(op)],
+            ..CommandBatch::default()
+        });
     }
     indexes(&reloaded(&shard), 5_000, 0)
 }

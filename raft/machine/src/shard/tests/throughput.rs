@@ -7,12 +7,12 @@ use super::*;
 
 fn limited(records_per_second: u32, bytes_per_second: u64) -> Machine {
     let mut shard = Machine::new(MachineKind::Shard);
-    let settings = Configure {
+    let settings = ConfigureShard {
         version: 1,
         retention_ms: 1_000_000,
         records_per_second,
         bytes_per_second,
-        ..Configure::default()
+        ..ConfigureShard::default()
     };
     apply(&mut shard, 0, b"", ShardOp::Configure(settings));
     shard
@@ -43,7 +43,7 @@ fn each_record_is_rejected_by_itself() {
 }
 
 #[test]
-fn a_record_that_no_second_has_room_for_takes_several() {
+fn an_oversized_record_uses_up_several_seconds() {
     let mut shard = limited(0, 10);
     assert_eq!(put(&mut shard, 5_000, &[24, 1]).numbers, [0]);
     assert!(is_throttled(&shard, 6_999) && !is_throttled(&shard, 7_000));
@@ -52,7 +52,7 @@ fn a_record_that_no_second_has_room_for_takes_several() {
 }
 
 #[test]
-fn a_call_that_found_no_room_may_find_some_later() {
+fn a_throttled_call_can_succeed_when_retried() {
     let mut shard = limited(1, 0);
     let put = |shard: &mut Machine, now_ms, call| match apply(
         shard,
@@ -88,9 +88,9 @@ fn envelopes_keep_their_mark_and_count_by_their_plain_size() {
         entry.data = [&MARKER[..], &[200, 0], &[7; 246]].concat().into();
     }
     let envelopes = ShardOp::PutEnvelopes(put.clone());
-    shard.perform(Millis(1_000), b"", envelopes);
+    shard.apply_op(Millis(1_000), b"", envelopes);
     // The same bytes from a client are plain, and count in full.
-    shard.perform(Millis(2_000), b"", ShardOp::Put(put));
+    shard.apply_op(Millis(2_000), b"", ShardOp::Put(put));
     let all = ReadRecords { records_max: 9, bytes_max: u64::MAX, ..ReadRecords::default() };
     let read = shard.read(&all, Millis(2_000)).read().unwrap().records;
     let found = read.iter().map(|record| (record.is_envelope, record.data.len()));

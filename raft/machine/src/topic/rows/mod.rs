@@ -9,27 +9,27 @@ use prost::Message as _;
 use raft_types::Millis;
 
 use super::Topic;
-use super::log::Log;
-use super::progress::Progress;
-use super::subscriptions::Subscriptions;
-use crate::base::chunk::Chunk;
-use crate::base::clock::Clock;
+use super::log::TopicLog;
+use super::progress::DeliveryProgress;
+use super::subscriptions::SubscriptionTable;
+use crate::base::chunk::PayloadChunk;
+use crate::base::clock::MachineClock;
 use crate::base::message_row::MessageRow;
-use crate::base::row::{Delta, LoadError, Row, number_in_key, single_key};
+use crate::base::row::{Delta, LoadError, StateRow, number_in_key, single_key};
 use crate::base::window::WindowLoader;
 use crate::base::{dedup, idempotency, skip};
-use crate::command::topic::Configure;
-use crate::feature_level::Level;
+use crate::command::topic::ConfigureTopic;
+use crate::feature_level::FeatureLevel;
 use crate::scan::ScanCursor;
 use crate::tables;
-use crate::tier::Objects;
+use crate::tier::TierObjects;
 
 /// The version of the rows' format. It rises when older code could no longer read them.
 const FORMAT: u32 = 1;
 
 /// The meta row, which holds the topic's settings and counters.
 #[derive(Clone, PartialEq, prost::Message)]
-pub(super) struct MetaRecord {
+pub(super) struct TopicMetaRecord {
     #[prost(uint32, tag = "1")]
     format: u32,
     #[prost(uint64, tag = "2")]
@@ -37,7 +37,7 @@ pub(super) struct MetaRecord {
     #[prost(uint32, tag = "3")]
     level: u32,
     #[prost(message, optional, tag = "4")]
-    settings: Option<Configure>,
+    settings: Option<ConfigureTopic>,
     #[prost(uint64, tag = "5")]
     last_message: u64,
     #[prost(uint64, tag = "6")]
@@ -55,8 +55,8 @@ pub(super) struct MetaRecord {
 }
 
 impl Topic {
-    fn meta(&self) -> MetaRecord {
-        MetaRecord {
+    fn meta(&self) -> TopicMetaRecord {
+        TopicMetaRecord {
             format: FORMAT,
             now_ms: self.clock.now().0,
             level: self.level.0,
@@ -72,16 +72,16 @@ impl Topic {
     }
 
     /// Returns the rows that a scan takes at once, before it reads the large tables in parts.
-    fn named_rows(&self) -> Vec<Row> {
-        let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+    fn unpaged_rows(&self) -> Vec<StateRow> {
+        let mut rows = vec![StateRow::encoded(single_key(tables::META), &self.meta())];
         self.inbox.rows(&mut rows);
         self.subscriptions.rows(&mut rows);
         self.progress.rows(&mut rows);
         rows
     }
 
-    pub(super) fn all_rows(&self) -> Vec<Row> {
-        let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+    pub(super) fn all_rows(&self) -> Vec<StateRow> {
+        let mut rows = vec![StateRow::encoded(single_key(tables::META), &self.meta())];
         self.invocations.rows(&mut rows);
         self.deduplication.rows(&mut rows);
         self.log.rows(&mut rows);
@@ -101,9 +101,9 @@ impl Topic {
         ])
     }
 
-    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
-        let mut rows = cursor.take_whole(|| self.named_rows());
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<StateRow> {
+        let mut rows = cursor.take_unnumbered(|| self.unpaged_rows());
+        let mut bytes = rows.iter().map(StateRow::approximate_bytes).sum();
         while bytes < bytes_max && !cursor.is_done() {
             let range = cursor.next..cursor.ends[cursor.table - 1];
             let (rows, bytes) = (&mut rows, &mut bytes);
@@ -123,7 +123,7 @@ impl Topic {
         let mut delta = Delta::default();
         let meta = self.meta();
         if self.saved_meta.as_ref() != Some(&meta) {
-            delta.puts.push(Row::encoded(single_key(tables::META), &meta));
+            delta.puts.push(StateRow::encoded(single_key(tables::META), &meta));
             self.saved_meta = Some(meta);
         }
         self.inbox.take_delta(&mut delta);
@@ -138,13 +138,14 @@ impl Topic {
 
     pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
-        chunks: Vec<Chunk>,
+        chunks: Vec<PayloadChunk>,
     ) -> Result<Topic, LoadError> {
         let mut topic = Topic::new();
         let mut meta = None;
         let mut invocations = WindowLoader::new(idempotency::LIMITS);
         let mut deduplication = WindowLoader::new(dedup::LIMITS);
-        let (mut subscriptions, mut progress) = (Subscriptions::default(), Progress::default());
+        let (mut subscriptions, mut progress) =
+            (SubscriptionTable::default(), DeliveryProgress::default());
         let (mut messages, mut objects) = (Vec::new(), Vec::new());
         for (key, value) in rows {
             match key.first() {
@@ -162,16 +163,16 @@ impl Topic {
                 table => return Err(LoadError::unknown_table(table, "a topic")),
             }
         }
-        for row in chunks.into_iter().flat_map(Chunk::rows) {
+        for row in chunks.into_iter().flat_map(PayloadChunk::rows) {
             let (sequence, row) = row?;
             messages.push((sequence, row.into_payload()));
         }
         let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
-        topic.clock = Clock::at(Millis(meta.now_ms));
-        topic.level = Level(meta.level);
+        topic.clock = MachineClock::at(Millis(meta.now_ms));
+        topic.level = FeatureLevel(meta.level);
         topic.settings = meta.settings.unwrap_or_default();
-        topic.log = Log::load(messages, meta.last_message)?;
-        topic.objects = Objects::load(objects)?;
+        topic.log = TopicLog::load(messages, meta.last_message)?;
+        topic.objects = TierObjects::load(objects)?;
         if let Some((oldest, newest)) = topic.objects.front().zip(topic.objects.back())
             && (oldest.first == 0 || !skip::follows(newest.end, topic.log.since(Millis(0))))
         {
@@ -180,9 +181,9 @@ impl Topic {
         subscriptions.load_counts(meta.last_subscription, meta.replays)?;
         progress.load_done(meta.rounds, meta.done, meta.last_message)?;
         let mut behind = progress.behind().keys();
-        if let Some(nobody) = behind.find(|number| subscriptions.get(**number).is_none()) {
-            let what = format!("subscription {nobody} is behind, but does not exist");
-            return Err(LoadError::Damaged(what));
+        if let Some(unknown) = behind.find(|number| subscriptions.get(**number).is_none()) {
+            let reason = format!("subscription {unknown} is behind, but does not exist");
+            return Err(LoadError::Damaged(reason));
         }
         topic.subscriptions = subscriptions;
         topic.progress = progress;
@@ -195,9 +196,9 @@ impl Topic {
 
 /// Decodes the meta row. It is the first row, so an unknown format is reported before any other row
 /// is read.
-fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
-    let meta =
-        MetaRecord::decode(value).map_err(|error| LoadError::undecodable(tables::META, error))?;
+fn decode_meta(value: Bytes) -> Result<TopicMetaRecord, LoadError> {
+    let meta = TopicMetaRecord::decode(value)
+        .map_err(|error| LoadError::undecodable(tables::META, error))?;
     match meta.format {
         FORMAT => Ok(meta),
         found => Err(LoadError::format("a topic", found, FORMAT)),

@@ -5,7 +5,7 @@
 
 use super::*;
 use crate::base::row::numbered_key;
-use crate::command::topic::{Behind, Subscription};
+use crate::command::topic::{LaggingSubscriber, TopicSubscription};
 use crate::topic::tests::{behind, end_round, publish, subscribe};
 use crate::{Machine, MachineKind};
 
@@ -26,7 +26,7 @@ fn load_with<T: prost::Message + Default>(
     change: impl FnOnce(&mut T),
 ) -> Result<(), LoadError> {
     let mut rows = rows();
-    let (_, value) = rows.iter_mut().find(|(there, _)| there == key).unwrap();
+    let (_, value) = rows.iter_mut().find(|(row_key, _)| row_key == key).unwrap();
     let mut record = T::decode(value.clone()).unwrap();
     change(&mut record);
     *value = record.encode_to_vec().into();
@@ -44,7 +44,7 @@ fn assert_damaged(loaded: Result<(), LoadError>) {
 
 #[test]
 fn counts_that_do_not_fit_the_rest_are_rejected() {
-    let with = |change: fn(&mut MetaRecord)| load_with(&single_key(tables::META), change);
+    let with = |change: fn(&mut TopicMetaRecord)| load_with(&single_key(tables::META), change);
     assert_eq!(with(|_| {}), Ok(()));
     assert_damaged(with(|meta| meta.last_message = u64::MAX));
     assert_damaged(with(|meta| meta.last_message = 1));
@@ -60,7 +60,7 @@ fn counts_that_do_not_fit_the_rest_are_rejected() {
 #[test]
 fn subscriptions_that_exclude_each_other_are_rejected() {
     let second = numbered_key(tables::SUBSCRIPTIONS, 2);
-    let with = |change: fn(&mut Subscription)| load_with(&second, change);
+    let with = |change: fn(&mut TopicSubscription)| load_with(&second, change);
     assert_eq!(with(|_| {}), Ok(()));
     assert_damaged(with(|found| found.number = 1));
     assert_damaged(with(|found| found.number = 3));
@@ -68,17 +68,17 @@ fn subscriptions_that_exclude_each_other_are_rejected() {
     assert_damaged(with(|found| found.ended = true));
     let mut rows = rows();
     let (_, first) = &rows[rows.iter().position(|(key, _)| *key == second).unwrap() - 1];
-    let id = Subscription::decode(first.clone()).unwrap().id;
+    let id = TopicSubscription::decode(first.clone()).unwrap().id;
     let (_, value) = rows.iter_mut().find(|(key, _)| *key == second).unwrap();
-    let damaged = Subscription { id, ..Subscription::decode(value.clone()).unwrap() };
+    let damaged = TopicSubscription { id, ..TopicSubscription::decode(value.clone()).unwrap() };
     *value = damaged.encode_to_vec().into();
     assert_damaged(load(rows));
 }
 
 #[test]
-fn places_that_nobody_can_have_are_rejected() {
+fn impossible_positions_are_rejected() {
     let of_second = numbered_key(tables::SUBSCRIBERS_BEHIND, 2);
-    let with = |change: fn(&mut Behind)| load_with(&of_second, change);
+    let with = |change: fn(&mut LaggingSubscriber)| load_with(&of_second, change);
     assert_eq!(with(|_| {}), Ok(()));
     assert_damaged(with(|behind| behind.done = 3));
     assert_damaged(with(|behind| behind.subscription = 1));

@@ -40,23 +40,23 @@ use raft_machine::catalog::Catalog;
 use raft_machine::command::catalog::{CatalogCommand, CatalogOp, CatalogReply, ResourceType};
 use raft_machine::{Machine, MachineKind};
 
-use crate::check::Interpreter;
-use crate::words::{Line, apply, reload};
+use crate::check::ScriptInterpreter;
+use crate::line::{ScriptLine, apply, reload};
 
 mod ops;
-mod tell;
+mod output;
 
 use ops::{cluster_op, key, queue_op};
-use tell::{tell, tell_queue, tell_task};
+use output::{format_answer, format_queue, format_task};
 
-pub(crate) struct Script {
+pub(crate) struct CatalogScript {
     machine: Machine,
     now: u64,
 }
 
-impl Script {
-    pub(crate) fn new() -> Script {
-        Script { machine: Machine::new(MachineKind::Catalog), now: 0 }
+impl CatalogScript {
+    pub(crate) fn new() -> CatalogScript {
+        CatalogScript { machine: Machine::new(MachineKind::Catalog), now: 0 }
     }
 
     fn catalog(&self) -> &Catalog {
@@ -66,14 +66,14 @@ impl Script {
     fn perform(&mut self, invocation: Bytes, op: CatalogOp) -> Vec<String> {
         let command = CatalogCommand::new(invocation, op);
         let reply = apply(&mut self.machine, self.now, command.encode_to_vec());
-        let told = match reply.message::<CatalogReply>() {
-            Some(CatalogReply { answer: Some(answer) }) => tell(answer.clone()),
+        let output = match reply.message::<CatalogReply>() {
+            Some(CatalogReply { answer: Some(answer) }) => format_answer(answer.clone()),
             _ => format!("{reply:?}"),
         };
-        vec![told]
+        vec![output]
     }
 
-    fn queues(&self, line: &Line) -> Vec<String> {
+    fn queues(&self, line: &ScriptLine) -> Vec<String> {
         let prefix = line.value("prefix").unwrap_or("");
         let first = ops::key(prefix);
         let queues = self.catalog().resources(&first, line.value("after"));
@@ -96,42 +96,42 @@ impl Script {
 
     fn placement(&self) -> Vec<String> {
         let groups = self.catalog().groups().map(|group| {
-            let mut told =
+            let mut output =
                 format!("g{} version {} on {:?}", group.group_id, group.version, group.replicas);
             if !group.is_settled() {
-                told += &format!(" members {:?}", group.members);
+                output += &format!(" members {:?}", group.members);
             }
             if !group.joined.is_empty() {
-                told += &format!(" founded on {:?} joined by {:?}", group.founders, group.joined);
+                output += &format!(" founded on {:?} joined by {:?}", group.founders, group.joined);
             }
             if group.epoch > 0 {
-                told += &format!(" epoch {} from node {}", group.epoch, group.survivor);
+                output += &format!(" epoch {} from node {}", group.epoch, group.survivor);
             }
-            told
+            output
         });
         groups.collect()
     }
 
     fn nodes(&self) -> Vec<String> {
         let nodes = self.catalog().nodes();
-        let told = nodes.map(|node| {
-            let drains = if self.catalog().drains(node.node_id) { ", drains" } else { "" };
+        let output = nodes.map(|node| {
+            let drains = if self.catalog().is_draining(node.node_id) { ", drains" } else { "" };
             format!("{} at {:?}{drains}", node.node_id, node.peer_address)
         });
-        told.collect()
+        output.collect()
     }
 
     /// Executes a query or a test action. Returns `None` if the line is an ordinary command.
-    fn told(&mut self, line: &Line) -> Option<Vec<String>> {
+    fn run_query(&mut self, line: &ScriptLine) -> Option<Vec<String>> {
         Some(match line.verb {
             "closings" => self.closings(),
             "placement" => self.placement(),
             "tasks" => {
                 let tasks = self.catalog().move_tasks_of(&key(line.words()[0]));
-                tasks.map(tell_task).collect()
+                tasks.map(format_task).collect()
             }
             "queues" => self.queues(line),
-            "users" => self.catalog().all(ResourceType::User).map(tell_queue).collect(),
+            "users" => self.catalog().all(ResourceType::User).map(format_queue).collect(),
             "sources" => {
                 let target = key(line.words()[0]);
                 let sources = self.catalog().dead_letter_sources(&target, line.value("after"));
@@ -139,7 +139,7 @@ impl Script {
             }
             "queue" => {
                 let queue = self.catalog().resource(&key(line.words()[0]));
-                vec![queue.map_or("no such queue".into(), tell_queue)]
+                vec![queue.map_or("no such queue".into(), format_queue)]
             }
             "groups" => self.groups(),
             "nodes" => self.nodes(),
@@ -158,11 +158,11 @@ impl Script {
     }
 }
 
-impl Interpreter for Script {
-    fn obey(&mut self, line: &str) -> Vec<String> {
-        let line = Line::parse(line, &mut self.now);
-        if let Some(told) = self.told(&line) {
-            return told;
+impl ScriptInterpreter for CatalogScript {
+    fn execute(&mut self, line: &str) -> Vec<String> {
+        let line = ScriptLine::parse(line, &mut self.now);
+        if let Some(output) = self.run_query(&line) {
+            return output;
         }
         let op = cluster_op(&line).unwrap_or_else(|| queue_op(&line));
         self.perform(line.invocation(), op)

@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use raft_machine::command::catalog::{
-    AddPartitions, AddPermission, CatalogOp, CreateResource, NodeRecord, Quota, RangeRead,
-    RecordRead, RemovePermission, ResourceKey, ResourceRecord, ResourceType, SetAttributes,
-    TagResource, Transaction, UntagResource,
+    AddPartitions, AddPermission, CatalogOp, CatalogTransaction, CreateResource, NodeRecord,
+    QuotaKind, RangeRead, RecordRead, RemovePermission, ResourceKey, ResourceRecord, ResourceType,
+    SetAttributes, TagResource, UntagResource,
 };
 use raft_machine::command::cluster::{
     AdmitNode, CloseReplicas, DrainNode, EnterEpoch, MoveGroup, RaiseLevel, RecoverGroup,
@@ -17,10 +17,10 @@ use raft_machine::command::cluster::{
 };
 use raft_machine::command::move_tasks::{CancelMoveTask, MovePart, ReportMoveTask, StartMoveTask};
 
-use crate::words::{Line, number};
+use crate::line::{ScriptLine, number};
 
 /// Builds a command about nodes or placement. Returns `None` for other verbs.
-pub(super) fn cluster_op(line: &Line) -> Option<CatalogOp> {
+pub(super) fn cluster_op(line: &ScriptLine) -> Option<CatalogOp> {
     Some(match line.verb {
         "node" => node(line),
         "admit" => CatalogOp::AdmitNode(AdmitNode {
@@ -62,7 +62,7 @@ pub(super) fn cluster_op(line: &Line) -> Option<CatalogOp> {
 }
 
 /// Builds a command about a queue, or a transaction. Panics on an unknown verb.
-pub(super) fn queue_op(line: &Line) -> CatalogOp {
+pub(super) fn queue_op(line: &ScriptLine) -> CatalogOp {
     match line.verb {
         "create" => create(line),
         "grow" => CatalogOp::AddPartitions(AddPartitions {
@@ -123,7 +123,7 @@ pub(super) fn key(text: &str) -> ResourceKey {
     }
 }
 
-pub(super) fn node(line: &Line) -> CatalogOp {
+pub(super) fn node(line: &ScriptLine) -> CatalogOp {
     CatalogOp::RegisterNode(NodeRecord {
         node_id: number(line.words()[0]),
         incarnation: Bytes::copy_from_slice(line.value("disk").unwrap_or("a").as_bytes()),
@@ -135,24 +135,24 @@ pub(super) fn node(line: &Line) -> CatalogOp {
 }
 
 /// Words such as `DelaySeconds=5`: names that begin with a capital letter.
-pub(super) fn attributes(line: &Line) -> BTreeMap<String, String> {
+pub(super) fn attributes(line: &ScriptLine) -> BTreeMap<String, String> {
     let pairs = line.words().iter().filter_map(|word| word.split_once('='));
     let pairs = pairs.filter(|(name, _)| name.starts_with(char::is_uppercase));
     pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
 /// The words after the queue's name, except `max=` and `call=`.
-fn rest<'a>(line: &'a Line) -> impl Iterator<Item = &'a str> {
+fn rest<'a>(line: &'a ScriptLine) -> impl Iterator<Item = &'a str> {
     let words = line.words().iter().skip(1).copied();
     words.filter(|word| !word.starts_with("max=") && !word.starts_with("call="))
 }
 
-pub(super) fn tags(line: &Line) -> BTreeMap<String, String> {
+pub(super) fn tags(line: &ScriptLine) -> BTreeMap<String, String> {
     let pairs = rest(line).filter_map(|word| word.split_once('='));
     pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
-fn permit(line: &Line) -> CatalogOp {
+fn permit(line: &ScriptLine) -> CatalogOp {
     let list = |name| {
         let texts = line.value(name).unwrap_or("").split(',');
         texts.map(str::to_owned).collect()
@@ -167,11 +167,11 @@ fn permit(line: &Line) -> CatalogOp {
     })
 }
 
-pub(super) fn id(line: &Line) -> Bytes {
+pub(super) fn id(line: &ScriptLine) -> Bytes {
     Bytes::copy_from_slice(line.value("id").unwrap_or("").as_bytes())
 }
 
-fn report(line: &Line) -> CatalogOp {
+fn report(line: &ScriptLine) -> CatalogOp {
     CatalogOp::ReportMoveTask(ReportMoveTask {
         number: number(line.words()[0]),
         part: Some(MovePart {
@@ -184,7 +184,7 @@ fn report(line: &Line) -> CatalogOp {
     })
 }
 
-fn create(line: &Line) -> CatalogOp {
+fn create(line: &ScriptLine) -> CatalogOp {
     let given = attributes(line);
     let mut complete = BTreeMap::from([
         ("DelaySeconds".to_owned(), "0".to_owned()),
@@ -199,13 +199,17 @@ fn create(line: &Line) -> CatalogOp {
         partitions: line.number("partitions").unwrap_or(1) as u32,
         replicas: line.number("replicas").unwrap_or(3) as u32,
         candidates: numbers(line.value("there")),
-        quotas: line.number("quota").map(|max| (Quota::Queues.into(), max)).into_iter().collect(),
+        quotas: line
+            .number("quota")
+            .map(|max| (QuotaKind::Queues.into(), max))
+            .into_iter()
+            .collect(),
         stream: None,
         skips_cooldown: line.words().contains(&"no-cooldown"),
     })
 }
 
-fn transact(line: &Line) -> CatalogOp {
+fn transact(line: &ScriptLine) -> CatalogOp {
     let user = |name| ResourceKey {
         resource_type: line.number("type").unwrap_or(ResourceType::User as u64) as i32,
         ..key(name)
@@ -221,7 +225,7 @@ fn transact(line: &Line) -> CatalogOp {
         tags: padding.iter().cloned().collect(),
         ..ResourceRecord::default()
     }));
-    CatalogOp::Transaction(Box::new(Transaction {
+    CatalogOp::Transaction(Box::new(CatalogTransaction {
         reads: reads.collect(),
         ranges: vec![RangeRead {
             first: Some(user("")),

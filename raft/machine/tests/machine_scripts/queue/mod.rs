@@ -30,32 +30,32 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use prost::Message;
-use raft_machine::command::Batch;
+use raft_machine::command::CommandBatch;
 use raft_machine::command::queue::{
-    Delivered, Outcome, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send, SendEntry,
-    SentEntry,
+    DeliveredMessage, QueueAnswer, QueueCommand, QueueOp, QueueOutcome, QueueReply,
+    ReceiveMessages, SendEntry, SendMessages, SentEntry,
 };
 use raft_machine::queue::Queue;
 use raft_machine::{FromFiles, Machine, MachineKind};
 use raft_types::Millis;
 
-use crate::check::Interpreter;
-use crate::words::{Line, apply, batch, invocation, number, reload, span};
+use crate::check::ScriptInterpreter;
+use crate::line::{ScriptLine, apply, batch, invocation, number, reload, span};
 
 mod ops;
 
 use ops::{many, op};
 
-pub(crate) struct Script {
+pub(crate) struct QueueScript {
     machine: Machine,
     now: u64,
     /// The number of each message id, in order of appearance.
     ids: BTreeMap<Bytes, usize>,
 }
 
-impl Script {
-    pub(crate) fn new() -> Script {
-        Script { machine: Machine::new(MachineKind::Queue), now: 0, ids: BTreeMap::new() }
+impl QueueScript {
+    pub(crate) fn new() -> QueueScript {
+        QueueScript { machine: Machine::new(MachineKind::Queue), now: 0, ids: BTreeMap::new() }
     }
 
     fn queue(&self) -> &Queue {
@@ -68,25 +68,27 @@ impl Script {
         let mut replies = self.machine.apply(&batch);
         let reply = replies.pop().expect("one reply for one command");
         match reply.message::<QueueReply>() {
-            Some(QueueReply { answer: Some(answer) }) => self.tell(answer.clone()),
+            Some(QueueReply { answer: Some(answer) }) => self.format_answer(answer.clone()),
             _ => vec![format!("{reply:?}")],
         }
     }
 
-    fn tell(&mut self, answer: QueueAnswer) -> Vec<String> {
+    fn format_answer(&mut self, answer: QueueAnswer) -> Vec<String> {
         match answer {
-            QueueAnswer::Sent(sent) => sent.entries.iter().map(|e| self.tell_sent(e)).collect(),
+            QueueAnswer::Sent(sent) => sent.entries.iter().map(|e| self.format_sent(e)).collect(),
             QueueAnswer::Received(received) if received.messages.is_empty() => {
                 vec!["nothing".into()]
             }
             QueueAnswer::Received(received) => {
-                received.messages.iter().map(|message| self.tell_delivered(message)).collect()
+                received.messages.iter().map(|message| self.format_delivered(message)).collect()
             }
             QueueAnswer::Outcomes(answer) if answer.outcomes.is_empty() => vec!["ok".into()],
             QueueAnswer::Outcomes(answer) => answer.outcomes.into_iter().map(outcome).collect(),
             QueueAnswer::Claimed(claimed) => {
                 let holders = claimed.holders.iter().map(|holder| match &holder.message {
-                    Some(message) => format!("place {}: {}", holder.place, self.tell_sent(message)),
+                    Some(message) => {
+                        format!("place {}: {}", holder.place, self.format_sent(message))
+                    }
                     None if holder.is_repeated => format!("place {} again", holder.place),
                     None => format!("place {}", holder.place),
                 });
@@ -100,27 +102,27 @@ impl Script {
                 entries.collect()
             }
             QueueAnswer::Described(_) => unreachable!("no verb asks for it"),
-            QueueAnswer::Rejected(why) => vec![format!("rejected: {}", outcome(why))],
+            QueueAnswer::Rejected(reason) => vec![format!("rejected: {}", outcome(reason))],
         }
     }
 
-    fn tell_sent(&mut self, sent: &SentEntry) -> String {
+    fn format_sent(&mut self, sent: &SentEntry) -> String {
         format!("#{} {}", sent.sequence, self.id(&sent.message_id))
     }
 
-    fn tell_delivered(&mut self, message: &Delivered) -> String {
+    fn format_delivered(&mut self, message: &DeliveredMessage) -> String {
         let receipt = message.receipt.expect("a delivery has a receipt");
         assert_eq!(receipt.delivery, message.receive_count);
         let body = String::from_utf8_lossy(&message.body).into_owned();
-        let mut told = format!("#{}.{} {body:?}", receipt.sequence, receipt.delivery);
-        told += &format!(" {} sent {}", self.id(&message.message_id), message.sent_ms);
-        told += &format!(" first received {}", message.first_received_ms);
+        let mut output = format!("#{}.{} {body:?}", receipt.sequence, receipt.delivery);
+        output += &format!(" {} sent {}", self.id(&message.message_id), message.sent_ms);
+        output += &format!(" first received {}", message.first_received_ms);
         for (name, text) in [("group", &message.group), ("dedup", &message.deduplication_id)] {
             if !text.is_empty() {
-                told += &format!(" {name}={text}");
+                output += &format!(" {name}={text}");
             }
         }
-        told
+        output
     }
 
     fn id(&mut self, id: &Bytes) -> String {
@@ -131,7 +133,7 @@ impl Script {
         format!("m{number}")
     }
 
-    fn look(&self) -> String {
+    fn format_counts(&self) -> String {
         let (queue, now) = (self.queue(), Millis(self.now));
         let counts = queue.counts(now);
         let next = queue.next_change(now).map_or("never".into(), |next| next.to_string());
@@ -149,7 +151,7 @@ impl Script {
         let (outbox, messages) = self.queue().outbox(100, usize::MAX);
         let messages = messages.read().expect("all payloads are in memory");
         assert_eq!(self.queue().has_outgoing(), !outbox.is_empty());
-        let told = outbox.iter().zip(&messages).map(|(entry, message)| {
+        let output = outbox.iter().zip(&messages).map(|(entry, message)| {
             let body = String::from_utf8_lossy(&message.body);
             let edit = entry.redriven.as_ref().and_then(|redriven| redriven.edit.as_ref());
             let edit = edit.map_or(String::new(), |edit| format!(", edit={}", edit.body.len()));
@@ -158,7 +160,7 @@ impl Script {
                 entry.number, entry.sequence, entry.target, message.receive_count
             )
         });
-        told.collect()
+        output.collect()
     }
 
     fn progress(&self, task: u64) -> String {
@@ -175,8 +177,8 @@ impl Script {
             "moved {} of {}, under way {}, some left: {}, closed: {}, movable {movable:?}",
             progress.moved,
             progress.to_move,
-            progress.under_way,
-            progress.some_left,
+            progress.in_transit,
+            progress.has_remaining,
             progress.closed
         )
     }
@@ -184,21 +186,22 @@ impl Script {
     /// Sends and receives `count` messages, a multiple of ten, so that they are in flight.
     fn fill(&mut self, count: u64) {
         let entries = vec![SendEntry { body: "x".into(), ..SendEntry::default() }; 10];
-        let receive = Receive { max: 10, visibility_ms: span("1h"), ..Receive::default() };
-        let ops = [QueueOp::Send(Send { entries }), QueueOp::Receive(receive)];
+        let receive =
+            ReceiveMessages { max: 10, visibility_ms: span("1h"), ..ReceiveMessages::default() };
+        let ops = [QueueOp::Send(SendMessages { entries }), QueueOp::Receive(receive)];
         let commands = ops.map(|op| QueueCommand { invocation: Bytes::new(), op: Some(op) });
         let commands: Vec<Bytes> = commands.iter().map(|c| c.encode_to_vec().into()).collect();
         let all = (0..count / 10).flat_map(|_| commands.clone());
         let commands = all.collect();
-        self.machine.apply(&Batch { now_ms: self.now, seed: 1, commands });
+        self.machine.apply(&CommandBatch { now_ms: self.now, seed: 1, commands });
     }
 
     /// Executes a query or a test action. Returns `None` if the line is an ordinary command.
-    fn told(&mut self, line: &Line) -> Option<Vec<String>> {
+    fn run_query(&mut self, line: &ScriptLine) -> Option<Vec<String>> {
         Some(match line.verb {
             "many" => {
                 self.perform(Bytes::new(), many(line));
-                vec![self.look()]
+                vec![self.format_counts()]
             }
             "stats" => {
                 let stats = self.queue().stats(Millis(self.now), usize::MAX);
@@ -207,7 +210,7 @@ impl Script {
             "level" => vec![self.machine.level().to_string()],
             "outbox" => self.outbox(),
             "progress" => vec![self.progress(number(line.words()[0]))],
-            "look" => vec![self.look()],
+            "look" => vec![self.format_counts()],
             "config" => vec![format!("version {}", self.queue().config_version())],
             "oldest" => vec![format!("{:?}", self.queue().oldest_sent())],
             "knows" => {
@@ -219,7 +222,7 @@ impl Script {
             }
             "fill" => {
                 self.fill(number(line.words()[0]));
-                vec![self.look()]
+                vec![self.format_counts()]
             }
             "restart" => {
                 self.machine = reload(&self.machine);
@@ -234,16 +237,17 @@ impl Script {
     }
 }
 
-impl Interpreter for Script {
-    fn obey(&mut self, line: &str) -> Vec<String> {
-        let line = Line::parse(line, &mut self.now);
-        if let Some(told) = self.told(&line) {
-            return told;
+impl ScriptInterpreter for QueueScript {
+    fn execute(&mut self, line: &str) -> Vec<String> {
+        let line = ScriptLine::parse(line, &mut self.now);
+        if let Some(output) = self.run_query(&line) {
+            return output;
         }
         self.perform(line.invocation(), op(&line))
     }
 }
 
 fn outcome(number: i32) -> String {
-    Outcome::try_from(number).map_or_else(|_| number.to_string(), |outcome| format!("{outcome:?}"))
+    QueueOutcome::try_from(number)
+        .map_or_else(|_| number.to_string(), |outcome| format!("{outcome:?}"))
 }

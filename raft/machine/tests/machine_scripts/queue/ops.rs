@@ -5,18 +5,19 @@
 
 use bytes::Bytes;
 use raft_machine::command::queue::{
-    Accept, Acknowledge, Action, ChangeVisibility, Claim, ClaimEntry, Configure, Delete, Edit,
-    Expire, Fence, Incoming, Move, Moved, Purge, QueueOp, Receipt, Receive, Select, SelectEntry,
-    Send, SendEntry, SetLevel, UndoReceive, VisibilityEntry,
+    AcceptMessages, AcknowledgeOutbox, BodyEdit, ChangeVisibility, ClaimEntry, ClaimIds,
+    ConfigureQueue, DeleteMessages, DeliveryReceipt, ExpireMessages, FenceSend, IncomingMessage,
+    MessageToMove, MoveMessages, PurgeMessages, QueueOp, ReceiveMessages, SelectAction,
+    SelectEntry, SelectMessages, SendEntry, SendMessages, SetLevel, UndoReceive, VisibilityEntry,
 };
 
-use crate::words::{Line, number, span, value};
+use crate::line::{ScriptLine, number, span, value};
 
-pub(super) fn op(line: &Line) -> QueueOp {
+pub(super) fn op(line: &ScriptLine) -> QueueOp {
     match line.verb {
         "configure" => configure(line),
         "send" => send(line),
-        "receive" => QueueOp::Receive(Receive {
+        "receive" => QueueOp::Receive(ReceiveMessages {
             max: line.number("max").map_or(10, |max| max as u32),
             visibility_ms: span(line.value("visibility").unwrap_or("30s")),
             receives_max: line.number("receives-max").map_or(0, |max| max as u32),
@@ -24,11 +25,11 @@ pub(super) fn op(line: &Line) -> QueueOp {
             attempt: line.value("attempt").unwrap_or_default().to_owned(),
             again: line.words().contains(&"again"),
             partitions: 1,
-            ..Receive::default()
+            ..ReceiveMessages::default()
         }),
-        "expire" => QueueOp::Expire(Expire {}),
-        "fence" => QueueOp::Fence(Fence {}),
-        "claim" => QueueOp::Claim(Claim {
+        "expire" => QueueOp::Expire(ExpireMessages {}),
+        "fence" => QueueOp::Fence(FenceSend {}),
+        "claim" => QueueOp::Claim(ClaimIds {
             entries: ["x", "y"]
                 .into_iter()
                 .filter_map(|id| {
@@ -41,25 +42,25 @@ pub(super) fn op(line: &Line) -> QueueOp {
                 .collect(),
         }),
         "set-level" => QueueOp::SetLevel(SetLevel { to: number(line.words()[0]) as u32 }),
-        "acknowledge" => QueueOp::Acknowledge(Acknowledge {
+        "acknowledge" => QueueOp::Acknowledge(AcknowledgeOutbox {
             target: number(line.words()[0]),
             up_to: line.number("up-to").expect("a number"),
             returned: line.words().contains(&"returned"),
         }),
         "select" => select(line),
         "accept" => accept(line),
-        "move" => QueueOp::Move(Move {
+        "move" => QueueOp::Move(MoveMessages {
             task: number(line.words()[0]),
             messages: moved(line).collect(),
             close: line.words().contains(&"close"),
         }),
-        "delete" => QueueOp::Delete(Delete { receipts: receipts(line).collect() }),
+        "delete" => QueueOp::Delete(DeleteMessages { receipts: receipts(line).collect() }),
         "visibility" => QueueOp::ChangeVisibility(ChangeVisibility { entries: visibilities(line) }),
         "undo" => QueueOp::UndoReceive(UndoReceive {
             entries: visibilities(line),
             attempt: line.value("attempt").unwrap_or_default().to_owned(),
         }),
-        "purge" => QueueOp::Purge(Purge { forced: line.words().contains(&"forced") }),
+        "purge" => QueueOp::Purge(PurgeMessages { forced: line.words().contains(&"forced") }),
         verb => panic!("no such verb: {verb}"),
     }
 }
@@ -70,11 +71,11 @@ fn numbers(text: Option<&str>) -> Vec<u64> {
     numbers.map(number).collect()
 }
 
-fn select(line: &Line) -> QueueOp {
+fn select(line: &ScriptLine) -> QueueOp {
     let action = match line.words()[0] {
-        "redrive" => Action::Redrive,
-        "delete" => Action::Delete,
-        "release" => Action::Release,
+        "redrive" => SelectAction::Redrive,
+        "delete" => SelectAction::Delete,
+        "release" => SelectAction::Release,
         action => panic!("no such action: {action}"),
     };
     let entries = line.words().iter().filter_map(|word| {
@@ -84,20 +85,20 @@ fn select(line: &Line) -> QueueOp {
             target: target.parse().ok(),
             edit: line
                 .number("edit")
-                .map(|bytes| Edit { body: vec![b'e'; bytes as usize], ..Edit::default() }),
+                .map(|bytes| BodyEdit { body: vec![b'e'; bytes as usize], ..BodyEdit::default() }),
         })
     });
-    QueueOp::Select(Select {
+    QueueOp::Select(SelectMessages {
         action: action.into(),
         entries: entries.collect(),
         dry_run: line.words().contains(&"dry"),
     })
 }
 
-fn accept(line: &Line) -> QueueOp {
+fn accept(line: &ScriptLine) -> QueueOp {
     let pairs = line.words().iter().filter_map(|word| word.split_once('='));
     let numbers = pairs.filter_map(|(name, body)| Some((name.parse().ok()?, body)));
-    let messages = numbers.map(|(number, body): (u64, &str)| Incoming {
+    let messages = numbers.map(|(number, body): (u64, &str)| IncomingMessage {
         number,
         // The id is a version 4 UUID made from the body's bytes.
         message_id: uuid(body),
@@ -111,16 +112,19 @@ fn accept(line: &Line) -> QueueOp {
         published: line.words().contains(&"published"),
         delay_ms: line.value("delay").map_or(0, span),
     });
-    QueueOp::Accept(Accept {
+    QueueOp::Accept(AcceptMessages {
         origin: line.number("origin").expect("an origin"),
         messages: messages.collect(),
         ended_before: line.number("ended-before").unwrap_or_default(),
     })
 }
 
-pub(super) fn moved(line: &Line) -> impl Iterator<Item = Moved> {
+pub(super) fn moved(line: &ScriptLine) -> impl Iterator<Item = MessageToMove> {
     let pairs = line.words().iter().filter_map(|word| word.split_once('='));
-    pairs.map(|(sequence, target)| Moved { sequence: number(sequence), target: number(target) })
+    pairs.map(|(sequence, target)| MessageToMove {
+        sequence: number(sequence),
+        target: number(target),
+    })
 }
 
 fn uuid(body: &str) -> Bytes {
@@ -131,8 +135,8 @@ fn uuid(body: &str) -> Bytes {
     Bytes::copy_from_slice(&id)
 }
 
-fn configure(line: &Line) -> QueueOp {
-    QueueOp::Configure(Configure {
+fn configure(line: &ScriptLine) -> QueueOp {
+    QueueOp::Configure(ConfigureQueue {
         version: line.number("version").expect("a version"),
         fifo: line.words().contains(&"fifo"),
         retention_ms: span(line.value("retention").unwrap_or("4d")),
@@ -142,7 +146,7 @@ fn configure(line: &Line) -> QueueOp {
     })
 }
 
-fn send(line: &Line) -> QueueOp {
+fn send(line: &ScriptLine) -> QueueOp {
     let entries = line.words().split(|word| *word == "+").map(|words| SendEntry {
         body: Bytes::copy_from_slice(value(words, "body").expect("a body").as_bytes()),
         attributes: Bytes::new(),
@@ -150,10 +154,10 @@ fn send(line: &Line) -> QueueOp {
         group: value(words, "group").unwrap_or("").to_owned(),
         deduplication_id: value(words, "dedup").unwrap_or("").to_owned(),
     });
-    QueueOp::Send(Send { entries: entries.collect() })
+    QueueOp::Send(SendMessages { entries: entries.collect() })
 }
 
-pub(super) fn many(line: &Line) -> QueueOp {
+pub(super) fn many(line: &ScriptLine) -> QueueOp {
     let count = number(line.words()[0]);
     let entries = (0..count).map(|number| SendEntry {
         body: "x".into(),
@@ -162,19 +166,19 @@ pub(super) fn many(line: &Line) -> QueueOp {
         group: line.value("group").unwrap_or("").to_owned(),
         deduplication_id: format!("many-{number}"),
     });
-    QueueOp::Send(Send { entries: entries.collect() })
+    QueueOp::Send(SendMessages { entries: entries.collect() })
 }
 
-fn receipts(line: &Line) -> impl Iterator<Item = Receipt> {
+fn receipts(line: &ScriptLine) -> impl Iterator<Item = DeliveryReceipt> {
     line.words().iter().filter(|word| !word.starts_with("call=")).map(|word| receipt(word))
 }
 
-pub(super) fn receipt(text: &str) -> Receipt {
+pub(super) fn receipt(text: &str) -> DeliveryReceipt {
     let (sequence, delivery) = text.split_once('.').expect("sequence.delivery");
-    Receipt { sequence: number(sequence), delivery: number(delivery) as u32 }
+    DeliveryReceipt { sequence: number(sequence), delivery: number(delivery) as u32 }
 }
 
-fn visibilities(line: &Line) -> Vec<VisibilityEntry> {
+fn visibilities(line: &ScriptLine) -> Vec<VisibilityEntry> {
     let words = line.words().iter().filter(|word| word.starts_with(char::is_numeric));
     let entries = words.map(|word| {
         let (text, timeout) = word.split_once('=').expect("receipt=timeout");

@@ -16,14 +16,14 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
-use super::omit::{OMITTED_BYTES, Omissions};
-use crate::group::replica::State;
+use super::omit::{OMITTED_BYTES, PayloadOmissions};
+use crate::group::replica::LocalState;
 use crate::group::types::SnapshotMeta;
 use crate::machine::row::numbered_key;
-use crate::machine::{Delta, Row, RowValue, ScanCursor, Stored, tables};
+use crate::machine::{Delta, RowValue, ScanCursor, StateRow, StoredPayload, tables};
 use crate::peers::pb;
 use crate::peers::snapshot::BACKUP;
-use crate::planted::{Bug, planted};
+use crate::planted::{PlantedBug, planted};
 use crate::types::NodeId;
 
 /// A sender without requests for this long is dropped.
@@ -32,72 +32,77 @@ const IDLE_MAX: Duration = Duration::from_secs(120);
 const INSTALL_MAX: Duration = Duration::from_secs(600);
 
 /// A delta of at most this many rows and chunks is small enough to seal the snapshot.
-const LITTLE_ROWS: usize = 4_096;
-const LITTLE_CHUNKS: usize = 16;
+const SMALL_DELTA_ROWS: usize = 4_096;
+const SMALL_DELTA_CHUNKS: usize = 16;
 /// After this many larger deltas, the next one seals the snapshot anyway, because the state changes
 /// faster than it can be sent.
-const CUTS_MAX: usize = 12;
+const DELTAS_MAX: usize = 12;
 
 /// One outgoing snapshot transfer.
 pub(crate) struct SnapshotSender {
     pub(crate) id: u64,
     pub(crate) to: NodeId,
-    core: Mutex<Core>,
+    core: Mutex<SenderState>,
     /// Locked while the next chunk is built.
-    pub(crate) progress: tokio::sync::Mutex<Progress>,
+    pub(crate) progress: tokio::sync::Mutex<SenderProgress>,
     /// Notified when a delta arrives, or the transfer fails.
-    pub(crate) was_cut: Notify,
+    pub(crate) delta_added: Notify,
 }
 
-struct Core {
-    deps: ScanCursor,
+struct SenderState {
+    cursor: ScanCursor,
     /// The deltas that are not merged into the transfer's progress yet, in order.
-    cuts: Vec<Delta>,
+    deltas: Vec<Delta>,
     /// The payloads of those deltas that have since been written to files.
-    stored: Vec<Vec<(u64, Stored)>>,
+    stored: Vec<Vec<(u64, StoredPayload)>>,
     /// Whether the scan and all deltas so far have been sent.
-    is_even: bool,
+    is_caught_up: bool,
     /// The number of deltas since the scan ended.
-    cut_count: usize,
+    delta_count: usize,
     bytes_max: usize,
     /// The metadata of the state that the snapshot equals, once it is sealed.
     sealed: Option<SnapshotMeta>,
     /// Whether the last chunk was handed out.
-    has_all: bool,
+    has_sent_all: bool,
     /// The first log entry that the receiver needs. It is known once the snapshot is sealed.
-    needs: u64,
+    first_needed: u64,
     has_failed: bool,
     used: Instant,
 }
 
 impl SnapshotSender {
     /// Starts a transfer with chunks of about `bytes_max`. Call it under the state's lock.
-    pub(crate) fn begin(id: u64, to: NodeId, bytes_max: usize, state: &State) -> SnapshotSender {
+    pub(crate) fn begin(
+        id: u64,
+        to: NodeId,
+        bytes_max: usize,
+        state: &LocalState,
+    ) -> SnapshotSender {
         SnapshotSender {
             id,
             to,
-            core: Mutex::new(Core {
-                deps: state.machine.scan(),
-                cuts: Vec::new(),
+            core: Mutex::new(SenderState {
+                cursor: state.machine.scan(),
+                deltas: Vec::new(),
                 stored: Vec::new(),
-                is_even: false,
-                cut_count: 0,
+                is_caught_up: false,
+                delta_count: 0,
                 bytes_max,
                 sealed: None,
-                has_all: false,
-                needs: 0,
+                has_sent_all: false,
+                first_needed: 0,
                 has_failed: false,
                 used: Instant::now(),
             }),
             progress: tokio::sync::Mutex::default(),
-            was_cut: Notify::new(),
+            delta_added: Notify::new(),
         }
     }
 
     /// Whether the receiver has stopped asking.
     pub(crate) fn is_idle(&self) -> bool {
         let core = self.core.lock();
-        let timeout = if core.has_all { INSTALL_MAX } else { IDLE_MAX };
+        let timeout = if core.has_sent_all { INSTALL_MAX } else { IDLE_MAX };
         core.used.elapsed() > timeout
     }
 
@@ -114,7 +119,7 @@ impl SnapshotSender {
     /// Fails the transfer, which must then restart.
     pub(crate) fn fail(&self) {
         self.core.lock().has_failed = true;
-        self.was_cut.notify_waiters();
+        self.delta_added.notify_waiters();
     }
 
     /// Whether the transfer must restart.
@@ -123,8 +128,8 @@ impl SnapshotSender {
     }
 
     /// Whether the last chunk was handed out.
-    pub(crate) fn has_all(&self) -> bool {
-        self.core.lock().has_all
+    pub(crate) fn has_sent_all(&self) -> bool {
+        self.core.lock().has_sent_all
     }
 
     /// The snapshot's metadata, once it is complete.
@@ -133,26 +138,26 @@ impl SnapshotSender {
     }
 
     /// The first entry that the receiver needs, once that is known. A backup needs none.
-    pub(crate) fn needs(&self) -> Option<u64> {
+    pub(crate) fn first_needed(&self) -> Option<u64> {
         let core = self.core.lock();
-        (core.sealed.is_some() && self.to != BACKUP).then_some(core.needs)
+        (core.sealed.is_some() && self.to != BACKUP).then_some(core.first_needed)
     }
 
     /// Whether the receiver has advanced past the snapshot.
-    pub(crate) fn has_gone_on(&self) -> bool {
+    pub(crate) fn has_advanced(&self) -> bool {
         let core = self.core.lock();
-        core.sealed.as_ref().is_some_and(|meta| core.needs > next_after(meta))
+        core.sealed.as_ref().is_some_and(|meta| core.first_needed > next_after(meta))
     }
 
     /// Records that the receiver has all entries before `next`.
     pub(crate) fn reached(&self, next: u64) {
         let mut core = self.core.lock();
-        core.needs = core.needs.max(next);
+        core.first_needed = core.first_needed.max(next);
     }
 
     /// Queues a checkpoint's delta for sending, and seals the snapshot if it can. Call it under the
     /// state's lock.
-    pub(crate) fn cut(&self, meta: &SnapshotMeta, delta: &Delta) {
+    pub(crate) fn add_delta(&self, meta: &SnapshotMeta, delta: &Delta) {
         let mut core = self.core.lock();
         if core.sealed.is_some() || core.has_failed {
             return;
@@ -161,82 +166,82 @@ impl SnapshotSender {
             // The rows sent so far are obsolete, and the new state is small.
             core.has_failed = true;
         } else {
-            if !planted(Bug::TransferUnfollowed) {
-                core.cuts.push(delta.clone());
+            if !planted(PlantedBug::TransferUnfollowed) {
+                core.deltas.push(delta.clone());
             }
-            if core.is_even && core.changes_little(delta) || core.cut_count >= CUTS_MAX {
+            if core.is_caught_up && core.is_small(delta) || core.delta_count >= DELTAS_MAX {
                 core.seal(meta.clone());
             }
-            core.cut_count += usize::from(core.deps.is_done());
-            core.is_even = false;
+            core.delta_count += usize::from(core.cursor.is_done());
+            core.is_caught_up = false;
         }
         drop(core);
-        self.was_cut.notify_waiters();
+        self.delta_added.notify_waiters();
     }
 
     /// Records that these payloads are now in files, so that the queued deltas need not keep them
     /// in memory.
-    pub(crate) fn stored(&self, stored: &[(u64, Stored)]) {
+    pub(crate) fn stored(&self, stored: &[(u64, StoredPayload)]) {
         let mut core = self.core.lock();
-        if !core.has_all && !core.has_failed {
+        if !core.has_sent_all && !core.has_failed {
             core.stored.push(stored.to_vec());
         }
         drop(core);
         // The merge cannot wait for a request: the receiver may be gone, such as an interrupted
         // backup.
         if let Ok(mut progress) = self.progress.try_lock() {
-            self.gather(&mut progress);
+            self.merge_deltas(&mut progress);
         }
     }
 
     /// Reads the next rows of the scan, under the state's lock. `is_checkpointed` means that a
     /// durable checkpoint equals the state, so the snapshot can be sealed without another delta.
-    pub(crate) fn read(&self, state: &State, is_cut: bool) -> Vec<RowUpdate> {
+    pub(crate) fn read(&self, state: &LocalState, is_checkpointed: bool) -> Vec<RowUpdate> {
         let mut core = self.core.lock();
         let bytes_max = core.bytes_max;
-        let rows = state.machine.next_rows(&mut core.deps, bytes_max);
-        if core.is_even && core.sealed.is_none() && is_cut {
+        let rows = state.machine.next_rows(&mut core.cursor, bytes_max);
+        if core.is_caught_up && core.sealed.is_none() && is_checkpointed {
             core.seal(state.meta());
         }
-        let words = rows.into_iter().map(|row| (row.key, Some(row.value)));
-        words.collect()
+        let updates = rows.into_iter().map(|row| (row.key, Some(row.value)));
+        updates.collect()
     }
 
     /// Merges new deltas into `progress`. Call it often, so that their payloads can leave memory.
-    pub(crate) fn gather(&self, progress: &mut Progress) {
-        let (cuts, stored) = {
+    pub(crate) fn merge_deltas(&self, progress: &mut SenderProgress) {
+        let (deltas, stored) = {
             let mut core = self.core.lock();
-            (std::mem::take(&mut core.cuts), std::mem::take(&mut core.stored))
+            (std::mem::take(&mut core.deltas), std::mem::take(&mut core.stored))
         };
-        progress.merge(cuts, stored);
+        progress.merge(deltas, stored);
     }
 
     /// Takes the next changes, once all rows were read. Returns the metadata if the snapshot is
     /// complete and fully sent.
-    pub(crate) fn draw_changed(&self, progress: &mut Progress) -> Option<SnapshotMeta> {
-        self.gather(progress);
+    pub(crate) fn take_changes(&self, progress: &mut SenderProgress) -> Option<SnapshotMeta> {
+        self.merge_deltas(progress);
         let bytes_max = self.core.lock().bytes_max;
-        progress.draw_changed(bytes_max);
+        progress.take_changes(bytes_max);
         let mut core = self.core.lock();
-        if !progress.drawn.is_empty() || !core.cuts.is_empty() {
+        if !progress.pending_rows.is_empty() || !core.deltas.is_empty() {
             return None;
         }
-        core.is_even = core.deps.is_done();
+        core.is_caught_up = core.cursor.is_done();
         let meta = core.sealed.clone()?;
-        core.has_all = true;
+        core.has_sent_all = true;
         Some(meta)
     }
 }
 
-impl Core {
-    fn changes_little(&self, delta: &Delta) -> bool {
+impl SenderState {
+    fn is_small(&self, delta: &Delta) -> bool {
         let rows = delta.puts.len() + delta.deletes.len();
-        let bytes = || delta.puts.iter().map(Row::approximate_bytes).sum::<usize>();
-        rows <= LITTLE_ROWS && bytes() <= LITTLE_CHUNKS * self.bytes_max
+        let bytes = || delta.puts.iter().map(StateRow::approximate_bytes).sum::<usize>();
+        rows <= SMALL_DELTA_ROWS && bytes() <= SMALL_DELTA_CHUNKS * self.bytes_max
     }
 
     fn seal(&mut self, meta: SnapshotMeta) {
-        self.needs = next_after(&meta);
+        self.first_needed = next_after(&meta);
         self.sealed = Some(meta);
     }
 }
@@ -253,21 +258,21 @@ pub(crate) type RowUpdate = (Bytes, Option<RowValue>);
 
 /// The progress of one transfer.
 #[derive(Default)]
-pub(crate) struct Progress {
+pub(crate) struct SenderProgress {
     /// The last chunk, which may be asked for again.
     pub(crate) last: Option<pb::SnapshotChunk>,
     /// Rows for the next chunks. They are removed only once a chunk is built, because that may be
     /// cancelled.
-    pub(crate) drawn: VecDeque<RowUpdate>,
-    pub(super) omissions: Omissions,
+    pub(crate) pending_rows: VecDeque<RowUpdate>,
+    pub(super) omissions: PayloadOmissions,
     /// The unsent changes of all deltas, with only the latest value of each key.
     changed: BTreeMap<Bytes, Option<RowValue>>,
 }
 
-impl Progress {
+impl SenderProgress {
     /// Merges deltas in order, and replaces payloads in memory by their locations in files.
-    pub(crate) fn merge(&mut self, cuts: Vec<Delta>, stored: Vec<Vec<(u64, Stored)>>) {
-        for delta in cuts {
+    pub(crate) fn merge(&mut self, deltas: Vec<Delta>, stored: Vec<Vec<(u64, StoredPayload)>>) {
+        for delta in deltas {
             let gone = delta.deletes.into_iter().map(|key| (key, None));
             let puts = delta.puts.into_iter().map(|row| (row.key, Some(row.value)));
             self.changed.extend(gone.chain(puts));
@@ -275,30 +280,30 @@ impl Progress {
         for (sequence, stored) in stored.into_iter().flatten() {
             let key = numbered_key(tables::MESSAGES, sequence);
             if let Some(Some(RowValue::Message(message))) = self.changed.get_mut(&key) {
-                message.release(stored);
+                message.evict_payload(stored);
             }
         }
     }
 
     /// Moves about `bytes_max` of the changes to the rows for the next chunks.
-    pub(crate) fn draw_changed(&mut self, bytes_max: usize) {
+    pub(crate) fn take_changes(&mut self, bytes_max: usize) {
         let mut bytes = 0;
         while bytes < bytes_max
-            && let Some(word) = self.changed.pop_first()
+            && let Some(update) = self.changed.pop_first()
         {
-            bytes += approximate_bytes(&word);
-            self.drawn.push_back(word);
+            bytes += approximate_bytes(&update);
+            self.pending_rows.push_back(update);
         }
     }
 
     /// Returns the rows for the next chunk, about `bytes_max` of them, without removing them.
     pub(crate) fn first(&self, bytes_max: usize) -> Vec<RowUpdate> {
         let mut bytes = 0;
-        let first = self.drawn.iter().take_while(|word| {
+        let first = self.pending_rows.iter().take_while(|update| {
             let fits = bytes < bytes_max;
-            bytes += match self.omissions.omits(word) {
+            bytes += match self.omissions.omits(update) {
                 true => OMITTED_BYTES,
-                false => approximate_bytes(word),
+                false => approximate_bytes(update),
             };
             fits
         });

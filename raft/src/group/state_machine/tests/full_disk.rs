@@ -7,67 +7,67 @@ use super::*;
 
 /// A store in memory, a switch that makes its disk full, and a count of the rows that it is given.
 #[derive(Default)]
-struct Filled(MemoryStore, AtomicBool, AtomicUsize);
+struct FillableStore(MemoryStore, AtomicBool, AtomicUsize);
 
-impl Filled {
-    fn has_space(&self) -> Result<(), StoreError> {
+impl FillableStore {
+    fn has_space(&self) -> Result<(), CheckpointError> {
         match self.1.load(Ordering::Relaxed) {
-            true => Err(StoreError::Full("a test".to_owned())),
+            true => Err(CheckpointError::Full("a test".to_owned())),
             false => Ok(()),
         }
     }
 }
 
-impl Store for Filled {
-    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError> {
+impl CheckpointStore for FillableStore {
+    fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, CheckpointError> {
         self.0.load(group)
     }
 
-    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+    fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), CheckpointError> {
         self.2.fetch_add(delta.puts.len(), Ordering::Relaxed);
         self.has_space().and_then(|()| self.0.write(group, header, delta))
     }
 
-    fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
+    fn stage(&self, group: GroupId, part: Delta) -> Result<(), CheckpointError> {
         self.has_space().and_then(|()| self.0.stage(group, part))
     }
 
-    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
+    fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, CheckpointError> {
         self.0.staged(group)
     }
 
-    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), StoreError> {
+    fn commit(&self, group: GroupId, header: Bytes) -> Result<(), CheckpointError> {
         self.has_space().and_then(|()| self.0.commit(group, header))
     }
 
-    fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
+    fn unstage(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.0.unstage(group)
     }
 
-    fn forget(&self, group: GroupId) -> Result<(), StoreError> {
+    fn forget(&self, group: GroupId) -> Result<(), CheckpointError> {
         self.0.forget(group)
     }
 
-    fn groups(&self) -> Result<Vec<GroupId>, StoreError> {
+    fn groups(&self) -> Result<Vec<GroupId>, CheckpointError> {
         self.0.groups()
     }
 
-    fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
-        self.0.put_aside(group, reason)
+    fn set_aside(&self, group: GroupId, reason: &str) -> Result<(), CheckpointError> {
+        self.0.set_aside(group, reason)
     }
 
-    fn proven(&self, group: GroupId) -> Result<(), StoreError> {
-        self.0.proven(group)
+    fn confirm_loaded(&self, group: GroupId) -> Result<(), CheckpointError> {
+        self.0.confirm_loaded(group)
     }
 
-    fn aside(&self) -> Vec<DamagedCheckpoint> {
-        self.0.aside()
+    fn damaged_checkpoints(&self) -> Vec<DamagedCheckpoint> {
+        self.0.damaged_checkpoints()
     }
 }
 
 #[tokio::test]
 async fn a_full_disk_delays_a_checkpoint_and_breaks_nothing() {
-    let store = Arc::new(Filled::default());
+    let store = Arc::new(FillableStore::default());
     let mut local = state_machine_on(store.clone());
     apply(&local, 1);
     checkpoint(&mut local).await;
@@ -94,8 +94,8 @@ async fn a_full_disk_delays_a_checkpoint_and_breaks_nothing() {
 /// Applies three lists of commands, each followed by a checkpoint, of which the first two find the
 /// disk full. Returns the number of rows that the store was given in all three.
 async fn rows_after_a_full_disk(
-    local: &mut StateMachine,
-    store: &Filled,
+    local: &mut StateMachineAdapter,
+    store: &FillableStore,
     changes: [Vec<QueueOp>; 3],
 ) -> usize {
     // The backlog is so small that its payloads stay in the rows, which are counted.
@@ -114,13 +114,17 @@ async fn rows_after_a_full_disk(
 
 #[tokio::test]
 async fn after_a_full_disk_a_checkpoint_has_what_changed_and_no_more() {
-    let store = Arc::new(Filled::default());
+    let store = Arc::new(FillableStore::default());
     let mut local = state_machine_on(store.clone());
-    let send = QueueOp::Send(Send { entries: vec![SendEntry::default(); 3] });
-    let receive = QueueOp::Receive(Receive { max: 10, visibility_ms: 1_000, ..Receive::default() });
+    let send = QueueOp::Send(SendMessages { entries: vec![SendEntry::default(); 3] });
+    let receive = QueueOp::Receive(ReceiveMessages {
+        max: 10,
+        visibility_ms: 1_000,
+        ..ReceiveMessages::default()
+    });
     // Both old messages and one from a failed checkpoint are deleted before there is space again.
-    let receipts = (1..4).chain([5_001]).map(|sequence| Receipt { sequence, delivery: 1 });
-    let delete = QueueOp::Delete(Delete { receipts: receipts.collect() });
+    let receipts = (1..4).chain([5_001]).map(|sequence| DeliveryReceipt { sequence, delivery: 1 });
+    let delete = QueueOp::Delete(DeleteMessages { receipts: receipts.collect() });
     let changes = [vec![send.clone(), receive.clone()], vec![delete, send], vec![receive]];
     let rows = rows_after_a_full_disk(&mut local, &store, changes).await;
     assert!(rows < 150, "{rows} rows for a few changes, three times");
@@ -128,10 +132,10 @@ async fn after_a_full_disk_a_checkpoint_has_what_changed_and_no_more() {
 
 #[tokio::test]
 async fn a_purge_that_met_a_full_disk_is_in_the_next_checkpoint() {
-    let store = Arc::new(Filled::default());
+    let store = Arc::new(FillableStore::default());
     let mut local = state_machine_on(store.clone());
-    let send = QueueOp::Send(Send { entries: vec![SendEntry::default(); 3] });
-    let purge = QueueOp::Purge(Purge::default());
+    let send = QueueOp::Send(SendMessages { entries: vec![SendEntry::default(); 3] });
+    let purge = QueueOp::Purge(PurgeMessages::default());
     let changes = [vec![send.clone(), purge], vec![send.clone()], vec![send]];
     rows_after_a_full_disk(&mut local, &store, changes).await;
 }

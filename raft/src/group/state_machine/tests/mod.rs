@@ -10,54 +10,60 @@ use std::time::Duration;
 use bytes::Bytes;
 use openraft::RaftSnapshotBuilder;
 
-use super::super::snapshot::{Fetches, full_state};
+use super::super::snapshot::{SnapshotFetches, full_state};
 use super::super::types::{Membership, log_id};
 use super::*;
 use crate::command::queue::{
-    Configure, Delete, Purge, QueueCommand, QueueOp, Receipt, Receive, Send, SendEntry,
+    ConfigureQueue, DeleteMessages, DeliveryReceipt, PurgeMessages, QueueCommand, QueueOp,
+    ReceiveMessages, SendEntry, SendMessages,
 };
 use crate::env::Env;
-use crate::store::{BlobOptions, BlobStore, Checkpoint, DamagedCheckpoint, MemoryStore, Store};
+use crate::store::{
+    BlobOptions, BlobStore, Checkpoint, CheckpointStore, DamagedCheckpoint, MemoryStore,
+};
 
 mod full_disk;
 
 const GROUP: GroupId = GroupId(7);
 
-fn state_machine() -> StateMachine {
+fn state_machine() -> StateMachineAdapter {
     state_machine_on(Arc::new(MemoryStore::default()))
 }
 
-fn state_machine_on(rows: Arc<dyn Store>) -> StateMachine {
+fn state_machine_on(rows: Arc<dyn CheckpointStore>) -> StateMachineAdapter {
     let env = Env::real().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let options = BlobOptions::default();
     let store = BlobStore::open(rows, env.disk.clone(), directory.path(), options).unwrap();
-    StateMachine {
+    StateMachineAdapter {
         group: GROUP,
-        replica: Arc::new(Replica::empty(MachineKind::Queue)),
+        replica: Arc::new(LocalReplica::empty(MachineKind::Queue)),
         checkpointer: Checkpointer::start(&env, store),
         io: env.io.clone(),
         payload_log: None,
         front: options.front,
-        installed: Installed::default(),
+        installed: InstallCounter::default(),
         kind: MachineKind::Queue,
-        level: Level::LATEST,
+        level: FeatureLevel::LATEST,
         probe: None,
-        wakes: Wakes::default(),
+        wakes: WakeDispatcher::default(),
     }
 }
 
 /// Simulates the entry at `index`, which adds one message to the queue.
-fn apply(state: &StateMachine, index: u64) {
-    let configure =
-        QueueOp::Configure(Configure { version: 1, retention_ms: 60_000, ..Configure::default() });
+fn apply(state: &StateMachineAdapter, index: u64) {
+    let configure = QueueOp::Configure(ConfigureQueue {
+        version: 1,
+        retention_ms: 60_000,
+        ..ConfigureQueue::default()
+    });
     let entry = SendEntry { body: Bytes::from(format!("message {index}")), ..SendEntry::default() };
-    let send = QueueOp::Send(Send { entries: vec![entry] });
+    let send = QueueOp::Send(SendMessages { entries: vec![entry] });
     let commands = [configure, send].map(|op| {
         let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
         Bytes::from(command.encode_to_vec())
     });
-    let batch = Batch { now_ms: 1_000, seed: index, commands: commands.to_vec() };
+    let batch = CommandBatch { now_ms: 1_000, seed: index, commands: commands.to_vec() };
     let updated = state.replica.update(None, |s| {
         s.machine.apply(&batch);
         s.applied = Some(log_id(1, index));
@@ -66,7 +72,7 @@ fn apply(state: &StateMachine, index: u64) {
 }
 
 /// Simulates an entry with these commands. Each has an invocation id, so its reply is cached.
-fn apply_calls(state: &StateMachine, index: u64, ops: impl IntoIterator<Item = QueueOp>) {
+fn apply_calls(state: &StateMachineAdapter, index: u64, ops: impl IntoIterator<Item = QueueOp>) {
     let commands = ops.into_iter().zip(0_u64..).map(|(op, call)| {
         let command = QueueCommand {
             invocation: [index.to_be_bytes(), call.to_be_bytes()].concat().into(),
@@ -74,7 +80,7 @@ fn apply_calls(state: &StateMachine, index: u64, ops: impl IntoIterator<Item = Q
         };
         Bytes::from(command.encode_to_vec())
     });
-    let batch = Batch { now_ms: 1_000, seed: index, commands: commands.collect() };
+    let batch = CommandBatch { now_ms: 1_000, seed: index, commands: commands.collect() };
     let updated = state.replica.update(None, |s| {
         s.machine.apply(&batch);
         s.applied = Some(log_id(1, index));
@@ -83,12 +89,12 @@ fn apply_calls(state: &StateMachine, index: u64, ops: impl IntoIterator<Item = Q
 }
 
 #[tokio::test]
-async fn a_checkpoint_after_a_purge_has_what_was_remembered_at_its_cut() {
+async fn a_checkpoint_after_a_purge_has_the_cached_replies_of_its_index() {
     let mut local = state_machine();
-    let send = QueueOp::Send(Send { entries: vec![SendEntry::default()] });
+    let send = QueueOp::Send(SendMessages { entries: vec![SendEntry::default()] });
     apply_calls(&local, 1, vec![send.clone(); 3_000]);
     checkpoint(&mut local).await;
-    apply_calls(&local, 2, [QueueOp::Purge(Purge::default()), send.clone()]);
+    apply_calls(&local, 2, [QueueOp::Purge(PurgeMessages::default()), send.clone()]);
     let digest = local.replica.read(Machine::digest);
     let mut builder = local.get_snapshot_builder().await;
     let mut built = std::pin::pin!(builder.build_snapshot());
@@ -103,7 +109,11 @@ async fn a_checkpoint_after_a_purge_has_what_was_remembered_at_its_cut() {
 }
 
 /// Stages a snapshot in the store of `local`. It has `messages` messages, and ends at `index`.
-async fn state(local: &StateMachine, messages: u64, index: u64) -> (SnapshotMeta, Rows) {
+async fn state(
+    local: &StateMachineAdapter,
+    messages: u64,
+    index: u64,
+) -> (SnapshotMeta, SnapshotRows) {
     let other = state_machine();
     for at in 0..messages {
         apply(&other, index - messages + at + 1);
@@ -114,23 +124,26 @@ async fn state(local: &StateMachine, messages: u64, index: u64) -> (SnapshotMeta
     };
     let rows = Delta::whole(other.replica.read(Machine::rows));
     local.checkpointer.stage(GROUP, rows).await.unwrap();
-    (meta, Rows::Staged(Fetches::default().hold(GROUP).unwrap(), Level::FIRST))
+    (
+        meta,
+        SnapshotRows::Staged(SnapshotFetches::default().hold(GROUP).unwrap(), FeatureLevel::FIRST),
+    )
 }
 
 /// Loads the checkpoint as a restarted node would. Returns its last entry and the machine's digest.
-async fn stored(state: &StateMachine) -> (Option<LogId>, u64) {
+async fn stored(state: &StateMachineAdapter) -> (Option<LogId>, u64) {
     let loaded = state.checkpointer.load(GROUP, MachineKind::Queue).await;
     let (header, machine) = loaded.unwrap().unwrap();
-    let (meta, _) = wire::header_from(&header, Level::LATEST).unwrap();
+    let (meta, _) = wire::decode_header(&header, FeatureLevel::LATEST).unwrap();
     (meta.last_log_id, machine.digest())
 }
 
-async fn checkpoint(state: &mut StateMachine) {
+async fn checkpoint(state: &mut StateMachineAdapter) {
     state.get_snapshot_builder().await.build_snapshot().await.unwrap();
 }
 
 #[tokio::test]
-async fn a_checkpoint_never_lands_on_a_state_that_was_installed_after_its_cut() {
+async fn a_checkpoint_never_overwrites_a_snapshot_that_was_installed_later() {
     let mut local = state_machine();
     apply(&local, 1);
     checkpoint(&mut local).await;
@@ -170,13 +183,13 @@ async fn a_store_that_lost_the_base_gets_everything() {
 }
 
 /// A long backlog: entries from the first one on, with a thousand messages each.
-fn apply_backlog(state: &StateMachine, entries: u64) {
+fn apply_backlog(state: &StateMachineAdapter, entries: u64) {
     (0..entries).for_each(|index| apply_thousand(state, index + 1));
 }
 
-fn apply_thousand(state: &StateMachine, index: u64) {
+fn apply_thousand(state: &StateMachineAdapter, index: u64) {
     let entry = SendEntry { body: Bytes::from_static(&[b'm'; 500]), ..SendEntry::default() };
-    let send = QueueOp::Send(Send { entries: vec![entry; 1_000] });
+    let send = QueueOp::Send(SendMessages { entries: vec![entry; 1_000] });
     apply_calls(state, index, [send]);
 }
 
@@ -187,17 +200,20 @@ async fn entries_are_applied_while_changes_are_gathered() {
         apply_backlog(&local, 2);
         checkpoint(&mut local).await;
         // Some messages of the last checkpoint change, and many new ones arrive.
-        let receive = Receive { max: 10, visibility_ms: 1_000, ..Receive::default() };
+        let receive =
+            ReceiveMessages { max: 10, visibility_ms: 1_000, ..ReceiveMessages::default() };
         apply_calls(&local, 3, vec![QueueOp::Receive(receive); 50]);
         (4..24).for_each(|index| apply_thousand(&local, index));
         let mut builder = local.get_snapshot_builder().await;
         let mut built = std::pin::pin!(builder.build_snapshot());
         for index in 24..=28 {
             assert!(futures::poll!(built.as_mut()).is_pending(), "gathered at once");
-            let receipts = (0..700)
-                .map(|number| Receipt { sequence: (index - 24) * 4_000 + number, delivery: 0 });
-            let delete = QueueOp::Delete(Delete { receipts: receipts.collect() });
-            let purge = (purges && index == 28).then(|| QueueOp::Purge(Purge::default()));
+            let receipts = (0..700).map(|number| DeliveryReceipt {
+                sequence: (index - 24) * 4_000 + number,
+                delivery: 0,
+            });
+            let delete = QueueOp::Delete(DeleteMessages { receipts: receipts.collect() });
+            let purge = (purges && index == 28).then(|| QueueOp::Purge(PurgeMessages::default()));
             apply_calls(&local, index, [delete].into_iter().chain(purge));
             apply(&local, index);
         }
@@ -222,17 +238,18 @@ async fn entries_are_applied_while_a_whole_state_is_gathered() {
             assert!(futures::poll!(whole.as_mut()).is_pending(), "gathered at once");
             // Messages are added and deleted during the scan.
             apply(&local, index);
-            let receive = Receive { max: 10, visibility_ms: 1_000, ..Receive::default() };
-            let receipts =
-                (0..500).map(|number| Receipt { sequence: index * 100 + number, delivery: 1 });
-            let delete = Delete { receipts: receipts.collect() };
-            let purge = (purges && index == 104).then(|| QueueOp::Purge(Purge::default()));
+            let receive =
+                ReceiveMessages { max: 10, visibility_ms: 1_000, ..ReceiveMessages::default() };
+            let receipts = (0..500)
+                .map(|number| DeliveryReceipt { sequence: index * 100 + number, delivery: 1 });
+            let delete = DeleteMessages { receipts: receipts.collect() };
+            let purge = (purges && index == 104).then(|| QueueOp::Purge(PurgeMessages::default()));
             let ops = [QueueOp::Receive(receive), QueueOp::Delete(delete)];
             apply_calls(&local, index, ops.into_iter().chain(purge));
         }
         let whole = tokio::time::timeout(Duration::from_secs(60), whole).await;
         let (meta, level, delta) = whole.unwrap().unwrap();
-        let header = wire::header_to(&meta, level);
+        let header = wire::encode_header(&meta, level);
         local.checkpointer.write(GROUP, header, delta).await.unwrap();
         assert_eq!(meta.last_log_id, Some(log_id(1, 105)), "all in between");
         let digest = local.replica.read(Machine::digest);

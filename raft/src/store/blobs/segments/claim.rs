@@ -15,7 +15,7 @@ use bytes::{Buf, BufMut};
 
 use super::files;
 use crate::env::Disk;
-use crate::wal::Extent;
+use crate::wal::SegmentExtent;
 
 const EXTENT_BYTES: usize = 16;
 /// A longer file is damaged.
@@ -23,7 +23,7 @@ const BYTES_MAX: u64 = 16 << 20;
 
 /// The name of a claim: `<group>-<file>-<number>-<first>-<last>.claim`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Claim {
+pub(super) struct SegmentClaim {
     /// The group and the number of the payload file that has the recipes.
     pub(super) owner: [u64; 2],
     /// A number that is unique among this node's claims.
@@ -32,25 +32,26 @@ pub(super) struct Claim {
     pub(super) last: u64,
 }
 
-impl Claim {
-    pub(super) fn parse(name: &str) -> Option<Claim> {
+impl SegmentClaim {
+    pub(super) fn parse(name: &str) -> Option<SegmentClaim> {
         let numbers = name.strip_suffix(".claim")?.split('-');
         let numbers: Option<Vec<u64>> = numbers.map(|number| number.parse().ok()).collect();
         let [group, file, number, first, last] = numbers?.try_into().ok()?;
-        (first <= last).then_some(Claim { owner: [group, file], number, first, last })
+        (first <= last).then_some(SegmentClaim { owner: [group, file], number, first, last })
     }
 
     /// The range of all names that belong to a payload file.
-    pub(super) fn all_of(file: &Path) -> RangeInclusive<Claim> {
+    pub(super) fn all_of(file: &Path) -> RangeInclusive<SegmentClaim> {
         let numbers = [file.parent().and_then(files::number), files::number(file)];
         let owner = numbers.map(|number| number.unwrap_or(u64::MAX));
-        let bound = |number| Claim { owner, number, first: number, last: number };
+        let bound = |number| SegmentClaim { owner, number, first: number, last: number };
         bound(0)..=bound(u64::MAX)
     }
 
     /// The range of all names that belong to a group.
-    pub(super) fn all_of_group(group: u64) -> RangeInclusive<Claim> {
-        let bound = |number| Claim { owner: [group, number], number, first: number, last: number };
+    pub(super) fn all_of_group(group: u64) -> RangeInclusive<SegmentClaim> {
+        let bound =
+            |number| SegmentClaim { owner: [group, number], number, first: number, last: number };
         bound(0)..=bound(u64::MAX)
     }
 
@@ -64,7 +65,7 @@ impl Claim {
     }
 
     /// Reads the claim's extents. Returns `None` if it is unreadable or damaged.
-    pub(super) fn read(&self, disk: &dyn Disk, directory: &Path) -> Option<Vec<Extent>> {
+    pub(super) fn read(&self, disk: &dyn Disk, directory: &Path) -> Option<Vec<SegmentExtent>> {
         let file = disk.open(&self.path(directory), false).ok()?;
         let mut bytes = vec![0; file.len().ok().filter(|bytes| *bytes <= BYTES_MAX)? as usize];
         file.read_exact_at(&mut bytes, 0).ok()?;
@@ -72,7 +73,7 @@ impl Claim {
         let is_valid = !list.is_empty() && crc32c::crc32c(list) == u32::from_le_bytes(*checksum);
         let extents = list.as_chunks::<EXTENT_BYTES>().0.iter().map(|extent| {
             let mut fields = &extent[..];
-            Extent {
+            SegmentExtent {
                 segment: fields.get_u64_le(),
                 offset: fields.get_u32_le(),
                 bytes: fields.get_u32_le(),
@@ -83,7 +84,7 @@ impl Claim {
 }
 
 /// Encodes the contents of a claim.
-pub(super) fn encode(extents: &[Extent]) -> Vec<u8> {
+pub(super) fn encode(extents: &[SegmentExtent]) -> Vec<u8> {
     let mut bytes = Vec::new();
     for extent in extents {
         bytes.put_u64_le(extent.segment);

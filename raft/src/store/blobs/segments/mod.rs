@@ -20,16 +20,16 @@ use parking_lot::Mutex;
 use super::index::BlobIndex;
 use super::{BlobStore, files};
 use crate::env::{Disk, DiskFile, is_no_space};
-use crate::machine::{ChunkWriter, MessageRow, Origin};
-use crate::store::StoreError;
+use crate::machine::{BlockOrigin, ChunkWriter, MessageRow};
+use crate::store::CheckpointError;
 use crate::types::GroupId;
-use crate::wal::{Extent, Wal};
+use crate::wal::{SegmentExtent, Wal};
 
 mod claim;
 mod recipe;
 mod trim;
 
-use claim::Claim;
+use claim::SegmentClaim;
 
 /// The directory for the claims' second names (`claim.rs`), beside the groups' directories.
 const SECOND_NAMES: &str = "claims";
@@ -37,7 +37,7 @@ const SECOND_NAMES: &str = "claims";
 const USED_PERCENT_MIN: u64 = 75;
 
 /// The linked segments of a node, and the claims on them.
-pub(super) struct Segments {
+pub(super) struct LinkedSegments {
     disk: Arc<dyn Disk>,
     directory: PathBuf,
     /// The directory with the second name of each claim.
@@ -46,17 +46,17 @@ pub(super) struct Segments {
     wal: Weak<Wal>,
     /// The lock is held from the lookup in the log until the claim is listed. So a segment that the
     /// log has freed gets no further claim.
-    state: Mutex<State>,
+    state: Mutex<LinkedSegmentsState>,
 }
 
 #[derive(Default)]
-struct State {
+struct LinkedSegmentsState {
     /// All linked segments, and whether this process linked each. An older link gets no new claims.
     /// It may not be durable, or a copy of the data directory may have made it a separate file.
     links: BTreeMap<u64, bool>,
-    claims: BTreeSet<Claim>,
+    claims: BTreeSet<SegmentClaim>,
     /// The claims of removed payload files. Each lasts while its file still has a handle.
-    ended: BTreeMap<Claim, Option<Weak<dyn DiskFile>>>,
+    ended: BTreeMap<SegmentClaim, Option<Weak<dyn DiskFile>>>,
     /// Segments that may have space to free.
     untrimmed: BTreeSet<u64>,
     next_claim: u64,
@@ -66,9 +66,9 @@ struct State {
 
 /// The extents that recipes in one payload file may refer to.
 #[derive(Default)]
-pub(super) struct Claimed<'a> {
+pub(super) struct ClaimedExtents<'a> {
     file: u64,
-    by_block: BTreeMap<u64, Vec<(&'a Origin, Extent)>>,
+    by_block: BTreeMap<u64, Vec<(&'a BlockOrigin, SegmentExtent)>>,
 }
 
 impl BlobStore {
@@ -77,8 +77,8 @@ impl BlobStore {
     ///
     /// # Errors
     /// If a directory cannot be read.
-    pub fn with_log(mut self, wal: Wal, directory: &Path) -> Result<BlobStore, StoreError> {
-        let (disk, mut state) = (self.files.disk.clone(), State::default());
+    pub fn with_log(mut self, wal: Wal, directory: &Path) -> Result<BlobStore, CheckpointError> {
+        let (disk, mut state) = (self.files.disk.clone(), LinkedSegmentsState::default());
         let second_names = self.directory.join(SECOND_NAMES);
         let mut names = [BTreeSet::new(), BTreeSet::new()];
         for (place, claims) in [directory, &second_names].into_iter().zip(&mut names) {
@@ -88,16 +88,17 @@ impl BlobStore {
                     state.links.insert(segment, false);
                     state.untrimmed.insert(segment);
                 }
-                claims.extend(Claim::parse(name));
+                claims.extend(SegmentClaim::parse(name));
             }
         }
         let [first, second] = &names;
         for claim in first.symmetric_difference(second) {
-            let mut places = [directory, &second_names];
-            places.rotate_left(usize::from(second.contains(claim)));
-            let [from, to] = places.map(|place| claim.path(place));
+            let mut directories = [directory, &second_names];
+            directories.rotate_left(usize::from(second.contains(claim)));
+            let [from, to] = directories.map(|place| claim.path(place));
             // Without its first name, a claim counts as damaged and keeps its segments whole.
-            if let Err(error) = disk.create_dir_all(places[1]).and_then(|()| disk.link(&from, &to))
+            if let Err(error) =
+                disk.create_dir_all(directories[1]).and_then(|()| disk.link(&from, &to))
             {
                 tracing::warn!(path = %to.display(), %error, "cannot restore the name of a claim");
             }
@@ -106,7 +107,7 @@ impl BlobStore {
         state.next_claim =
             state.claims.iter().map(|it| it.number.saturating_add(1)).fold(0, u64::max);
         let wal = Arc::downgrade(self.wal.insert(Arc::new(wal)));
-        self.files.segments.get_or_init(|| Segments {
+        self.files.segments.get_or_init(|| LinkedSegments {
             disk,
             directory: directory.to_owned(),
             second_names,
@@ -122,13 +123,13 @@ impl BlobIndex {
     pub(super) fn claim<'a>(
         &mut self,
         blocks: &'a [(u64, MessageRow)],
-    ) -> Result<Claimed<'a>, StoreError> {
+    ) -> Result<ClaimedExtents<'a>, CheckpointError> {
         let files = self.files.clone();
         let Some(segments) = files.segments.get().filter(|_| !blocks.is_empty()) else {
-            return Ok(Claimed::default());
+            return Ok(ClaimedExtents::default());
         };
-        let last = self.take_last(self.options.file_bytes)?;
-        let owner = files::id(&self.directory, self.last.insert(last).number);
+        let last = self.take_active_file(self.options.file_bytes)?;
+        let owner = files::id(&self.directory, self.active_file.insert(last).number);
         let mut state = segments.state.lock();
         let claimed = segments.claim(&mut state, owner, blocks, self.options.bytes_min);
         Ok(claimed.unwrap_or_else(|error| {
@@ -136,12 +137,12 @@ impl BlobIndex {
                 tracing::warn!(%error, "cannot link log segments; records are written twice");
                 state.is_disabled = true;
             }
-            Claimed::default()
+            ClaimedExtents::default()
         }))
     }
 }
 
-impl Claimed<'_> {
+impl ClaimedExtents<'_> {
     /// Like [`ChunkWriter::add`], but writes a recipe if `file` has claimed parts of the block.
     pub(super) fn add(
         &self,
@@ -164,7 +165,7 @@ impl Claimed<'_> {
         self.by_block.is_empty()
     }
 
-    fn extents(&self) -> impl Iterator<Item = Extent> {
+    fn extents(&self) -> impl Iterator<Item = SegmentExtent> {
         self.by_block.values().flatten().map(|(_, extent)| *extent)
     }
 
@@ -174,17 +175,17 @@ impl Claimed<'_> {
     }
 }
 
-impl Segments {
+impl LinkedSegments {
     /// Durably claims the extents of `blocks`, if they have at least `bytes_min`.
     fn claim<'a>(
         &self,
-        state: &mut State,
+        state: &mut LinkedSegmentsState,
         owner: [u64; 2],
         blocks: &'a [(u64, MessageRow)],
         bytes_min: u64,
-    ) -> io::Result<Claimed<'a>> {
+    ) -> io::Result<ClaimedExtents<'a>> {
         let Some(wal) = self.wal.upgrade().filter(|_| !state.is_disabled) else {
-            return Ok(Claimed::default());
+            return Ok(ClaimedExtents::default());
         };
         let ([group, file], mut by_block) = (owner, BTreeMap::<_, Vec<_>>::new());
         for (number, block) in blocks {
@@ -196,12 +197,12 @@ impl Segments {
                 }
             }
         }
-        let claimed = Claimed { file, by_block };
-        let extents: Vec<Extent> = claimed.extents().collect();
+        let claimed = ClaimedExtents { file, by_block };
+        let extents: Vec<SegmentExtent> = claimed.extents().collect();
         let segments: BTreeSet<u64> = extents.iter().map(|extent| extent.segment).collect();
         let range = segments.first().zip(segments.last());
         let Some((&first, &last)) = range.filter(|_| claimed.bytes() >= bytes_min) else {
-            return Ok(Claimed::default());
+            return Ok(ClaimedExtents::default());
         };
 
         if !state.links.values().rev().any(|is_new| *is_new) {
@@ -217,7 +218,7 @@ impl Segments {
             state.links.insert(segment, true);
             state.untrimmed.insert(segment);
         }
-        let claim = Claim { owner, number: state.next_claim, first, last };
+        let claim = SegmentClaim { owner, number: state.next_claim, first, last };
         state.next_claim += 1;
         state.claims.insert(claim);
         if let Err(error) = self.write(claim, &extents) {
@@ -228,7 +229,7 @@ impl Segments {
         Ok(claimed)
     }
 
-    fn write(&self, claim: Claim, extents: &[Extent]) -> io::Result<()> {
+    fn write(&self, claim: SegmentClaim, extents: &[SegmentExtent]) -> io::Result<()> {
         let file = self.disk.open(&claim.path(&self.directory), true)?;
         // This only tests the file system. Without holes, one block could pin a whole segment.
         file.punch(0..trim::BLOCK_BYTES)?;
@@ -253,7 +254,8 @@ impl Segments {
 
     /// Drops the extents of a payload file from the page cache.
     pub(super) fn uncache(&self, file: &Path) {
-        let claims = Vec::from_iter(self.state.lock().claims.range(Claim::all_of(file)).copied());
+        let claims =
+            Vec::from_iter(self.state.lock().claims.range(SegmentClaim::all_of(file)).copied());
         let lists = claims.iter().filter_map(|claim| claim.read(&*self.disk, &self.directory));
         for extent in lists.flatten() {
             if let Ok(segment) = self.open(extent.segment) {
@@ -277,7 +279,7 @@ impl Segments {
 }
 
 /// Returns the extent of the log entry that a block's bytes came from, if it is worth keeping.
-fn locate(wal: &Wal, group: GroupId, origin: &Origin) -> Option<Extent> {
+fn locate(wal: &Wal, group: GroupId, origin: &BlockOrigin) -> Option<SegmentExtent> {
     let span = origin.span();
     let bytes = span.end - span.start;
     let used: u64 = origin.pieces.iter().map(|piece| u64::from(piece.bytes)).sum();
@@ -286,7 +288,7 @@ fn locate(wal: &Wal, group: GroupId, origin: &Origin) -> Option<Extent> {
     }
     // An applied entry is committed, so no other entry has taken its index.
     let entry = wal.extent(group, origin.index)?;
-    (entry.bytes as usize == origin.entry_bytes).then_some(Extent {
+    (entry.bytes as usize == origin.entry_bytes).then_some(SegmentExtent {
         offset: entry.offset + span.start,
         bytes,
         ..entry

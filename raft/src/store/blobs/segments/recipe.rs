@@ -18,8 +18,8 @@ use std::io;
 use prost::encoding::{decode_varint, encode_varint};
 
 use crate::env::DiskFile;
-use crate::machine::Origin;
-use crate::wal::Extent;
+use crate::machine::BlockOrigin;
+use crate::wal::SegmentExtent;
 
 const HEADER_BYTES: usize = 8;
 /// No block is this long. A longer recipe or extent is damage.
@@ -27,7 +27,12 @@ const BYTES_MAX: u64 = 64 << 20;
 
 /// Appends the recipe of a record, which consists of `checksum` and `payload`. Each extent is the
 /// span of its origin.
-pub(super) fn write(checksum: &[u8], payload: &[u8], kept: &[(&Origin, Extent)], to: &mut Vec<u8>) {
+pub(super) fn write(
+    checksum: &[u8],
+    payload: &[u8],
+    kept: &[(&BlockOrigin, SegmentExtent)],
+    to: &mut Vec<u8>,
+) {
     let start = to.len();
     to.extend_from_slice(&[0; HEADER_BYTES]);
     let literal = |from: usize, end: usize, to: &mut Vec<u8>| {

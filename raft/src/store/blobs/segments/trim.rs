@@ -10,7 +10,7 @@ use std::ops::Range;
 use std::path::Path;
 use std::sync::Weak;
 
-use super::{BlobStore, Claim, Segments, State};
+use super::{BlobStore, LinkedSegments, LinkedSegmentsState, SegmentClaim};
 use crate::env::DiskFile;
 
 /// A block of the file system. Holes consist of whole blocks.
@@ -46,28 +46,29 @@ impl BlobStore {
     }
 }
 
-impl State {
+impl LinkedSegmentsState {
     /// A claim whose payload file is gone and has no reader.
-    fn unused(&self) -> Option<Claim> {
+    fn unused(&self) -> Option<SegmentClaim> {
         let is_read = |handle: &Weak<dyn DiskFile>| handle.strong_count() > 0;
         let unused = self.ended.iter().find(|(_, handle)| !handle.iter().any(is_read));
         unused.map(|(claim, _)| *claim)
     }
 }
 
-impl Segments {
+impl LinkedSegments {
     /// Ends the claims of a removed payload file, once its last `handle` is dropped.
     pub(in super::super) fn release(&self, path: &Path, handle: Option<Weak<dyn DiskFile>>) {
-        let State { claims, ended, .. } = &mut *self.state.lock();
-        for claim in claims.range(Claim::all_of(path)) {
+        let LinkedSegmentsState { claims, ended, .. } = &mut *self.state.lock();
+        for claim in claims.range(SegmentClaim::all_of(path)) {
             ended.entry(*claim).or_insert_with(|| handle.clone());
         }
     }
 
     /// Ends the claims of a group's files that have no handle, unless they are `kept`.
     pub(in super::super) fn release_except(&self, group: u64, kept: impl Fn(u64) -> bool) {
-        let State { claims, ended, .. } = &mut *self.state.lock();
-        for claim in claims.range(Claim::all_of_group(group)).filter(|it| !kept(it.owner[1])) {
+        let LinkedSegmentsState { claims, ended, .. } = &mut *self.state.lock();
+        for claim in claims.range(SegmentClaim::all_of_group(group)).filter(|it| !kept(it.owner[1]))
+        {
             ended.entry(*claim).or_default();
         }
     }
@@ -79,7 +80,7 @@ impl Segments {
 
     /// The newest untrimmed segment that the log has freed. Newest first, so that the check of all
     /// segments after a start does not delay it.
-    fn due(&self, state: &State) -> Option<u64> {
+    fn due(&self, state: &LinkedSegmentsState) -> Option<u64> {
         let first = self.wal.upgrade()?.first_segment();
         state.untrimmed.range(..first).next_back().copied()
     }
@@ -102,7 +103,7 @@ impl Segments {
         };
         state.untrimmed.remove(&segment);
         let claims = state.claims.iter().filter(|claim| claim.segments().contains(&segment));
-        let claims: Vec<Claim> = claims.copied().collect();
+        let claims: Vec<SegmentClaim> = claims.copied().collect();
         drop(guard);
         let calls = self.trim(segment, &claims).inspect_err(|error| {
             if crate::env::is_no_space(error) {
@@ -112,7 +113,7 @@ impl Segments {
         Ok(1 + claims.len() + calls)
     }
 
-    fn trim(&self, segment: u64, claims: &[Claim]) -> io::Result<usize> {
+    fn trim(&self, segment: u64, claims: &[SegmentClaim]) -> io::Result<usize> {
         let mut used = Vec::new();
         for claim in claims {
             // A damaged claim may cover anything.

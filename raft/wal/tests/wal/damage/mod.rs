@@ -88,7 +88,7 @@ fn pages_of_the_last_batch_may_be_lost_in_any_order() {
 }
 
 /// Asserts that damage to any byte of the last batch rejects the log.
-fn no_torn_tail(dir: &Path, ends: &[usize]) {
+fn assert_last_batch_damage_is_rejected(dir: &Path, ends: &[usize]) {
     for offset in ends[1].next_multiple_of(8)..ends[2] {
         let damaged = copy(dir);
         flip(&segments(damaged.path())[0], offset);
@@ -102,14 +102,14 @@ fn no_torn_tail(dir: &Path, ends: &[usize]) {
 async fn the_last_batch_of_a_closed_log_is_no_torn_tail() {
     let dir = tempfile::tempdir().unwrap();
     let ends = three_batches(dir.path()).await;
-    no_torn_tail(dir.path(), &ends);
+    assert_last_batch_damage_is_rejected(dir.path(), &ends);
 }
 
 #[test]
 fn the_last_batch_of_a_log_that_was_opened_again_is_no_torn_tail() {
     let (dir, ends) = crashed_batches();
     let _wal = open(dir.path());
-    no_torn_tail(copy(dir.path()).path(), &ends);
+    assert_last_batch_damage_is_rejected(copy(dir.path()).path(), &ends);
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn the_last_batch_of_an_idle_log_is_no_torn_tail() {
     while std::fs::read(&manifest).unwrap() == unsealed {
         std::thread::yield_now();
     }
-    no_torn_tail(copy(dir.path()).path(), &ends);
+    assert_last_batch_damage_is_rejected(copy(dir.path()).path(), &ends);
 }
 
 #[tokio::test]
@@ -209,7 +209,7 @@ async fn an_unknown_version_is_rejected_and_named() {
 }
 
 #[tokio::test]
-async fn a_directory_has_one_user_and_must_be_writable() {
+async fn a_directory_is_locked_and_must_be_writable() {
     let dir = tempfile::tempdir().unwrap();
     let wal = open(dir.path());
     assert!(matches!(rejected(dir.path()), WalError::Locked(_)));

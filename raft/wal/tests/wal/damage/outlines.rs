@@ -125,10 +125,10 @@ async fn the_scrubber_has_a_damaged_segment_retired() {
         outlined_segments(dir.path()).await;
         let (wal, file) = (open(dir.path()), segments(dir.path())[1].clone());
         scrub(&wal);
-        assert_eq!(wal.on_damage(), []);
+        assert_eq!(wal.groups_pinning_damage(), []);
         harm(&file);
         scrub(&wal);
-        assert_eq!((wal.on_damage(), wal.stats().damaged_segments), (vec![ONE], 1));
+        assert_eq!((wal.groups_pinning_damage(), wal.stats().damaged_segments), (vec![ONE], 1));
         wal.group(ONE).purge(LogIndex(30), Bytes::new()).unwrap();
         vote(&wal.group(ONE), "after the purge");
         vote(&wal.group(ONE), "after the segments were freed");

@@ -64,7 +64,7 @@ async fn a_missing_segment_is_rejected() {
 }
 
 #[tokio::test]
-async fn the_newest_segments_are_missed() {
+async fn loss_of_the_newest_segments_is_detected() {
     let dir = tempfile::tempdir().unwrap();
     many_segments(dir.path()).await;
     let written = written_segments(dir.path());
@@ -109,7 +109,7 @@ async fn a_lost_manifest_is_replaced() {
 }
 
 #[tokio::test]
-async fn the_oldest_segment_is_missed_once_something_was_purged() {
+async fn loss_of_the_oldest_segment_is_detected_after_a_purge() {
     let dir = tempfile::tempdir().unwrap();
     let wal = open(dir.path());
     let log = wal.group(GroupId(1));

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::services::sqs::facts::Fate;
+use crate::services::sqs::facts::CallResult;
 
 mod read;
 
@@ -12,29 +12,29 @@ pub(super) use read::of;
 
 /// What happened to one stream. Each list is in the order in which the calls ended.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Facts {
-    pub(super) puts: Vec<Put>,
-    pub(super) reads: Vec<Read>,
-    pub(super) rejections: Vec<Rejection>,
+pub(super) struct StreamFacts {
+    pub(super) puts: Vec<PutFact>,
+    pub(super) reads: Vec<ReadFact>,
+    pub(super) rejections: Vec<RejectedCall>,
 }
 
 /// A record that was put, or the attempt.
 #[derive(Clone, Debug)]
-pub(super) struct Put {
+pub(super) struct PutFact {
     pub(super) call: usize,
     pub(super) key: String,
     /// What it says. No two have the same text.
     pub(super) text: String,
     pub(super) began: Duration,
     pub(super) ended: Duration,
-    pub(super) fate: Fate,
+    pub(super) result: CallResult,
     /// Where it is, if that was answered.
-    pub(super) place: Option<Place>,
+    pub(super) position: Option<ObservedPosition>,
 }
 
 /// The place of a record.
 #[derive(Clone, Debug)]
-pub(super) struct Place {
+pub(super) struct ObservedPosition {
     pub(super) shard: String,
     /// Its sequence number. All have the same length, so that they compare as texts.
     pub(super) number: String,
@@ -42,7 +42,7 @@ pub(super) struct Place {
 
 /// What one call read of a shard.
 #[derive(Clone, Debug)]
-pub(super) struct Read {
+pub(super) struct ReadFact {
     pub(super) call: usize,
     pub(super) shard: String,
     /// The sequence number that it goes on from; none at the beginning of the shard.
@@ -50,14 +50,14 @@ pub(super) struct Read {
     /// How many records it asked for.
     pub(super) limit: usize,
     pub(super) began: Duration,
-    pub(super) records: Vec<Record>,
+    pub(super) records: Vec<ObservedRecord>,
     /// At the end of a closed shard: those that take its place.
     pub(super) children: Option<Vec<String>>,
 }
 
 /// A record that was read.
 #[derive(Clone, Debug)]
-pub(super) struct Record {
+pub(super) struct ObservedRecord {
     pub(super) number: String,
     pub(super) key: String,
     pub(super) text: String,
@@ -65,7 +65,7 @@ pub(super) struct Record {
 
 /// A call that was rejected, or a subscription that an error ended.
 #[derive(Clone, Debug)]
-pub(super) struct Rejection {
+pub(super) struct RejectedCall {
     pub(super) call: usize,
     pub(super) operation: &'static str,
     pub(super) code: String,
@@ -73,9 +73,9 @@ pub(super) struct Rejection {
 
 /// All that is known of a shard's records: their texts, and a call that shows each, by their
 /// sequence numbers.
-pub(super) type Content<'a> = BTreeMap<&'a str, (&'a str, usize)>;
+pub(super) type ShardContent<'a> = BTreeMap<&'a str, (&'a str, usize)>;
 
-impl Read {
+impl ReadFact {
     /// The sequence number of its last record, or the one that it goes on from.
     pub(super) fn end(&self) -> Option<&str> {
         let last = self.records.last().map(|record| record.number.as_str());
@@ -83,11 +83,11 @@ impl Read {
     }
 }
 
-impl Facts {
+impl StreamFacts {
     /// What is known of each shard, by its id: what was read there, and what was acknowledged with
     /// a place there.
-    pub(super) fn shards(&self) -> BTreeMap<&str, Content<'_>> {
-        let mut shards: BTreeMap<&str, Content<'_>> = BTreeMap::new();
+    pub(super) fn shards(&self) -> BTreeMap<&str, ShardContent<'_>> {
+        let mut shards: BTreeMap<&str, ShardContent<'_>> = BTreeMap::new();
         for read in &self.reads {
             let shard = shards.entry(&read.shard).or_default();
             for record in &read.records {
@@ -95,20 +95,20 @@ impl Facts {
             }
         }
         for put in &self.puts {
-            if let Some(place) = &put.place {
-                let shard = shards.entry(&place.shard).or_default();
-                shard.entry(&place.number).or_insert((&put.text, put.call));
+            if let Some(position) = &put.position {
+                let shard = shards.entry(&position.shard).or_default();
+                shard.entry(&position.number).or_insert((&put.text, put.call));
             }
         }
         shards
     }
 
     /// The places of each text: sequence numbers, with a call that shows each.
-    pub(super) fn places(&self) -> BTreeMap<&str, BTreeMap<&str, usize>> {
-        let mut places: BTreeMap<&str, BTreeMap<&str, usize>> = BTreeMap::new();
+    pub(super) fn positions(&self) -> BTreeMap<&str, BTreeMap<&str, usize>> {
+        let mut positions: BTreeMap<&str, BTreeMap<&str, usize>> = BTreeMap::new();
         for (number, (text, call)) in self.shards().into_values().flatten() {
-            places.entry(text).or_default().insert(number, call);
+            positions.entry(text).or_default().insert(number, call);
         }
-        places
+        positions
     }
 }

@@ -4,23 +4,23 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::{Facts, Place, Put, Read, Record, Rejection};
-use crate::history::{Call, History, Outcome};
+use super::{ObservedPosition, ObservedRecord, PutFact, ReadFact, RejectedCall, StreamFacts};
+use crate::history::{CallHistory, CallOutcome, RecordedCall};
 use crate::services::kinesis::KINESIS;
 use crate::services::kinesis::workloads::text_of;
-use crate::services::sqs::facts::Fate;
+use crate::services::sqs::facts::CallResult;
 
 /// Where an iterator stands: the shard, and the sequence number that it goes on from.
 type Position = (String, Option<String>);
 
 /// What happened, by stream.
-pub(in crate::services::kinesis) fn of(history: &History) -> BTreeMap<String, Facts> {
-    let mut all: BTreeMap<String, Facts> = BTreeMap::new();
+pub(in crate::services::kinesis) fn of(history: &CallHistory) -> BTreeMap<String, StreamFacts> {
+    let mut all: BTreeMap<String, StreamFacts> = BTreeMap::new();
     let mut iterators: BTreeMap<String, Position> = BTreeMap::new();
     for call in history.of(KINESIS.name).filter(|call| call.input["DryRun"] != true) {
         let facts = all.entry(call.resource.label.clone()).or_default();
         if let Some(error) = error(call) {
-            facts.rejections.push(Rejection {
+            facts.rejections.push(RejectedCall {
                 call: call.number,
                 operation: call.operation,
                 code: text(&error["__type"]),
@@ -44,15 +44,15 @@ pub(in crate::services::kinesis) fn of(history: &History) -> BTreeMap<String, Fa
 }
 
 /// The error that rejected a call, or that ended its events.
-fn error(call: &Call) -> Option<&Value> {
+fn error(call: &RecordedCall) -> Option<&Value> {
     match &call.outcome {
-        Outcome::Rejected(error) => Some(error),
-        Outcome::Done(reply) => reply.get("Error"),
-        Outcome::Unknown(_) => None,
+        CallOutcome::Rejected(error) => Some(error),
+        CallOutcome::Done(reply) => reply.get("Error"),
+        CallOutcome::Unknown(_) => None,
     }
 }
 
-fn puts(call: &Call) -> impl Iterator<Item = Put> + '_ {
+fn puts(call: &RecordedCall) -> impl Iterator<Item = PutFact> + '_ {
     let batch = call.input["Records"].as_array();
     let is_batch = batch.is_some();
     let records = batch.map_or(std::slice::from_ref(&call.input), Vec::as_slice);
@@ -63,34 +63,34 @@ fn puts(call: &Call) -> impl Iterator<Item = Put> + '_ {
             false => reply,
         });
         let place = result.and_then(|result| {
-            Some(Place {
+            Some(ObservedPosition {
                 shard: result["ShardId"].as_str()?.to_owned(),
                 number: result["SequenceNumber"].as_str()?.to_owned(),
             })
         });
         let fate = match (&place, &call.outcome) {
-            (Some(_), _) => Fate::Done,
-            (None, Outcome::Rejected(_)) => Fate::Rejected,
+            (Some(_), _) => CallResult::Done,
+            (None, CallOutcome::Rejected(_)) => CallResult::Rejected,
             // A record that has failed by itself may have been put all the same.
-            (None, _) => Fate::Unknown,
+            (None, _) => CallResult::Unknown,
         };
-        Put {
+        PutFact {
             call: call.number,
             key: text(&record["PartitionKey"]),
             text: text_of(&record["Data"]),
             began: call.began,
             ended: call.ended,
-            fate,
-            place,
+            result: fate,
+            position: place,
         }
     })
 }
 
 /// None if the call brought nothing, or its iterator came from nowhere.
-fn read(call: &Call, iterators: &mut BTreeMap<String, Position>) -> Option<Read> {
+fn read(call: &RecordedCall, iterators: &mut BTreeMap<String, Position>) -> Option<ReadFact> {
     let reply = call.outcome.done()?;
     let (shard, after) = iterators.get(call.input["ShardIterator"].as_str()?)?.clone();
-    let mut read = Read {
+    let mut read = ReadFact {
         call: call.number,
         shard,
         after,
@@ -111,7 +111,7 @@ fn read(call: &Call, iterators: &mut BTreeMap<String, Position>) -> Option<Read>
 
 /// The records of a subscription, a read for each event. An event continues after the last record
 /// of the previous one.
-fn events(call: &Call) -> Vec<Read> {
+fn events(call: &RecordedCall) -> Vec<ReadFact> {
     let reply = call.outcome.done();
     let events = reply.and_then(|reply| reply["Events"].as_array());
     let position = &call.input["StartingPosition"]["SequenceNumber"];
@@ -119,7 +119,7 @@ fn events(call: &Call) -> Vec<Read> {
     let event = |event: &Value| {
         let records = records(event);
         let is_end = event["ContinuationSequenceNumber"].is_null();
-        let read = Read {
+        let read = ReadFact {
             call: call.number,
             shard: text(&call.input["ShardId"]),
             after: after.clone(),
@@ -135,9 +135,9 @@ fn events(call: &Call) -> Vec<Read> {
     events.into_iter().flatten().map(event).collect()
 }
 
-fn records(reply: &Value) -> Vec<Record> {
+fn records(reply: &Value) -> Vec<ObservedRecord> {
     let records = reply["Records"].as_array().into_iter().flatten();
-    let record = |record: &Value| Record {
+    let record = |record: &Value| ObservedRecord {
         number: text(&record["SequenceNumber"]),
         key: text(&record["PartitionKey"]),
         text: text_of(&record["Data"]),
@@ -162,8 +162,13 @@ mod tests {
 
     use super::*;
 
-    fn call(number: usize, operation: &'static str, input: Value, outcome: Outcome) -> Call {
-        Call {
+    fn call(
+        number: usize,
+        operation: &'static str,
+        input: Value,
+        outcome: CallOutcome,
+    ) -> RecordedCall {
+        RecordedCall {
             number,
             client: "c0".to_owned(),
             resource: KINESIS.resource("s"),
@@ -188,14 +193,14 @@ mod tests {
         ]});
         let input = json!({"Records": records});
         let put = |outcome| {
-            let history = History(vec![call(0, "PutRecords", input.clone(), outcome)]);
+            let history = CallHistory(vec![call(0, "PutRecords", input.clone(), outcome)]);
             let puts = of(&history).remove("s").unwrap().puts;
             assert_eq!((&*puts[1].text, &*puts[1].key), ("p0/00000002/", "k1"));
-            [puts[0].fate, puts[1].fate]
+            [puts[0].result, puts[1].result]
         };
-        assert_eq!(put(Outcome::Done(reply)), [Fate::Done, Fate::Unknown]);
-        assert_eq!(put(Outcome::Rejected(Value::Null)), [Fate::Rejected; 2]);
-        assert_eq!(put(Outcome::Unknown(String::new())), [Fate::Unknown; 2]);
+        assert_eq!(put(CallOutcome::Done(reply)), [CallResult::Done, CallResult::Unknown]);
+        assert_eq!(put(CallOutcome::Rejected(Value::Null)), [CallResult::Rejected; 2]);
+        assert_eq!(put(CallOutcome::Unknown(String::new())), [CallResult::Unknown; 2]);
     }
 
     #[test]
@@ -209,7 +214,8 @@ mod tests {
             {"Records": [record], "ContinuationSequenceNumber": "7"},
             {"Records": [], "ChildShards": [{"ShardId": "b"}]},
         ]});
-        let history = History(vec![call(0, "SubscribeToShard", input, Outcome::Done(reply))]);
+        let history =
+            CallHistory(vec![call(0, "SubscribeToShard", input, CallOutcome::Done(reply))]);
         let reads = of(&history).remove("s").unwrap().reads;
         let after: Vec<_> = reads.iter().map(|read| read.after.as_deref()).collect();
         assert_eq!(after, [Some("3"), Some("7")]);
@@ -220,8 +226,8 @@ mod tests {
     #[test]
     fn an_error_that_ends_a_subscription_is_a_rejection() {
         let reply = json!({"Events": [], "Error": {"__type": "ResourceNotFoundException"}});
-        let ended = call(0, "SubscribeToShard", json!({}), Outcome::Done(reply));
-        let rejections = of(&History(vec![ended])).remove("s").unwrap().rejections;
+        let ended = call(0, "SubscribeToShard", json!({}), CallOutcome::Done(reply));
+        let rejections = of(&CallHistory(vec![ended])).remove("s").unwrap().rejections;
         assert_eq!(rejections[0].code, "ResourceNotFoundException");
     }
 
@@ -229,24 +235,24 @@ mod tests {
     fn iterators_tell_where_reading_goes_on() {
         let record = json!({"SequenceNumber": "7", "PartitionKey": "k", "Data": "p0/00000001/"});
         let read = |iterator: &str| json!({"ShardIterator": iterator, "Limit": 5});
-        let history = History(vec![
+        let history = CallHistory(vec![
             call(
                 0,
                 "GetShardIterator",
                 json!({"ShardId": "a", "StartingSequenceNumber": "3"}),
-                Outcome::Done(json!({"ShardIterator": "i"})),
+                CallOutcome::Done(json!({"ShardIterator": "i"})),
             ),
             call(
                 1,
                 "GetRecords",
                 read("i"),
-                Outcome::Done(json!({"Records": [record], "NextShardIterator": "j"})),
+                CallOutcome::Done(json!({"Records": [record], "NextShardIterator": "j"})),
             ),
             call(
                 2,
                 "GetRecords",
                 read("j"),
-                Outcome::Done(json!({"Records": [], "ChildShards": [{"ShardId": "b"}]})),
+                CallOutcome::Done(json!({"Records": [], "ChildShards": [{"ShardId": "b"}]})),
             ),
         ]);
         let reads = of(&history).remove("s").unwrap().reads;

@@ -4,10 +4,10 @@
 
 use std::ops::Bound;
 
-use super::{Allowance, Finding};
-use crate::services::kinesis::facts::{Facts, Read};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::kinesis::facts::{ReadFact, StreamFacts};
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &StreamFacts, _: &RuleAllowance) -> Vec<RuleFinding> {
     let shards = facts.shards();
     let mut found = Vec::new();
     for read in &facts.reads {
@@ -15,26 +15,26 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
         if let Some(first) =
             first.filter(|first| after.is_some_and(|after| *first.number <= *after))
         {
-            let what = format!("{:?} comes again", first.text);
-            found.push(Finding::new(what, [read.call]));
+            let description = format!("{:?} comes again", first.text);
+            found.push(RuleFinding::new(description, [read.call]));
             continue;
         }
         let Some(shard) = shards.get(&*read.shard) else {
             continue;
         };
-        let is_there = |number: &str| read.records.iter().any(|record| record.number == number);
+        let is_present = |number: &str| read.records.iter().any(|record| record.number == number);
         let begin = after.map_or(Bound::Unbounded, Bound::Excluded);
         let mut passed = shard.range::<str, _>((begin, end(read)));
-        if let Some((_, (text, call))) = passed.find(|(number, _)| !is_there(number)) {
-            let what = format!("a read of {} passes over {text:?}", read.shard);
-            found.push(Finding::new(what, [*call, read.call]));
+        if let Some((_, (text, call))) = passed.find(|(number, _)| !is_present(number)) {
+            let description = format!("a read of {} passes over {text:?}", read.shard);
+            found.push(RuleFinding::new(description, [*call, read.call]));
         }
     }
     found
 }
 
 /// How far it should have read everything.
-fn end(read: &Read) -> Bound<&str> {
+fn end(read: &ReadFact) -> Bound<&str> {
     let numbers = read.records.iter().map(|record| record.number.as_str());
     match (&read.children, numbers.max().or(read.after.as_deref())) {
         (None, Some(end)) => Bound::Included(end),

@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-use super::{Allowance, Finding};
-use crate::services::kinesis::facts::{Facts, Put};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::kinesis::facts::{PutFact, StreamFacts};
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
-    let mut shards: BTreeMap<&str, BTreeMap<&str, &Put>> = BTreeMap::new();
+pub(super) fn check(facts: &StreamFacts, _: &RuleAllowance) -> Vec<RuleFinding> {
+    let mut shards: BTreeMap<&str, BTreeMap<&str, &PutFact>> = BTreeMap::new();
     for put in &facts.puts {
-        if let Some(place) = &put.place {
+        if let Some(place) = &put.position {
             let shard = shards.entry(&place.shard).or_default();
             shard.insert(&place.number, put);
         }
@@ -23,8 +23,9 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
         let mut left =
             left.into_iter().flat_map(|shard| shard.range::<str, _>((begin, Bound::Unbounded)));
         if let Some((_, put)) = left.find(|(_, put)| put.ended < read.began) {
-            let what = format!("a later read of {} does not find {:?}", read.shard, put.text);
-            found.push(Finding::new(what, [put.call, read.call]));
+            let description =
+                format!("a later read of {} does not find {:?}", read.shard, put.text);
+            found.push(RuleFinding::new(description, [put.call, read.call]));
         }
     }
     found

@@ -1,17 +1,17 @@
 //! A call puts each of its records once, however often the SDK retries it (`node/README.md`: every
 //! call has an idempotency key). The response gives the record's actual position.
 
-use super::{Allowance, Finding};
-use crate::services::kinesis::facts::Facts;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::kinesis::facts::StreamFacts;
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
-    let places = facts.places().into_iter();
+pub(super) fn check(facts: &StreamFacts, _: &RuleAllowance) -> Vec<RuleFinding> {
+    let places = facts.positions().into_iter();
     let doubled = places.filter(|(_, places)| places.len() > 1);
     doubled
         .map(|(text, places)| {
             let put = facts.puts.iter().filter(|put| put.text == text);
             let calls = put.map(|put| put.call).chain(places.values().copied());
-            Finding::new(format!("{text:?} has {} places", places.len()), calls)
+            RuleFinding::new(format!("{text:?} has {} places", places.len()), calls)
         })
         .collect()
 }
@@ -35,7 +35,7 @@ mod tests {
     fn a_record_is_elsewhere_than_was_answered() {
         let mut facts = story::put(&["a"]);
         story::read(&mut facts, None, &["a"]);
-        facts.puts[0].place.as_mut().unwrap().number = "7".to_owned();
+        facts.puts[0].position.as_mut().unwrap().number = "7".to_owned();
         assert_eq!(found(check, &facts).len(), 1);
     }
 }

@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Allowance, Finding};
-use crate::services::kinesis::facts::Facts;
-use crate::services::sqs::facts::Fate;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::kinesis::facts::StreamFacts;
+use crate::services::sqs::facts::CallResult;
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &StreamFacts, _: &RuleAllowance) -> Vec<RuleFinding> {
     let records = facts.reads.iter().flat_map(|read| {
         let records = read.records.iter();
         records.map(|record| ((&*record.text, &*record.key), read.call))
@@ -15,17 +15,17 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     let read: BTreeMap<(&str, &str), usize> = records.collect();
     let mut found = Vec::new();
     let mut put = BTreeSet::new();
-    for one in facts.puts.iter().filter(|put| put.fate != Fate::Rejected) {
+    for one in facts.puts.iter().filter(|put| put.result != CallResult::Rejected) {
         let record = (&*one.text, &*one.key);
         put.insert(record);
-        if one.fate == Fate::Done && !read.contains_key(&record) {
-            let what = format!("{:?} was acknowledged and never read", one.text);
-            found.push(Finding::new(what, [one.call]));
+        if one.result == CallResult::Done && !read.contains_key(&record) {
+            let description = format!("{:?} was acknowledged and never read", one.text);
+            found.push(RuleFinding::new(description, [one.call]));
         }
     }
     let strange = read.into_iter().filter(|(record, _)| !put.contains(record));
     found.extend(strange.map(|((text, key), call)| {
-        Finding::new(format!("{text:?} was read and never put under {key}"), [call])
+        RuleFinding::new(format!("{text:?} was read and never put under {key}"), [call])
     }));
     found
 }
@@ -40,7 +40,7 @@ mod tests {
         let mut facts = story::put(&["a", "b"]);
         story::read(&mut facts, None, &["a"]);
         assert_eq!(found(check, &facts), [r#""b" was acknowledged and never read"#]);
-        facts.puts[1].fate = Fate::Unknown;
+        facts.puts[1].result = CallResult::Unknown;
         assert_eq!(found(check, &facts), [""; 0]);
     }
 

@@ -2,10 +2,10 @@
 //! [`RULES`].
 
 use super::KINESIS;
-use super::facts::{self, Facts};
-use crate::history::History;
+use super::facts::{self, StreamFacts};
+use crate::history::CallHistory;
 use crate::rules::Violation;
-use crate::services::{Allowance, Finding};
+use crate::services::{RuleAllowance, RuleFinding};
 
 mod continued;
 mod current;
@@ -20,7 +20,7 @@ mod sequence;
 mod story;
 
 /// A rule of what clients saw of one stream.
-type Rule = fn(&Facts, &Allowance) -> Vec<Finding>;
+type Rule = fn(&StreamFacts, &RuleAllowance) -> Vec<RuleFinding>;
 
 const RULES: &[(&str, Rule)] = &[
     (LOST, lost::check),
@@ -38,7 +38,7 @@ const RULES: &[(&str, Rule)] = &[
 const LOST: &str = "lost";
 
 /// Every violation of any rule.
-pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> {
+pub(super) fn judge(history: &CallHistory, allowance: &RuleAllowance) -> Vec<Violation> {
     let mut all = Vec::new();
     for (label, stream) in facts::of(history) {
         let rules = RULES.iter();
@@ -51,7 +51,7 @@ pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> 
                     at: ended.max().unwrap_or_default(),
                     rule: (*name).to_owned(),
                     resource: Some(KINESIS.resource(&label)),
-                    what: found.what,
+                    what: found.description,
                     calls: found.calls,
                 }
             }));

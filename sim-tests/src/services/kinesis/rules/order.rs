@@ -4,13 +4,13 @@
 
 use std::collections::BTreeMap;
 
-use super::{Allowance, Finding};
-use crate::services::kinesis::facts::{Facts, Put};
-use crate::services::sqs::facts::Fate;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::kinesis::facts::{PutFact, StreamFacts};
+use crate::services::sqs::facts::CallResult;
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
-    let places = facts.places();
-    let mut keys: BTreeMap<&str, BTreeMap<&str, &Put>> = BTreeMap::new();
+pub(super) fn check(facts: &StreamFacts, _: &RuleAllowance) -> Vec<RuleFinding> {
+    let places = facts.positions();
+    let mut keys: BTreeMap<&str, BTreeMap<&str, &PutFact>> = BTreeMap::new();
     for put in &facts.puts {
         // One that is there twice is for another rule.
         let place = places.get(&*put.text).and_then(BTreeMap::first_key_value);
@@ -21,13 +21,17 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     }
     let mut found = Vec::new();
     for (key, puts) in keys {
-        let mut latest: Option<&Put> = None;
+        let mut latest: Option<&PutFact> = None;
         for put in puts.into_values() {
             let before = latest.filter(|latest| put.ended < latest.began);
-            if let Some(before) = before.filter(|_| put.fate == Fate::Done) {
+            if let Some(before) = before.filter(|_| put.result == CallResult::Done) {
                 let (first, second) = (&put.text, &before.text);
-                let what = format!("{first:?} was put before {second:?}, and comes after it");
-                found.push(Finding::new(format!("{key}: {what}"), [put.call, before.call]));
+                let description =
+                    format!("{first:?} was put before {second:?}, and comes after it");
+                found.push(RuleFinding::new(
+                    format!("{key}: {description}"),
+                    [put.call, before.call],
+                ));
             }
             if latest.is_none_or(|latest| latest.began < put.began) {
                 latest = Some(put);
@@ -46,10 +50,10 @@ mod tests {
     fn a_later_record_comes_first() {
         let mut facts = story::put(&["a", "b", "c"]);
         assert_eq!(found(check, &facts), [""; 0]);
-        let [a, b] = [0, 1].map(|put: usize| facts.puts[put].place.take());
-        (facts.puts[0].place, facts.puts[1].place) = (b, a);
-        let what = r#"k: "a" was put before "b", and comes after it"#;
-        assert_eq!(found(check, &facts), [what]);
+        let [a, b] = [0, 1].map(|put: usize| facts.puts[put].position.take());
+        (facts.puts[0].position, facts.puts[1].position) = (b, a);
+        let description = r#"k: "a" was put before "b", and comes after it"#;
+        assert_eq!(found(check, &facts), [description]);
         // They may have been put at the same time.
         facts.puts[1].began = facts.puts[0].ended;
         assert_eq!(found(check, &facts), [""; 0]);
@@ -58,7 +62,7 @@ mod tests {
     #[test]
     fn other_keys_have_an_order_of_their_own() {
         let mut facts = story::put(&["a", "b"]);
-        facts.puts[0].place.as_mut().unwrap().number = "3".to_owned();
+        facts.puts[0].position.as_mut().unwrap().number = "3".to_owned();
         assert_eq!(found(check, &facts).len(), 1);
         facts.puts[0].key = "other".to_owned();
         assert_eq!(found(check, &facts), [""; 0]);

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use super::{Allowance, Finding};
-use crate::services::kinesis::facts::Facts;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::kinesis::facts::StreamFacts;
 use crate::services::kinesis::workloads::PREFIX;
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &StreamFacts, _: &RuleAllowance) -> Vec<RuleFinding> {
     let mut stored = BTreeMap::new();
     for read in &facts.reads {
         for record in read.records.iter().filter(|record| record.text.starts_with(PREFIX)) {
@@ -17,8 +17,8 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     }
     let pairs = stored.iter().zip(stored.iter().skip(1));
     let found = pairs.filter_map(|(((lane, _), (first, one)), ((next, _), (second, other)))| {
-        let what = || format!("{second:?} is stored after {first:?}");
-        (lane == next && first >= second).then(|| Finding::new(what(), [*one, *other]))
+        let description = || format!("{second:?} is stored after {first:?}");
+        (lane == next && first >= second).then(|| RuleFinding::new(description(), [*one, *other]))
     });
     found.collect()
 }

@@ -1,8 +1,8 @@
 //! Valid calls are not rejected. Workloads make no invalid calls, so their history must explain
 //! every rejection.
 
-use super::{Allowance, Finding};
-use crate::services::kinesis::facts::Facts;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::kinesis::facts::StreamFacts;
 
 /// Operations, and their errors that have a reason in what workloads do.
 const REASONABLE: &[(&str, &str)] = &[
@@ -26,7 +26,7 @@ const REASONABLE: &[(&str, &str)] = &[
     ("GetRecords", "ExpiredIteratorException"),
 ];
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &StreamFacts, _: &RuleAllowance) -> Vec<RuleFinding> {
     let strange = facts.rejections.iter().filter(|rejection| {
         let mut reasonable = REASONABLE.iter();
         !reasonable.any(|(operation, code)| {
@@ -35,8 +35,9 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     });
     strange
         .map(|rejection| {
-            let what = format!("{} was rejected with {}", rejection.operation, rejection.code);
-            Finding::new(what, [rejection.call])
+            let description =
+                format!("{} was rejected with {}", rejection.operation, rejection.code);
+            RuleFinding::new(description, [rejection.call])
         })
         .collect()
 }
@@ -45,19 +46,19 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
 mod tests {
     use super::super::story::{self, found};
     use super::check;
-    use crate::services::kinesis::facts::Rejection;
+    use crate::services::kinesis::facts::RejectedCall;
 
     #[test]
     fn only_strange_rejections_are_noticed() {
         let mut facts = story::put(&[]);
         for operation in ["SplitShard", "PutRecord"] {
-            facts.rejections.push(Rejection {
+            facts.rejections.push(RejectedCall {
                 call: 0,
                 operation,
                 code: "ResourceInUseException".to_owned(),
             });
         }
-        let what = "PutRecord was rejected with ResourceInUseException";
-        assert_eq!(found(check, &facts), [what]);
+        let description = "PutRecord was rejected with ResourceInUseException";
+        assert_eq!(found(check, &facts), [description]);
     }
 }

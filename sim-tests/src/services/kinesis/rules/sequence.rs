@@ -2,17 +2,18 @@
 //! than those of the shards that it replaces (Kinesis: `SequenceNumber`; over lineages it is
 //! Millrace's promise, `node/services/kinesis/src/streams`).
 
-use super::{Allowance, Finding};
-use crate::services::kinesis::facts::Facts;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::kinesis::facts::StreamFacts;
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &StreamFacts, _: &RuleAllowance) -> Vec<RuleFinding> {
     let mut found = Vec::new();
     for read in &facts.reads {
         for pair in read.records.windows(2) {
             if pair[0].number >= pair[1].number {
                 let (first, second) = (&pair[0].text, &pair[1].text);
-                let what = format!("{second:?} has no greater number than {first:?} before it");
-                found.push(Finding::new(what, [read.call]));
+                let description =
+                    format!("{second:?} has no greater number than {first:?} before it");
+                found.push(RuleFinding::new(description, [read.call]));
             }
         }
     }
@@ -28,8 +29,9 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
                 && last >= first
             {
                 let (before, after, calls) = (before.0, after.0, [before.1, after.1]);
-                let what = format!("{after:?} of {child} has no greater number than {before:?}");
-                found.push(Finding::new(format!("{what} of {parent}"), calls));
+                let description =
+                    format!("{after:?} of {child} has no greater number than {before:?}");
+                found.push(RuleFinding::new(format!("{description} of {parent}"), calls));
             }
         }
     }

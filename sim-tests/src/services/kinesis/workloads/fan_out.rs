@@ -5,24 +5,24 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::reader::{Child, Place, Reader, Step, text};
+use super::reader::{ReaderPosition, ReaderStep, SimStreamReader, WaitingShard, text};
 use super::stream::{PAUSE, is_in_use};
-use super::{Manner, Stream};
-use crate::history::Outcome;
+use super::{CallStyle, SimStream};
+use crate::history::CallOutcome;
 
 /// Registers a consumer, however long that takes, and gives its ARN.
-pub(super) async fn register(stream: &Stream, name: &str) -> anyhow::Result<String> {
+pub(super) async fn register(stream: &SimStream, name: &str) -> anyhow::Result<String> {
     let summary = done(stream, "DescribeStreamSummary", json!({})).await?;
     let stream_arn = &summary["StreamDescriptionSummary"]["StreamARN"];
     let input = json!({"StreamARN": stream_arn, "ConsumerName": name});
     let mut may_exist = false;
     loop {
         match stream.call("RegisterStreamConsumer", input.clone()).await {
-            Outcome::Done(_) => break,
+            CallOutcome::Done(_) => break,
             // The call before this one was done after all.
-            Outcome::Rejected(error) if may_exist && is_in_use(&error) => break,
-            Outcome::Rejected(error) => anyhow::bail!("RegisterStreamConsumer: {error}"),
-            Outcome::Unknown(_) => {
+            CallOutcome::Rejected(error) if may_exist && is_in_use(&error) => break,
+            CallOutcome::Rejected(error) => anyhow::bail!("RegisterStreamConsumer: {error}"),
+            CallOutcome::Unknown(_) => {
                 may_exist = true;
                 tokio::time::sleep(PAUSE).await;
             }
@@ -34,19 +34,23 @@ pub(super) async fn register(stream: &Stream, name: &str) -> anyhow::Result<Stri
 }
 
 /// What a call that must succeed brings, however long that takes.
-async fn done(stream: &Stream, operation: &'static str, input: Value) -> anyhow::Result<Value> {
+async fn done(stream: &SimStream, operation: &'static str, input: Value) -> anyhow::Result<Value> {
     loop {
         match stream.call(operation, input.clone()).await {
-            Outcome::Done(reply) => return Ok(reply),
-            Outcome::Rejected(error) => anyhow::bail!("{operation}: {error}"),
-            Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
+            CallOutcome::Done(reply) => return Ok(reply),
+            CallOutcome::Rejected(error) => anyhow::bail!("{operation}: {error}"),
+            CallOutcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
         }
     }
 }
 
-impl Reader {
+impl SimStreamReader {
     /// Listens to a shard for a while.
-    pub(super) async fn listen(&mut self, place: &mut Place, consumer: &str) -> Step {
+    pub(super) async fn listen(
+        &mut self,
+        place: &mut ReaderPosition,
+        consumer: &str,
+    ) -> ReaderStep {
         let position = match &place.last {
             None => json!({"Type": "TRIM_HORIZON"}),
             Some(last) => json!({"Type": "AFTER_SEQUENCE_NUMBER", "SequenceNumber": last}),
@@ -56,14 +60,15 @@ impl Reader {
             "ShardId": place.shard,
             "StartingPosition": position,
         });
-        let manner = Manner {
-            listens: Duration::from_millis(*self.rng.pick(&[50, 500, 3_000])),
-            ..Manner::PATIENT
+        let style = CallStyle {
+            listen_time: Duration::from_millis(*self.rng.pick(&[50, 500, 3_000])),
+            ..CallStyle::SDK_DEFAULT
         };
-        let Outcome::Done(reply) = self.stream.call_so(manner, "SubscribeToShard", input).await
+        let CallOutcome::Done(reply) =
+            self.stream.call_with(style, "SubscribeToShard", input).await
         else {
             tokio::time::sleep(PAUSE).await;
-            return Step::Something;
+            return ReaderStep::Something;
         };
         for event in reply["Events"].as_array().into_iter().flatten() {
             let records = event["Records"].as_array();
@@ -73,12 +78,12 @@ impl Reader {
             match text(&event["ContinuationSequenceNumber"]) {
                 None => {
                     let children = event["ChildShards"].as_array().into_iter().flatten();
-                    return Step::End(children.filter_map(Child::read).collect());
+                    return ReaderStep::End(children.filter_map(WaitingShard::read).collect());
                 }
                 Some(next) if self.rng.percent(50) => place.last = Some(next),
                 Some(_) => {}
             }
         }
-        Step::Something
+        ReaderStep::Something
     }
 }

@@ -7,39 +7,39 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::stream::PAUSE;
-use super::{Context, Manner, Run, Stream, now, pause};
-use crate::history::Outcome;
+use super::{CallStyle, RunningWorkload, SimStream, WorkloadContext, now, pause};
+use crate::history::CallOutcome;
 use crate::rng::Rng;
 
 /// The first letter of these producers' records.
 pub(in crate::services::kinesis) const PREFIX: char = 'i';
 
 /// Two producers, until the load ends.
-pub(super) fn producers(context: &Context, stream: &Stream) -> Vec<Run> {
-    let start = |number| -> Run {
+pub(super) fn producers(context: &WorkloadContext, stream: &SimStream) -> Vec<RunningWorkload> {
+    let start = |number| -> RunningWorkload {
         let rng = context.rng.child(&format!("producer {number}"));
         Box::pin(run(stream.clone(), number, rng, context.setting.load_end))
     };
     (0..2).map(start).collect()
 }
 
-async fn run(stream: Stream, producer: u8, mut rng: Rng, until: Duration) -> anyhow::Result<()> {
+async fn run(stream: SimStream, producer: u8, mut rng: Rng, until: Duration) -> anyhow::Result<()> {
     let mut sent: Vec<Value> = Vec::new();
     while now() < until {
         let input = call(producer, sent.len(), &mut rng);
         // A call that the client has abandoned may still arrive, and race its retry.
-        let hasty = Manner {
+        let hasty = CallStyle {
             attempts: 1,
-            limit: Duration::from_millis(*rng.pick(&[20, 100, 4_000])),
-            ..Manner::PATIENT
+            timeout: Duration::from_millis(*rng.pick(&[20, 100, 4_000])),
+            ..CallStyle::SDK_DEFAULT
         };
-        stream.call_so(hasty, "PutRecords", input.clone()).await;
+        stream.call_with(hasty, "PutRecords", input.clone()).await;
         let pause_ms = *rng.pick(&[1, 100, 100, 3_000]);
         pause(&mut rng, pause_ms).await;
         while now() < until {
             match stream.call("PutRecords", input.clone()).await {
-                Outcome::Done(reply) if reply["FailedRecordCount"] == 0 => break,
-                Outcome::Rejected(error) => bail!("the newest call was rejected: {error}"),
+                CallOutcome::Done(reply) if reply["FailedRecordCount"] == 0 => break,
+                CallOutcome::Rejected(error) => bail!("the newest call was rejected: {error}"),
                 _ => sleep(PAUSE).await,
             }
         }

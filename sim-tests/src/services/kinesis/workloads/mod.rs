@@ -3,7 +3,7 @@
 //! the building blocks.
 
 use crate::now::now;
-use crate::services::{Context, Manner, Run, Workload, pause};
+use crate::services::{CallStyle, RunningWorkload, Workload, WorkloadContext, pause};
 
 mod fan_out;
 mod idempotent;
@@ -15,7 +15,7 @@ mod stream;
 
 pub(super) use idempotent::PREFIX;
 pub(super) use producer::text_of;
-use stream::{Shard, Stream};
+use stream::{SimShard, SimStream};
 
 /// All of them. Runs are drawn by their order.
 pub(super) const WORKLOADS: &[&Workload] = &[&resharded::RESHARDED, &resharded::IDEMPOTENT];

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{Context, Run, Stream, now, pause};
+use super::{RunningWorkload, SimStream, WorkloadContext, now, pause};
 use crate::rng::Rng;
-use crate::services::Manner;
+use crate::services::CallStyle;
 
 /// Partition keys of a stream.
 const KEYS: usize = 4;
@@ -39,13 +39,13 @@ impl Producing {
 }
 
 /// The producers of a stream, until the load ends.
-pub(super) fn producers(context: &Context, stream: &Stream) -> Vec<Run> {
+pub(super) fn producers(context: &WorkloadContext, stream: &SimStream) -> Vec<RunningWorkload> {
     let count = 1 + context.rng.child("producers").below(3);
     let all = (0..count).map(|number| {
         let mut rng = context.rng.child(&format!("producer {number}"));
-        let producer = Producer { number, what: Producing::draw(&mut rng), rng, records: 0 };
+        let producer = Producer { number, description: Producing::draw(&mut rng), rng, records: 0 };
         let (stream, until) = (stream.clone(), context.setting.load_end);
-        let run: Run = Box::pin(async move {
+        let run: RunningWorkload = Box::pin(async move {
             producer.run(&stream, until).await;
             Ok(())
         });
@@ -57,19 +57,19 @@ pub(super) fn producers(context: &Context, stream: &Stream) -> Vec<Run> {
 /// A producer at work.
 struct Producer {
     number: usize,
-    what: Producing,
+    description: Producing,
     rng: Rng,
     records: u64,
 }
 
 impl Producer {
-    async fn run(mut self, stream: &Stream, until: Duration) {
+    async fn run(mut self, stream: &SimStream, until: Duration) {
         while now() < until {
-            let manner = Manner {
-                lost: usize::from(self.rng.percent(self.what.lost_percent)),
-                ..Manner::PATIENT
+            let style = CallStyle {
+                lost_replies: usize::from(self.rng.percent(self.description.lost_percent)),
+                ..CallStyle::SDK_DEFAULT
             };
-            let (operation, input) = match self.rng.percent(self.what.batch_percent) {
+            let (operation, input) = match self.rng.percent(self.description.batch_percent) {
                 true => {
                     let records = 0..self.rng.range(1..21);
                     let records: Vec<Value> = records.map(|_| self.record()).collect();
@@ -77,15 +77,15 @@ impl Producer {
                 }
                 false => ("PutRecord", self.record()),
             };
-            stream.call_so(manner, operation, input).await;
-            pause(&mut self.rng, self.what.pause_ms).await;
+            stream.call_with(style, operation, input).await;
+            pause(&mut self.rng, self.description.pause_ms).await;
         }
     }
 
     /// Its data is Base64 as it stands, so that a history can be read without decoding it.
     fn record(&mut self) -> Value {
         self.records += 1;
-        let (producer, number, padding) = (self.number, self.records, self.what.padding);
+        let (producer, number, padding) = (self.number, self.records, self.description.padding);
         let key = format!("k{}", self.rng.below(KEYS));
         json!({"Data": format!("p{producer}/{number:08}/{:A<padding$}", ""), "PartitionKey": key})
     }
@@ -103,8 +103,8 @@ mod tests {
 
     #[test]
     fn data_is_base64_that_begins_with_the_text() {
-        let what = Producing { batch_percent: 0, lost_percent: 0, padding: 8, pause_ms: 0 };
-        let mut producer = Producer { number: 2, what, rng: Rng::new(1), records: 41 };
+        let description = Producing { batch_percent: 0, lost_percent: 0, padding: 8, pause_ms: 0 };
+        let mut producer = Producer { number: 2, description, rng: Rng::new(1), records: 41 };
         let data = producer.record()["Data"].take();
         assert_eq!(data, "p2/00000042/AAAAAAAA");
         assert_eq!(text_of(&data), "p2/00000042/");

@@ -7,30 +7,30 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::stream::PAUSE;
-use super::{Shard, Stream, now, pause};
-use crate::history::Outcome;
+use super::{SimShard, SimStream, now, pause};
+use crate::history::CallOutcome;
 use crate::rng::Rng;
 
 /// So many of a hundred iterators are thrown away: the reader goes on from a sequence number.
 const FORGOTTEN_PERCENT: u64 = 10;
 
 /// A reader at work.
-pub(super) struct Reader {
-    pub(super) stream: Stream,
+pub(super) struct SimStreamReader {
+    pub(super) stream: SimStream,
     pub(super) rng: Rng,
     /// The consumer that it is, if records are sent to it.
     consumer: Option<String>,
     /// Pause between two rounds, at most.
     pause_ms: u64,
-    reading: Vec<Place>,
+    reading: Vec<ReaderPosition>,
     /// Shards that were read to their end.
     done: BTreeSet<String>,
-    awaited: Vec<Child>,
+    awaited: Vec<WaitingShard>,
 }
 
 /// How far it has come in a shard.
 #[derive(Clone, Debug)]
-pub(super) struct Place {
+pub(super) struct ReaderPosition {
     pub(super) shard: String,
     /// The sequence number of the last record.
     pub(super) last: Option<String>,
@@ -39,26 +39,26 @@ pub(super) struct Place {
 
 /// A shard that waits until its parents were read.
 #[derive(Clone, Debug)]
-pub(super) struct Child {
+pub(super) struct WaitingShard {
     shard: String,
     parents: Vec<String>,
 }
 
 /// What a read came to.
-pub(super) enum Step {
+pub(super) enum ReaderStep {
     /// There was nothing to read.
     Nothing,
     /// There may be more.
     Something,
     /// The shard is closed, and was read to its end.
-    End(Vec<Child>),
+    End(Vec<WaitingShard>),
 }
 
-impl Reader {
+impl SimStreamReader {
     /// One that begins with these shards.
-    pub(super) fn new(stream: Stream, mut rng: Rng, shards: &[Shard]) -> Reader {
-        let first = shards.iter().map(|shard| Place::first(&shard.id));
-        Reader {
+    pub(super) fn new(stream: SimStream, mut rng: Rng, shards: &[SimShard]) -> SimStreamReader {
+        let first = shards.iter().map(|shard| ReaderPosition::first(&shard.id));
+        SimStreamReader {
             stream,
             pause_ms: *rng.pick(&[100, 500, 2_000]),
             rng,
@@ -70,12 +70,12 @@ impl Reader {
     }
 
     /// The same, but records are sent to this consumer.
-    pub(super) fn of_consumer(self, consumer: String) -> Reader {
-        Reader { consumer: Some(consumer), ..self }
+    pub(super) fn of_consumer(self, consumer: String) -> SimStreamReader {
+        SimStreamReader { consumer: Some(consumer), ..self }
     }
 
     /// Reads until then.
-    pub(super) async fn follow(mut self, until: Duration) -> anyhow::Result<Reader> {
+    pub(super) async fn follow(mut self, until: Duration) -> anyhow::Result<SimStreamReader> {
         while now() < until {
             self.round().await?;
             pause(&mut self.rng, self.pause_ms).await;
@@ -100,12 +100,12 @@ impl Reader {
                 None => self.read(&mut place).await?,
             };
             match step {
-                Step::Nothing => self.reading.push(place),
-                Step::Something => {
+                ReaderStep::Nothing => self.reading.push(place),
+                ReaderStep::Something => {
                     may_have_more = true;
                     self.reading.push(place);
                 }
-                Step::End(children) => {
+                ReaderStep::End(children) => {
                     may_have_more = true;
                     self.done.insert(place.shard);
                     self.awaited.extend(children);
@@ -118,29 +118,29 @@ impl Reader {
             match child.parents.iter().all(|parent| self.done.contains(parent)) {
                 // Each parent names it.
                 _ if is_known => {}
-                true => self.reading.push(Place::first(&child.shard)),
+                true => self.reading.push(ReaderPosition::first(&child.shard)),
                 false => self.awaited.push(child),
             }
         }
         Ok(may_have_more)
     }
 
-    async fn read(&mut self, place: &mut Place) -> anyhow::Result<Step> {
+    async fn read(&mut self, place: &mut ReaderPosition) -> anyhow::Result<ReaderStep> {
         let iterator = match place.iterator.take() {
             Some(iterator) => iterator,
             None => match self.iterator(place).await? {
                 Some(iterator) => iterator,
-                None => return Ok(Step::Something),
+                None => return Ok(ReaderStep::Something),
             },
         };
         let limit = *self.rng.pick(&[1, 5, 50, 1_000]);
         let input = json!({"ShardIterator": iterator, "Limit": limit});
         let reply = match self.stream.call("GetRecords", input).await {
-            Outcome::Done(reply) => reply,
+            CallOutcome::Done(reply) => reply,
             // An iterator may have run out meanwhile; the rule about rejections knows of others.
-            Outcome::Rejected(_) | Outcome::Unknown(_) => {
+            CallOutcome::Rejected(_) | CallOutcome::Unknown(_) => {
                 tokio::time::sleep(PAUSE).await;
-                return Ok(Step::Something);
+                return Ok(ReaderStep::Something);
             }
         };
         let last = reply["Records"].as_array().and_then(|records| records.last());
@@ -150,40 +150,43 @@ impl Reader {
         let is_empty = last.is_none();
         let Some(next) = text(&reply["NextShardIterator"]) else {
             let children = reply["ChildShards"].as_array().into_iter().flatten();
-            return Ok(Step::End(children.filter_map(Child::read).collect()));
+            return Ok(ReaderStep::End(children.filter_map(WaitingShard::read).collect()));
         };
         place.iterator = Some(next).filter(|_| !self.rng.percent(FORGOTTEN_PERCENT));
         Ok(match is_empty {
-            true => Step::Nothing,
-            false => Step::Something,
+            true => ReaderStep::Nothing,
+            false => ReaderStep::Something,
         })
     }
 
     /// An iterator for what comes next in a shard; none if nobody answers.
-    async fn iterator(&self, place: &Place) -> anyhow::Result<Option<String>> {
+    async fn iterator(&self, place: &ReaderPosition) -> anyhow::Result<Option<String>> {
         let mut input = json!({"ShardId": place.shard, "ShardIteratorType": "TRIM_HORIZON"});
         if let Some(last) = &place.last {
             input["ShardIteratorType"] = "AFTER_SEQUENCE_NUMBER".into();
             input["StartingSequenceNumber"] = last.clone().into();
         }
         match self.stream.call("GetShardIterator", input).await {
-            Outcome::Done(reply) => Ok(text(&reply["ShardIterator"])),
-            Outcome::Rejected(error) => anyhow::bail!("GetShardIterator {place:?}: {error}"),
-            Outcome::Unknown(_) => Ok(None),
+            CallOutcome::Done(reply) => Ok(text(&reply["ShardIterator"])),
+            CallOutcome::Rejected(error) => anyhow::bail!("GetShardIterator {place:?}: {error}"),
+            CallOutcome::Unknown(_) => Ok(None),
         }
     }
 }
 
-impl Place {
-    fn first(shard: &str) -> Place {
-        Place { shard: shard.to_owned(), last: None, iterator: None }
+impl ReaderPosition {
+    fn first(shard: &str) -> ReaderPosition {
+        ReaderPosition { shard: shard.to_owned(), last: None, iterator: None }
     }
 }
 
-impl Child {
-    pub(super) fn read(child: &Value) -> Option<Child> {
+impl WaitingShard {
+    pub(super) fn read(child: &Value) -> Option<WaitingShard> {
         let parents = child["ParentShards"].as_array()?.iter();
-        Some(Child { shard: text(&child["ShardId"])?, parents: parents.filter_map(text).collect() })
+        Some(WaitingShard {
+            shard: text(&child["ShardId"])?,
+            parents: parents.filter_map(text).collect(),
+        })
     }
 }
 

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{Shard, Stream, now, pause};
+use super::{SimShard, SimStream, now, pause};
 use crate::rng::Rng;
 
 /// A stream with so many open shards gets no more.
 const OPEN_MAX: usize = 4;
 
 /// Reshards until then. What is rejected, because another change is under way, is not tried again.
-pub(super) async fn run(stream: Stream, mut rng: Rng, until: Duration) -> anyhow::Result<()> {
+pub(super) async fn run(stream: SimStream, mut rng: Rng, until: Duration) -> anyhow::Result<()> {
     let pause_ms = *rng.pick(&[1_500, 4_000, 15_000]);
     loop {
         pause(&mut rng, pause_ms).await;
@@ -28,7 +28,7 @@ pub(super) async fn run(stream: Stream, mut rng: Rng, until: Duration) -> anyhow
 }
 
 /// A change of shards that are in the order of their hash keys.
-fn change(rng: &mut Rng, open: &[Shard]) -> Option<(&'static str, Value)> {
+fn change(rng: &mut Rng, open: &[SimShard]) -> Option<(&'static str, Value)> {
     if open.len() > 1 && (open.len() >= OPEN_MAX || rng.percent(50)) {
         let first = rng.below(open.len() - 1);
         let (one, other) = (&open[first], &open[first + 1]);
@@ -47,8 +47,8 @@ fn change(rng: &mut Rng, open: &[Shard]) -> Option<(&'static str, Value)> {
 mod tests {
     use super::*;
 
-    fn shard(id: &str, first: u128, last: u128) -> Shard {
-        Shard { id: id.to_owned(), keys: (first, last), is_open: true }
+    fn shard(id: &str, first: u128, last: u128) -> SimShard {
+        SimShard { id: id.to_owned(), keys: (first, last), is_open: true }
     }
 
     #[test]

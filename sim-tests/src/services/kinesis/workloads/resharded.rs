@@ -4,8 +4,10 @@ use std::time::Duration;
 
 use futures::future::{try_join, try_join_all};
 
-use super::reader::Reader;
-use super::{Context, Run, Stream, Workload, fan_out, idempotent, producer, reshard};
+use super::reader::SimStreamReader;
+use super::{
+    RunningWorkload, SimStream, Workload, WorkloadContext, fan_out, idempotent, producer, reshard,
+};
 
 /// So many of a hundred readers have records sent to them.
 const SENT_PERCENT: u64 = 40;
@@ -25,16 +27,19 @@ pub(super) const IDEMPOTENT: Workload = Workload {
     ..RESHARDED
 };
 
-async fn run(context: Context, producers: fn(&Context, &Stream) -> Vec<Run>) -> anyhow::Result<()> {
+async fn run(
+    context: WorkloadContext,
+    producers: fn(&WorkloadContext, &SimStream) -> Vec<RunningWorkload>,
+) -> anyhow::Result<()> {
     let mut rng = context.rng.child("stream");
-    let stream = Stream::create(&context, rng.range(1..3)).await?;
+    let stream = SimStream::create(&context, rng.range(1..3)).await?;
     let until = context.setting.load_end;
     let shards = stream.shards().await?;
     let readers = (0..rng.range(1..3)).map(async |number| {
         let name = format!("reader {number}");
         let mut rng = context.rng.child(&name);
         let is_sent = rng.percent(SENT_PERCENT);
-        let reader = Reader::new(stream.clone(), rng, &shards);
+        let reader = SimStreamReader::new(stream.clone(), rng, &shards);
         let reader = match is_sent {
             true => reader.of_consumer(fan_out::register(&stream, &format!("c{number}")).await?),
             false => reader,
@@ -46,6 +51,6 @@ async fn run(context: Context, producers: fn(&Context, &Stream) -> Vec<Run>) -> 
     let (_, readers) = try_join(try_join_all(work), try_join_all(readers)).await?;
     // Nothing is put any more, so that who finds nothing has read everything.
     context.phase("reads what is left");
-    try_join_all(readers.into_iter().map(Reader::finish)).await?;
+    try_join_all(readers.into_iter().map(SimStreamReader::finish)).await?;
     Ok(())
 }

@@ -5,29 +5,29 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::{Call, History};
+use crate::history::{CallHistory, RecordedCall};
 use crate::services::published::messages;
 use crate::services::sns::SNS;
-use crate::services::sqs::facts::{Facts, Fate, Send};
+use crate::services::sqs::facts::{CallResult, QueueHistory, SendFact};
 
 mod subscription;
 
-pub(super) use subscription::Subscription;
+pub(super) use subscription::SubscriptionFacts;
 
 /// What happened to one topic.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Topic {
+pub(super) struct TopicFacts {
     /// What was published, as if it had been sent to a queue.
-    pub(super) published: Facts,
+    pub(super) published: QueueHistory,
     /// The kinds of messages, by text: filters ask for them.
     pub(super) kinds: BTreeMap<String, String>,
     /// In the order in which they began.
-    pub(super) subscriptions: Vec<Subscription>,
+    pub(super) subscriptions: Vec<SubscriptionFacts>,
 }
 
 /// What happened, by topic.
-pub(super) fn of(history: &History) -> BTreeMap<String, Topic> {
-    let mut all: BTreeMap<String, Topic> = BTreeMap::new();
+pub(super) fn of(history: &CallHistory) -> BTreeMap<String, TopicFacts> {
+    let mut all: BTreeMap<String, TopicFacts> = BTreeMap::new();
     for call in history.of(SNS.name) {
         let topic = all.entry(call.resource.label.clone()).or_default();
         topic.published.take(&as_sent(call));
@@ -37,7 +37,7 @@ pub(super) fn of(history: &History) -> BTreeMap<String, Topic> {
 }
 
 /// A call as a queue would have got it.
-fn as_sent(call: &Call) -> Call {
+fn as_sent(call: &RecordedCall) -> RecordedCall {
     let mut call = call.clone();
     let rename = |value: &mut serde_json::Value, from: &str, to: &str| {
         if let Some(members) = value.as_object_mut()
@@ -59,8 +59,8 @@ fn as_sent(call: &Call) -> Call {
     call
 }
 
-impl Topic {
-    fn take(&mut self, call: &Call) {
+impl TopicFacts {
+    fn take(&mut self, call: &RecordedCall) {
         for message in messages(call) {
             let kind = &message["MessageAttributes"]["kind"]["StringValue"];
             if let (Some(text), Some(kind)) = (message["Message"].as_str(), kind.as_str()) {
@@ -81,7 +81,7 @@ impl Topic {
     }
 
     /// The subscriptions of a queue, by its name.
-    pub(super) fn of_queue(&self, name: &str) -> impl Iterator<Item = &Subscription> + Clone {
+    pub(super) fn of_queue(&self, name: &str) -> impl Iterator<Item = &SubscriptionFacts> + Clone {
         self.subscriptions.iter().filter(move |one| one.queue == name)
     }
 
@@ -91,16 +91,16 @@ impl Topic {
     }
 
     /// What was published, by text.
-    pub(super) fn sends(&self) -> BTreeMap<&str, &Send> {
+    pub(super) fn sends(&self) -> BTreeMap<&str, &SendFact> {
         let sends = self.published.sends.iter();
         sends.map(|send| (send.body.as_str(), send)).collect()
     }
 
-    /// What was published under one key: see [`Send::key`]. Without one it is the text.
-    pub(super) fn by_key(&self) -> BTreeMap<&str, Vec<&Send>> {
-        let mut all: BTreeMap<&str, Vec<&Send>> = BTreeMap::new();
+    /// What was published under one key: see [`SendFact::key`]. Without one it is the text.
+    pub(super) fn by_key(&self) -> BTreeMap<&str, Vec<&SendFact>> {
+        let mut all: BTreeMap<&str, Vec<&SendFact>> = BTreeMap::new();
         let sends = self.published.sends.iter();
-        for send in sends.filter(|send| send.fate != Fate::Rejected) {
+        for send in sends.filter(|send| send.result != CallResult::Rejected) {
             let key = send.key().unwrap_or(&send.body);
             all.entry(key).or_default().push(send);
         }

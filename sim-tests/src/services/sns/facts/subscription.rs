@@ -8,13 +8,13 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::history::{Call, Outcome};
+use crate::history::{CallOutcome, RecordedCall};
 use crate::services::published::endpoint;
-use crate::services::sqs::facts::{Fate, Send};
+use crate::services::sqs::facts::{CallResult, SendFact};
 
 /// One subscription of a queue, from `Subscribe` to `Unsubscribe`.
 #[derive(Clone, Debug, Default)]
-pub(in crate::services::sns) struct Subscription {
+pub(in crate::services::sns) struct SubscriptionFacts {
     /// The queue's name.
     pub(in crate::services::sns) queue: String,
     /// Known once the subscription was acknowledged.
@@ -29,12 +29,12 @@ pub(in crate::services::sns) struct Subscription {
     pub(in crate::services::sns) ended: Option<Duration>,
     /// The calls that made it and ended it.
     pub(in crate::services::sns) calls: Vec<usize>,
-    pub(in crate::services::sns) filters: Vec<Filter>,
+    pub(in crate::services::sns) filters: Vec<FilterFact>,
 }
 
 /// A filter policy, and the call that set it.
 #[derive(Clone, Debug)]
-pub(in crate::services::sns) struct Filter {
+pub(in crate::services::sns) struct FilterFact {
     /// None lets everything pass.
     kinds: Option<BTreeSet<String>>,
     began: Duration,
@@ -44,39 +44,39 @@ pub(in crate::services::sns) struct Filter {
 
 /// Takes down a call that subscribes a queue. Until one is answered, all calls for a queue are for
 /// one subscription.
-pub(super) fn begin(all: &mut Vec<Subscription>, call: &Call) {
+pub(super) fn begin(all: &mut Vec<SubscriptionFacts>, call: &RecordedCall) {
     let queue = endpoint(call);
-    let is_open = |one: &Subscription| one.queue == queue && one.there.is_none();
+    let is_open = |one: &SubscriptionFacts| one.queue == queue && one.there.is_none();
     let mut subscription = match all.iter().position(is_open) {
         Some(place) => all.remove(place),
-        None => Subscription { queue, began: call.began, ..Subscription::default() },
+        None => SubscriptionFacts { queue, began: call.began, ..SubscriptionFacts::default() },
     };
     subscription.calls.push(call.number);
     let policy = &call.input["Attributes"]["FilterPolicy"];
-    subscription.filters.push(Filter::of(policy, call));
-    if let Outcome::Done(reply) = &call.outcome {
+    subscription.filters.push(FilterFact::of(policy, call));
+    if let CallOutcome::Done(reply) = &call.outcome {
         subscription.arn = reply["SubscriptionArn"].as_str().unwrap_or_default().to_owned();
         subscription.there = Some(call.ended);
     }
     all.push(subscription);
 }
 
-impl Subscription {
+impl SubscriptionFacts {
     /// Takes down a call that ends it or sets an attribute.
-    pub(in crate::services::sns) fn change(&mut self, call: &Call) {
+    pub(in crate::services::sns) fn change(&mut self, call: &RecordedCall) {
         self.calls.push(call.number);
-        let is_done = matches!(call.outcome, Outcome::Done(_));
+        let is_done = matches!(call.outcome, CallOutcome::Done(_));
         if call.operation == "Unsubscribe" {
             self.ending.get_or_insert(call.began);
             self.ended = self.ended.or(is_done.then_some(call.ended));
         } else if call.input["AttributeName"] == "FilterPolicy" {
-            self.filters.push(Filter::of(&call.input["AttributeValue"], call));
+            self.filters.push(FilterFact::of(&call.input["AttributeValue"], call));
         }
     }
 
     /// Whether a message may have been published while it was there.
-    pub(in crate::services::sns) fn may_get(&self, send: &Send) -> bool {
-        let is_later = send.fate != Fate::Done || send.ended >= self.began;
+    pub(in crate::services::sns) fn may_get(&self, send: &SendFact) -> bool {
+        let is_later = send.result != CallResult::Done || send.ended >= self.began;
         is_later && self.ended.is_none_or(|ended| send.began <= ended)
     }
 
@@ -88,8 +88,8 @@ impl Subscription {
 
     /// The filters that a message may meet that was published from then on: filters are asked when
     /// it is delivered.
-    fn filters_from(&self, began: Duration) -> impl Iterator<Item = &Filter> {
-        let is_over = move |old: &Filter| {
+    fn filters_from(&self, began: Duration) -> impl Iterator<Item = &FilterFact> {
+        let is_over = move |old: &FilterFact| {
             let mut newer = self.filters.iter().filter(|new| new.is_done);
             newer.any(|new| new.began >= old.ended && new.ended < began)
         };
@@ -107,19 +107,19 @@ impl Subscription {
     }
 }
 
-impl Filter {
+impl FilterFact {
     /// The policies of workloads ask for nothing but the kind.
-    fn of(policy: &Value, call: &Call) -> Filter {
+    fn of(policy: &Value, call: &RecordedCall) -> FilterFact {
         let policy = policy.as_str().and_then(|text| serde_json::from_str(text).ok());
         let kinds = policy.map(|policy: Value| {
             let kinds = policy["kind"].as_array().into_iter().flatten();
             kinds.filter_map(|kind| kind.as_str().map(str::to_owned)).collect()
         });
-        Filter {
+        FilterFact {
             kinds,
             began: call.began,
             ended: call.ended,
-            is_done: matches!(call.outcome, Outcome::Done(_)),
+            is_done: matches!(call.outcome, CallOutcome::Done(_)),
         }
     }
 

@@ -1,10 +1,14 @@
 //! A queue gets only messages that match its filter policy (SNS: subscription filter policies). On
 //! AWS a changed policy takes up to 15 minutes to apply. Here it applies once the call returns.
 
-use super::{Allowance, Finding, Topic};
-use crate::services::sqs::facts::Facts;
+use super::{RuleAllowance, RuleFinding, TopicFacts};
+use crate::services::sqs::facts::QueueHistory;
 
-pub(super) fn check(topic: &Topic, queue: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(
+    topic: &TopicFacts,
+    queue: &QueueHistory,
+    _: &RuleAllowance,
+) -> Vec<RuleFinding> {
     let mut found = Vec::new();
     let published = topic.sends();
     for delivery in &queue.deliveries {
@@ -15,9 +19,9 @@ pub(super) fn check(topic: &Topic, queue: &Facts, _: &Allowance) -> Vec<Finding>
         let mut there = topic.of_queue(&queue.name).filter(|one| one.may_get(send));
         let is_wanted = there.clone().any(|one| one.may_want(kind, send.began));
         if let Some(subscription) = there.next().filter(|_| !is_wanted) {
-            let what = format!("no filter lets {:?} pass, which is {kind}", send.body);
+            let description = format!("no filter lets {:?} pass, which is {kind}", send.body);
             let calls = [send.call, delivery.call].into_iter();
-            found.push(Finding::new(what, calls.chain(subscription.calls.clone())));
+            found.push(RuleFinding::new(description, calls.chain(subscription.calls.clone())));
         }
     }
     found

@@ -1,11 +1,15 @@
 //! FIFO: a FIFO queue gets the messages of a group in the order in which they were published (SNS:
 //! message ordering for FIFO topics).
 
-use super::{Allowance, Finding, Topic};
-use crate::services::sqs::facts::Facts;
+use super::{RuleAllowance, RuleFinding, TopicFacts};
+use crate::services::sqs::facts::QueueHistory;
 use crate::services::sqs::rules::out_of_order;
 
-pub(super) fn check(topic: &Topic, queue: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(
+    topic: &TopicFacts,
+    queue: &QueueHistory,
+    _: &RuleAllowance,
+) -> Vec<RuleFinding> {
     if !queue.name.ends_with(".fifo") {
         return Vec::new();
     }

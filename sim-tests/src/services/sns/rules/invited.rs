@@ -1,10 +1,14 @@
 //! A queue gets only messages published while it is subscribed (`raft/machine/src/topic`). It gets
 //! none from before `Subscribe` began, or from after `Unsubscribe` was acknowledged.
 
-use super::{Allowance, Finding, Topic};
-use crate::services::sqs::facts::Facts;
+use super::{RuleAllowance, RuleFinding, TopicFacts};
+use crate::services::sqs::facts::QueueHistory;
 
-pub(super) fn check(topic: &Topic, queue: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(
+    topic: &TopicFacts,
+    queue: &QueueHistory,
+    _: &RuleAllowance,
+) -> Vec<RuleFinding> {
     let mut found = Vec::new();
     let published = topic.sends();
     for delivery in &queue.deliveries {
@@ -14,10 +18,10 @@ pub(super) fn check(topic: &Topic, queue: &Facts, _: &Allowance) -> Vec<Finding>
         };
         let mut subscriptions = topic.of_queue(&queue.name);
         if !subscriptions.clone().any(|one| one.may_get(send)) {
-            let what = format!("{:?} was published while it was not subscribed", send.body);
+            let description = format!("{:?} was published while it was not subscribed", send.body);
             let calls = subscriptions.by_ref().flat_map(|one| one.calls.clone());
             let calls = [send.call, delivery.call].into_iter().chain(calls);
-            found.push(Finding::new(what, calls));
+            found.push(RuleFinding::new(description, calls));
         }
     }
     found

@@ -7,10 +7,14 @@
 
 use std::collections::BTreeSet;
 
-use super::{Allowance, Finding, Topic};
-use crate::services::sqs::facts::{Facts, Fate};
+use super::{RuleAllowance, RuleFinding, TopicFacts};
+use crate::services::sqs::facts::{CallResult, QueueHistory};
 
-pub(super) fn check(topic: &Topic, queue: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(
+    topic: &TopicFacts,
+    queue: &QueueHistory,
+    _: &RuleAllowance,
+) -> Vec<RuleFinding> {
     if queue.deleted {
         return Vec::new();
     }
@@ -18,7 +22,7 @@ pub(super) fn check(topic: &Topic, queue: &Facts, _: &Allowance) -> Vec<Finding>
     let got: BTreeSet<&str> = got.map(|delivery| delivery.body.as_str()).collect();
     let mut found = Vec::new();
     for sends in topic.by_key().into_values() {
-        let Some(send) = sends.iter().find(|send| send.fate == Fate::Done) else {
+        let Some(send) = sends.iter().find(|send| send.result == CallResult::Done) else {
             continue;
         };
         // Any of them may be the one that was published, and the others its duplicates.
@@ -29,9 +33,9 @@ pub(super) fn check(topic: &Topic, queue: &Facts, _: &Allowance) -> Vec<Finding>
         });
         let is_there = sends.iter().any(|send| got.contains(send.body.as_str()));
         if must_get && !is_there && began > queue.created {
-            let what = format!("{:?} was published and never received", send.body);
+            let description = format!("{:?} was published and never received", send.body);
             let calls = topic.of_queue(&queue.name).flat_map(|one| one.calls.clone());
-            found.push(Finding::new(what, [send.call].into_iter().chain(calls)));
+            found.push(RuleFinding::new(description, [send.call].into_iter().chain(calls)));
         }
     }
     found

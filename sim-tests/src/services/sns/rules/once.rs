@@ -9,14 +9,18 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Allowance, Finding, Topic};
-use crate::services::sqs::facts::{Delivery, Facts};
+use super::{RuleAllowance, RuleFinding, TopicFacts};
+use crate::services::sqs::facts::{DeliveryFact, QueueHistory};
 
 /// Calls under one id that are nearer to each other are one message.
 const INTERVAL: Duration = Duration::from_secs(5 * 60);
 
-pub(super) fn check(topic: &Topic, queue: &Facts, allowance: &Allowance) -> Vec<Finding> {
-    let mut texts: BTreeMap<&str, Vec<&Delivery>> = BTreeMap::new();
+pub(super) fn check(
+    topic: &TopicFacts,
+    queue: &QueueHistory,
+    allowance: &RuleAllowance,
+) -> Vec<RuleFinding> {
+    let mut texts: BTreeMap<&str, Vec<&DeliveryFact>> = BTreeMap::new();
     for delivery in &queue.deliveries {
         texts.entry(&delivery.body).or_default().push(delivery);
     }
@@ -33,9 +37,9 @@ pub(super) fn check(topic: &Topic, queue: &Facts, allowance: &Allowance) -> Vec<
             ids.entry(&delivery.message_id).or_insert(delivery.call);
         }
         if ids.len() > 1 {
-            let what = format!("{key:?} was published once and has {} ids", ids.len());
+            let description = format!("{key:?} was published once and has {} ids", ids.len());
             let calls = sends.iter().map(|send| send.call).chain(ids.into_values());
-            found.push(Finding::new(what, calls));
+            found.push(RuleFinding::new(description, calls));
         }
     }
     found

@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::finish::finish;
 use super::publish::{KINDS, filter, publishers};
-use super::{Context, Queue, Run, Topic, Workload};
+use super::{RunningWorkload, SimQueue, SimTopic, Workload, WorkloadContext};
 use crate::rng::Rng;
 use crate::services::sqs::consumers;
 
@@ -21,14 +21,14 @@ pub(super) const CHANGING: Workload = Workload {
 
 const GUESTS: usize = 2;
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queues");
-    let topic = Topic::create(&context, false).await?;
+    let topic = SimTopic::create(&context, false).await?;
     let (mut queues, mut work) = (Vec::new(), Vec::new());
     for number in 0..=GUESTS {
         let name = format!("{}-{number}", context.name);
         let timeout = json!({"VisibilityTimeout": rng.range(2..20)});
-        let queue = Queue::create(&context, &name, &name, timeout).await?;
+        let queue = SimQueue::create(&context, &name, &name, timeout).await?;
         work.extend(consumers(&context, &queue));
         if number == 0 {
             topic.subscribe(&queue, json!({})).await?;
@@ -38,7 +38,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
                 queue: queue.clone(),
                 rng: rng.child(&format!("guest {number}")),
             };
-            let guest: Run = Box::pin(guest.run(context.setting.load_end));
+            let guest: RunningWorkload = Box::pin(guest.run(context.setting.load_end));
             work.push(guest);
         }
         queues.push(queue);
@@ -50,8 +50,8 @@ async fn run(context: Context) -> anyhow::Result<()> {
 
 /// A queue that comes and goes, and stays in the end.
 struct Guest {
-    topic: Topic,
-    queue: Queue,
+    topic: SimTopic,
+    queue: SimQueue,
     rng: Rng,
 }
 

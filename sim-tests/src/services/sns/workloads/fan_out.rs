@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::finish::finish;
 use super::publish::{filter, publishers};
-use super::{Context, Queue, Topic, Workload};
+use super::{SimQueue, SimTopic, Workload, WorkloadContext};
 use crate::services::sqs::consumers;
 
 pub(super) const FAN_OUT: Workload = Workload {
@@ -17,7 +17,7 @@ pub(super) const FAN_OUT: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("subscriptions");
     let subscriptions = [
         ("raw", json!({"RawMessageDelivery": "true"})),
@@ -34,9 +34,9 @@ async fn run(context: Context) -> anyhow::Result<()> {
     for (which, _) in &subscriptions {
         let name = format!("{}-{which}", context.name);
         let timeout = json!({"VisibilityTimeout": rng.range(2..20)});
-        queues.push(Queue::create(&context, &name, &name, timeout).await?);
+        queues.push(SimQueue::create(&context, &name, &name, timeout).await?);
     }
-    let topic = Topic::create(&context, false).await?;
+    let topic = SimTopic::create(&context, false).await?;
     let mut work = Vec::new();
     for (queue, (_, attributes)) in queues.iter().zip(subscriptions) {
         topic.subscribe(queue, attributes).await?;

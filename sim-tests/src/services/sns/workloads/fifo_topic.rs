@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::finish::finish;
 use super::publish::publishers;
-use super::{Context, Queue, Topic, Workload};
+use super::{SimQueue, SimTopic, Workload, WorkloadContext};
 use crate::services::sqs::{consumers, fifo};
 
 pub(super) const FIFO_TOPIC: Workload = Workload {
@@ -18,14 +18,14 @@ pub(super) const FIFO_TOPIC: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queues");
-    let topic = Topic::create(&context, true).await?;
+    let topic = SimTopic::create(&context, true).await?;
     let (mut queues, mut work) = (Vec::new(), Vec::new());
     for (end, mut attributes) in [(".fifo", fifo(&context, "it")), ("", json!({}))] {
         attributes["VisibilityTimeout"] = rng.range(2..20).into();
         let label = format!("{}-subscribed{end}", context.name);
-        let queue = Queue::create(&context, &label, &label, attributes).await?;
+        let queue = SimQueue::create(&context, &label, &label, attributes).await?;
         let raw = rng.percent(50).to_string();
         topic.subscribe(&queue, json!({"RawMessageDelivery": raw})).await?;
         work.extend(consumers(&context, &queue));

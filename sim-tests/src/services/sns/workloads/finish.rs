@@ -8,8 +8,8 @@ use serde_json::{Value, json};
 
 use super::publish::{FOR_ALL, message};
 use super::topic::PAUSE;
-use super::{Context, Queue, Topic, now};
-use crate::history::Outcome;
+use super::{SimQueue, SimTopic, WorkloadContext, now};
+use crate::history::CallOutcome;
 use crate::services::published::text;
 use crate::services::sqs::{delete_batch, drain, received};
 
@@ -19,10 +19,10 @@ const TIMEOUT: Duration = Duration::from_secs(200);
 
 /// Waits until the subscribed queues have got everything, and nothing is left in them.
 pub(super) async fn finish(
-    context: &Context,
-    topic: &Topic,
+    context: &WorkloadContext,
+    topic: &SimTopic,
     fifo: bool,
-    queues: &[Queue],
+    queues: &[SimQueue],
 ) -> anyhow::Result<()> {
     context.phase("publishes the last message");
     let last = last_message(topic, fifo).await?;
@@ -32,7 +32,7 @@ pub(super) async fn finish(
 }
 
 /// Publishes until that is acknowledged, each time another message, and returns its text.
-async fn last_message(topic: &Topic, fifo: bool) -> anyhow::Result<String> {
+async fn last_message(topic: &SimTopic, fifo: bool) -> anyhow::Result<String> {
     let mut number = 0;
     loop {
         number += 1;
@@ -43,14 +43,14 @@ async fn last_message(topic: &Topic, fifo: bool) -> anyhow::Result<String> {
             input["MessageDeduplicationId"] = last.clone().into();
         }
         match topic.publish("Publish", input).await {
-            Outcome::Done(_) => return Ok(last),
-            Outcome::Rejected(error) => anyhow::bail!("Publish {last}: {error}"),
-            Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
+            CallOutcome::Done(_) => return Ok(last),
+            CallOutcome::Rejected(error) => anyhow::bail!("Publish {last}: {error}"),
+            CallOutcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
         }
     }
 }
 
-async fn empty(context: &Context, queue: &Queue, last: &str) {
+async fn empty(context: &WorkloadContext, queue: &SimQueue, last: &str) {
     let is_last = |message: &Value| message["Body"].as_str().is_some_and(|body| text(body) == last);
     let until = now() + TIMEOUT;
     while now() < until {

@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::finish::finish;
 use super::publish::publishers;
-use super::{Context, Queue, Topic, Workload, now};
+use super::{SimQueue, SimTopic, Workload, WorkloadContext, now};
 use crate::services::sqs::{create_again, delete_batch, delete_queue, received};
 
 pub(super) const MADE_AGAIN: Workload = Workload {
@@ -18,13 +18,13 @@ pub(super) const MADE_AGAIN: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queues");
-    let topic = Topic::create(&context, false).await?;
+    let topic = SimTopic::create(&context, false).await?;
     let name = |which: &str| format!("{}-{which}", context.name);
-    let other = Queue::create(&context, &name("other"), &name("other"), json!({})).await?;
+    let other = SimQueue::create(&context, &name("other"), &name("other"), json!({})).await?;
     topic.subscribe(&other, json!({})).await?;
-    let first = Queue::create(&context, &name("it"), &name("life0"), json!({})).await?;
+    let first = SimQueue::create(&context, &name("it"), &name("life0"), json!({})).await?;
     topic.subscribe(&first, json!({"RawMessageDelivery": "true"})).await?;
 
     // The name is free a minute after the queue was deleted.

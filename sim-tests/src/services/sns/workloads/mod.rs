@@ -2,8 +2,8 @@
 //! topic and subscribed queues. `topic.rs`, `publish.rs` and `finish.rs` are the building blocks.
 
 use crate::now::now;
-use crate::services::sqs::Queue;
-use crate::services::{Context, Run, Workload, pause};
+use crate::services::sqs::SimQueue;
+use crate::services::{RunningWorkload, Workload, WorkloadContext, pause};
 
 mod changing;
 mod fan_out;
@@ -13,7 +13,7 @@ mod made_again;
 mod publish;
 mod topic;
 
-use topic::Topic;
+use topic::SimTopic;
 
 /// All of them. Runs are drawn by their order.
 pub(super) const WORKLOADS: &[&Workload] =

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{Context, Run, Topic, now, pause};
+use super::{RunningWorkload, SimTopic, WorkloadContext, now, pause};
 use crate::rng::Rng;
 
 /// What kinds of messages there are.
@@ -39,19 +39,19 @@ impl Publishing {
 
 /// The publishers of a topic until then.
 pub(super) fn publishers(
-    context: &Context,
-    topic: &Topic,
+    context: &WorkloadContext,
+    topic: &SimTopic,
     fifo: bool,
     until: Duration,
-) -> Vec<Run> {
+) -> Vec<RunningWorkload> {
     let count = 1 + context.rng.child("publishers").below(2);
     let all = (0..count).map(|number| {
         let mut rng = context.rng.child(&format!("publisher {number}"));
-        let what = Publishing::draw(&mut rng, fifo);
+        let description = Publishing::draw(&mut rng, fifo);
         let publisher =
-            Publisher { name: format!("{}-p{number}", topic.label), what, rng, messages: 0 };
+            Publisher { name: format!("{}-p{number}", topic.label), description, rng, messages: 0 };
         let topic = topic.clone();
-        let run: Run = Box::pin(async move {
+        let run: RunningWorkload = Box::pin(async move {
             publisher.run(&topic, until).await;
             Ok(())
         });
@@ -63,15 +63,15 @@ pub(super) fn publishers(
 /// A publisher at work. Its message groups are its own, so that the order of its calls is theirs.
 struct Publisher {
     name: String,
-    what: Publishing,
+    description: Publishing,
     rng: Rng,
     messages: u64,
 }
 
 impl Publisher {
-    async fn run(mut self, topic: &Topic, until: Duration) {
+    async fn run(mut self, topic: &SimTopic, until: Duration) {
         while now() < until {
-            if self.rng.percent(self.what.batch_percent) {
+            if self.rng.percent(self.description.batch_percent) {
                 let entries = 0..self.rng.range(1..11);
                 let entries: Vec<Value> = entries
                     .map(|id| {
@@ -86,7 +86,7 @@ impl Publisher {
                 let message = self.message();
                 topic.publish("Publish", message).await;
             }
-            pause(&mut self.rng, self.what.pause_ms).await;
+            pause(&mut self.rng, self.description.pause_ms).await;
         }
     }
 
@@ -94,11 +94,11 @@ impl Publisher {
         self.messages += 1;
         let (text, kind) = (format!("{}-{}", self.name, self.messages), *self.rng.pick(&KINDS));
         let mut message = message(&text, kind);
-        if self.what.groups > 0 {
-            let again = self.rng.percent(self.what.again_percent);
+        if self.description.groups > 0 {
+            let again = self.rng.percent(self.description.again_percent);
             let id = if again { self.rng.range(1..self.messages + 1) } else { self.messages };
             message["MessageDeduplicationId"] = format!("{}-{id}", self.name).into();
-            let group = format!("{}-g{}", self.name, self.rng.below(self.what.groups));
+            let group = format!("{}-g{}", self.name, self.rng.below(self.description.groups));
             message["MessageGroupId"] = group.into();
         }
         message

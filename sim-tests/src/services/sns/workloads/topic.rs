@@ -5,27 +5,27 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{Context, Queue};
-use crate::history::Outcome;
+use super::{SimQueue, WorkloadContext};
+use crate::history::CallOutcome;
 use crate::services::sns::SNS;
-use crate::services::{Client, Manner, Request};
+use crate::services::{CallStyle, ClientRequest, WorkloadClient};
 
 /// A topic; clones are the same one.
 #[derive(Clone)]
-pub(super) struct Topic {
+pub(super) struct SimTopic {
     /// What the history calls it.
     pub(super) label: String,
     arn: String,
-    client: Arc<dyn Client>,
+    client: Arc<dyn WorkloadClient>,
 }
 
 /// A call that came to nothing is made again: the workload cannot do without.
 pub(super) const PAUSE: Duration = Duration::from_millis(300);
 
-impl Topic {
+impl SimTopic {
     /// Creates it, however long that takes.
-    pub(super) async fn create(context: &Context, fifo: bool) -> anyhow::Result<Topic> {
-        let mut topic = Topic {
+    pub(super) async fn create(context: &WorkloadContext, fifo: bool) -> anyhow::Result<SimTopic> {
+        let mut topic = SimTopic {
             label: context.name.clone(),
             arn: String::new(),
             client: context.client.clone(),
@@ -47,7 +47,7 @@ impl Topic {
     }
 
     /// Publishes, with the topic added to the input.
-    pub(super) async fn publish(&self, operation: &'static str, mut input: Value) -> Outcome {
+    pub(super) async fn publish(&self, operation: &'static str, mut input: Value) -> CallOutcome {
         input["TopicArn"] = self.arn.clone().into();
         self.call(operation, input).await
     }
@@ -55,7 +55,7 @@ impl Topic {
     /// Subscribes a queue with these attributes, and returns the subscription's ARN.
     pub(super) async fn subscribe(
         &self,
-        queue: &Queue,
+        queue: &SimQueue,
         attributes: Value,
     ) -> anyhow::Result<String> {
         let input = json!({
@@ -88,18 +88,18 @@ impl Topic {
         input: Value,
     ) -> anyhow::Result<Option<Value>> {
         match self.call(operation, input).await {
-            Outcome::Done(reply) => Ok(Some(reply)),
-            Outcome::Rejected(error) => anyhow::bail!("{operation} {}: {error}", self.label),
-            Outcome::Unknown(_) => {
+            CallOutcome::Done(reply) => Ok(Some(reply)),
+            CallOutcome::Rejected(error) => anyhow::bail!("{operation} {}: {error}", self.label),
+            CallOutcome::Unknown(_) => {
                 tokio::time::sleep(PAUSE).await;
                 Ok(None)
             }
         }
     }
 
-    async fn call(&self, operation: &'static str, input: Value) -> Outcome {
-        let request = Request { service: &SNS, label: &self.label, operation, input };
-        self.client.call_so(Manner::PATIENT, request).await
+    async fn call(&self, operation: &'static str, input: Value) -> CallOutcome {
+        let request = ClientRequest { service: &SNS, label: &self.label, operation, input };
+        self.client.call_with(CallStyle::SDK_DEFAULT, request).await
     }
 }
 

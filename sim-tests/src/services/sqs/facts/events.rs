@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use super::Span;
+use super::TimeBounds;
 
 /// What became of a call, or of an entry of a batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum CallResult {
     /// It was done.
     Done,
     /// It was not.
@@ -17,7 +17,7 @@ pub enum Fate {
 
 /// One message that was sent, alone or in a batch.
 #[derive(Clone, Debug)]
-pub struct Send {
+pub struct SendFact {
     /// The call's number.
     pub call: usize,
     /// Unique in the whole run, unless the workload sends it again under the same deduplication id.
@@ -33,7 +33,7 @@ pub struct Send {
     /// When the call ended.
     pub ended: Duration,
     /// What became of it.
-    pub fate: Fate,
+    pub result: CallResult,
     /// What the cluster calls it, if that was answered.
     pub message_id: String,
     /// FIFO: its place.
@@ -42,7 +42,7 @@ pub struct Send {
 
 /// One message in the reply of a receive.
 #[derive(Clone, Debug)]
-pub struct Delivery {
+pub struct DeliveryFact {
     /// The call's number.
     pub call: usize,
     /// The message.
@@ -60,14 +60,14 @@ pub struct Delivery {
     /// When the call ended.
     pub ended: Duration,
     /// How long it is invisible from the moment at which the cluster handed it out.
-    pub visibility: Span,
+    pub visibility: TimeBounds,
     /// The attempt id of the call, if it had one.
     pub attempt: Option<String>,
 }
 
 /// One receive, whatever came of it.
 #[derive(Clone, Debug)]
-pub struct Receive {
+pub struct ReceiveFact {
     /// The call's number.
     pub call: usize,
     /// When the call began.
@@ -77,7 +77,7 @@ pub struct Receive {
     /// How often it was tried.
     pub attempts: usize,
     /// What became of it.
-    pub fate: Fate,
+    pub result: CallResult,
     /// How many messages it asked for.
     pub wanted: usize,
     /// How many messages it brought.
@@ -88,7 +88,7 @@ pub struct Receive {
 
 /// One message that somebody deleted, or tried to.
 #[derive(Clone, Debug)]
-pub struct Delete {
+pub struct DeleteFact {
     /// The call's number.
     pub call: usize,
     /// Which.
@@ -98,12 +98,12 @@ pub struct Delete {
     /// When the call ended.
     pub ended: Duration,
     /// What became of it.
-    pub fate: Fate,
+    pub result: CallResult,
 }
 
 /// One change of a message's visibility, or the attempt.
 #[derive(Clone, Debug)]
-pub struct Change {
+pub struct VisibilityFact {
     /// The call's number.
     pub call: usize,
     /// Which.
@@ -117,12 +117,12 @@ pub struct Change {
     /// When the call ended.
     pub ended: Duration,
     /// What became of it.
-    pub fate: Fate,
+    pub result: CallResult,
 }
 
 /// A purge of the whole queue, or the attempt.
 #[derive(Clone, Debug)]
-pub struct Purge {
+pub struct PurgeFact {
     /// The call's number.
     pub call: usize,
     /// When the call began.
@@ -130,10 +130,10 @@ pub struct Purge {
     /// When the call ended.
     pub ended: Duration,
     /// What became of it.
-    pub fate: Fate,
+    pub result: CallResult,
 }
 
-impl Send {
+impl SendFact {
     /// FIFO: what tells whether it is the same message again. Without an id of its own, the body
     /// does.
     pub fn key(&self) -> Option<&str> {

@@ -5,8 +5,11 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::{Change, Delete, Delivery, Facts, Fate, Purge, Receive, Send, Span};
-use crate::history::{Call, History, Outcome};
+use super::{
+    CallResult, DeleteFact, DeliveryFact, PurgeFact, QueueHistory, ReceiveFact, SendFact,
+    TimeBounds, VisibilityFact,
+};
+use crate::history::{CallHistory, CallOutcome, RecordedCall};
 use crate::services::published;
 use crate::services::sqs::SQS;
 
@@ -18,8 +21,8 @@ pub(crate) const COUNTS: [&str; 3] = [
 ];
 
 /// What happened, by queue.
-pub fn of(history: &History) -> BTreeMap<String, Facts> {
-    let mut all: BTreeMap<String, Facts> = BTreeMap::new();
+pub fn of(history: &CallHistory) -> BTreeMap<String, QueueHistory> {
+    let mut all: BTreeMap<String, QueueHistory> = BTreeMap::new();
     // Settings first: a receive may end before the call that created its queue is known to
     // have.
     for call in history.of(SQS.name) {
@@ -66,12 +69,12 @@ fn seconds(value: &Value) -> Option<Duration> {
 
 /// The entries of a call, each with its fate and its part of the reply: a call that is no batch is
 /// its own only entry.
-pub(super) fn entries(call: &Call) -> Vec<(&Value, Fate, &Value)> {
+pub(super) fn entries(call: &RecordedCall) -> Vec<(&Value, CallResult, &Value)> {
     let Some(entries) = call.input["Entries"].as_array() else {
         return vec![match &call.outcome {
-            Outcome::Done(reply) => (&call.input, Fate::Done, reply),
-            Outcome::Rejected(error) => (&call.input, Fate::Rejected, error),
-            Outcome::Unknown(_) => (&call.input, Fate::Unknown, &Value::Null),
+            CallOutcome::Done(reply) => (&call.input, CallResult::Done, reply),
+            CallOutcome::Rejected(error) => (&call.input, CallResult::Rejected, error),
+            CallOutcome::Unknown(_) => (&call.input, CallResult::Unknown, &Value::Null),
         }];
     };
     let find = |list: &'static str, entry: &Value| {
@@ -81,13 +84,13 @@ pub(super) fn entries(call: &Call) -> Vec<(&Value, Fate, &Value)> {
     entries
         .iter()
         .map(|entry| match &call.outcome {
-            Outcome::Rejected(error) => (entry, Fate::Rejected, error),
-            Outcome::Unknown(_) => (entry, Fate::Unknown, &Value::Null),
-            Outcome::Done(_) => match (find("Successful", entry), find("Failed", entry)) {
-                (Some(result), _) => (entry, Fate::Done, result),
-                (None, Some(result)) if is_final(result) => (entry, Fate::Rejected, result),
+            CallOutcome::Rejected(error) => (entry, CallResult::Rejected, error),
+            CallOutcome::Unknown(_) => (entry, CallResult::Unknown, &Value::Null),
+            CallOutcome::Done(_) => match (find("Successful", entry), find("Failed", entry)) {
+                (Some(result), _) => (entry, CallResult::Done, result),
+                (None, Some(result)) if is_final(result) => (entry, CallResult::Rejected, result),
                 // This attempt or an earlier one may have taken effect.
-                _ => (entry, Fate::Unknown, &Value::Null),
+                _ => (entry, CallResult::Unknown, &Value::Null),
             },
         })
         .collect()
@@ -99,12 +102,12 @@ fn is_final(failed: &Value) -> bool {
     failed["SenderFault"] == true && failed["Code"] != "RequestThrottled"
 }
 
-impl Facts {
+impl QueueHistory {
     /// Takes down a call on a queue, or one that has the form of one.
-    pub(in crate::services) fn take(&mut self, call: &Call) {
-        for (_, fate, error) in entries(call) {
+    pub(in crate::services) fn take(&mut self, call: &RecordedCall) {
+        for (_, result, error) in entries(call) {
             // A task may have ended before it is cancelled.
-            if fate == Fate::Rejected && call.operation != "CancelMessageMoveTask" {
+            if result == CallResult::Rejected && call.operation != "CancelMessageMoveTask" {
                 let code = error["__type"].as_str().or_else(|| error["Code"].as_str());
                 self.rejections.push((call.number, code.unwrap_or("no code").to_owned()));
             }
@@ -113,36 +116,36 @@ impl Facts {
             "SendMessage" | "SendMessageBatch" => self.sends.extend(sends(call)),
             "ReceiveMessage" => self.receive(call),
             "DeleteMessage" | "DeleteMessageBatch" => {
-                for (entry, fate, _) in entries(call) {
-                    self.deletes.push(Delete {
+                for (entry, result, _) in entries(call) {
+                    self.deletes.push(DeleteFact {
                         call: call.number,
                         message_id: self.message(entry),
                         began: call.began,
                         ended: call.ended,
-                        fate,
+                        result,
                     });
                 }
             }
             "ChangeMessageVisibility" | "ChangeMessageVisibilityBatch" => {
-                for (entry, fate, _) in entries(call) {
-                    self.changes.push(Change {
+                for (entry, result, _) in entries(call) {
+                    self.changes.push(VisibilityFact {
                         call: call.number,
                         message_id: self.message(entry),
                         receipt: text(&entry["ReceiptHandle"]),
                         visibility: seconds(&entry["VisibilityTimeout"]).unwrap_or_default(),
                         began: call.began,
                         ended: call.ended,
-                        fate,
+                        result,
                     });
                 }
             }
             "PurgeQueue" => {
-                let (_, fate, _) = entries(call)[0];
-                self.purges.push(Purge {
+                let (_, result, _) = entries(call)[0];
+                self.purges.push(PurgeFact {
                     call: call.number,
                     began: call.began,
                     ended: call.ended,
-                    fate,
+                    result,
                 });
             }
             "GetQueueAttributes" if says_empty(call) => {
@@ -153,24 +156,24 @@ impl Facts {
         }
     }
 
-    fn receive(&mut self, call: &Call) {
+    fn receive(&mut self, call: &RecordedCall) {
         let messages = call.outcome.done().and_then(|reply| reply["Messages"].as_array());
-        let (_, fate, _) = entries(call)[0];
+        let (_, result, _) = entries(call)[0];
         let attempt = optional(&call.input["ReceiveRequestAttemptId"]);
         let is_repeat =
             attempt.is_some() && self.deliveries.iter().any(|known| known.attempt == attempt);
-        self.receives.push(Receive {
+        self.receives.push(ReceiveFact {
             call: call.number,
             began: call.began,
             ended: call.ended,
             attempts: call.attempts,
-            fate,
+            result,
             wanted: number(&call.input["MaxNumberOfMessages"]).unwrap_or(1) as usize,
             messages: messages.map_or(0, Vec::len),
             attempt: attempt.clone(),
         });
         for message in messages.into_iter().flatten() {
-            let delivery = Delivery {
+            let delivery = DeliveryFact {
                 call: call.number,
                 body: published::text(message["Body"].as_str().unwrap_or_default()),
                 message_id: text(&message["MessageId"]),
@@ -181,7 +184,7 @@ impl Facts {
                 began: call.began,
                 ended: call.ended,
                 visibility: seconds(&call.input["VisibilityTimeout"])
-                    .map_or(self.visibility, Span::of),
+                    .map_or(self.visibility, TimeBounds::of),
                 attempt: attempt.clone(),
             };
             self.receipts.insert(delivery.receipt.clone(), delivery.message_id.clone());
@@ -200,7 +203,7 @@ impl Facts {
 }
 
 /// The three numbers of messages, as far as they were asked for all together.
-fn says_empty(call: &Call) -> bool {
+fn says_empty(call: &RecordedCall) -> bool {
     let Some(reply) = call.outcome.done() else {
         return false;
     };
@@ -208,7 +211,7 @@ fn says_empty(call: &Call) -> bool {
 }
 
 /// What all move tasks have moved, unless one has not ended.
-fn moved(call: &Call) -> Option<(usize, u64)> {
+fn moved(call: &RecordedCall) -> Option<(usize, u64)> {
     let tasks = call.outcome.done()?["Results"].as_array()?;
     let ended = |task: &Value| task["Status"] == "COMPLETED" || task["Status"] == "CANCELLED";
     let moved = tasks.iter().map(|task| number(&task["ApproximateNumberOfMessagesMoved"]));
@@ -216,8 +219,8 @@ fn moved(call: &Call) -> Option<(usize, u64)> {
     Some((call.number, total?)).filter(|_| tasks.iter().all(ended))
 }
 
-fn sends(call: &Call) -> impl Iterator<Item = Send> {
-    entries(call).into_iter().map(|(entry, fate, result)| Send {
+fn sends(call: &RecordedCall) -> impl Iterator<Item = SendFact> {
+    entries(call).into_iter().map(|(entry, fate, result)| SendFact {
         call: call.number,
         body: text(&entry["MessageBody"]),
         group: optional(&entry["MessageGroupId"]),
@@ -225,7 +228,7 @@ fn sends(call: &Call) -> impl Iterator<Item = Send> {
         delay: seconds(&entry["DelaySeconds"]),
         began: call.began,
         ended: call.ended,
-        fate,
+        result: fate,
         message_id: text(&result["MessageId"]),
         sequence: result["SequenceNumber"].as_str().and_then(|number| number.parse().ok()),
     })

@@ -6,12 +6,12 @@
 use std::time::Duration;
 
 use super::read::entries;
-use super::{Facts, Fate, Send};
-use crate::history::Call;
+use super::{CallResult, QueueHistory, SendFact};
+use crate::history::RecordedCall;
 
 /// One attribute that one call set or got.
 #[derive(Clone, Debug)]
-pub struct Access {
+pub struct AttributeAccess {
     /// The call's number.
     pub call: usize,
     /// The attribute.
@@ -25,26 +25,29 @@ pub struct Access {
     /// When the call ended.
     pub ended: Duration,
     /// What became of it.
-    pub fate: Fate,
+    pub result: CallResult,
 }
 
 /// What a time is between, both ends included.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Span {
+pub struct TimeBounds {
     /// At least so long.
     pub min: Duration,
     /// At most so long.
     pub max: Duration,
 }
 
-impl Span {
+impl TimeBounds {
     /// Exactly so long.
-    pub fn of(time: Duration) -> Span {
-        Span { min: time, max: time }
+    pub fn of(time: Duration) -> TimeBounds {
+        TimeBounds { min: time, max: time }
     }
 
-    fn over(times: impl Iterator<Item = Duration> + Clone) -> Span {
-        Span { min: times.clone().min().unwrap_or_default(), max: times.max().unwrap_or_default() }
+    fn over(times: impl Iterator<Item = Duration> + Clone) -> TimeBounds {
+        TimeBounds {
+            min: times.clone().min().unwrap_or_default(),
+            max: times.max().unwrap_or_default(),
+        }
     }
 }
 
@@ -54,16 +57,16 @@ const DEFAULTS: &[(&str, &str)] =
 /// SQS: "changes can take up to 60 seconds to propagate" (SetQueueAttributes).
 const PROPAGATION: Duration = Duration::from_secs(60);
 
-impl Facts {
+impl QueueHistory {
     /// Takes down what a call did with attributes.
-    pub(super) fn access(&mut self, call: &Call) {
-        let (_, fate, reply) = entries(call)[0];
+    pub(super) fn access(&mut self, call: &RecordedCall) {
+        let (_, result, reply) = entries(call)[0];
         let (is_set, attributes) = match call.operation {
             "CreateQueue" | "SetQueueAttributes" => (true, &call.input["Attributes"]),
             "GetQueueAttributes" => (false, &reply["Attributes"]),
             _ => return,
         };
-        if fate == Fate::Rejected {
+        if result == CallResult::Rejected {
             return;
         }
         let creates = call.operation == "CreateQueue";
@@ -77,22 +80,22 @@ impl Facts {
             if let Some(creation) = known.next() {
                 // The creation was tried again: all tries together are one.
                 creation.ended = call.ended;
-                creation.fate = fate;
+                creation.result = result;
                 continue;
             }
-            self.accesses.push(Access {
+            self.accesses.push(AttributeAccess {
                 call: call.number,
                 name: name.to_owned(),
                 value: value.to_owned(),
                 is_set,
                 began: call.began,
                 ended: call.ended,
-                fate,
+                result,
             });
         }
     }
 
-    fn set(&self, name: &str) -> impl Iterator<Item = &Access> + Clone {
+    fn set(&self, name: &str) -> impl Iterator<Item = &AttributeAccess> + Clone {
         let name = name.to_owned();
         self.accesses.iter().filter(move |access| access.is_set && access.name == name)
     }
@@ -104,29 +107,29 @@ impl Facts {
     }
 
     /// All values in seconds that an attribute may ever have had.
-    pub fn settings(&self, name: &str) -> Span {
-        Span::over(self.set(name).filter_map(in_seconds))
+    pub fn settings(&self, name: &str) -> TimeBounds {
+        TimeBounds::over(self.set(name).filter_map(in_seconds))
     }
 
     /// The delays that a message may have, if its delivery ended by `until`. A FIFO queue's new
     /// delay is also that of messages that it already has (SQS: delay queues), or is not, yet.
-    pub fn delay(&self, send: &Send, until: Duration) -> Span {
+    pub fn delay(&self, send: &SendFact, until: Duration) -> TimeBounds {
         if let Some(own) = send.delay {
-            return Span::of(own);
+            return TimeBounds::of(own);
         }
         let until = if send.group.is_some() { until } else { send.ended };
         let all = self.set("DelaySeconds");
-        let is_over = |old: &Access| {
-            let mut newer = all.clone().filter(|new| new.fate == Fate::Done);
+        let is_over = |old: &AttributeAccess| {
+            let mut newer = all.clone().filter(|new| new.result == CallResult::Done);
             newer.any(|new| new.began >= old.ended && new.ended + PROPAGATION < send.began)
         };
         let in_force = all.clone().filter(|access| {
-            access.began <= until && !(access.fate == Fate::Done && is_over(access))
+            access.began <= until && !(access.result == CallResult::Done && is_over(access))
         });
-        Span::over(in_force.filter_map(in_seconds))
+        TimeBounds::over(in_force.filter_map(in_seconds))
     }
 }
 
-fn in_seconds(access: &Access) -> Option<Duration> {
+fn in_seconds(access: &AttributeAccess) -> Option<Duration> {
     access.value.parse().ok().map(Duration::from_secs)
 }

@@ -2,18 +2,18 @@
 //! than this value"). This holds even if earlier tries received other messages. FIFO attempts are
 //! the exception: a retry gets the first try's messages, however many it asks for.
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::Facts;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::QueueHistory;
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
     let receives = facts.receives.iter();
     let excessive =
         receives.filter(|receive| receive.messages > receive.wanted && receive.attempt.is_none());
     excessive
         .map(|receive| {
             let (wanted, messages) = (receive.wanted, receive.messages);
-            let what = format!("{messages} messages came, and {wanted} were asked for");
-            Finding::new(what, [receive.call])
+            let description = format!("{messages} messages came, and {wanted} were asked for");
+            RuleFinding::new(description, [receive.call])
         })
         .collect()
 }

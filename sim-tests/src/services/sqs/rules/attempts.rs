@@ -8,8 +8,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Allowance, Finding, ROUNDING};
-use crate::services::sqs::facts::{Delivery, Facts, Fate, Receive};
+use super::{ROUNDING, RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, DeliveryFact, QueueHistory, ReceiveFact};
 
 /// For how long an attempt is remembered.
 const SPAN: Duration = Duration::from_secs(5 * 60);
@@ -17,14 +17,14 @@ const SPAN: Duration = Duration::from_secs(5 * 60);
 /// All that is known of an attempt.
 #[derive(Default)]
 struct Attempt<'a> {
-    calls: Vec<&'a Receive>,
+    calls: Vec<&'a ReceiveFact>,
     /// What the first reply with messages brought.
-    first: Vec<&'a Delivery>,
+    first: Vec<&'a DeliveryFact>,
     /// By call.
-    repeats: BTreeMap<usize, Vec<&'a Delivery>>,
+    repeats: BTreeMap<usize, Vec<&'a DeliveryFact>>,
 }
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
     if !facts.purges.is_empty() {
         return Vec::new();
     }
@@ -62,30 +62,36 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
 }
 
 /// A repetition brought other messages, or other handles.
-fn same(id: &str, attempt: &Attempt) -> Vec<Finding> {
+fn same(id: &str, attempt: &Attempt) -> Vec<RuleFinding> {
     let receipts =
-        |all: &[&Delivery]| all.iter().map(|one| one.receipt.clone()).collect::<Vec<_>>();
+        |all: &[&DeliveryFact]| all.iter().map(|one| one.receipt.clone()).collect::<Vec<_>>();
     let first = receipts(&attempt.first);
     let other = attempt.repeats.iter().filter(|(_, all)| receipts(all) != first);
-    let what = format!("{id} brought other messages the second time");
-    other.map(|(call, _)| Finding::new(what.clone(), [attempt.first[0].call, *call])).collect()
+    let description = format!("{id} brought other messages the second time");
+    other
+        .map(|(call, _)| RuleFinding::new(description.clone(), [attempt.first[0].call, *call]))
+        .collect()
 }
 
 /// A repetition brought nothing.
-fn forgotten(id: &str, attempt: &Attempt) -> Vec<Finding> {
+fn forgotten(id: &str, attempt: &Attempt) -> Vec<RuleFinding> {
     let Some(first) = attempt.first.first() else {
         return Vec::new();
     };
-    let empty = attempt
-        .calls
-        .iter()
-        .filter(|call| call.fate == Fate::Done && call.messages == 0 && call.began > first.ended);
-    let what = format!("{id} brought nothing the second time");
-    empty.map(|call| Finding::new(what.clone(), [first.call, call.call])).collect()
+    let empty = attempt.calls.iter().filter(|call| {
+        call.result == CallResult::Done && call.messages == 0 && call.began > first.ended
+    });
+    let description = format!("{id} brought nothing the second time");
+    empty.map(|call| RuleFinding::new(description.clone(), [first.call, call.call])).collect()
 }
 
 /// A repetition was rejected before anything can have been done with the messages.
-fn rejected(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<Finding> {
+fn rejected(
+    id: &str,
+    attempt: &Attempt,
+    facts: &QueueHistory,
+    slack: Duration,
+) -> Vec<RuleFinding> {
     let Some(began) = attempt.calls.iter().map(|call| call.began).min() else {
         return Vec::new();
     };
@@ -97,15 +103,17 @@ fn rejected(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<
     let may_run_out = began + facts.visibility.min.saturating_sub(slack);
     let wrongly = attempt.calls.iter().filter(|call| {
         let is_touched = touched.is_some_and(|touched| touched <= call.ended);
-        call.fate == Fate::Rejected && call.ended < may_run_out && !is_touched
+        call.result == CallResult::Rejected && call.ended < may_run_out && !is_touched
     });
-    let what = format!("{id} was rejected although nothing was done with its messages");
-    wrongly.map(|call| Finding::new(what.clone(), [attempt.calls[0].call, call.call])).collect()
+    let description = format!("{id} was rejected although nothing was done with its messages");
+    wrongly
+        .map(|call| RuleFinding::new(description.clone(), [attempt.calls[0].call, call.call]))
+        .collect()
 }
 
 /// After a repetition a message was handed out again before its timeout, which had been started
 /// anew.
-fn shown(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<Finding> {
+fn shown(id: &str, attempt: &Attempt, facts: &QueueHistory, slack: Duration) -> Vec<RuleFinding> {
     let mut found = Vec::new();
     for repeat in attempt.repeats.values().flatten() {
         let changes = facts.changes.iter();
@@ -115,10 +123,11 @@ fn shown(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<Fin
         });
         if let Some(next) = next
             && next.ended + slack < repeat.began + repeat.visibility.min
-            && changes.all(|change| change.fate == Fate::Rejected)
+            && changes.all(|change| change.result == CallResult::Rejected)
         {
-            let what = format!("{:?} was shown to others although {id} was repeated", repeat.body);
-            found.push(Finding::new(what, [repeat.call, next.call]));
+            let description =
+                format!("{:?} was shown to others although {id} was repeated", repeat.body);
+            found.push(RuleFinding::new(description, [repeat.call, next.call]));
         }
     }
     found
@@ -130,11 +139,17 @@ mod tests {
     use super::*;
 
     /// A call under the id `one`, with these messages.
-    fn call(facts: &mut Facts, ms: std::ops::Range<u64>, bodies: &[&str], fate: Fate) {
+    fn call(
+        facts: &mut QueueHistory,
+        ms: std::ops::Range<u64>,
+        bodies: &[&str],
+        result: CallResult,
+    ) {
         let attempt = Some("one".to_owned());
         story::empty(facts, ms.clone());
         let receive = facts.receives.last_mut().expect("it was just made");
-        (receive.attempt, receive.fate, receive.messages) = (attempt.clone(), fate, bodies.len());
+        (receive.attempt, receive.result, receive.messages) =
+            (attempt.clone(), result, bodies.len());
         let number = receive.call;
         let known = facts.deliveries.len();
         story::delivered(facts, ms, bodies);
@@ -150,32 +165,32 @@ mod tests {
         }
     }
 
-    fn two() -> Facts {
+    fn two() -> QueueHistory {
         let mut facts = story::sent(&[("a", "g", 1), ("b", "g", 2)]);
-        call(&mut facts, 10..20, &["a", "b"], Fate::Done);
+        call(&mut facts, 10..20, &["a", "b"], CallResult::Done);
         facts
     }
 
     #[test]
     fn the_same_again_is_right_and_anything_else_is_not() {
         let mut facts = two();
-        call(&mut facts, 30..40, &["a", "b"], Fate::Done);
+        call(&mut facts, 30..40, &["a", "b"], CallResult::Done);
         assert_eq!(found(check, &facts), [""; 0]);
-        call(&mut facts, 50..60, &["a"], Fate::Done);
+        call(&mut facts, 50..60, &["a"], CallResult::Done);
         assert_eq!(found(check, &facts).len(), 1, "less");
         let mut facts = two();
-        call(&mut facts, 30..40, &["a", "b"], Fate::Done);
+        call(&mut facts, 30..40, &["a", "b"], CallResult::Done);
         facts.repeats[0].receipt = "another".to_owned();
         assert_eq!(found(check, &facts).len(), 1, "another handle");
         let mut facts = two();
-        call(&mut facts, 30..40, &[], Fate::Done);
+        call(&mut facts, 30..40, &[], CallResult::Done);
         assert_eq!(found(check, &facts).len(), 1, "nothing");
     }
 
     #[test]
     fn a_rejection_has_a_reason() {
         let mut facts = two();
-        call(&mut facts, 30..40, &[], Fate::Rejected);
+        call(&mut facts, 30..40, &[], CallResult::Rejected);
         assert_eq!(found(check, &facts).len(), 1);
         story::deleted(&mut facts, "b", 35..36);
         assert_eq!(found(check, &facts), [""; 0], "it was deleted");
@@ -187,7 +202,7 @@ mod tests {
     #[test]
     fn a_repetition_starts_the_timeout_anew() {
         let mut facts = two();
-        call(&mut facts, 50..60, &["a", "b"], Fate::Done);
+        call(&mut facts, 50..60, &["a", "b"], CallResult::Done);
         story::delivered(&mut facts, 100..120, &["a"]);
         assert_eq!(found(check, &facts).len(), 1);
         facts.deliveries[2].ended = Duration::from_millis(50 + story::VISIBILITY_MS);

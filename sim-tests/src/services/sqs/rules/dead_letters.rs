@@ -6,15 +6,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Delivery, Facts, Fate, Send};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, DeliveryFact, QueueHistory, SendFact};
 
 /// What the history adds to the name of the queue that dead letters come from.
 pub(crate) const DEAD: &str = "+dead";
 
 /// What must hold of a queue and its dead-letter queue.
-pub(super) fn check(source: &Facts, dead: &Facts, _: &Allowance) -> Vec<Finding> {
-    let sends: BTreeMap<&str, &Send> =
+pub(super) fn check(
+    source: &QueueHistory,
+    dead: &QueueHistory,
+    _: &RuleAllowance,
+) -> Vec<RuleFinding> {
+    let sends: BTreeMap<&str, &SendFact> =
         source.sends.iter().map(|send| (send.body.as_str(), send)).collect();
     let mut found = Vec::new();
     let mut numbers = BTreeMap::new();
@@ -22,7 +26,9 @@ pub(super) fn check(source: &Facts, dead: &Facts, _: &Allowance) -> Vec<Finding>
         let body = &delivery.body;
         match sends.get(body.as_str()) {
             None => found.push(finding(format!("{body:?} was never sent"), [delivery])),
-            Some(send) if send.fate == Fate::Done && send.message_id != delivery.message_id => {
+            Some(send)
+                if send.result == CallResult::Done && send.message_id != delivery.message_id =>
+            {
                 found.push(finding(
                     format!("{body:?} has another id than it was sent under"),
                     [delivery],
@@ -31,8 +37,8 @@ pub(super) fn check(source: &Facts, dead: &Facts, _: &Allowance) -> Vec<Finding>
             Some(_) => {}
         }
         if let Some(other) = numbers.insert((&delivery.message_id, delivery.count), delivery) {
-            let what = format!("{body:?} was delivered twice as number {}", delivery.count);
-            found.push(finding(what, [other, delivery]));
+            let description = format!("{body:?} was delivered twice as number {}", delivery.count);
+            found.push(finding(description, [other, delivery]));
         }
     }
     found.extend(in_both_queues(source, dead));
@@ -44,12 +50,12 @@ pub(super) fn check(source: &Facts, dead: &Facts, _: &Allowance) -> Vec<Finding>
     found
 }
 
-fn finding<const N: usize>(what: String, deliveries: [&Delivery; N]) -> Finding {
-    Finding::new(what, deliveries.map(|delivery| delivery.call))
+fn finding<const N: usize>(description: String, deliveries: [&DeliveryFact; N]) -> RuleFinding {
+    RuleFinding::new(description, deliveries.map(|delivery| delivery.call))
 }
 
 /// Messages that were seen in the first queue after they were seen in the second one.
-pub(super) fn in_both_queues(first: &Facts, second: &Facts) -> Vec<Finding> {
+pub(super) fn in_both_queues(first: &QueueHistory, second: &QueueHistory) -> Vec<RuleFinding> {
     let deliveries = second.deliveries.iter();
     let pairs = deliveries.flat_map(|there| {
         let back = first.deliveries.iter();
@@ -64,15 +70,15 @@ pub(super) fn in_both_queues(first: &Facts, second: &Facts) -> Vec<Finding> {
 /// FIFO: messages of a group come to the second queue in the order in which they were sent to the
 /// first one. `is_first` tells the first delivery of a message there.
 pub(crate) fn out_of_order(
-    source: &Facts,
-    second: &Facts,
-    is_first: impl Fn(&Delivery) -> bool,
-) -> Vec<Finding> {
+    source: &QueueHistory,
+    second: &QueueHistory,
+    is_first: impl Fn(&DeliveryFact) -> bool,
+) -> Vec<RuleFinding> {
     let sends = source.sends.iter();
     let places: BTreeMap<&str, u128> =
         sends.filter_map(|send| Some((send.body.as_str(), send.sequence?))).collect();
     let first = second.deliveries.iter().filter(|delivery| is_first(delivery));
-    let mut groups: BTreeMap<&str, Vec<(u128, &Delivery)>> = BTreeMap::new();
+    let mut groups: BTreeMap<&str, Vec<(u128, &DeliveryFact)>> = BTreeMap::new();
     for delivery in first {
         if let (Some(group), Some(place)) = (&delivery.group, places.get(delivery.body.as_str())) {
             groups.entry(group).or_default().push((*place, delivery));
@@ -89,22 +95,26 @@ pub(crate) fn out_of_order(
 }
 
 /// What must hold once both queues were emptied.
-pub(super) fn check_end(source: &Facts, dead: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check_end(
+    source: &QueueHistory,
+    dead: &QueueHistory,
+    _: &RuleAllowance,
+) -> Vec<RuleFinding> {
     nowhere(source, dead)
 }
 
 /// Messages that were neither deleted in the first queue nor seen in the second one.
-pub(super) fn nowhere(first: &Facts, second: &Facts) -> Vec<Finding> {
+pub(super) fn nowhere(first: &QueueHistory, second: &QueueHistory) -> Vec<RuleFinding> {
     let deletes = first.deletes.iter();
-    let deletes = deletes.filter(|delete| delete.fate != Fate::Rejected);
+    let deletes = deletes.filter(|delete| delete.result != CallResult::Rejected);
     let deleted: BTreeSet<&str> = deletes.map(|delete| delete.message_id.as_str()).collect();
     let there: BTreeSet<&str> = second.deliveries.iter().map(|d| d.body.as_str()).collect();
     let sends = first.acknowledged().into_iter();
     sends
         .filter(|(id, send)| !deleted.contains(id) && !there.contains(send.body.as_str()))
         .map(|(_, send)| {
-            let what = format!("{:?} was neither deleted nor moved", send.body);
-            Finding::new(what, [send.call])
+            let description = format!("{:?} was neither deleted nor moved", send.body);
+            RuleFinding::new(description, [send.call])
         })
         .collect()
 }
@@ -116,7 +126,7 @@ mod tests {
     use super::super::story;
     use super::*;
 
-    fn pair() -> (Facts, Facts) {
+    fn pair() -> (QueueHistory, QueueHistory) {
         let mut source = story::sent(&[("a", "g", 1), ("b", "g", 2)]);
         story::delivered(&mut source, 5..6, &["a", "b"]);
         let mut dead = story::sent(&[]);
@@ -126,10 +136,10 @@ mod tests {
         (source, dead)
     }
 
-    fn found(source: &Facts, dead: &Facts) -> Vec<String> {
-        let allowance = Allowance::default();
+    fn found(source: &QueueHistory, dead: &QueueHistory) -> Vec<String> {
+        let allowance = RuleAllowance::default();
         let all = [check(source, dead, &allowance), check_end(source, dead, &allowance)].concat();
-        all.into_iter().map(|finding| finding.what).collect()
+        all.into_iter().map(|finding| finding.description).collect()
     }
 
     #[test]

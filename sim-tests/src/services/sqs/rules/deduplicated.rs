@@ -10,8 +10,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Allowance, Finding, ROUNDING};
-use crate::services::sqs::facts::{Facts, Fate, Send};
+use super::{ROUNDING, RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, QueueHistory, SendFact};
 
 /// SQS's deduplication interval.
 const INTERVAL: Duration = Duration::from_secs(5 * 60);
@@ -25,13 +25,13 @@ struct Stored<'a> {
     calls: Vec<usize>,
 }
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
     if !facts.is_fifo() {
         return Vec::new();
     }
     let repeated = facts.repeated();
-    let mut keys: BTreeMap<&str, Vec<&Send>> = BTreeMap::new();
-    for send in facts.sends.iter().filter(|send| send.fate != Fate::Rejected) {
+    let mut keys: BTreeMap<&str, Vec<&SendFact>> = BTreeMap::new();
+    for send in facts.sends.iter().filter(|send| send.result != CallResult::Rejected) {
         if let Some(key) = send.key().filter(|key| repeated.contains(key)) {
             keys.entry(key).or_default().push(send);
         }
@@ -40,37 +40,42 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
     keys.into_iter().flat_map(|(key, sends)| of_key(facts, slack, key, &sends)).collect()
 }
 
-fn of_key(facts: &Facts, slack: Duration, key: &str, sends: &[&Send]) -> Vec<Finding> {
+fn of_key(
+    facts: &QueueHistory,
+    slack: Duration,
+    key: &str,
+    sends: &[&SendFact],
+) -> Vec<RuleFinding> {
     let mut found = Vec::new();
     let stored = stored(facts, sends, &mut found);
-    for send in sends.iter().filter(|send| send.fate == Fate::Done) {
+    for send in sends.iter().filter(|send| send.result == CallResult::Done) {
         let Some(message) = stored.iter().find(|message| message.id == send.message_id) else {
             continue;
         };
         if send.sequence != message.sequence {
-            let what = format!("{key:?} has two sequence numbers with one message id");
+            let description = format!("{key:?} has two sequence numbers with one message id");
             let calls = message.calls.iter().copied().chain([send.call]);
-            found.push(Finding::new(what, calls));
+            found.push(RuleFinding::new(description, calls));
         }
         if send.began > message.to + INTERVAL + slack {
-            let what = format!("{key:?} is a duplicate after more than five minutes");
+            let description = format!("{key:?} is a duplicate after more than five minutes");
             let calls = message.calls.iter().copied().chain([send.call]);
-            found.push(Finding::new(what, calls));
+            found.push(RuleFinding::new(description, calls));
         }
     }
     for (place, one) in stored.iter().enumerate() {
         for two in &stored[place + 1..] {
             let (from, to) = (one.from.min(two.from), one.to.max(two.to));
-            let purges = facts.purges.iter().filter(|purge| purge.fate != Fate::Rejected);
+            let purges = facts.purges.iter().filter(|purge| purge.result != CallResult::Rejected);
             let purged = purges.clone().any(|purge| {
-                purge.began <= to && (purge.ended >= from || purge.fate == Fate::Unknown)
+                purge.began <= to && (purge.ended >= from || purge.result == CallResult::Unknown)
             });
             // At the most they are so far apart.
             let apart = two.to.saturating_sub(one.from).max(one.to.saturating_sub(two.from));
             if apart + slack < INTERVAL && !purged {
-                let what = format!("{key:?} is two messages within five minutes");
+                let description = format!("{key:?} is two messages within five minutes");
                 let calls = one.calls.iter().chain(&two.calls).copied();
-                found.push(Finding::new(what, calls));
+                found.push(RuleFinding::new(description, calls));
             }
         }
     }
@@ -78,11 +83,15 @@ fn of_key(facts: &Facts, slack: Duration, key: &str, sends: &[&Send]) -> Vec<Fin
 }
 
 /// The messages that a key has been.
-fn stored<'a>(facts: &'a Facts, sends: &[&'a Send], found: &mut Vec<Finding>) -> Vec<Stored<'a>> {
-    let unknown = sends.iter().filter(|send| send.fate == Fate::Unknown);
+fn stored<'a>(
+    facts: &'a QueueHistory,
+    sends: &[&'a SendFact],
+    found: &mut Vec<RuleFinding>,
+) -> Vec<Stored<'a>> {
+    let unknown = sends.iter().filter(|send| send.result == CallResult::Unknown);
     let unknown = unknown.map(|send| send.began).min();
     let mut all: BTreeMap<&str, Stored> = BTreeMap::new();
-    for send in sends.iter().filter(|send| send.fate == Fate::Done) {
+    for send in sends.iter().filter(|send| send.result == CallResult::Done) {
         let from = unknown.map_or(send.began, |unknown| unknown.min(send.began));
         let message = all.entry(&send.message_id).or_insert(Stored {
             id: &send.message_id,
@@ -104,9 +113,10 @@ fn stored<'a>(facts: &'a Facts, sends: &[&'a Send], found: &mut Vec<Finding>) ->
             continue;
         }
         let Some(from) = unknown else {
-            let what = format!("a duplicate {:?} was stored, which nobody was told", delivery.body);
+            let description =
+                format!("a duplicate {:?} was stored, which nobody was told", delivery.body);
             let calls = sends.iter().map(|send| send.call).chain([delivery.call]);
-            found.push(Finding::new(what, calls));
+            found.push(RuleFinding::new(description, calls));
             continue;
         };
         all.insert(
@@ -129,7 +139,7 @@ mod tests {
     use super::*;
 
     /// The same id, sent at 0 and then.
-    fn again_at(ms: u64, id: &str) -> Facts {
+    fn again_at(ms: u64, id: &str) -> QueueHistory {
         let mut facts = story::sent(&[("a", "g", 1), ("a", "g", 1)]);
         facts.sends[1].began = Duration::from_millis(ms);
         facts.sends[1].ended = Duration::from_millis(ms);

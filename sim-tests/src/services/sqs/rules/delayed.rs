@@ -6,23 +6,23 @@
 
 use std::collections::BTreeMap;
 
-use super::{Allowance, Finding, ROUNDING};
-use crate::services::sqs::facts::{Facts, Fate, Send};
+use super::{ROUNDING, RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, QueueHistory, SendFact};
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
-    let mut sends: BTreeMap<&str, Vec<&Send>> = BTreeMap::new();
-    for send in facts.sends.iter().filter(|send| send.fate != Fate::Rejected) {
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
+    let mut sends: BTreeMap<&str, Vec<&SendFact>> = BTreeMap::new();
+    for send in facts.sends.iter().filter(|send| send.result != CallResult::Rejected) {
         sends.entry(&send.body).or_default().push(send);
     }
     let mut found = Vec::new();
     for delivery in &facts.deliveries {
         let sends = sends.get(delivery.body.as_str()).into_iter().flatten();
-        let visible = |send: &&Send| send.began + facts.delay(send, delivery.ended).min;
+        let visible = |send: &&SendFact| send.began + facts.delay(send, delivery.ended).min;
         let soonest = sends.clone().map(visible).min().unwrap_or_default();
         if delivery.ended + allowance.clock_slack + ROUNDING < soonest {
-            let what = format!("{:?} was received before its delay", delivery.body);
+            let description = format!("{:?} was received before its delay", delivery.body);
             let calls = sends.map(|send| send.call).chain([delivery.call]);
-            found.push(Finding::new(what, calls));
+            found.push(RuleFinding::new(description, calls));
         }
     }
     found
@@ -34,19 +34,19 @@ mod tests {
     use super::*;
     use std::time::Duration;
 
-    use crate::services::sqs::facts::Access;
+    use crate::services::sqs::facts::AttributeAccess;
 
     const SECOND: Duration = Duration::from_secs(1);
 
-    fn delays(facts: &mut Facts, seconds: u64, at: Duration) {
-        facts.accesses.push(Access {
+    fn delays(facts: &mut QueueHistory, seconds: u64, at: Duration) {
+        facts.accesses.push(AttributeAccess {
             call: 6_000,
             name: "DelaySeconds".to_owned(),
             value: seconds.to_string(),
             is_set: true,
             began: at,
             ended: at,
-            fate: Fate::Done,
+            result: CallResult::Done,
         });
     }
 

@@ -5,20 +5,21 @@
 
 use std::collections::BTreeMap;
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Delete, Facts, Fate};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, DeleteFact, QueueHistory};
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
-    let mut gone: BTreeMap<&str, &Delete> = BTreeMap::new();
-    for delete in facts.deletes.iter().filter(|delete| delete.fate == Fate::Done) {
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
+    let mut gone: BTreeMap<&str, &DeleteFact> = BTreeMap::new();
+    for delete in facts.deletes.iter().filter(|delete| delete.result == CallResult::Done) {
         // The first to end comes first.
         gone.entry(&delete.message_id).or_insert(delete);
     }
     let all = facts.deliveries.iter().chain(&facts.repeats);
     let late = all.filter_map(|delivery| {
         let delete = gone.get(delivery.message_id.as_str())?;
-        let what = format!("{:?} was received after its delete", delivery.body);
-        (delivery.began > delete.ended).then(|| Finding::new(what, [delete.call, delivery.call]))
+        let description = format!("{:?} was received after its delete", delivery.body);
+        (delivery.began > delete.ended)
+            .then(|| RuleFinding::new(description, [delete.call, delivery.call]))
     });
     late.collect()
 }
@@ -50,7 +51,7 @@ mod tests {
     fn a_failed_delete_promises_nothing() {
         let mut facts = story::sent(&[("a", "g", 1)]);
         story::deleted(&mut facts, "a", 10..20);
-        facts.deletes[0].fate = Fate::Unknown;
+        facts.deletes[0].result = CallResult::Unknown;
         story::delivered(&mut facts, 300..310, &["a"]);
         assert_eq!(found(check, &facts), [""; 0]);
     }

@@ -7,10 +7,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Facts, Fate};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, QueueHistory};
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
     let mut ids: BTreeMap<&str, (BTreeSet<&str>, BTreeSet<usize>)> = BTreeMap::new();
     for delivery in &facts.deliveries {
         let (ids, calls) = ids.entry(&delivery.body).or_default();
@@ -19,7 +19,7 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
         }
     }
     for send in &facts.sends {
-        if send.fate == Fate::Done
+        if send.result == CallResult::Done
             && let Some((ids, calls)) = ids.get_mut(send.body.as_str())
         {
             ids.insert(&send.message_id);
@@ -32,7 +32,7 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     let doubled = ids.into_iter().filter(|(body, (ids, _))| ids.len() > 1 && !again.contains(body));
     doubled
         .map(|(body, (ids, calls))| {
-            Finding::new(format!("{body:?} has the message ids {ids:?}"), calls)
+            RuleFinding::new(format!("{body:?} has the message ids {ids:?}"), calls)
         })
         .collect()
 }

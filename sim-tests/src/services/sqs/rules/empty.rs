@@ -12,15 +12,15 @@
 
 use std::collections::BTreeMap;
 
-use super::visible::Visible;
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Facts, Fate};
+use super::visible::VisibleMessages;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, QueueHistory};
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
     if allowance.grows && !facts.is_fifo() {
         return Vec::new();
     }
-    let visible = Visible::of(facts, allowance);
+    let visible = VisibleMessages::of(facts, allowance);
     let acknowledged = facts.acknowledged();
     // As it was received: an acknowledgement may be that of a duplicate, which was sent to another
     // group.
@@ -29,7 +29,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         .filter_map(|delivery| Some((delivery.message_id.as_str(), delivery.group.as_deref()?)))
         .collect();
     let empty = facts.receives.iter();
-    let empty = empty.filter(|receive| receive.fate == Fate::Done && receive.messages == 0);
+    let empty = empty.filter(|receive| receive.result == CallResult::Done && receive.messages == 0);
     let mut found = Vec::new();
     for receive in empty {
         let (began, ended) = (receive.began, receive.ended);
@@ -43,8 +43,11 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
             let deliveries = facts.deliveries.iter();
             let deliveries = deliveries.filter(|delivery| delivery.message_id == send.message_id);
             let calls = deliveries.map(|delivery| delivery.call);
-            let what = format!("nothing was received while {:?} was visible", send.body);
-            found.push(Finding::new(what, [send.call, receive.call].into_iter().chain(calls)));
+            let description = format!("nothing was received while {:?} was visible", send.body);
+            found.push(RuleFinding::new(
+                description,
+                [send.call, receive.call].into_iter().chain(calls),
+            ));
         }
     }
     found

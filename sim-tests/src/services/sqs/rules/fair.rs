@@ -12,8 +12,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Delivery, Facts, Fate};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, DeliveryFact, QueueHistory};
 
 /// What a tenant gets of a row of deliveries before it is noisy.
 const SHARE: usize = 11;
@@ -21,7 +21,7 @@ const ROW: usize = 100;
 /// SQS's limit of messages in one receive.
 const MESSAGES_MAX: usize = 10;
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
     let has_groups = facts.sends.iter().any(|send| send.group.is_some());
     if allowance.partitioned || facts.is_fifo() || !has_groups || !facts.purges.is_empty() {
         return Vec::new();
@@ -44,10 +44,13 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         let rows = deliveries_max(facts, send.ended, delivery.began).div_ceil(ROW);
         for (tenant, got) in between(facts, send.ended, delivery.began) {
             if got.len() > SHARE * rows {
-                let what =
+                let description =
                     format!("{:?} waited while {tenant} got {} messages", send.body, got.len());
                 let calls = got.iter().map(|delivery| delivery.call);
-                found.push(Finding::new(what, [send.call, delivery.call].into_iter().chain(calls)));
+                found.push(RuleFinding::new(
+                    description,
+                    [send.call, delivery.call].into_iter().chain(calls),
+                ));
             }
         }
     }
@@ -55,8 +58,12 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
 }
 
 /// What each tenant surely got between two moments.
-fn between(facts: &Facts, from: Duration, to: Duration) -> BTreeMap<&str, Vec<&Delivery>> {
-    let mut all: BTreeMap<&str, Vec<&Delivery>> = BTreeMap::new();
+fn between(
+    facts: &QueueHistory,
+    from: Duration,
+    to: Duration,
+) -> BTreeMap<&str, Vec<&DeliveryFact>> {
+    let mut all: BTreeMap<&str, Vec<&DeliveryFact>> = BTreeMap::new();
     let within = facts.deliveries.iter();
     for delivery in within.filter(|delivery| delivery.began > from && delivery.ended < to) {
         if let Some(tenant) = delivery.group.as_deref() {
@@ -67,14 +74,14 @@ fn between(facts: &Facts, from: Duration, to: Duration) -> BTreeMap<&str, Vec<&D
 }
 
 /// How many deliveries there can have been between two moments.
-fn deliveries_max(facts: &Facts, from: Duration, to: Duration) -> usize {
+fn deliveries_max(facts: &QueueHistory, from: Duration, to: Duration) -> usize {
     let receives = facts.receives.iter().filter(|receive| receive.began < to);
-    let counts = receives.map(|receive| match receive.fate {
-        Fate::Done if receive.ended <= from => 0,
-        Fate::Done if receive.attempts == 1 => receive.messages,
-        Fate::Rejected => 0,
+    let counts = receives.map(|receive| match receive.result {
+        CallResult::Done if receive.ended <= from => 0,
+        CallResult::Done if receive.attempts == 1 => receive.messages,
+        CallResult::Rejected => 0,
         // It may also be done late.
-        Fate::Done | Fate::Unknown => receive.attempts * MESSAGES_MAX,
+        CallResult::Done | CallResult::Unknown => receive.attempts * MESSAGES_MAX,
     });
     counts.sum()
 }
@@ -86,7 +93,7 @@ mod tests {
 
     /// One loud tenant, of whom so many messages are received before the only one of another
     /// tenant.
-    fn waits(messages: usize) -> Facts {
+    fn waits(messages: usize) -> QueueHistory {
         let bodies: Vec<String> = (0..messages).map(|number| format!("m{number}")).collect();
         let mut sends: Vec<(&str, &str, u128)> =
             bodies.iter().map(|body| (body.as_str(), "loud", 0)).collect();
@@ -114,7 +121,7 @@ mod tests {
         let mut facts = waits(12);
         for number in 0..10 {
             story::empty(&mut facts, 10 * number..5 + 10 * number);
-            facts.receives[12 + number as usize].fate = Fate::Unknown;
+            facts.receives[12 + number as usize].result = CallResult::Unknown;
         }
         assert_eq!(found(check, &facts), [""; 0]);
     }

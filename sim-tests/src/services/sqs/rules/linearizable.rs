@@ -19,19 +19,19 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Delivery, Facts, Send};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{DeliveryFact, QueueHistory, SendFact};
 
 /// A message that was sent once, and its deliveries.
 struct Taken<'a> {
-    send: &'a Send,
+    send: &'a SendFact,
     /// The one that ended first: it was taken by then.
-    by: &'a Delivery,
+    by: &'a DeliveryFact,
     /// When it was taken at the soonest, if the first delivery is known.
-    from: Option<&'a Delivery>,
+    from: Option<&'a DeliveryFact>,
 }
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
     if !facts.is_fifo() {
         return Vec::new();
     }
@@ -42,7 +42,8 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
         let Some(send) = acknowledged.get(delivery.message_id.as_str()) else {
             continue;
         };
-        let Some(group) = send.group.as_deref().filter(|_| !Facts::sent_again(&repeated, send))
+        let Some(group) =
+            send.group.as_deref().filter(|_| !QueueHistory::sent_again(&repeated, send))
         else {
             continue;
         };
@@ -59,7 +60,7 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
 
 /// Goes through the messages from the last sent to the first, with the one in mind that was taken
 /// first of all that were surely sent later.
-fn of_group(mut taken: Vec<Taken>) -> Vec<Finding> {
+fn of_group(mut taken: Vec<Taken>) -> Vec<RuleFinding> {
     let mut later: Vec<(Duration, usize)> =
         taken.iter().enumerate().map(|(place, taken)| (taken.send.began, place)).collect();
     later.sort_unstable();
@@ -78,11 +79,14 @@ fn of_group(mut taken: Vec<Taken>) -> Vec<Finding> {
             continue;
         };
         if two.by.ended < from.began {
-            let what = format!(
+            let description = format!(
                 "{:?} was sent before {:?} and received after it",
                 one.send.body, two.send.body
             );
-            found.push(Finding::new(what, [one.send.call, two.send.call, two.by.call, from.call]));
+            found.push(RuleFinding::new(
+                description,
+                [one.send.call, two.send.call, two.by.call, from.call],
+            ));
         }
     }
     taken.clear();
@@ -94,7 +98,7 @@ mod tests {
     use super::super::story::{self, found};
     use super::*;
 
-    fn two() -> Facts {
+    fn two() -> QueueHistory {
         let mut facts = story::sent(&[("a", "g", 1), ("b", "g", 2), ("c", "g", 3)]);
         for (place, send) in facts.sends.iter_mut().enumerate() {
             send.began = Duration::from_millis(10 * place as u64);

@@ -10,47 +10,50 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::timeout::Changes;
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Delivery, Facts, Fate};
+use super::timeout::VisibilityChanges;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, DeliveryFact, QueueHistory};
 
 /// No run is that long.
 const SHORT_RETENTION: Duration = Duration::from_secs(3_600);
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
     find(facts, allowance, |holder, delivery| holder.ended < delivery.began)
 }
 
 /// Also compares receives that overlap. Consumers must not change visibility timeouts.
-pub(super) fn check_overlapping(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+pub(super) fn check_overlapping(
+    facts: &QueueHistory,
+    allowance: &RuleAllowance,
+) -> Vec<RuleFinding> {
     find(facts, allowance, |_, _| true)
 }
 
 /// `precedes` says whether a delivery whose reply came first counts as the earlier one.
 fn find(
-    facts: &Facts,
-    allowance: &Allowance,
-    precedes: fn(&Delivery, &Delivery) -> bool,
-) -> Vec<Finding> {
+    facts: &QueueHistory,
+    allowance: &RuleAllowance,
+    precedes: fn(&DeliveryFact, &DeliveryFact) -> bool,
+) -> Vec<RuleFinding> {
     let standard = facts.sends.iter().all(|send| send.sequence.is_none());
     if standard || !facts.purges.is_empty() || facts.retention.min < SHORT_RETENTION {
         // Groups of standard queues lock nothing; what a purge or its age took away, neither.
         return Vec::new();
     }
-    let changes = Changes::of(facts, allowance);
+    let changes = VisibilityChanges::of(facts, allowance);
     let acknowledged = facts.acknowledged();
-    let place = |delivery: &Delivery| acknowledged.get(delivery.message_id.as_str())?.sequence;
+    let place = |delivery: &DeliveryFact| acknowledged.get(delivery.message_id.as_str())?.sequence;
     let mut deletes: BTreeMap<&str, Vec<Duration>> = BTreeMap::new();
-    for delete in facts.deletes.iter().filter(|delete| delete.fate != Fate::Rejected) {
+    for delete in facts.deletes.iter().filter(|delete| delete.result != CallResult::Rejected) {
         deletes.entry(&delete.message_id).or_default().push(delete.began);
     }
-    let surely_locked = |holder: &Delivery, at: Duration| {
+    let surely_locked = |holder: &DeliveryFact, at: Duration| {
         let began = deletes.get(holder.message_id.as_str());
         let being_deleted = began.is_some_and(|began| began.iter().any(|b| *b <= at));
         !being_deleted && at + allowance.clock_slack < changes.free_from(holder)
     };
 
-    let mut groups: BTreeMap<&str, Vec<&Delivery>> = BTreeMap::new();
+    let mut groups: BTreeMap<&str, Vec<&DeliveryFact>> = BTreeMap::new();
     let mut found = Vec::new();
     for delivery in &facts.deliveries {
         let Some(group) = delivery.group.as_deref() else {
@@ -64,9 +67,9 @@ fn find(
                 && surely_locked(holder, delivery.ended)
         });
         if let Some(holder) = holder {
-            let what =
+            let description =
                 format!("{:?} locks {group} while {:?} is received", holder.body, delivery.body);
-            found.push(Finding::new(what, [holder.call, delivery.call]));
+            found.push(RuleFinding::new(description, [holder.call, delivery.call]));
         }
         // Whoever has begun to be free by now stays so.
         earlier.retain(|holder| {
@@ -80,9 +83,9 @@ fn find(
 #[cfg(test)]
 mod tests {
     use super::super::story::{self, found};
-    use super::{Facts, check, check_overlapping};
+    use super::{QueueHistory, check, check_overlapping};
 
-    fn two() -> Facts {
+    fn two() -> QueueHistory {
         let mut facts = story::sent(&[("a", "g", 1), ("b", "g", 2)]);
         story::delivered(&mut facts, 10..20, &["a"]);
         facts

@@ -7,19 +7,19 @@
 
 use std::collections::BTreeSet;
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Facts, Fate, Send};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, QueueHistory, SendFact};
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
     let all = || facts.deliveries.iter().chain(&facts.repeats);
     let received: BTreeSet<&str> = all().map(|d| d.message_id.as_str()).collect();
     let sent: BTreeSet<&str> = facts.sends.iter().map(|s| s.body.as_str()).collect();
-    let may_be_purged = |send: &Send| {
-        let mut purges = facts.purges.iter().filter(|purge| purge.fate != Fate::Rejected);
-        purges.any(|purge| send.began <= purge.ended || purge.fate == Fate::Unknown)
+    let may_be_purged = |send: &SendFact| {
+        let mut purges = facts.purges.iter().filter(|purge| purge.result != CallResult::Rejected);
+        purges.any(|purge| send.began <= purge.ended || purge.result == CallResult::Unknown)
     };
     let end = facts.receives.iter().map(|receive| receive.ended).max();
-    let must_be_received = |send: &Send| {
+    let must_be_received = |send: &SendFact| {
         let expires = (send.began + facts.retention.min).saturating_sub(allowance.clock_slack);
         let mut emptied = facts.emptied.iter();
         end.is_none_or(|end| end < expires)
@@ -31,7 +31,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         .filter(|(id, send)| !facts.deleted && !received.contains(id) && !may_be_purged(send))
         .filter(|(_, send)| must_be_received(send))
         .map(|(_, send)| {
-            Finding::new(
+            RuleFinding::new(
                 format!("{:?} was acknowledged and never received", send.body),
                 [send.call],
             )
@@ -40,7 +40,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
     let invented = all()
         .filter(|delivery| !sent.contains(delivery.body.as_str()) && !published(&delivery.body))
         .map(|delivery| {
-            Finding::new(
+            RuleFinding::new(
                 format!("{:?} was never sent to this queue", delivery.body),
                 [delivery.call],
             )
@@ -64,7 +64,7 @@ mod tests {
     fn what_ran_out_may_be_missing_but_not_before() {
         let mut facts = story::sent(&[("a", "g", 1)]);
         let ms = std::time::Duration::from_millis;
-        facts.retention = crate::services::sqs::facts::Span::of(ms(1_000));
+        facts.retention = crate::services::sqs::facts::TimeBounds::of(ms(1_000));
         story::empty(&mut facts, 2_000..2_001);
         assert_eq!(found(check, &facts), [""; 0]);
         facts.emptied.push((ms(500), ms(501)));

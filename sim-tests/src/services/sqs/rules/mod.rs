@@ -2,10 +2,10 @@
 //! Rules that span a queue and its destination queue are in [`PAIRS`].
 
 use super::SQS;
-use super::facts::{self, Facts};
-use crate::history::History;
+use super::facts::{self, QueueHistory};
+use crate::history::CallHistory;
 use crate::rules::Violation;
-use crate::services::{Allowance, Finding, ROUNDING};
+use crate::services::{ROUNDING, RuleAllowance, RuleFinding};
 
 mod asked;
 mod attempts;
@@ -42,10 +42,10 @@ pub(crate) use woken::SETTLED_AFTER;
 
 /// A rule of what clients saw of one queue. Each violation is a sentence and the numbers of the
 /// calls that it is about.
-pub(crate) type Rule = fn(&Facts, &Allowance) -> Vec<Finding>;
+pub(crate) type QueueRule = fn(&QueueHistory, &RuleAllowance) -> Vec<RuleFinding>;
 
 /// Rules of what clients saw.
-pub(crate) const RULES: &[(&str, Rule)] = &[
+pub(crate) const RULES: &[(&str, QueueRule)] = &[
     ("lost", lost::check),
     ("doubled", doubled::check),
     ("deleted", deleted::check),
@@ -70,7 +70,7 @@ pub(crate) const RULES: &[(&str, Rule)] = &[
 ];
 
 /// A rule of what clients saw of a queue and the one that its messages go to.
-pub(crate) type PairRule = fn(&Facts, &Facts, &Allowance) -> Vec<Finding>;
+pub(crate) type PairRule = fn(&QueueHistory, &QueueHistory, &RuleAllowance) -> Vec<RuleFinding>;
 
 /// Rules of two queues, by what the history adds to the first one's name for the second one.
 pub(crate) const PAIRS: &[(&str, &[(&str, PairRule)])] = &[
@@ -95,7 +95,7 @@ const IN_THE_END: &[&str] =
     &["lost", "retained", "woken", "linearizable", "dead letters in the end", "moved in the end"];
 
 /// Every violation of any rule.
-pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> {
+pub(super) fn judge(history: &CallHistory, allowance: &RuleAllowance) -> Vec<Violation> {
     let applies = |name: &&str| !allowance.unfinished || !IN_THE_END.contains(name);
     let mut all = Vec::new();
     let facts = facts::of(history);
@@ -114,7 +114,7 @@ pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> 
         // queues say whether it is lost.
         let moves = PAIRS.iter().any(|(suffix, _)| facts.contains_key(&format!("{queue}{suffix}")));
         let alone = alone.filter(|(name, _)| !moves || *name != "lost");
-        let mut found: Vec<(&str, Finding)> = alone
+        let mut found: Vec<(&str, RuleFinding)> = alone
             .flat_map(|(name, rule)| rule(of_it, allowance).into_iter().map(|found| (*name, found)))
             .collect();
         if let Some((source, rules)) = pair {
@@ -124,13 +124,13 @@ pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> 
                 found.into_iter().map(|found| (*name, found))
             }));
         }
-        for (rule, Finding { what, calls }) in found {
+        for (rule, RuleFinding { description, calls }) in found {
             let ended = calls.iter().filter_map(|number| Some(history.0.get(*number)?.ended));
             all.push(Violation {
                 at: ended.max().unwrap_or_default(),
                 rule: rule.to_owned(),
                 resource: Some(SQS.resource(queue)),
-                what,
+                what: description,
                 calls,
             });
         }

@@ -7,26 +7,30 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::dead_letters::{in_both_queues, nowhere, out_of_order};
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Delivery, Facts};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{DeliveryFact, QueueHistory};
 
 /// What the history adds to the name of the queue that messages are moved from.
 pub(crate) const MOVED: &str = "+moved";
 
 /// What must hold of a queue and the one that its messages are moved to.
-pub(super) fn check(source: &Facts, moved: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(
+    source: &QueueHistory,
+    moved: &QueueHistory,
+    _: &RuleAllowance,
+) -> Vec<RuleFinding> {
     let sent: BTreeSet<&str> = source.sends.iter().map(|send| send.body.as_str()).collect();
     let mut found = Vec::new();
-    let mut ids: BTreeMap<&str, &Delivery> = BTreeMap::new();
+    let mut ids: BTreeMap<&str, &DeliveryFact> = BTreeMap::new();
     for delivery in &moved.deliveries {
         let body = delivery.body.as_str();
         if !sent.contains(body) {
-            found.push(Finding::new(format!("{body:?} was never sent"), [delivery.call]));
+            found.push(RuleFinding::new(format!("{body:?} was never sent"), [delivery.call]));
         }
         let first = ids.entry(body).or_insert(delivery);
         if first.message_id != delivery.message_id {
-            let what = format!("{body:?} was moved twice");
-            found.push(Finding::new(what, [first.call, delivery.call]));
+            let description = format!("{body:?} was moved twice");
+            found.push(RuleFinding::new(description, [first.call, delivery.call]));
         }
     }
     found.extend(in_both_queues(source, moved));
@@ -35,12 +39,17 @@ pub(super) fn check(source: &Facts, moved: &Facts, _: &Allowance) -> Vec<Finding
 }
 
 /// What must hold once both queues were emptied.
-pub(super) fn check_end(source: &Facts, moved: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check_end(
+    source: &QueueHistory,
+    moved: &QueueHistory,
+    _: &RuleAllowance,
+) -> Vec<RuleFinding> {
     let mut found = nowhere(source, moved);
     let arrived: BTreeSet<&str> = moved.deliveries.iter().map(|d| d.body.as_str()).collect();
     if let Some((call, count)) = source.moves.filter(|(_, count)| *count != arrived.len() as u64) {
-        let what = format!("move tasks count {count} messages, {} were moved", arrived.len());
-        found.push(Finding::new(what, [call]));
+        let description =
+            format!("move tasks count {count} messages, {} were moved", arrived.len());
+        found.push(RuleFinding::new(description, [call]));
     }
     found
 }
@@ -50,7 +59,7 @@ mod tests {
     use super::super::story;
     use super::*;
 
-    fn pair() -> (Facts, Facts) {
+    fn pair() -> (QueueHistory, QueueHistory) {
         let mut source = story::sent(&[("a", "g", 1), ("b", "g", 2)]);
         source.moves = Some((99, 2));
         let mut moved = story::sent(&[]);
@@ -59,10 +68,10 @@ mod tests {
         (source, moved)
     }
 
-    fn found(source: &Facts, moved: &Facts) -> Vec<String> {
-        let allowance = Allowance::default();
+    fn found(source: &QueueHistory, moved: &QueueHistory) -> Vec<String> {
+        let allowance = RuleAllowance::default();
         let all = [check(source, moved, &allowance), check_end(source, moved, &allowance)].concat();
-        all.into_iter().map(|finding| finding.what).collect()
+        all.into_iter().map(|finding| finding.description).collect()
     }
 
     #[test]

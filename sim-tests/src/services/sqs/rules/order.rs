@@ -11,13 +11,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Delivery, Facts, Send};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{DeliveryFact, QueueHistory, SendFact};
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
     let acknowledged = facts.acknowledged();
     let mut seen = BTreeSet::new();
-    let mut furthest: BTreeMap<&str, (u128, &Send, &Delivery)> = BTreeMap::new();
+    let mut furthest: BTreeMap<&str, (u128, &SendFact, &DeliveryFact)> = BTreeMap::new();
     let mut found = Vec::new();
     for delivery in &facts.deliveries {
         let (Some(group), Some(send)) =
@@ -36,13 +36,13 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
                 if delivery.began + delivery.visibility.min <= earlier.ended {
                     continue;
                 }
-                let what = format!(
+                let description = format!(
                     "{:?} came after {:?}, which was sent later",
                     delivery.body, earlier.body
                 );
                 let sent = [send.call, earlier_send.call];
-                found.push(Finding::new(
-                    what,
+                found.push(RuleFinding::new(
+                    description,
                     sent.into_iter().chain([earlier.call, delivery.call]),
                 ));
             }

@@ -6,10 +6,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Allowance, Finding, Rule, deleted, doubled, lock, lost, order, sequence, timeout};
-use crate::services::sqs::facts::{Facts, Fate, Send};
+use super::{
+    QueueRule, RuleAllowance, RuleFinding, deleted, doubled, lock, lost, order, sequence, timeout,
+};
+use crate::services::sqs::facts::{CallResult, QueueHistory, SendFact};
 
-const RULES: &[(&str, Rule)] = &[
+const RULES: &[(&str, QueueRule)] = &[
     ("lost", lost::check),
     ("doubled", doubled::check),
     ("deleted", deleted::check),
@@ -21,44 +23,47 @@ const RULES: &[(&str, Rule)] = &[
 ];
 
 /// Describes each violation in a queue's history, with the calls that show it.
-pub fn violations(facts: &Facts) -> Vec<String> {
+pub fn violations(facts: &QueueHistory) -> Vec<String> {
     let mut all = Vec::new();
     for (name, rule) in RULES {
-        for Finding { what, calls } in rule(facts, &Allowance::default()) {
+        for RuleFinding { description, calls } in rule(facts, &RuleAllowance::default()) {
             let sends = Vec::from_iter(facts.sends.iter().filter(|it| calls.contains(&it.call)));
             let got = Vec::from_iter(facts.deliveries.iter().filter(|it| calls.contains(&it.call)));
             let deletes =
                 Vec::from_iter(facts.deletes.iter().filter(|it| calls.contains(&it.call)));
-            all.push(format!("{name}: {what}: {sends:?} {got:?} {deletes:?}"));
+            all.push(format!("{name}: {description}: {sends:?} {got:?} {deletes:?}"));
         }
     }
     all
 }
 
 /// The acknowledged sends whose body no receive has returned.
-pub fn unreceived(facts: &Facts) -> Vec<&Send> {
+pub fn unreceived(facts: &QueueHistory) -> Vec<&SendFact> {
     let received: BTreeSet<&str> = facts.deliveries.iter().map(|it| it.body.as_str()).collect();
-    let done = facts.sends.iter().filter(|send| send.fate == Fate::Done);
+    let done = facts.sends.iter().filter(|send| send.result == CallResult::Done);
     done.filter(|send| !received.contains(send.body.as_str())).collect()
 }
 
 /// Each acknowledged send has its own message id, and a sequence number if it has a group. Its body
 /// is received. The other rules assume that sends with the same id are one message.
-fn check_acknowledgements(facts: &Facts, _: &Allowance) -> Vec<Finding> {
-    let mut owners: BTreeMap<&str, &Send> = BTreeMap::new();
+fn check_acknowledgements(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
+    let mut owners: BTreeMap<&str, &SendFact> = BTreeMap::new();
     let mut found = Vec::new();
-    for send in facts.sends.iter().filter(|send| send.fate == Fate::Done) {
+    for send in facts.sends.iter().filter(|send| send.result == CallResult::Done) {
         if let Some(owner) = owners.insert(&send.message_id, send) {
-            let what = format!("{:?} and {:?} have the same message id", owner.body, send.body);
-            found.push(Finding::new(what, [owner.call, send.call]));
+            let description =
+                format!("{:?} and {:?} have the same message id", owner.body, send.body);
+            found.push(RuleFinding::new(description, [owner.call, send.call]));
         }
         if send.group.is_some() && send.sequence.is_none() {
-            found
-                .push(Finding::new(format!("{:?} has no sequence number", send.body), [send.call]));
+            found.push(RuleFinding::new(
+                format!("{:?} has no sequence number", send.body),
+                [send.call],
+            ));
         }
     }
     for send in unreceived(facts) {
-        found.push(Finding::new(format!("no receive returned {:?}", send.body), [send.call]));
+        found.push(RuleFinding::new(format!("no receive returned {:?}", send.body), [send.call]));
     }
     found
 }
@@ -66,12 +71,12 @@ fn check_acknowledgements(facts: &Facts, _: &Allowance) -> Vec<Finding> {
 #[cfg(test)]
 mod tests {
     use super::super::story::{self, found};
-    use super::{Fate, RULES, check_acknowledgements, violations};
+    use super::{CallResult, RULES, check_acknowledgements, violations};
 
     #[test]
     fn a_good_history_breaks_no_rule() {
         let mut facts = story::sent(&[("a", "g", 1), ("b", "g", 2), ("c", "h", 3), ("d", "g", 4)]);
-        facts.sends[3].fate = Fate::Unknown;
+        facts.sends[3].result = CallResult::Unknown;
         story::delivered(&mut facts, 10..20, &["a", "c"]);
         story::deleted(&mut facts, "a", 20..30);
         story::delivered(&mut facts, 30..40, &["b"]);

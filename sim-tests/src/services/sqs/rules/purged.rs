@@ -3,39 +3,42 @@
 
 use std::time::Duration;
 
-use super::{Allowance, Finding, ROUNDING};
-use crate::services::sqs::facts::{Facts, Fate, Purge};
+use super::{ROUNDING, RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, PurgeFact, QueueHistory};
 
 /// SQS's time between two purges.
 const INTERVAL: Duration = Duration::from_secs(60);
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
-    let done: Vec<&Purge> = facts.purges.iter().filter(|p| p.fate == Fate::Done).collect();
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
+    let done: Vec<&PurgeFact> =
+        facts.purges.iter().filter(|p| p.result == CallResult::Done).collect();
     let acknowledged = facts.acknowledged();
     let late = facts.deliveries.iter().filter_map(|delivery| {
         let send = acknowledged.get(delivery.message_id.as_str())?;
         let mut purges = done.iter();
         let purge =
             purges.find(|purge| send.ended < purge.began && purge.ended < delivery.began)?;
-        let what = format!("{:?} was received after a purge", delivery.body);
-        Some(Finding::new(what, [send.call, purge.call, delivery.call]))
+        let description = format!("{:?} was received after a purge", delivery.body);
+        Some(RuleFinding::new(description, [send.call, purge.call, delivery.call]))
     });
     let slack = allowance.clock_slack + ROUNDING;
     let too_soon = done.iter().zip(done.iter().skip(1)).filter_map(|(one, two)| {
         let apart = one.ended.max(two.ended) - one.began.min(two.began);
-        let what = "two purges within a minute".to_owned();
-        (apart + slack < INTERVAL).then(|| Finding::new(what, [one.call, two.call]))
+        let description = "two purges within a minute".to_owned();
+        (apart + slack < INTERVAL).then(|| RuleFinding::new(description, [one.call, two.call]))
     });
-    let rejected = facts.purges.iter().filter(|purge| purge.fate == Fate::Rejected);
+    let rejected = facts.purges.iter().filter(|purge| purge.result == CallResult::Rejected);
     let rejected = rejected.filter(|purge| {
-        let mut others = facts.purges.iter().filter(|other| other.fate != Fate::Rejected);
+        let mut others = facts.purges.iter().filter(|other| other.result != CallResult::Rejected);
         !others.any(|other| {
-            let over = other.ended + INTERVAL + slack < purge.began && other.fate == Fate::Done;
+            let over =
+                other.ended + INTERVAL + slack < purge.began && other.result == CallResult::Done;
             other.began <= purge.ended && !over
         })
     });
-    let rejected = rejected
-        .map(|purge| Finding::new("a purge was rejected without reason".to_owned(), [purge.call]));
+    let rejected = rejected.map(|purge| {
+        RuleFinding::new("a purge was rejected without reason".to_owned(), [purge.call])
+    });
     late.chain(too_soon).chain(rejected).collect()
 }
 
@@ -62,7 +65,7 @@ mod tests {
         story::purged(&mut facts, 5..10);
         story::purged(&mut facts, 30_000..30_001);
         assert_eq!(found(check, &facts).len(), 1);
-        facts.purges[1].fate = Fate::Rejected;
+        facts.purges[1].result = CallResult::Rejected;
         assert_eq!(found(check, &facts), [""; 0]);
         facts.purges[1].began = Duration::from_secs(90);
         facts.purges[1].ended = Duration::from_secs(90);

@@ -10,33 +10,33 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Access, Facts, Fate};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{AttributeAccess, CallResult, QueueHistory};
 
 struct Zone<'a> {
-    set: &'a Access,
-    gets: Vec<&'a Access>,
+    set: &'a AttributeAccess,
+    gets: Vec<&'a AttributeAccess>,
     first_end: Duration,
     last_beginning: Duration,
 }
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
-    let mut names: BTreeMap<&str, Vec<&Access>> = BTreeMap::new();
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
+    let mut names: BTreeMap<&str, Vec<&AttributeAccess>> = BTreeMap::new();
     for access in &facts.accesses {
         names.entry(&access.name).or_default().push(access);
     }
     names.into_values().flat_map(|accesses| of_one(&accesses)).collect()
 }
 
-fn of_one(accesses: &[&Access]) -> Vec<Finding> {
-    let (sets, gets): (Vec<&Access>, Vec<&Access>) =
+fn of_one(accesses: &[&AttributeAccess]) -> Vec<RuleFinding> {
+    let (sets, gets): (Vec<&AttributeAccess>, Vec<&AttributeAccess>) =
         accesses.iter().partition(|access| access.is_set);
     let mut zones: BTreeMap<&str, Zone> = BTreeMap::new();
     for set in &sets {
         let zone = Zone {
             set,
             gets: Vec::new(),
-            first_end: if set.fate == Fate::Done { set.ended } else { Duration::MAX },
+            first_end: if set.result == CallResult::Done { set.ended } else { Duration::MAX },
             last_beginning: set.began,
         };
         if zones.insert(&set.value, zone).is_some() {
@@ -53,23 +53,27 @@ fn of_one(accesses: &[&Access]) -> Vec<Finding> {
                 zone.gets.push(get);
             }
             _ => {
-                let what = format!("{} was {} before anybody had set it so", get.name, get.value);
-                found.push(Finding::new(what, [get.call]));
+                let description =
+                    format!("{} was {} before anybody had set it so", get.name, get.value);
+                found.push(RuleFinding::new(description, [get.call]));
             }
         }
     }
-    let seen = zones.values().filter(|zone| zone.set.fate == Fate::Done || !zone.gets.is_empty());
+    let seen =
+        zones.values().filter(|zone| zone.set.result == CallResult::Done || !zone.gets.is_empty());
     let seen: Vec<&Zone> = seen.collect();
     for (place, one) in seen.iter().enumerate() {
         for two in &seen[place + 1..] {
             if contradict(one, two) || contradict(two, one) {
-                let what = format!(
+                let description = format!(
                     "{} was {} and {} in no possible order",
                     one.set.name, one.set.value, two.set.value
                 );
                 let gets = one.gets.iter().chain(&two.gets).map(|get| get.call);
-                found
-                    .push(Finding::new(what, [one.set.call, two.set.call].into_iter().chain(gets)));
+                found.push(RuleFinding::new(
+                    description,
+                    [one.set.call, two.set.call].into_iter().chain(gets),
+                ));
             }
         }
     }
@@ -92,19 +96,19 @@ mod tests {
     use super::super::story::{self, found};
     use super::*;
 
-    fn access(is_set: bool, value: &str, ms: std::ops::Range<u64>) -> Access {
-        Access {
+    fn access(is_set: bool, value: &str, ms: std::ops::Range<u64>) -> AttributeAccess {
+        AttributeAccess {
             call: 0,
             name: "VisibilityTimeout".to_owned(),
             value: value.to_owned(),
             is_set,
             began: Duration::from_millis(ms.start),
             ended: Duration::from_millis(ms.end),
-            fate: Fate::Done,
+            result: CallResult::Done,
         }
     }
 
-    fn findings(accesses: &[Access]) -> usize {
+    fn findings(accesses: &[AttributeAccess]) -> usize {
         let mut facts = story::sent(&[]);
         facts.accesses = accesses.to_vec();
         found(check, &facts).len()
@@ -129,7 +133,7 @@ mod tests {
     #[test]
     fn a_set_of_unknown_fate_may_be_done_at_any_time() {
         let mut two = access(true, "2", 10..20);
-        two.fate = Fate::Unknown;
+        two.result = CallResult::Unknown;
         let one = access(true, "1", 0..5);
         let late = [access(false, "1", 30..31), access(false, "2", 40..41)];
         assert_eq!(findings(&[one.clone(), two.clone(), late[0].clone()]), 0);

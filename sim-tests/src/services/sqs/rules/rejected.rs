@@ -1,8 +1,8 @@
 //! Valid calls are not rejected. Workloads make no invalid calls, so their history must explain
 //! every rejection. Examples are an expired handle, or a purge too soon after another.
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::Facts;
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::QueueHistory;
 
 /// Errors that have a reason in what workloads do.
 const REASONABLE: &[&str] = &[
@@ -15,12 +15,12 @@ const REASONABLE: &[&str] = &[
     "QueueDoesNotExist",
 ];
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
     let strange = facts
         .rejections
         .iter()
         .filter(|(_, code)| !REASONABLE.iter().any(|reasonable| code.contains(reasonable)));
-    strange.map(|(call, code)| Finding::new(format!("rejected with {code}"), [*call])).collect()
+    strange.map(|(call, code)| RuleFinding::new(format!("rejected with {code}"), [*call])).collect()
 }
 
 #[cfg(test)]

@@ -4,19 +4,23 @@
 //! Each incarnation has its own label in the history and in message bodies. So the rule about lost
 //! messages sees a message from another incarnation as never sent.
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Facts, Fate};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, QueueHistory};
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
     let deletes = facts.deletes.iter();
-    let deletes = deletes.map(|delete| (&delete.message_id, delete.fate, delete.call));
+    let deletes = deletes.map(|delete| (&delete.message_id, delete.result, delete.call));
     let changes = facts.changes.iter();
-    let changes = changes.map(|change| (&change.message_id, change.fate, change.call));
-    let foreign =
-        deletes.chain(changes).filter(|(id, fate, _)| id.is_empty() && *fate == Fate::Done);
+    let changes = changes.map(|change| (&change.message_id, change.result, change.call));
+    let foreign = deletes
+        .chain(changes)
+        .filter(|(id, result, _)| id.is_empty() && *result == CallResult::Done);
     foreign
         .map(|(_, _, call)| {
-            Finding::new("a handle was accepted that this queue never gave out".to_owned(), [call])
+            RuleFinding::new(
+                "a handle was accepted that this queue never gave out".to_owned(),
+                [call],
+            )
         })
         .collect()
 }
@@ -33,7 +37,7 @@ mod tests {
         assert_eq!(found(check, &facts), [""; 0]);
         facts.deletes[0].message_id.clear();
         assert_eq!(found(check, &facts).len(), 1);
-        facts.deletes[0].fate = Fate::Rejected;
+        facts.deletes[0].result = CallResult::Rejected;
         assert_eq!(found(check, &facts), [""; 0]);
     }
 }

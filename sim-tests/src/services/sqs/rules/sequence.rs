@@ -6,29 +6,29 @@
 
 use std::collections::BTreeMap;
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Facts, Fate, Send};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, QueueHistory, SendFact};
 
-pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, _: &RuleAllowance) -> Vec<RuleFinding> {
     let repeated = facts.repeated();
-    let mut owners: BTreeMap<u128, &Send> = BTreeMap::new();
+    let mut owners: BTreeMap<u128, &SendFact> = BTreeMap::new();
     let mut found = Vec::new();
-    let done = facts.sends.iter().filter(|send| send.fate == Fate::Done);
-    let numbered: Vec<(u128, &Send)> =
+    let done = facts.sends.iter().filter(|send| send.result == CallResult::Done);
+    let numbered: Vec<(u128, &SendFact)> =
         done.filter_map(|send| Some((send.sequence?, send))).collect();
     for (sequence, send) in &numbered {
         if let Some(owner) = owners.insert(*sequence, send)
             && owner.message_id != send.message_id
         {
-            let what =
+            let description =
                 format!("{:?} and {:?} have the same sequence number", owner.body, send.body);
-            found.push(Finding::new(what, [owner.call, send.call]));
+            found.push(RuleFinding::new(description, [owner.call, send.call]));
         }
     }
     let once = numbered.into_iter();
-    let once = once.filter(|(_, send)| !Facts::sent_again(&repeated, send));
+    let once = once.filter(|(_, send)| !QueueHistory::sent_again(&repeated, send));
     // Each list is ordered by itself.
-    let mut lists: BTreeMap<Option<&str>, Vec<(u128, &Send)>> = BTreeMap::new();
+    let mut lists: BTreeMap<Option<&str>, Vec<(u128, &SendFact)>> = BTreeMap::new();
     for (sequence, send) in once {
         let group = send.group.as_deref().filter(|_| facts.is_spread());
         lists.entry(group).or_default().push((sequence, send));
@@ -38,13 +38,13 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
 }
 
 /// Numbers that fell. The sends are in the order in which they ended, as the history is.
-fn falls(once: Vec<(u128, &Send)>) -> Vec<Finding> {
+fn falls(once: Vec<(u128, &SendFact)>) -> Vec<RuleFinding> {
     let mut found = Vec::new();
     let mut began = once.clone();
     began.sort_by_key(|(_, send)| send.began);
     let mut ended = once.into_iter().peekable();
-    let mut highest: Option<(u128, &Send)> = None;
-    let mut before: Option<(u128, &Send)> = None;
+    let mut highest: Option<(u128, &SendFact)> = None;
+    let mut before: Option<(u128, &SendFact)> = None;
     for (sequence, send) in began {
         while let Some(earlier) = ended.next_if(|(_, earlier)| earlier.ended < send.began) {
             highest = highest.into_iter().chain([earlier]).max_by_key(|(sequence, _)| *sequence);
@@ -54,11 +54,11 @@ fn falls(once: Vec<(u128, &Send)>) -> Vec<Finding> {
         for (_, earlier) in
             highest.into_iter().chain(in_batch).filter(|(other, _)| *other > sequence)
         {
-            let what = format!(
+            let description = format!(
                 "{:?} has a lower sequence number than {:?} before it",
                 send.body, earlier.body
             );
-            found.push(Finding::new(what, [earlier.call, send.call]));
+            found.push(RuleFinding::new(description, [earlier.call, send.call]));
         }
     }
     found

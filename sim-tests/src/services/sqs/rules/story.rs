@@ -3,26 +3,27 @@
 use std::ops::Range;
 use std::time::Duration;
 
-use super::{Allowance, Rule};
+use super::{QueueRule, RuleAllowance};
 use crate::services::sqs::facts::{
-    Change, Delete, Delivery, Facts, Fate, Purge, Receive, Send, Span,
+    CallResult, DeleteFact, DeliveryFact, PurgeFact, QueueHistory, ReceiveFact, SendFact,
+    TimeBounds, VisibilityFact,
 };
 
 /// The visibility timeout of these histories.
 pub(super) const VISIBILITY_MS: u64 = 100;
 
 /// The sentences that a rule finds.
-pub(super) fn found(rule: Rule, facts: &Facts) -> Vec<String> {
-    let allowance = Allowance::default();
-    rule(facts, &allowance).into_iter().map(|finding| finding.what).collect()
+pub(super) fn found(rule: QueueRule, facts: &QueueHistory) -> Vec<String> {
+    let allowance = RuleAllowance::default();
+    rule(facts, &allowance).into_iter().map(|finding| finding.description).collect()
 }
 
 /// A history in which these messages were sent and acknowledged: body, group, sequence number.
-pub(in crate::services) fn sent(messages: &[(&str, &str, u128)]) -> Facts {
+pub(in crate::services) fn sent(messages: &[(&str, &str, u128)]) -> QueueHistory {
     let sends = messages.iter().enumerate();
-    Facts {
+    QueueHistory {
         sends: sends
-            .map(|(call, (body, group, sequence))| Send {
+            .map(|(call, (body, group, sequence))| SendFact {
                 call,
                 body: (*body).to_owned(),
                 group: Some((*group).to_owned()),
@@ -30,31 +31,31 @@ pub(in crate::services) fn sent(messages: &[(&str, &str, u128)]) -> Facts {
                 delay: None,
                 began: Duration::ZERO,
                 ended: Duration::ZERO,
-                fate: Fate::Done,
+                result: CallResult::Done,
                 message_id: format!("id-{body}"),
                 sequence: Some(*sequence),
             })
             .collect(),
-        visibility: Span::of(Duration::from_millis(VISIBILITY_MS)),
-        retention: Span::of(Duration::from_secs(100_000)),
-        ..Facts::default()
+        visibility: TimeBounds::of(Duration::from_millis(VISIBILITY_MS)),
+        retention: TimeBounds::of(Duration::from_secs(100_000)),
+        ..QueueHistory::default()
     }
 }
 
 /// A history in which one message was sent, and nobody knows what became of it.
-pub(super) fn unknown(body: &str) -> Facts {
+pub(super) fn unknown(body: &str) -> QueueHistory {
     let mut facts = sent(&[(body, "g", 1)]);
-    facts.sends[0].fate = Fate::Unknown;
+    facts.sends[0].result = CallResult::Unknown;
     facts
 }
 
 /// One call received these bodies, in the groups that they were sent to.
-pub(in crate::services) fn delivered(facts: &mut Facts, ms: Range<u64>, bodies: &[&str]) {
+pub(in crate::services) fn delivered(facts: &mut QueueHistory, ms: Range<u64>, bodies: &[&str]) {
     let call = 1_000 + facts.deliveries.len();
     for body in bodies {
         let count = 1 + facts.deliveries.iter().filter(|d| d.body == *body).count() as u64;
         let send = facts.sends.iter().find(|send| send.body == *body);
-        facts.deliveries.push(Delivery {
+        facts.deliveries.push(DeliveryFact {
             call,
             body: (*body).to_owned(),
             message_id: format!("id-{body}"),
@@ -70,13 +71,13 @@ pub(in crate::services) fn delivered(facts: &mut Facts, ms: Range<u64>, bodies: 
 }
 
 /// One call received nothing.
-pub(super) fn empty(facts: &mut Facts, ms: Range<u64>) {
-    facts.receives.push(Receive {
+pub(super) fn empty(facts: &mut QueueHistory, ms: Range<u64>) {
+    facts.receives.push(ReceiveFact {
         call: 5_000 + facts.receives.len(),
         began: Duration::from_millis(ms.start),
         ended: Duration::from_millis(ms.end),
         attempts: 1,
-        fate: Fate::Done,
+        result: CallResult::Done,
         wanted: 1,
         messages: 0,
         attempt: None,
@@ -84,37 +85,37 @@ pub(super) fn empty(facts: &mut Facts, ms: Range<u64>) {
 }
 
 /// The message of this body was deleted with success.
-pub(super) fn deleted(facts: &mut Facts, body: &str, ms: Range<u64>) {
-    facts.deletes.push(Delete {
+pub(super) fn deleted(facts: &mut QueueHistory, body: &str, ms: Range<u64>) {
+    facts.deletes.push(DeleteFact {
         call: 2_000 + facts.deletes.len(),
         message_id: format!("id-{body}"),
         began: Duration::from_millis(ms.start),
         ended: Duration::from_millis(ms.end),
-        fate: Fate::Done,
+        result: CallResult::Done,
     });
 }
 
 /// Its visibility was changed, with the handle of its last delivery so far.
-pub(super) fn changed(facts: &mut Facts, body: &str, ms: Range<u64>, visibility_ms: u64) {
+pub(super) fn changed(facts: &mut QueueHistory, body: &str, ms: Range<u64>, visibility_ms: u64) {
     let held = facts.deliveries.iter().rfind(|delivery| delivery.body == body);
     let receipt = held.map(|delivery| delivery.receipt.clone());
-    facts.changes.push(Change {
+    facts.changes.push(VisibilityFact {
         receipt: receipt.unwrap_or_default(),
         call: 3_000 + facts.changes.len(),
         message_id: format!("id-{body}"),
         visibility: Duration::from_millis(visibility_ms),
         began: Duration::from_millis(ms.start),
         ended: Duration::from_millis(ms.end),
-        fate: Fate::Done,
+        result: CallResult::Done,
     });
 }
 
 /// The queue was purged.
-pub(super) fn purged(facts: &mut Facts, ms: Range<u64>) {
-    facts.purges.push(Purge {
+pub(super) fn purged(facts: &mut QueueHistory, ms: Range<u64>) {
+    facts.purges.push(PurgeFact {
         call: 4_000 + facts.purges.len(),
         began: Duration::from_millis(ms.start),
         ended: Duration::from_millis(ms.end),
-        fate: Fate::Done,
+        result: CallResult::Done,
     });
 }

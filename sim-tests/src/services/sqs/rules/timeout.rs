@@ -13,32 +13,32 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Allowance, Finding, ROUNDING};
-use crate::services::sqs::facts::{Change, Delivery, Facts, Fate};
+use super::{ROUNDING, RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, DeliveryFact, QueueHistory, VisibilityFact};
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
-    let changes = Changes::of(facts, allowance);
-    let mut deliveries: Vec<&Delivery> = facts.deliveries.iter().collect();
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
+    let changes = VisibilityChanges::of(facts, allowance);
+    let mut deliveries: Vec<&DeliveryFact> = facts.deliveries.iter().collect();
     deliveries.sort_by_key(|delivery| delivery.count);
-    let mut last: BTreeMap<&str, &Delivery> = BTreeMap::new();
+    let mut last: BTreeMap<&str, &DeliveryFact> = BTreeMap::new();
     let mut found = Vec::new();
     for delivery in deliveries {
         if let Some(before) = last.insert(&delivery.message_id, delivery) {
             if before.count == delivery.count {
-                let what = format!(
+                let description = format!(
                     "{:?} was handed out twice as number {}",
                     delivery.body, delivery.count
                 );
-                found.push(Finding::new(what, [before.call, delivery.call]));
+                found.push(RuleFinding::new(description, [before.call, delivery.call]));
                 continue;
             }
             let free = changes.free_from(before);
             if delivery.ended + ROUNDING + allowance.clock_slack < free {
-                let what = format!(
+                let description = format!(
                     "{:?} was received before its timeout, {free:?} at the soonest",
                     delivery.body
                 );
-                found.push(Finding::new(what, [before.call, delivery.call]));
+                found.push(RuleFinding::new(description, [before.call, delivery.call]));
             }
         }
     }
@@ -46,20 +46,20 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
 }
 
 /// Changes of visibility that may have been done, by message.
-pub(super) struct Changes<'a> {
-    by_message: BTreeMap<&'a str, Vec<&'a Change>>,
+pub(super) struct VisibilityChanges<'a> {
+    by_message: BTreeMap<&'a str, Vec<&'a VisibilityFact>>,
     /// How far clocks may differ; on FIFO queues it does not matter: a handle is good only as long
     /// as its message was not received again.
     slack: Option<Duration>,
 }
 
-impl<'a> Changes<'a> {
-    pub(super) fn of(facts: &'a Facts, allowance: &Allowance) -> Changes<'a> {
-        let mut all: BTreeMap<&str, Vec<&Change>> = BTreeMap::new();
-        for change in facts.changes.iter().filter(|change| change.fate != Fate::Rejected) {
+impl<'a> VisibilityChanges<'a> {
+    pub(super) fn of(facts: &'a QueueHistory, allowance: &RuleAllowance) -> VisibilityChanges<'a> {
+        let mut all: BTreeMap<&str, Vec<&VisibilityFact>> = BTreeMap::new();
+        for change in facts.changes.iter().filter(|change| change.result != CallResult::Rejected) {
             all.entry(&change.message_id).or_default().push(change);
         }
-        Changes {
+        VisibilityChanges {
             by_message: all,
             slack: (!facts.is_fifo()).then_some(allowance.clock_slack + ROUNDING),
         }
@@ -67,21 +67,21 @@ impl<'a> Changes<'a> {
 
     /// Until when the message is surely not visible again after this delivery, unless it is
     /// deleted.
-    pub(super) fn free_from(&self, delivery: &Delivery) -> Duration {
+    pub(super) fn free_from(&self, delivery: &DeliveryFact) -> Duration {
         let changes = self.by_message.get(delivery.message_id.as_str());
         let changes = changes.into_iter().flatten();
         // A change that was done with this delivery's handle has replaced what was before, if it
         // began after the end of that call and before the next delivery.
-        let done = changes
-            .clone()
-            .filter(|change| change.fate == Fate::Done && change.receipt == delivery.receipt);
+        let done = changes.clone().filter(|change| {
+            change.result == CallResult::Done && change.receipt == delivery.receipt
+        });
         let replaced = |ended: Duration, free: Duration| {
             let mut later = done.clone().filter(|change| change.began > ended);
             later.any(|change| self.slack.is_none_or(|slack| change.ended + slack < free))
         };
         let ends = changes.filter_map(|change| {
             let free = change.began.max(delivery.began) + change.visibility;
-            let counts = change.fate == Fate::Unknown
+            let counts = change.result == CallResult::Unknown
                 || change.ended >= delivery.began && !replaced(change.ended, free);
             counts.then_some(free)
         });
@@ -94,13 +94,13 @@ impl<'a> Changes<'a> {
     /// and was not delivered again before `until`; never, if nobody knows.
     pub(super) fn surely_free_from(
         &self,
-        delivery: &Delivery,
+        delivery: &DeliveryFact,
         until: Duration,
     ) -> Option<Duration> {
         let changes = self.by_message.get(delivery.message_id.as_str()).into_iter().flatten();
         let mut ends = delivery.ended + delivery.visibility.max;
         for change in changes.filter(|change| change.began <= until) {
-            if change.fate == Fate::Unknown {
+            if change.result == CallResult::Unknown {
                 return None;
             }
             ends = ends.max(change.ended + change.visibility);

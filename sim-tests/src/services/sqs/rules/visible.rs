@@ -11,11 +11,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::timeout::Changes;
-use super::{Allowance, ROUNDING};
-use crate::services::sqs::facts::{Delivery, Facts, Fate};
+use super::timeout::VisibilityChanges;
+use super::{ROUNDING, RuleAllowance};
+use crate::services::sqs::facts::{CallResult, DeliveryFact, QueueHistory};
 
-pub(super) struct Visible<'a> {
+pub(super) struct VisibleMessages<'a> {
     /// By message id: from when to when.
     times: BTreeMap<&'a str, Vec<(Duration, Duration)>>,
     /// The same by their beginnings.
@@ -44,20 +44,20 @@ struct Span<'a> {
     last: Duration,
 }
 
-impl<'a> Visible<'a> {
-    pub(super) fn of(facts: &'a Facts, allowance: &Allowance) -> Visible<'a> {
+impl<'a> VisibleMessages<'a> {
+    pub(super) fn of(facts: &'a QueueHistory, allowance: &RuleAllowance) -> VisibleMessages<'a> {
         let margin = allowance.clock_slack + ROUNDING;
-        let changes = Changes::of(facts, allowance);
+        let changes = VisibilityChanges::of(facts, allowance);
         let acknowledged = facts.acknowledged();
-        let mut deliveries: BTreeMap<&str, Vec<&Delivery>> = BTreeMap::new();
+        let mut deliveries: BTreeMap<&str, Vec<&DeliveryFact>> = BTreeMap::new();
         for delivery in &facts.deliveries {
             deliveries.entry(&delivery.message_id).or_default().push(delivery);
         }
         let mut visible =
-            Visible { times: BTreeMap::new(), spans: Vec::new(), groups: BTreeMap::new() };
+            VisibleMessages { times: BTreeMap::new(), spans: Vec::new(), groups: BTreeMap::new() };
         for (id, mut list) in deliveries {
             list.sort_by_key(|delivery| delivery.count);
-            let mut before: Option<&Delivery> = None;
+            let mut before: Option<&DeliveryFact> = None;
             for delivery in list {
                 let from = match before {
                     _ if delivery.attempt.is_some() => None,
@@ -79,7 +79,7 @@ impl<'a> Visible<'a> {
         }
         visible.spans = spans(&visible.times);
         let mut deleted: BTreeMap<&str, Duration> = BTreeMap::new();
-        for delete in facts.deletes.iter().filter(|delete| delete.fate == Fate::Done) {
+        for delete in facts.deletes.iter().filter(|delete| delete.result == CallResult::Done) {
             deleted.entry(&delete.message_id).or_insert(delete.ended);
         }
         let deliveries = facts.deliveries.iter();
@@ -88,10 +88,10 @@ impl<'a> Visible<'a> {
             .map(|delivery| (delivery.body.as_str(), delivery.message_id.as_str()))
             .collect();
         let is_fifo = facts.is_fifo();
-        for send in facts.sends.iter().filter(|send| send.fate != Fate::Rejected) {
+        for send in facts.sends.iter().filter(|send| send.result != CallResult::Rejected) {
             if let Some(group) = send.group.as_deref().filter(|_| is_fifo) {
-                let id = match send.fate {
-                    Fate::Done => Some(send.message_id.as_str()),
+                let id = match send.result {
+                    CallResult::Done => Some(send.message_id.as_str()),
                     _ => ids.get(send.body.as_str()).copied(),
                 };
                 let times = id.and_then(|id| visible.times.get(id));

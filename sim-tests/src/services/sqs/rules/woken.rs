@@ -7,15 +7,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{Allowance, Finding};
-use crate::services::sqs::facts::{Facts, Fate};
+use super::{RuleAllowance, RuleFinding};
+use crate::services::sqs::facts::{CallResult, QueueHistory};
 
 /// Elections, restarts, abandoned calls and their waits are over so long after the last fault.
 pub(crate) const SETTLED_AFTER: Duration = Duration::from_secs(35);
 /// Far more than a wake-up takes: a few round trips of 40 ms.
 const AT_ONCE: Duration = Duration::from_secs(3);
 
-pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+pub(super) fn check(facts: &QueueHistory, allowance: &RuleAllowance) -> Vec<RuleFinding> {
     let healthy = allowance.healthy_from + SETTLED_AFTER;
     let acknowledged = facts.acknowledged();
     let mut sizes: BTreeMap<&str, usize> = BTreeMap::new();
@@ -36,11 +36,11 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         let mut waiting = facts.receives.iter().filter(|receive| {
             // One that had to be tried again may have asked a node that is down for good.
             let waited = receive.began < send.ended && receive.ended > late;
-            waited && receive.attempts == 1 && receive.fate == Fate::Done
+            waited && receive.attempts == 1 && receive.result == CallResult::Done
         });
         if let Some(waiting) = waiting.next() {
-            let what = format!("a receive waited on while {:?} was there", send.body);
-            found.push(Finding::new(what, [send.call, waiting.call, delivery.call]));
+            let description = format!("a receive waited on while {:?} was there", send.body);
+            found.push(RuleFinding::new(description, [send.call, waiting.call, delivery.call]));
         }
     }
     found
@@ -51,7 +51,7 @@ mod tests {
     use super::super::story::{self, found};
     use super::*;
 
-    fn late(delivered: u64) -> Facts {
+    fn late(delivered: u64) -> QueueHistory {
         let mut facts = story::sent(&[("a", "g", 1)]);
         facts.sends[0].began = Duration::from_millis(40_000);
         facts.sends[0].ended = Duration::from_millis(40_001);

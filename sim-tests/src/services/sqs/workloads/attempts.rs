@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::consume::{Consuming, consume, delete_batch, drain};
+use super::consume::{ConsumerOptions, consume, delete_batch, drain};
 use super::produce::producers;
 use super::queue::fifo;
-use super::{Context, Queue, Workload, now, pause};
-use crate::history::Outcome;
+use super::{SimQueue, Workload, WorkloadContext, now, pause};
+use crate::history::CallOutcome;
 use crate::rng::Rng;
-use crate::services::Manner;
+use crate::services::CallStyle;
 
 pub(super) const ATTEMPTS: Workload = Workload {
     name: "attempts",
@@ -23,14 +23,14 @@ pub(super) const ATTEMPTS: Workload = Workload {
 /// So often a receive is made under one id at most.
 const TIMES_MAX: usize = 6;
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let name = format!("{}.fifo", context.name);
     // One timeout for all: a repetition that comes late must not cut short what another one has
     // begun.
     let mut attributes = fifo(&context, "it");
     attributes["VisibilityTimeout"] = rng.range(2..8).into();
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
     let mut work = producers(&context, &queue, true);
     for number in 0..1 + rng.below(3) {
         let (queue, rng) = (queue.clone(), rng.child(&format!("consumer {number}")));
@@ -42,10 +42,11 @@ async fn run(context: Context) -> anyhow::Result<()> {
     }
     if rng.percent(50) {
         let mut other = rng.child("other consumer");
-        let what = Consuming { visibility_s_max: 0, ..Consuming::draw(&mut other) };
+        let description =
+            ConsumerOptions { visibility_s_max: 0, ..ConsumerOptions::draw(&mut other) };
         let (queue, load_end) = (queue.clone(), context.setting.load_end);
         work.push(Box::pin(async move {
-            consume(queue, other, load_end, what).await;
+            consume(queue, other, load_end, description).await;
             Ok(())
         }));
     }
@@ -54,7 +55,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     Ok(())
 }
 
-async fn attempts(queue: &Queue, mut rng: Rng, consumer: usize, load_end: Duration) {
+async fn attempts(queue: &SimQueue, mut rng: Rng, consumer: usize, load_end: Duration) {
     for number in 0.. {
         if now() >= load_end {
             return;
@@ -73,18 +74,18 @@ async fn attempts(queue: &Queue, mut rng: Rng, consumer: usize, load_end: Durati
 }
 
 /// Receives under an id until that is done, and sometimes once more; the messages.
-async fn attempt(queue: &Queue, rng: &mut Rng, id: &str) -> Vec<Value> {
+async fn attempt(queue: &SimQueue, rng: &mut Rng, id: &str) -> Vec<Value> {
     let mut messages = Vec::new();
     for _ in 0..TIMES_MAX {
         match receive(queue, rng, id).await {
-            Outcome::Done(reply) => {
+            CallOutcome::Done(reply) => {
                 messages = reply["Messages"].as_array().cloned().unwrap_or_default();
                 if messages.is_empty() || rng.percent(60) {
                     break;
                 }
             }
-            Outcome::Rejected(_) => break,
-            Outcome::Unknown(_) => {}
+            CallOutcome::Rejected(_) => break,
+            CallOutcome::Unknown(_) => {}
         }
         // Sometimes for longer than the timeout.
         let pause_ms = *rng.pick(&[100, 100, 1_000, 6_000]);
@@ -93,11 +94,11 @@ async fn attempt(queue: &Queue, rng: &mut Rng, id: &str) -> Vec<Value> {
     messages
 }
 
-async fn receive(queue: &Queue, rng: &mut Rng, id: &str) -> Outcome {
-    let manner = Manner {
+async fn receive(queue: &SimQueue, rng: &mut Rng, id: &str) -> CallOutcome {
+    let style = CallStyle {
         attempts: 1,
-        limit: Duration::from_millis(*rng.pick(&[50, 100, 200, 4_000])),
-        ..Manner::PATIENT
+        timeout: Duration::from_millis(*rng.pick(&[50, 100, 200, 4_000])),
+        ..CallStyle::SDK_DEFAULT
     };
     let input = json!({
         "MaxNumberOfMessages": rng.range(1..6),
@@ -105,5 +106,5 @@ async fn receive(queue: &Queue, rng: &mut Rng, id: &str) -> Outcome {
         "ReceiveRequestAttemptId": id,
         "MessageSystemAttributeNames": ["All"],
     });
-    queue.call_so(manner, "ReceiveMessage", input).await
+    queue.call_with(style, "ReceiveMessage", input).await
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use super::{Context, Queue, Run, Workload, now, pause};
+use super::{RunningWorkload, SimQueue, Workload, WorkloadContext, now, pause};
 
 pub(super) const ATTRIBUTES: Workload = Workload {
     name: "attributes",
@@ -19,13 +19,13 @@ const NAMES: [&str; 2] = ["MaximumMessageSize", "VisibilityTimeout"];
 /// Both attributes may be that.
 const FIRST: u64 = 2_000;
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let first = json!({NAMES[0]: FIRST, NAMES[1]: FIRST});
-    let queue = Queue::create(&context, &context.name, &context.name, first).await?;
+    let queue = SimQueue::create(&context, &context.name, &context.name, first).await?;
     let next = Arc::new(AtomicU64::new(FIRST + 1));
     let load_end = context.setting.load_end;
-    let mut work: Vec<Run> = Vec::new();
+    let mut work: Vec<RunningWorkload> = Vec::new();
     for number in 0..2 + rng.below(3) {
         let (queue, next) = (queue.clone(), next.clone());
         let mut rng = rng.child(&format!("client {number}"));

@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::queue::Queue;
-use super::{Context, now, pause};
+use super::queue::SimQueue;
+use super::{WorkloadContext, now, pause};
 use crate::rng::Rng;
 
 /// What a consumer does.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Consuming {
+pub(super) struct ConsumerOptions {
     /// So many of a hundred messages it forgets, so that they time out.
     pub(super) forget_percent: u64,
     /// So many of a hundred messages get another visibility timeout first.
@@ -26,10 +26,10 @@ pub(super) struct Consuming {
     pub(super) pause_ms: u64,
 }
 
-impl Consuming {
+impl ConsumerOptions {
     /// Draws what a consumer does.
-    pub(super) fn draw(rng: &mut Rng) -> Consuming {
-        Consuming {
+    pub(super) fn draw(rng: &mut Rng) -> ConsumerOptions {
+        ConsumerOptions {
             forget_percent: *rng.pick(&[0, 5, 30]),
             change_percent: *rng.pick(&[0, 10, 40]),
             batch_percent: *rng.pick(&[0, 50, 100]),
@@ -41,24 +41,29 @@ impl Consuming {
 }
 
 /// Receives as long as new work is made.
-pub(super) async fn consume(queue: Queue, mut rng: Rng, load_end: Duration, what: Consuming) {
+pub(super) async fn consume(
+    queue: SimQueue,
+    mut rng: Rng,
+    load_end: Duration,
+    description: ConsumerOptions,
+) {
     while now() < load_end {
         let mut input = json!({
             "MaxNumberOfMessages": rng.range(1..11),
-            "WaitTimeSeconds": rng.range(0..what.wait_s_max + 1),
+            "WaitTimeSeconds": rng.range(0..description.wait_s_max + 1),
             "MessageSystemAttributeNames": ["All"],
         });
-        if what.visibility_s_max > 0 && rng.percent(50) {
-            input["VisibilityTimeout"] = rng.range(1..what.visibility_s_max + 1).into();
+        if description.visibility_s_max > 0 && rng.percent(50) {
+            input["VisibilityTimeout"] = rng.range(1..description.visibility_s_max + 1).into();
         }
         let messages = received(&queue, input).await;
-        handle(&queue, &messages, &mut rng, &what).await;
-        pause(&mut rng, what.pause_ms).await;
+        handle(&queue, &messages, &mut rng, &description).await;
+        pause(&mut rng, description.pause_ms).await;
     }
 }
 
 /// Receives and deletes until nothing is left.
-pub(in crate::services) async fn drain(context: &Context, queue: &Queue) {
+pub(in crate::services) async fn drain(context: &WorkloadContext, queue: &SimQueue) {
     context.phase(&format!("drains {}", queue.label));
     loop {
         let input = json!({
@@ -72,27 +77,32 @@ pub(in crate::services) async fn drain(context: &Context, queue: &Queue) {
     }
 }
 
-pub(in crate::services) async fn received(queue: &Queue, input: Value) -> Vec<Value> {
+pub(in crate::services) async fn received(queue: &SimQueue, input: Value) -> Vec<Value> {
     let outcome = queue.call("ReceiveMessage", input).await;
     let messages = outcome.done().and_then(|reply| reply["Messages"].as_array().cloned());
     messages.unwrap_or_default()
 }
 
-async fn handle(queue: &Queue, messages: &[Value], rng: &mut Rng, what: &Consuming) {
+async fn handle(
+    queue: &SimQueue,
+    messages: &[Value],
+    rng: &mut Rng,
+    description: &ConsumerOptions,
+) {
     let mut kept = Vec::new();
     for message in messages {
-        if rng.percent(what.change_percent) {
+        if rng.percent(description.change_percent) {
             let input = json!({
                 "ReceiptHandle": message["ReceiptHandle"],
                 "VisibilityTimeout": *rng.pick(&[0, 0, 3, 20]),
             });
             queue.call("ChangeMessageVisibility", input).await;
         }
-        if !rng.percent(what.forget_percent) {
+        if !rng.percent(description.forget_percent) {
             kept.push(message.clone());
         }
     }
-    if rng.percent(what.batch_percent) {
+    if rng.percent(description.batch_percent) {
         delete_batch(queue, &kept).await;
         return;
     }
@@ -102,7 +112,7 @@ async fn handle(queue: &Queue, messages: &[Value], rng: &mut Rng, what: &Consumi
     }
 }
 
-pub(in crate::services) async fn delete_batch(queue: &Queue, messages: &[Value]) {
+pub(in crate::services) async fn delete_batch(queue: &SimQueue, messages: &[Value]) {
     if messages.is_empty() {
         return;
     }
@@ -114,15 +124,18 @@ pub(in crate::services) async fn delete_batch(queue: &Queue, messages: &[Value])
 }
 
 /// The consumers of a context, as futures.
-pub(in crate::services) fn consumers(context: &Context, queue: &Queue) -> Vec<super::Run> {
+pub(in crate::services) fn consumers(
+    context: &WorkloadContext,
+    queue: &SimQueue,
+) -> Vec<super::RunningWorkload> {
     let count = 1 + context.rng.child("consumers").below(3);
     (0..count)
         .map(|number| {
             let mut rng = context.rng.child(&format!("consumer {number}"));
-            let what = Consuming::draw(&mut rng);
+            let description = ConsumerOptions::draw(&mut rng);
             let (queue, load_end) = (queue.clone(), context.setting.load_end);
-            let run: super::Run = Box::pin(async move {
-                consume(queue, rng, load_end, what).await;
+            let run: super::RunningWorkload = Box::pin(async move {
+                consume(queue, rng, load_end, description).await;
                 Ok(())
             });
             run

@@ -8,7 +8,7 @@ use serde_json::json;
 use super::consume::{consumers, drain};
 use super::produce::producers;
 use super::queue::fifo;
-use super::{Context, Queue, Workload};
+use super::{SimQueue, Workload, WorkloadContext};
 use crate::services::sqs::rules::DEAD;
 
 pub(super) const DEAD_LETTERS: Workload = Workload {
@@ -18,7 +18,7 @@ pub(super) const DEAD_LETTERS: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let is_fifo = rng.percent(50);
     let end = if is_fifo { ".fifo" } else { "" };
@@ -27,14 +27,14 @@ async fn run(context: Context) -> anyhow::Result<()> {
         false => json!({}),
     };
     let (name, label) = (format!("{}-dead{end}", context.name), format!("{}{DEAD}", context.name));
-    let dead = Queue::create(&context, &name, &label, attributes("dead letters")).await?;
+    let dead = SimQueue::create(&context, &name, &label, attributes("dead letters")).await?;
     let mut attributes = attributes("it");
     let policy =
         json!({"deadLetterTargetArn": dead.arn().await?, "maxReceiveCount": rng.range(1..4)});
     attributes["VisibilityTimeout"] = rng.range(1..4).into();
     attributes["RedrivePolicy"] = policy.to_string().into();
     let name = format!("{}{end}", context.name);
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
 
     let mut work = producers(&context, &queue, is_fifo);
     work.extend(consumers(&context, &queue));

@@ -9,7 +9,7 @@ use parking_lot::Mutex;
 use serde_json::{Value, json};
 
 use super::consume::{consumers, drain};
-use super::{Context, Queue, Workload, now, pause};
+use super::{SimQueue, Workload, WorkloadContext, now, pause};
 use crate::rng::Rng;
 
 pub(super) const DEDUP: Workload = Workload {
@@ -25,13 +25,13 @@ const OVER: Duration = Duration::from_secs(300 + 45);
 /// What all producers of a queue have sent.
 #[derive(Clone)]
 struct Sent {
-    queue: Queue,
+    queue: SimQueue,
     /// Without deduplication ids, bodies tell.
     by_content: bool,
     keys: Arc<Mutex<Vec<String>>>,
 }
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let by_content = rng.percent(40);
     let attributes = json!({
@@ -40,7 +40,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
         "ContentBasedDeduplication": by_content.to_string(),
     });
     let name = format!("{}.fifo", context.name);
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
     let sent = Sent { queue: queue.clone(), by_content, keys: Arc::default() };
     let mut work = consumers(&context, &queue);
     for number in 0..2 {

@@ -6,9 +6,9 @@ use std::time::Duration;
 use serde_json::json;
 
 use super::consume::{consumers, drain};
-use super::produce::{Producing, produce};
+use super::produce::{ProducerOptions, produce};
 use super::queue::make_fifo;
-use super::{Context, Queue, Workload, now};
+use super::{SimQueue, Workload, WorkloadContext, now};
 
 pub(super) const DELAYS: Workload = Workload {
     name: "delays",
@@ -17,7 +17,7 @@ pub(super) const DELAYS: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let fifo = rng.percent(40);
     let name = format!("{}{}", context.name, if fifo { ".fifo" } else { "" });
@@ -26,13 +26,18 @@ async fn run(context: Context) -> anyhow::Result<()> {
     if fifo {
         make_fifo(&context, &mut attributes);
     }
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
-    let mut what = Producing::draw(&mut rng, fifo);
-    what.delay_percent = 40;
-    what.pause_ms = what.pause_ms.max(200);
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
+    let mut description = ProducerOptions::draw(&mut rng, fifo);
+    description.delay_percent = 40;
+    description.pause_ms = description.pause_ms.max(200);
     let load_end = context.setting.load_end;
-    let producer =
-        produce(queue.clone(), format!("{}-p", queue.label), rng.child("producer"), load_end, what);
+    let producer = produce(
+        queue.clone(),
+        format!("{}-p", queue.label),
+        rng.child("producer"),
+        load_end,
+        description,
+    );
     let changes = async {
         while now() < load_end {
             tokio::time::sleep(Duration::from_millis(rng.range(2_000..15_000))).await;

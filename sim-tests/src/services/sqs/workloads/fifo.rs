@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::consume::{consumers, drain};
 use super::produce::producers;
 use super::queue::fifo;
-use super::{Context, Queue, Workload};
+use super::{SimQueue, Workload, WorkloadContext};
 
 pub(super) const FIFO: Workload = Workload {
     name: "fifo",
@@ -14,12 +14,12 @@ pub(super) const FIFO: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let name = format!("{}.fifo", context.name);
     let mut attributes = fifo(&context, "it");
     attributes["VisibilityTimeout"] = rng.range(2..20).into();
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
     let mut work = producers(&context, &queue, true);
     work.extend(consumers(&context, &queue));
     futures::future::try_join_all(work).await?;

@@ -8,7 +8,7 @@ use anyhow::ensure;
 use serde_json::{Value, json};
 
 use super::consume::{delete_batch, drain, received};
-use super::{Context, Queue, Workload, now};
+use super::{SimQueue, Workload, WorkloadContext, now};
 use crate::services::sqs::rules::SETTLED_AFTER;
 
 pub(super) const GROWTH: Workload = Workload {
@@ -31,8 +31,8 @@ const SEGMENTS_BEYOND: f64 = 2.0;
 /// What other clients may have under way meanwhile.
 const OTHERS: f64 = 64.0;
 
-async fn run(context: Context) -> anyhow::Result<()> {
-    let queue = Queue::create(&context, &context.name, &context.name, json!({})).await?;
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
+    let queue = SimQueue::create(&context, &context.name, &context.name, json!({})).await?;
     context.phase("waits for the cluster to settle");
     let settled = context.setting.load_end + SETTLED_AFTER;
     tokio::time::sleep(settled.saturating_sub(now())).await;
@@ -64,7 +64,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
 }
 
 /// Whether each node keeps no more than it may.
-async fn within_bounds(context: &Context, log_bytes: f64) -> anyhow::Result<()> {
+async fn within_bounds(context: &WorkloadContext, log_bytes: f64) -> anyhow::Result<()> {
     let mut seen = 0;
     for node in 1..=context.setting.nodes {
         // One whose disk was spoilt stays down.

@@ -7,8 +7,8 @@ use futures::future::join_all;
 use serde_json::json;
 
 use super::consume::drain;
-use super::{Context, Queue, Workload, pause};
-use crate::services::Manner;
+use super::{SimQueue, Workload, WorkloadContext, pause};
+use crate::services::CallStyle;
 
 pub(super) const LATE_RETRIES: Workload = Workload {
     name: "late_retries",
@@ -18,18 +18,19 @@ pub(super) const LATE_RETRIES: Workload = Workload {
 };
 
 /// The client's own timeouts, as botocore's legacy mode has them.
-const SLOW: Manner = Manner { attempts: 8, limit: Duration::from_secs(60), ..Manner::PATIENT };
+const SLOW: CallStyle =
+    CallStyle { attempts: 8, timeout: Duration::from_secs(60), ..CallStyle::SDK_DEFAULT };
 /// Replies of a call that are lost: four, so that the fifth attempt comes after four minutes.
 const LOST_MAX: u64 = 4;
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let context = &context;
     let name = &context.name;
     let attributes = json!({"VisibilityTimeout": 20});
-    let queue = Queue::create(context, name, name, attributes).await?;
+    let queue = SimQueue::create(context, name, name, attributes).await?;
     let mut rng = context.rng.child("late retries");
     let mut calls = Vec::new();
-    while context.loading() {
+    while context.is_loading() {
         let number = calls.len();
         calls.push(send(queue.clone(), number, rng.range(1..LOST_MAX + 1)));
         if calls.len() == CALLS_AT_ONCE {
@@ -45,8 +46,8 @@ async fn run(context: Context) -> anyhow::Result<()> {
 /// Calls that are under way together.
 const CALLS_AT_ONCE: usize = 20;
 
-async fn send(queue: Queue, number: usize, lost: u64) {
-    let manner = Manner { lost: lost as usize, ..SLOW };
+async fn send(queue: SimQueue, number: usize, lost: u64) {
+    let style = CallStyle { lost_replies: lost as usize, ..SLOW };
     let input = json!({"MessageBody": format!("{}-{number}", queue.label)});
-    queue.call_so(manner, "SendMessage", input).await;
+    queue.call_with(style, "SendMessage", input).await;
 }

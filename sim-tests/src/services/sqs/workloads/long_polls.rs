@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::consume::{delete_batch, drain, received};
 use super::queue::make_fifo;
-use super::{Context, Queue, Run, Workload, now};
+use super::{RunningWorkload, SimQueue, Workload, WorkloadContext, now};
 use crate::rng::Rng;
 use crate::services::sqs::rules::SETTLED_AFTER;
 
@@ -23,7 +23,7 @@ const AFTERWARDS: Duration = Duration::from_secs(60);
 /// SQS's longest wait.
 const WAIT_S: u64 = 20;
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let fifo = rng.percent(40);
     let name = format!("{}{}", context.name, if fifo { ".fifo" } else { "" });
@@ -31,9 +31,9 @@ async fn run(context: Context) -> anyhow::Result<()> {
     if fifo {
         make_fifo(&context, &mut attributes);
     }
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
     let end = context.setting.load_end + SETTLED_AFTER + AFTERWARDS;
-    let mut work: Vec<Run> = Vec::new();
+    let mut work: Vec<RunningWorkload> = Vec::new();
     for number in 0..1 + rng.below(2) {
         let (queue, rng) = (queue.clone(), rng.child(&format!("producer {number}")));
         work.push(Box::pin(async move {
@@ -63,7 +63,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
 }
 
 /// Each message is in a group of its own, so that none holds back another one.
-async fn produce(queue: &Queue, mut rng: Rng, number: usize, fifo: bool, end: Duration) {
+async fn produce(queue: &SimQueue, mut rng: Rng, number: usize, fifo: bool, end: Duration) {
     let mut messages = 0;
     while now() < end {
         tokio::time::sleep(Duration::from_millis(rng.range(100..9_000))).await;

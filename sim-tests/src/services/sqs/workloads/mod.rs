@@ -2,7 +2,7 @@
 //! queues. `produce.rs`, `consume.rs` and `queue.rs` are the building blocks.
 
 use crate::now::now;
-use crate::services::{Context, Run, Workload, pause};
+use crate::services::{RunningWorkload, Workload, WorkloadContext, pause};
 
 mod attempts;
 mod attributes;
@@ -33,7 +33,7 @@ mod visibility;
 pub(in crate::services) use consume::{consumers, delete_batch, drain, received};
 pub(in crate::services) use name_reuse::{create as create_again, delete as delete_queue};
 pub use parked::seldom;
-pub use queue::Queue;
+pub use queue::SimQueue;
 pub(in crate::services) use queue::fifo;
 
 /// All of them. Runs are drawn by their order.

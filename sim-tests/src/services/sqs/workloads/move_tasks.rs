@@ -8,8 +8,8 @@ use serde_json::{Value, json};
 use super::consume::{consumers, drain};
 use super::produce::producers;
 use super::queue::fifo;
-use super::{Context, Queue, Workload, now, pause};
-use crate::history::Outcome;
+use super::{SimQueue, Workload, WorkloadContext, now, pause};
+use crate::history::CallOutcome;
 use crate::rng::Rng;
 use crate::services::sqs::rules::MOVED;
 
@@ -25,22 +25,22 @@ const TASKS_MAX: usize = 10;
 /// Between two looks at a task, at most.
 const PAUSE_MS: u64 = 800;
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queues");
     let is_fifo = rng.percent(50);
     let (end, attributes) =
         if is_fifo { (".fifo", fifo(&context, "both")) } else { ("", json!({})) };
     let moved = format!("{}{MOVED}", context.name);
     let (from, to) = (format!("{}{end}", context.name), format!("{}-to{end}", context.name));
-    let from = Queue::create(&context, &from, &context.name, attributes.clone()).await?;
-    let to = Queue::create(&context, &to, &moved, attributes.clone()).await?;
+    let from = SimQueue::create(&context, &from, &context.name, attributes.clone()).await?;
+    let to = SimQueue::create(&context, &to, &moved, attributes.clone()).await?;
     // Tasks can only start at a queue that another one has for its dead letters.
     let (source, target) = (from.arn().await?, to.arn().await?);
     let mut unused = attributes;
     let policy = json!({"deadLetterTargetArn": source, "maxReceiveCount": 5});
     unused["RedrivePolicy"] = policy.to_string().into();
     let name = format!("{}-unused{end}", context.name);
-    Queue::create(&context, &name, &name, unused).await?;
+    SimQueue::create(&context, &name, &name, unused).await?;
 
     let tasks = Tasks { queue: from.clone(), source, target };
     let mut work = producers(&context, &from, is_fifo);
@@ -58,7 +58,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
 
 /// The move tasks from one queue to another.
 struct Tasks {
-    queue: Queue,
+    queue: SimQueue,
     source: String,
     target: String,
 }
@@ -87,8 +87,10 @@ impl Tasks {
             let input = json!({"SourceArn": self.source, "MaxResults": TASKS_MAX});
             let outcome = self.queue.call("ListMessageMoveTasks", input).await;
             let tasks = match outcome {
-                Outcome::Done(reply) => reply["Results"].as_array().cloned().unwrap_or_default(),
-                Outcome::Rejected(_) | Outcome::Unknown(_) => continue,
+                CallOutcome::Done(reply) => {
+                    reply["Results"].as_array().cloned().unwrap_or_default()
+                }
+                CallOutcome::Rejected(_) | CallOutcome::Unknown(_) => continue,
             };
             let is_active =
                 |task: &&Value| task["Status"] == "RUNNING" || task["Status"] == "CANCELLING";

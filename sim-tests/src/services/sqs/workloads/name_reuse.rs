@@ -7,9 +7,9 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::consume::{delete_batch, drain, received};
-use super::produce::{Producing, produce};
-use super::{Context, Queue, Workload, now, pause};
-use crate::history::Outcome;
+use super::produce::{ProducerOptions, produce};
+use super::{SimQueue, Workload, WorkloadContext, now, pause};
+use crate::history::CallOutcome;
 use crate::rng::Rng;
 
 pub(super) const NAME_REUSE: Workload = Workload {
@@ -23,7 +23,7 @@ pub(super) const NAME_REUSE: Workload = Workload {
 const TAKEN: Duration = Duration::from_secs(60);
 const PAUSE: Duration = Duration::from_secs(2);
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let fifo = rng.percent(40);
     let name = format!("{}{}", context.name, if fifo { ".fifo" } else { "" });
@@ -49,13 +49,13 @@ async fn run(context: Context) -> anyhow::Result<()> {
             try_old(&queue, &mut rng, handle).await;
         }
         let end = now() + Duration::from_millis(rng.range(3_000..12_000));
-        let what = Producing::draw(&mut rng, fifo);
+        let description = ProducerOptions::draw(&mut rng, fifo);
         let producer = produce(
             queue.clone(),
             format!("{label}-p"),
             rng.child(&format!("producer {life}")),
             end,
-            what,
+            description,
         );
         let consumer = consume(&queue, rng.child(&format!("consumer {life}")), end);
         let ((), kept) = futures::join!(producer, consumer);
@@ -73,13 +73,13 @@ async fn run(context: Context) -> anyhow::Result<()> {
 
 /// Creates the queue as soon as its name is free.
 pub(in crate::services) async fn create(
-    context: &Context,
+    context: &WorkloadContext,
     name: &str,
     label: &str,
     attributes: Value,
-) -> anyhow::Result<Queue> {
+) -> anyhow::Result<SimQueue> {
     loop {
-        match Queue::create(context, name, label, attributes.clone()).await {
+        match SimQueue::create(context, name, label, attributes.clone()).await {
             Err(error) if error.to_string().contains("QueueDeletedRecently") => {
                 tokio::time::sleep(PAUSE).await;
             }
@@ -88,14 +88,14 @@ pub(in crate::services) async fn create(
     }
 }
 
-pub(in crate::services) async fn delete(queue: &Queue) {
-    while let Outcome::Unknown(_) = queue.call("DeleteQueue", json!({})).await {
+pub(in crate::services) async fn delete(queue: &SimQueue) {
+    while let CallOutcome::Unknown(_) = queue.call("DeleteQueue", json!({})).await {
         tokio::time::sleep(PAUSE).await;
     }
 }
 
 /// Receives, deletes some, and gives back handles of the others.
-async fn consume(queue: &Queue, mut rng: Rng, end: Duration) -> Vec<Value> {
+async fn consume(queue: &SimQueue, mut rng: Rng, end: Duration) -> Vec<Value> {
     let mut kept = Vec::new();
     while now() < end {
         let input = json!({"MaxNumberOfMessages": 5, "MessageSystemAttributeNames": ["All"]});
@@ -113,7 +113,7 @@ async fn consume(queue: &Queue, mut rng: Rng, end: Duration) -> Vec<Value> {
 }
 
 /// A handle of the former life must be good for nothing.
-async fn try_old(queue: &Queue, rng: &mut Rng, handle: Value) {
+async fn try_old(queue: &SimQueue, rng: &mut Rng, handle: Value) {
     if rng.percent(50) {
         queue.call("DeleteMessage", json!({"ReceiptHandle": handle})).await;
     } else {

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::consume::{consumers, drain};
 use super::queue::fifo;
-use super::{Context, Queue, Workload, now, pause};
+use super::{SimQueue, Workload, WorkloadContext, now, pause};
 
 pub(super) const ONE_GROUP: Workload = Workload {
     name: "one_group",
@@ -15,12 +15,12 @@ pub(super) const ONE_GROUP: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let name = format!("{}.fifo", context.name);
     let mut attributes = fifo(&context, "it");
     attributes["VisibilityTimeout"] = rng.range(1..6).into();
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
     let mut work = consumers(&context, &queue);
     for number in 0..2 + rng.below(2) {
         let queue = queue.clone();

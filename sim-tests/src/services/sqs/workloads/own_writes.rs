@@ -10,8 +10,8 @@ use futures::future::try_join_all;
 use serde_json::{Value, json};
 
 use super::consume::drain;
-use super::{Context, Queue, Workload, pause};
-use crate::services::Manner;
+use super::{SimQueue, Workload, WorkloadContext, pause};
+use crate::services::CallStyle;
 
 pub(super) const OWN_WRITES: Workload = Workload {
     name: "own_writes",
@@ -21,11 +21,11 @@ pub(super) const OWN_WRITES: Workload = Workload {
 };
 
 /// A message takes 40 ms from host to host at most if no fault delays it.
-const HASTY: Manner = Manner {
+const HASTY: CallStyle = CallStyle {
     attempts: 20,
-    limit: Duration::from_millis(500),
+    timeout: Duration::from_millis(500),
     pause_max_ms: 200,
-    ..Manner::PATIENT
+    ..CallStyle::SDK_DEFAULT
 };
 
 /// Their groups have leaders on several nodes, so that whoever is cut off leads one of them.
@@ -35,16 +35,16 @@ const PAUSE_MS_MAX: u64 = 200;
 /// Between a receive and its delete: less than the visibility timeout.
 const HOLD_MS_MAX: u64 = 10_000;
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let context = &context;
-    let pauses = Pauses { before_ask_ms: 0, after_ms: PAUSE_MS_MAX };
+    let pauses = PauseLimits { before_ask_ms: 0, after_ms: PAUSE_MS_MAX };
     try_join_all((0..QUEUES).map(|n| work(context, n, pauses))).await?;
     Ok(())
 }
 
 /// How long a client does nothing, at most.
 #[derive(Clone, Copy)]
-pub(super) struct Pauses {
+pub(super) struct PauseLimits {
     /// While its message is in the queue. It makes this pause before it asks for every second
     /// message, and before it deletes every third.
     pub(super) before_ask_ms: u64,
@@ -53,17 +53,21 @@ pub(super) struct Pauses {
 }
 
 /// Works with one queue.
-pub(super) async fn work(context: &Context, n: usize, pauses: Pauses) -> anyhow::Result<()> {
+pub(super) async fn work(
+    context: &WorkloadContext,
+    n: usize,
+    pauses: PauseLimits,
+) -> anyhow::Result<()> {
     let name = format!("{}-{n}", context.name);
     let attributes = json!({"VisibilityTimeout": 20});
-    let queue = Queue::create(context, &name, &name, attributes).await?;
+    let queue = SimQueue::create(context, &name, &name, attributes).await?;
     let mut rng = context.rng.child(&name);
     let mut nodes: Vec<u64> = (1..=context.setting.nodes).collect();
     let mut number = 0;
-    while context.loading() {
+    while context.is_loading() {
         number += 1;
         let input = json!({"MessageBody": format!("{name}-{number}")});
-        queue.call_so(HASTY, "SendMessage", input).await;
+        queue.call_with(HASTY, "SendMessage", input).await;
         // Of what happens in one millisecond nobody knows what came first.
         pause(&mut rng, 2).await;
         if pauses.before_ask_ms > 0 && number % 2 == 0 {
@@ -78,7 +82,7 @@ pub(super) async fn work(context: &Context, n: usize, pauses: Pauses) -> anyhow:
             }
             for message in &messages {
                 let input = json!({"ReceiptHandle": message["ReceiptHandle"]});
-                queue.call_so(HASTY, "DeleteMessage", input).await;
+                queue.call_with(HASTY, "DeleteMessage", input).await;
             }
             if !messages.is_empty() {
                 break;
@@ -91,10 +95,10 @@ pub(super) async fn work(context: &Context, n: usize, pauses: Pauses) -> anyhow:
 }
 
 /// What one node says is there, at once or never.
-async fn ask(queue: &Queue, node: u64) -> Vec<Value> {
-    let manner = Manner { node: Some(node), attempts: 1, ..HASTY };
+async fn ask(queue: &SimQueue, node: u64) -> Vec<Value> {
+    let style = CallStyle { node: Some(node), attempts: 1, ..HASTY };
     let input = json!({"MaxNumberOfMessages": 10, "MessageSystemAttributeNames": ["All"]});
-    let received = queue.call_so(manner, "ReceiveMessage", input).await;
+    let received = queue.call_with(style, "ReceiveMessage", input).await;
     let messages = received.done().and_then(|reply| reply["Messages"].as_array());
     messages.cloned().unwrap_or_default()
 }

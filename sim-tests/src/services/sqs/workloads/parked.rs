@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use futures::future::try_join_all;
 
-use super::own_writes::{self, Pauses};
-use super::{Context, Run, Workload};
+use super::own_writes::{self, PauseLimits};
+use super::{RunningWorkload, Workload, WorkloadContext};
 
 pub(super) const PARKED: Workload = Workload {
     name: "parked",
@@ -18,17 +18,17 @@ pub(super) const PARKED: Workload = Workload {
 const QUEUES: usize = 4;
 /// A client that uses one queue now and then, for real clusters: they have many of these, most of
 /// which are parked at any time.
-pub fn seldom(context: Context, pause_max: Duration) -> Run {
+pub fn seldom(context: WorkloadContext, pause_max: Duration) -> RunningWorkload {
     let ms = pause_max.as_millis() as u64;
-    let pauses = Pauses { before_ask_ms: ms, after_ms: ms };
+    let pauses = PauseLimits { before_ask_ms: ms, after_ms: ms };
     Box::pin(async move { own_writes::work(&context, 0, pauses).await })
 }
 
 /// Long enough for most of them to be parked, if the scenario has that happen soon.
 const PAUSE_MS_MAX: u64 = 6_000;
 
-async fn run(context: Context) -> anyhow::Result<()> {
-    let pauses = Pauses { before_ask_ms: PAUSE_MS_MAX, after_ms: PAUSE_MS_MAX };
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
+    let pauses = PauseLimits { before_ask_ms: PAUSE_MS_MAX, after_ms: PAUSE_MS_MAX };
     let queues = (0..QUEUES).map(|n| own_writes::work(&context, n, pauses));
     try_join_all(queues).await?;
     Ok(())

@@ -1,4 +1,4 @@
-//! A queue whose state machine panics on one message ([`raft::planted::Bug::PoisonPanics`]). Its
+//! A queue whose state machine panics on one message ([`raft::planted::PlantedBug::PoisonPanics`]). Its
 //! replicas are quarantined, and calls to it must fail quickly. Only the `quarantine` test uses
 //! this workload.
 
@@ -7,8 +7,8 @@ use std::time::Duration;
 use anyhow::ensure;
 use serde_json::json;
 
-use super::{Context, Queue, Workload, now, pause};
-use crate::history::Outcome;
+use super::{SimQueue, Workload, WorkloadContext, now, pause};
+use crate::history::CallOutcome;
 
 pub(super) const POISON: Workload = Workload {
     name: "poison",
@@ -20,20 +20,20 @@ pub(super) const POISON: Workload = Workload {
 /// How long before the end of the load nothing but errors may come.
 const SURE: Duration = Duration::from_secs(5);
 
-async fn run(mut context: Context) -> anyhow::Result<()> {
+async fn run(mut context: WorkloadContext) -> anyhow::Result<()> {
     let label = context.name.clone();
     // The machine cannot recognise an encrypted body.
     context.setting.kms_keys = false;
-    let queue = Queue::create(&context, &label, &label, json!({})).await?;
+    let queue = SimQueue::create(&context, &label, &label, json!({})).await?;
     let poison = json!({"MessageBody": String::from_utf8_lossy(raft::planted::POISON)});
-    while context.loading() {
+    while context.is_loading() {
         let sent = queue.call("SendMessage", poison.clone()).await;
-        ensure!(!matches!(sent, Outcome::Done(_)), "a poisoned message was acknowledged");
+        ensure!(!matches!(sent, CallOutcome::Done(_)), "a poisoned message was acknowledged");
         pause(&mut context.rng, 500).await;
         let is_late = now() + SURE > context.setting.load_end;
         let received = queue.call("ReceiveMessage", json!({"WaitTimeSeconds": 0})).await;
         ensure!(
-            !is_late || !matches!(received, Outcome::Done(_)),
+            !is_late || !matches!(received, CallOutcome::Done(_)),
             "a quarantined queue gives messages out"
         );
     }

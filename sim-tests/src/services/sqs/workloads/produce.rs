@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::queue::Queue;
-use super::{Context, now, pause};
+use super::queue::SimQueue;
+use super::{WorkloadContext, now, pause};
 use crate::rng::Rng;
 
 /// What a producer does.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Producing {
+pub(super) struct ProducerOptions {
     /// FIFO: from how many groups; 0 for a standard queue.
     pub(super) groups: usize,
     /// So many of a hundred calls are batches.
@@ -22,19 +22,19 @@ pub(super) struct Producing {
 /// Sends until no new work is wanted. `name` is unique in the run, and groups are the producer's
 /// own, so that the order of its calls is theirs.
 pub(super) async fn produce(
-    queue: Queue,
+    queue: SimQueue,
     name: String,
     mut rng: Rng,
     load_end: std::time::Duration,
-    what: Producing,
+    description: ProducerOptions,
 ) {
     let mut number = 0;
     while now() < load_end {
         let mut message = |rng: &mut Rng| {
             number += 1;
-            message(&name, number, rng, &what)
+            message(&name, number, rng, &description)
         };
-        if rng.percent(what.batch_percent) {
+        if rng.percent(description.batch_percent) {
             let size = rng.range(1..11);
             let entries: Vec<Value> = (0..size)
                 .map(|id| {
@@ -48,27 +48,27 @@ pub(super) async fn produce(
             let input = message(&mut rng);
             queue.call("SendMessage", input).await;
         }
-        pause(&mut rng, what.pause_ms).await;
+        pause(&mut rng, description.pause_ms).await;
     }
 }
 
-fn message(name: &str, number: u64, rng: &mut Rng, what: &Producing) -> Value {
+fn message(name: &str, number: u64, rng: &mut Rng, description: &ProducerOptions) -> Value {
     let body = format!("{name}-{number}");
-    if what.groups > 0 {
-        let group = format!("{name}-g{}", rng.below(what.groups));
+    if description.groups > 0 {
+        let group = format!("{name}-g{}", rng.below(description.groups));
         return json!({"MessageBody": body, "MessageGroupId": group, "MessageDeduplicationId": body});
     }
     let mut message = json!({"MessageBody": body});
-    if rng.percent(what.delay_percent) {
+    if rng.percent(description.delay_percent) {
         message["DelaySeconds"] = rng.range(0..6).into();
     }
     message
 }
 
-impl Producing {
+impl ProducerOptions {
     /// Draws what a producer does.
-    pub(super) fn draw(rng: &mut Rng, fifo: bool) -> Producing {
-        Producing {
+    pub(super) fn draw(rng: &mut Rng, fifo: bool) -> ProducerOptions {
+        ProducerOptions {
             groups: if fifo { 1 + rng.below(4) } else { 0 },
             batch_percent: *rng.pick(&[0, 20, 70]),
             delay_percent: *rng.pick(&[0, 0, 20]),
@@ -78,16 +78,20 @@ impl Producing {
 }
 
 /// The producers of a context, as futures.
-pub(super) fn producers(context: &Context, queue: &Queue, fifo: bool) -> Vec<super::Run> {
+pub(super) fn producers(
+    context: &WorkloadContext,
+    queue: &SimQueue,
+    fifo: bool,
+) -> Vec<super::RunningWorkload> {
     let count = 1 + context.rng.child("producers").below(2);
     (0..count)
         .map(|number| {
             let mut rng = context.rng.child(&format!("producer {number}"));
-            let what = Producing::draw(&mut rng, fifo);
+            let description = ProducerOptions::draw(&mut rng, fifo);
             let name = format!("{}-p{number}", queue.label);
             let (queue, load_end) = (queue.clone(), context.setting.load_end);
-            let run: super::Run = Box::pin(async move {
-                produce(queue, name, rng, load_end, what).await;
+            let run: super::RunningWorkload = Box::pin(async move {
+                produce(queue, name, rng, load_end, description).await;
                 Ok(())
             });
             run

@@ -7,7 +7,7 @@ use serde_json::json;
 use super::consume::{consumers, drain};
 use super::produce::producers;
 use super::queue::make_fifo;
-use super::{Context, Queue, Run, Workload, now};
+use super::{RunningWorkload, SimQueue, Workload, WorkloadContext, now};
 
 pub(super) const PURGE: Workload = Workload {
     name: "purge",
@@ -16,7 +16,7 @@ pub(super) const PURGE: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let fifo = rng.percent(40);
     let name = format!("{}{}", context.name, if fifo { ".fifo" } else { "" });
@@ -24,12 +24,12 @@ async fn run(context: Context) -> anyhow::Result<()> {
     if fifo {
         make_fifo(&context, &mut attributes);
     }
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
     let mut work = producers(&context, &queue, fifo);
     work.extend(consumers(&context, &queue));
     let purged = queue.clone();
     let load_end = context.setting.load_end;
-    let purges: Run = Box::pin(async move {
+    let purges: RunningWorkload = Box::pin(async move {
         // Two of them may be far enough apart once the load is over.
         while now() < load_end + Duration::from_secs(70) {
             tokio::time::sleep(Duration::from_millis(rng.range(1_000..35_000))).await;

@@ -5,24 +5,24 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::Context;
-use crate::history::Outcome;
+use super::WorkloadContext;
+use crate::history::CallOutcome;
 use crate::services::sqs::SQS;
 use crate::services::sqs::facts::COUNTS;
-use crate::services::{Client, Manner, Request};
+use crate::services::{CallStyle, ClientRequest, WorkloadClient};
 
 /// A queue; clones are the same one.
 #[derive(Clone)]
-pub struct Queue {
+pub struct SimQueue {
     /// What the history calls it.
     pub label: String,
     url: String,
-    client: Arc<dyn Client>,
+    client: Arc<dyn WorkloadClient>,
 }
 
 /// What a FIFO queue is made from: some are for high throughput, so that their groups are spread
 /// over partitions.
-pub(in crate::services) fn fifo(context: &Context, which: &str) -> Value {
+pub(in crate::services) fn fifo(context: &WorkloadContext, which: &str) -> Value {
     let mut rng = context.rng.child(&format!("throughput of {which}"));
     if rng.percent(50) {
         return json!({"FifoQueue": "true"});
@@ -37,51 +37,51 @@ pub(in crate::services) fn fifo(context: &Context, which: &str) -> Value {
 /// A creation that came to nothing is tried again: the workload cannot do without.
 const PAUSE: Duration = Duration::from_millis(300);
 
-impl Queue {
+impl SimQueue {
     /// Creates it, however long that takes. Attributes are texts or numbers.
     pub async fn create(
-        context: &Context,
+        context: &WorkloadContext,
         name: &str,
         label: &str,
         attributes: Value,
-    ) -> anyhow::Result<Queue> {
+    ) -> anyhow::Result<SimQueue> {
         let input = json!({"QueueName": name, "Attributes": texts(&attributes)});
         let input = context.with_key("sqs", input);
         loop {
             let creation = request(label, "CreateQueue", input.clone());
-            match context.client.call_so(Manner::PATIENT, creation).await {
-                Outcome::Done(reply) => {
-                    return Ok(Queue {
+            match context.client.call_with(CallStyle::SDK_DEFAULT, creation).await {
+                CallOutcome::Done(reply) => {
+                    return Ok(SimQueue {
                         label: label.to_owned(),
                         url: reply["QueueUrl"].as_str().unwrap_or_default().to_owned(),
                         client: context.client.clone(),
                     });
                 }
-                Outcome::Rejected(error) => anyhow::bail!("CreateQueue {name}: {error}"),
-                Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
+                CallOutcome::Rejected(error) => anyhow::bail!("CreateQueue {name}: {error}"),
+                CallOutcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
             }
         }
     }
 
     /// Calls an operation with the queue's URL added to the input.
-    pub async fn call(&self, operation: &'static str, input: Value) -> Outcome {
-        self.call_so(Manner::PATIENT, operation, input).await
+    pub async fn call(&self, operation: &'static str, input: Value) -> CallOutcome {
+        self.call_with(CallStyle::SDK_DEFAULT, operation, input).await
     }
 
     /// The same in another manner.
-    pub async fn call_so(
+    pub async fn call_with(
         &self,
-        manner: Manner,
+        style: CallStyle,
         operation: &'static str,
         mut input: Value,
-    ) -> Outcome {
+    ) -> CallOutcome {
         input["QueueUrl"] = self.url.clone().into();
         let request = request(&self.label, operation, input);
-        self.client.call_so(manner, request).await
+        self.client.call_with(style, request).await
     }
 
     /// Sets attributes, which are texts or numbers.
-    pub async fn set(&self, attributes: Value) -> Outcome {
+    pub async fn set(&self, attributes: Value) -> CallOutcome {
         let input = json!({"Attributes": texts(&attributes)});
         self.call("SetQueueAttributes", input).await
     }
@@ -91,12 +91,12 @@ impl Queue {
         loop {
             let input = json!({"AttributeNames": ["QueueArn"]});
             match self.call("GetQueueAttributes", input).await {
-                Outcome::Done(reply) => {
+                CallOutcome::Done(reply) => {
                     let arn = reply["Attributes"]["QueueArn"].as_str();
                     return Ok(arn.unwrap_or_default().to_owned());
                 }
-                Outcome::Rejected(error) => anyhow::bail!("GetQueueAttributes: {error}"),
-                Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
+                CallOutcome::Rejected(error) => anyhow::bail!("GetQueueAttributes: {error}"),
+                CallOutcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
             }
         }
     }
@@ -109,12 +109,12 @@ impl Queue {
     }
 }
 
-fn request<'a>(label: &'a str, operation: &'static str, input: Value) -> Request<'a> {
-    Request { service: &SQS, label, operation, input }
+fn request<'a>(label: &'a str, operation: &'static str, input: Value) -> ClientRequest<'a> {
+    ClientRequest { service: &SQS, label, operation, input }
 }
 
 /// Puts what makes a queue FIFO to its other attributes.
-pub(super) fn make_fifo(context: &Context, attributes: &mut Value) {
+pub(super) fn make_fifo(context: &WorkloadContext, attributes: &mut Value) {
     for (name, value) in fifo(context, "it").as_object().into_iter().flatten() {
         attributes[name] = value.clone();
     }

@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::consume::{consumers, drain};
 use super::produce::producers;
-use super::{Context, Queue, Workload};
+use super::{SimQueue, Workload, WorkloadContext};
 
 pub(super) const RETENTION: Workload = Workload {
     name: "retention",
@@ -19,7 +19,7 @@ pub(super) const RETENTION: Workload = Workload {
 /// SQS's shortest.
 const RETENTION_S: u64 = 60;
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let fifo = rng.percent(40);
     let name = format!("{}{}", context.name, if fifo { ".fifo" } else { "" });
@@ -29,7 +29,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     if fifo {
         attributes["FifoQueue"] = "true".into();
     }
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
     let mut work = producers(&context, &queue, fifo);
     if rng.percent(50) {
         work.extend(consumers(&context, &queue));

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use super::{Context, Queue, Workload, pause};
+use super::{SimQueue, Workload, WorkloadContext, pause};
 
 pub(super) const SHORT_LIVED: Workload = Workload {
     name: "short_lived",
@@ -14,13 +14,13 @@ pub(super) const SHORT_LIVED: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(mut context: Context) -> anyhow::Result<()> {
+async fn run(mut context: WorkloadContext) -> anyhow::Result<()> {
     let mut life = 0;
-    while context.loading() {
+    while context.is_loading() {
         life += 1;
         let label = format!("{}-{life}", context.name);
         let attributes = json!({"VisibilityTimeout": 5});
-        let queue = Queue::create(&context, &label, &label, attributes).await?;
+        let queue = SimQueue::create(&context, &label, &label, attributes).await?;
         for number in 0..context.rng.range(1..6) {
             let input = json!({"MessageBody": format!("{label}-{number}")});
             queue.call("SendMessage", input).await;

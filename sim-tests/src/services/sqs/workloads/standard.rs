@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::consume::{consumers, drain};
 use super::produce::producers;
-use super::{Context, Queue, Workload};
+use super::{SimQueue, Workload, WorkloadContext};
 
 pub(super) const STANDARD: Workload = Workload {
     name: "standard",
@@ -15,13 +15,13 @@ pub(super) const STANDARD: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let attributes = json!({
         "VisibilityTimeout": rng.range(2..20),
         "DelaySeconds": *rng.pick(&[0, 0, 3]),
     });
-    let queue = Queue::create(&context, &context.name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &context.name, &context.name, attributes).await?;
     let mut work = producers(&context, &queue, false);
     work.extend(consumers(&context, &queue));
     futures::future::try_join_all(work).await?;

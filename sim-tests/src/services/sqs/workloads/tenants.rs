@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::consume::{delete_batch, drain, received};
-use super::{Context, Queue, Workload, now, pause};
+use super::{SimQueue, Workload, WorkloadContext, now, pause};
 use crate::rng::Rng;
 
 pub(super) const TENANTS: Workload = Workload {
@@ -16,12 +16,12 @@ pub(super) const TENANTS: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let attributes = json!({"VisibilityTimeout": rng.range(3..20)});
-    let queue = Queue::create(&context, &context.name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &context.name, &context.name, attributes).await?;
     let load_end = context.setting.load_end;
-    let mut work: Vec<super::Run> = Vec::new();
+    let mut work: Vec<super::RunningWorkload> = Vec::new();
     for number in 0..1 + rng.below(2) {
         let (queue, rng) = (queue.clone(), rng.child(&format!("loud {number}")));
         work.push(Box::pin(async move {
@@ -46,7 +46,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     Ok(())
 }
 
-async fn be_loud(queue: &Queue, mut rng: Rng, tenant: usize, load_end: Duration) {
+async fn be_loud(queue: &SimQueue, mut rng: Rng, tenant: usize, load_end: Duration) {
     for call in 0.. {
         if now() >= load_end {
             return;
@@ -65,7 +65,7 @@ async fn be_loud(queue: &Queue, mut rng: Rng, tenant: usize, load_end: Duration)
     }
 }
 
-async fn be_quiet(queue: &Queue, mut rng: Rng, load_end: Duration) {
+async fn be_quiet(queue: &SimQueue, mut rng: Rng, load_end: Duration) {
     for number in 0.. {
         pause(&mut rng, 2_000).await;
         if now() >= load_end {
@@ -80,7 +80,7 @@ async fn be_quiet(queue: &Queue, mut rng: Rng, load_end: Duration) {
     }
 }
 
-async fn consume(queue: &Queue, mut rng: Rng, load_end: Duration) {
+async fn consume(queue: &SimQueue, mut rng: Rng, load_end: Duration) {
     let (max, work_ms) = (*rng.pick(&[1, 3, 10]), *rng.pick(&[50, 500, 2_000]));
     while now() < load_end {
         let input = json!({

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::consume::{delete_batch, drain, received};
 use super::produce::producers;
 use super::queue::make_fifo;
-use super::{Context, Queue, Workload, now, pause};
+use super::{SimQueue, Workload, WorkloadContext, now, pause};
 use crate::rng::Rng;
 
 pub(super) const VISIBILITY: Workload = Workload {
@@ -18,7 +18,7 @@ pub(super) const VISIBILITY: Workload = Workload {
     run: |context| Box::pin(run(context)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let fifo = rng.percent(50);
     let name = format!("{}{}", context.name, if fifo { ".fifo" } else { "" });
@@ -26,7 +26,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     if fifo {
         make_fifo(&context, &mut attributes);
     }
-    let queue = Queue::create(&context, &name, &context.name, attributes).await?;
+    let queue = SimQueue::create(&context, &name, &context.name, attributes).await?;
     let mut work = producers(&context, &queue, fifo);
     for number in 0..1 + rng.below(3) {
         let (queue, rng) = (queue.clone(), rng.child(&format!("consumer {number}")));
@@ -41,7 +41,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     Ok(())
 }
 
-async fn consume(queue: &Queue, mut rng: Rng, load_end: Duration) {
+async fn consume(queue: &SimQueue, mut rng: Rng, load_end: Duration) {
     let mut held: Vec<Value> = Vec::new();
     while now() < load_end {
         let input = json!({
@@ -64,7 +64,7 @@ async fn consume(queue: &Queue, mut rng: Rng, load_end: Duration) {
     }
 }
 
-async fn change(queue: &Queue, rng: &mut Rng, held: &[Value]) {
+async fn change(queue: &SimQueue, rng: &mut Rng, held: &[Value]) {
     let timeout = |rng: &mut Rng| *rng.pick(&[0, 1, 3, 8, 20]);
     if held.is_empty() {
         return;

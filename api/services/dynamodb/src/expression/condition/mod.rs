@@ -3,51 +3,51 @@
 use std::borrow::Cow;
 use std::cmp::Ordering;
 
-use super::path::Path;
-use crate::value::number::Number;
-use crate::value::{AttributeValue, Item};
+use super::path::DocumentPath;
+use crate::value::number::DecimalNumber;
+use crate::value::{AttributeValue, ItemAttributes};
 
 mod read;
 
 /// A condition on an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Condition {
+pub enum ItemCondition {
     /// All of these.
-    All(Vec<Condition>),
+    All(Vec<ItemCondition>),
     /// One of these.
-    Any(Vec<Condition>),
+    Any(Vec<ItemCondition>),
     /// Not this.
-    Not(Box<Condition>),
+    Not(Box<ItemCondition>),
     /// A comparison of two values.
-    Compare(Operand, Comparison, Operand),
+    Compare(ConditionOperand, ComparisonKind, ConditionOperand),
     /// A value that is not less than the second, and not greater than the third.
-    Between(Operand, Operand, Operand),
+    Between(ConditionOperand, ConditionOperand, ConditionOperand),
     /// A value that is one of these.
-    In(Operand, Vec<Operand>),
+    In(ConditionOperand, Vec<ConditionOperand>),
     /// There is a value.
-    Exists(Path),
+    Exists(DocumentPath),
     /// There is a value of the type of this name.
-    HasType(Path, String),
+    HasType(DocumentPath, String),
     /// A string or binary value with this prefix.
-    BeginsWith(Operand, Operand),
+    BeginsWith(ConditionOperand, ConditionOperand),
     /// A string with this substring, or a set or list with this member.
-    Contains(Operand, Operand),
+    Contains(ConditionOperand, ConditionOperand),
 }
 
 /// An operand of a comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Operand {
+pub enum ConditionOperand {
     /// A value in the item.
-    Path(Path),
+    Path(DocumentPath),
     /// A value from the request.
     Value(AttributeValue),
     /// The size of a value in the item.
-    Size(Path),
+    Size(DocumentPath),
 }
 
 /// Comparisons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Comparison {
+pub enum ComparisonKind {
     /// `=`
     Equal,
     /// `<>`
@@ -62,30 +62,30 @@ pub enum Comparison {
     AtLeast,
 }
 
-impl Condition {
+impl ItemCondition {
     /// Whether an item satisfies the condition. A missing item has no attributes.
-    pub fn holds(&self, item: &Item) -> bool {
+    pub fn holds(&self, item: &ItemAttributes) -> bool {
         match self {
-            Condition::All(all) => all.iter().all(|condition| condition.holds(item)),
-            Condition::Any(any) => any.iter().any(|condition| condition.holds(item)),
-            Condition::Not(condition) => !condition.holds(item),
-            Condition::Compare(left, comparison, right) => {
+            ItemCondition::All(all) => all.iter().all(|condition| condition.holds(item)),
+            ItemCondition::Any(any) => any.iter().any(|condition| condition.holds(item)),
+            ItemCondition::Not(condition) => !condition.holds(item),
+            ItemCondition::Compare(left, comparison, right) => {
                 comparison.holds(left.of(item).as_deref(), right.of(item).as_deref())
             }
-            Condition::Between(value, least, greatest) => {
+            ItemCondition::Between(value, least, greatest) => {
                 let (value, least) = (value.of(item), least.of(item));
-                Comparison::AtLeast.holds(value.as_deref(), least.as_deref())
-                    && Comparison::AtMost.holds(value.as_deref(), greatest.of(item).as_deref())
+                ComparisonKind::AtLeast.holds(value.as_deref(), least.as_deref())
+                    && ComparisonKind::AtMost.holds(value.as_deref(), greatest.of(item).as_deref())
             }
-            Condition::In(value, list) => {
+            ItemCondition::In(value, list) => {
                 let value = value.of(item);
                 value.is_some() && list.iter().any(|member| member.of(item) == value)
             }
-            Condition::Exists(path) => path.get(item).is_some(),
-            Condition::HasType(path, name) => {
+            ItemCondition::Exists(path) => path.get(item).is_some(),
+            ItemCondition::HasType(path, name) => {
                 path.get(item).is_some_and(|value| value.type_name() == name)
             }
-            Condition::BeginsWith(value, start) => {
+            ItemCondition::BeginsWith(value, start) => {
                 match (value.of(item).as_deref(), start.of(item).as_deref()) {
                     (Some(AttributeValue::S(text)), Some(AttributeValue::S(start))) => {
                         text.starts_with(start.as_str())
@@ -96,7 +96,7 @@ impl Condition {
                     _ => false,
                 }
             }
-            Condition::Contains(value, member) => {
+            ItemCondition::Contains(value, member) => {
                 match (value.of(item).as_deref(), member.of(item).as_deref()) {
                     (Some(value), Some(member)) => has_member(value, member),
                     _ => false,
@@ -106,37 +106,37 @@ impl Condition {
     }
 }
 
-impl Condition {
+impl ItemCondition {
     /// Whether it depends on an attribute.
     pub(crate) fn depends_on(&self, attribute: &str) -> bool {
-        let is_of = |path: &Path| path.root == attribute;
-        let asks = |operand: &Operand| match operand {
-            Operand::Path(path) | Operand::Size(path) => is_of(path),
-            Operand::Value(_) => false,
+        let is_of = |path: &DocumentPath| path.root == attribute;
+        let asks = |operand: &ConditionOperand| match operand {
+            ConditionOperand::Path(path) | ConditionOperand::Size(path) => is_of(path),
+            ConditionOperand::Value(_) => false,
         };
         match self {
-            Condition::All(conditions) | Condition::Any(conditions) => {
+            ItemCondition::All(conditions) | ItemCondition::Any(conditions) => {
                 conditions.iter().any(|condition| condition.depends_on(attribute))
             }
-            Condition::Not(condition) => condition.depends_on(attribute),
-            Condition::Compare(left, _, right)
-            | Condition::BeginsWith(left, right)
-            | Condition::Contains(left, right) => asks(left) || asks(right),
-            Condition::Between(value, least, greatest) => {
+            ItemCondition::Not(condition) => condition.depends_on(attribute),
+            ItemCondition::Compare(left, _, right)
+            | ItemCondition::BeginsWith(left, right)
+            | ItemCondition::Contains(left, right) => asks(left) || asks(right),
+            ItemCondition::Between(value, least, greatest) => {
                 [value, least, greatest].into_iter().any(asks)
             }
-            Condition::In(value, list) => asks(value) || list.iter().any(asks),
-            Condition::Exists(path) | Condition::HasType(path, _) => is_of(path),
+            ItemCondition::In(value, list) => asks(value) || list.iter().any(asks),
+            ItemCondition::Exists(path) | ItemCondition::HasType(path, _) => is_of(path),
         }
     }
 }
 
-impl Operand {
-    fn of<'a>(&'a self, item: &'a Item) -> Option<Cow<'a, AttributeValue>> {
+impl ConditionOperand {
+    fn of<'a>(&'a self, item: &'a ItemAttributes) -> Option<Cow<'a, AttributeValue>> {
         match self {
-            Operand::Path(path) => path.get(item).map(Cow::Borrowed),
-            Operand::Value(value) => Some(Cow::Borrowed(value)),
-            Operand::Size(path) => {
+            ConditionOperand::Path(path) => path.get(item).map(Cow::Borrowed),
+            ConditionOperand::Value(value) => Some(Cow::Borrowed(value)),
+            ConditionOperand::Size(path) => {
                 let size = match path.get(item)? {
                     AttributeValue::S(text) => text.chars().count(),
                     AttributeValue::B(bytes) => bytes.len(),
@@ -149,27 +149,27 @@ impl Operand {
                         return None;
                     }
                 };
-                let size = Number::parse(&size.to_string()).ok()?;
+                let size = DecimalNumber::parse(&size.to_string()).ok()?;
                 Some(Cow::Owned(AttributeValue::N(size)))
             }
         }
     }
 }
 
-impl Comparison {
+impl ComparisonKind {
     /// A missing value equals nothing. Values of different types have no order.
     fn holds(self, left: Option<&AttributeValue>, right: Option<&AttributeValue>) -> bool {
         let (Some(left), Some(right)) = (left, right) else {
-            return self == Comparison::NotEqual;
+            return self == ComparisonKind::NotEqual;
         };
         let order = left.order(right);
         match self {
-            Comparison::Equal => left == right,
-            Comparison::NotEqual => left != right,
-            Comparison::Less => order == Some(Ordering::Less),
-            Comparison::AtMost => order.is_some_and(Ordering::is_le),
-            Comparison::Greater => order == Some(Ordering::Greater),
-            Comparison::AtLeast => order.is_some_and(Ordering::is_ge),
+            ComparisonKind::Equal => left == right,
+            ComparisonKind::NotEqual => left != right,
+            ComparisonKind::Less => order == Some(Ordering::Less),
+            ComparisonKind::AtMost => order.is_some_and(Ordering::is_le),
+            ComparisonKind::Greater => order == Some(Ordering::Greater),
+            ComparisonKind::AtLeast => order.is_some_and(Ordering::is_ge),
         }
     }
 }

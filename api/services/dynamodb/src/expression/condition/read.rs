@@ -2,68 +2,68 @@
 
 use api_wire::error::ApiError;
 
-use super::{Comparison, Condition, Operand};
-use crate::expression::parser::Parser;
-use crate::expression::placeholders::Placeholders;
+use super::{ComparisonKind, ConditionOperand, ItemCondition};
+use crate::expression::parser::ExpressionParser;
+use crate::expression::placeholders::ExpressionPlaceholders;
 use crate::value::AttributeValue;
 
-impl Condition {
+impl ItemCondition {
     /// Reads a condition. `member` is the member of the request that has it.
     pub(crate) fn read(
         member: &'static str,
         text: &str,
-        placeholders: &mut Placeholders,
-    ) -> Result<Condition, ApiError> {
-        Parser::read(member, text, placeholders, any)
+        placeholders: &mut ExpressionPlaceholders,
+    ) -> Result<ItemCondition, ApiError> {
+        ExpressionParser::read(member, text, placeholders, any)
     }
 }
 
-impl Comparison {
-    fn of(symbol: &str) -> Option<Comparison> {
+impl ComparisonKind {
+    fn of(symbol: &str) -> Option<ComparisonKind> {
         Some(match symbol {
-            "=" => Comparison::Equal,
-            "<>" => Comparison::NotEqual,
-            "<" => Comparison::Less,
-            "<=" => Comparison::AtMost,
-            ">" => Comparison::Greater,
-            ">=" => Comparison::AtLeast,
+            "=" => ComparisonKind::Equal,
+            "<>" => ComparisonKind::NotEqual,
+            "<" => ComparisonKind::Less,
+            "<=" => ComparisonKind::AtMost,
+            ">" => ComparisonKind::Greater,
+            ">=" => ComparisonKind::AtLeast,
             _ => return None,
         })
     }
 }
 
-fn any(parser: &mut Parser<'_>) -> Result<Condition, ApiError> {
-    several(parser, "OR", all, Condition::Any)
+fn any(parser: &mut ExpressionParser<'_>) -> Result<ItemCondition, ApiError> {
+    several(parser, "OR", all, ItemCondition::Any)
 }
 
-fn all(parser: &mut Parser<'_>) -> Result<Condition, ApiError> {
-    several(parser, "AND", one, Condition::All)
+fn all(parser: &mut ExpressionParser<'_>) -> Result<ItemCondition, ApiError> {
+    several(parser, "AND", one, ItemCondition::All)
 }
 
 fn several<'a>(
-    parser: &mut Parser<'a>,
+    parser: &mut ExpressionParser<'a>,
     keyword: &str,
-    read: fn(&mut Parser<'a>) -> Result<Condition, ApiError>,
-    join: fn(Vec<Condition>) -> Condition,
-) -> Result<Condition, ApiError> {
+    read: fn(&mut ExpressionParser<'a>) -> Result<ItemCondition, ApiError>,
+    join: fn(Vec<ItemCondition>) -> ItemCondition,
+) -> Result<ItemCondition, ApiError> {
     let first = read(parser)?;
     if !parser.peek().is_keyword(keyword) {
         return Ok(first);
     }
     let mut conditions = vec![first];
-    while parser.takes_keyword(keyword) {
+    while parser.eat_keyword(keyword) {
         conditions.push(read(parser)?);
     }
     Ok(join(conditions))
 }
 
-fn one(parser: &mut Parser<'_>) -> Result<Condition, ApiError> {
-    if parser.takes_keyword("NOT") {
-        return Ok(Condition::Not(Box::new(parser.nested(one)?)));
+fn one(parser: &mut ExpressionParser<'_>) -> Result<ItemCondition, ApiError> {
+    if parser.eat_keyword("NOT") {
+        return Ok(ItemCondition::Not(Box::new(parser.nested(one)?)));
     }
-    if parser.takes_symbol("(") {
+    if parser.eat_symbol("(") {
         let condition = parser.nested(any)?;
-        parser.symbol(")")?;
+        parser.expect_symbol(")")?;
         return Ok(condition);
     }
     match parser.function() {
@@ -79,87 +79,93 @@ fn one(parser: &mut Parser<'_>) -> Result<Condition, ApiError> {
     }
 }
 
-fn function(parser: &mut Parser<'_>, name: &str) -> Result<Condition, ApiError> {
+fn function(parser: &mut ExpressionParser<'_>, name: &str) -> Result<ItemCondition, ApiError> {
     match name {
         "attribute_exists" => {
-            let [path] = parser.arguments(name, Parser::path)?;
-            Ok(Condition::Exists(path))
+            let [path] = parser.arguments(name, ExpressionParser::path)?;
+            Ok(ItemCondition::Exists(path))
         }
         "attribute_not_exists" => {
-            let [path] = parser.arguments(name, Parser::path)?;
-            Ok(Condition::Not(Box::new(Condition::Exists(path))))
+            let [path] = parser.arguments(name, ExpressionParser::path)?;
+            Ok(ItemCondition::Not(Box::new(ItemCondition::Exists(path))))
         }
         "attribute_type" => match parser.arguments(name, operand)? {
-            [Operand::Path(path), Operand::Value(AttributeValue::S(name))] => {
-                Ok(Condition::HasType(path, name))
+            [ConditionOperand::Path(path), ConditionOperand::Value(AttributeValue::S(name))] => {
+                Ok(ItemCondition::HasType(path, name))
             }
             [_, other] => Err(wrong_type(parser, name, &other)),
         },
         "begins_with" => {
             let [value, start] = parser.arguments(name, operand)?;
             match &start {
-                Operand::Value(AttributeValue::S(_) | AttributeValue::B(_)) | Operand::Path(_) => {
-                    Ok(Condition::BeginsWith(value, start))
-                }
+                ConditionOperand::Value(AttributeValue::S(_) | AttributeValue::B(_))
+                | ConditionOperand::Path(_) => Ok(ItemCondition::BeginsWith(value, start)),
                 _ => Err(wrong_type(parser, name, &start)),
             }
         }
         "contains" => {
             let [value, member] = parser.arguments(name, operand)?;
-            Ok(Condition::Contains(value, member))
+            Ok(ItemCondition::Contains(value, member))
         }
-        _ => Err(parser.wrong(format!("Invalid function name; function: {name}"))),
+        _ => Err(parser.error(format!("Invalid function name; function: {name}"))),
     }
 }
 
-fn wrong_type(parser: &Parser<'_>, function: &str, operand: &Operand) -> ApiError {
+fn wrong_type(
+    parser: &ExpressionParser<'_>,
+    function: &str,
+    operand: &ConditionOperand,
+) -> ApiError {
     let found = match operand {
-        Operand::Value(value) => value.type_name(),
-        Operand::Path(_) => "path",
-        Operand::Size(_) => "N",
+        ConditionOperand::Value(value) => value.type_name(),
+        ConditionOperand::Path(_) => "path",
+        ConditionOperand::Size(_) => "N",
     };
-    parser.wrong(format!(
+    parser.error(format!(
         "Incorrect operand type for operator or function; operator or function: {function}, operand type: {found}"
     ))
 }
 
-fn comparison(parser: &mut Parser<'_>, left: Operand) -> Result<Condition, ApiError> {
-    if parser.takes_keyword("BETWEEN") {
+fn comparison(
+    parser: &mut ExpressionParser<'_>,
+    left: ConditionOperand,
+) -> Result<ItemCondition, ApiError> {
+    if parser.eat_keyword("BETWEEN") {
         let least = operand(parser)?;
-        if !parser.takes_keyword("AND") {
+        if !parser.eat_keyword("AND") {
             return Err(parser.syntax_error());
         }
-        return Ok(Condition::Between(left, least, operand(parser)?));
+        return Ok(ItemCondition::Between(left, least, operand(parser)?));
     }
-    if parser.takes_keyword("IN") {
-        parser.symbol("(")?;
+    if parser.eat_keyword("IN") {
+        parser.expect_symbol("(")?;
         let list = parser.list(operand)?;
-        parser.symbol(")")?;
-        return Ok(Condition::In(left, list));
+        parser.expect_symbol(")")?;
+        return Ok(ItemCondition::In(left, list));
     }
-    match Comparison::of(parser.peek().text) {
+    match ComparisonKind::of(parser.peek().text) {
         Some(comparison) => {
             parser.next();
-            Ok(Condition::Compare(left, comparison, operand(parser)?))
+            Ok(ItemCondition::Compare(left, comparison, operand(parser)?))
         }
         None => Err(parser.syntax_error()),
     }
 }
 
-fn operand(parser: &mut Parser<'_>) -> Result<Operand, ApiError> {
+fn operand(parser: &mut ExpressionParser<'_>) -> Result<ConditionOperand, ApiError> {
     if let Some(value) = parser.value()? {
-        return Ok(Operand::Value(value));
+        return Ok(ConditionOperand::Value(value));
     }
     match parser.function() {
         Some("size") => size(parser),
-        Some(name) => Err(parser.wrong(format!(
+        Some(name) => Err(parser.error(format!(
             "The function is not allowed to be used this way in an expression; function: {name}"
         ))),
-        None => Ok(Operand::Path(parser.path()?)),
+        None => Ok(ConditionOperand::Path(parser.path()?)),
     }
 }
 
-fn size(parser: &mut Parser<'_>) -> Result<Operand, ApiError> {
-    let [path] = parser.arguments("size", Parser::path)?;
-    Ok(Operand::Size(path))
+fn size(parser: &mut ExpressionParser<'_>) -> Result<ConditionOperand, ApiError> {
+    let [path] = parser.arguments("size", ExpressionParser::path)?;
+    Ok(ConditionOperand::Size(path))
 }

@@ -2,11 +2,11 @@
 
 use api_wire::error::ApiError;
 
-use super::condition::Condition;
-use super::placeholders::Placeholders;
+use super::condition::ItemCondition;
+use super::placeholders::ExpressionPlaceholders;
 use super::projection::{self, project};
-use super::update::Update;
-use crate::value::{Item, item_text, read_item};
+use super::update::UpdateExpression;
+use crate::value::{ItemAttributes, decode_item, encode_item};
 
 mod random;
 
@@ -14,23 +14,23 @@ const ITEM: &str = r##"{"key":{"S":"shard-1"},"owner":{"S":"worker-7"},"counter"
     "tags":{"SS":["a","b"]},"list":{"L":[{"N":"1"},{"S":"two"},{"M":{"x":{"N":"3"}}}]},
     "map":{"M":{"inner":{"M":{"deep":{"BOOL":true}}},"n":{"N":"5"}}},"bytes":{"B":"AAEC"}}"##;
 
-fn item() -> Item {
-    read_item(ITEM.as_bytes()).unwrap()
+fn item() -> ItemAttributes {
+    decode_item(ITEM.as_bytes()).unwrap()
 }
 
 /// `#k` is the name `key`; the values are numbers, texts and a set.
-fn placeholders() -> Placeholders {
+fn placeholders() -> ExpressionPlaceholders {
     let names = [("#k", "key"), ("#m", "map"), ("#none", "none")];
     let names = names.map(|(placeholder, name)| (placeholder.to_owned(), name.to_owned()));
     let values = r#"{":n":{"N":"12.0"},":one":{"N":"1"},":s":{"S":"worker-7"},":w":{"S":"worker"},
         ":t":{"S":"N"},":set":{"SS":["b","c"]},":l":{"L":[{"N":"9"}]},":key":{"S":"shard-1"},
         ":b":{"B":"AAE="},":m":{"M":{}}}"#;
     let values = serde_json::from_str(values).unwrap();
-    Placeholders::of(Some(names.into()), Some(values), true).unwrap()
+    ExpressionPlaceholders::of(Some(names.into()), Some(values), true).unwrap()
 }
 
-fn condition(text: &str) -> Result<Condition, ApiError> {
-    Condition::read("ConditionExpression", text, &mut placeholders())
+fn condition(text: &str) -> Result<ItemCondition, ApiError> {
+    ItemCondition::read("ConditionExpression", text, &mut placeholders())
 }
 
 #[test]
@@ -126,7 +126,8 @@ fn every_placeholder_has_to_be_used() {
         unused.message(),
         "Value provided in ExpressionAttributeNames unused in expressions: keys: {#k, #m, #none}"
     );
-    let without = Placeholders::of(Some([("#a".to_owned(), "a".to_owned())].into()), None, false);
+    let without =
+        ExpressionPlaceholders::of(Some([("#a".to_owned(), "a".to_owned())].into()), None, false);
     assert_eq!(
         without.unwrap_err().message(),
         "ExpressionAttributeNames can only be specified when using expressions"
@@ -135,11 +136,11 @@ fn every_placeholder_has_to_be_used() {
 
 /// The members of the item that an update changes, as AWS JSON has them.
 fn updated(text: &str) -> Result<String, ApiError> {
-    let update = Update::read(text, &mut placeholders())?;
+    let update = UpdateExpression::read(text, &mut placeholders())?;
     let after = update.apply(&item())?;
-    let roots = update.paths().map(|path| super::path::Path::attribute(&path.root));
+    let roots = update.paths().map(|path| super::path::DocumentPath::attribute(&path.root));
     let roots: Vec<_> = roots.collect();
-    Ok(String::from_utf8(item_text(&project(&after, &roots))).unwrap())
+    Ok(String::from_utf8(encode_item(&project(&after, &roots))).unwrap())
 }
 
 #[test]
@@ -219,7 +220,7 @@ fn projections() {
         ("owner.x, list.x, #m[0]", "{}"),
     ] {
         let paths = projection::read(text, &mut placeholders()).unwrap();
-        assert_eq!(String::from_utf8(item_text(&project(&item(), &paths))).unwrap(), part);
+        assert_eq!(String::from_utf8(encode_item(&project(&item(), &paths))).unwrap(), part);
     }
     assert!(projection::read("owner, owner", &mut placeholders()).is_err());
 }

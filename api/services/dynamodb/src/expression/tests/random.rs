@@ -2,7 +2,7 @@
 
 use super::{condition, item, placeholders, projection};
 use crate::expression::projection::project;
-use crate::expression::update::Update;
+use crate::expression::update::UpdateExpression;
 
 #[path = "../../../../../tests/common/test_rng.rs"]
 mod test_rng;
@@ -100,7 +100,7 @@ fn nothing_that_is_sent_does_harm() {
             condition.holds(&item);
             read[0] += 1;
         }
-        if let Ok(update) = Update::read(&text, &mut placeholders()) {
+        if let Ok(update) = UpdateExpression::read(&text, &mut placeholders()) {
             let _ = update.apply(&item);
             read[1] += 1;
         }

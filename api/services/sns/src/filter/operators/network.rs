@@ -4,27 +4,27 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use crate::filter::error::PolicyError;
+use crate::filter::error::FilterPolicyError;
 
 /// The bytes of an address: 4 or 16.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::filter) struct Address(Vec<u8>);
+pub(in crate::filter) struct IpBytes(Vec<u8>);
 
 /// A range of addresses.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::filter) struct Network {
-    first: Address,
-    last: Address,
+pub(in crate::filter) struct IpRange {
+    first: IpBytes,
+    last: IpBytes,
 }
 
-impl Address {
+impl IpBytes {
     /// Parses an IP address.
-    pub(in crate::filter) fn parse(text: &str) -> Option<Address> {
-        parse_ip(text).map(Address::of)
+    pub(in crate::filter) fn parse(text: &str) -> Option<IpBytes> {
+        parse_ip(text).map(IpBytes::of)
     }
 
-    fn of(ip: IpAddr) -> Address {
-        Address(match ip {
+    fn of(ip: IpAddr) -> IpBytes {
+        IpBytes(match ip {
             IpAddr::V4(ip) => ip.octets().to_vec(),
             IpAddr::V6(ip) => ip.octets().to_vec(),
         })
@@ -46,39 +46,39 @@ fn looks_like_one(text: &str) -> bool {
     }
 }
 
-impl Network {
+impl IpRange {
     /// The network of a single address.
-    pub(super) fn of_one(address: Address) -> Network {
-        Network { first: address.clone(), last: address }
+    pub(super) fn of_one(address: IpBytes) -> IpRange {
+        IpRange { first: address.clone(), last: address }
     }
 
     /// Reads CIDR notation, such as `10.0.0.0/24`. AWS rejects networks of a single address.
-    pub(super) fn parse(text: &str) -> Result<Network, PolicyError> {
+    pub(super) fn parse(text: &str) -> Result<IpRange, FilterPolicyError> {
         let is_one = |(_, bits): &(_, &str)| !bits.is_empty() && !bits.contains('/');
         let Some((ip, bits)) = text.split_once('/').filter(is_one) else {
-            return Err(PolicyError::new("Malformed CIDR, one '/' required"));
+            return Err(FilterPolicyError::new("Malformed CIDR, one '/' required"));
         };
         let Ok(bits) = bits.parse::<i32>() else {
             let reason = "Malformed CIDR, mask bits must be an integer";
-            return Err(PolicyError::new(reason));
+            return Err(FilterPolicyError::new(reason));
         };
         let Ok(bits) = usize::try_from(bits) else {
             let reason = "Malformed CIDR, mask bits must not be negative";
-            return Err(PolicyError::new(reason));
+            return Err(FilterPolicyError::new(reason));
         };
         let Some(address) = parse_ip(ip) else {
             let what = if looks_like_one(ip) { "Invalid" } else { "Nonstandard" };
-            return Err(PolicyError::new(format!("{what} IP address: {ip}")));
+            return Err(FilterPolicyError::new(format!("{what} IP address: {ip}")));
         };
         let (version, bits_max) = if address.is_ipv4() { (4, 32) } else { (6, 128) };
         let bits = u8::try_from(bits).ok().filter(|bits| *bits < bits_max);
         let Some(network) = bits.and_then(|bits| IpNet::new(address, bits).ok()) else {
             let reason = format!("IPv{version} mask bits must be < {bits_max}");
-            return Err(PolicyError::new(reason));
+            return Err(FilterPolicyError::new(reason));
         };
-        Ok(Network {
-            first: Address::of(network.network()),
-            last: Address::of(network.broadcast()),
+        Ok(IpRange {
+            first: IpBytes::of(network.network()),
+            last: IpBytes::of(network.broadcast()),
         })
     }
 
@@ -86,8 +86,8 @@ impl Network {
     ///
     /// AWS compares the digits of addresses from the left and stops once they decide, even if one
     /// address is of IPv4 and the other of IPv6. `0.0.0.0/0` thus has all addresses of both.
-    pub(in crate::filter) fn contains(&self, address: &Address) -> bool {
-        let (Address(first), Address(last), Address(found)) = (&self.first, &self.last, address);
+    pub(in crate::filter) fn contains(&self, address: &IpBytes) -> bool {
+        let (IpBytes(first), IpBytes(last), IpBytes(found)) = (&self.first, &self.last, address);
         if found.len() < first.len() {
             let length = found.len();
             first[..length] < found[..] && found[..] < last[..length]

@@ -1,24 +1,24 @@
 //! Wildcard patterns, in which `*` matches zero or more characters.
 
-use crate::filter::error::PolicyError;
+use crate::filter::error::FilterPolicyError;
 
 /// A pattern, cut at its wildcards.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::filter) struct Wildcard {
+pub(in crate::filter) struct WildcardPattern {
     /// The strings between the wildcards: always one more than there are wildcards.
     pieces: Vec<String>,
 }
 
-impl Wildcard {
+impl WildcardPattern {
     /// Reads a pattern, where `\*` is an asterisk and `\\` a backslash.
     ///
     /// # Errors
     /// Two wildcards in a row and other escapes. AWS counts positions from a quote that it puts
     /// before the pattern.
-    pub(super) fn parse(pattern: &str) -> Result<Wildcard, PolicyError> {
+    pub(super) fn parse(pattern: &str) -> Result<WildcardPattern, FilterPolicyError> {
         let reject = |what: &str, at: usize| {
             let reason = format!("{what} at pos {}", at + 1);
-            Err(PolicyError::new(reason))
+            Err(FilterPolicyError::new(reason))
         };
         let mut pieces = vec![];
         let mut piece = String::new();
@@ -37,7 +37,7 @@ impl Wildcard {
             }
         }
         pieces.push(piece);
-        Ok(Wildcard { pieces })
+        Ok(WildcardPattern { pieces })
     }
 
     /// How many wildcards it has.

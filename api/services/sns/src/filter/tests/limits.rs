@@ -2,10 +2,10 @@
 
 use std::iter;
 
-use crate::filter::{FilterPolicy, Scope};
+use crate::filter::{FilterPolicy, FilterScope};
 
-const ATTRIBUTES: Scope = Scope::MessageAttributes;
-const BODY: Scope = Scope::MessageBody;
+const ATTRIBUTES: FilterScope = FilterScope::MessageAttributes;
+const BODY: FilterScope = FilterScope::MessageBody;
 
 const TOO_MANY_KEYS: &str = "FilterPolicy: Filter policy can not have more than 5 keys";
 const TOO_COMPLEX: &str = "FilterPolicy: Filter policy is too complex";
@@ -13,7 +13,7 @@ const NESTED: &str = "Filter policy scope MessageAttributes does not support nes
 const WILDCARDS: &str = "Wildcard complexity too high";
 
 /// Why a policy is rejected; empty if it is not.
-fn rejection(scope: Scope, policy: &str) -> String {
+fn rejection(scope: FilterScope, policy: &str) -> String {
     FilterPolicy::parse(policy, scope).err().map(|error| error.to_string()).unwrap_or_default()
 }
 

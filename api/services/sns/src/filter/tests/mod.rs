@@ -8,21 +8,21 @@ mod rejections;
 
 use api_sqs::message_attributes::MessageAttribute;
 
-use super::{FilterPolicy, Filtered, Matcher, Published, Scope};
+use super::{FilterInput, FilterMatcher, FilterOutcome, FilterPolicy, FilterScope};
 
 /// What a matcher with one policy says of a message. Its attributes are triples of name, type and
 /// value.
 fn filter(
-    scope: Scope,
+    scope: FilterScope,
     policy: &str,
     attributes: &[(&str, &str, &str)],
     body: &str,
-) -> Filtered<&'static str> {
+) -> FilterOutcome<&'static str> {
     let policy = FilterPolicy::parse(policy, scope).unwrap_or_else(|e| panic!("{policy}: {e}"));
     let attributes =
         attributes.iter().map(|(name, data_type, value)| attribute(name, data_type, value));
-    Matcher::new([("it", &policy)])
-        .filter(&Published { attributes: &attributes.collect::<Vec<_>>(), body: body.as_bytes() })
+    FilterMatcher::new([("it", &policy)])
+        .filter(&FilterInput { attributes: &attributes.collect::<Vec<_>>(), body: body.as_bytes() })
 }
 
 fn attribute(name: &str, data_type: &str, value: &str) -> MessageAttribute {

@@ -4,7 +4,7 @@ use api_sqs::message_attributes::MessageAttribute;
 use serde_json::{Map, Value, json};
 
 use super::{attribute, interpreter};
-use crate::filter::{FilterPolicy, Matcher, Published, Scope};
+use crate::filter::{FilterInput, FilterMatcher, FilterPolicy, FilterScope};
 
 #[path = "../../../../../tests/common/test_rng.rs"]
 mod test_rng;
@@ -98,8 +98,8 @@ impl TestRng {
     }
 
     /// Policies that AWS takes: those beyond its limits are passed over.
-    fn policies(&mut self, scope: Scope) -> Vec<(Value, FilterPolicy)> {
-        let depth_max = if scope == Scope::MessageBody { 2 } else { 0 };
+    fn policies(&mut self, scope: FilterScope) -> Vec<(Value, FilterPolicy)> {
+        let depth_max = if scope == FilterScope::MessageBody { 2 } else { 0 };
         let mut policies = Vec::new();
         while policies.len() < 20 {
             let policy = self.policy(0, depth_max);
@@ -124,9 +124,9 @@ fn check(
     message: &Value,
     attributes: &[MessageAttribute],
 ) -> usize {
-    let matcher = Matcher::new(policies.iter().map(|(_, parsed)| parsed).enumerate());
+    let matcher = FilterMatcher::new(policies.iter().map(|(_, parsed)| parsed).enumerate());
     let body = message.to_string();
-    let filtered = matcher.filter(&Published { attributes, body: body.as_bytes() });
+    let filtered = matcher.filter(&FilterInput { attributes, body: body.as_bytes() });
     for (number, (policy, _)) in policies.iter().enumerate() {
         let expected = interpreter::matches(policy, message);
         let found = filtered.matching.contains(&number);
@@ -143,7 +143,7 @@ fn bodies_match_as_documented() {
     let mut random = TestRng(1);
     let mut matching = 0;
     for _ in 0..ROUNDS {
-        let policies = random.policies(Scope::MessageBody);
+        let policies = random.policies(FilterScope::MessageBody);
         for _ in 0..20 {
             matching += check(&policies, &random.message(0), &[]);
         }
@@ -156,7 +156,7 @@ fn attributes_match_as_documented() {
     let mut random = TestRng(2);
     let mut matching = 0;
     for _ in 0..ROUNDS {
-        let policies = random.policies(Scope::MessageAttributes);
+        let policies = random.policies(FilterScope::MessageAttributes);
         for _ in 0..20 {
             // One that no policy names, because a message without attributes matches none.
             let mut message = Map::from_iter([("other".to_owned(), json!("x"))]);

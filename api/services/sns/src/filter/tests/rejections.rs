@@ -1,6 +1,6 @@
 //! Policies that are rejected, each with the reason that AWS was recorded to give.
 
-use crate::filter::{FilterPolicy, Scope};
+use crate::filter::{FilterPolicy, FilterScope};
 
 const REJECTIONS: &[(&str, &str)] = &[
     ("invalid", "failed to parse JSON."),
@@ -87,7 +87,7 @@ const REJECTIONS: &[(&str, &str)] = &[
 #[test]
 fn faults_are_named_as_on_aws() {
     for (policy, reason) in REJECTIONS {
-        for scope in [Scope::MessageAttributes, Scope::MessageBody] {
+        for scope in [FilterScope::MessageAttributes, FilterScope::MessageBody] {
             let rejected = FilterPolicy::parse(policy, scope).map_err(|error| error.to_string());
             assert_eq!(rejected, Err(format!("FilterPolicy: {reason}")), "{policy}");
         }
@@ -96,11 +96,11 @@ fn faults_are_named_as_on_aws() {
 
 #[test]
 fn scopes_go_by_their_names() {
-    for scope in [Scope::MessageAttributes, Scope::MessageBody] {
+    for scope in [FilterScope::MessageAttributes, FilterScope::MessageBody] {
         assert_eq!(scope.to_string().parse(), Ok(scope));
     }
     assert_eq!(
-        "RandomValue".parse::<Scope>().map_err(|error| error.to_string()),
+        "RandomValue".parse::<FilterScope>().map_err(|error| error.to_string()),
         Err("FilterPolicyScope: Invalid value [RandomValue]. \
              Please use either MessageBody or MessageAttributes"
             .to_owned())

@@ -1,6 +1,6 @@
 //! Reads the expiry date and the app's bundle id from a push certificate.
 
-use super::der::{Element, SEQUENCE, elements};
+use super::der::{DerElement, SEQUENCE, elements};
 use super::pem;
 
 /// The tag of a member that older certificates do not have: their version.
@@ -29,7 +29,7 @@ impl CertificateInfo {
         let mut members = elements(signed.content).filter(|member| member.tag != VERSION);
         // The serial number, the algorithm and the issuer come before the validity.
         let (validity, subject) = (members.nth(3)?, members.next()?);
-        let is_list = |element: &Element<'_>| element.tag == SEQUENCE;
+        let is_list = |element: &DerElement<'_>| element.tag == SEQUENCE;
         let lists = is_list(&validity) && is_list(&subject);
         lists.then_some(CertificateInfo {
             expires: date(elements(validity.content).nth(1)?)?,
@@ -39,7 +39,7 @@ impl CertificateInfo {
 }
 
 /// A date such as `270409142756Z` as AWS shows it.
-fn date(element: Element<'_>) -> Option<String> {
+fn date(element: DerElement<'_>) -> Option<String> {
     let text = std::str::from_utf8(element.content).ok()?;
     let digits = match element.tag {
         // Two digits mean the years from 1950 to 2049.
@@ -87,7 +87,7 @@ mod tests {
     fn dates_have_two_or_four_digits_for_the_year() {
         let read = |tag, text: &str| {
             let content = text.as_bytes();
-            date(Element { tag, content })
+            date(DerElement { tag, content })
         };
         for (tag, text, expected) in [
             (SHORT_DATE, "270409142756Z", Some("2027-04-09T14:27:56Z")),

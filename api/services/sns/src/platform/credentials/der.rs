@@ -5,13 +5,13 @@ pub(super) const SEQUENCE: u8 = 0x30;
 
 /// One element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Element<'a> {
+pub(super) struct DerElement<'a> {
     pub(super) tag: u8,
     pub(super) content: &'a [u8],
 }
 
 /// The elements of a content, up to the first one that is cut short.
-pub(super) fn elements(content: &[u8]) -> impl Iterator<Item = Element<'_>> {
+pub(super) fn elements(content: &[u8]) -> impl Iterator<Item = DerElement<'_>> {
     let mut rest = content;
     std::iter::from_fn(move || {
         let (element, behind) = split(rest)?;
@@ -25,7 +25,7 @@ pub(super) fn is_whole(der: &[u8]) -> bool {
     split(der).is_some_and(|(element, rest)| element.tag == SEQUENCE && rest.is_empty())
 }
 
-fn split(der: &[u8]) -> Option<(Element<'_>, &[u8])> {
+fn split(der: &[u8]) -> Option<(DerElement<'_>, &[u8])> {
     let [tag, short, rest @ ..] = der else {
         return None;
     };
@@ -40,7 +40,7 @@ fn split(der: &[u8]) -> Option<(Element<'_>, &[u8])> {
         }
     };
     let (content, rest) = rest.split_at_checked(length)?;
-    Some((Element { tag: *tag, content }, rest))
+    Some((DerElement { tag: *tag, content }, rest))
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use certificate::CertificateInfo;
 use serde::Deserialize;
 
 use super::application_attributes::{BUNDLE_ID, CREDENTIAL, PRINCIPAL, TEAM_ID};
-use super::platforms::Platform;
+use super::platforms::PushPlatform;
 use crate::wire::Map;
 
 mod certificate;
@@ -27,7 +27,7 @@ const APPLE_ID_LENGTH: usize = 10;
 
 /// The credentials of a platform application. Keys and certificates are PEM.
 #[derive(Clone, PartialEq, Eq)]
-pub enum Credentials {
+pub enum PushCredentials {
     /// A service account of Google, whose key signs for access tokens.
     ServiceAccount {
         /// The service account's email address.
@@ -68,24 +68,24 @@ struct ServiceAccountFile {
     project_id: String,
 }
 
-impl Credentials {
+impl PushCredentials {
     /// Parses the credentials in an application's attributes. Returns `None` if they are malformed.
-    pub(super) fn of(attributes: &Map) -> Option<Credentials> {
+    pub(super) fn of(attributes: &Map) -> Option<PushCredentials> {
         let text = |name| attributes.get(name).map(String::as_str);
         let credential = text(CREDENTIAL)?;
         if credential.trim_start().starts_with('{') {
-            return Credentials::service_account(credential);
+            return PushCredentials::service_account(credential);
         }
         let principal = text(PRINCIPAL)?;
         match (text(TEAM_ID), text(BUNDLE_ID)) {
-            (None, None) => Credentials::certificate(principal, credential),
+            (None, None) => PushCredentials::certificate(principal, credential),
             (team_id, bundle_id) => {
-                Credentials::signing_key(credential, principal, team_id?, bundle_id?)
+                PushCredentials::signing_key(credential, principal, team_id?, bundle_id?)
             }
         }
     }
 
-    fn service_account(file: &str) -> Option<Credentials> {
+    fn service_account(file: &str) -> Option<PushCredentials> {
         let file: ServiceAccountFile = parsing::json(file).ok()?;
         let token_uri = file.token_uri.unwrap_or_else(|| TOKEN_URI.to_owned());
         let is_url = token_uri.starts_with("https://") || token_uri.starts_with("http://");
@@ -93,7 +93,7 @@ impl Credentials {
         let is_id = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'.' | b':');
         let project_id = Some(file.project_id).filter(|id| !id.is_empty() && id.bytes().all(is_id));
         let whole = is_url && !file.client_email.is_empty();
-        whole.then_some(Credentials::ServiceAccount {
+        whole.then_some(PushCredentials::ServiceAccount {
             client_email: file.client_email,
             private_key: pem::block(&file.private_key, &["PRIVATE KEY"])?,
             token_uri,
@@ -101,11 +101,16 @@ impl Credentials {
         })
     }
 
-    fn signing_key(key: &str, key_id: &str, team_id: &str, bundle_id: &str) -> Option<Credentials> {
+    fn signing_key(
+        key: &str,
+        key_id: &str,
+        team_id: &str,
+        bundle_id: &str,
+    ) -> Option<PushCredentials> {
         let is_id =
             |id: &str| id.len() == APPLE_ID_LENGTH && id.bytes().all(|b| b.is_ascii_alphanumeric());
         let fits = is_id(key_id) && is_id(team_id) && is_bundle_id(bundle_id);
-        fits.then_some(Credentials::SigningKey {
+        fits.then_some(PushCredentials::SigningKey {
             key: pem::block(key, &["PRIVATE KEY"])?,
             key_id: key_id.to_owned(),
             team_id: team_id.to_owned(),
@@ -113,28 +118,30 @@ impl Credentials {
         })
     }
 
-    fn certificate(certificate: &str, key: &str) -> Option<Credentials> {
+    fn certificate(certificate: &str, key: &str) -> Option<PushCredentials> {
         let certificate = pem::block(certificate, &["CERTIFICATE"])?;
         CertificateInfo::read(&certificate)?;
         let keys = ["PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY"];
         let key = pem::block(key, &keys)?;
-        Some(Credentials::Certificate { certificate, key })
+        Some(PushCredentials::Certificate { certificate, key })
     }
 
     /// Whether the platform's service takes credentials of this kind.
-    pub(super) fn fit(&self, platform: Platform) -> bool {
+    pub(super) fn fit(&self, platform: PushPlatform) -> bool {
         match self {
-            Credentials::ServiceAccount { .. } => platform == Platform::Gcm,
-            Credentials::SigningKey { .. } | Credentials::Certificate { .. } => platform.is_apple(),
+            PushCredentials::ServiceAccount { .. } => platform == PushPlatform::Gcm,
+            PushCredentials::SigningKey { .. } | PushCredentials::Certificate { .. } => {
+                platform.is_apple()
+            }
         }
     }
 
     /// The app that Apple's service is to notify.
     pub fn bundle_id(&self) -> Option<String> {
         match self {
-            Credentials::ServiceAccount { .. } => None,
-            Credentials::SigningKey { bundle_id, .. } => Some(bundle_id.clone()),
-            Credentials::Certificate { certificate, .. } => {
+            PushCredentials::ServiceAccount { .. } => None,
+            PushCredentials::SigningKey { bundle_id, .. } => Some(bundle_id.clone()),
+            PushCredentials::Certificate { certificate, .. } => {
                 let bundle_id = CertificateInfo::read(certificate)?.bundle_id;
                 bundle_id.filter(|bundle_id| is_bundle_id(bundle_id))
             }
@@ -144,7 +151,7 @@ impl Credentials {
     /// When they expire, as AWS shows it, if they do.
     pub(super) fn expires(&self) -> Option<String> {
         match self {
-            Credentials::Certificate { certificate, .. } => {
+            PushCredentials::Certificate { certificate, .. } => {
                 CertificateInfo::read(certificate).map(|facts| facts.expires)
             }
             _ => None,
@@ -154,7 +161,7 @@ impl Credentials {
     /// AWS's name for the authentication method.
     pub(super) fn method(&self) -> &'static str {
         match self {
-            Credentials::Certificate { .. } => "Certificate",
+            PushCredentials::Certificate { .. } => "Certificate",
             _ => "Token",
         }
     }
@@ -166,22 +173,22 @@ fn is_bundle_id(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(is_allowed)
 }
 
-impl fmt::Debug for Credentials {
+impl fmt::Debug for PushCredentials {
     /// Hides the key.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Credentials::ServiceAccount { client_email, project_id, .. } => f
+            PushCredentials::ServiceAccount { client_email, project_id, .. } => f
                 .debug_struct("ServiceAccount")
                 .field("client_email", client_email)
                 .field("project_id", project_id)
                 .finish_non_exhaustive(),
-            Credentials::SigningKey { key_id, team_id, bundle_id, .. } => f
+            PushCredentials::SigningKey { key_id, team_id, bundle_id, .. } => f
                 .debug_struct("SigningKey")
                 .field("key_id", key_id)
                 .field("team_id", team_id)
                 .field("bundle_id", bundle_id)
                 .finish_non_exhaustive(),
-            Credentials::Certificate { .. } => {
+            PushCredentials::Certificate { .. } => {
                 f.debug_struct("Certificate").finish_non_exhaustive()
             }
         }
@@ -193,9 +200,9 @@ mod tests {
     use super::examples::{CERTIFICATE, KEY};
     use super::*;
 
-    fn of(attributes: &[(&str, &str)]) -> Option<Credentials> {
+    fn of(attributes: &[(&str, &str)]) -> Option<PushCredentials> {
         let own = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
-        Credentials::of(&attributes.iter().map(own).collect())
+        PushCredentials::of(&attributes.iter().map(own).collect())
     }
 
     fn file(change: impl Fn(&mut serde_json::Value)) -> String {
@@ -212,8 +219,8 @@ mod tests {
     #[test]
     fn google_wants_a_service_account() {
         let read = of(&[(CREDENTIAL, &file(|_| ()))]).unwrap();
-        assert!(read.fit(Platform::Gcm) && !read.fit(Platform::Apns));
-        let Credentials::ServiceAccount { private_key, token_uri, .. } = &read else {
+        assert!(read.fit(PushPlatform::Gcm) && !read.fit(PushPlatform::Apns));
+        let PushCredentials::ServiceAccount { private_key, token_uri, .. } = &read else {
             panic!("{read:?}");
         };
         assert_eq!((private_key.as_str(), token_uri.as_str()), (KEY, TOKEN_URI));
@@ -234,7 +241,7 @@ mod tests {
         let (team, app) = ((TEAM_ID, "TEAM456789"), (BUNDLE_ID, "com.example.shop"));
         let key = [(CREDENTIAL, KEY), (PRINCIPAL, "KEY4567890"), team, app];
         let read = of(&key).unwrap();
-        assert!(read.fit(Platform::ApnsVoip) && !read.fit(Platform::Gcm));
+        assert!(read.fit(PushPlatform::ApnsVoip) && !read.fit(PushPlatform::Gcm));
         assert_eq!(read.bundle_id().as_deref(), Some("com.example.shop"));
         assert_eq!((read.method(), read.expires()), ("Token", None));
         assert_eq!(of(&key[..3]), None);

@@ -53,14 +53,14 @@ const ANDROID_DELIVERY: &Names = &[
 ];
 
 /// Translates a legacy payload into an equivalent request body.
-pub(super) fn translate(former: Object) -> Object {
-    let member = |name: &str| former.get(name).and_then(Value::as_object);
+pub(super) fn translate(legacy: Object) -> Object {
+    let member = |name: &str| legacy.get(name).and_then(Value::as_object);
     let notification = member("notification").cloned().unwrap_or_default();
     let data = member("data").map(texts).unwrap_or_default();
 
     let mut android = Object::from_iter([("priority".to_owned(), "high".into())]);
-    android.extend(renamed(&former, ANDROID_DELIVERY));
-    if let Some(ttl) = former.get("time_to_live").and_then(seconds) {
+    android.extend(renamed(&legacy, ANDROID_DELIVERY));
+    if let Some(ttl) = legacy.get("time_to_live").and_then(seconds) {
         android.insert("ttl".to_owned(), duration(ttl));
     }
     put(&mut android, "notification", renamed(&notification, ANDROID));
@@ -77,27 +77,27 @@ pub(super) fn translate(former: Object) -> Object {
     put(&mut message, "data", data);
     put(&mut message, "android", android);
     put(&mut message, "webpush", web);
-    let aps = apple(&former, &notification);
+    let aps = apple(&legacy, &notification);
     if !aps.is_empty() {
         let payload = json!({ "payload": { "aps": aps } });
         message.insert("apns".to_owned(), payload);
     }
     let mut body = Object::new();
     put(&mut body, "message", message);
-    if former.get("dry_run") == Some(&Value::Bool(true)) {
+    if legacy.get("dry_run") == Some(&Value::Bool(true)) {
         body.insert("validate_only".to_owned(), true.into());
     }
     body
 }
 
-fn apple(former: &Object, notification: &Object) -> Object {
+fn apple(legacy: &Object, notification: &Object) -> Object {
     let mut aps = renamed(notification, APPLE);
     aps.retain(|name, value| name != "badge" || value.is_u64());
     put(&mut aps, "alert", renamed(notification, APPLE_ALERT));
     for (name, here) in
         [("content_available", "content-available"), ("mutable_content", "mutable-content")]
     {
-        if former.get(name) == Some(&Value::Bool(true)) {
+        if legacy.get(name) == Some(&Value::Bool(true)) {
             aps.insert(here.to_owned(), 1.into());
         }
     }
@@ -106,9 +106,9 @@ fn apple(former: &Object, notification: &Object) -> Object {
 
 /// The members that are there, with their present names.
 fn renamed(members: &Object, names: &Names) -> Object {
-    let rename = |(former, present): &(&str, &str)| {
-        let value = members.get(*former)?.clone();
-        let value = if former.ends_with("_args") { list(value) } else { value };
+    let rename = |(legacy, present): &(&str, &str)| {
+        let value = members.get(*legacy)?.clone();
+        let value = if legacy.ends_with("_args") { list(value) } else { value };
         Some(((*present).to_owned(), value))
     };
     names.iter().filter_map(rename).collect()
@@ -147,17 +147,17 @@ fn put(to: &mut Object, name: &str, value: Object) {
 mod tests {
     use super::*;
 
-    fn translated(former: Value) -> Value {
-        let Value::Object(former) = former else {
-            panic!("{former}");
+    fn translated(legacy: Value) -> Value {
+        let Value::Object(legacy) = legacy else {
+            panic!("{legacy}");
         };
-        Value::Object(translate(former))
+        Value::Object(translate(legacy))
     }
 
     /// The example in AWS's documentation.
     #[test]
     fn what_all_platforms_know_goes_to_all_of_them() {
-        let former = json!({
+        let legacy = json!({
             "notification": {
                 "title": "a", "body": "b", "android_channel_id": "c", "body_loc_args": ["d"],
                 "body_loc_key": "e", "click_action": "f", "color": "g", "icon": "h", "sound": "i",
@@ -191,12 +191,12 @@ mod tests {
             },
             "data": data,
         } });
-        assert_eq!(translated(former), present);
+        assert_eq!(translated(legacy), present);
     }
 
     #[test]
     fn delivery_is_as_it_was() {
-        let former = json!({
+        let legacy = json!({
             "data": { "count": 1, "deep": { "a": [true] } },
             "time_to_live": 3600,
             "priority": "normal",
@@ -219,7 +219,7 @@ mod tests {
                 "data": data,
             },
         });
-        assert_eq!(translated(former), present);
+        assert_eq!(translated(legacy), present);
     }
 
     #[test]

@@ -4,8 +4,8 @@ use api_wire::timestamp::Timestamp;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-use super::super::platform::Platform;
-use super::Message;
+use super::super::platform::PushPlatform;
+use super::PushMessage;
 
 mod legacy;
 mod outcome;
@@ -31,11 +31,11 @@ pub struct FcmRequest {
 
 /// Makes the request for one device. A payload of the former API is translated as AWS does it; a
 /// plain text becomes its `data`, under the key `default`.
-pub fn request(project_id: &str, token: &str, message: &Message<'_>) -> FcmRequest {
+pub fn request(project_id: &str, token: &str, message: &PushMessage<'_>) -> FcmRequest {
     let mut body = body_of(message);
     let notification = object(&mut body, "message");
     notification.insert("token".to_owned(), token.into());
-    if let Some(ttl) = message.ttl_seconds(Platform::Gcm) {
+    if let Some(ttl) = message.ttl_seconds(PushPlatform::Gcm) {
         let android = object(notification, "android");
         android.insert("ttl".to_owned(), duration(ttl));
     }
@@ -45,7 +45,7 @@ pub fn request(project_id: &str, token: &str, message: &Message<'_>) -> FcmReque
     }
 }
 
-fn body_of(message: &Message<'_>) -> Map<String, Value> {
+fn body_of(message: &PushMessage<'_>) -> Map<String, Value> {
     let mut payload = message.payload().unwrap_or_else(|| {
         let data = json!({ "default": message.text });
         Map::from_iter([("data".to_owned(), data)])
@@ -58,7 +58,7 @@ fn body_of(message: &Message<'_>) -> Map<String, Value> {
 
 /// The size of a message as FCM counts it: the keys and values of its data and its notification.
 /// A message may repeat them for each kind of device.
-pub(super) fn payload_bytes(message: &Message<'_>) -> usize {
+pub(super) fn payload_bytes(message: &PushMessage<'_>) -> usize {
     let body = Value::Object(body_of(message));
     let bytes = |part: &Value| -> usize {
         let members =
@@ -104,7 +104,7 @@ mod tests {
 
     fn body(text: &str, structured: bool, ttl: Option<&'static str>) -> Value {
         let attributes = ttl.map(|ttl| attribute("GCM.TTL", ttl));
-        let message = Message { text, structured, attributes: attributes.as_slice() };
+        let message = PushMessage { text, structured, attributes: attributes.as_slice() };
         let request = request("shop-1", "t", &message);
         assert_eq!(request.path, "/v1/projects/shop-1/messages:send");
         serde_json::from_str(&request.body).unwrap()

@@ -6,12 +6,12 @@ use std::fmt::{self, Display, Write};
 
 use serde::ser::{self, Impossible, Serialize};
 
-use crate::protocol::members::{Kind, Member, Members};
+use crate::protocol::members::{CollectionKind, CollectionMember, CollectionMembers};
 use crate::timestamp::{self, Timestamp};
 
 mod parts;
 
-use parts::{Fields, Items, Pairs, Wrapper};
+use parts::{XmlFields, XmlItems, XmlPairs, XmlWrapper};
 
 /// A value has a shape that XML output does not support. This is a bug in Millrace.
 #[derive(Debug)]
@@ -34,7 +34,7 @@ impl ser::Error for XmlError {
 /// Writes `value` as the element `name`.
 pub(super) fn element<T: Serialize + ?Sized>(
     out: &mut String,
-    members: Members,
+    members: CollectionMembers,
     name: &str,
     value: &T,
 ) -> Result<(), XmlError> {
@@ -73,10 +73,10 @@ fn escape_sequence(c: char) -> Option<&'static str> {
 /// One element to write.
 struct Element<'a> {
     out: &'a mut String,
-    members: Members,
+    members: CollectionMembers,
     name: &'a str,
     /// The table's row for it, if it is a list or a map.
-    member: Option<&'static Member>,
+    member: Option<&'static CollectionMember>,
     /// Whether its number is a time in seconds, which XML has as a date.
     is_time: bool,
 }
@@ -103,8 +103,8 @@ fn close(out: &mut String, name: &str) {
     let _ = write!(out, "</{name}>");
 }
 
-fn unsupported<T>(what: &str) -> Result<T, XmlError> {
-    Err(XmlError(format!("{what} has no form in XML")))
+fn unsupported<T>(type_name: &str) -> Result<T, XmlError> {
+    Err(XmlError(format!("{type_name} has no form in XML")))
 }
 
 macro_rules! plain {
@@ -118,12 +118,12 @@ macro_rules! plain {
 impl<'a> ser::Serializer for Element<'a> {
     type Ok = ();
     type Error = XmlError;
-    type SerializeSeq = Items<'a>;
+    type SerializeSeq = XmlItems<'a>;
     type SerializeTuple = Impossible<(), XmlError>;
     type SerializeTupleStruct = Impossible<(), XmlError>;
     type SerializeTupleVariant = Impossible<(), XmlError>;
-    type SerializeMap = Pairs<'a>;
-    type SerializeStruct = Fields<'a>;
+    type SerializeMap = XmlPairs<'a>;
+    type SerializeStruct = XmlFields<'a>;
     type SerializeStructVariant = Impossible<(), XmlError>;
 
     plain!(serialize_bool: bool, serialize_i8: i8, serialize_i16: i16, serialize_i32: i32, serialize_i64: i64,
@@ -192,22 +192,26 @@ impl<'a> ser::Serializer for Element<'a> {
         unsupported("an enum with data")
     }
 
-    fn serialize_seq(self, _: Option<usize>) -> Result<Items<'a>, XmlError> {
+    fn serialize_seq(self, _: Option<usize>) -> Result<XmlItems<'a>, XmlError> {
         match self.member {
-            Some(member @ Member { item, kind: Kind::List, .. }) => Ok(Items {
-                wrapper: Wrapper::open(self.out, member, self.name),
-                out: self.out,
-                members: self.members,
-                item,
-            }),
+            Some(member @ CollectionMember { item, kind: CollectionKind::List, .. }) => {
+                Ok(XmlItems {
+                    wrapper: XmlWrapper::open(self.out, member, self.name),
+                    out: self.out,
+                    members: self.members,
+                    item,
+                })
+            }
             _ => unsupported(&format!("the list {}, which is in no table,", self.name)),
         }
     }
 
-    fn serialize_map(self, _: Option<usize>) -> Result<Pairs<'a>, XmlError> {
+    fn serialize_map(self, _: Option<usize>) -> Result<XmlPairs<'a>, XmlError> {
         match self.member {
-            Some(member @ Member { item, kind: Kind::Map { key, value }, .. }) => Ok(Pairs {
-                wrapper: Wrapper::open(self.out, member, self.name),
+            Some(
+                member @ CollectionMember { item, kind: CollectionKind::Map { key, value }, .. },
+            ) => Ok(XmlPairs {
+                wrapper: XmlWrapper::open(self.out, member, self.name),
                 out: self.out,
                 members: self.members,
                 item,
@@ -218,9 +222,14 @@ impl<'a> ser::Serializer for Element<'a> {
         }
     }
 
-    fn serialize_struct(mut self, _: &'static str, _: usize) -> Result<Fields<'a>, XmlError> {
+    fn serialize_struct(mut self, _: &'static str, _: usize) -> Result<XmlFields<'a>, XmlError> {
         self.open();
-        Ok(Fields { begin: self.out.len(), out: self.out, members: self.members, name: self.name })
+        Ok(XmlFields {
+            begin: self.out.len(),
+            out: self.out,
+            members: self.members,
+            name: self.name,
+        })
     }
 
     fn serialize_tuple(self, _: usize) -> Result<Self::SerializeTuple, XmlError> {

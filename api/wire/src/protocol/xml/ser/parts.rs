@@ -5,18 +5,18 @@ use std::fmt::Write;
 use serde::ser::{self, Serialize};
 
 use super::{Element, XmlError, close, element};
-use crate::protocol::members::{Member, Members};
+use crate::protocol::members::{CollectionMember, CollectionMembers};
 
 /// The members of a structure, inside its element.
-pub(super) struct Fields<'a> {
+pub(super) struct XmlFields<'a> {
     pub(super) out: &'a mut String,
     /// The offset of the first member in `out`.
     pub(super) begin: usize,
-    pub(super) members: Members,
+    pub(super) members: CollectionMembers,
     pub(super) name: &'a str,
 }
 
-impl ser::SerializeStruct for Fields<'_> {
+impl ser::SerializeStruct for XmlFields<'_> {
     type Ok = ();
     type Error = XmlError;
 
@@ -52,37 +52,41 @@ fn close_from(out: &mut String, begin: usize, name: &str) {
 }
 
 /// The element around the items of a list or a map, if they have one.
-pub(super) struct Wrapper<'a> {
+pub(super) struct XmlWrapper<'a> {
     name: &'a str,
     begin: usize,
 }
 
-impl<'a> Wrapper<'a> {
+impl<'a> XmlWrapper<'a> {
     /// Opens the element `name` if the member has one.
-    pub(super) fn open(out: &mut String, member: &Member, name: &'a str) -> Option<Wrapper<'a>> {
+    pub(super) fn open(
+        out: &mut String,
+        member: &CollectionMember,
+        name: &'a str,
+    ) -> Option<XmlWrapper<'a>> {
         member.wrapped.then(|| {
             let _ = write!(out, "<{name}>");
             let begin = out.len();
-            Wrapper { name, begin }
+            XmlWrapper { name, begin }
         })
     }
 }
 
-fn close_wrapper(out: &mut String, wrapper: Option<Wrapper<'_>>) {
-    if let Some(Wrapper { name, begin }) = wrapper {
+fn close_wrapper(out: &mut String, wrapper: Option<XmlWrapper<'_>>) {
+    if let Some(XmlWrapper { name, begin }) = wrapper {
         close_from(out, begin, name);
     }
 }
 
 /// The items of a list, an element each.
-pub(super) struct Items<'a> {
+pub(super) struct XmlItems<'a> {
     pub(super) out: &'a mut String,
-    pub(super) members: Members,
+    pub(super) members: CollectionMembers,
     pub(super) item: &'static str,
-    pub(super) wrapper: Option<Wrapper<'a>>,
+    pub(super) wrapper: Option<XmlWrapper<'a>>,
 }
 
-impl ser::SerializeSeq for Items<'_> {
+impl ser::SerializeSeq for XmlItems<'_> {
     type Ok = ();
     type Error = XmlError;
 
@@ -97,16 +101,16 @@ impl ser::SerializeSeq for Items<'_> {
 }
 
 /// The pairs of a map, an element each with a key and a value inside.
-pub(super) struct Pairs<'a> {
+pub(super) struct XmlPairs<'a> {
     pub(super) out: &'a mut String,
-    pub(super) members: Members,
+    pub(super) members: CollectionMembers,
     pub(super) item: &'static str,
     pub(super) key: &'static str,
     pub(super) value: &'static str,
-    pub(super) wrapper: Option<Wrapper<'a>>,
+    pub(super) wrapper: Option<XmlWrapper<'a>>,
 }
 
-impl ser::SerializeMap for Pairs<'_> {
+impl ser::SerializeMap for XmlPairs<'_> {
     type Ok = ();
     type Error = XmlError;
 

@@ -2,7 +2,7 @@
 
 use aws_sdk_sns::{Client, config};
 use serde_json::Value;
-use sim_tests::history::Outcome;
+use sim_tests::history::CallOutcome;
 
 use super::not_sent;
 
@@ -12,14 +12,14 @@ mod topics;
 
 type How<'a> = super::How<'a, Client, config::Builder>;
 
-pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Outcome {
+pub(super) async fn perform(options: How<'_>, operation: &str, input: &Value) -> CallOutcome {
     match operation {
-        "CreateTopic" => topics::create(how, input).await,
+        "CreateTopic" => topics::create(options, input).await,
         "Subscribe" | "SetSubscriptionAttributes" | "Unsubscribe" => {
-            subscriptions::perform(how, operation, input).await
+            subscriptions::perform(options, operation, input).await
         }
-        "Publish" => publish::one(how, input).await,
-        "PublishBatch" => publish::batch(how, input).await,
+        "Publish" => publish::one(options, input).await,
+        "PublishBatch" => publish::batch(options, input).await,
         other => not_sent(other),
     }
 }

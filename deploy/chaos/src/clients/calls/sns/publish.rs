@@ -5,13 +5,13 @@ use aws_sdk_sns::operation::publish::PublishOutput;
 use aws_sdk_sns::operation::publish_batch::PublishBatchOutput;
 use aws_sdk_sns::types::{MessageAttributeValue, PublishBatchRequestEntry};
 use serde_json::{Value, json};
-use sim_tests::history::Outcome;
+use sim_tests::history::CallOutcome;
 
 use super::super::{list, text};
 use super::How;
 
-pub(super) async fn one(how: How<'_>, input: &Value) -> Outcome {
-    let call = how
+pub(super) async fn one(options: How<'_>, input: &Value) -> CallOutcome {
+    let call = options
         .client
         .publish()
         .set_topic_arn(text(&input["TopicArn"]))
@@ -19,19 +19,19 @@ pub(super) async fn one(how: How<'_>, input: &Value) -> Outcome {
         .set_message_group_id(text(&input["MessageGroupId"]))
         .set_message_deduplication_id(text(&input["MessageDeduplicationId"]))
         .set_message_attributes(message_attributes(&input["MessageAttributes"]));
-    send!(how, call, |reply: PublishOutput| {
+    send!(options, call, |reply: PublishOutput| {
         json!({"MessageId": reply.message_id, "SequenceNumber": reply.sequence_number})
     })
 }
 
-pub(super) async fn batch(how: How<'_>, input: &Value) -> Outcome {
+pub(super) async fn batch(options: How<'_>, input: &Value) -> CallOutcome {
     let entries = list(&input["PublishBatchRequestEntries"]).iter().map(entry);
-    let call = how
+    let call = options
         .client
         .publish_batch()
         .set_topic_arn(text(&input["TopicArn"]))
         .set_publish_batch_request_entries(entries.collect::<Result<_, _>>().ok());
-    send!(how, call, |reply: PublishBatchOutput| {
+    send!(options, call, |reply: PublishBatchOutput| {
         let done = reply.successful.into_iter().flatten().map(|one| {
             json!({
                 "Id": one.id,

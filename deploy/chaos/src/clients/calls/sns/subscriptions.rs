@@ -1,13 +1,13 @@
 //! Calls that make, change and end subscriptions.
 
 use serde_json::{Value, json};
-use sim_tests::history::Outcome;
+use sim_tests::history::CallOutcome;
 
-use super::super::{attributes, nothing, text};
+use super::super::{attributes, empty_output, text};
 use super::How;
 
-pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Outcome {
-    let client = how.client;
+pub(super) async fn perform(options: How<'_>, operation: &str, input: &Value) -> CallOutcome {
+    let client = options.client;
     let subscription = text(&input["SubscriptionArn"]);
     match operation {
         "Subscribe" => {
@@ -17,7 +17,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                 .set_protocol(text(&input["Protocol"]))
                 .set_endpoint(text(&input["Endpoint"]))
                 .set_attributes(attributes(&input["Attributes"]));
-            send!(how, call, |reply: aws_sdk_sns::operation::subscribe::SubscribeOutput| {
+            send!(options, call, |reply: aws_sdk_sns::operation::subscribe::SubscribeOutput| {
                 json!({"SubscriptionArn": reply.subscription_arn})
             })
         }
@@ -27,11 +27,11 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                 .set_subscription_arn(subscription)
                 .set_attribute_name(text(&input["AttributeName"]))
                 .set_attribute_value(text(&input["AttributeValue"]));
-            send!(how, call, nothing)
+            send!(options, call, empty_output)
         }
         _ => {
             let call = client.unsubscribe().set_subscription_arn(subscription);
-            send!(how, call, nothing)
+            send!(options, call, empty_output)
         }
     }
 }

@@ -2,20 +2,20 @@
 
 use aws_sdk_sqs::types::BatchResultErrorEntry;
 use serde_json::{Value, json};
-use sim_tests::history::Outcome;
+use sim_tests::history::CallOutcome;
 
 use super::super::text;
 use super::{How, entries};
 
-pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Outcome {
-    let (client, url) = (how.client, text(&input["QueueUrl"]));
+pub(super) async fn perform(options: How<'_>, operation: &str, input: &Value) -> CallOutcome {
+    let (client, url) = (options.client, text(&input["QueueUrl"]));
     let all = &input["Entries"];
     match operation {
         "SendMessageBatch" => {
             let call =
                 client.send_message_batch().set_queue_url(url).set_entries(entries::sends(all));
             send!(
-                how,
+                options,
                 call,
                 |reply: aws_sdk_sqs::operation::send_message_batch::SendMessageBatchOutput| {
                     let done = reply.successful.iter().map(|one| {
@@ -29,7 +29,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
             let call =
                 client.delete_message_batch().set_queue_url(url).set_entries(entries::deletes(all));
             send!(
-                how,
+                options,
                 call,
                 |reply: aws_sdk_sqs::operation::delete_message_batch::DeleteMessageBatchOutput| {
                     results(reply.successful.iter().map(|one| json!({"Id": one.id})), reply.failed)
@@ -40,7 +40,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
             let call = client.change_message_visibility_batch().set_queue_url(url);
             let call = call.set_entries(entries::changes(all));
             send!(
-                how,
+                options,
                 call,
                 |reply: aws_sdk_sqs::operation::change_message_visibility_batch::ChangeMessageVisibilityBatchOutput| {
                     results(reply.successful.iter().map(|one| json!({"Id": one.id})), reply.failed)

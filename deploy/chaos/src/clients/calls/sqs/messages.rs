@@ -2,13 +2,13 @@
 
 use aws_sdk_sqs::types::Message;
 use serde_json::{Value, json};
-use sim_tests::history::Outcome;
+use sim_tests::history::CallOutcome;
 
-use super::super::{list, nothing, number, text};
+use super::super::{empty_output, list, number, text};
 use super::How;
 
-pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Outcome {
-    let client = how.client;
+pub(super) async fn perform(options: How<'_>, operation: &str, input: &Value) -> CallOutcome {
+    let client = options.client;
     let url = text(&input["QueueUrl"]);
     match operation {
         "SendMessage" => {
@@ -19,14 +19,18 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                 .set_message_group_id(text(&input["MessageGroupId"]))
                 .set_message_deduplication_id(text(&input["MessageDeduplicationId"]))
                 .set_delay_seconds(number(&input["DelaySeconds"]));
-            send!(how, call, |reply: aws_sdk_sqs::operation::send_message::SendMessageOutput| {
-                json!({"MessageId": reply.message_id, "SequenceNumber": reply.sequence_number})
-            })
+            send!(
+                options,
+                call,
+                |reply: aws_sdk_sqs::operation::send_message::SendMessageOutput| {
+                    json!({"MessageId": reply.message_id, "SequenceNumber": reply.sequence_number})
+                }
+            )
         }
-        "ReceiveMessage" => receive(how, input).await,
+        "ReceiveMessage" => receive(options, input).await,
         "DeleteMessage" => {
             let call = client.delete_message().set_queue_url(url);
-            send!(how, call.set_receipt_handle(text(&input["ReceiptHandle"])), nothing)
+            send!(options, call.set_receipt_handle(text(&input["ReceiptHandle"])), empty_output)
         }
         _ => {
             let call = client
@@ -34,14 +38,14 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                 .set_queue_url(url)
                 .set_receipt_handle(text(&input["ReceiptHandle"]))
                 .set_visibility_timeout(number(&input["VisibilityTimeout"]));
-            send!(how, call, nothing)
+            send!(options, call, empty_output)
         }
     }
 }
 
-async fn receive(how: How<'_>, input: &Value) -> Outcome {
+async fn receive(options: How<'_>, input: &Value) -> CallOutcome {
     let names = list(&input["MessageSystemAttributeNames"]).iter().filter_map(Value::as_str);
-    let call = how
+    let call = options
         .client
         .receive_message()
         .set_queue_url(text(&input["QueueUrl"]))
@@ -50,7 +54,7 @@ async fn receive(how: How<'_>, input: &Value) -> Outcome {
         .set_visibility_timeout(number(&input["VisibilityTimeout"]))
         .set_receive_request_attempt_id(text(&input["ReceiveRequestAttemptId"]))
         .set_message_system_attribute_names(Some(names.map(Into::into).collect()));
-    send!(how, call, |reply: aws_sdk_sqs::operation::receive_message::ReceiveMessageOutput| {
+    send!(options, call, |reply: aws_sdk_sqs::operation::receive_message::ReceiveMessageOutput| {
         let messages = reply.messages.unwrap_or_default();
         json!({"Messages": messages.into_iter().map(message).collect::<Vec<_>>()})
     })

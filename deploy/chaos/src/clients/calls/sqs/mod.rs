@@ -2,7 +2,7 @@
 
 use aws_sdk_sqs::{Client, config};
 use serde_json::Value;
-use sim_tests::history::Outcome;
+use sim_tests::history::CallOutcome;
 
 use super::not_sent;
 
@@ -14,18 +14,18 @@ mod queues;
 
 type How<'a> = super::How<'a, Client, config::Builder>;
 
-pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Outcome {
+pub(super) async fn perform(options: How<'_>, operation: &str, input: &Value) -> CallOutcome {
     match operation {
         "CreateQueue" | "SetQueueAttributes" | "GetQueueAttributes" | "DeleteQueue"
-        | "PurgeQueue" => queues::perform(how, operation, input).await,
+        | "PurgeQueue" => queues::perform(options, operation, input).await,
         "SendMessage" | "ReceiveMessage" | "DeleteMessage" | "ChangeMessageVisibility" => {
-            messages::perform(how, operation, input).await
+            messages::perform(options, operation, input).await
         }
         "SendMessageBatch" | "DeleteMessageBatch" | "ChangeMessageVisibilityBatch" => {
-            batches::perform(how, operation, input).await
+            batches::perform(options, operation, input).await
         }
         "StartMessageMoveTask" | "ListMessageMoveTasks" | "CancelMessageMoveTask" => {
-            move_tasks::perform(how, operation, input).await
+            move_tasks::perform(options, operation, input).await
         }
         other => not_sent(other),
     }

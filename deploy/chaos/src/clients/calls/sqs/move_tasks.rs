@@ -1,13 +1,13 @@
 //! Calls about message move tasks.
 
 use serde_json::{Value, json};
-use sim_tests::history::Outcome;
+use sim_tests::history::CallOutcome;
 
-use super::super::{nothing, number, text};
+use super::super::{empty_output, number, text};
 use super::How;
 
-pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Outcome {
-    let client = how.client;
+pub(super) async fn perform(options: How<'_>, operation: &str, input: &Value) -> CallOutcome {
+    let client = options.client;
     match operation {
         "StartMessageMoveTask" => {
             let call = client
@@ -18,7 +18,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                     &input["MaxNumberOfMessagesPerSecond"],
                 ));
             send!(
-                how,
+                options,
                 call,
                 |reply: aws_sdk_sqs::operation::start_message_move_task::StartMessageMoveTaskOutput| {
                     json!({"TaskHandle": reply.task_handle})
@@ -31,7 +31,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                 .set_source_arn(text(&input["SourceArn"]))
                 .set_max_results(number(&input["MaxResults"]));
             send!(
-                how,
+                options,
                 call,
                 |reply: aws_sdk_sqs::operation::list_message_move_tasks::ListMessageMoveTasksOutput| {
                     let tasks = reply.results.unwrap_or_default().into_iter().map(|task| {
@@ -48,7 +48,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
         _ => {
             let call =
                 client.cancel_message_move_task().set_task_handle(text(&input["TaskHandle"]));
-            send!(how, call, nothing)
+            send!(options, call, empty_output)
         }
     }
 }

@@ -1,26 +1,30 @@
 //! Calls that make, change and delete queues.
 
 use serde_json::{Value, json};
-use sim_tests::history::Outcome;
+use sim_tests::history::CallOutcome;
 
-use super::super::{attributes, list, nothing, text};
+use super::super::{attributes, empty_output, list, text};
 use super::How;
 
-pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Outcome {
-    let client = how.client;
+pub(super) async fn perform(options: How<'_>, operation: &str, input: &Value) -> CallOutcome {
+    let client = options.client;
     let url = text(&input["QueueUrl"]);
     match operation {
         "CreateQueue" => {
             let call = client.create_queue().set_queue_name(text(&input["QueueName"]));
             let call = call.set_attributes(attributes(&input["Attributes"]));
-            send!(how, call, |reply: aws_sdk_sqs::operation::create_queue::CreateQueueOutput| {
-                json!({"QueueUrl": reply.queue_url})
-            })
+            send!(
+                options,
+                call,
+                |reply: aws_sdk_sqs::operation::create_queue::CreateQueueOutput| {
+                    json!({"QueueUrl": reply.queue_url})
+                }
+            )
         }
         "SetQueueAttributes" => {
             let call = client.set_queue_attributes().set_queue_url(url);
             let call = call.set_attributes(attributes(&input["Attributes"]));
-            send!(how, call, nothing)
+            send!(options, call, empty_output)
         }
         "GetQueueAttributes" => {
             let names = list(&input["AttributeNames"]).iter().filter_map(Value::as_str);
@@ -28,7 +32,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
             let call =
                 client.get_queue_attributes().set_queue_url(url).set_attribute_names(Some(names));
             send!(
-                how,
+                options,
                 call,
                 |reply: aws_sdk_sqs::operation::get_queue_attributes::GetQueueAttributesOutput| {
                     let all = reply.attributes.into_iter().flatten();
@@ -37,7 +41,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                 }
             )
         }
-        "DeleteQueue" => send!(how, client.delete_queue().set_queue_url(url), nothing),
-        _ => send!(how, client.purge_queue().set_queue_url(url), nothing),
+        "DeleteQueue" => send!(options, client.delete_queue().set_queue_url(url), empty_output),
+        _ => send!(options, client.purge_queue().set_queue_url(url), empty_output),
     }
 }

@@ -10,7 +10,7 @@ use raft::group::epoch;
 
 /// The verdict on a group.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(super) enum RecoveryVerdict {
     /// The group lost its majority, and a reachable member can take over.
     Lost,
     /// The group has its majority and needs no recovery.
@@ -22,20 +22,20 @@ pub(super) enum Verdict {
     /// As `Quarantined`, but these nodes' replicas cannot reopen, because they are damaged.
     Damaged(Vec<u64>),
     /// No member's replica is left.
-    Gone,
+    NoReplicaLeft,
 }
 
-pub(super) fn judge(group: &pb::Group, status: &pb::ClusterStatus) -> Verdict {
+pub(super) fn judge(group: &pb::Group, status: &pb::ClusterStatus) -> RecoveryVerdict {
     let current = group.replica_states.iter().filter(|replica| !is_of_old_epoch(group, replica));
     let answering: BTreeSet<u64> = current.map(|replica| replica.node).collect();
     // A leader with a lease proves a majority, regardless of which replicas answer here.
     let is_led = group.replica_states.iter().any(|replica| replica.leads);
     if is_led || is_majority(group, &answering) {
-        return Verdict::HasMajority;
+        return RecoveryVerdict::HasMajority;
     }
     let closed = not_open(group, status);
     if !closed.is_empty() {
-        return Verdict::NotOpen(closed);
+        return RecoveryVerdict::NotOpen(closed);
     }
     let quarantined = quarantined(group, status);
     let with_quarantined = answering.union(&quarantined).copied().collect();
@@ -43,11 +43,11 @@ pub(super) fn judge(group: &pb::Group, status: &pb::ClusterStatus) -> Verdict {
     if !quarantined.is_empty() && (is_majority(group, &with_quarantined) || !has_survivor) {
         let damaged: Vec<u64> = damaged(group, status).map(|(node, _)| node).collect();
         if !damaged.is_empty() {
-            return Verdict::Damaged(damaged);
+            return RecoveryVerdict::Damaged(damaged);
         }
-        return Verdict::Quarantined(quarantined.into_iter().collect());
+        return RecoveryVerdict::Quarantined(quarantined.into_iter().collect());
     }
-    if has_survivor { Verdict::Lost } else { Verdict::Gone }
+    if has_survivor { RecoveryVerdict::Lost } else { RecoveryVerdict::NoReplicaLeft }
 }
 
 /// The nodes that may have a replica.
@@ -74,8 +74,8 @@ pub(super) fn damaged<'a>(
 }
 
 /// Whether these nodes are a majority of the last known configuration.
-fn is_majority(group: &pb::Group, there: &BTreeSet<u64>) -> bool {
-    let count = |nodes: &[u64]| nodes.iter().filter(|node| there.contains(node)).count();
+fn is_majority(group: &pb::Group, available: &BTreeSet<u64>) -> bool {
+    let count = |nodes: &[u64]| nodes.iter().filter(|node| available.contains(node)).count();
     let fullest = group.replica_states.iter().max_by_key(|replica| log_of(replica));
     let sets = fullest.map_or(&[][..], |replica| &replica.voters);
     if sets.iter().any(|set| !set.nodes.is_empty()) {
@@ -90,7 +90,7 @@ fn is_majority(group: &pb::Group, there: &BTreeSet<u64>) -> bool {
 fn not_open(group: &pb::Group, status: &pb::ClusterStatus) -> Vec<u64> {
     let members = members(group);
     let quarantined = quarantined(group, status);
-    let there = status.nodes.iter().filter(|node| node.alive && members.contains(&node.id));
+    let available = status.nodes.iter().filter(|node| node.alive && members.contains(&node.id));
     let is_not_open = |node: &&pb::Node| {
         let open = group.replica_states.iter().find(|replica| replica.node == node.id);
         match (open, &node.closed) {
@@ -101,7 +101,7 @@ fn not_open(group: &pb::Group, status: &pb::ClusterStatus) -> Vec<u64> {
             (None, None) => true,
         }
     };
-    there.filter(is_not_open).map(|node| node.id).collect()
+    available.filter(is_not_open).map(|node| node.id).collect()
 }
 
 /// Whether a replica is from an old epoch. Once its node learns of the new epoch, it discards the

@@ -9,12 +9,12 @@ use node_cluster::admin::{names, pb};
 use raft::group::epoch;
 use raft::types::GroupId;
 
-use super::judge::{Verdict, judge, log_of, members};
-use super::{ALL, Flags, describe};
+use super::judge::{RecoveryVerdict, judge, log_of, members};
+use super::{ALL, RecoverFlags, describe};
 
 /// The recoveries to request from the cluster.
 #[derive(Debug)]
-pub(super) struct Plan {
+pub(super) struct RecoveryPlan {
     pub(super) requests: Vec<pb::UnsafeRecoverRequest>,
     /// The selected groups that are not recovered, with the reasons.
     pub(super) left_out: Vec<String>,
@@ -24,18 +24,21 @@ pub(super) struct Plan {
 ///
 /// # Errors
 /// If none of them can be recovered.
-pub(super) fn plan(flags: &Flags, status: &pb::ClusterStatus) -> anyhow::Result<Plan> {
+pub(super) fn plan(
+    flags: &RecoverFlags,
+    status: &pb::ClusterStatus,
+) -> anyhow::Result<RecoveryPlan> {
     let is_all = flags.what == ALL;
     let (mut requests, mut left_out) = (Vec::new(), Vec::new());
-    for group in meant(&flags.what, &status.groups)? {
+    for group in select_groups(&flags.what, &status.groups)? {
         match judge(group, status) {
-            Verdict::HasMajority => {}
+            RecoveryVerdict::HasMajority => {}
             verdict if flags.can_recover(&verdict) => match request(group, flags, status) {
                 Ok(request) => requests.push(request),
                 Err(error) if is_all => left_out.push(format!("{error:#}; skipping the group")),
                 Err(error) => return Err(error),
             },
-            verdict => left_out.push(describe::why_not(group, &verdict)),
+            verdict => left_out.push(describe::rejection_reason(group, &verdict)),
         }
     }
     if requests.is_empty() {
@@ -46,7 +49,7 @@ pub(super) fn plan(flags: &Flags, status: &pb::ClusterStatus) -> anyhow::Result<
             flags.what
         );
     }
-    Ok(Plan { requests, left_out })
+    Ok(RecoveryPlan { requests, left_out })
 }
 
 /// Checks that a later status leads to the same decision.
@@ -54,7 +57,7 @@ pub(super) fn plan(flags: &Flags, status: &pb::ClusterStatus) -> anyhow::Result<
 /// # Errors
 /// If it does not, with the reason.
 pub(super) fn confirm(
-    flags: &Flags,
+    flags: &RecoverFlags,
     decided: &pb::UnsafeRecoverRequest,
     status: &pb::ClusterStatus,
 ) -> anyhow::Result<()> {
@@ -62,8 +65,8 @@ pub(super) fn confirm(
     let group = group.context("it was deleted in the meantime")?;
     match judge(group, status) {
         verdict if flags.can_recover(&verdict) => {}
-        Verdict::HasMajority => bail!("it has a majority again"),
-        verdict => bail!("{}", describe::why_not(group, &verdict)),
+        RecoveryVerdict::HasMajority => bail!("it has a majority again"),
+        verdict => bail!("{}", describe::rejection_reason(group, &verdict)),
     }
     let now = request(group, flags, status)?;
     ensure!(
@@ -78,49 +81,56 @@ pub(super) fn confirm(
     Ok(())
 }
 
-impl Flags {
-    fn can_recover(&self, verdict: &Verdict) -> bool {
-        *verdict == Verdict::Lost || self.empty && *verdict == Verdict::Gone
+impl RecoverFlags {
+    fn can_recover(&self, verdict: &RecoveryVerdict) -> bool {
+        *verdict == RecoveryVerdict::Lost
+            || self.empty && *verdict == RecoveryVerdict::NoReplicaLeft
     }
 }
 
 /// The groups that `what` selects.
-pub(super) fn meant<'a>(what: &str, groups: &'a [pb::Group]) -> anyhow::Result<Vec<&'a pb::Group>> {
+pub(super) fn select_groups<'a>(
+    selector: &str,
+    groups: &'a [pb::Group],
+) -> anyhow::Result<Vec<&'a pb::Group>> {
     // The catalog is recovered separately, on a stopped node.
     let placed = groups.iter().filter(|group| group.id != GroupId::CATALOG.0);
-    if what == ALL {
+    if selector == ALL {
         return Ok(placed.collect());
     }
-    let is_meant = |group: &&pb::Group| match names::number(what) {
+    let is_selected = |group: &&pb::Group| match names::number(selector) {
         Some(number) => group.id == number,
-        None => is_called(group.queue.as_deref().unwrap_or_default(), what),
+        None => has_name(group.queue.as_deref().unwrap_or_default(), selector),
     };
-    let meant: Vec<&pb::Group> = placed.filter(is_meant).collect();
-    ensure!(!meant.is_empty(), "there is no group, queue, topic, stream or table named {what}");
-    let names: BTreeSet<_> = meant.iter().map(|group| &group.queue).collect();
+    let select_groups: Vec<&pb::Group> = placed.filter(is_selected).collect();
+    ensure!(
+        !select_groups.is_empty(),
+        "there is no group, queue, topic, stream or table named {selector}"
+    );
+    let names: BTreeSet<_> = select_groups.iter().map(|group| &group.queue).collect();
     ensure!(
         names.len() == 1,
-        "{what} exists in several accounts or regions; specify ACCOUNT/REGION/NAME"
+        "{selector} exists in several accounts or regions; specify ACCOUNT/REGION/NAME"
     );
-    Ok(meant)
+    Ok(select_groups)
 }
 
 /// Whether `what` is the short or the full name.
-fn is_called(full: &str, what: &str) -> bool {
-    full == what || full.rsplit('/').next() == Some(what)
+fn has_name(full: &str, selector: &str) -> bool {
+    full == selector || full.rsplit('/').next() == Some(selector)
 }
 
 fn request(
     group: &pb::Group,
-    flags: &Flags,
+    flags: &RecoverFlags,
     status: &pb::ClusterStatus,
 ) -> anyhow::Result<pb::UnsafeRecoverRequest> {
     let terms = group.replica_states.iter().filter_map(|replica| replica.last_term);
     // The catalog may have forgotten an epoch that replicas are in.
     let latest = terms.map(epoch::of_term).fold(group.epoch, u64::max);
-    let empty = judge(group, status) == Verdict::Gone;
+    let empty = judge(group, status) == RecoveryVerdict::NoReplicaLeft;
     let survivor = match empty {
-        true => founder(group, flags.survivor, status)?,
+        true => bootstrap_member(group, flags.survivor, status)?,
         false => survivor(group, flags.survivor)?.node,
     };
     Ok(pb::UnsafeRecoverRequest {
@@ -133,30 +143,31 @@ fn request(
 }
 
 /// The member that bootstraps an empty group: the requested one, or the first that is alive.
-fn founder(
+fn bootstrap_member(
     group: &pb::Group,
-    wished: Option<u64>,
+    requested: Option<u64>,
     status: &pb::ClusterStatus,
 ) -> anyhow::Result<u64> {
     let is_alive = |id: &u64| status.nodes.iter().any(|node| node.id == *id && node.alive);
     let mut members = group.replicas.iter().chain(&group.moving).copied();
-    let founder = members.find(|id| is_alive(id) && wished.is_none_or(|wished| wished == *id));
-    founder.with_context(|| format!("no live node can host group {}", group.id))
+    let bootstrap_member =
+        members.find(|id| is_alive(id) && requested.is_none_or(|requested| requested == *id));
+    bootstrap_member.with_context(|| format!("no live node can host group {}", group.id))
 }
 
 /// The replica that takes over: the requested one, or the one with the most complete log.
-fn survivor(group: &pb::Group, wished: Option<u64>) -> anyhow::Result<&pb::ReplicaState> {
+fn survivor(group: &pb::Group, requested: Option<u64>) -> anyhow::Result<&pb::ReplicaState> {
     let members = members(group);
     let replicas = group.replica_states.iter();
     let mut replicas = replicas.filter(|replica| members.contains(&replica.node));
-    match wished {
+    match requested {
         None => replicas
             .max_by_key(|replica| (log_of(replica), Reverse(replica.node)))
             .with_context(|| format!("no replica of group {} is reachable", group.id)),
-        Some(wished) => replicas.find(|replica| replica.node == wished).with_context(|| {
-            let answering = group.replica_states.iter().any(|replica| replica.node == wished);
+        Some(requested) => replicas.find(|replica| replica.node == requested).with_context(|| {
+            let answering = group.replica_states.iter().any(|replica| replica.node == requested);
             let reason = if answering { "is not a member" } else { "has no reachable replica" };
-            format!("node {wished} {reason} of group {}", group.id)
+            format!("node {requested} {reason} of group {}", group.id)
         }),
     }
 }

@@ -1,26 +1,30 @@
 //! What is decided, and what still holds later.
 
 use super::*;
-use crate::cluster::recover::Consent;
+use crate::cluster::recover::ConsentFlags;
 use crate::cluster::recover::samples::{closed, group, quarantine, replica, with};
 
-fn flags(what: &str, survivor: Option<u64>) -> Flags {
-    Flags {
-        what: what.to_owned(),
+fn flags(selector: &str, survivor: Option<u64>) -> RecoverFlags {
+    RecoverFlags {
+        what: selector.to_owned(),
         survivor,
         empty: false,
         data_dir: None,
         master_key_file: None,
-        consent: Consent { dry_run: false, yes: true },
+        consent: ConsentFlags { dry_run: false, yes: true },
     }
 }
 
-fn planned(what: &str, survivor: Option<u64>, status: &pb::ClusterStatus) -> Result<Plan, String> {
-    plan(&flags(what, survivor), status).map_err(|e| e.to_string())
+fn planned(
+    selector: &str,
+    survivor: Option<u64>,
+    status: &pb::ClusterStatus,
+) -> Result<RecoveryPlan, String> {
+    plan(&flags(selector, survivor), status).map_err(|e| e.to_string())
 }
 
-fn ids(what: &str, status: &pb::ClusterStatus) -> Result<Vec<u64>, String> {
-    let plan = planned(what, None, status)?;
+fn ids(selector: &str, status: &pb::ClusterStatus) -> Result<Vec<u64>, String> {
+    let plan = planned(selector, None, status)?;
     Ok(plan.requests.iter().map(|request| request.group).collect())
 }
 
@@ -60,9 +64,12 @@ fn all_kinds_of_groups_are_recovered_but_the_catalog() {
 #[test]
 fn what_is_gone_begins_empty_if_the_operator_says_so() {
     let status = with(&[2, 3], vec![group(4, "0/r/unused", &[1, 3, 2], vec![])]);
-    let said = planned("unused", None, &status).unwrap_err();
-    assert!(said.contains("nothing to recover from; restart it empty with --empty"), "{said}");
-    let flags = Flags { empty: true, ..flags("unused", None) };
+    let message = planned("unused", None, &status).unwrap_err();
+    assert!(
+        message.contains("nothing to recover from; restart it empty with --empty"),
+        "{message}"
+    );
+    let flags = RecoverFlags { empty: true, ..flags("unused", None) };
     let plan = plan(&flags, &status).unwrap();
     let [request] = plan.requests[..] else { panic!("{plan:?}") };
     assert_eq!((request.survivor, request.empty), (3, true));
@@ -88,14 +95,14 @@ fn what_may_come_back_and_what_is_gone_is_left_out_and_named() {
     quarantine(&mut status, 3, 3);
     let plan = planned("all", None, &status).unwrap();
     assert_eq!(plan.requests.iter().map(|r| r.group).collect::<Vec<_>>(), [1]);
-    let said = plan.left_out.join("\n");
-    for (what, reason) in [
+    let message = plan.left_out.join("\n");
+    for (selector, reason) in [
         ("closed", "node 2 is reachable, but its replica of group 2 is not open yet; wait until"),
         ("quarantined", "`millrace cluster retry 3`"),
         ("gone", "nothing to recover from; restart it empty with --empty, or delete the queue"),
     ] {
-        assert!(said.contains(reason), "{said}");
-        let rejected = planned(what, None, &status).unwrap_err();
+        assert!(message.contains(reason), "{message}");
+        let rejected = planned(selector, None, &status).unwrap_err();
         assert!(rejected.contains(reason), "{rejected}");
     }
     status.groups.remove(0);
@@ -123,8 +130,8 @@ fn all_skips_groups_of_which_the_wished_node_has_nothing() {
     let status = with(&[1, 2], groups);
     let plan = planned("all", Some(2), &status).unwrap();
     assert_eq!(plan.requests.iter().map(|r| r.group).collect::<Vec<_>>(), [2]);
-    let said = &plan.left_out[0];
-    assert!(said.contains("node 2 has no reachable replica of group 1"), "{said}");
+    let message = &plan.left_out[0];
+    assert!(message.contains("node 2 has no reachable replica of group 1"), "{message}");
     assert!(
         planned("a", Some(2), &status).unwrap_err().contains("node 2 has no reachable replica")
     );

@@ -5,26 +5,26 @@ mod bytes;
 mod replaced;
 mod space;
 
-const FOUR: Bounds = Bounds::count(4);
+const FOUR: MoveLimits = MoveLimits::count(4);
 
 /// Nodes such as `1a 2b 3c! 4`: number, zone, and `!` if it is not open.
-fn nodes(text: &str) -> Vec<Node> {
+fn nodes(text: &str) -> Vec<PlanNode> {
     let node = |word: &str| {
         let number = word.trim_end_matches(|c: char| !c.is_ascii_digit());
         let rest = &word[number.len()..];
-        Node {
+        PlanNode {
             id: number.parse().unwrap(),
             zone: rest.trim_end_matches('!').to_owned(),
             is_open: !rest.ends_with('!'),
-            is_there: true,
+            is_reachable: true,
             free: FreeSpace::UNKNOWN,
         }
     };
     text.split_whitespace().map(node).collect()
 }
 
-fn group(id: u64, replicas: &[u64]) -> Placed {
-    Placed {
+fn group(id: u64, replicas: &[u64]) -> PlacedGroup {
+    PlacedGroup {
         id,
         version: 0,
         replicas: replicas.to_vec(),
@@ -37,7 +37,7 @@ fn group(id: u64, replicas: &[u64]) -> Placed {
 }
 
 /// Carries out plans until nothing changes any more; gives how many changes that took.
-fn settle(nodes: &[Node], groups: &mut [Placed], wanted: usize) -> usize {
+fn converge(nodes: &[PlanNode], groups: &mut [PlacedGroup], wanted: usize) -> usize {
     let mut changes = 0;
     loop {
         let planned = plan(nodes, groups, wanted, FOUR);
@@ -60,7 +60,7 @@ fn below(bits: &mut u64, bound: u64) -> u64 {
     (*bits >> 33) % bound
 }
 
-fn shares(groups: &[Placed]) -> BTreeMap<u64, (usize, usize)> {
+fn shares(groups: &[PlacedGroup]) -> BTreeMap<u64, (usize, usize)> {
     let mut shares: BTreeMap<u64, (usize, usize)> = BTreeMap::new();
     for group in groups {
         for (position, node) in group.replicas.iter().enumerate() {
@@ -74,10 +74,10 @@ fn shares(groups: &[Placed]) -> BTreeMap<u64, (usize, usize)> {
 
 #[test]
 fn a_new_node_gets_its_share_of_replicas_and_leaders() {
-    let mut groups: Vec<Placed> =
+    let mut groups: Vec<PlacedGroup> =
         (1..=20).map(|id| group(id, &[1 + id % 3, 1 + (id + 1) % 3, 1 + (id + 2) % 3])).collect();
     assert!(plan(&nodes("1 2 3"), &groups, 3, FOUR).is_empty(), "it is even");
-    let changes = settle(&nodes("1 2 3 4"), &mut groups, 3);
+    let changes = converge(&nodes("1 2 3 4"), &mut groups, 3);
     for (node, (replicas, leads)) in shares(&groups) {
         assert_eq!((replicas, leads), (15, 5), "node {node}");
     }
@@ -90,9 +90,9 @@ fn a_new_node_gets_as_many_small_groups_at_a_time_as_the_bytes_allow() {
     groups.extend(
         (1..=10_000).map(|id| group(id, &[1 + id % 3, 1 + (id + 1) % 3, 1 + (id + 2) % 3])),
     );
-    let bounds = Bounds { few: 4, bytes: 100 << 20 };
+    let bounds = MoveLimits { groups_min: 4, bytes: 100 << 20 };
     assert_eq!(plan(&nodes, &groups, 3, bounds).len(), 100);
-    let all = plan(&nodes, &groups, 3, Bounds::count(usize::MAX));
+    let all = plan(&nodes, &groups, 3, MoveLimits::count(usize::MAX));
     assert_eq!(shares(&all)[&4].0, 7_500);
     assert_eq!(all.len(), 7_500);
     groups.iter_mut().for_each(|group| group.bytes = Some(60 << 20));
@@ -101,9 +101,9 @@ fn a_new_node_gets_as_many_small_groups_at_a_time_as_the_bytes_allow() {
 
 #[test]
 fn replicas_leave_a_node_that_is_not_open() {
-    let mut groups: Vec<Placed> =
+    let mut groups: Vec<PlacedGroup> =
         (1..=8).map(|id| group(id, &[1 + id % 4, 1 + (id + 1) % 4, 1 + (id + 2) % 4])).collect();
-    settle(&nodes("1 2 3! 4"), &mut groups, 3);
+    converge(&nodes("1 2 3! 4"), &mut groups, 3);
     let shares = shares(&groups);
     assert_eq!(shares.get(&3), None);
     assert_eq!(shares[&1].0, 8);
@@ -113,7 +113,7 @@ fn replicas_leave_a_node_that_is_not_open() {
 fn one_that_has_nowhere_to_go_stays_but_does_not_lead() {
     let nodes = nodes("1! 2 3");
     let mut groups = vec![group(1, &[1, 2, 3]), group(2, &[2, 3, 1])];
-    settle(&nodes, &mut groups, 3);
+    converge(&nodes, &mut groups, 3);
     assert!(
         groups.iter().all(|group| group.replicas.len() == 3 && group.replicas[0] != 1),
         "{groups:?}"
@@ -126,31 +126,31 @@ fn one_whose_only_place_is_away_is_stuck_until_it_is_back() {
     let mut nodes = nodes("1 2 3! 4");
     let mut groups = vec![group(1, &[3, 1, 2])];
     assert!(!is_stuck(&nodes, &groups, 3));
-    nodes[3].is_there = false;
-    settle(&nodes, &mut groups, 3);
+    nodes[3].is_reachable = false;
+    converge(&nodes, &mut groups, 3);
     assert_eq!(groups[0].replicas, [1, 2, 3], "it leads no more");
     assert!(is_stuck(&nodes, &groups, 3));
     // Nor may it go where another node drains.
-    nodes[3].is_there = true;
+    nodes[3].is_reachable = true;
     nodes[3].is_open = false;
     assert!(is_stuck(&nodes, &groups, 3));
     nodes[3].is_open = true;
-    settle(&nodes, &mut groups, 3);
+    converge(&nodes, &mut groups, 3);
     assert!(!is_stuck(&nodes, &groups, 3), "nothing is there any more");
 }
 
 #[test]
 fn groups_get_the_replicas_that_they_lack_and_no_more() {
     let mut groups = vec![group(1, &[1]), group(2, &[1, 2]), group(3, &[1, 2, 3, 4])];
-    settle(&nodes("1 2 3 4"), &mut groups, 3);
+    converge(&nodes("1 2 3 4"), &mut groups, 3);
     assert!(groups.iter().all(|group| group.replicas.len() == 3), "{groups:?}");
 }
 
 #[test]
 fn zones_come_before_even_shares() {
-    let mut groups: Vec<Placed> = (1..=6).map(|id| group(id, &[1, 2, 3])).collect();
+    let mut groups: Vec<PlacedGroup> = (1..=6).map(|id| group(id, &[1, 2, 3])).collect();
     let nodes = nodes("1a 2a 3b 4c 5c");
-    settle(&nodes, &mut groups, 3);
+    converge(&nodes, &mut groups, 3);
     for group in &groups {
         let mut zones: Vec<&str> =
             group.replicas.iter().map(|id| nodes[*id as usize - 1].zone.as_str()).collect();
@@ -165,16 +165,16 @@ fn zones_come_before_even_shares() {
 #[test]
 fn nothing_goes_to_a_node_that_is_away() {
     let mut nodes = nodes("1 2 3 4");
-    nodes[3].is_there = false;
-    let mut groups: Vec<Placed> = (1..=8).map(|id| group(id, &[1, 2, 3])).collect();
+    nodes[3].is_reachable = false;
+    let mut groups: Vec<PlacedGroup> = (1..=8).map(|id| group(id, &[1, 2, 3])).collect();
     groups.push(group(9, &[1, 2]));
-    settle(&nodes, &mut groups, 3);
+    converge(&nodes, &mut groups, 3);
     assert!(groups.iter().all(|group| !group.replicas.contains(&4)), "{groups:?}");
 }
 
 #[test]
 fn what_is_on_its_way_is_waited_for_unless_it_cannot_arrive() {
-    let mut groups: Vec<Placed> = (1..=8).map(|id| group(id, &[1, 2, 3])).collect();
+    let mut groups: Vec<PlacedGroup> = (1..=8).map(|id| group(id, &[1, 2, 3])).collect();
     for group in &mut groups[..2] {
         group.is_settled = false;
     }
@@ -196,26 +196,26 @@ fn any_cluster_comes_to_rest_and_is_even_then() {
     let mut below = |bound| below(&mut bits, bound);
     for round in 0..200 {
         let count = 3 + below(5);
-        let nodes: Vec<Node> = (1..=count)
-            .map(|id| Node {
+        let nodes: Vec<PlanNode> = (1..=count)
+            .map(|id| PlanNode {
                 id,
                 zone: ["", "a", "b", "c"][below(4) as usize].to_owned(),
                 is_open: id <= 3 || below(4) > 0,
-                is_there: true,
+                is_reachable: true,
                 free: FreeSpace::UNKNOWN,
             })
             .collect();
-        let mut groups: Vec<Placed> = (1..=below(30))
+        let mut groups: Vec<PlacedGroup> = (1..=below(30))
             .map(|id| {
                 let first = below(count);
                 let replicas = (0..1 + below(3)).map(|n| 1 + (first + n) % count).collect();
-                Placed {
+                PlacedGroup {
                     bytes: Some(below(3) * below(BYTES_WEIGHT)),
                     ..group(id, &Vec::from_iter::<Vec<u64>>(replicas))
                 }
             })
             .collect();
-        settle(&nodes, &mut groups, 3);
+        converge(&nodes, &mut groups, 3);
         for group in &groups {
             assert_eq!(group.replicas.len(), 3, "round {round}");
             assert!(

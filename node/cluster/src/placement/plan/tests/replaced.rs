@@ -4,17 +4,17 @@
 use super::*;
 
 const MIB: u64 = 1 << 20;
-const BOUNDS: Bounds = Bounds { few: 4, bytes: 256 * MIB };
+const BOUNDS: MoveLimits = MoveLimits { groups_min: 4, bytes: 256 * MIB };
 
-fn sized(id: u64, bytes: u64) -> Placed {
-    Placed { bytes: Some(bytes), ..group(id, &[1, 2, 3]) }
+fn sized(id: u64, bytes: u64) -> PlacedGroup {
+    PlacedGroup { bytes: Some(bytes), ..group(id, &[1, 2, 3]) }
 }
 
-fn on_its_way(id: u64, replicas: &[u64]) -> Placed {
-    Placed { is_settled: false, ..group(id, replicas) }
+fn moving_group(id: u64, replicas: &[u64]) -> PlacedGroup {
+    PlacedGroup { is_settled: false, ..group(id, replicas) }
 }
 
-fn planned(nodes: &[Node], groups: &[Placed]) -> Vec<u64> {
+fn planned(nodes: &[PlanNode], groups: &[PlacedGroup]) -> Vec<u64> {
     let planned = plan(nodes, groups, 3, BOUNDS);
     planned.iter().map(|group| group.id).collect()
 }
@@ -22,7 +22,7 @@ fn planned(nodes: &[Node], groups: &[Placed]) -> Vec<u64> {
 #[test]
 fn many_small_groups_go_at_a_time_and_few_large_ones() {
     let nodes = nodes("1 2 3! 4");
-    let count = |groups: Vec<Placed>| planned(&nodes, &groups).len();
+    let count = |groups: Vec<PlacedGroup>| planned(&nodes, &groups).len();
     let all = |bytes| (1..=1_000).map(move |id| sized(id, bytes));
     assert_eq!(count(all(0).collect()), 256);
     assert_eq!(count(all(2 * MIB).collect()), 128);
@@ -40,23 +40,25 @@ fn many_small_groups_go_at_a_time_and_few_large_ones() {
 
 #[test]
 fn groups_of_unknown_size_are_taken_for_large_ones() {
-    let unknown = (1..=20).map(|id| Placed { bytes: None, ..group(id, &[1, 2, 3]) });
-    let unknown: Vec<Placed> = unknown.collect();
+    let unknown = (1..=20).map(|id| PlacedGroup { bytes: None, ..group(id, &[1, 2, 3]) });
+    let unknown: Vec<PlacedGroup> = unknown.collect();
     assert_eq!(planned(&nodes("1 2 3! 4"), &unknown).len(), 4);
 }
 
 #[test]
 fn what_is_on_its_way_takes_its_room() {
-    let moving = (1..=3).map(|id| Placed { bytes: Some(80 * MIB), ..on_its_way(id, &[1, 2, 4]) });
-    let groups: Vec<Placed> = moving.chain((4..=99).map(|id| sized(id, MIB))).collect();
+    let moving =
+        (1..=3).map(|id| PlacedGroup { bytes: Some(80 * MIB), ..moving_group(id, &[1, 2, 4]) });
+    let groups: Vec<PlacedGroup> = moving.chain((4..=99).map(|id| sized(id, MIB))).collect();
     assert_eq!(planned(&nodes("1 2 3! 4"), &groups), (4..=19).collect::<Vec<_>>());
 }
 
 #[test]
 fn moves_that_make_no_progress_do_not_keep_others_from_beginning() {
     let nodes = nodes("1 2 3! 4");
-    let still = (1..=300).map(|id| on_its_way(id, &[1, 2, 4]));
-    let mut groups: Vec<Placed> = still.chain((301..=304).map(|id| sized(id, 300 * MIB))).collect();
+    let stalled = (1..=300).map(|id| moving_group(id, &[1, 2, 4]));
+    let mut groups: Vec<PlacedGroup> =
+        stalled.chain((301..=304).map(|id| sized(id, 300 * MIB))).collect();
     assert_eq!(planned(&nodes, &groups), [0; 0]);
     for group in &mut groups[..300] {
         group.is_stuck = true;
@@ -77,15 +79,16 @@ fn moves_that_make_no_progress_do_not_keep_others_from_beginning() {
 #[test]
 fn groups_without_a_majority_do_not_stop_the_repair_of_others() {
     let nodes = nodes("1 2 3! 4! 5 6");
-    let unled = (1..=20).map(|id| Placed { is_led: false, ..group(id, &[1, 3, 4]) });
-    let mut groups: Vec<Placed> = unled.chain((21..=60).map(|id| group(id, &[1, 2, 3]))).collect();
+    let leaderless = (1..=20).map(|id| PlacedGroup { is_led: false, ..group(id, &[1, 3, 4]) });
+    let mut groups: Vec<PlacedGroup> =
+        leaderless.chain((21..=60).map(|id| group(id, &[1, 2, 3]))).collect();
     let mut rounds = 0;
     while groups[20..].iter().any(|group| group.replicas.contains(&3)) {
         rounds += 1;
         assert!(rounds <= 20, "the others are not repaired: {groups:?}");
         for planned in plan(&nodes, &groups, 3, FOUR) {
             let id = planned.id;
-            groups[id as usize - 1] = Placed { is_settled: id > 20, ..planned };
+            groups[id as usize - 1] = PlacedGroup { is_settled: id > 20, ..planned };
         }
         // What has no leader is found to be stuck later; the others have arrived by then.
         for group in groups.iter_mut().filter(|group| !group.is_settled) {
@@ -97,8 +100,8 @@ fn groups_without_a_majority_do_not_stop_the_repair_of_others() {
 
 #[test]
 fn groups_without_a_leader_come_last() {
-    let unled = (1..=300).map(|id| Placed { is_led: false, ..group(id, &[1, 2, 3]) });
-    let groups: Vec<Placed> = unled.chain((301..=310).map(|id| sized(id, 0))).collect();
+    let leaderless = (1..=300).map(|id| PlacedGroup { is_led: false, ..group(id, &[1, 2, 3]) });
+    let groups: Vec<PlacedGroup> = leaderless.chain((301..=310).map(|id| sized(id, 0))).collect();
     let chosen = planned(&nodes("1 2 3! 4"), &groups);
     assert_eq!(chosen.len(), 256);
     assert!((301..=310).all(|id| chosen.contains(&id)), "{chosen:?}");
@@ -108,7 +111,7 @@ fn groups_without_a_leader_come_last() {
 /// room.
 #[test]
 fn groups_that_went_to_a_node_that_died_go_elsewhere_though_all_room_is_taken() {
-    let groups: Vec<Placed> = (1..=4).map(|id| on_its_way(id, &[1, 2, 3])).collect();
+    let groups: Vec<PlacedGroup> = (1..=4).map(|id| moving_group(id, &[1, 2, 3])).collect();
     let chosen = plan(&nodes("1 2 3! 4"), &groups, 3, FOUR);
     assert_eq!(chosen.len(), 4, "{chosen:?}");
     assert!(chosen.iter().all(|group| !group.replicas.contains(&3)));

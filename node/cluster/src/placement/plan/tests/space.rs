@@ -4,8 +4,8 @@ use super::*;
 
 const GIB: u64 = 1 << 30;
 
-fn large(id: u64) -> Placed {
-    Placed { bytes: Some(GIB), ..group(id, &[1, 2, 3]) }
+fn large(id: u64) -> PlacedGroup {
+    PlacedGroup { bytes: Some(GIB), ..group(id, &[1, 2, 3]) }
 }
 
 #[test]
@@ -22,7 +22,7 @@ fn replacements_go_where_they_fit() {
 #[test]
 fn a_small_disk_is_relieved_and_not_filled_again() {
     let mut nodes = nodes("1 2 3 4");
-    let mut groups: Vec<Placed> = (0..12).map(large).collect();
+    let mut groups: Vec<PlacedGroup> = (0..12).map(large).collect();
     for round in 0.. {
         let used = shares(&groups)[&1].0 as u64 * GIB;
         nodes[0].free.bytes = (4 * GIB).saturating_sub(used);

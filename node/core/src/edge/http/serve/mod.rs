@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
-use api_wire::endpoint::Scheme;
+use api_wire::endpoint::UrlScheme;
 use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::select;
@@ -22,22 +22,22 @@ use hyper::rt::Executor;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::server::conn::auto;
-use raft::env::{Accepted, BUFFER_BYTES_MAX, Charge, Connection};
+use raft::env::{AcceptedConnection, BUFFER_BYTES_MAX, ConnectionMeter, MemoryCharge};
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
-use super::port::{Opening, Port};
+use super::port::{HttpPort, PendingConnection};
 
 mod outgoing;
 
-use outgoing::{Outgoing, Unwritten};
+use outgoing::{OutgoingBody, UnwrittenPieces};
 
 /// A connection with no request in progress is closed after this time, even if it has sent a
 /// partial request head. Client pools must time out first, or a request could hit a closed
 /// connection. Java and nginx do so after 60 s, Go after 90 s.
 pub(super) const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
 /// How long a closing connection may take to finish its last response.
-const GOODBYE_TIMEOUT: Duration = Duration::from_secs(5);
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The interval between keep-alive pings on an HTTP/2 connection.
 const HTTP2_PING_INTERVAL: Duration = Duration::from_secs(20);
 /// The most concurrent requests on one HTTP/2 connection.
@@ -48,28 +48,28 @@ const FIELD_BYTES: usize = 128;
 
 /// The two stages of shutdown.
 #[derive(Clone)]
-pub struct Stop {
+pub struct ShutdownSignals {
     /// Stops accepting connections, and closes each open one once its requests are answered.
     pub drain: CancellationToken,
     /// Closes all connections immediately.
     pub end: CancellationToken,
 }
 
-/// Accepts connections until [`Stop::drain`], and serves open ones until [`Stop::end`]. Each gets
+/// Accepts connections until [`ShutdownSignals::drain`], and serves open ones until [`ShutdownSignals::end`]. Each gets
 /// its own service from `service`. Requests carry the client's `IpAddr` as an extension, and over
-/// TLS also [`Scheme::Https`].
-pub async fn serve<S, F, B>(port: &Port, stop: Stop, service: impl Fn() -> S)
+/// TLS also [`UrlScheme::Https`].
+pub async fn serve<S, F, B>(port: &HttpPort, stop: ShutdownSignals, service: impl Fn() -> S)
 where
     S: Fn(Request<Incoming>) -> F + Send + Sync + 'static,
     F: Future<Output = Response<B>> + Send + 'static,
     B: Body<Data = Bytes, Error: std::error::Error + Send + Sync> + Send + Unpin + 'static,
 {
     while let Some(opening) = stop.drain.run_until_cancelled(port.accept()).await {
-        tokio::spawn(welcome(opening, stop.clone(), service()));
+        tokio::spawn(open_and_serve(opening, stop.clone(), service()));
     }
 }
 
-async fn welcome<S, F, B>(opening: Opening, stop: Stop, answer: S)
+async fn open_and_serve<S, F, B>(opening: PendingConnection, stop: ShutdownSignals, answer: S)
 where
     S: Fn(Request<Incoming>) -> F + Send + Sync + 'static,
     F: Future<Output = Response<B>> + Send + 'static,
@@ -83,7 +83,7 @@ where
         if let Some(address) = address {
             request.extensions_mut().insert(address);
         }
-        if scheme == Scheme::Https {
+        if scheme == UrlScheme::Https {
             request.extensions_mut().insert(scheme);
         }
         answer(request)
@@ -91,31 +91,32 @@ where
     converse(accepted, stop, answer).await;
 }
 
-/// Serves one connection until it ends or must be closed. Requests carry its [`Connection`] as an
+/// Serves one connection until it ends or must be closed. Requests carry its [`ConnectionMeter`] as an
 /// extension.
-pub async fn converse<S, F, B>(accepted: Accepted, stop: Stop, answer: S)
+pub async fn converse<S, F, B>(accepted: AcceptedConnection, stop: ShutdownSignals, answer: S)
 where
     S: Fn(Request<Incoming>) -> F + Send + Sync + 'static,
     F: Future<Output = Response<B>> + Send + 'static,
     B: Body<Data = Bytes, Error: std::error::Error + Send + Sync> + Send + Unpin + 'static,
 {
-    let under_way = Arc::new(AtomicUsize::new(0));
-    let unwritten = Arc::new(Unwritten::default());
+    let in_progress = Arc::new(AtomicUsize::new(0));
+    let unwritten = Arc::new(UnwrittenPieces::default());
     let memory = accepted.connection().clone();
     let service = service_fn(|mut request| {
-        let (counted, unwritten) = (Counted::new(&under_way, &memory, &request), unwritten.clone());
+        let (counted, unwritten) =
+            (RequestGuard::new(&in_progress, &memory, &request), unwritten.clone());
         request.extensions_mut().insert(memory.clone());
         // An `async` block would hold the future twice: as its capture, and while it awaits it.
         answer(request).map(move |answer| {
-            Ok::<_, Infallible>(answer.map(|body| Outgoing::new(body, counted, unwritten)))
+            Ok::<_, Infallible>(answer.map(|body| OutgoingBody::new(body, counted, unwritten)))
         })
     });
     let server = server(memory.eviction());
-    let crowd = accepted.eviction_signal();
+    let eviction_signal = accepted.eviction_signal();
     let mut connection = pin!(server.serve_connection(TokioIo::new(accepted), service));
     // Resetting a timer is cheaper than creating one after each request.
     let room_needed = || async {
-        select(pin!(crowd.evicted()), pin!(memory.crowded())).await;
+        select(pin!(eviction_signal.evicted()), pin!(memory.account_over_limit())).await;
     };
     let (mut overdue, mut crowded) = (pin!(sleep(IDLE_TIMEOUT)), pin!(room_needed()));
     let (mut is_idle, mut is_ending) = (true, false);
@@ -133,7 +134,8 @@ where
                 return Poll::Ready(Ok(()));
             }
             // The counter needs no waker, because each change comes with work for the connection.
-            let was_idle = std::mem::replace(&mut is_idle, under_way.load(Ordering::Relaxed) == 0);
+            let was_idle =
+                std::mem::replace(&mut is_idle, in_progress.load(Ordering::Relaxed) == 0);
             if (!is_idle || !unwritten.is_empty()) && is_ready(&mut stalled, context) {
                 tracing::debug!("closing the connection of a client that does not read");
                 return Poll::Ready(Ok(()));
@@ -146,7 +148,7 @@ where
                 if is_ending {
                     return Poll::Ready(Ok(()));
                 }
-                overdue.as_mut().reset(Instant::now() + GOODBYE_TIMEOUT);
+                overdue.as_mut().reset(Instant::now() + CLOSE_TIMEOUT);
                 crowded.set(room_needed());
             } else if is_ending || !is_ready(&mut drain, context) {
                 return Poll::Pending;
@@ -161,8 +163,8 @@ where
     }
 }
 
-fn server(eviction: &CancellationToken) -> auto::Builder<Streams> {
-    let mut server = auto::Builder::new(Streams(eviction.clone()));
+fn server(eviction: &CancellationToken) -> auto::Builder<StreamExecutor> {
+    let mut server = auto::Builder::new(StreamExecutor(eviction.clone()));
     // hyper's `pipeline_flush` stays off: it copies replies into a buffer that has no bound.
     server.http1().timer(TokioTimer::new()).max_buf_size(BUFFER_BYTES_MAX);
     // `IDLE_TIMEOUT` also covers request heads.
@@ -182,9 +184,9 @@ fn is_ready<F: Future>(future: &mut Pin<&mut F>, context: &mut Context<'_>) -> b
 /// Spawns the streams of an HTTP/2 connection until the connection is evicted. hyper starts all
 /// streams that have arrived before it yields, so only the executor can drop them in time.
 #[derive(Clone)]
-struct Streams(CancellationToken);
+struct StreamExecutor(CancellationToken);
 
-impl<F: Future<Output: Send> + Send + 'static> Executor<F> for Streams {
+impl<F: Future<Output: Send> + Send + 'static> Executor<F> for StreamExecutor {
     fn execute(&self, stream: F) {
         if !self.0.is_cancelled() {
             tokio::spawn(stream);
@@ -193,16 +195,20 @@ impl<F: Future<Output: Send> + Send + 'static> Executor<F> for Streams {
 }
 
 /// Counts a request as in progress until it is dropped.
-struct Counted {
-    under_way: Arc<AtomicUsize>,
-    memory: Connection,
-    _stream: Option<Charge>,
+struct RequestGuard {
+    in_progress: Arc<AtomicUsize>,
+    memory: ConnectionMeter,
+    _stream: Option<MemoryCharge>,
 }
 
-impl Counted {
+impl RequestGuard {
     /// An HTTP/2 head is charged at its decoded size, because one byte can encode a whole field.
-    fn new(under_way: &Arc<AtomicUsize>, memory: &Connection, head: &Request<Incoming>) -> Counted {
-        under_way.fetch_add(1, Ordering::Relaxed);
+    fn new(
+        in_progress: &Arc<AtomicUsize>,
+        memory: &ConnectionMeter,
+        head: &Request<Incoming>,
+    ) -> RequestGuard {
+        in_progress.fetch_add(1, Ordering::Relaxed);
         let mut stream = None;
         if head.version() == Version::HTTP_2 {
             let fields =
@@ -216,13 +222,13 @@ impl Counted {
         } else {
             memory.begin_body();
         }
-        Counted { under_way: under_way.clone(), memory: memory.clone(), _stream: stream }
+        RequestGuard { in_progress: in_progress.clone(), memory: memory.clone(), _stream: stream }
     }
 }
 
-impl Drop for Counted {
+impl Drop for RequestGuard {
     fn drop(&mut self) {
-        self.under_way.fetch_sub(1, Ordering::Relaxed);
+        self.in_progress.fetch_sub(1, Ordering::Relaxed);
         self.memory.end_request();
     }
 }

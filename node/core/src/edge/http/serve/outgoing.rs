@@ -14,7 +14,7 @@ use hyper::body::{Body, Frame, SizeHint};
 use parking_lot::Mutex;
 use tokio::time::{Instant, sleep_until};
 
-use super::Counted;
+use super::RequestGuard;
 
 /// How long a piece may wait. hyper queues up to 400 KiB for HTTP/2, so a client must read about
 /// 16 KiB a second.
@@ -23,9 +23,9 @@ const PIECE_BYTES: usize = 64 << 10;
 
 /// The times at which hyper took each of a connection's unwritten pieces, oldest first.
 #[derive(Default)]
-pub(super) struct Unwritten(Mutex<VecDeque<Instant>>);
+pub(super) struct UnwrittenPieces(Mutex<VecDeque<Instant>>);
 
-impl Unwritten {
+impl UnwrittenPieces {
     pub(super) fn is_empty(&self) -> bool {
         self.0.lock().is_empty()
     }
@@ -55,7 +55,7 @@ impl Unwritten {
 struct Piece {
     bytes: Bytes,
     since: Instant,
-    unwritten: Arc<Unwritten>,
+    unwritten: Arc<UnwrittenPieces>,
 }
 
 impl AsRef<[u8]> for Piece {
@@ -75,21 +75,25 @@ impl Drop for Piece {
 
 /// A reply's body, split into tracked pieces. Its request counts as in progress until hyper has
 /// taken the last piece, which can take minutes for a stream.
-pub(super) struct Outgoing<B> {
+pub(super) struct OutgoingBody<B> {
     body: B,
     /// The part of the body's last frame that hyper has not taken yet.
     rest: Bytes,
-    unwritten: Arc<Unwritten>,
-    _counted: Counted,
+    unwritten: Arc<UnwrittenPieces>,
+    _counted: RequestGuard,
 }
 
-impl<B> Outgoing<B> {
-    pub(super) fn new(body: B, counted: Counted, unwritten: Arc<Unwritten>) -> Outgoing<B> {
-        Outgoing { body, rest: Bytes::new(), unwritten, _counted: counted }
+impl<B> OutgoingBody<B> {
+    pub(super) fn new(
+        body: B,
+        counted: RequestGuard,
+        unwritten: Arc<UnwrittenPieces>,
+    ) -> OutgoingBody<B> {
+        OutgoingBody { body, rest: Bytes::new(), unwritten, _counted: counted }
     }
 }
 
-impl<B: Body<Data = Bytes> + Unpin> Body for Outgoing<B> {
+impl<B: Body<Data = Bytes> + Unpin> Body for OutgoingBody<B> {
     type Data = Bytes;
     type Error = B::Error;
 

@@ -10,7 +10,7 @@ use hyper::client::conn::{http1, http2};
 use hyper_util::rt::TokioExecutor;
 use parking_lot::Mutex;
 use raft::env::tls::ServerTls;
-use raft::env::{Acceptor, BoxFuture, Budget, Listener, Stream};
+use raft::env::{Acceptor, BoxFuture, Listener, NetStream, PortBudget};
 use tokio::io::DuplexStream;
 
 use super::outgoing::WRITE_TIMEOUT;
@@ -18,14 +18,14 @@ use super::*;
 use crate::http_client::get;
 
 /// A listener that accepts a single connection.
-struct Once(Mutex<Option<DuplexStream>>);
+struct SingleUseListener(Mutex<Option<DuplexStream>>);
 
-impl Listener for Once {
-    fn accept<'a>(&'a self) -> BoxFuture<'a, io::Result<(Box<dyn Stream>, String)>> {
+impl Listener for SingleUseListener {
+    fn accept<'a>(&'a self) -> BoxFuture<'a, io::Result<(Box<dyn NetStream>, String)>> {
         let stream = self.0.lock().take();
         match stream {
             Some(stream) => {
-                let stream: Box<dyn Stream> = Box::new(stream);
+                let stream: Box<dyn NetStream> = Box::new(stream);
                 async { Ok((stream, "a client".to_owned())) }.boxed()
             }
             None => std::future::pending().boxed(),
@@ -38,10 +38,11 @@ impl Listener for Once {
 }
 
 /// Returns the client's end of a connection, and the port that it is connected to.
-fn connected(tls: Option<Arc<ServerTls>>) -> (DuplexStream, Port) {
+fn connected(tls: Option<Arc<ServerTls>>) -> (DuplexStream, HttpPort) {
     let (near, far) = tokio::io::duplex(1 << 10);
-    let acceptor = Acceptor::new(Box::new(Once(Mutex::new(Some(far)))), Budget::new(1, None));
-    (near, Port::new(acceptor, tls))
+    let acceptor =
+        Acceptor::new(Box::new(SingleUseListener(Mutex::new(Some(far)))), PortBudget::new(1, None));
+    (near, HttpPort::new(acceptor, tls))
 }
 
 /// The response that a client receives when the server answers with `body`.
@@ -58,7 +59,7 @@ async fn serving<T>(body: Body, client: impl AsyncFnOnce(DuplexStream) -> T) -> 
         move |_| std::future::ready(Response::new(body.lock().take().unwrap_or_default()))
     };
     let end = CancellationToken::new();
-    let stop = Stop { drain: end.clone(), end };
+    let stop = ShutdownSignals { drain: end.clone(), end };
     tokio::select! {
         biased;
         () = serve(&port, stop, service) => unreachable!("nobody stops it"),
@@ -127,7 +128,7 @@ async fn a_slow_client_gets_all_of_its_reply() {
 #[tokio::test(start_paused = true)]
 async fn a_stream_may_be_silent_for_longer_than_an_idle_connection() {
     let events = stream::iter(["first ", "second"]).then(|event| async move {
-        tokio::time::sleep(2 * (IDLE_TIMEOUT + GOODBYE_TIMEOUT)).await;
+        tokio::time::sleep(2 * (IDLE_TIMEOUT + CLOSE_TIMEOUT)).await;
         Bytes::from_static(event.as_bytes())
     });
     let response = served(Body::Events(Box::pin(events))).await;
@@ -151,7 +152,8 @@ async fn a_silent_connection_ends_with_the_node_or_when_its_time_is_up() {
     let tls = Arc::new(tls.unwrap());
     for (drains, ends) in [(true, false), (false, true), (false, false)] {
         let (_near, port) = connected(Some(tls.clone()));
-        let stop = Stop { drain: CancellationToken::new(), end: CancellationToken::new() };
+        let stop =
+            ShutdownSignals { drain: CancellationToken::new(), end: CancellationToken::new() };
         if drains {
             stop.drain.cancel();
         }

@@ -34,11 +34,11 @@ const PAUSE_MIN: Duration = Duration::from_secs(1);
 /// takes messages lists them. Messages of further lanes are taken and put back without a call.
 const PAUSED_MAX: usize = 256;
 /// An idle lane is forgotten when nothing has failed for this long.
-const MEMORY: Duration = Duration::from_secs(60);
+const FORGET_AFTER: Duration = Duration::from_secs(60);
 
 /// The limits on calls to one target.
 #[derive(Clone, Copy)]
-pub struct Limits {
+pub struct LaneLimits {
     /// Concurrent calls.
     pub calls_max: usize,
     /// Calls per second.
@@ -49,7 +49,7 @@ pub struct Limits {
 
 /// A series of failed calls without a success in between.
 #[derive(Clone, Debug)]
-pub struct Outage {
+pub struct TargetOutage {
     /// When the first call failed.
     pub first: Instant,
     /// When the latest call failed.
@@ -62,11 +62,11 @@ pub struct Outage {
 
 /// Why a message gets no call.
 #[derive(Debug)]
-pub enum Denied {
+pub enum CallDenied {
     /// The target is at its limit of calls. The message may be retried after this time.
     Busy(Duration),
     /// The target is down.
-    Down(Outage),
+    Down(TargetOutage),
 }
 
 /// The lanes of one group, by the name of their target.
@@ -90,7 +90,7 @@ struct State {
     /// The target gets no call while this has a backlog.
     rate: RateLimiter,
     failures: u32,
-    outage: Option<Outage>,
+    outage: Option<TargetOutage>,
     pause: Duration,
     /// Messages that got no call because the target was down: a measure of its backlog.
     denied: u64,
@@ -99,10 +99,10 @@ struct State {
 }
 
 /// Counts a message as being in a lane, until it is dropped.
-pub struct Place(Arc<Lane>);
+pub struct LaneTicket(Arc<Lane>);
 
 /// The permission for one call, until it is dropped.
-pub struct Call<'a> {
+pub struct CallPermit<'a> {
     lane: &'a Lane,
     pause_max: Duration,
     is_probe: bool,
@@ -128,11 +128,11 @@ impl Lanes {
     }
 
     /// Adds a message to its target's lane.
-    pub fn enter(&self, target: &str) -> Place {
+    pub fn enter(&self, target: &str) -> LaneTicket {
         let mut lanes = self.0.lock();
         let lane = lanes.entry(target.to_owned()).or_default().clone();
         lane.state.lock().messages += 1;
-        Place(lane)
+        LaneTicket(lane)
     }
 
     /// Forgets idle lanes. Returns whether none is left.
@@ -143,16 +143,20 @@ impl Lanes {
     }
 }
 
-impl Place {
+impl LaneTicket {
     /// Waits until the target may be called.
     ///
     /// # Errors
     /// If no call is possible before `deadline`, or the target is down and no probe is due.
-    pub async fn call(&self, limits: Limits, deadline: Instant) -> Result<Call<'_>, Denied> {
+    pub async fn call(
+        &self,
+        limits: LaneLimits,
+        deadline: Instant,
+    ) -> Result<CallPermit<'_>, CallDenied> {
         let (lane, now) = (&*self.0, Instant::now());
         let start = lane.state.lock().next_start(now, limits.per_second_max);
         if start > deadline {
-            return Err(Denied::Busy(start.duration_since(now)));
+            return Err(CallDenied::Busy(start.duration_since(now)));
         }
         if start > now {
             tokio::time::sleep_until(start).await;
@@ -161,7 +165,7 @@ impl Place {
             let call_ended = lane.call_ended.notified();
             let wait = lane.state.lock().begin_call(limits.calls_max, deadline)?;
             let Some(until) = wait else {
-                return Ok(Call {
+                return Ok(CallPermit {
                     lane,
                     pause_max: limits.pause_max,
                     is_probe: self.outage().is_some(),
@@ -173,25 +177,25 @@ impl Place {
     }
 
     /// The outage, if the target is down.
-    pub fn outage(&self) -> Option<Outage> {
+    pub fn outage(&self) -> Option<TargetOutage> {
         self.0.state.lock().down().cloned()
     }
 
     /// Reports whether this message has used up its attempts. If so, the next oldest may have too.
     /// The lane of a target that is down then keeps taking messages until one has attempts left.
-    pub fn drain(&self, is_exhausted: bool) {
+    pub fn set_draining(&self, is_exhausted: bool) {
         let mut state = self.0.state.lock();
         state.is_draining = is_exhausted && state.down().is_some();
     }
 }
 
-impl Drop for Place {
+impl Drop for LaneTicket {
     fn drop(&mut self) {
         self.0.state.lock().messages -= 1;
     }
 }
 
-impl Call<'_> {
+impl CallPermit<'_> {
     /// Records that the target answered, even if it rejected the message. This ends any outage.
     pub fn answered(self) {
         let mut state = self.lane.state.lock();
@@ -210,7 +214,7 @@ impl Call<'_> {
         };
         state.failures = state.failures.saturating_add(1);
         state.rate.hold(now, retry_after);
-        state.outage = Some(Outage {
+        state.outage = Some(TargetOutage {
             first: state.outage.as_ref().map_or(now, |outage| outage.first),
             last: now,
             reason: reason.to_owned(),
@@ -220,7 +224,7 @@ impl Call<'_> {
     }
 }
 
-impl Drop for Call<'_> {
+impl Drop for CallPermit<'_> {
     fn drop(&mut self) {
         self.lane.state.lock().calls -= 1;
         self.lane.call_ended.notify_waiters();
@@ -228,7 +232,7 @@ impl Drop for Call<'_> {
 }
 
 impl State {
-    fn down(&self) -> Option<&Outage> {
+    fn down(&self) -> Option<&TargetOutage> {
         self.outage.as_ref().filter(|_| self.failures >= FAILURES_MAX)
     }
 
@@ -242,7 +246,7 @@ impl State {
     }
 
     /// Starts a call and returns `None`, or returns a deadline for waiting until another call ends.
-    fn begin_call(&mut self, max: usize, deadline: Instant) -> Result<Option<Instant>, Denied> {
+    fn begin_call(&mut self, max: usize, deadline: Instant) -> Result<Option<Instant>, CallDenied> {
         let now = Instant::now();
         self.calls_max = Some(max);
         match self.down().cloned() {
@@ -255,10 +259,10 @@ impl State {
                     return Ok(Some(until));
                 }
                 self.denied += 1;
-                Err(Denied::Down(outage))
+                Err(CallDenied::Down(outage))
             }
             None if self.calls >= max && now < deadline => Ok(Some(deadline)),
-            None if self.calls >= max => Err(Denied::Busy(SLOW)),
+            None if self.calls >= max => Err(CallDenied::Busy(SLOW)),
             _ => {
                 if self.calls == 0 {
                     self.silent_since = Some(now);
@@ -288,7 +292,7 @@ impl State {
     }
 
     fn is_remembered(&self, now: Instant) -> bool {
-        let is_recent = |outage: &Outage| now.duration_since(outage.last) < MEMORY;
+        let is_recent = |outage: &TargetOutage| now.duration_since(outage.last) < FORGET_AFTER;
         self.messages > 0
             || !self.rate.backlog(now).is_zero()
             || self.outage.as_ref().is_some_and(is_recent)

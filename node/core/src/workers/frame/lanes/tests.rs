@@ -5,23 +5,23 @@ use futures::FutureExt;
 
 use super::*;
 
-const LIMITS: Limits =
-    Limits { calls_max: CALLS_MAX, per_second_max: None, pause_max: Duration::from_secs(4) };
+const LIMITS: LaneLimits =
+    LaneLimits { calls_max: CALLS_MAX, per_second_max: None, pause_max: Duration::from_secs(4) };
 const NONE: [&str; 0] = [];
 
 fn seconds(count: u64) -> Duration {
     Duration::from_secs(count)
 }
 
-async fn call(place: &Place) -> Result<Call<'_>, Denied> {
-    place.call(LIMITS, Instant::now() + seconds(12)).await
+async fn call(ticket: &LaneTicket) -> Result<CallPermit<'_>, CallDenied> {
+    ticket.call(LIMITS, Instant::now() + seconds(12)).await
 }
 
 async fn bring_down(lanes: &Lanes, target: &str) {
-    let place = lanes.enter(target);
+    let ticket = lanes.enter(target);
     for _ in 0..FAILURES_MAX {
-        assert!(place.outage().is_none());
-        call(&place).await.unwrap().failed("no", Duration::ZERO);
+        assert!(ticket.outage().is_none());
+        call(&ticket).await.unwrap().failed("no", Duration::ZERO);
     }
 }
 
@@ -32,16 +32,16 @@ fn busy(lanes: &Lanes) -> Vec<String> {
 #[tokio::test(start_paused = true)]
 async fn a_throttled_target_gets_its_calls_one_after_the_other() {
     let (lanes, begin) = (Lanes::default(), Instant::now());
-    let limits = Limits { per_second_max: Some(2), ..LIMITS };
-    let place = lanes.enter("a");
+    let limits = LaneLimits { per_second_max: Some(2), ..LIMITS };
+    let ticket = lanes.enter("a");
     for expected_ms in [0, 500, 1_000] {
-        place.call(limits, begin + seconds(1)).await.unwrap().answered();
+        ticket.call(limits, begin + seconds(1)).await.unwrap().answered();
         assert_eq!(begin.elapsed().as_millis(), expected_ms);
     }
     assert_eq!(busy(&lanes), NONE);
     for _ in 0..2 {
-        let denied = place.call(limits, begin + seconds(1)).await;
-        assert!(matches!(denied, Err(Denied::Busy(_))));
+        let denied = ticket.call(limits, begin + seconds(1)).await;
+        assert!(matches!(denied, Err(CallDenied::Busy(_))));
     }
     assert_eq!(busy(&lanes), ["a"]);
 }
@@ -49,15 +49,15 @@ async fn a_throttled_target_gets_its_calls_one_after_the_other() {
 #[tokio::test(start_paused = true)]
 async fn a_target_gets_no_more_calls_at_a_time_than_its_limit() {
     let (lanes, deadline) = (Lanes::default(), Instant::now() + seconds(12));
-    let limits = Limits { calls_max: 1, ..LIMITS };
-    let places = [lanes.enter("a"), lanes.enter("a"), lanes.enter("a")];
-    let first = places[0].call(limits, deadline).await.unwrap();
+    let limits = LaneLimits { calls_max: 1, ..LIMITS };
+    let tickets = [lanes.enter("a"), lanes.enter("a"), lanes.enter("a")];
+    let first = tickets[0].call(limits, deadline).await.unwrap();
     assert_eq!(busy(&lanes), ["a"]);
-    let mut second = places[1].call(limits, deadline).boxed();
+    let mut second = tickets[1].call(limits, deadline).boxed();
     assert!((&mut second).now_or_never().is_none());
     first.answered();
     let _second = second.await.unwrap();
-    assert!(matches!(places[2].call(limits, deadline).await, Err(Denied::Busy(_))));
+    assert!(matches!(tickets[2].call(limits, deadline).await, Err(CallDenied::Busy(_))));
 }
 
 #[tokio::test(start_paused = true)]
@@ -67,7 +67,7 @@ async fn scarce_room_is_kept_for_targets_that_answer() {
     let _hung = call(&hung).await.unwrap();
     tokio::time::sleep(SLOW).await;
     let _healthy = call(&healthy).await.unwrap();
-    let mut many: Vec<Place> = (0..CALLS_MAX).map(|_| lanes.enter("many")).collect();
+    let mut many: Vec<LaneTicket> = (0..CALLS_MAX).map(|_| lanes.enter("many")).collect();
     assert_eq!(busy(&lanes), ["many"]);
     many.truncate(2);
     assert_eq!(busy(&lanes), NONE);
@@ -81,7 +81,7 @@ async fn a_target_that_is_down_is_probed_with_growing_pauses_until_it_answers() 
     for pause in [1, 2, 4, 4] {
         tokio::time::sleep(seconds(pause) - Duration::from_millis(10)).await;
         assert_eq!(busy(&lanes), ["a"]);
-        assert!(matches!(call(&lanes.enter("a")).await, Err(Denied::Down(_))));
+        assert!(matches!(call(&lanes.enter("a")).await, Err(CallDenied::Down(_))));
         tokio::time::sleep(Duration::from_millis(10)).await;
         assert_eq!(busy(&lanes), NONE);
         call(&lanes.enter("a")).await.unwrap().failed("no", Duration::ZERO);
@@ -101,12 +101,12 @@ async fn a_target_that_is_down_is_probed_with_growing_pauses_until_it_answers() 
 async fn a_lane_takes_messages_while_they_are_exhausted() {
     let lanes = Lanes::default();
     bring_down(&lanes, "a").await;
-    lanes.enter("a").drain(true);
+    lanes.enter("a").set_draining(true);
     assert_eq!(busy(&lanes), NONE);
-    lanes.enter("a").drain(false);
+    lanes.enter("a").set_draining(false);
     assert_eq!(busy(&lanes), ["a"]);
     assert!(!lanes.forget_idle(Instant::now()));
-    assert!(lanes.forget_idle(Instant::now() + MEMORY));
+    assert!(lanes.forget_idle(Instant::now() + FORGET_AFTER));
 }
 
 #[tokio::test(start_paused = true)]

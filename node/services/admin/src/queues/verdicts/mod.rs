@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 use api_admin::{Severity, Verdict};
 use raft::types::NodeId;
 
-use super::facts::Facts;
-use super::report::{Counts, Lock};
+use super::facts::QueueFacts;
+use super::report::{ReportedCounts, ReportedLock};
 
 const SECOND_MS: u64 = 1_000;
 const MINUTE_MS: u64 = 60 * SECOND_MS;
@@ -19,7 +19,7 @@ const PAUSE_MS: u64 = MINUTE_MS;
 const BUSY_PAUSE_MS: u64 = 15 * MINUTE_MS;
 
 /// The verdicts, worst first. There is at least one.
-pub(crate) fn verdicts(facts: &Facts) -> Vec<Verdict> {
+pub(crate) fn verdicts(facts: &QueueFacts) -> Vec<Verdict> {
     let (stopping, harmless) = match node_full(facts) {
         full if facts.is_throttled => (full, None),
         full => (None, full),
@@ -36,13 +36,13 @@ pub(crate) fn verdicts(facts: &Facts) -> Vec<Verdict> {
     ];
     let mut found: Vec<Verdict> = all.into_iter().flatten().collect();
     if found.is_empty() {
-        found.push(without_trouble(facts));
+        found.push(healthy_verdict(facts));
     }
     found
 }
 
 /// The locks that do not look like a consumer's ordinary work, oldest first.
-pub(super) fn held_groups(facts: &Facts) -> impl Iterator<Item = &Lock> {
+pub(super) fn held_groups(facts: &QueueFacts) -> impl Iterator<Item = &ReportedLock> {
     let is_moving = facts.deleted_ago_ms.is_some_and(|ago| ago < PAUSE_MS);
     facts.locks.iter().filter(move |lock| {
         let left_ms = lock.until_ms.saturating_sub(facts.now_ms);
@@ -62,10 +62,10 @@ pub(crate) fn no_majority_of(lost: &BTreeSet<NodeId>) -> Option<Verdict> {
     let summary = format!("A partition has no majority without its replicas on {lost}.");
     let advice = "Start or reconnect those nodes. The status also shows quarantined replicas.";
     let command = "status".to_owned();
-    Some(trouble("NoMajority", Severity::Critical, summary, advice, command))
+    Some(problem("NoMajority", Severity::Critical, summary, advice, command))
 }
 
-fn node_full(facts: &Facts) -> Option<Verdict> {
+fn node_full(facts: &QueueFacts) -> Option<Verdict> {
     let full = nodes(&facts.full_nodes)?;
     let (severity, effect) = match facts.is_throttled {
         true => (Severity::Critical, "so sends are throttled"),
@@ -73,19 +73,19 @@ fn node_full(facts: &Facts) -> Option<Verdict> {
     };
     let summary = format!("Disk or memory is short on {full}, {effect}.");
     let advice = "Consume or purge the largest queues, or add disk, memory or nodes.";
-    Some(trouble("NodeFull", severity, summary, advice, "status".to_owned()))
+    Some(problem("NodeFull", severity, summary, advice, "status".to_owned()))
 }
 
-fn in_flight_limit(facts: &Facts) -> Option<Verdict> {
+fn in_flight_limit(facts: &QueueFacts) -> Option<Verdict> {
     facts.is_at_in_flight_limit.then(|| {
         let summary = "A partition has reached the limit of messages in flight.".to_owned();
         let advice = "Let consumers delete what they have processed, or release the messages.";
         let command = format!("queue release {} --all --dry-run", facts.name);
-        trouble("InFlightLimit", Severity::Critical, summary, advice, command)
+        problem("InFlightLimit", Severity::Critical, summary, advice, command)
     })
 }
 
-fn group_held(facts: &Facts) -> Option<Verdict> {
+fn group_held(facts: &QueueFacts) -> Option<Verdict> {
     let lock = held_groups(facts).next()?;
     let (name, id) = (&facts.name, &lock.message_id);
     let (holder, advice, command) = match lock.receive_count {
@@ -112,36 +112,36 @@ fn group_held(facts: &Facts) -> Option<Verdict> {
         span(lock.until_ms - facts.now_ms),
         counted(lock.waiting, "message"),
     );
-    Some(trouble("GroupHeld", Severity::Warning, summary, advice, command))
+    Some(problem("GroupHeld", Severity::Warning, summary, advice, command))
 }
 
-fn dead_letters(facts: &Facts) -> Option<Verdict> {
+fn dead_letters(facts: &QueueFacts) -> Option<Verdict> {
     let visible = facts.counts?.visible;
     (facts.is_dead_letter_queue && visible > 0).then(|| {
         let summary = format!("This dead-letter queue holds {}.", counted(visible, "message"));
         let advice = "Peek at them, fix the cause, and then redrive or delete them.";
         let command = format!("queue redrive {} --all --dry-run", facts.name);
-        trouble("DeadLetters", Severity::Warning, summary, advice, command)
+        problem("DeadLetters", Severity::Warning, summary, advice, command)
     })
 }
 
-fn dead_letter_queue_missing(facts: &Facts) -> Option<Verdict> {
+fn dead_letter_queue_missing(facts: &QueueFacts) -> Option<Verdict> {
     let name = facts.dead_letter_queue.as_ref().filter(|_| facts.is_dead_letter_queue_missing)?;
     let summary = format!("The dead-letter queue {name} does not exist.");
     let advice = "Create it again, or remove the redrive policy. Failing messages cannot leave.";
     let command = format!("queue update {} --dead-letter-queue={name}", facts.name);
-    Some(trouble("DeadLetterQueueMissing", Severity::Warning, summary, advice, command))
+    Some(problem("DeadLetterQueueMissing", Severity::Warning, summary, advice, command))
 }
 
-fn no_consumer(facts: &Facts) -> Option<Verdict> {
+fn no_consumer(facts: &QueueFacts) -> Option<Verdict> {
     let counts = facts.counts.filter(|counts| counts.visible > 0 && facts.waiting_receives == 0)?;
     let pause_ms = if counts.in_flight == 0 { PAUSE_MS } else { BUSY_PAUSE_MS };
     // A node that restarted has forgotten its consumers.
     let quiet_ms = facts.received_ago_ms.unwrap_or(u64::MAX).min(facts.watched_ms);
     // A node that did not answer may have consumers. Then no message would wait for long.
-    let is_evident = facts.is_history_whole || oldest_age_ms(facts)? >= PAUSE_MS;
+    let is_evident = facts.is_history_complete || oldest_age_ms(facts)? >= PAUSE_MS;
     let since = match facts.received_ago_ms {
-        None if facts.is_history_whole && counts.in_flight == 0 => "yet".to_owned(),
+        None if facts.is_history_complete && counts.in_flight == 0 => "yet".to_owned(),
         _ if quiet_ms >= pause_ms && is_evident => format!("for {}", span(quiet_ms)),
         _ => return None,
     };
@@ -149,31 +149,31 @@ fn no_consumer(facts: &Facts) -> Option<Verdict> {
     let summary = format!("The queue has {waiting} waiting, but no consumer has polled {since}.");
     let advice = "Start a consumer, or check its queue URL, region and permissions.";
     let command = format!("queue receive {}", facts.name);
-    Some(trouble("NoConsumer", Severity::Warning, summary, advice, command))
+    Some(problem("NoConsumer", Severity::Warning, summary, advice, command))
 }
 
-fn receives_without_deletes(facts: &Facts) -> Option<Verdict> {
+fn receives_without_deletes(facts: &QueueFacts) -> Option<Verdict> {
     let ago_ms = facts.redelivered_ago_ms?;
     // If all messages are younger than the redelivery, the failing ones have left.
     let is_current =
         ago_ms <= oldest_age_ms(facts)? && ago_ms < facts.visibility_timeout_ms + PAUSE_MS;
     let has_no_deletes = facts.deleted_ago_ms.is_none_or(|ago| ago > ago_ms + PAUSE_MS)
-        && (facts.is_history_whole || facts.watched_ms >= PAUSE_MS);
+        && (facts.is_history_complete || facts.watched_ms >= PAUSE_MS);
     (is_current && has_no_deletes).then(|| {
         let summary = "Consumers receive the same messages again, and delete none.".to_owned();
         let advice = "Check that they succeed, and that they delete within the visibility timeout.";
         let has_in_flight = facts.counts.is_some_and(|counts| counts.in_flight > 0);
         let state = if has_in_flight { " --state in-flight" } else { "" };
         let command = format!("queue peek {}{state}", facts.name);
-        trouble("ReceivesWithoutDeletes", Severity::Warning, summary, advice, command)
+        problem("ReceivesWithoutDeletes", Severity::Warning, summary, advice, command)
     })
 }
 
-fn without_trouble(facts: &Facts) -> Verdict {
-    let Some(Counts { visible, in_flight, delayed, .. }) = facts.counts else {
+fn healthy_verdict(facts: &QueueFacts) -> Verdict {
+    let Some(ReportedCounts { visible, in_flight, delayed, .. }) = facts.counts else {
         let summary = "No replica of a partition answered in time.".to_owned();
         let advice = "Try again. The nodes may be starting or overloaded.";
-        return trouble("Unknown", Severity::Warning, summary, advice, "status".to_owned());
+        return problem("Unknown", Severity::Warning, summary, advice, "status".to_owned());
     };
     let (code, summary) = match (visible + in_flight, delayed) {
         (0, 0) => ("Empty", "The queue is empty.".to_owned()),
@@ -182,12 +182,12 @@ fn without_trouble(facts: &Facts) -> Verdict {
             let advice = "Wait, or lower DelaySeconds on the queue or in its senders.";
             let command = format!("queue peek {} --state delayed", facts.name);
             // Delays are deliberate, and end within 15 minutes.
-            return trouble("AllDelayed", Severity::Ok, summary, advice, command);
+            return problem("AllDelayed", Severity::Ok, summary, advice, command);
         }
         _ if facts.lacks_leader => {
             let summary = "No leader answered for a partition.".to_owned();
             let advice = "An election takes about a second. If this lasts, look for slow nodes.";
-            return trouble("Unknown", Severity::Warning, summary, advice, "status".to_owned());
+            return problem("Unknown", Severity::Warning, summary, advice, "status".to_owned());
         }
         _ => ("Healthy", format!("Nothing looks stuck: {visible} visible, {in_flight} in flight.")),
     };
@@ -203,7 +203,7 @@ fn without_trouble(facts: &Facts) -> Verdict {
     }
 }
 
-fn trouble(code: &str, severity: Severity, summary: String, advice: &str, run: String) -> Verdict {
+fn problem(code: &str, severity: Severity, summary: String, advice: &str, run: String) -> Verdict {
     Verdict {
         code: code.to_owned(),
         severity,
@@ -213,7 +213,7 @@ fn trouble(code: &str, severity: Severity, summary: String, advice: &str, run: S
     }
 }
 
-fn oldest_age_ms(facts: &Facts) -> Option<u64> {
+fn oldest_age_ms(facts: &QueueFacts) -> Option<u64> {
     Some(facts.now_ms.saturating_sub(facts.counts?.oldest_ms?))
 }
 

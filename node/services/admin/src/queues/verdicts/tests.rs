@@ -5,21 +5,21 @@ use super::*;
 const NOW_MS: u64 = 100 * HOUR_MS;
 
 /// The codes for a queue with an old backlog and busy consumers, after a change.
-fn codes(change: impl FnOnce(&mut Facts)) -> Vec<String> {
-    let mut facts = Facts {
+fn codes(change: impl FnOnce(&mut QueueFacts)) -> Vec<String> {
+    let mut facts = QueueFacts {
         now_ms: NOW_MS,
         counts: backlog(0, HOUR_MS),
         watched_ms: HOUR_MS,
         received_ago_ms: Some(0),
         deleted_ago_ms: Some(0),
-        ..Facts::default()
+        ..QueueFacts::default()
     };
     change(&mut facts);
     verdicts(&facts).into_iter().map(|verdict| verdict.code).collect()
 }
 
-fn backlog(in_flight: u64, age_ms: u64) -> Option<Counts> {
-    Some(Counts { visible: 9, in_flight, delayed: 0, oldest_ms: Some(NOW_MS - age_ms) })
+fn backlog(in_flight: u64, age_ms: u64) -> Option<ReportedCounts> {
+    Some(ReportedCounts { visible: 9, in_flight, delayed: 0, oldest_ms: Some(NOW_MS - age_ms) })
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn a_lock_holds_its_group_only_if_it_is_old_long_or_repeated() {
         (HOUR_MS, 0, 3, None, "Healthy"),
     ] {
         let (received_ms, until_ms) = (NOW_MS - age_ms, NOW_MS + left_ms);
-        let lock = Lock { receive_count, received_ms, until_ms, ..Lock::default() };
+        let lock = ReportedLock { receive_count, received_ms, until_ms, ..ReportedLock::default() };
         let found = codes(|f| (f.locks, f.deleted_ago_ms) = (vec![lock], deleted_ago_ms));
         assert_eq!(found, [code], "{age_ms} ms old, {left_ms} ms left");
     }
@@ -43,7 +43,7 @@ fn a_lock_holds_its_group_only_if_it_is_old_long_or_repeated() {
 
 #[test]
 fn a_missing_consumer_needs_evidence() {
-    let quiet = |change: fn(&mut Facts)| {
+    let quiet = |change: fn(&mut QueueFacts)| {
         codes(|facts| {
             facts.received_ago_ms = Some(2 * MINUTE_MS);
             change(facts);

@@ -3,16 +3,16 @@
 use api_analytics::errors::{
     NO_ENHANCED_SNAPSHOTS, SQL_DISCONTINUED, concurrent, ensure, in_use, invalid, reject,
 };
-use api_analytics::runner::Goal;
+use api_analytics::runner::RunGoal;
 use api_analytics::*;
 use api_wire::error::ApiError;
 
 use super::Status::{self, *};
-use super::{Lifecycle, NextRun, Restore};
+use super::{ApplicationLifecycle, NextRun, Restore};
 use crate::Result;
-use crate::record::Application;
+use crate::record::ApplicationRecord;
 
-impl Application {
+impl ApplicationRecord {
     pub(crate) fn start(&mut self, options: Option<&RunConfiguration>, now_ms: u64) -> Result<()> {
         self.lifecycle.require(&[Ready], "started")?;
         if self.current().code.is_none() {
@@ -25,21 +25,21 @@ impl Application {
             inputs.is_some_and(|all| !all.is_empty()),
             SQL_DISCONTINUED,
         )?;
-        let life = &mut self.lifecycle;
-        life.restore = Restore::Latest;
-        let next = life.configure(
+        let lifecycle = &mut self.lifecycle;
+        lifecycle.restore = Restore::Latest;
+        let next = lifecycle.configure(
             options.and_then(|all| all.application_restore_configuration.as_ref()),
             options.and_then(|all| all.flink_run_configuration.as_ref()),
         )?;
-        life.storage = life.required_storage().cloned();
+        lifecycle.storage = lifecycle.required_storage().cloned();
         // A runner that only removes files may lack the runtime, or the room.
-        life.lease.take_if(|_| life.run.is_none());
-        life.begin("StartApplication", None, now_ms);
-        life.status = Starting;
+        lifecycle.lease.take_if(|_| lifecycle.run.is_none());
+        lifecycle.begin("StartApplication", None, now_ms);
+        lifecycle.status = Starting;
         match next {
             // A force stop gave up waiting for this run, whose checkpoint is still to be reported.
-            NextRun::Continue if life.goal() == Some(&Goal::Interrupt) => {
-                life.next = Some(NextRun::Continue);
+            NextRun::Continue if lifecycle.goal() == Some(&RunGoal::Interrupt) => {
+                lifecycle.next = Some(NextRun::Continue);
             }
             NextRun::Continue => self.launch(self.lifecycle.latest_snapshot(), now_ms),
             NextRun::From(path) => self.launch(path, now_ms),
@@ -57,38 +57,42 @@ impl Application {
     }
 
     pub(crate) fn force_stop(&mut self, now_ms: u64) -> Result<()> {
-        let goal = if self.current().snapshots_enabled { Goal::Interrupt } else { Goal::Cancel };
-        let life = &mut self.lifecycle;
-        life.require(&[Starting, Running, Stopping, Updating, RollingBack], "stopped")?;
-        life.begin("StopApplication", None, now_ms);
-        life.settle(ForceStopping);
-        life.set_goal(goal);
+        let goal =
+            if self.current().snapshots_enabled { RunGoal::Interrupt } else { RunGoal::Cancel };
+        let lifecycle = &mut self.lifecycle;
+        lifecycle.require(&[Starting, Running, Stopping, Updating, RollingBack], "stopped")?;
+        lifecycle.begin("StopApplication", None, now_ms);
+        lifecycle.settle(ForceStopping);
+        lifecycle.set_goal(goal);
         // No runner has heard of the run.
-        if life.storage.is_none() {
-            life.run = None;
-            life.abandon(now_ms);
+        if lifecycle.storage.is_none() {
+            lifecycle.run = None;
+            lifecycle.abandon(now_ms);
         }
         Ok(())
     }
 
     /// Returns to the version that ran before, with the latest snapshot.
     pub(crate) fn revert(&mut self, expected_version: u64, now_ms: u64) -> Result<()> {
-        let (version, life) = (self.current().id, &self.lifecycle);
+        let (version, lifecycle) = (self.current().id, &self.lifecycle);
         if version != expected_version {
             return Err(concurrent(format!("The application's current version is {version}.")));
         }
-        life.require(&[Running, Updating], "rolled back")?;
-        let lacks = |what| {
-            ApiError::new(&specs::INVALID_REQUEST, format!("There is no {what} to roll back to."))
+        lifecycle.require(&[Running, Updating], "rolled back")?;
+        let lacks = |missing| {
+            ApiError::new(
+                &specs::INVALID_REQUEST,
+                format!("There is no {missing} to roll back to."),
+            )
         };
-        let to = life.proven[usize::from(life.status == Running)];
+        let to = lifecycle.proven[usize::from(lifecycle.status == Running)];
         let to = to.ok_or_else(|| lacks("previous running version"))?;
-        if matches!(life.goal(), Some(Goal::Stop(_))) {
+        if matches!(lifecycle.goal(), Some(RunGoal::Stop(_))) {
             // The update's own snapshot is under way, and will be the latest.
             self.begin_rollback("RollbackApplication", to, now_ms);
             self.lifecycle.next = Some(NextRun::Continue);
         } else {
-            let snapshot = life.latest_snapshot().ok_or_else(|| lacks("snapshot"))?;
+            let snapshot = lifecycle.latest_snapshot().ok_or_else(|| lacks("snapshot"))?;
             self.begin_rollback("RollbackApplication", to, now_ms);
             self.launch(Some(snapshot), now_ms);
         }
@@ -97,11 +101,11 @@ impl Application {
 
     pub(crate) fn delete(&mut self, created_ms: u64, now_ms: u64) -> Result<()> {
         ensure(created_ms == self.created_ms, "The CreateTimestamp does not match.")?;
-        let life = &mut self.lifecycle;
-        if life.status != Deleting {
-            life.begin("DeleteApplication", None, now_ms);
-            life.settle(Deleting);
-            life.set_goal(Goal::Cancel);
+        let lifecycle = &mut self.lifecycle;
+        if lifecycle.status != Deleting {
+            lifecycle.begin("DeleteApplication", None, now_ms);
+            lifecycle.settle(Deleting);
+            lifecycle.set_goal(RunGoal::Cancel);
         }
         Ok(())
     }
@@ -109,28 +113,28 @@ impl Application {
 
 /// Follows the addition of a version. A running application restarts with it.
 pub(crate) fn updated(
-    application: &mut Application,
+    application: &mut ApplicationRecord,
     operation: &str,
     options: Option<&RunConfigurationUpdate>,
     now_ms: u64,
 ) -> Result<()> {
-    let (version, life) = (application.current().id, &mut application.lifecycle);
-    life.require(&[Ready, Running], "updated")?;
-    life.begin(operation, Some(version), now_ms);
+    let (version, lifecycle) = (application.current().id, &mut application.lifecycle);
+    lifecycle.require(&[Ready, Running], "updated")?;
+    lifecycle.begin(operation, Some(version), now_ms);
     let restore = options.and_then(|all| all.application_restore_configuration.as_ref());
     let flink = options.and_then(|all| all.flink_run_configuration.as_ref());
-    if life.status == Ready {
-        life.end(None, now_ms);
+    if lifecycle.status == Ready {
+        lifecycle.end(None, now_ms);
         let message = "RunConfigurationUpdate needs a running application. Use StartApplication.";
         return ensure(restore.is_none() && flink.is_none(), message);
     }
-    life.next = Some(life.configure(restore, flink)?);
-    life.status = Updating;
+    lifecycle.next = Some(lifecycle.configure(restore, flink)?);
+    lifecycle.status = Updating;
     application.end_run("UPDATE", now_ms);
     Ok(())
 }
 
-impl Lifecycle {
+impl ApplicationLifecycle {
     fn require(&self, allowed: &[Status], verb: &str) -> Result<()> {
         match allowed.contains(&self.status) {
             true => Ok(()),

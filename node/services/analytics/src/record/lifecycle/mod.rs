@@ -2,11 +2,11 @@
 //!
 //! The state is part of the application's record, so the names of its fields are on disk.
 
-use api_analytics::runner::{Assignment, Goal, Run};
+use api_analytics::runner::{RunGoal, RunSettings, RunnerAssignment};
 use api_analytics::*;
 use serde::{Deserialize, Serialize};
 
-use crate::record::Application;
+use crate::record::ApplicationRecord;
 
 mod commands;
 mod operations;
@@ -16,11 +16,11 @@ mod snapshots;
 mod tests;
 
 pub(crate) use commands::updated;
-pub(crate) use operations::{Operation, shorten};
-pub(crate) use snapshots::Snapshot;
+pub(crate) use operations::{ApplicationOperation, shorten};
+pub(crate) use snapshots::ApplicationSnapshot;
 
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Lifecycle {
+pub(crate) struct ApplicationLifecycle {
     status: Status,
     /// The last number of an operation or a snapshot.
     counter: u64,
@@ -38,14 +38,14 @@ pub(crate) struct Lifecycle {
     restore: Restore,
     allow_non_restored_state: bool,
     /// Oldest first. Only the last one can be in progress.
-    pub(crate) operations: Vec<Operation>,
+    pub(crate) operations: Vec<ApplicationOperation>,
     /// Oldest first.
-    pub(crate) snapshots: Vec<Snapshot>,
+    pub(crate) snapshots: Vec<ApplicationSnapshot>,
     /// The paths of deleted snapshots that still have files.
     discard: Vec<String>,
     /// The storage of the last runner.
     pub(crate) storage: Option<String>,
-    pub(crate) lease: Option<Lease>,
+    pub(crate) lease: Option<RunnerLease>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
@@ -67,7 +67,7 @@ struct ActiveRun {
     started_ms: u64,
     restore: Option<String>,
     allow_non_restored_state: bool,
-    goal: Goal,
+    goal: RunGoal,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -88,7 +88,7 @@ enum Restore {
 
 /// A runner's right to act on an application. [`crate::runners`] has the rules.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Lease {
+pub(crate) struct RunnerLease {
     pub(crate) runner: String,
     /// The term of the catalog's leader that granted it.
     pub(crate) term: u64,
@@ -96,7 +96,7 @@ pub(crate) struct Lease {
     pub(crate) session: u64,
 }
 
-impl Lifecycle {
+impl ApplicationLifecycle {
     pub(crate) fn status(&self) -> ApplicationStatus {
         match self.status {
             Status::Ready => ApplicationStatus::Ready,
@@ -143,7 +143,7 @@ impl Lifecycle {
 
     /// Whether its runner must be able to start Flink, rather than only clean up.
     pub(crate) fn needs_flink(&self) -> bool {
-        self.next.is_some() || matches!(self.goal(), Some(Goal::Run | Goal::Stop(_)))
+        self.next.is_some() || matches!(self.goal(), Some(RunGoal::Run | RunGoal::Stop(_)))
     }
 
     /// The storage that its next runner must have.
@@ -152,11 +152,11 @@ impl Lifecycle {
         self.storage.as_ref().filter(|_| has_state)
     }
 
-    fn goal(&self) -> Option<&Goal> {
+    fn goal(&self) -> Option<&RunGoal> {
         self.run.as_ref().map(|run| &run.goal)
     }
 
-    fn set_goal(&mut self, goal: Goal) {
+    fn set_goal(&mut self, goal: RunGoal) {
         if let Some(run) = &mut self.run {
             run.goal = goal;
         }
@@ -168,51 +168,51 @@ impl Lifecycle {
     }
 }
 
-impl Application {
+impl ApplicationRecord {
     /// The version of the active run, or else the current one.
-    pub(crate) fn running_version(&self) -> &crate::record::Version {
+    pub(crate) fn running_version(&self) -> &crate::record::ApplicationVersion {
         let running = self.lifecycle.run.as_ref().and_then(|run| self.versions.get(&run.version));
         running.map_or(self.current(), AsRef::as_ref)
     }
 
     /// What its runner should do. It has no credentials yet.
-    pub(crate) fn assignment(&self) -> Assignment {
-        let life = &self.lifecycle;
-        let active = life.run.as_ref();
-        let goal = match life.status {
-            Status::Deleting => Goal::Delete,
-            _ => active.map_or(Goal::Cancel, |run| run.goal.clone()),
+    pub(crate) fn assignment(&self) -> RunnerAssignment {
+        let lifecycle = &self.lifecycle;
+        let active = lifecycle.run.as_ref();
+        let goal = match lifecycle.status {
+            Status::Deleting => RunGoal::Delete,
+            _ => active.map_or(RunGoal::Cancel, |run| run.goal.clone()),
         };
-        Assignment {
+        RunnerAssignment {
             application: self.identity(),
-            run: Run {
-                number: life.runs,
+            run: RunSettings {
+                number: lifecycle.runs,
                 started_ms: active.map_or(0, |run| run.started_ms),
                 restore: active.and_then(|run| run.restore.clone()),
                 allow_non_restored_state: active.is_some_and(|run| run.allow_non_restored_state),
                 ..self.running_version().run().unwrap_or_default()
             },
             goal,
-            take: life.snapshots_to_take(),
-            discard: life.files_to_discard(),
+            take: lifecycle.snapshots_to_take(),
+            discard: lifecycle.files_to_discard(),
             credentials: None,
         }
     }
 
     /// Runs the current version as soon as no other run is left.
     fn launch(&mut self, restore: Option<String>, now_ms: u64) {
-        let (version, life) = (self.current().id, &mut self.lifecycle);
-        if life.run.is_some() {
-            life.next = Some(NextRun::From(restore));
-            return life.set_goal(Goal::Cancel);
+        let (version, lifecycle) = (self.current().id, &mut self.lifecycle);
+        if lifecycle.run.is_some() {
+            lifecycle.next = Some(NextRun::From(restore));
+            return lifecycle.set_goal(RunGoal::Cancel);
         }
-        life.runs += 1;
-        life.run = Some(ActiveRun {
+        lifecycle.runs += 1;
+        lifecycle.run = Some(ActiveRun {
             version,
             started_ms: now_ms,
             restore,
-            allow_non_restored_state: life.allow_non_restored_state,
-            goal: Goal::Run,
+            allow_non_restored_state: lifecycle.allow_non_restored_state,
+            goal: RunGoal::Run,
         });
     }
 

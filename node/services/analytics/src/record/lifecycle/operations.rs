@@ -3,7 +3,7 @@
 use api_analytics::OperationStatus;
 use serde::{Deserialize, Serialize};
 
-use super::Lifecycle;
+use super::ApplicationLifecycle;
 
 pub(super) const OPERATIONS_MAX: usize = 50;
 /// The limit of AWS's `ErrorString`.
@@ -11,7 +11,7 @@ const ERROR_BYTES_MAX: usize = 512;
 pub(super) const SYSTEM_ROLLBACK: &str = "SystemRollbackApplication";
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Operation {
+pub(crate) struct ApplicationOperation {
     pub(crate) number: u64,
     pub(crate) name: String,
     /// The version that it created.
@@ -22,7 +22,7 @@ pub(crate) struct Operation {
     is_cancelled: bool,
 }
 
-impl Operation {
+impl ApplicationOperation {
     pub(crate) fn id(&self) -> String {
         format!("{:011x}{:x}", self.started_ms, self.number)
     }
@@ -37,20 +37,24 @@ impl Operation {
     }
 }
 
-impl Lifecycle {
+impl ApplicationLifecycle {
     pub(crate) fn last_operation_id(&self) -> Option<String> {
-        self.operations.last().map(Operation::id)
+        self.operations.last().map(ApplicationOperation::id)
     }
 
     /// The automatic rollback that followed a failed operation.
-    pub(crate) fn rollback_of(&self, failed: &Operation) -> Option<&Operation> {
+    pub(crate) fn rollback_of(
+        &self,
+        failed: &ApplicationOperation,
+    ) -> Option<&ApplicationOperation> {
         let next = self.operations.iter().find(|next| next.number > failed.number);
         next.filter(|next| next.name == SYSTEM_ROLLBACK)
     }
 
     /// Why the last operation failed. A successful automatic rollback does not hide its cause.
     pub(crate) fn last_error(&self) -> Option<String> {
-        let counts = |last: &&Operation| last.error.is_some() || last.name != SYSTEM_ROLLBACK;
+        let counts =
+            |last: &&ApplicationOperation| last.error.is_some() || last.name != SYSTEM_ROLLBACK;
         self.operations.iter().rfind(counts)?.error.clone()
     }
 
@@ -63,7 +67,7 @@ impl Lifecycle {
             self.operations.remove(0);
         }
         self.counter += 1;
-        self.operations.push(Operation {
+        self.operations.push(ApplicationOperation {
             number: self.counter,
             name: name.to_owned(),
             version,
@@ -75,7 +79,11 @@ impl Lifecycle {
     }
 
     /// Ends the operation in progress, if there is one.
-    pub(super) fn end(&mut self, error: Option<&str>, now_ms: u64) -> Option<&mut Operation> {
+    pub(super) fn end(
+        &mut self,
+        error: Option<&str>,
+        now_ms: u64,
+    ) -> Option<&mut ApplicationOperation> {
         let operation = self.operations.last_mut().filter(|last| last.ended_ms.is_none())?;
         operation.ended_ms = Some(now_ms.max(operation.started_ms));
         operation.error = error.map(shorten);

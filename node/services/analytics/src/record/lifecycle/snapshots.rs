@@ -1,15 +1,15 @@
 //! An application's snapshots. The record has their paths, and the runner has their files.
 
 use api_analytics::errors::{ensure, in_use, not_found};
-use api_analytics::runner::{Goal, Report};
+use api_analytics::runner::{RunGoal, RunReport};
 use api_analytics::{SnapshotStatus, specs};
 use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};
 
 use super::operations::shorten;
-use super::{Lifecycle, NextRun, Status};
+use super::{ApplicationLifecycle, NextRun, Status};
 use crate::Result;
-use crate::record::Application;
+use crate::record::ApplicationRecord;
 
 /// The most snapshots that callers have named.
 pub(super) const NAMED_MAX: usize = 100;
@@ -20,7 +20,7 @@ const DISCARDS_MAX: usize = NAMED_MAX + AUTOMATIC_MAX;
 const PATH_BYTES_MAX: usize = 256;
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Snapshot {
+pub(crate) struct ApplicationSnapshot {
     pub(crate) number: u64,
     pub(crate) name: String,
     pub(crate) version: u64,
@@ -32,7 +32,7 @@ pub(crate) struct Snapshot {
     pub(super) path: Option<String>,
 }
 
-impl Snapshot {
+impl ApplicationSnapshot {
     pub(crate) fn status(&self) -> SnapshotStatus {
         match (self.has_ended, &self.path) {
             (false, _) => SnapshotStatus::Creating,
@@ -46,17 +46,18 @@ impl Snapshot {
     }
 }
 
-impl Application {
+impl ApplicationRecord {
     pub(crate) fn create_snapshot(&mut self, name: &str, now_ms: u64) -> Result<()> {
-        let life = &self.lifecycle;
-        if life.status != Status::Running {
-            let message = format!("A snapshot needs the status RUNNING, not {}.", life.status());
+        let lifecycle = &self.lifecycle;
+        if lifecycle.status != Status::Running {
+            let message =
+                format!("A snapshot needs the status RUNNING, not {}.", lifecycle.status());
             return Err(ApiError::new(&specs::INVALID_REQUEST, message));
         }
-        if life.snapshot(name).is_ok() {
+        if lifecycle.snapshot(name).is_ok() {
             return Err(in_use(format!("Snapshot {name} already exists.")));
         }
-        if life.snapshots.iter().filter(|one| !one.is_automatic).count() >= NAMED_MAX {
+        if lifecycle.snapshots.iter().filter(|one| !one.is_automatic).count() >= NAMED_MAX {
             let message = format!("An application has at most {NAMED_MAX} named snapshots.");
             return Err(ApiError::new(&specs::LIMIT_EXCEEDED, message));
         }
@@ -68,14 +69,14 @@ impl Application {
     /// Asks the run to end, with a snapshot if the current version has them enabled.
     pub(super) fn end_run(&mut self, reason: &str, now_ms: u64) {
         if !self.current().snapshots_enabled {
-            return self.lifecycle.set_goal(Goal::Cancel);
+            return self.lifecycle.set_goal(RunGoal::Cancel);
         }
         let id = self.add_automatic_snapshot(reason, None, now_ms);
-        self.lifecycle.set_goal(Goal::Stop(id));
+        self.lifecycle.set_goal(RunGoal::Stop(id));
     }
 
     /// Lists the checkpoint that a force stop has kept, so that the next start repeats no output.
-    pub(super) fn note_kept_checkpoint(&mut self, report: &Report, now_ms: u64) {
+    pub(super) fn note_kept_checkpoint(&mut self, report: &RunReport, now_ms: u64) {
         if let Some(path) = report.kept.clone().filter(|path| path.len() <= PATH_BYTES_MAX) {
             self.add_automatic_snapshot("FORCESTOP", Some(path), now_ms);
         }
@@ -91,22 +92,22 @@ impl Application {
         let mut snapshot =
             self.new_snapshot(&format!("{reason}-{}-{now_ms}", self.key.name), now_ms);
         (snapshot.is_automatic, snapshot.has_ended, snapshot.path) = (true, path.is_some(), path);
-        let (id, life) = (snapshot.id(), &mut self.lifecycle);
-        let automatic = life.snapshots.iter().filter(|one| one.is_automatic);
+        let (id, lifecycle) = (snapshot.id(), &mut self.lifecycle);
+        let automatic = lifecycle.snapshots.iter().filter(|one| one.is_automatic);
         // Failed ones go first, so that a series of failures cannot displace the last good state.
         if automatic.clone().count() >= AUTOMATIC_MAX
             && let Some(oldest) = automatic.min_by_key(|one| one.path.is_some())
         {
-            life.remove_snapshot(oldest.number);
+            lifecycle.remove_snapshot(oldest.number);
         }
-        life.snapshots.push(snapshot);
+        lifecycle.snapshots.push(snapshot);
         id
     }
 
-    fn new_snapshot(&mut self, name: &str, now_ms: u64) -> Snapshot {
+    fn new_snapshot(&mut self, name: &str, now_ms: u64) -> ApplicationSnapshot {
         self.lifecycle.counter += 1;
         let version = self.running_version();
-        Snapshot {
+        ApplicationSnapshot {
             number: self.lifecycle.counter,
             name: name.to_owned(),
             version: version.id,
@@ -119,8 +120,8 @@ impl Application {
     }
 }
 
-impl Lifecycle {
-    pub(crate) fn snapshot(&self, name: &str) -> Result<&Snapshot> {
+impl ApplicationLifecycle {
+    pub(crate) fn snapshot(&self, name: &str) -> Result<&ApplicationSnapshot> {
         let found = self.snapshots.iter().find(|snapshot| snapshot.name == name);
         found.ok_or_else(|| not_found(format!("Snapshot {name} does not exist.")))
     }
@@ -148,7 +149,7 @@ impl Lifecycle {
 
     pub(super) fn snapshots_to_take(&self) -> Vec<String> {
         let wanted = self.snapshots.iter().filter(|one| !one.has_ended && !one.is_automatic);
-        wanted.map(Snapshot::id).collect()
+        wanted.map(ApplicationSnapshot::id).collect()
     }
 
     /// A deleted snapshot keeps its files while a run may still restore them.
@@ -162,7 +163,7 @@ impl Lifecycle {
         self.discard.iter().filter(|path| !in_use.contains(&Some(path))).cloned().collect()
     }
 
-    pub(super) fn note_snapshots(&mut self, report: &Report) {
+    pub(super) fn note_snapshots(&mut self, report: &RunReport) {
         self.discard.retain(|path| !report.discarded.contains(path));
         for snapshot in self.snapshots.iter_mut().filter(|one| !one.has_ended) {
             if let Some(result) = result_of(report, &snapshot.id()) {
@@ -179,7 +180,10 @@ impl Lifecycle {
 }
 
 /// A snapshot's path or the cause of its failure, if it has ended.
-pub(super) fn result_of(report: &Report, id: &str) -> Option<std::result::Result<String, String>> {
+pub(super) fn result_of(
+    report: &RunReport,
+    id: &str,
+) -> Option<std::result::Result<String, String>> {
     Some(match report.snapshots.get(id)? {
         Ok(path) if path.len() <= PATH_BYTES_MAX => Ok(path.clone()),
         Ok(_) => Err(format!("The snapshot's path exceeds {PATH_BYTES_MAX} bytes.")),

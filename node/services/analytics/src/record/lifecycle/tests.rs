@@ -2,41 +2,43 @@
 
 use std::sync::Arc;
 
-use api_analytics::runner::Phase::{self, *};
-use api_analytics::runner::{Goal, Report};
+use api_analytics::runner::RunPhase::{self, *};
+use api_analytics::runner::{RunGoal, RunReport};
 
 use super::operations::OPERATIONS_MAX;
 use super::snapshots::{AUTOMATIC_MAX, NAMED_MAX};
 use super::updated;
-use crate::record::{Application, Checkpoints, StoredCode, Version, json};
+use crate::record::{ApplicationRecord, ApplicationVersion, CheckpointSettings, StoredCode, json};
 
-fn running() -> Application {
+fn running() -> ApplicationRecord {
     let code = StoredCode { file: Default::default(), md5: String::new(), origin: None };
-    let version = Version {
+    let version = ApplicationVersion {
         id: 1,
         code: Some(code),
         snapshots_enabled: true,
         rollback_enabled: true,
-        ..Version::default()
+        ..ApplicationVersion::default()
     };
-    let mut app =
-        Application { versions: [(1, Arc::new(version))].into(), ..Application::default() };
+    let mut app = ApplicationRecord {
+        versions: [(1, Arc::new(version))].into(),
+        ..ApplicationRecord::default()
+    };
     app.start(None, 0).unwrap();
     app.lifecycle.storage = Some("disk".into());
-    app.hears(Running);
+    app.receive_report(Running);
     app
 }
 
 /// The old version has stopped with the snapshot `old`.
-fn updating(edit: fn(&mut Version)) -> Application {
+fn updating(edit: fn(&mut ApplicationVersion)) -> ApplicationRecord {
     let mut app = running();
     app.update(edit);
     app.snapshot_ends(Ok("old"));
     app
 }
 
-impl Application {
-    fn update(&mut self, edit: fn(&mut Version)) {
+impl ApplicationRecord {
+    fn update(&mut self, edit: fn(&mut ApplicationVersion)) {
         let mut version = self.current().clone();
         version.id += 1;
         edit(&mut version);
@@ -45,12 +47,12 @@ impl Application {
     }
 
     /// Every report arrives twice.
-    fn hears_with(&mut self, phase: Phase, edit: impl Fn(&mut Report)) {
-        let mut report = Report {
+    fn receive_report_with(&mut self, phase: RunPhase, edit: impl Fn(&mut RunReport)) {
+        let mut report = RunReport {
             run: self.lifecycle.runs,
             phase,
             error: Some("broken".into()),
-            ..Report::default()
+            ..RunReport::default()
         };
         edit(&mut report);
         self.apply(&report, 1);
@@ -59,17 +61,17 @@ impl Application {
         assert_eq!(json(&self.lifecycle), once);
     }
 
-    fn hears(&mut self, phase: Phase) {
-        self.hears_with(phase, |_| {});
+    fn receive_report(&mut self, phase: RunPhase) {
+        self.receive_report_with(phase, |_| {});
     }
 
-    fn checkpoints(&mut self, phase: Phase) {
-        self.hears_with(phase, |report| report.checkpointed = true);
+    fn checkpoints(&mut self, phase: RunPhase) {
+        self.receive_report_with(phase, |report| report.checkpointed = true);
     }
 
     fn snapshot_ends(&mut self, result: Result<&str, &str>) {
-        let Goal::Stop(id) = self.assignment().goal else { panic!("no snapshot was asked for") };
-        self.hears_with(if result.is_ok() { Stopped } else { Running }, |report| {
+        let RunGoal::Stop(id) = self.assignment().goal else { panic!("no snapshot was asked for") };
+        self.receive_report_with(if result.is_ok() { Stopped } else { Running }, |report| {
             report.snapshots.insert(id.clone(), result.map(Into::into).map_err(Into::into));
         });
     }
@@ -77,13 +79,13 @@ impl Application {
     /// Compares the status, the version, the run and the operations after the first start.
     #[track_caller]
     fn is(&self, expected: &str) {
-        let life = &self.lifecycle;
-        let mut found = format!("{} v{}", life.status(), self.current().id);
-        if let Some(run) = &life.run {
+        let lifecycle = &self.lifecycle;
+        let mut found = format!("{} v{}", lifecycle.status(), self.current().id);
+        if let Some(run) = &lifecycle.run {
             let state = run.restore.as_deref().unwrap_or("nothing");
             found += &format!(", {:?} v{} from {state}", run.goal, run.version);
         }
-        for one in &life.operations[1..] {
+        for one in &lifecycle.operations[1..] {
             found += &format!(", {} {}", one.name.replace("Application", ""), one.status());
         }
         assert_eq!(found, expected);
@@ -93,7 +95,7 @@ impl Application {
 #[test]
 fn an_update_ends_with_its_first_checkpoint() {
     let mut app = updating(|_| {});
-    app.hears(Running);
+    app.receive_report(Running);
     app.is("UPDATING v2, Run v2 from old, Update IN_PROGRESS");
     for phase in [Running, Starting, Failed] {
         let mut app = app.clone();
@@ -105,29 +107,30 @@ fn an_update_ends_with_its_first_checkpoint() {
 #[test]
 fn a_failed_update_is_rolled_back_once() {
     let mut app = updating(|_| {});
-    app.hears(Failed);
+    app.receive_report(Failed);
     app.is("ROLLING_BACK v3, Run v3 from old, Update FAILED, SystemRollback IN_PROGRESS");
     assert_eq!(app.current().rolled_back_to, Some(1));
     assert_eq!(app.lifecycle.last_error().unwrap(), "broken");
-    app.hears(Failed);
+    app.receive_report(Failed);
     app.is("READY v3, Update FAILED, SystemRollback FAILED");
 }
 
 #[test]
 fn updates_follow_the_settings_for_rollbacks_checkpoints_and_snapshots() {
     let mut app = updating(|version| version.rollback_enabled = false);
-    app.hears(Failed);
+    app.receive_report(Failed);
     app.is("READY v2, Update FAILED");
 
     let mut app = updating(|version| {
-        version.checkpoints = Some(Checkpoints { enabled: false, ..Checkpoints::default() })
+        version.checkpoints =
+            Some(CheckpointSettings { enabled: false, ..CheckpointSettings::default() })
     });
-    app.hears(Running);
+    app.receive_report(Running);
     app.is("RUNNING v2, Run v2 from old, Update SUCCESSFUL");
 
     app.update(|version| version.snapshots_enabled = false);
     app.is("UPDATING v3, Cancel v2 from old, Update SUCCESSFUL, Update IN_PROGRESS");
-    app.hears(Stopped);
+    app.receive_report(Stopped);
     app.is("UPDATING v3, Run v3 from nothing, Update SUCCESSFUL, Update IN_PROGRESS");
 }
 
@@ -175,7 +178,7 @@ fn a_start_after_an_abandoned_force_stop_first_ends_the_old_run() {
     assert!(app.lifecycle.storage.is_some());
     for (kept, state) in [(None, "nothing"), (Some("checkpoint"), "checkpoint")] {
         let mut app = app.clone();
-        app.hears_with(Stopped, |report| report.kept = kept.map(Into::into));
+        app.receive_report_with(Stopped, |report| report.kept = kept.map(Into::into));
         app.is(&format!("STARTING v1, Run v1 from {state}, Stop SUCCESSFUL, Start IN_PROGRESS"));
     }
 }
@@ -184,7 +187,7 @@ fn a_start_after_an_abandoned_force_stop_first_ends_the_old_run() {
 fn a_run_that_ends_by_itself_is_recorded_and_frees_the_storage() {
     let mut app = running();
     app.create_snapshot("late", 0).unwrap();
-    app.hears(Failed);
+    app.receive_report(Failed);
     app.is("READY v1, Run FAILED");
     assert!(app.assignment().take.is_empty());
     assert_eq!(app.lifecycle.required_storage(), None);

@@ -2,39 +2,41 @@
 
 use std::sync::Arc;
 
-use super::value::{Budget, DEPTH_MAX, Members, Outcome, Stop, VALUE_COST, Value, c_string};
+use super::value::{
+    DEPTH_MAX, JqBudget, JqError, JqObject, JqResult, JqValue, VALUE_COST, c_string,
+};
 
 const SPACE: &[u8] = b" \t\r\n";
 
 /// Parses exactly one value.
-pub(super) fn parse(json: &[u8], budget: &mut Budget) -> Outcome {
+pub(super) fn parse(json: &[u8], budget: &mut JqBudget) -> JqResult {
     let rest = json.strip_prefix("\u{feff}".as_bytes()).unwrap_or(json);
     let mut reader = Reader { rest, budget };
     let value = reader.value(0)?;
     reader.skip_space();
-    if reader.rest.is_empty() { Ok(value) } else { Err(Stop::Invalid) }
+    if reader.rest.is_empty() { Ok(value) } else { Err(JqError::Invalid) }
 }
 
 struct Reader<'a> {
     rest: &'a [u8],
-    budget: &'a mut Budget,
+    budget: &'a mut JqBudget,
 }
 
 impl Reader<'_> {
-    fn value(&mut self, depth: usize) -> Outcome {
+    fn value(&mut self, depth: usize) -> JqResult {
         self.budget.spend(1, VALUE_COST)?;
         if self.take(b'"') {
-            return self.string().map(Value::String);
+            return self.string().map(JqValue::String);
         }
         if depth < DEPTH_MAX && self.take(b'[') {
             let mut elements = Vec::new();
             while self.has_next(b']', elements.is_empty())? {
                 elements.push(self.value(depth + 1)?);
             }
-            return Ok(Value::array(elements));
+            return Ok(JqValue::array(elements));
         }
         if depth < DEPTH_MAX && self.take(b'{') {
-            let mut members = Members::new();
+            let mut members = JqObject::new();
             while self.has_next(b'}', members.is_empty())? {
                 self.expect(b'"')?;
                 let key = self.string()?;
@@ -42,44 +44,44 @@ impl Reader<'_> {
                 // jq counts the key as a level.
                 members.insert(key, self.value(depth + 2)?);
             }
-            return Ok(Value::Object(members.into()));
+            return Ok(JqValue::Object(members.into()));
         }
         let end = self.rest.iter().position(|byte| b" \t\r\n\"[]{}:,".contains(byte));
         let word;
         (word, self.rest) = self.rest.split_at(end.unwrap_or(self.rest.len()));
-        match str::from_utf8(word).map_err(|_| Stop::Invalid)? {
-            "null" => Ok(Value::Null),
-            "true" => Ok(Value::Bool(true)),
-            "false" => Ok(Value::Bool(false)),
-            word if word.starts_with('n') => Err(Stop::Invalid),
-            word => c_string(word).parse().map(Value::Number).map_err(|_| Stop::Invalid),
+        match str::from_utf8(word).map_err(|_| JqError::Invalid)? {
+            "null" => Ok(JqValue::Null),
+            "true" => Ok(JqValue::Bool(true)),
+            "false" => Ok(JqValue::Bool(false)),
+            word if word.starts_with('n') => Err(JqError::Invalid),
+            word => c_string(word).parse().map(JqValue::Number).map_err(|_| JqError::Invalid),
         }
     }
 
-    fn has_next(&mut self, end: u8, is_first: bool) -> Outcome<bool> {
+    fn has_next(&mut self, end: u8, is_first: bool) -> JqResult<bool> {
         if self.take(end) {
             return Ok(false);
         }
         if is_first { Ok(true) } else { self.expect(b',').map(|()| true) }
     }
 
-    fn string(&mut self) -> Outcome<Arc<str>> {
+    fn string(&mut self) -> JqResult<Arc<str>> {
         let mut bytes = Vec::new();
         loop {
-            match self.rest.split_off_first().ok_or(Stop::Invalid)? {
+            match self.rest.split_off_first().ok_or(JqError::Invalid)? {
                 b'"' => return Ok(lossy(&bytes).into()),
                 b'\\' => {
-                    let escaped = unescape(&mut self.rest).ok_or(Stop::Invalid)?;
+                    let escaped = unescape(&mut self.rest).ok_or(JqError::Invalid)?;
                     bytes.extend(escaped.encode_utf8(&mut [0; 4]).bytes());
                 }
-                0x01..0x1f => return Err(Stop::Invalid),
+                0x01..0x1f => return Err(JqError::Invalid),
                 byte => bytes.push(*byte),
             }
         }
     }
 
-    fn expect(&mut self, symbol: u8) -> Outcome<()> {
-        if self.take(symbol) { Ok(()) } else { Err(Stop::Invalid) }
+    fn expect(&mut self, symbol: u8) -> JqResult<()> {
+        if self.take(symbol) { Ok(()) } else { Err(JqError::Invalid) }
     }
 
     fn take(&mut self, symbol: u8) -> bool {
@@ -128,26 +130,26 @@ pub(super) fn lossy(mut bytes: &[u8]) -> String {
 }
 
 /// The result of `tostring`.
-pub(super) fn text(value: &Value) -> String {
+pub(super) fn text(value: &JqValue) -> String {
     value.as_str().map_or_else(|_| dump(value), str::to_owned)
 }
 
 /// The result of `tojson`.
-pub(super) fn dump(value: &Value) -> String {
+pub(super) fn dump(value: &JqValue) -> String {
     let mut json = String::new();
     write(value, &mut json);
     json
 }
 
-fn write(value: &Value, json: &mut String) {
+fn write(value: &JqValue, json: &mut String) {
     match value {
-        Value::Null => json.push_str("null"),
-        Value::Bool(value) => json.push_str(&value.to_string()),
-        Value::Number(value) => json.push_str(&number(*value)),
-        Value::String(text) => {
+        JqValue::Null => json.push_str("null"),
+        JqValue::Bool(value) => json.push_str(&value.to_string()),
+        JqValue::Number(value) => json.push_str(&number(*value)),
+        JqValue::String(text) => {
             json.push_str(&serde_json::json!(**text).to_string().replace('\x7f', "\\u007f"));
         }
-        Value::Array(elements) => {
+        JqValue::Array(elements) => {
             json.push('[');
             for (position, element) in elements.iter().enumerate() {
                 json.extend((position > 0).then_some(','));
@@ -155,11 +157,11 @@ fn write(value: &Value, json: &mut String) {
             }
             json.push(']');
         }
-        Value::Object(members) => {
+        JqValue::Object(members) => {
             json.push('{');
             for (position, (key, member)) in members.iter().enumerate() {
                 json.extend((position > 0).then_some(','));
-                write(&Value::String(key.clone()), json);
+                write(&JqValue::String(key.clone()), json);
                 json.push(':');
                 write(member, json);
             }

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use api_firehose::formats::Query;
+use api_firehose::formats::PartitionQuery;
 
 mod evaluator;
 mod functions;
@@ -17,49 +17,53 @@ mod pattern;
 mod time;
 mod value;
 
-use evaluator::Term;
-use value::{Budget, Stop, Value};
+use evaluator::JqTerm;
+use value::{JqBudget, JqError, JqValue};
 
-pub(crate) struct Program {
-    term: Term,
+pub(crate) struct JqProgram {
+    term: JqTerm,
     names: Vec<String>,
 }
 
-impl Program {
-    pub(crate) fn new(expression: &str) -> Result<Program, String> {
+impl JqProgram {
+    pub(crate) fn new(expression: &str) -> Result<JqProgram, String> {
         let rejected = |reason: &str| format!("The JQ expression {reason}.");
         let term = parser::parse(expression).map_err(|reason| rejected(&reason))?;
         let names = names(&term)
             .ok_or_else(|| rejected("must end in an object with fixed keys, such as {id: .id}"))?;
-        Ok(Program { term, names })
+        Ok(JqProgram { term, names })
     }
 }
 
-fn names(term: &Term) -> Option<Vec<String>> {
+fn names(term: &JqTerm) -> Option<Vec<String>> {
     match term {
-        Term::Pipe(_, last) | Term::Bind(_, last) => names(last),
-        Term::Object(members) => Some(members.iter().map(|(key, _)| key.to_string()).collect()),
+        JqTerm::Pipe(_, last) | JqTerm::Bind(_, last) => names(last),
+        JqTerm::Object(members) => Some(members.iter().map(|(key, _)| key.to_string()).collect()),
         _ => None,
     }
 }
 
-impl Query for Program {
+impl PartitionQuery for JqProgram {
     fn names(&self) -> Vec<String> {
         self.names.clone()
     }
 
     fn keys(&self, record: &[u8]) -> Result<BTreeMap<String, String>, String> {
-        let input = json::parse(record, &mut Budget::unlimited())
+        let input = json::parse(record, &mut JqBudget::unlimited())
             .map_err(|_| "The record is not one JSON value.")?;
-        let members = match evaluator::run(&self.term, &input, Budget::for_record(record)) {
-            Ok(Value::Object(members)) => members,
-            Err(Stop::Error(reason)) => return Err(format!("The JQ expression failed: {reason}.")),
-            Err(Stop::Limit) => return Err("The JQ expression needs too much work.".to_owned()),
+        let members = match evaluator::run(&self.term, &input, JqBudget::for_record(record)) {
+            Ok(JqValue::Object(members)) => members,
+            Err(JqError::Error(reason)) => {
+                return Err(format!("The JQ expression failed: {reason}."));
+            }
+            Err(JqError::Limit) => return Err("The JQ expression needs too much work.".to_owned()),
             _ => return Err("The JQ expression has no result.".to_owned()),
         };
         let keys = members.iter().map(|(name, value)| match value {
-            Value::Bool(_) | Value::String(_) => Ok((name.to_string(), json::text(value))),
-            Value::Number(number) if !number.is_nan() => Ok((name.to_string(), json::text(value))),
+            JqValue::Bool(_) | JqValue::String(_) => Ok((name.to_string(), json::text(value))),
+            JqValue::Number(number) if !number.is_nan() => {
+                Ok((name.to_string(), json::text(value)))
+            }
             _ => Err(format!("The partition key {name} is not a string, a number or a boolean.")),
         });
         keys.collect()

@@ -2,10 +2,10 @@
 //!
 //! What jq 1.6 rejects is rejected here too, such as `{a: .b // 1}` or an `if` without `else`.
 
-use super::evaluator::Term;
-use super::functions::{self, Function};
-use super::pattern::Pattern;
-use super::value::{Budget, Value};
+use super::evaluator::JqTerm;
+use super::functions::{self, JqFunction};
+use super::pattern::JqRegex;
+use super::value::{JqBudget, JqValue};
 use super::{json, time};
 
 /// AWS's limit for a processor's parameter.
@@ -38,10 +38,10 @@ const ALTERNATIVE: u8 = 2;
 const COMPARISON: u8 = 5;
 const PRODUCT: u8 = 7;
 const TRY: u8 = 9;
-const NULL: Term = Term::Literal(Value::Null);
+const NULL: JqTerm = JqTerm::Literal(JqValue::Null);
 
 /// An error continues "The JQ expression".
-type Parsed<T = Term> = Result<T, String>;
+type Parsed<T = JqTerm> = Result<T, String>;
 
 pub(super) fn parse(expression: &str) -> Parsed {
     if expression.len() > EXPRESSION_BYTES_MAX {
@@ -67,7 +67,7 @@ impl<'a> Parser<'a> {
     fn expression(&mut self, precedence_min: u8) -> Parsed {
         let mut left = self.nested(Self::operand)?;
         while precedence_min < TRY && self.take_question_mark()? {
-            left = Term::Try(left.into());
+            left = JqTerm::Try(left.into());
         }
         let mut previous = 0;
         while let Some((symbol, precedence)) =
@@ -90,7 +90,7 @@ impl<'a> Parser<'a> {
         if self.take("-") {
             return apply("negation", self.expression(PRODUCT)?, NULL);
         } else if self.take("try") {
-            return Ok(Term::Try(self.expression(TRY)?.into()));
+            return Ok(JqTerm::Try(self.expression(TRY)?.into()));
         } else if self.take("if") {
             return self.conditional();
         }
@@ -105,7 +105,7 @@ impl<'a> Parser<'a> {
         let body = self.expression(PIPE)?;
         self.variables.pop();
         self.forbid_comma()?;
-        Ok(Term::Bind(term.into(), body.into()))
+        Ok(JqTerm::Bind(term.into(), body.into()))
     }
 
     fn conditional(&mut self) -> Parsed {
@@ -118,11 +118,11 @@ impl<'a> Parser<'a> {
             self.expect("else")?;
             self.enclosed("end")?
         };
-        Ok(Term::If([condition, then, otherwise].into()))
+        Ok(JqTerm::If([condition, then, otherwise].into()))
     }
 
     fn path(&mut self) -> Parsed {
-        let mut term = if self.is_field_next() { Term::Identity } else { self.primary()? };
+        let mut term = if self.is_field_next() { JqTerm::Identity } else { self.primary()? };
         loop {
             let key = if self.is_field_next() {
                 self.field()?
@@ -148,7 +148,7 @@ impl<'a> Parser<'a> {
             return Err(self.unexpected());
         }
         self.rest = &self.rest[1 + name.len()..];
-        if name.is_empty() { self.string() } else { Ok(Term::Literal(Value::string(name))) }
+        if name.is_empty() { self.string() } else { Ok(JqTerm::Literal(JqValue::string(name))) }
     }
 
     fn subscript(&mut self) -> Parsed {
@@ -162,7 +162,7 @@ impl<'a> Parser<'a> {
         }
         self.expect(":")?;
         let end = if !is_open && self.take("]") { NULL } else { self.enclosed("]")? };
-        Ok(Term::Object(vec![("start".into(), start), ("end".into(), end)]))
+        Ok(JqTerm::Object(vec![("start".into(), start), ("end".into(), end)]))
     }
 
     fn primary(&mut self) -> Parsed {
@@ -170,9 +170,9 @@ impl<'a> Parser<'a> {
         if !digits.is_empty() && digits != "." {
             let value = digits.parse().map_err(|_| self.unexpected())?;
             self.rest = &self.rest[digits.len()..];
-            Ok(Term::Literal(Value::Number(value)))
+            Ok(JqTerm::Literal(JqValue::Number(value)))
         } else if self.take(".") {
-            Ok(Term::Identity)
+            Ok(JqTerm::Identity)
         } else if self.is_next("\"") {
             self.string()
         } else if self.take("(") {
@@ -184,7 +184,7 @@ impl<'a> Parser<'a> {
         } else if self.take("$") {
             let name = self.name()?;
             let position = self.variables.iter().rposition(|own| *own == name);
-            position.map(Term::Variable).ok_or(format!("has the undefined variable ${name}"))
+            position.map(JqTerm::Variable).ok_or(format!("has the undefined variable ${name}"))
         } else {
             self.call()
         }
@@ -217,7 +217,7 @@ impl<'a> Parser<'a> {
                 break;
             }
         }
-        self.expect("]").map(|()| Term::Array(elements))
+        self.expect("]").map(|()| JqTerm::Array(elements))
     }
 
     fn object(&mut self) -> Parsed {
@@ -229,10 +229,10 @@ impl<'a> Parser<'a> {
             let key = match name {
                 "" if self.is_next("\"") => self.string()?,
                 "" if !self.is_next("(") => return Err(self.unexpected()),
-                "" => Term::Empty,
-                _ => Term::Literal(Value::string(name)),
+                "" => JqTerm::Empty,
+                _ => JqTerm::Literal(JqValue::string(name)),
             };
-            let Term::Literal(Value::String(text)) = &key else {
+            let JqTerm::Literal(JqValue::String(text)) = &key else {
                 return Err(unsupported("a computed key"));
             };
             let text = text.clone();
@@ -241,14 +241,14 @@ impl<'a> Parser<'a> {
             } else if is_keyword(name) {
                 return Err(self.unexpected());
             } else {
-                apply(".[]", Term::Identity, key)?
+                apply(".[]", JqTerm::Identity, key)?
             };
             members.push((text, value));
             if !self.is_next("}") && !self.take(",") {
                 return Err(self.unexpected() + ". A member with an operator needs parentheses");
             }
         }
-        Ok(Term::Object(members))
+        Ok(JqTerm::Object(members))
     }
 
     fn member(&mut self) -> Parsed {
@@ -266,13 +266,16 @@ impl<'a> Parser<'a> {
     /// As in jq, interpolation is a chain of additions.
     fn string(&mut self) -> Parsed {
         self.expect("\"")?;
-        let mut term = Term::Literal(Value::string(self.text()?));
+        let mut term = JqTerm::Literal(JqValue::string(self.text()?));
         while let Some(rest) = self.rest.strip_prefix("\\(") {
             self.rest = rest;
             self.count()?;
             let inner = apply("tostring/0", self.enclosed(")")?, NULL)?;
-            term =
-                apply("+", apply("+", term, inner)?, Term::Literal(Value::string(self.text()?)))?;
+            term = apply(
+                "+",
+                apply("+", term, inner)?,
+                JqTerm::Literal(JqValue::string(self.text()?)),
+            )?;
         }
         self.expect("\"").map(|()| term)
     }
@@ -370,26 +373,28 @@ impl<'a> Parser<'a> {
     }
 }
 
-fn binary(symbol: &str, left: Term, right: Term) -> Parsed {
-    let constant = |value| Term::Literal(Value::Bool(value));
-    let truth = |term| Term::If([term, constant(true), constant(false)].into());
+fn binary(symbol: &str, left: JqTerm, right: JqTerm) -> Parsed {
+    let constant = |value| JqTerm::Literal(JqValue::Bool(value));
+    let truth = |term| JqTerm::If([term, constant(true), constant(false)].into());
     Ok(match (symbol, left, right) {
-        ("|", Term::Identity, other) | ("|", other, Term::Identity) => other,
-        ("|", left, right) => Term::Pipe(left.into(), right.into()),
-        ("//", left, right) => Term::Alternative(left.into(), right.into()),
-        ("or", left, right) => Term::If([left, constant(true), truth(right)].into()),
-        ("and", left, right) => Term::If([left, truth(right), constant(false)].into()),
-        ("+", Term::Literal(Value::Null), constant @ Term::Literal(_))
-        | ("+", constant @ Term::Literal(_), Term::Literal(Value::Null)) => constant,
+        ("|", JqTerm::Identity, other) | ("|", other, JqTerm::Identity) => other,
+        ("|", left, right) => JqTerm::Pipe(left.into(), right.into()),
+        ("//", left, right) => JqTerm::Alternative(left.into(), right.into()),
+        ("or", left, right) => JqTerm::If([left, constant(true), truth(right)].into()),
+        ("and", left, right) => JqTerm::If([left, truth(right), constant(false)].into()),
+        ("+", JqTerm::Literal(JqValue::Null), constant @ JqTerm::Literal(_))
+        | ("+", constant @ JqTerm::Literal(_), JqTerm::Literal(JqValue::Null)) => constant,
         // jq computes with constants while it parses, by other rules for infinity and NaN.
         (
             "+" | "-" | "*" | "/",
-            Term::Literal(a @ Value::Number(_)),
-            Term::Literal(b @ Value::Number(_)),
+            JqTerm::Literal(a @ JqValue::Number(_)),
+            JqTerm::Literal(b @ JqValue::Number(_)),
         ) => {
-            let function = functions::named(symbol).ok_or_else(|| unsupported(symbol))?.1;
-            match function.call(&a, &b, &mut Budget::unlimited()) {
-                Ok(Value::Number(own)) if own.is_finite() => Term::Literal(Value::Number(own)),
+            let function = functions::by_name(symbol).ok_or_else(|| unsupported(symbol))?.1;
+            match function.call(&a, &b, &mut JqBudget::unlimited()) {
+                Ok(JqValue::Number(own)) if own.is_finite() => {
+                    JqTerm::Literal(JqValue::Number(own))
+                }
                 _ => return Err("has a constant that divides by zero or overflows".to_owned()),
             }
         }
@@ -397,42 +402,43 @@ fn binary(symbol: &str, left: Term, right: Term) -> Parsed {
     })
 }
 
-fn call(name: &str, mut arguments: Vec<Term>) -> Parsed {
+fn call(name: &str, mut arguments: Vec<JqTerm>) -> Parsed {
     let signature = format!("{name}/{}", arguments.len());
     let literal = |position: usize| match &arguments[position] {
-        Term::Literal(Value::String(text)) => Ok(text.clone()),
+        JqTerm::Literal(JqValue::String(text)) => Ok(text.clone()),
         _ => Err(unsupported(&format!("a computed argument of {name}"))),
     };
     let pattern = || {
         let text = literal(0)?;
-        Pattern::new(&text).ok_or_else(|| unsupported(&format!("the pattern `{text:.100}`")))
+        JqRegex::new(&text).ok_or_else(|| unsupported(&format!("the pattern `{text:.100}`")))
     };
-    let on_input =
-        |name, function, argument| Term::Apply(name, function, [Term::Identity, argument].into());
+    let on_input = |name, function, argument| {
+        JqTerm::Apply(name, function, [JqTerm::Identity, argument].into())
+    };
     Ok(match signature.as_str() {
         "null/0" => NULL,
-        "true/0" | "false/0" => Term::Literal(Value::Bool(name == "true")),
-        "empty/0" => Term::Empty,
-        "select/1" => Term::If([arguments.remove(0), Term::Identity, Term::Empty].into()),
-        "todateiso8601/0" => apply("todate/0", Term::Identity, NULL)?,
-        "fromdateiso8601/0" => apply("fromdate/0", Term::Identity, NULL)?,
-        "test/1" => on_input("test/1", Function::Test(pattern()?), NULL),
-        "capture/1" => on_input("capture/1", Function::Capture(pattern()?), NULL),
+        "true/0" | "false/0" => JqTerm::Literal(JqValue::Bool(name == "true")),
+        "empty/0" => JqTerm::Empty,
+        "select/1" => JqTerm::If([arguments.remove(0), JqTerm::Identity, JqTerm::Empty].into()),
+        "todateiso8601/0" => apply("todate/0", JqTerm::Identity, NULL)?,
+        "fromdateiso8601/0" => apply("fromdate/0", JqTerm::Identity, NULL)?,
+        "test/1" => on_input("test/1", JqFunction::Test(pattern()?), NULL),
+        "capture/1" => on_input("capture/1", JqFunction::Capture(pattern()?), NULL),
         "sub/2" | "gsub/2" => {
-            let function = Function::Sub { pattern: pattern()?, is_global: name == "gsub" };
-            on_input("a substitution", function, Term::Literal(Value::String(literal(1)?)))
+            let function = JqFunction::Sub { pattern: pattern()?, is_global: name == "gsub" };
+            on_input("a substitution", function, JqTerm::Literal(JqValue::String(literal(1)?)))
         }
         "strftime/1" | "strptime/1" => match time::unsupported(&literal(0)?, name == "strptime") {
             Some(part) => return Err(unsupported(&format!("{part} in {name}"))),
-            None => apply(&signature, Term::Identity, arguments.remove(0))?,
+            None => apply(&signature, JqTerm::Identity, arguments.remove(0))?,
         },
-        _ => apply(&signature, Term::Identity, arguments.pop().unwrap_or(NULL))?,
+        _ => apply(&signature, JqTerm::Identity, arguments.pop().unwrap_or(NULL))?,
     })
 }
 
-fn apply(signature: &str, first: Term, second: Term) -> Parsed {
-    let (name, function) = functions::named(signature).ok_or_else(|| unsupported(signature))?;
-    Ok(Term::Apply(name, function, [first, second].into()))
+fn apply(signature: &str, first: JqTerm, second: JqTerm) -> Parsed {
+    let (name, function) = functions::by_name(signature).ok_or_else(|| unsupported(signature))?;
+    Ok(JqTerm::Apply(name, function, [first, second].into()))
 }
 
 fn skip_space(mut text: &str) -> &str {
@@ -473,6 +479,6 @@ fn is_keyword(name: &str) -> bool {
     KEYWORDS.split(' ').any(|keyword| keyword == name)
 }
 
-fn unsupported(what: &str) -> String {
-    format!("uses {what}, which is not supported")
+fn unsupported(feature: &str) -> String {
+    format!("uses {feature}, which is not supported")
 }

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use icu_properties::CodePointMapData;
 use icu_properties::props::{GeneralCategory, GeneralCategoryGroup};
 
-use super::value::{Budget, Members, Outcome, Stop, Value};
+use super::value::{JqBudget, JqError, JqObject, JqResult, JqValue};
 
 /// A counted repetition copies its steps.
 const STEPS_MAX: usize = 1_024;
@@ -20,7 +20,7 @@ const DEPTH_MAX: usize = 16;
 /// A fork or a saved position takes memory until the search ends.
 const FORK_COST: usize = 12;
 
-pub(super) struct Pattern {
+pub(super) struct JqRegex {
     steps: Vec<Step>,
     names: Vec<Arc<str>>,
 }
@@ -53,24 +53,24 @@ enum Backtrack {
     Restore { slot: usize, to: Option<usize> },
 }
 
-impl Pattern {
+impl JqRegex {
     /// Returns `None` if the pattern is malformed or unsupported.
-    pub(super) fn new(pattern: &str) -> Option<Pattern> {
+    pub(super) fn new(pattern: &str) -> Option<JqRegex> {
         let mut compiler = Compiler { rest: pattern.chars().peekable(), names: Vec::new() };
         let (steps, _) = compiler.alternatives(0)?;
-        compiler.rest.next().is_none().then_some(Pattern { steps, names: compiler.names })
+        compiler.rest.next().is_none().then_some(JqRegex { steps, names: compiler.names })
     }
 
-    pub(super) fn capture(&self, text: &str, budget: &mut Budget) -> Outcome {
-        let (range, slots) = self.find(text, budget)?.ok_or(Stop::Empty)?;
-        let mut members = Members::new();
+    pub(super) fn capture(&self, text: &str, budget: &mut JqBudget) -> JqResult {
+        let (range, slots) = self.find(text, budget)?.ok_or(JqError::Empty)?;
+        let mut members = JqObject::new();
         // An empty match has no groups in jq 1.6.
         for (name, ends) in self.names.iter().zip(slots.chunks(2)).filter(|_| !range.is_empty()) {
             let group = ends[0].zip(ends[1]).and_then(|(start, end)| text.get(start..end));
             budget.spend(group.map_or(0, str::len), 1)?;
-            members.insert(name.clone(), group.map_or(Value::Null, Value::string));
+            members.insert(name.clone(), group.map_or(JqValue::Null, JqValue::string));
         }
-        Ok(Value::Object(members.into()))
+        Ok(JqValue::Object(members.into()))
     }
 
     /// jq searches the rest as a new string. So `^` matches again, and an empty match at the start
@@ -80,8 +80,8 @@ impl Pattern {
         mut rest: &str,
         new: &str,
         is_global: bool,
-        budget: &mut Budget,
-    ) -> Outcome {
+        budget: &mut JqBudget,
+    ) -> JqResult {
         let mut text = String::new();
         while let Some((range, _)) = self.find(rest, budget)? {
             budget.spend(1, FORK_COST + new.len())?;
@@ -91,11 +91,11 @@ impl Pattern {
                 break;
             }
         }
-        Ok(Value::string(text + rest))
+        Ok(JqValue::string(text + rest))
     }
 
     /// The first match, and the ends of its named groups.
-    pub(super) fn find(&self, text: &str, budget: &mut Budget) -> Outcome<Option<Match>> {
+    pub(super) fn find(&self, text: &str, budget: &mut JqBudget) -> JqResult<Option<Match>> {
         budget.spend(self.names.len(), FORK_COST)?;
         let (mut slots, mut tried) = (vec![None; 2 * self.names.len()], BTreeSet::new());
         let mut stack = Vec::new();

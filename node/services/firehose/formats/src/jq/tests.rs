@@ -4,8 +4,8 @@ use super::*;
 
 const RECORD: &str = r#"{"id": 7, "at": "2019-08-09T20:20:27.5Z"}"#;
 
-fn program(expression: &str) -> Result<Program, String> {
-    Program::new(&format!("{{k: ({expression})}}"))
+fn program(expression: &str) -> Result<JqProgram, String> {
+    JqProgram::new(&format!("{{k: ({expression})}}"))
 }
 
 fn key(expression: &str, record: &str) -> Result<String, String> {
@@ -14,7 +14,7 @@ fn key(expression: &str, record: &str) -> Result<String, String> {
 
 #[test]
 fn the_last_object_names_the_keys() {
-    assert_eq!(Program::new(r#".a | {b, "c d": .e} # why"#).unwrap().names(), ["b", "c d"]);
+    assert_eq!(JqProgram::new(r#".a | {b, "c d": .e} # why"#).unwrap().names(), ["b", "c d"]);
 }
 
 #[test]

@@ -5,7 +5,7 @@
 
 use chrono::{Datelike, NaiveDate};
 
-use super::value::{Outcome, Stop, Value, c_string, truncate};
+use super::value::{JqError, JqResult, JqValue, c_string, truncate};
 
 pub(super) const ISO_8601: &str = "%Y-%m-%dT%H:%M:%SZ";
 const SHORTHANDS: [(char, &str); 5] =
@@ -72,23 +72,23 @@ pub(super) fn unsupported(format: &str, is_parsed: bool) -> Option<String> {
     })
 }
 
-pub(super) fn gmtime(seconds: f64) -> Outcome {
+pub(super) fn gmtime(seconds: f64) -> JqResult {
     let mut numbers = fields_at(truncate(seconds, 64))?.map(|field| field as f64);
     numbers[SECOND] += seconds - seconds.floor();
-    Ok(Value::array(numbers.map(Value::Number)))
+    Ok(JqValue::array(numbers.map(JqValue::Number)))
 }
 
-pub(super) fn mktime(date: &Value) -> Outcome {
+pub(super) fn mktime(date: &JqValue) -> JqResult {
     match seconds(&fields_of(date)?) {
         // C reports an error as -1.
-        -2 | -1 => Err(Stop::Invalid),
-        seconds => Ok(Value::Number(seconds as f64)),
+        -2 | -1 => Err(JqError::Invalid),
+        seconds => Ok(JqValue::Number(seconds as f64)),
     }
 }
 
-pub(super) fn strftime(date: &Value, format: &str) -> Outcome {
+pub(super) fn strftime(date: &JqValue, format: &str) -> JqResult {
     let fields = match date {
-        Value::Number(seconds) => fields_of(&gmtime(*seconds)?)?,
+        JqValue::Number(seconds) => fields_of(&gmtime(*seconds)?)?,
         _ => fields_of(date)?,
     };
     let parts = items(format).into_iter().map(|item| match item {
@@ -99,9 +99,9 @@ pub(super) fn strftime(date: &Value, format: &str) -> Outcome {
     let text: String = parts.collect();
     // This is the size of jq's buffer.
     if (1..format.len() + 100).contains(&text.len()) {
-        Ok(Value::string(text))
+        Ok(JqValue::string(text))
     } else {
-        Err(Stop::Invalid)
+        Err(JqError::Invalid)
     }
 }
 
@@ -152,14 +152,14 @@ fn iso_week(fields: &Fields) -> (i64, i64) {
     (year, days / 7 + 1)
 }
 
-pub(super) fn strptime(text: &str, format: &str) -> Outcome {
+pub(super) fn strptime(text: &str, format: &str) -> JqResult {
     // jq starts with an impossible weekday and day of the year.
     let (mut fields, mut rest) = ([1900, 0, 0, 0, 0, 0, 8, 367], c_string(text));
     let (mut seen, mut is_pm) = (String::new(), false);
     for item in items(format) {
         match item {
             Item::Text(letter) if is_space(letter) => rest = rest.trim_start_matches(is_space),
-            Item::Text(letter) => rest = rest.strip_prefix(letter).ok_or(Stop::Invalid)?,
+            Item::Text(letter) => rest = rest.strip_prefix(letter).ok_or(JqError::Invalid)?,
             Item::Directive('p') => is_pm = read_name(&mut rest, "AM PM")? == 1,
             Item::Directive(letter) | Item::Unpadded(letter) => {
                 read_field(letter, &mut rest, &mut fields)?;
@@ -168,7 +168,7 @@ pub(super) fn strptime(text: &str, format: &str) -> Outcome {
         }
     }
     if rest.starts_with(|letter| !is_space(letter)) {
-        return Err(Stop::Invalid);
+        return Err(JqError::Invalid);
     }
     if is_pm && seen.rfind('I') > seen.rfind('H') {
         fields[HOUR] += 12;
@@ -182,11 +182,11 @@ pub(super) fn strptime(text: &str, format: &str) -> Outcome {
             fields[WEEKDAY] = (days(year, month, day) + 4 + shift).rem_euclid(7);
         }
     }
-    let numbers = fields.into_iter().map(|field| Value::Number(field as f64));
-    Ok(Value::array(numbers.chain((!rest.is_empty()).then(|| Value::string(rest)))))
+    let numbers = fields.into_iter().map(|field| JqValue::Number(field as f64));
+    Ok(JqValue::array(numbers.chain((!rest.is_empty()).then(|| JqValue::string(rest)))))
 }
 
-fn read_field(letter: char, rest: &mut &str, fields: &mut Fields) -> Outcome<()> {
+fn read_field(letter: char, rest: &mut &str, fields: &mut Fields) -> JqResult<()> {
     match letter {
         'Y' => fields[YEAR] = read_number(rest, 0, 9_999)?,
         'y' => fields[YEAR] = 1969 + (read_number(rest, 0, 99)? + 31) % 100,
@@ -198,18 +198,20 @@ fn read_field(letter: char, rest: &mut &str, fields: &mut Fields) -> Outcome<()>
         'S' => fields[SECOND] = read_number(rest, 0, 61)?,
         'a' | 'A' => fields[WEEKDAY] = read_name(rest, WEEKDAYS)?,
         'b' | 'B' => fields[MONTH] = read_name(rest, MONTHS)?,
-        's' => *fields = fields_at(read_digits(rest, usize::MAX).parse().or(Err(Stop::Invalid))?)?,
+        's' => {
+            *fields = fields_at(read_digits(rest, usize::MAX).parse().or(Err(JqError::Invalid))?)?
+        }
         // jq reads a zone or an offset, and ignores it.
         'Z' => *rest = rest.trim_start_matches(is_space).trim_start_matches(|own| !is_space(own)),
-        _ => *rest = after_offset(rest.trim_start_matches(is_space)).ok_or(Stop::Invalid)?,
+        _ => *rest = after_offset(rest.trim_start_matches(is_space)).ok_or(JqError::Invalid)?,
     }
     Ok(())
 }
 
 /// It stops before a digit that could only exceed `max`.
-fn read_number(rest: &mut &str, min: i64, max: i64) -> Outcome<i64> {
+fn read_number(rest: &mut &str, min: i64, max: i64) -> JqResult<i64> {
     *rest = rest.trim_start_matches(is_space);
-    let mut number: i64 = read_digits(rest, 1).parse().or(Err(Stop::Invalid))?;
+    let mut number: i64 = read_digits(rest, 1).parse().or(Err(JqError::Invalid))?;
     for _ in 0..max.ilog10() {
         if number * 10 <= max
             && let Ok(digit) = read_digits(rest, 1).parse::<i64>()
@@ -217,7 +219,7 @@ fn read_number(rest: &mut &str, min: i64, max: i64) -> Outcome<i64> {
             number = number * 10 + digit;
         }
     }
-    if (min..=max).contains(&number) { Ok(number) } else { Err(Stop::Invalid) }
+    if (min..=max).contains(&number) { Ok(number) } else { Err(JqError::Invalid) }
 }
 
 fn read_digits<'a>(rest: &mut &'a str, count_max: usize) -> &'a str {
@@ -228,7 +230,7 @@ fn read_digits<'a>(rest: &mut &'a str, count_max: usize) -> &'a str {
 }
 
 /// Reads a name or its first three letters, and returns its position.
-fn read_name(rest: &mut &str, names: &str) -> Outcome<i64> {
+fn read_name(rest: &mut &str, names: &str) -> JqResult<i64> {
     for (position, name) in (0..).zip(names.split(' ')) {
         for form in [name, name.get(..3).unwrap_or(name)] {
             if rest.get(..form.len()).is_some_and(|start| start.eq_ignore_ascii_case(form)) {
@@ -237,7 +239,7 @@ fn read_name(rest: &mut &str, names: &str) -> Outcome<i64> {
             }
         }
     }
-    Err(Stop::Invalid)
+    Err(JqError::Invalid)
 }
 
 fn after_offset(text: &str) -> Option<&str> {
@@ -256,8 +258,8 @@ fn is_space(letter: char) -> bool {
     matches!(letter, ' ' | '\t'..='\r')
 }
 
-fn fields_of(date: &Value) -> Outcome<Fields> {
-    let (numbers, mut fields) = (date.as_slice()?.get(..8).ok_or(Stop::Invalid)?, [0; 8]);
+fn fields_of(date: &JqValue) -> JqResult<Fields> {
+    let (numbers, mut fields) = (date.as_slice()?.get(..8).ok_or(JqError::Invalid)?, [0; 8]);
     for (field, number) in fields.iter_mut().zip(numbers) {
         *field = truncate(number.as_number()?, 32);
     }
@@ -266,11 +268,11 @@ fn fields_of(date: &Value) -> Outcome<Fields> {
     Ok(fields)
 }
 
-fn fields_at(seconds: i64) -> Outcome<Fields> {
+fn fields_at(seconds: i64) -> JqResult<Fields> {
     let (days, time) = (seconds.div_euclid(86_400), seconds.rem_euclid(86_400));
     let date = NaiveDate::from_epoch_days(days.rem_euclid(CYCLE_DAYS) as i32).unwrap_or_default();
     let year = i64::from(date.year()) + 400 * days.div_euclid(CYCLE_DAYS);
-    i32::try_from(year - 1900).or(Err(Stop::Invalid))?;
+    i32::try_from(year - 1900).or(Err(JqError::Invalid))?;
     let [month, day, yearday] = [date.month0(), date.day(), date.ordinal0()].map(i64::from);
     Ok([
         year,

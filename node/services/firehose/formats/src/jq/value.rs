@@ -14,28 +14,28 @@ const BUDGET_BASE: usize = 256 << 10;
 const BUDGET_PER_BYTE: usize = 64;
 const BUDGET_MAX: usize = 16 << 20;
 
-pub(super) type Members = IndexMap<Arc<str>, Value>;
-pub(super) type Outcome<T = Value> = Result<T, Stop>;
+pub(super) type JqObject = IndexMap<Arc<str>, JqValue>;
+pub(super) type JqResult<T = JqValue> = Result<T, JqError>;
 
 #[derive(Clone)]
-pub(super) enum Value {
+pub(super) enum JqValue {
     Null,
     Bool(bool),
     Number(f64),
     String(Arc<str>),
-    Array(Elements),
-    Object(Arc<Members>),
+    Array(JqArray),
+    Object(Arc<JqObject>),
 }
 
 /// An array. Its slices share its storage.
 #[derive(Clone)]
-pub(super) struct Elements {
-    storage: Arc<Vec<Value>>,
+pub(super) struct JqArray {
+    storage: Arc<Vec<JqValue>>,
     range: Range<usize>,
 }
 
 /// Why a term has no value.
-pub(super) enum Stop {
+pub(super) enum JqError {
     Empty,
     /// An operation cannot take its operands. The evaluator turns this into an `Error`.
     Invalid,
@@ -45,36 +45,36 @@ pub(super) enum Stop {
 }
 
 /// The work that is left for one record. A unit is about one byte that is read or allocated.
-pub(super) struct Budget(usize);
+pub(super) struct JqBudget(usize);
 
-impl Budget {
-    pub(super) fn for_record(record: &[u8]) -> Budget {
-        Budget((BUDGET_BASE + BUDGET_PER_BYTE * record.len()).min(BUDGET_MAX))
+impl JqBudget {
+    pub(super) fn for_record(record: &[u8]) -> JqBudget {
+        JqBudget((BUDGET_BASE + BUDGET_PER_BYTE * record.len()).min(BUDGET_MAX))
     }
 
-    pub(super) fn unlimited() -> Budget {
-        Budget(usize::MAX)
+    pub(super) fn unlimited() -> JqBudget {
+        JqBudget(usize::MAX)
     }
 
-    pub(super) fn spend(&mut self, count: usize, cost: usize) -> Outcome<()> {
-        self.0 = self.0.checked_sub(count.saturating_mul(cost)).ok_or(Stop::Limit)?;
+    pub(super) fn spend(&mut self, count: usize, cost: usize) -> JqResult<()> {
+        self.0 = self.0.checked_sub(count.saturating_mul(cost)).ok_or(JqError::Limit)?;
         Ok(())
     }
 
     /// Pays for one pass over a value, and returns the cost. A shared part counts each time.
-    pub(super) fn read(&mut self, value: &Value) -> Outcome<usize> {
+    pub(super) fn read(&mut self, value: &JqValue) -> JqResult<usize> {
         let before = self.0;
         self.visit(value, 0)?;
         Ok(before - self.0)
     }
 
-    fn visit(&mut self, value: &Value, depth: usize) -> Outcome<()> {
+    fn visit(&mut self, value: &JqValue, depth: usize) -> JqResult<()> {
         self.spend(1, VALUE_COST)?;
         match value {
-            _ if depth > DEPTH_MAX => Err(Stop::Limit),
-            Value::String(text) => self.spend(text.len(), 1),
-            Value::Array(all) => all.iter().try_for_each(|own| self.visit(own, depth + 1)),
-            Value::Object(members) => members.iter().try_for_each(|(key, own)| {
+            _ if depth > DEPTH_MAX => Err(JqError::Limit),
+            JqValue::String(text) => self.spend(text.len(), 1),
+            JqValue::Array(all) => all.iter().try_for_each(|own| self.visit(own, depth + 1)),
+            JqValue::Object(members) => members.iter().try_for_each(|(key, own)| {
                 self.spend(key.len(), 1)?;
                 self.visit(own, depth + 1)
             }),
@@ -83,58 +83,58 @@ impl Budget {
     }
 }
 
-impl Value {
-    pub(super) fn string(text: impl Into<Arc<str>>) -> Value {
-        Value::String(text.into())
+impl JqValue {
+    pub(super) fn string(text: impl Into<Arc<str>>) -> JqValue {
+        JqValue::String(text.into())
     }
 
-    pub(super) fn array(elements: impl IntoIterator<Item = Value>) -> Value {
+    pub(super) fn array(elements: impl IntoIterator<Item = JqValue>) -> JqValue {
         let storage: Arc<Vec<_>> = Arc::new(elements.into_iter().collect());
-        Value::Array(Elements { range: 0..storage.len(), storage })
+        JqValue::Array(JqArray { range: 0..storage.len(), storage })
     }
 
     pub(super) fn is_true(&self) -> bool {
-        !matches!(self, Value::Null | Value::Bool(false))
+        !matches!(self, JqValue::Null | JqValue::Bool(false))
     }
 
-    pub(super) fn as_str(&self) -> Outcome<&str> {
-        if let Value::String(text) = self { Ok(text) } else { Err(Stop::Invalid) }
+    pub(super) fn as_str(&self) -> JqResult<&str> {
+        if let JqValue::String(text) = self { Ok(text) } else { Err(JqError::Invalid) }
     }
 
-    pub(super) fn as_number(&self) -> Outcome<f64> {
-        if let Value::Number(number) = self { Ok(*number) } else { Err(Stop::Invalid) }
+    pub(super) fn as_number(&self) -> JqResult<f64> {
+        if let JqValue::Number(number) = self { Ok(*number) } else { Err(JqError::Invalid) }
     }
 
-    pub(super) fn as_slice(&self) -> Outcome<&[Value]> {
-        if let Value::Array(elements) = self { Ok(elements) } else { Err(Stop::Invalid) }
+    pub(super) fn as_slice(&self) -> JqResult<&[JqValue]> {
+        if let JqValue::Array(elements) = self { Ok(elements) } else { Err(JqError::Invalid) }
     }
 
     /// The rank in the order of values, and the name of the type.
     pub(super) fn kind(&self) -> (u8, &'static str) {
         match self {
-            Value::Null => (0, "null"),
-            Value::Bool(value) => (1 + u8::from(*value), "boolean"),
-            Value::Number(_) => (3, "number"),
-            Value::String(_) => (4, "string"),
-            Value::Array(_) => (5, "array"),
-            Value::Object(_) => (6, "object"),
+            JqValue::Null => (0, "null"),
+            JqValue::Bool(value) => (1 + u8::from(*value), "boolean"),
+            JqValue::Number(_) => (3, "number"),
+            JqValue::String(_) => (4, "string"),
+            JqValue::Array(_) => (5, "array"),
+            JqValue::Object(_) => (6, "object"),
         }
     }
 
     /// NaN is below all numbers. `nans` is the order of two NaNs, which for `<` is `Less`.
-    pub(super) fn compare(&self, other: &Value, nans: Ordering) -> Ordering {
+    pub(super) fn compare(&self, other: &JqValue, nans: Ordering) -> Ordering {
         match (self, other) {
-            (Value::Number(a), Value::Number(b)) => {
+            (JqValue::Number(a), JqValue::Number(b)) => {
                 let by_nan =
                     || if a.is_nan() == b.is_nan() { nans } else { b.is_nan().cmp(&a.is_nan()) };
                 a.partial_cmp(b).unwrap_or_else(by_nan)
             }
-            (Value::String(a), Value::String(b)) => a.cmp(b),
-            (Value::Array(a), Value::Array(b)) => {
+            (JqValue::String(a), JqValue::String(b)) => a.cmp(b),
+            (JqValue::Array(a), JqValue::Array(b)) => {
                 let mut orders = a.iter().zip(b.iter()).map(|(a, b)| a.compare(b, nans));
                 orders.find(|order| order.is_ne()).unwrap_or(a.len().cmp(&b.len()))
             }
-            (Value::Object(a), Value::Object(b)) => {
+            (JqValue::Object(a), JqValue::Object(b)) => {
                 let keys = sorted_keys(a);
                 keys.cmp(&sorted_keys(b)).then_with(|| {
                     let mut orders = keys.iter().map(|key| a[*key].compare(&b[*key], nans));
@@ -146,35 +146,35 @@ impl Value {
     }
 }
 
-impl PartialEq for Value {
-    fn eq(&self, other: &Value) -> bool {
+impl PartialEq for JqValue {
+    fn eq(&self, other: &JqValue) -> bool {
         match (self, other) {
             // In jq 1.6, two slices of one array are equal if their lengths are.
-            (Value::Array(a), Value::Array(b)) => {
+            (JqValue::Array(a), JqValue::Array(b)) => {
                 a.len() == b.len() && (Arc::ptr_eq(&a.storage, &b.storage) || **a == **b)
             }
-            (Value::Object(a), Value::Object(b)) => Arc::ptr_eq(a, b) || a == b,
+            (JqValue::Object(a), JqValue::Object(b)) => Arc::ptr_eq(a, b) || a == b,
             _ => self.compare(other, Ordering::Less).is_eq(),
         }
     }
 }
 
-impl Elements {
-    pub(super) fn slice(&self, range: Range<usize>) -> Elements {
+impl JqArray {
+    pub(super) fn slice(&self, range: Range<usize>) -> JqArray {
         let start = self.range.start;
-        Elements { storage: self.storage.clone(), range: start + range.start..start + range.end }
+        JqArray { storage: self.storage.clone(), range: start + range.start..start + range.end }
     }
 }
 
-impl Deref for Elements {
-    type Target = [Value];
+impl Deref for JqArray {
+    type Target = [JqValue];
 
-    fn deref(&self) -> &[Value] {
+    fn deref(&self) -> &[JqValue] {
         &self.storage[self.range.clone()]
     }
 }
 
-pub(super) fn sorted_keys(members: &Members) -> Vec<&Arc<str>> {
+pub(super) fn sorted_keys(members: &JqObject) -> Vec<&Arc<str>> {
     let mut keys: Vec<_> = members.keys().collect();
     keys.sort();
     keys

@@ -16,7 +16,7 @@ use rustc_hash::FxHashMap;
 
 /// A Hive type, without the types inside it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum HiveType {
     Boolean,
     Integer {
         bits: u8,
@@ -40,11 +40,11 @@ pub(super) enum Kind {
     Struct,
 }
 
-pub(super) struct Column {
+pub(super) struct HiveColumn {
     pub name: String,
-    pub kind: Kind,
+    pub kind: HiveType,
     /// An array's elements, a map's keys and values, or a struct's fields.
-    pub children: Vec<Column>,
+    pub children: Vec<HiveColumn>,
     /// The positions of a struct's fields by JSON key. Several fields may read one key.
     pub positions: FxHashMap<String, Vec<usize>>,
     /// The contents of strings and binary values.
@@ -55,9 +55,9 @@ pub(super) struct Column {
     valid: Vec<bool>,
 }
 
-impl Column {
-    pub(super) fn new(name: &str, kind: Kind, children: Vec<Column>) -> Column {
-        Column {
+impl HiveColumn {
+    pub(super) fn new(name: &str, kind: HiveType, children: Vec<HiveColumn>) -> HiveColumn {
+        HiveColumn {
             name: name.to_owned(),
             kind,
             children,
@@ -80,7 +80,7 @@ impl Column {
 
     /// The end of the bytes or children so far.
     pub(super) fn end(&self) -> i128 {
-        self.children.first().map_or(self.bytes.len(), Column::len) as i128
+        self.children.first().map_or(self.bytes.len(), HiveColumn::len) as i128
     }
 
     pub(super) fn value(&self, row: usize) -> Option<i128> {
@@ -103,43 +103,43 @@ impl Column {
     /// Also frees the memory. Otherwise each column would keep the size of its largest batch.
     pub(super) fn clear(&mut self) {
         (self.bytes, self.values, self.valid) = Default::default();
-        self.children.iter_mut().for_each(Column::clear);
+        self.children.iter_mut().for_each(HiveColumn::clear);
     }
 
     pub(super) fn to_arrow(&self) -> Result<ArrayRef, ArrowError> {
         let float = |bits: i128| f64::from_bits(bits as u64);
         Ok(match self.kind {
-            Kind::Boolean => {
+            HiveType::Boolean => {
                 let values = self.values.iter().map(|value| *value != 0).collect();
                 Arc::new(BooleanArray::new(values, self.nulls()))
             }
-            Kind::Integer { bits: 8 } => Arc::new(self.numbers::<Int8Type>(|n| n as i8)),
-            Kind::Integer { bits: 16 } => Arc::new(self.numbers::<Int16Type>(|n| n as i16)),
-            Kind::Integer { bits: 32 } => Arc::new(self.numbers::<Int32Type>(|n| n as i32)),
-            Kind::Integer { .. } => Arc::new(self.numbers::<Int64Type>(|n| n as i64)),
-            Kind::Float => Arc::new(self.numbers::<Float32Type>(|n| float(n) as f32)),
-            Kind::Double => Arc::new(self.numbers::<Float64Type>(float)),
-            Kind::Decimal { precision, scale } => {
+            HiveType::Integer { bits: 8 } => Arc::new(self.numbers::<Int8Type>(|n| n as i8)),
+            HiveType::Integer { bits: 16 } => Arc::new(self.numbers::<Int16Type>(|n| n as i16)),
+            HiveType::Integer { bits: 32 } => Arc::new(self.numbers::<Int32Type>(|n| n as i32)),
+            HiveType::Integer { .. } => Arc::new(self.numbers::<Int64Type>(|n| n as i64)),
+            HiveType::Float => Arc::new(self.numbers::<Float32Type>(|n| float(n) as f32)),
+            HiveType::Double => Arc::new(self.numbers::<Float64Type>(float)),
+            HiveType::Decimal { precision, scale } => {
                 let numbers = self.numbers::<Decimal128Type>(|n| n);
                 Arc::new(numbers.with_precision_and_scale(precision, scale as i8)?)
             }
-            Kind::Date => Arc::new(self.numbers::<Date32Type>(|n| n as i32)),
-            Kind::Timestamp => {
+            HiveType::Date => Arc::new(self.numbers::<Date32Type>(|n| n as i32)),
+            HiveType::Timestamp => {
                 Arc::new(self.numbers::<TimestampMicrosecondType>(|n| n as i64).with_timezone_utc())
             }
-            Kind::String { .. } => Arc::new(StringArray::try_from_binary(self.binary()?)?),
-            Kind::Binary => Arc::new(self.binary()?),
-            Kind::Array => {
+            HiveType::String { .. } => Arc::new(StringArray::try_from_binary(self.binary()?)?),
+            HiveType::Binary => Arc::new(self.binary()?),
+            HiveType::Array => {
                 let elements = self.children[0].to_arrow()?;
                 let field = Field::new("element", elements.data_type().clone(), true).into();
                 Arc::new(ListArray::try_new(field, self.offsets(), elements, self.nulls())?)
             }
-            Kind::Map => {
+            HiveType::Map => {
                 let entries = self.fields(None)?;
                 let field = Field::new("key_value", entries.data_type().clone(), false).into();
                 Arc::new(MapArray::try_new(field, self.offsets(), entries, self.nulls(), false)?)
             }
-            Kind::Struct => Arc::new(self.fields(self.nulls())?),
+            HiveType::Struct => Arc::new(self.fields(self.nulls())?),
         })
     }
 
@@ -147,7 +147,7 @@ impl Column {
         let (mut fields, mut arrays) = (Vec::new(), Vec::new());
         for child in &self.children {
             let array = child.to_arrow()?;
-            let is_key = self.kind == Kind::Map && fields.is_empty();
+            let is_key = self.kind == HiveType::Map && fields.is_empty();
             fields.push(Field::new(&child.name, array.data_type().clone(), !is_key));
             arrays.push(array);
         }

@@ -11,9 +11,9 @@ use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 
-use super::column::{Column, Kind};
+use super::column::{HiveColumn, HiveType};
 use super::scalars;
-use super::times::Timestamps;
+use super::times::TimestampFormats;
 
 /// The most that one record may expand to. Even `{}` makes a null for each field of a struct, and
 /// many columns may read the same key.
@@ -21,24 +21,24 @@ const EXPANDED_BYTES_MAX: usize = 32 << 20;
 
 type Outcome = Result<(), ConversionFailure>;
 
-pub(super) struct Reader {
+pub(super) struct JsonRowReader {
     /// OpenX converts between strings, numbers and lists. Hive does not.
     is_openx: bool,
     lowercases: bool,
     replaces_dots: bool,
-    timestamps: Timestamps,
+    timestamps: TimestampFormats,
     /// The last record's size in the columns. A nested value counts once at each level.
     pub expanded_bytes: usize,
 }
 
-impl Reader {
+impl JsonRowReader {
     /// Also gives the structs in `rows` their JSON keys.
-    pub(super) fn new(rules: &JsonReader, rows: &mut Column) -> Result<Reader, String> {
-        let mut reader = Reader {
+    pub(super) fn new(rules: &JsonReader, rows: &mut HiveColumn) -> Result<JsonRowReader, String> {
+        let mut reader = JsonRowReader {
             is_openx: false,
             lowercases: true,
             replaces_dots: false,
-            timestamps: Timestamps::OpenX,
+            timestamps: TimestampFormats::OpenX,
             expanded_bytes: 0,
         };
         let mut mappings = BTreeMap::new();
@@ -52,19 +52,19 @@ impl Reader {
                 );
             }
             JsonReader::Hive { timestamp_formats } => {
-                if let Some(Column { name, .. }) =
+                if let Some(HiveColumn { name, .. }) =
                     rows.children.iter().find(|own| own.name.contains('.'))
                 {
                     return Err(format!("HiveJsonSerDe allows no period in the column {name}."));
                 }
-                reader.timestamps = Timestamps::hive(timestamp_formats)?
+                reader.timestamps = TimestampFormats::hive(timestamp_formats)?
             }
         }
         reader.index(rows, &mappings);
         Ok(reader)
     }
 
-    fn index(&self, column: &mut Column, mappings: &BTreeMap<String, &str>) {
+    fn index(&self, column: &mut HiveColumn, mappings: &BTreeMap<String, &str>) {
         for (position, child) in column.children.iter_mut().enumerate() {
             let mapped = mappings.get(&child.name.to_lowercase()).copied();
             let key = self.field_key(mapped.unwrap_or(&child.name).into());
@@ -74,7 +74,7 @@ impl Reader {
     }
 
     /// Adds a row for each object in a record. After a failure, the caller truncates `rows`.
-    pub(super) fn read(&mut self, record: &[u8], rows: &mut Column) -> Outcome {
+    pub(super) fn read(&mut self, record: &[u8], rows: &mut HiveColumn) -> Outcome {
         self.expanded_bytes = 0;
         let json = str::from_utf8(record).map_err(parse_error)?;
         if json.trim_ascii().is_empty() {
@@ -87,7 +87,7 @@ impl Reader {
         Ok(())
     }
 
-    fn fields(&mut self, object: Members, column: &mut Column) -> Outcome {
+    fn fields(&mut self, object: Members, column: &mut HiveColumn) -> Outcome {
         let mut values = vec!["null"; column.children.len()];
         for (Text(key), value) in object.0 {
             let positions =
@@ -101,7 +101,7 @@ impl Reader {
     }
 
     /// Adds one well-formed JSON value.
-    fn value(&mut self, json: &str, column: &mut Column) -> Outcome {
+    fn value(&mut self, json: &str, column: &mut HiveColumn) -> Outcome {
         self.expanded_bytes += size_of::<i128>() + json.len();
         if self.expanded_bytes > EXPANDED_BYTES_MAX {
             return Err(malformed(format!(
@@ -110,26 +110,26 @@ impl Reader {
         }
         match (column.kind, json.as_bytes()[0]) {
             (kind, b'n') => {
-                if kind == Kind::Struct {
+                if kind == HiveType::Struct {
                     self.fields(Members(Vec::new()), column)?;
                 }
                 column.push(None);
                 return Ok(());
             }
-            (Kind::Struct, b'{') => self.fields(parse(json)?, column)?,
-            (Kind::Struct, b'[') if self.is_openx => {
+            (HiveType::Struct, b'{') => self.fields(parse(json)?, column)?,
+            (HiveType::Struct, b'[') if self.is_openx => {
                 let mut elements = parse::<Vec<&RawValue>>(json)?.into_iter();
                 for field in &mut column.children {
                     self.value(elements.next().map_or("null", RawValue::get), field)?;
                 }
             }
-            (Kind::Map, b'{') => self.entries(parse(json)?, column)?,
-            (Kind::Array, b'[') => {
+            (HiveType::Map, b'{') => self.entries(parse(json)?, column)?,
+            (HiveType::Array, b'[') => {
                 for element in parse::<Vec<&RawValue>>(json)? {
                     self.value(element.get(), &mut column.children[0])?;
                 }
             }
-            (Kind::Array, _) if self.is_openx => self.value(json, &mut column.children[0])?,
+            (HiveType::Array, _) if self.is_openx => self.value(json, &mut column.children[0])?,
             _ => {
                 return self.scalar(json, column).ok_or_else(|| {
                     malformed(format!(
@@ -144,7 +144,7 @@ impl Reader {
     }
 
     /// The last of equal keys wins, because readers reject a map with duplicates.
-    fn entries(&mut self, object: Members, map: &mut Column) -> Outcome {
+    fn entries(&mut self, object: Members, map: &mut HiveColumn) -> Outcome {
         let lowercases = self.is_openx && self.lowercases;
         let mut entries = BTreeMap::new();
         for (Text(key), value) in object.0 {
@@ -159,12 +159,12 @@ impl Reader {
         Ok(())
     }
 
-    fn scalar(&self, json: &str, column: &mut Column) -> Option<()> {
+    fn scalar(&self, json: &str, column: &mut HiveColumn) -> Option<()> {
         let is_string = json.starts_with('"');
         let fits = match column.kind {
-            Kind::Binary => is_string,
-            Kind::String { .. } => self.is_openx || !json.starts_with(['[', '{']),
-            Kind::Date | Kind::Timestamp | Kind::Decimal { .. } => true,
+            HiveType::Binary => is_string,
+            HiveType::String { .. } => self.is_openx || !json.starts_with(['[', '{']),
+            HiveType::Date | HiveType::Timestamp | HiveType::Decimal { .. } => true,
             _ => self.is_openx || !is_string,
         };
         let text: Cow<str> = match is_string {

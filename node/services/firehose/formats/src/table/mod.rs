@@ -2,9 +2,9 @@
 
 use std::io;
 
-use api_firehose::formats::{ConversionFailure, Encoder, JsonReader, TableFormat};
+use api_firehose::formats::{ConversionFailure, JsonReader, ObjectEncoder, TableFormat};
 
-use crate::output::Output;
+use crate::output::OutputBuffer;
 
 mod column;
 mod json;
@@ -13,33 +13,33 @@ mod schema;
 mod times;
 mod writers;
 
-use column::Column;
-use json::Reader;
-use writers::Writer;
+use column::HiveColumn;
+use json::JsonRowReader;
+use writers::TableWriter;
 
 /// A batch is written once it has this size.
 const BATCH_BYTES: usize = 1 << 20;
 
-pub(crate) struct Table {
-    rows: Column,
+pub(crate) struct TableEncoder {
+    rows: HiveColumn,
     batch_bytes: usize,
-    reader: Reader,
-    writer: Writer,
-    output: Output,
+    reader: JsonRowReader,
+    writer: TableWriter,
+    output: OutputBuffer,
 }
 
-impl Table {
+impl TableEncoder {
     pub(crate) fn new(
         columns: &[(String, String)],
         rules: &JsonReader,
         format: TableFormat,
-    ) -> Result<Table, String> {
+    ) -> Result<TableEncoder, String> {
         let mut rows = schema::parse(columns)?;
-        let reader = Reader::new(rules, &mut rows)?;
-        let output = Output::default();
+        let reader = JsonRowReader::new(rules, &mut rows)?;
+        let output = OutputBuffer::default();
         let writer =
-            Writer::new(&rows, format, output.clone()).map_err(|error| error.to_string())?;
-        Ok(Table { rows, batch_bytes: 0, reader, writer, output })
+            TableWriter::new(&rows, format, output.clone()).map_err(|error| error.to_string())?;
+        Ok(TableEncoder { rows, batch_bytes: 0, reader, writer, output })
     }
 
     fn write_batch(&mut self) -> io::Result<()> {
@@ -52,7 +52,7 @@ impl Table {
     }
 }
 
-impl Encoder for Table {
+impl ObjectEncoder for TableEncoder {
     fn push(&mut self, record: &[u8]) -> io::Result<Option<ConversionFailure>> {
         let before = self.rows.len();
         let failure = self.reader.read(record, &mut self.rows).err();

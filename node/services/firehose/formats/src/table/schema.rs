@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use super::column::{Column, Kind};
+use super::column::{HiveColumn, HiveType};
 
 /// The most columns, including nested ones. Each has its own buffers in a Parquet writer.
 const COLUMNS_MAX: usize = 2_000;
 const DEPTH_MAX: usize = 16;
-const STRING: Kind = Kind::String { chars_max: usize::MAX };
+const STRING: HiveType = HiveType::String { chars_max: usize::MAX };
 
 /// Returns a struct whose fields are the table's columns.
-pub(super) fn parse(columns: &[(String, String)]) -> Result<Column, String> {
+pub(super) fn parse(columns: &[(String, String)]) -> Result<HiveColumn, String> {
     let mut parser = Parser { rest: "", columns: 0 };
     let mut fields = Vec::new();
     for (name, hive_type) in columns {
@@ -26,7 +26,7 @@ pub(super) fn parse(columns: &[(String, String)]) -> Result<Column, String> {
     if fields.is_empty() || !are_distinct(&fields) {
         return Err("The table must have columns, and their names must differ.".to_owned());
     }
-    Ok(Column::new("", Kind::Struct, fields))
+    Ok(HiveColumn::new("", HiveType::Struct, fields))
 }
 
 struct Parser<'a> {
@@ -35,14 +35,14 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    fn column(&mut self, name: &str, depth: usize) -> Option<Column> {
+    fn column(&mut self, name: &str, depth: usize) -> Option<HiveColumn> {
         self.columns += 1;
         if depth > DEPTH_MAX || self.columns > COLUMNS_MAX {
             return None;
         }
         let word = self.word()?.to_ascii_lowercase();
         if self.skip('<').is_none() {
-            return Some(Column::new(name, self.scalar(&word)?, Vec::new()));
+            return Some(HiveColumn::new(name, self.scalar(&word)?, Vec::new()));
         }
         let mut children = Vec::new();
         while children.is_empty() || self.skip(',').is_some() {
@@ -56,15 +56,15 @@ impl<'a> Parser<'a> {
         }
         self.skip('>')?;
         let kind = match (word.as_str(), &children[..]) {
-            ("array", [_]) => Kind::Array,
-            ("map", [key, _]) if key.kind == STRING => Kind::Map,
-            ("struct", fields) if are_distinct(fields) => Kind::Struct,
+            ("array", [_]) => HiveType::Array,
+            ("map", [key, _]) if key.kind == STRING => HiveType::Map,
+            ("struct", fields) if are_distinct(fields) => HiveType::Struct,
             _ => return None,
         };
-        Some(Column::new(name, kind, children))
+        Some(HiveColumn::new(name, kind, children))
     }
 
-    fn scalar(&mut self, word: &str) -> Option<Kind> {
+    fn scalar(&mut self, word: &str) -> Option<HiveType> {
         let mut numbers: Vec<u16> = Vec::new();
         if self.skip('(').is_some() {
             while numbers.is_empty() || self.skip(',').is_some() {
@@ -73,27 +73,27 @@ impl<'a> Parser<'a> {
             self.skip(')')?;
         }
         let decimal =
-            |precision, scale| Kind::Decimal { precision: precision as u8, scale: scale as u8 };
+            |precision, scale| HiveType::Decimal { precision: precision as u8, scale: scale as u8 };
         Some(match (word, &numbers[..]) {
-            ("boolean", []) => Kind::Boolean,
-            ("tinyint", []) => Kind::Integer { bits: 8 },
-            ("smallint", []) => Kind::Integer { bits: 16 },
-            ("int" | "integer", []) => Kind::Integer { bits: 32 },
-            ("bigint", []) => Kind::Integer { bits: 64 },
-            ("float", []) => Kind::Float,
-            ("double", []) => Kind::Double,
+            ("boolean", []) => HiveType::Boolean,
+            ("tinyint", []) => HiveType::Integer { bits: 8 },
+            ("smallint", []) => HiveType::Integer { bits: 16 },
+            ("int" | "integer", []) => HiveType::Integer { bits: 32 },
+            ("bigint", []) => HiveType::Integer { bits: 64 },
+            ("float", []) => HiveType::Float,
+            ("double", []) => HiveType::Double,
             ("decimal", []) => decimal(10, 0),
             ("decimal", &[precision @ 1..=38]) => decimal(precision, 0),
             ("decimal", &[precision @ 1..=38, scale]) if scale <= precision => {
                 decimal(precision, scale)
             }
-            ("date", []) => Kind::Date,
-            ("timestamp", []) => Kind::Timestamp,
+            ("date", []) => HiveType::Date,
+            ("timestamp", []) => HiveType::Timestamp,
             ("string", []) => STRING,
             ("char" | "varchar", &[length @ 1..=u16::MAX]) => {
-                Kind::String { chars_max: length.into() }
+                HiveType::String { chars_max: length.into() }
             }
-            ("binary", []) => Kind::Binary,
+            ("binary", []) => HiveType::Binary,
             _ => return None,
         })
     }
@@ -115,7 +115,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-fn are_distinct(fields: &[Column]) -> bool {
+fn are_distinct(fields: &[HiveColumn]) -> bool {
     let mut names = BTreeSet::new();
     fields.iter().all(|field| names.insert(field.name.to_lowercase()))
 }

@@ -12,14 +12,14 @@ const MILLIS_MIN: f64 = 1e12;
 const FORMATS_MAX: usize = 32;
 
 /// The timestamp formats of a deserializer.
-pub(super) enum Timestamps {
+pub(super) enum TimestampFormats {
     OpenX,
     Hive { millis: bool, patterns: Vec<Vec<Item<'static>>> },
 }
 
-impl Timestamps {
+impl TimestampFormats {
     /// Parses `TimestampFormats`. The SQL format is always accepted.
-    pub(super) fn hive(formats: &[String]) -> Result<Timestamps, String> {
+    pub(super) fn hive(formats: &[String]) -> Result<TimestampFormats, String> {
         if formats.len() > FORMATS_MAX {
             return Err(format!("TimestampFormats has more than {FORMATS_MAX} entries."));
         }
@@ -28,26 +28,26 @@ impl Timestamps {
         let patterns = patterns.chain(["yyyy-MM-dd HH:mm:ss.S"]).map(|pattern| {
             joda(pattern).ok_or_else(|| format!("The timestamp format {pattern} is not supported."))
         });
-        Ok(Timestamps::Hive { millis, patterns: patterns.collect::<Result<_, _>>()? })
+        Ok(TimestampFormats::Hive { millis, patterns: patterns.collect::<Result<_, _>>()? })
     }
 
     /// Microseconds since the epoch.
     pub(super) fn micros(&self, text: &str) -> Option<i64> {
         let micros = match self {
-            Timestamps::OpenX if text.contains(':') => {
+            TimestampFormats::OpenX if text.contains(':') => {
                 let sql = NaiveDateTime::parse_from_str(text, "%Y-%m-%d %H:%M:%S%.f");
                 let time = (sql.map(|time| time.and_utc().fixed_offset()))
                     .or_else(|_| DateTime::parse_from_rfc3339(text))
                     .or_else(|_| DateTime::parse_from_rfc3339(&format!("{text}Z")));
                 time.ok()?.timestamp_micros()
             }
-            Timestamps::OpenX => {
+            TimestampFormats::OpenX => {
                 let number = text.parse::<f64>().ok().filter(|number| number.is_finite())?;
                 let unit = if number.abs() >= MILLIS_MIN { 1_000 } else { 1_000_000 };
                 let whole = (number.trunc() as i64).checked_mul(unit)?;
                 whole.checked_add((number.fract() * unit as f64).round() as i64)?
             }
-            Timestamps::Hive { millis, patterns } => {
+            TimestampFormats::Hive { millis, patterns } => {
                 let number = || text.parse::<i64>().ok().filter(|_| *millis)?.checked_mul(1_000);
                 patterns.iter().find_map(|items| by_pattern(text, items)).or_else(number)?
             }

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use api_firehose::formats::{Codec, ParquetOptions, TableFormat};
+use api_firehose::formats::{ColumnCodec, ParquetOptions, TableFormat};
 use arrow_array::RecordBatch;
 use arrow_avro::compression::CompressionCodec;
 use arrow_avro::errors::AvroError;
@@ -13,9 +13,9 @@ use parquet::arrow::arrow_writer::{ArrowWriter, ArrowWriterOptions};
 use parquet::basic::{Compression, GzipLevel};
 use parquet::file::properties::{WriterProperties, WriterVersion};
 
-use super::column::Column;
+use super::column::HiveColumn;
 use super::scalars;
-use crate::output::Output;
+use crate::output::OutputBuffer;
 
 /// A row group is built in memory. It ends at this encoded size, or when it takes this much memory.
 const ROW_GROUP_BYTES: usize = 8 << 20;
@@ -25,23 +25,23 @@ const SYNC_MARKER: [u8; 16] = 0xC1F8_5B0E_97D4_3AFF_6C29_E0B7_14FE_8D53_u128.to_
 
 type Error = Box<dyn std::error::Error + Send + Sync>;
 
-pub(super) enum Writer {
-    Parquet(Box<ArrowWriter<Output>>),
-    Avro(Box<arrow_avro::writer::Writer<Output, FixedMarker>>),
-    Csv(Output),
+pub(super) enum TableWriter {
+    Parquet(Box<ArrowWriter<OutputBuffer>>),
+    Avro(Box<arrow_avro::writer::Writer<OutputBuffer, FixedMarker>>),
+    Csv(OutputBuffer),
 }
 
-impl Writer {
+impl TableWriter {
     pub(super) fn new(
-        rows: &Column,
+        rows: &HiveColumn,
         format: TableFormat,
-        mut output: Output,
-    ) -> Result<Writer, Error> {
+        mut output: OutputBuffer,
+    ) -> Result<TableWriter, Error> {
         let schema = Schema::new(rows.fields(None)?.fields().clone());
         Ok(match format {
             TableFormat::Parquet(options) => {
                 let options = parquet_options(options);
-                Writer::Parquet(Box::new(ArrowWriter::try_new_with_options(
+                TableWriter::Parquet(Box::new(ArrowWriter::try_new_with_options(
                     output,
                     schema.into(),
                     options,
@@ -50,15 +50,15 @@ impl Writer {
             TableFormat::Avro(codec) => {
                 rows.children.iter().try_for_each(check_avro_names)?;
                 let builder = WriterBuilder::new(schema).with_compression(match codec {
-                    Codec::None => None,
-                    Codec::Gzip => Some(CompressionCodec::Deflate),
-                    Codec::Snappy => Some(CompressionCodec::Snappy),
+                    ColumnCodec::None => None,
+                    ColumnCodec::Gzip => Some(CompressionCodec::Deflate),
+                    ColumnCodec::Snappy => Some(CompressionCodec::Snappy),
                 });
-                Writer::Avro(Box::new(builder.build(output)?))
+                TableWriter::Avro(Box::new(builder.build(output)?))
             }
             TableFormat::Csv => {
                 let columns = rows.children.iter();
-                if let Some(Column { name, .. }) =
+                if let Some(HiveColumn { name, .. }) =
                     columns.clone().find(|column| !column.children.is_empty())
                 {
                     return Err(
@@ -66,15 +66,15 @@ impl Writer {
                     );
                 }
                 csv_line(columns.map(|column| Some(column.name.clone())), &mut output)?;
-                Writer::Csv(output)
+                TableWriter::Csv(output)
             }
         })
     }
 
-    pub(super) fn write(&mut self, rows: &Column) -> Result<(), Error> {
+    pub(super) fn write(&mut self, rows: &HiveColumn) -> Result<(), Error> {
         let batch = || rows.fields(None).map(RecordBatch::from);
         match self {
-            Writer::Parquet(writer) => {
+            TableWriter::Parquet(writer) => {
                 writer.write(&batch()?)?;
                 if writer.in_progress_size() >= ROW_GROUP_BYTES
                     || writer.memory_size() >= ROW_GROUP_MEMORY_BYTES
@@ -82,8 +82,8 @@ impl Writer {
                     writer.flush()?;
                 }
             }
-            Writer::Avro(writer) => writer.write(&batch()?)?,
-            Writer::Csv(output) => {
+            TableWriter::Avro(writer) => writer.write(&batch()?)?,
+            TableWriter::Csv(output) => {
                 for row in 0..rows.len() {
                     csv_line(
                         rows.children.iter().map(|column| scalars::text(column, row)),
@@ -97,9 +97,9 @@ impl Writer {
 
     pub(super) fn finish(self) -> Result<(), Error> {
         match self {
-            Writer::Parquet(writer) => drop(writer.close()?),
-            Writer::Avro(mut writer) => writer.finish()?,
-            Writer::Csv(_) => {}
+            TableWriter::Parquet(writer) => drop(writer.close()?),
+            TableWriter::Avro(mut writer) => writer.finish()?,
+            TableWriter::Csv(_) => {}
         }
         Ok(())
     }
@@ -108,9 +108,9 @@ impl Writer {
 fn parquet_options(options: ParquetOptions) -> ArrowWriterOptions {
     let properties = WriterProperties::builder()
         .set_compression(match options.codec {
-            Codec::None => Compression::UNCOMPRESSED,
-            Codec::Gzip => Compression::GZIP(GzipLevel::default()),
-            Codec::Snappy => Compression::SNAPPY,
+            ColumnCodec::None => Compression::UNCOMPRESSED,
+            ColumnCodec::Gzip => Compression::GZIP(GzipLevel::default()),
+            ColumnCodec::Snappy => Compression::SNAPPY,
         })
         .set_writer_version(match options.version_2 {
             true => WriterVersion::PARQUET_2_0,
@@ -121,7 +121,7 @@ fn parquet_options(options: ParquetOptions) -> ArrowWriterOptions {
     ArrowWriterOptions::new().with_properties(properties.build()).with_skip_arrow_metadata(true)
 }
 
-fn check_avro_names(Column { name, children, .. }: &Column) -> Result<(), String> {
+fn check_avro_names(HiveColumn { name, children, .. }: &HiveColumn) -> Result<(), String> {
     let is_word = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     if !is_word || name.starts_with(|c: char| c.is_ascii_digit()) {
         return Err(format!("The name {name} must match [A-Za-z_][A-Za-z0-9_]* for Avro."));
@@ -154,7 +154,10 @@ impl AvroFormat for FixedMarker {
 }
 
 /// Quotes as in RFC 4180. An empty string is quoted too, so that it differs from null.
-fn csv_line(fields: impl Iterator<Item = Option<String>>, output: &mut Output) -> io::Result<()> {
+fn csv_line(
+    fields: impl Iterator<Item = Option<String>>,
+    output: &mut OutputBuffer,
+) -> io::Result<()> {
     let quote = |text: String| match text.is_empty() || text.contains([',', '"', '\r', '\n']) {
         true => format!("\"{}\"", text.replace('"', "\"\"")),
         false => text,

@@ -3,57 +3,57 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use api_lambda::room::{Claims, Demand, Reservation, grant};
+use api_lambda::room::{CapacityClaims, ConcurrencyReservation, InvocationDemand, grant};
 use api_lambda::runner::{REFRESH, family};
 use tokio::time::Instant;
 
-use super::{Runner, Scheduler};
-use crate::function::Resolved;
+use super::{InvocationScheduler, Runner};
+use crate::function::ResolvedFunction;
 use crate::invoker::START_WAIT;
 use crate::partitions::hash;
 
 /// How long a throttled function keeps its place. A poller tries again within about a second.
-const PLACE_KEPT: Duration = Duration::from_secs(3);
+const CLAIM_TTL: Duration = Duration::from_secs(3);
 
 /// A function's claim between a throttle and its next attempt.
-pub(super) struct Place {
-    needs: Needs,
+pub(super) struct ThrottledClaim {
+    needs: RunnerRequirements,
     pub(super) since: Instant,
     pub(super) until: Instant,
 }
 
 /// What a function's version needs of a runner.
 #[derive(Clone)]
-pub(crate) struct Needs {
+pub(crate) struct RunnerRequirements {
     /// Such as `python3.12`.
     pub(crate) runtime: String,
-    pub(crate) demand: Demand,
+    pub(crate) demand: InvocationDemand,
 }
 
 /// Why no runner can serve a function.
-pub(crate) struct Unserved {
+pub(crate) struct UnservedReason {
     /// It says what to do.
     pub(crate) reason: String,
     /// Whether a connected runner is unfit. Otherwise one may just be starting.
     pub(crate) is_definite: bool,
 }
 
-impl Needs {
-    pub(crate) fn of(found: &Resolved, is_awaited: bool) -> Needs {
+impl RunnerRequirements {
+    pub(crate) fn of(found: &ResolvedFunction, is_awaited: bool) -> RunnerRequirements {
         let config = &found.version.config;
-        let demand = Demand {
+        let demand = InvocationDemand {
             account: found.name.key.account.clone(),
             function: found.name.unqualified_arn(),
             memory_mb: config.memory_mb,
             is_awaited,
         };
-        Needs { runtime: config.runtime.clone(), demand }
+        RunnerRequirements { runtime: config.runtime.clone(), demand }
     }
 }
 
-impl<T> Scheduler<T> {
+impl<T> InvocationScheduler<T> {
     /// Checks that a runner can serve a function, now or when it has room.
-    pub(crate) fn check(&self, needs: &Needs) -> Result<(), Unserved> {
+    pub(crate) fn check(&self, needs: &RunnerRequirements) -> Result<(), UnservedReason> {
         if self.runners.values().any(|runner| runner.can_serve(needs)) {
             return Ok(());
         }
@@ -76,12 +76,12 @@ impl<T> Scheduler<T> {
                 "no runner for {family} is connected; start one with `millrace functions run`"
             ),
         };
-        Err(Unserved { reason, is_definite: largest_mb.is_some() || advice.is_some() })
+        Err(UnservedReason { reason, is_definite: largest_mb.is_some() || advice.is_some() })
     }
 
     /// The ids of the runners that get a function's invocations. Other versions of its language
     /// count only if no runner has the exact one, because native modules may fail there.
-    pub(super) fn eligible(&self, needs: &Needs) -> Vec<&String> {
+    pub(super) fn eligible(&self, needs: &RunnerRequirements) -> Vec<&String> {
         let mut able = Vec::from_iter(self.runners.values().filter(|one| one.can_serve(needs)));
         if able.iter().any(|runner| runner.poll.runtimes.contains(&needs.runtime)) {
             able.retain(|runner| runner.poll.runtimes.contains(&needs.runtime));
@@ -90,14 +90,14 @@ impl<T> Scheduler<T> {
     }
 
     /// Sets the reserved concurrency of all functions.
-    pub(crate) fn reserve(&mut self, reserved: Vec<(Needs, u32)>) {
+    pub(crate) fn reserve(&mut self, reserved: Vec<(RunnerRequirements, u32)>) {
         self.reserved = Some(reserved);
         self.spread_reservations();
     }
 
     /// Spreads each reservation evenly over its function's runners, and tells those that differ.
     pub(super) fn spread_reservations(&mut self) {
-        let mut parts = BTreeMap::<String, Vec<Reservation>>::new();
+        let mut parts = BTreeMap::<String, Vec<ConcurrencyReservation>>::new();
         for (needs, wanted) in self.reserved.iter().flatten() {
             let ids = self.eligible(needs).into_iter();
             let mut ranked =
@@ -106,7 +106,7 @@ impl<T> Scheduler<T> {
             let runners = ranked.len() as u32;
             for (index, (rank, id)) in (0..*wanted).zip(ranked) {
                 let processes = (wanted - index).div_ceil(runners);
-                let part = Reservation { demand: needs.demand.clone(), processes, rank };
+                let part = ConcurrencyReservation { demand: needs.demand.clone(), processes, rank };
                 parts.entry(id.clone()).or_default().push(part);
             }
         }
@@ -122,16 +122,17 @@ impl<T> Scheduler<T> {
     }
 
     /// What a runner should keep free for this coordinator's functions.
-    pub(crate) fn claims(&self, runner: &str, now: Instant) -> Claims {
+    pub(crate) fn claims(&self, runner: &str, now: Instant) -> CapacityClaims {
         let next = self.next(runner, now);
         let reservations = self.reservations.get(runner).filter(|_| self.reserved.is_some());
-        Claims { reservations: reservations.cloned(), next }
+        CapacityClaims { reservations: reservations.cloned(), next }
     }
 
     /// The function without an invocation that has waited longest for this runner, and for how many
     /// milliseconds.
-    pub(crate) fn next(&self, runner: &str, now: Instant) -> Option<(Demand, u64)> {
-        let mut all = Vec::from_iter(self.places.values().map(|place| (place.since, &place.needs)));
+    pub(crate) fn next(&self, runner: &str, now: Instant) -> Option<(InvocationDemand, u64)> {
+        let mut all =
+            Vec::from_iter(self.throttled_claims.values().map(|place| (place.since, &place.needs)));
         for line in self.waiting.values() {
             let first = line.numbers.first().and_then(|number| self.jobs.get(number));
             all.extend(first.map(|(job, _)| (line.since, &job.needs)));
@@ -152,12 +153,13 @@ impl<T> Scheduler<T> {
 
     /// Keeps the place of a waiting job's function. Otherwise others would take the room that was
     /// collected for it, and it would never start beside long jobs.
-    pub(crate) fn keep_place(&mut self, number: u64, now: Instant) {
+    pub(crate) fn keep_claim(&mut self, number: u64, now: Instant) {
         if let Some((job, _)) = self.jobs.get(&number)
             && let Some(line) = self.waiting.get(&job.function)
         {
-            let (needs, since, until) = (job.needs.clone(), line.since, now + PLACE_KEPT);
-            self.places.insert(job.function.clone(), Place { needs, since, until });
+            let (needs, since, until) = (job.needs.clone(), line.since, now + CLAIM_TTL);
+            self.throttled_claims
+                .insert(job.function.clone(), ThrottledClaim { needs, since, until });
         }
     }
 
@@ -168,7 +170,7 @@ impl<T> Scheduler<T> {
             return;
         };
         for runner in self.runners.values_mut() {
-            if now.duration_since(runner.heard) >= REFRESH && runner.can_serve(&job.needs) {
+            if now.duration_since(runner.last_seen) >= REFRESH && runner.can_serve(&job.needs) {
                 runner.open = None;
             }
         }
@@ -176,13 +178,13 @@ impl<T> Scheduler<T> {
 }
 
 impl<T> Runner<T> {
-    fn has_language(&self, needs: &Needs) -> bool {
+    fn has_language(&self, needs: &RunnerRequirements) -> bool {
         self.poll.runtimes.iter().any(|known| family(known) == family(&needs.runtime))
     }
 
-    fn can_serve(&self, needs: &Needs) -> bool {
+    fn can_serve(&self, needs: &RunnerRequirements) -> bool {
         self.poll.serves(&needs.demand.account)
             && self.has_language(needs)
-            && self.poll.room.total.holds(needs.demand.capacity())
+            && self.poll.room.total.contains(needs.demand.capacity())
     }
 }

@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 
-use api_lambda::room::Reservation;
-use api_lambda::runner::{Ending, LEASE, PAYLOAD_BYTES_MAX, Poll, Report};
+use api_lambda::room::ConcurrencyReservation;
+use api_lambda::runner::{InvocationEnd, InvocationReport, LEASE, PAYLOAD_BYTES_MAX, RunnerPoll};
 use raft::command::catalog::ResourceKey;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
@@ -15,8 +15,8 @@ use crate::partitions::hash;
 
 mod claims;
 
-pub(super) use claims::Needs;
-use claims::Place;
+pub(super) use claims::RunnerRequirements;
+use claims::ThrottledClaim;
 
 /// The time that a runner has to end its invocations after its lease.
 const LEASE_MARGIN: Duration = Duration::from_millis(500);
@@ -27,34 +27,34 @@ const BATCH_MAX: usize = 100;
 const LOAD_STEPS: u32 = 4;
 
 /// An invocation. `T` is what its runner needs to know.
-pub(super) struct Job<T> {
+pub(super) struct ScheduledInvocation<T> {
     pub(super) function: ResourceKey,
-    pub(super) needs: Needs,
+    pub(super) needs: RunnerRequirements,
     pub(super) bytes: usize,
     pub(super) contents: T,
     /// Dropped if the runner is lost.
-    pub(super) done: oneshot::Sender<Report>,
+    pub(super) done: oneshot::Sender<InvocationReport>,
 }
 
 /// The answer to a poll: attempts to cancel, and attempts to start.
-pub(super) type Batch<T> = (Vec<String>, Vec<(String, T)>);
+pub(super) type PollBatch<T> = (Vec<String>, Vec<(String, T)>);
 
-pub(super) struct Scheduler<T> {
+pub(super) struct InvocationScheduler<T> {
     /// Makes the ids of attempts differ from those of other coordinators and terms.
     prefix: String,
     last_number: u64,
     /// Each job by its number, with the id of its attempt if a runner has it.
-    jobs: BTreeMap<u64, (Job<T>, Option<String>)>,
+    jobs: BTreeMap<u64, (ScheduledInvocation<T>, Option<String>)>,
     waiting: BTreeMap<ResourceKey, Line>,
     /// The keys of `waiting`, in the order of their turns.
     turns: VecDeque<ResourceKey>,
     /// The functions that found no room in time, and are likely to try again.
-    places: BTreeMap<ResourceKey, Place>,
+    throttled_claims: BTreeMap<ResourceKey, ThrottledClaim>,
     runners: BTreeMap<String, Runner<T>>,
     /// The functions with reserved concurrency. `None` until the catalog has been read.
-    reserved: Option<Vec<(Needs, u32)>>,
+    reserved: Option<Vec<(RunnerRequirements, u32)>>,
     /// Each runner's part of them.
-    reservations: BTreeMap<String, Vec<Reservation>>,
+    reservations: BTreeMap<String, Vec<ConcurrencyReservation>>,
 }
 
 /// The waiting jobs of one function.
@@ -66,27 +66,27 @@ struct Line {
 
 struct Runner<T> {
     /// Its room also counts `attempts`.
-    poll: Poll,
-    heard: Instant,
-    open: Option<oneshot::Sender<Batch<T>>>,
+    poll: RunnerPoll,
+    last_seen: Instant,
+    open: Option<oneshot::Sender<PollBatch<T>>>,
     /// The job of each attempt that it was given.
     attempts: BTreeMap<String, u64>,
     /// Attempts that it has reported, and may still list as running.
     reported: BTreeSet<String>,
     /// The answer that is being put together, and the bytes of its payloads.
-    batch: Batch<T>,
+    batch: PollBatch<T>,
     batch_bytes: usize,
 }
 
-impl<T: Clone> Scheduler<T> {
+impl<T: Clone> InvocationScheduler<T> {
     pub(super) fn new(prefix: String) -> Self {
-        Scheduler {
+        InvocationScheduler {
             prefix,
             last_number: 0,
             jobs: BTreeMap::new(),
             waiting: BTreeMap::new(),
             turns: VecDeque::new(),
-            places: BTreeMap::new(),
+            throttled_claims: BTreeMap::new(),
             runners: BTreeMap::new(),
             reserved: None,
             reservations: BTreeMap::new(),
@@ -94,7 +94,7 @@ impl<T: Clone> Scheduler<T> {
     }
 
     /// Adds a job, and returns its number.
-    pub(super) fn submit(&mut self, job: Job<T>) -> u64 {
+    pub(super) fn submit(&mut self, job: ScheduledInvocation<T>) -> u64 {
         self.last_number += 1;
         let number = self.last_number;
         self.jobs.insert(number, (job, None));
@@ -104,11 +104,14 @@ impl<T: Clone> Scheduler<T> {
     }
 
     /// Adds a job that a runner has from an earlier coordinator, and returns its number.
-    pub(super) fn adopt(&mut self, job: Job<T>, runner: String, id: String) -> u64 {
+    pub(super) fn adopt(&mut self, job: ScheduledInvocation<T>, runner: String, id: String) -> u64 {
         self.last_number += 1;
         let number = self.last_number;
         if !self.runners.contains_key(&runner) {
-            drop(self.poll(Poll { runner: runner.clone(), ..Poll::default() }, Instant::now()));
+            drop(self.poll(
+                RunnerPoll { runner: runner.clone(), ..RunnerPoll::default() },
+                Instant::now(),
+            ));
         }
         if let Some(runner) = self.runners.get_mut(&runner) {
             // It has arrived, so it is never handed out again.
@@ -137,7 +140,11 @@ impl<T: Clone> Scheduler<T> {
     }
 
     /// Opens a poll. Its sender is dropped if the poll is outdated or there are too many runners.
-    pub(super) fn poll(&mut self, mut poll: Poll, now: Instant) -> oneshot::Receiver<Batch<T>> {
+    pub(super) fn poll(
+        &mut self,
+        mut poll: RunnerPoll,
+        now: Instant,
+    ) -> oneshot::Receiver<PollBatch<T>> {
         let (open, answer) = oneshot::channel();
         let known = self.runners.get(&poll.runner);
         if known
@@ -168,7 +175,7 @@ impl<T: Clone> Scheduler<T> {
         let runner = Runner {
             batch: (unknown.cloned().collect(), Vec::new()),
             batch_bytes: 0,
-            heard: now,
+            last_seen: now,
             open: Some(open),
             poll,
             attempts,
@@ -183,12 +190,12 @@ impl<T: Clone> Scheduler<T> {
     }
 
     /// Ends an attempt. A repeated or late report is ignored.
-    pub(super) fn report(&mut self, report: Report) {
+    pub(super) fn report(&mut self, report: InvocationReport) {
         let Some((runner, number)) = self.take_attempt(&report.id) else {
             return;
         };
         runner.reported.insert(report.id.clone());
-        if report.ending == Ending::Busy {
+        if report.ending == InvocationEnd::Busy {
             // Its next poll tells how much room it has.
             runner.open = None;
             self.enqueue(number);
@@ -202,7 +209,7 @@ impl<T: Clone> Scheduler<T> {
     /// Gives up silent runners with their jobs, and forgets functions that have no jobs.
     pub(super) fn expire(&mut self, now: Instant) {
         self.runners.retain(|id, runner| {
-            let is_alive = now.duration_since(runner.heard) < LEASE + LEASE_MARGIN;
+            let is_alive = now.duration_since(runner.last_seen) < LEASE + LEASE_MARGIN;
             if !is_alive && !runner.attempts.is_empty() {
                 tracing::warn!(runner = id, invocations = runner.attempts.len(), "lost a runner");
                 runner.attempts.values().for_each(|number| drop(self.jobs.remove(number)));
@@ -212,7 +219,7 @@ impl<T: Clone> Scheduler<T> {
         if self.reservations.len() != self.runners.len() {
             self.spread_reservations();
         }
-        self.places.retain(|_, place| now < place.until);
+        self.throttled_claims.retain(|_, place| now < place.until);
         self.waiting.retain(|_, line| !line.numbers.is_empty());
         self.turns.retain(|function| self.waiting.contains_key(function));
     }
@@ -256,7 +263,8 @@ impl<T: Clone> Scheduler<T> {
         if !self.waiting.contains_key(&job.function) {
             self.turns.push_back(job.function.clone());
         }
-        let since = self.places.get(&job.function).map_or_else(Instant::now, |place| place.since);
+        let since =
+            self.throttled_claims.get(&job.function).map_or_else(Instant::now, |place| place.since);
         let line = self.waiting.entry(job.function.clone());
         let line = line.or_insert_with(|| Line { numbers: BTreeSet::new(), since });
         line.numbers.insert(number);
@@ -265,7 +273,7 @@ impl<T: Clone> Scheduler<T> {
     /// Fills the open polls, and answers those that have news.
     fn dispatch(&mut self) {
         let mut passed = Vec::new();
-        while self.runners.values().any(Runner::has_room)
+        while self.runners.values().any(Runner::has_capacity)
             && let Some(function) = self.turns.pop_front()
         {
             match self.assign(&function) {
@@ -276,8 +284,8 @@ impl<T: Clone> Scheduler<T> {
         }
         passed.into_iter().rev().for_each(|function| self.turns.push_front(function));
         for runner in self.runners.values_mut() {
-            let has_news = !runner.batch.0.is_empty() || !runner.batch.1.is_empty();
-            if let Some(open) = runner.open.take_if(|_| has_news) {
+            let has_updates = !runner.batch.0.is_empty() || !runner.batch.1.is_empty();
+            if let Some(open) = runner.open.take_if(|_| has_updates) {
                 // If the answer is lost, the next poll shows it.
                 let _ = open.send(std::mem::take(&mut runner.batch));
             }
@@ -292,7 +300,7 @@ impl<T: Clone> Scheduler<T> {
         let (job, attempt) = self.jobs.get_mut(&number)?;
         line.numbers.remove(&number);
         line.since = Instant::now();
-        self.places.remove(function);
+        self.throttled_claims.remove(function);
         runner.poll.room.occupy(&job.needs.demand);
         // The function has had its turn, so the rest of the answer need not leave room for it.
         runner.poll.room.next.take_if(|next| next.function == job.needs.demand.function);
@@ -305,16 +313,16 @@ impl<T: Clone> Scheduler<T> {
     }
 
     /// The id of the best runner that has room for a job.
-    fn choose(&self, job: &Job<T>) -> Option<&String> {
+    fn choose(&self, job: &ScheduledInvocation<T>) -> Option<&String> {
         let demand = &job.needs.demand;
         let eligible = self.eligible(&job.needs).into_iter().filter_map(|id| self.runners.get(id));
         let able = eligible.filter(|runner| {
             let fits =
                 runner.batch_bytes == 0 || runner.batch_bytes + job.bytes <= PAYLOAD_BYTES_MAX;
-            fits && runner.has_room() && runner.poll.room.admits(demand)
+            fits && runner.has_capacity() && runner.poll.room.admits(demand)
         });
         let best = able.min_by_key(|runner| {
-            let Poll { room, runner: id, .. } = &runner.poll;
+            let RunnerPoll { room, runner: id, .. } = &runner.poll;
             let (all, free) = (room.total.processes, room.free().processes);
             let load = (all - free).saturating_mul(LOAD_STEPS).checked_div(all);
             (!room.has_reserved(demand), load, hash(&[id, &job.function.name]))
@@ -324,7 +332,7 @@ impl<T: Clone> Scheduler<T> {
 }
 
 impl<T> Runner<T> {
-    fn has_room(&self) -> bool {
+    fn has_capacity(&self) -> bool {
         self.open.as_ref().is_some_and(|open| !open.is_closed())
             && self.poll.room.free().processes > 0
             && self.batch.1.len() < BATCH_MAX

@@ -1,18 +1,21 @@
-use api_lambda::room::{Capacity, Demand, Room};
+use api_lambda::room::{Capacity, InvocationDemand, RunnerCapacity};
 use tokio::sync::oneshot::Receiver;
 use tokio::sync::oneshot::error::TryRecvError;
 
 use super::*;
 
-type Names = Scheduler<&'static str>;
+type Names = InvocationScheduler<&'static str>;
 
-fn submit(scheduler: &mut Names, name: &'static str) -> (u64, Receiver<Report>) {
+fn submit(scheduler: &mut Names, name: &'static str) -> (u64, Receiver<InvocationReport>) {
     let (done, ended) = oneshot::channel();
     let function = ResourceKey { name: name.to_owned(), ..ResourceKey::default() };
     let runtime = if name == "other" { "nodejs22.x" } else { "python3.12" }.to_owned();
-    let demand = Demand { function: name.to_owned(), ..Demand::default() };
-    let needs = Needs { runtime, demand };
-    (scheduler.submit(Job { function, needs, bytes: 1, contents: name, done }), ended)
+    let demand = InvocationDemand { function: name.to_owned(), ..InvocationDemand::default() };
+    let needs = RunnerRequirements { runtime, demand };
+    (
+        scheduler.submit(ScheduledInvocation { function, needs, bytes: 1, contents: name, done }),
+        ended,
+    )
 }
 
 fn poll(
@@ -20,24 +23,24 @@ fn poll(
     runner: &str,
     sequence: u64,
     running: &[&str],
-) -> Receiver<Batch<&'static str>> {
-    let poll = Poll {
+) -> Receiver<PollBatch<&'static str>> {
+    let poll = RunnerPoll {
         runner: runner.to_owned(),
         sequence,
         runtimes: vec!["python3.12".to_owned()],
-        room: Room::new(Capacity { processes: 5, memory_mb: 0 }),
+        room: RunnerCapacity::new(Capacity { processes: 5, memory_mb: 0 }),
         running: running.iter().map(|id| id.to_string()).collect(),
-        ..Poll::default()
+        ..RunnerPoll::default()
     };
     scheduler.poll(poll, Instant::now())
 }
 
-fn first_id(mut answer: Receiver<Batch<&str>>) -> String {
+fn first_id(mut answer: Receiver<PollBatch<&str>>) -> String {
     answer.try_recv().unwrap().1.remove(0).0
 }
 
-fn report(scheduler: &mut Names, id: &str, ending: Ending) {
-    scheduler.report(Report { id: id.to_owned(), ending, ..Report::default() });
+fn report(scheduler: &mut Names, id: &str, ending: InvocationEnd) {
+    scheduler.report(InvocationReport { id: id.to_owned(), ending, ..InvocationReport::default() });
 }
 
 #[test]
@@ -56,8 +59,8 @@ fn a_job_is_handed_out_again_only_if_it_never_started() {
     let lost = first_id(poll(s, "r", 1, &[]));
     let busy = first_id(poll(s, "r", 2, &[]));
     assert_eq!(poll(s, "r", 1, &[]).try_recv(), Err(TryRecvError::Closed));
-    report(s, &lost, Ending::Succeeded);
-    report(s, &busy, Ending::Busy);
+    report(s, &lost, InvocationEnd::Succeeded);
+    report(s, &busy, InvocationEnd::Busy);
     let started = first_id(poll(s, "r", 3, &[]));
     assert_eq!(poll(s, "r", 4, &[&started]).try_recv(), Err(TryRecvError::Empty));
     assert_eq!(ended.try_recv().unwrap_err(), TryRecvError::Empty);
@@ -84,7 +87,7 @@ fn a_function_returns_to_its_runner_until_that_is_silent() {
         let polls = ["p", "q", "r"].map(|runner| (runner, poll(s, runner, sequence, &[])));
         submit(s, "a");
         let (runner, answer) = polls.into_iter().find(|(_, answer)| !answer.is_empty()).unwrap();
-        report(s, &first_id(answer), Ending::Succeeded);
+        report(s, &first_id(answer), InvocationEnd::Succeeded);
         chosen.insert(runner);
     }
     assert_eq!(chosen.len(), 1);

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use node_sqs::handover::Handover;
+use node_sqs::handover::ReceiveHandover;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use crate::mappings::filters::Filters;
-use crate::mappings::record::Mapping;
+use crate::mappings::filters::MappingFilters;
+use crate::mappings::record::SourceMapping;
 
 /// The output of `ReceiveMessage`.
 #[derive(Deserialize)]
@@ -50,7 +50,7 @@ struct Attribute {
 
 /// What is kept of a message while its function runs.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Item {
+pub(super) struct RunningMessage {
     pub(super) id: String,
     pub(super) handle: String,
     pub(super) group: Option<String>,
@@ -59,10 +59,10 @@ pub(super) struct Item {
 
 /// Each received message with its record in an event, or `None` if it matches no filter.
 pub(super) fn encode(
-    received: &Handover,
-    mapping: &Mapping,
-    filters: &Filters,
-) -> serde_json::Result<Vec<(Item, Option<Vec<u8>>)>> {
+    received: &ReceiveHandover,
+    mapping: &SourceMapping,
+    filters: &MappingFilters,
+) -> serde_json::Result<Vec<(RunningMessage, Option<Vec<u8>>)>> {
     let Some(output) = received.take() else {
         return Ok(Vec::new());
     };
@@ -80,7 +80,7 @@ pub(super) fn encode(
 
 impl Message {
     /// Adds the members that SQS does not return.
-    fn complete(&mut self, mapping: &Mapping) {
+    fn complete(&mut self, mapping: &SourceMapping) {
         "aws:sqs".clone_into(&mut self.event_source);
         self.event_source_arn.clone_from(&mapping.source_arn);
         self.aws_region.clone_from(&mapping.region);
@@ -90,8 +90,8 @@ impl Message {
         }
     }
 
-    fn into_item(mut self) -> Item {
-        Item {
+    fn into_item(mut self) -> RunningMessage {
+        RunningMessage {
             id: self.message_id,
             handle: self.receipt_handle,
             group: self.attributes.remove("MessageGroupId"),

@@ -15,33 +15,36 @@ use futures::future::{Either, join, join_all};
 use http::Extensions;
 use node_core::access::Requester;
 use node_core::service::{CallInput, InternalCall};
-use node_core::workers::frame::Held;
-use node_sqs::handover::Handover;
+use node_core::workers::frame::BudgetReservation;
+use node_sqs::handover::ReceiveHandover;
 use node_sqs::view::QueueView;
-use raft::command::queue::Receipt;
-use raft::planted::{Bug, planted};
+use raft::command::queue::DeliveryReceipt;
+use raft::planted::{PlantedBug, planted};
 use raft::types::GroupId;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout_at};
 
-use super::filters::Filters;
-use super::record::{Mapping, Source};
-use super::status::Reporter;
-use crate::counters::Fate;
-use crate::destinations::Role;
+use super::filters::MappingFilters;
+use super::record::{MappingSource, SourceMapping};
+use super::status::MappingReporter;
+use crate::counters::ItemOutcome;
+use crate::destinations::ExecutionRole;
 use crate::function::{self, FunctionName};
-use crate::invoker::{Call, Claim, Detached, Outcome, Ticket, convert, fingerprint};
-use crate::polling::{
-    self, CONCURRENCY_MAX, Consumer, EMPTY_PAUSE, LONG_POLL, Lease, Verdict, has_message,
-    is_retired, unless_retired,
+use crate::invoker::{
+    DetachedInvocation, InvocationTicket, InvokeCall, InvokeOutcome, ResultClaim, convert,
+    fingerprint,
 };
-use crate::task::Task;
+use crate::polling::{
+    self, CONCURRENCY_MAX, CapacitySignal, EMPTY_PAUSE, LONG_POLL, QueueConsumer, VisibilityLease,
+    has_message, is_retired, unless_retired,
+};
+use crate::task::LambdaTask;
 
 mod message;
 mod waiting;
 
-use message::Item;
-use waiting::{Receives, Waiting};
+use message::RunningMessage;
+use waiting::{BatchReceives, WaitingMessages};
 
 /// SQS's limit on the messages of one receive or delete.
 const ENTRIES_MAX: usize = 10;
@@ -56,9 +59,9 @@ const EVENT_START: &[u8] = br#"{"Records":["#;
 const EVENT_END: &[u8] = b"]}";
 
 /// Runs a mapping until its task is retired.
-pub(crate) async fn run(task: &Task, mapping: &Mapping, start: Instant) {
+pub(crate) async fn run(task: &LambdaTask, mapping: &SourceMapping, start: Instant) {
     let function = FunctionName::from_arn(&mapping.function_arn);
-    let (Some(function), Some(source), Source::Queue(settings)) =
+    let (Some(function), Some(source), MappingSource::Queue(settings)) =
         (function, Arn::parse(&mapping.source_arn), &mapping.source)
     else {
         return;
@@ -73,9 +76,9 @@ pub(crate) async fn run(task: &Task, mapping: &Mapping, start: Instant) {
         service: Requester::service("lambda.amazonaws.com", &mapping.function_arn),
         concurrency_max: limits.fold(CONCURRENCY_MAX, u32::min),
         encoding: Arc::new((mapping.clone(), mapping.filters())),
-        status: Reporter::default(),
+        status: MappingReporter::default(),
         batches: AtomicU64::new(0),
-        waiting: Waiting::default(),
+        waiting: WaitingMessages::default(),
     };
     let publishing = async {
         // Only the newest poller stores the status, or an old lag could stay there.
@@ -91,35 +94,35 @@ pub(crate) async fn run(task: &Task, mapping: &Mapping, start: Instant) {
 }
 
 struct Poller<'a> {
-    task: &'a Task,
-    mapping: &'a Mapping,
+    task: &'a LambdaTask,
+    mapping: &'a SourceMapping,
     function: FunctionName,
     source: Arn<'a>,
     /// The consumer that a queue's diagnosis shows while the poller waits.
     service: Requester,
     concurrency_max: u32,
     /// What another thread needs to encode messages.
-    encoding: Arc<(Mapping, Filters)>,
-    status: Reporter,
+    encoding: Arc<(SourceMapping, MappingFilters)>,
+    status: MappingReporter,
     /// Numbers the batches from 1, each as a source of lag. Source 0 is the wait for the function.
     batches: AtomicU64,
-    waiting: Waiting,
+    waiting: WaitingMessages,
 }
 
 struct Batch<'a> {
     session: Requester,
-    lease: Lease<'a>,
+    lease: VisibilityLease<'a>,
     /// The event, without its end.
     event: Vec<u8>,
-    items: Vec<Item>,
-    receives: Arc<Receives>,
-    memory: Vec<Held>,
+    items: Vec<RunningMessage>,
+    receives: Arc<BatchReceives>,
+    memory: Vec<BudgetReservation>,
     is_full: bool,
     /// Set if an earlier coordinator has started the function.
-    adopted: Option<Detached>,
+    adopted: Option<DetachedInvocation>,
 }
 
-impl<'a> Consumer for Poller<'a> {
+impl<'a> QueueConsumer for Poller<'a> {
     type Batch = Batch<'a>;
 
     fn concurrency_max(&self) -> u32 {
@@ -165,7 +168,7 @@ impl<'a> Consumer for Poller<'a> {
         format!("mapping {}", self.mapping.uuid)
     }
 
-    async fn resume(&self, adopted: Detached) -> Option<Batch<'a>> {
+    async fn resume(&self, adopted: DetachedInvocation) -> Option<Batch<'a>> {
         let (mut batch, queue) = (self.empty_batch().ok()?, self.queue().ok()?);
         batch.items = adopted.details()?;
         for item in &batch.items {
@@ -187,9 +190,9 @@ impl<'a> Consumer for Poller<'a> {
         batch.is_full || batch.items.is_empty()
     }
 
-    async fn process(&self, batch: Batch<'a>) -> Verdict {
+    async fn process(&self, batch: Batch<'a>) -> CapacitySignal {
         if batch.items.is_empty() {
-            return Verdict::Done;
+            return CapacitySignal::Done;
         }
         let number = self.batches.fetch_add(1, Ordering::Relaxed) + 1;
         let now_ms = self.task.backend.env.clock.now().0;
@@ -197,7 +200,7 @@ impl<'a> Consumer for Poller<'a> {
         let lag_ms = now_ms.saturating_sub(oldest_ms.unwrap_or(now_ms));
         self.status.lag(number, lag_ms);
         let verdict = self.deliver(batch).await;
-        let is_done = matches!(verdict, Verdict::Done);
+        let is_done = matches!(verdict, CapacitySignal::Done);
         self.status.lag(FAILED_BATCH, if is_done { 0 } else { lag_ms });
         self.status.lag(number, 0);
         verdict
@@ -216,16 +219,16 @@ impl<'a> Poller<'a> {
 
     /// Nothing is received while the function cannot run, because receives lead to dead letters.
     async fn until_ready(&self) {
-        let begun = Instant::now();
+        let started = Instant::now();
         while let Err(problem) = self.task.ready(&self.function).await {
             self.report(&problem);
-            self.status.lag(0, begun.elapsed().as_millis() as u64);
+            self.status.lag(0, started.elapsed().as_millis() as u64);
         }
         self.status.lag(0, 0);
     }
 
     /// Reserves memory for one receive.
-    async fn reserve(&self) -> Result<Held, String> {
+    async fn reserve(&self) -> Result<BudgetReservation, String> {
         let each = self.queue()?.settings.message_bytes_max + METADATA_BYTES;
         Ok(self.task.budget.reserve(each * ENTRIES_MAX.min(self.mapping.batch_size as usize)).await)
     }
@@ -234,13 +237,15 @@ impl<'a> Poller<'a> {
         let backend = &self.task.backend;
         let resolved = function::resolve(backend, &self.function);
         let version = resolved.ok_or("The function does not exist.")?.version;
-        let role =
-            Role { function_arn: &self.mapping.function_arn, role_arn: &version.config.role };
+        let role = ExecutionRole {
+            function_arn: &self.mapping.function_arn,
+            role_arn: &version.config.role,
+        };
         // The queue's timeout may have been set to zero since the mapping was created.
         let visibility_ms = self.queue()?.settings.visibility_timeout_ms.max(1_000);
         Ok(Batch {
             session: role.session(backend).map_err(|error| error.to_string())?,
-            lease: Lease::new(backend, Duration::from_millis(visibility_ms)),
+            lease: VisibilityLease::new(backend, Duration::from_millis(visibility_ms)),
             event: EVENT_START.to_vec(),
             items: Vec::new(),
             receives: self.waiting.begin_batch(),
@@ -276,7 +281,11 @@ impl<'a> Poller<'a> {
 
     /// Receives once, and returns the number of messages. It deletes those that match no filter,
     /// and gives back those that do not fit.
-    async fn receive(&self, batch: &mut Batch<'a>, mut memory: Held) -> Result<usize, String> {
+    async fn receive(
+        &self,
+        batch: &mut Batch<'a>,
+        mut memory: BudgetReservation,
+    ) -> Result<usize, String> {
         let size = self.mapping.batch_size as usize;
         let input = json!({
             "MaxNumberOfMessages": ENTRIES_MAX.min(size - batch.items.len()),
@@ -285,14 +294,14 @@ impl<'a> Poller<'a> {
             "MessageSystemAttributeNames": ["All"],
             "MessageAttributeNames": ["All"],
         });
-        let (received, encoding) = (Handover::default(), self.encoding.clone());
+        let (received, encoding) = (ReceiveHandover::default(), self.encoding.clone());
         self.call(&batch.session, "ReceiveMessage", input, Some(received.clone())).await?;
         let cost = encoding.1.cost(received.bytes());
         let messages = convert(cost, move || message::encode(&received, &encoding.0, &encoding.1));
         let messages = messages.await.ok_or("The node is stopping.")?.map_err(|e| e.to_string())?;
         let (queue, count, bytes_before) = (self.queue()?, messages.len(), batch.event.len());
         let (mut filtered, mut surplus) =
-            (Vec::new(), Lease::new(&self.task.backend, Duration::ZERO));
+            (Vec::new(), VisibilityLease::new(&self.task.backend, Duration::ZERO));
         for (item, record) in messages {
             let Some(record) = record else {
                 filtered.push(item);
@@ -316,18 +325,18 @@ impl<'a> Poller<'a> {
         batch.memory.push(memory);
         batch.is_full |= batch.items.len() >= size;
         surplus.undo(Duration::ZERO).await;
-        self.count(Fate::Filtered, filtered.len());
+        self.count(ItemOutcome::Filtered, filtered.len());
         self.delete(&batch.session, &filtered).await;
         Ok(count)
     }
 
     /// Invokes the function, and deletes the messages that succeeded.
-    async fn deliver(&self, mut batch: Batch<'a>) -> Verdict {
+    async fn deliver(&self, mut batch: Batch<'a>) -> CapacitySignal {
         let (task, lease, size) = (self.task, &mut batch.lease, batch.items.len());
         let adopted = batch.adopted.as_ref();
         if adopted.is_none() && (!lease.renew().await || is_retired(task)) {
             lease.undo(Duration::ZERO).await;
-            return Verdict::NotRun;
+            return CapacitySignal::NotRun;
         }
         let claim = batch.receives.claim.clone();
         let invoking = match adopted {
@@ -340,21 +349,23 @@ impl<'a> Poller<'a> {
             true => tokio::select! {
                 biased;
                 outcome = invoking => outcome,
-                () = lease.until_lost() => Outcome::Lost("the visibility timeout ended".to_owned()),
+                () = lease.until_lost() => InvokeOutcome::Lost("the visibility timeout ended".to_owned()),
             },
         };
         let succeeded = match &outcome {
-            Outcome::Succeeded(ran) => self.succeeded(batch.items, &ran.payload),
-            Outcome::Failed(_) | Outcome::Lost(_) | Outcome::Moved => Err(outcome.to_string()),
-            Outcome::Throttled(_)
-            | Outcome::Missing
-            | Outcome::NotRun(_)
-            | Outcome::RunnerFault(_) => {
+            InvokeOutcome::Succeeded(ran) => self.succeeded(batch.items, &ran.payload),
+            InvokeOutcome::Failed(_) | InvokeOutcome::Lost(_) | InvokeOutcome::Moved => {
+                Err(outcome.to_string())
+            }
+            InvokeOutcome::Throttled(_)
+            | InvokeOutcome::Missing
+            | InvokeOutcome::NotRun(_)
+            | InvokeOutcome::RunnerFault(_) => {
                 self.status.failed(&outcome);
                 // The earlier coordinator may have started a retry, which has the same receipts.
                 let may_run = adopted.is_some() && self.mapping.is_fifo();
                 lease.undo(if may_run { lease.visibility } else { Duration::ZERO }).await;
-                return Verdict::NotRun;
+                return CapacitySignal::NotRun;
             }
         };
         let done = succeeded.as_deref().unwrap_or_default();
@@ -363,26 +374,35 @@ impl<'a> Poller<'a> {
             (Ok(_), 0) => self.status.succeeded(),
             (Ok(_), failed) => self.report(&format!("{failed} of {size} messages failed.")),
         }
-        self.count(Fate::Succeeded, done.len());
-        self.count(Fate::Failed, size - done.len());
+        self.count(ItemOutcome::Succeeded, done.len());
+        self.count(ItemOutcome::Failed, size - done.len());
         self.delete(&batch.session, done).await;
-        succeeded.map_or(Verdict::Failed, |_| Verdict::Done)
+        succeeded.map_or(CapacitySignal::Failed, |_| CapacitySignal::Done)
     }
 
-    fn invocation(&self, mut event: Vec<u8>, items: &[Item], claim: &Claim) -> Call {
+    fn invocation(
+        &self,
+        mut event: Vec<u8>,
+        items: &[RunningMessage],
+        claim: &ResultClaim,
+    ) -> InvokeCall {
         event.extend(EVENT_END);
-        Call {
-            ticket: Ticket::new(self.owner(), &items).ordered(self.mapping.is_fifo()),
+        InvokeCall {
+            ticket: InvocationTicket::new(self.owner(), &items).ordered(self.mapping.is_fifo()),
             items: items.iter().map(|item| fingerprint((&self.mapping.uuid, &item.id))).collect(),
             claim: claim.clone(),
-            ..Call::new(&self.task.backend, self.function.clone(), event.into())
+            ..InvokeCall::new(&self.task.backend, self.function.clone(), event.into())
         }
     }
 
     /// The items that a response allows to delete. In a FIFO queue, none follows a failed message
     /// of its group.
-    fn succeeded(&self, items: Vec<Item>, response: &[u8]) -> Result<Vec<Item>, String> {
-        if !self.mapping.reports_item_failures || planted(Bug::FailedDeleted) {
+    fn succeeded(
+        &self,
+        items: Vec<RunningMessage>,
+        response: &[u8],
+    ) -> Result<Vec<RunningMessage>, String> {
+        if !self.mapping.reports_item_failures || planted(PlantedBug::FailedDeleted) {
             return Ok(items);
         }
         let ids = Vec::from_iter(items.iter().map(|item| item.id.as_str()));
@@ -399,8 +419,8 @@ impl<'a> Poller<'a> {
     }
 
     /// A message that cannot be deleted returns after its visibility timeout.
-    async fn delete(&self, session: &Requester, items: &[Item]) {
-        let entry = |(id, item): (usize, &Item)| json!({"Id": id.to_string(), "ReceiptHandle": item.handle});
+    async fn delete(&self, session: &Requester, items: &[RunningMessage]) {
+        let entry = |(id, item): (usize, &RunningMessage)| json!({"Id": id.to_string(), "ReceiptHandle": item.handle});
         for round in items.chunks(ENTRIES_MAX * DELETES_AT_ONCE) {
             let mut calls = Vec::new();
             for chunk in round.chunks(ENTRIES_MAX) {
@@ -413,8 +433,8 @@ impl<'a> Poller<'a> {
                     Ok(output) => serde_json::from_slice(&output).unwrap_or_default(),
                     Err(problem) => return self.report(&problem),
                 };
-                if let Some(why) = output["Failed"][0]["Message"].as_str() {
-                    self.report(&format!("A message was not deleted: {why}"));
+                if let Some(reason) = output["Failed"][0]["Message"].as_str() {
+                    self.report(&format!("A message was not deleted: {reason}"));
                 }
             }
         }
@@ -422,14 +442,14 @@ impl<'a> Poller<'a> {
 
     async fn call(
         &self,
-        who: &Requester,
+        requester: &Requester,
         operation: &str,
         mut body: Value,
-        handover: Option<Handover>,
+        handover: Option<ReceiveHandover>,
     ) -> Result<Bytes, String> {
         body["QueueUrl"] = self.source.resource.into();
         let input = CallInput::Json { target: &format!("AmazonSQS.{operation}"), body: &body };
-        let call = InternalCall { who, resource: self.source, input, key: None };
+        let call = InternalCall { requester, resource: self.source, input, key: None };
         let mut extensions = Extensions::new();
         if let Some(handover) = handover {
             extensions.insert(handover);
@@ -438,16 +458,16 @@ impl<'a> Poller<'a> {
         output.map_err(|error| format!("{operation} failed: {error}"))
     }
 
-    fn count(&self, fate: Fate, messages: usize) {
-        self.task.lambda.counters.add(fate, messages);
+    fn count(&self, outcome: ItemOutcome, messages: usize) {
+        self.task.lambda.counters.add(outcome, messages);
     }
 }
 
 /// Adds the delivery of a receipt handle to a lease, unless its queue has been replaced.
-fn hold(lease: &mut Lease<'_>, queue: &QueueView, handle: &str) {
+fn hold(lease: &mut VisibilityLease<'_>, queue: &QueueView, handle: &str) {
     if let Ok(ReceiptHandle { group, sequence, delivery }) = ReceiptHandle::parse(handle)
         && let Some(partition) = queue.of_group(GroupId(group))
     {
-        lease.add(partition, Receipt { sequence, delivery });
+        lease.add(partition, DeliveryReceipt { sequence, delivery });
     }
 }

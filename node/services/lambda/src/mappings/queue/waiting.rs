@@ -12,18 +12,18 @@ use std::time::Duration;
 use api_sqs::receipt::ReceiptHandle;
 use node_sqs::view::QueueView;
 use parking_lot::Mutex;
-use raft::command::queue::Receipt;
+use raft::command::queue::DeliveryReceipt;
 use raft::types::GroupId;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
-use crate::invoker::Claim;
-use crate::mappings::record::Mapping;
-use crate::mappings::store::{Stored, WAITING};
-use crate::polling::Lease;
-use crate::task::{SETTLE, Task};
+use crate::invoker::ResultClaim;
+use crate::mappings::record::SourceMapping;
+use crate::mappings::store::{StoredMappingItem, WAITING};
+use crate::polling::VisibilityLease;
+use crate::task::{LambdaTask, SETTLE};
 
 const INTERVAL: Duration = Duration::from_secs(1);
 /// Younger batches are left out, so a mapping whose batches start at once writes nothing.
@@ -45,31 +45,31 @@ struct List {
 }
 
 /// The deliveries of one batch.
-pub(super) struct Receives {
-    pub(super) claim: Claim,
+pub(super) struct BatchReceives {
+    pub(super) claim: ResultClaim,
     since: Instant,
     deliveries: Mutex<Vec<Delivery>>,
 }
 
-impl Receives {
+impl BatchReceives {
     pub(super) fn add(&self, handle: &str) {
         self.deliveries.lock().extend(delivery(handle));
     }
 }
 
 #[derive(Default)]
-pub(super) struct Waiting {
-    batches: Mutex<Vec<Weak<Receives>>>,
+pub(super) struct WaitingMessages {
+    batches: Mutex<Vec<Weak<BatchReceives>>>,
     added: Notify,
     /// What runners turned out to have before `recovered`.
     adopted: Mutex<BTreeSet<Delivery>>,
     recovered: CancellationToken,
 }
 
-impl Waiting {
-    pub(super) fn begin_batch(&self) -> Arc<Receives> {
+impl WaitingMessages {
+    pub(super) fn begin_batch(&self) -> Arc<BatchReceives> {
         let (claim, deliveries) = Default::default();
-        let batch = Arc::new(Receives { claim, since: Instant::now(), deliveries });
+        let batch = Arc::new(BatchReceives { claim, since: Instant::now(), deliveries });
         self.batches.lock().push(Arc::downgrade(&batch));
         self.added.notify_one();
         batch
@@ -82,7 +82,12 @@ impl Waiting {
     }
 
     /// Undoes the receives that an earlier coordinator has left. Call it before any receive.
-    pub(super) async fn recover(&self, task: &Task, mapping: &Mapping, queue: &QueueView) {
+    pub(super) async fn recover(
+        &self,
+        task: &LambdaTask,
+        mapping: &SourceMapping,
+        queue: &QueueView,
+    ) {
         if !self.recovered.is_cancelled()
             && task.term.has_predecessor
             && let Ok(Some(list)) = timeout(READ_WAIT, read(task, mapping)).await
@@ -94,12 +99,12 @@ impl Waiting {
             // A deposed coordinator may still undo them, and would hit the next receive.
             sleep_until(task.term.began + SETTLE + INTERVAL).await;
             let adopted = self.adopted.lock().clone();
-            let mut lease = Lease::new(&task.backend, Duration::ZERO);
+            let mut lease = VisibilityLease::new(&task.backend, Duration::ZERO);
             for (group, sequence, delivery) in list.deliveries {
                 if !adopted.contains(&(group, sequence, delivery))
                     && let Some(partition) = queue.of_group(GroupId(group))
                 {
-                    lease.add(partition, Receipt { sequence, delivery });
+                    lease.add(partition, DeliveryReceipt { sequence, delivery });
                 }
             }
             // A runner that has not polled yet may have one, so their groups stay locked.
@@ -111,7 +116,7 @@ impl Waiting {
     }
 
     /// Keeps the stored list current. It never returns.
-    pub(super) async fn keep(&self, task: &Task, mapping: &Mapping) {
+    pub(super) async fn keep(&self, task: &LambdaTask, mapping: &SourceMapping) {
         self.recovered.cancelled().await;
         self.adopted.lock().clear();
         let mut stored = None;
@@ -133,7 +138,7 @@ impl Waiting {
         let (mut batches, mut all) = (self.batches.lock(), Vec::new());
         batches.retain(|batch| batch.strong_count() > 0);
         for batch in batches.iter().filter_map(Weak::upgrade) {
-            let is_handed_out = batch.claim.is_handed_out().load(Ordering::SeqCst);
+            let is_handed_out = batch.claim.is_dispatched().load(Ordering::SeqCst);
             if !is_handed_out && batch.since.elapsed() >= AGE_MIN {
                 all.extend_from_slice(&batch.deliveries.lock());
                 all.truncate(DELIVERIES_MAX);
@@ -143,9 +148,9 @@ impl Waiting {
     }
 }
 
-async fn read(task: &Task, mapping: &Mapping) -> Option<List> {
+async fn read(task: &LambdaTask, mapping: &SourceMapping) -> Option<List> {
     loop {
-        match Stored::<List>::read(&task.backend, &mapping.uuid, WAITING).await {
+        match StoredMappingItem::<List>::read(&task.backend, &mapping.uuid, WAITING).await {
             Ok(stored) => return stored.value,
             Err(_) => sleep(READ_PAUSE).await,
         }
@@ -154,14 +159,14 @@ async fn read(task: &Task, mapping: &Mapping) -> Option<List> {
 
 /// Returns the item if it has these deliveries now.
 async fn write(
-    task: &Task,
-    mapping: &Mapping,
-    known: Option<Stored<List>>,
+    task: &LambdaTask,
+    mapping: &SourceMapping,
+    known: Option<StoredMappingItem<List>>,
     list: List,
-) -> Option<Stored<List>> {
+) -> Option<StoredMappingItem<List>> {
     let mut stored = match known {
         Some(stored) => stored,
-        None => Stored::read(&task.backend, &mapping.uuid, WAITING).await.ok()?,
+        None => StoredMappingItem::read(&task.backend, &mapping.uuid, WAITING).await.ok()?,
     };
     let was_empty = stored.value.as_ref().is_none_or(|old| old.deliveries.is_empty());
     if was_empty && list.deliveries.is_empty() {

@@ -9,26 +9,31 @@ use api_wire::timestamp::utc;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
-use node_core::workers::frame::Budget;
+use node_core::workers::frame::WorkerBudget;
 use parking_lot::Mutex;
 use raft::command::catalog::ShardRecord;
-use raft::command::shard::Record;
+use raft::command::shard::StoredRecord;
 use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;
 
-use super::inheritance::{self, Details, Inherited};
-use super::round::{Attempt, Batch, Condition, Entry, Failure, Rules, Window};
+use super::inheritance::{self, InheritedBatches, TicketDetails};
+use super::round::{
+    BatchAttempt, BatchFailure, DiscardCondition, RoundBatch, RoundEntry, RoundSettings,
+    TumblingWindow,
+};
 use super::source;
-use crate::counters::Fate;
-use crate::destinations::{self, Role};
+use crate::counters::ItemOutcome;
+use crate::destinations::{self, ExecutionRole};
 use crate::function::{self, FunctionName};
-use crate::invoker::{Call, Claim, Outcome, Ticket, convert, fingerprint};
-use crate::mappings::filters::Filters;
-use crate::mappings::record::{Mapping, StreamSettings};
-use crate::mappings::status::Reporter;
+use crate::invoker::{
+    InvocationTicket, InvokeCall, InvokeOutcome, ResultClaim, convert, fingerprint,
+};
+use crate::mappings::filters::MappingFilters;
+use crate::mappings::record::{SourceMapping, StreamSettings};
+use crate::mappings::status::MappingReporter;
 use crate::meters::ITERATOR_AGE;
-use crate::task::Task;
+use crate::task::LambdaTask;
 
 const SECONDS: &str = "%Y-%m-%dT%H:%M:%SZ";
 const MILLIS: &str = "%Y-%m-%dT%H:%M:%S%.3fZ";
@@ -36,23 +41,23 @@ const MILLIS: &str = "%Y-%m-%dT%H:%M:%S%.3fZ";
 const METADATA_BYTES: usize = 512;
 
 /// The JSON of records, by index.
-pub(super) type Payloads = BTreeMap<u64, String>;
+pub(super) type RecordPayloads = BTreeMap<u64, String>;
 
 /// A running mapping. All its shards share this.
-pub(super) struct Consumer<'a> {
-    pub(super) task: &'a Task,
-    pub(super) mapping: &'a Mapping,
+pub(super) struct StreamConsumer<'a> {
+    pub(super) task: &'a LambdaTask,
+    pub(super) mapping: &'a SourceMapping,
     pub(super) settings: &'a StreamSettings,
     pub(super) function: FunctionName,
-    pub(super) filters: Arc<Filters>,
-    pub(super) budget: Budget,
-    pub(super) status: Reporter,
+    pub(super) filters: Arc<MappingFilters>,
+    pub(super) budget: WorkerBudget,
+    pub(super) status: MappingReporter,
 }
 
-impl Consumer<'_> {
-    pub(super) fn rules(&self) -> Rules {
+impl StreamConsumer<'_> {
+    pub(super) fn rules(&self) -> RoundSettings {
         let millis = |seconds: u32| u64::from(seconds) * 1_000;
-        Rules {
+        RoundSettings {
             batch_size: self.mapping.batch_size as usize,
             lanes: self.settings.parallelization_factor as usize,
             batching_ms: millis(self.mapping.batching_window_seconds),
@@ -68,7 +73,7 @@ impl Consumer<'_> {
     pub(super) async fn open(
         &self,
         shard: &ShardRecord,
-        records: &mut [Record],
+        records: &mut [StoredRecord],
     ) -> Result<Vec<Option<String>>, String> {
         let (backend, role_arn) = (&self.task.backend, self.role_arn()?);
         let session = source::authorize(backend, &self.mapping.source_arn, self.role(&role_arn))?;
@@ -93,31 +98,31 @@ impl Consumer<'_> {
         convert(cost, encode).await.ok_or_else(|| "The node is stopping.".to_owned())
     }
 
-    pub(super) fn count(&self, fate: Fate, records: usize) {
-        self.task.lambda.counters.add(fate, records);
+    pub(super) fn count(&self, outcome: ItemOutcome, records: usize) {
+        self.task.lambda.counters.add(outcome, records);
     }
 
     fn role_arn(&self) -> Result<String, String> {
         let function = function::resolve(&self.task.backend, &self.function);
-        Ok(function.ok_or_else(|| Outcome::Missing.to_string())?.version.config.role.clone())
+        Ok(function.ok_or_else(|| InvokeOutcome::Missing.to_string())?.version.config.role.clone())
     }
 
-    fn role<'a>(&'a self, role_arn: &'a str) -> Role<'a> {
-        Role { function_arn: &self.mapping.function_arn, role_arn }
+    fn role<'a>(&'a self, role_arn: &'a str) -> ExecutionRole<'a> {
+        ExecutionRole { function_arn: &self.mapping.function_arn, role_arn }
     }
 }
 
 /// Writes a shard's records as a function sees them.
 struct Encoder {
     shard: ShardRecord,
-    filters: Arc<Filters>,
+    filters: Arc<MappingFilters>,
     /// The members that all records share.
     common: String,
 }
 
 impl Encoder {
     /// `None` if the record matches no filter.
-    fn encode(&self, record: &Record) -> Option<String> {
+    fn encode(&self, record: &StoredRecord) -> Option<String> {
         let number = sequence_number(&self.shard, &entry(record));
         let kinesis = json!({
             "kinesisSchemaVersion": "1.0",
@@ -133,48 +138,49 @@ impl Encoder {
 }
 
 /// What the concurrent attempts of one shard share.
-pub(super) struct Delivery<'a> {
-    pub(super) consumer: &'a Consumer<'a>,
+pub(super) struct ShardDelivery<'a> {
+    pub(super) consumer: &'a StreamConsumer<'a>,
     pub(super) shard: &'a ShardRecord,
-    pub(super) payloads: &'a Payloads,
-    pub(super) window: Option<&'a Window>,
+    pub(super) payloads: &'a RecordPayloads,
+    pub(super) window: Option<&'a TumblingWindow>,
     pub(super) now_ms: u64,
     /// The part of each ticket that describes the round.
-    pub(super) details: Details,
-    pub(super) claims: &'a Mutex<Vec<Claim>>,
-    pub(super) inherited: &'a [Inherited],
+    pub(super) details: TicketDetails,
+    pub(super) claims: &'a Mutex<Vec<ResultClaim>>,
+    pub(super) inherited: &'a [InheritedBatches],
 }
 
-impl Delivery<'_> {
-    pub(super) async fn attempt(&self, batch: &Batch) -> Attempt {
+impl ShardDelivery<'_> {
+    pub(super) async fn attempt(&self, batch: &RoundBatch) -> BatchAttempt {
         let attempt = match batch.condition {
             Some(condition) => self.discard(batch, condition).await,
             None => self.invoke(batch).await,
         };
         let size = batch.entries.len();
         match (&attempt, batch.condition) {
-            (Ok(Attempt::Failed { failure, .. }), _) => {
-                self.consumer.count(Fate::RecordSucceeded, failure.succeeded);
-                self.consumer.count(Fate::RecordFailed, size - failure.succeeded);
+            (Ok(BatchAttempt::Failed { failure, .. }), _) => {
+                self.consumer.count(ItemOutcome::RecordSucceeded, failure.succeeded);
+                self.consumer.count(ItemOutcome::RecordFailed, size - failure.succeeded);
             }
-            (Ok(_), None) => self.consumer.count(Fate::RecordSucceeded, size),
-            (Ok(_), Some(_)) => self.consumer.count(Fate::RecordDropped, size),
+            (Ok(_), None) => self.consumer.count(ItemOutcome::RecordSucceeded, size),
+            (Ok(_), Some(_)) => self.consumer.count(ItemOutcome::RecordDropped, size),
             (Err(_), _) => {}
         }
         attempt.unwrap_or_else(|problem| {
             self.consumer.status.failed(problem);
-            Attempt::Deferred
+            BatchAttempt::Deferred
         })
     }
 
     /// The request id and the outcome of a new invocation, or of an adopted one for the same batch.
-    async fn run(&self, batch: &Batch) -> (String, Outcome) {
-        let Consumer { task, function, mapping, .. } = self.consumer;
+    async fn run(&self, batch: &RoundBatch) -> (String, InvokeOutcome) {
+        let StreamConsumer { task, function, mapping, .. } = self.consumer;
         let owner = inheritance::owner(&mapping.uuid, self.shard);
         let items =
             Vec::from_iter(batch.entries.iter().map(|entry| fingerprint((&owner, entry.index))));
         let window = self.window.map(|window| (window.start_ms, &window.state));
-        let details = Details { batch: fingerprint((&owner, &items, window)), ..self.details };
+        let details =
+            TicketDetails { batch: fingerprint((&owner, &items, window)), ..self.details };
         if let Some(found) = self.inherited.iter().find(|one| one.details.batch == details.batch) {
             return (found.adopted.request_id.clone(), found.outcome.clone());
         }
@@ -184,29 +190,29 @@ impl Delivery<'_> {
                 .meters
                 .record(Some(&function.key), |events| events.add(ITERATOR_AGE, age_ms));
         }
-        let call = Call {
-            ticket: Ticket::new(owner, &details).ordered(true),
+        let call = InvokeCall {
+            ticket: InvocationTicket::new(owner, &details).ordered(true),
             // A window's final invocation has no records.
             items: if items.is_empty() { vec![details.batch] } else { items },
-            ..Call::new(&task.backend, function.clone(), self.event(batch).into())
+            ..InvokeCall::new(&task.backend, function.clone(), self.event(batch).into())
         };
         self.claims.lock().push(call.claim.clone());
         let request_id = call.request_id.clone();
         (request_id, task.invoke(call).await)
     }
 
-    async fn invoke(&self, batch: &Batch) -> Result<Attempt, String> {
+    async fn invoke(&self, batch: &RoundBatch) -> Result<BatchAttempt, String> {
         let status = &self.consumer.status;
         let (request_id, outcome) = self.run(batch).await;
         let (ran, response) = match &outcome {
-            Outcome::Succeeded(ran) => (ran, self.parse(batch, &ran.payload)),
-            Outcome::Failed(ran) => (ran, Err(outcome.to_string())),
+            InvokeOutcome::Succeeded(ran) => (ran, self.parse(batch, &ran.payload)),
+            InvokeOutcome::Failed(ran) => (ran, Err(outcome.to_string())),
             _ => return Err(outcome.to_string()),
         };
         let (succeeded, state, problem) = match response {
             Ok((None, state)) => {
                 status.succeeded();
-                return Ok(Attempt::Settled { state });
+                return Ok(BatchAttempt::Settled { state });
             }
             Ok((Some(first), state)) => {
                 (first, state, "The function reported failed records.".into())
@@ -214,19 +220,19 @@ impl Delivery<'_> {
             Err(problem) => (0, None, problem),
         };
         status.failed(problem);
-        let failure = Failure {
+        let failure = BatchFailure {
             succeeded,
             request_id,
             version: ran.version.clone(),
-            is_function_error: matches!(outcome, Outcome::Failed(_)),
+            is_function_error: matches!(outcome, InvokeOutcome::Failed(_)),
         };
-        Ok(Attempt::Failed { failure, state })
+        Ok(BatchAttempt::Failed { failure, state })
     }
 
     /// The first failed record and the window's state in a function's response.
     fn parse(
         &self,
-        batch: &Batch,
+        batch: &RoundBatch,
         response: &[u8],
     ) -> Result<(Option<usize>, Option<String>), String> {
         #[derive(Deserialize)]
@@ -251,7 +257,7 @@ impl Delivery<'_> {
         Ok((first_failed, state))
     }
 
-    fn event(&self, batch: &Batch) -> String {
+    fn event(&self, batch: &RoundBatch) -> String {
         let records = batch.entries.iter().filter_map(|entry| self.payloads.get(&entry.index));
         let records = Vec::from_iter(records.map(String::as_str)).join(",");
         let Some(window) = self.window else {
@@ -268,18 +274,22 @@ impl Delivery<'_> {
     }
 
     /// Sends the batch's failure record, if the mapping has a destination.
-    async fn discard(&self, batch: &Batch, condition: Condition) -> Result<Attempt, String> {
-        let Consumer { task, mapping, settings, function, status, .. } = self.consumer;
+    async fn discard(
+        &self,
+        batch: &RoundBatch,
+        condition: DiscardCondition,
+    ) -> Result<BatchAttempt, String> {
+        let StreamConsumer { task, mapping, settings, function, status, .. } = self.consumer;
         let (shard, size) = (ShardId(self.shard.number).to_string(), batch.entries.len());
-        if condition != Condition::RetryAttemptsExhausted {
+        if condition != DiscardCondition::RetryAttemptsExhausted {
             status.failed(format!("{condition:?}: gave up {size} records of {shard}."));
         }
         let (Some(to), Some(first), Some(last)) =
             (&settings.on_failure, batch.entries.first(), batch.entries.last())
         else {
-            return Ok(Attempt::Settled { state: None });
+            return Ok(BatchAttempt::Settled { state: None });
         };
-        let id = Call::new(&task.backend, function.clone(), Bytes::new()).request_id;
+        let id = InvokeCall::new(&task.backend, function.clone(), Bytes::new()).request_id;
         let failure = batch.last_failure.as_ref();
         let mut body = json!({
             "requestContext": {
@@ -300,7 +310,7 @@ impl Delivery<'_> {
                 "streamArn": mapping.source_arn,
             },
         });
-        if let (Some(failure), Condition::RetryAttemptsExhausted) = (failure, condition) {
+        if let (Some(failure), DiscardCondition::RetryAttemptsExhausted) = (failure, condition) {
             body["responseContext"] = json!({
                 "statusCode": 200,
                 "executedVersion": failure.version,
@@ -311,26 +321,26 @@ impl Delivery<'_> {
             body["payload"] = self.event(batch).into();
         }
         let date = time(self.now_ms, "%Y/%m/%d/%Y-%m-%dT%H.%M.%S");
-        let record = destinations::Record {
+        let record = destinations::DestinationRecord {
             body: &body.to_string(),
             object_key: &format!("aws/lambda/{}/{shard}/{date}-{id}", mapping.uuid),
-            ..destinations::Record::default()
+            ..destinations::DestinationRecord::default()
         };
         let role_arn = self.consumer.role_arn()?;
         let sent =
             destinations::send(&task.lambda, self.consumer.role(&role_arn), to, record).await;
         sent.map_err(|error| format!("Cannot send to the failure destination: {error}"))?;
-        Ok(Attempt::Settled { state: None })
+        Ok(BatchAttempt::Settled { state: None })
     }
 }
 
-pub(super) fn entry(record: &Record) -> Entry {
-    Entry { index: record.index, arrived_ms: record.arrived_ms }
+pub(super) fn entry(record: &StoredRecord) -> RoundEntry {
+    RoundEntry { index: record.index, arrived_ms: record.arrived_ms }
 }
 
-fn sequence_number(shard: &ShardRecord, entry: &Entry) -> String {
+fn sequence_number(shard: &ShardRecord, entry: &RoundEntry) -> String {
     let number = SequenceNumber {
-        born_seconds: shard.born_seconds,
+        shard_created_seconds: shard.born_seconds,
         index: entry.index,
         arrived_seconds: entry.arrived_ms / 1_000,
         shard: shard.number,

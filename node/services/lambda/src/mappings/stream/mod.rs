@@ -6,15 +6,15 @@ use std::time::Duration;
 use futures::StreamExt;
 use futures::future::join;
 use futures::stream::FuturesUnordered;
-use node_core::workers::frame::Budget;
+use node_core::workers::frame::WorkerBudget;
 use raft::command::catalog::{ShardPhase, ShardRecord};
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use tokio::time::Instant;
 
-use super::record::{Mapping, Source};
-use super::status::Reporter;
+use super::record::{MappingSource, SourceMapping};
+use super::status::MappingReporter;
 use crate::function::FunctionName;
-use crate::task::Task;
+use crate::task::LambdaTask;
 
 mod delivery;
 mod inheritance;
@@ -23,7 +23,7 @@ mod reader;
 mod round;
 mod source;
 
-use delivery::Consumer;
+use delivery::StreamConsumer;
 pub(crate) use source::{check, ends};
 
 /// One mapping's share of the node's budget, so that a slow function leaves room for others.
@@ -32,26 +32,26 @@ const MAPPING_BYTES_MAX: usize = 96 << 20;
 const RECHECK_INTERVAL: Duration = Duration::from_secs(600);
 
 /// Runs a stream mapping until it is dropped.
-pub(crate) async fn run(task: &Task, mapping: &Mapping) {
+pub(crate) async fn run(task: &LambdaTask, mapping: &SourceMapping) {
     let function = FunctionName::from_arn(&mapping.function_arn);
-    let (Source::Stream(settings), Some(function)) = (&mapping.source, function) else {
+    let (MappingSource::Stream(settings), Some(function)) = (&mapping.source, function) else {
         return std::future::pending().await;
     };
-    let consumer = Consumer {
+    let consumer = StreamConsumer {
         task,
         mapping,
         settings,
         function,
         filters: mapping.filters().into(),
-        budget: Budget::new(MAPPING_BYTES_MAX),
-        status: Reporter::default(),
+        budget: WorkerBudget::new(MAPPING_BYTES_MAX),
+        status: MappingReporter::default(),
     };
     join(follow(&consumer), consumer.status.publish(&task.backend, &mapping.uuid)).await;
 }
 
 /// Shards are known by their groups, which are never reused. So a stream that was deleted and
 /// created again only has new shards.
-async fn follow(consumer: &Consumer<'_>) {
+async fn follow(consumer: &StreamConsumer<'_>) {
     let (backend, arn) = (&consumer.task.backend, &consumer.mapping.source_arn);
     let key = source::key(arn).unwrap_or_default();
     let (mut running, mut finished) = (BTreeSet::new(), BTreeSet::new());
@@ -74,7 +74,7 @@ async fn follow(consumer: &Consumer<'_>) {
             consumer.status.failed(source::not_found(arn));
         }
         let seen = record.map(|record| (record.created_ms, record.version));
-        let changed = backend.catalog.comes_true(Instant::now() + RECHECK_INTERVAL, |catalog| {
+        let changed = backend.catalog.wait_until(Instant::now() + RECHECK_INTERVAL, |catalog| {
             catalog.resource(&key).map(|record| (record.created_ms, record.version)) != seen
         });
         tokio::select! {
@@ -94,7 +94,8 @@ fn readable<'a>(shards: &'a [ShardRecord], finished: &BTreeSet<u64>) -> Vec<&'a 
     let (mut unfinished, mut readable) = (BTreeSet::new(), Vec::new());
     for shard in shards {
         let waits = shard.parents.iter().any(|parent| unfinished.contains(parent));
-        let waits = (waits && !planted(Bug::ChildFirst)) || shard.phase() == ShardPhase::Awaited;
+        let waits =
+            (waits && !planted(PlantedBug::ChildFirst)) || shard.phase() == ShardPhase::Awaited;
         // The intermediate shards of `UpdateShardCount` have no group.
         if waits || (shard.group != 0 && !finished.contains(&shard.group)) {
             unfinished.insert(shard.number);

@@ -11,25 +11,25 @@ use api_wire::error::data_damaged;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::routing::router::RouteError;
-use node_core::workers::frame::Held;
-use node_streams::meters::{Meter, Read};
+use node_core::workers::frame::BudgetReservation;
+use node_streams::meters::{MeteredRead, StreamMeter};
 use node_streams::missed_records;
 use parking_lot::Mutex;
 use raft::command::catalog::ShardRecord;
-use raft::command::shard::{ReadRecords, Records};
+use raft::command::shard::{ReadRecords, RecordsPage};
 use raft::env::Backoff;
 use raft::types::GroupId;
 use tokio::time::{Instant, sleep};
 
-use super::delivery::{Consumer, Delivery, Payloads, entry};
-use super::inheritance::{self, Details, Inherited};
-use super::round::{Position, ROUND_BYTES_MAX, Reached, Round};
+use super::delivery::{RecordPayloads, ShardDelivery, StreamConsumer, entry};
+use super::inheritance::{self, InheritedBatches, TicketDetails};
+use super::round::{MappingPosition, ROUND_BYTES_MAX, RoundExtent, ShardRound};
 use super::source;
-use crate::Lambda;
-use crate::counters::Fate;
-use crate::invoker::{Claim, START_WAIT};
-use crate::mappings::record::Start;
-use crate::mappings::store::Stored;
+use crate::LambdaService;
+use crate::counters::ItemOutcome;
+use crate::invoker::{ResultClaim, START_WAIT};
+use crate::mappings::record::MappingStart;
+use crate::mappings::store::StoredMappingItem;
 use crate::meters::RECORDS_READ;
 
 /// An idle shard costs one read in this time.
@@ -42,7 +42,7 @@ const READ_RECORDS_MAX: u64 = 10_000;
 const COPIES: usize = 2;
 
 /// Returns the shard's group once the shard is finished or gone.
-pub(super) async fn run(consumer: &Consumer<'_>, shard: ShardRecord) -> u64 {
+pub(super) async fn run(consumer: &StreamConsumer<'_>, shard: ShardRecord) -> u64 {
     let owner = inheritance::owner(&consumer.mapping.uuid, &shard);
     let inherited = inheritance::collect(consumer.task, &owner).await;
     let mut reader = Reader {
@@ -50,7 +50,7 @@ pub(super) async fn run(consumer: &Consumer<'_>, shard: ShardRecord) -> u64 {
         claims: Mutex::default(),
         consumer,
         shard: &shard,
-        reached: Reached::Tip,
+        reached: RoundExtent::Tip,
         time: (0, Instant::now()),
         pause: Duration::ZERO,
     };
@@ -61,31 +61,32 @@ pub(super) async fn run(consumer: &Consumer<'_>, shard: ShardRecord) -> u64 {
 
 /// Its methods return `None` if the shard is gone, or if the stored position must be read again.
 struct Reader<'a> {
-    consumer: &'a Consumer<'a>,
+    consumer: &'a StreamConsumer<'a>,
     shard: &'a ShardRecord,
-    reached: Reached,
+    reached: RoundExtent,
     /// The shard's time at the last read.
     time: (u64, Instant),
     pause: Duration,
     /// Runners keep the results of both until the next position is stored.
-    inherited: Vec<Inherited>,
-    claims: Mutex<Vec<Claim>>,
+    inherited: Vec<InheritedBatches>,
+    claims: Mutex<Vec<ResultClaim>>,
 }
 
 /// Payloads, and their shares of the mapping's and the node's budget.
 struct Loaded {
-    payloads: Payloads,
-    held: [Held; 2],
+    payloads: RecordPayloads,
+    held: [BudgetReservation; 2],
 }
 
 impl Reader<'_> {
     /// Continues from the stored position to the shard's end.
     async fn resume(&mut self) -> Option<()> {
-        let Consumer { task, mapping, .. } = self.consumer;
-        let mut stored = Stored::read(&task.backend, &mapping.uuid, self.shard.group).await.ok()?;
-        let start = Position {
+        let StreamConsumer { task, mapping, .. } = self.consumer;
+        let mut stored =
+            StoredMappingItem::read(&task.backend, &mapping.uuid, self.shard.group).await.ok()?;
+        let start = MappingPosition {
             next: self.consumer.settings.start_indexes.get(&self.shard.group).copied().unwrap_or(0),
-            ..Position::default()
+            ..MappingPosition::default()
         };
         let mut position = stored.value.get_or_insert(start).clone();
         self.inherited.retain(|one| one.details.from >= position.next);
@@ -95,7 +96,7 @@ impl Reader<'_> {
             self.report_lag(None);
         }
         while !position.is_finished {
-            let mut round = Round::new(self.consumer.rules(), position);
+            let mut round = ShardRound::new(self.consumer.rules(), position);
             round.until = self.inherited.iter().filter_map(|one| one.details.until).max();
             let mut loaded = self.fill(&mut round).await?;
             while !round.is_settled() {
@@ -112,7 +113,7 @@ impl Reader<'_> {
                 }
             }
             self.store(&mut stored, &round).await?;
-            if self.reached != Reached::Middle {
+            if self.reached != RoundExtent::Middle {
                 self.report_lag(None);
             }
             position = round.end;
@@ -121,7 +122,7 @@ impl Reader<'_> {
     }
 
     /// Reads until the round starts. Returns its payloads if the last read had them all.
-    async fn fill(&mut self, round: &mut Round) -> Option<Option<Loaded>> {
+    async fn fill(&mut self, round: &mut ShardRound) -> Option<Option<Loaded>> {
         loop {
             match self.read_into(round).await {
                 Ok(loaded) if round.start(self.reached, self.time.0) => {
@@ -134,30 +135,30 @@ impl Reader<'_> {
                 Err(problem) => {
                     self.consumer.status.failed(problem);
                     // A read at the tip reserves no memory, and measures the lag.
-                    self.reached = Reached::Tip;
+                    self.reached = RoundExtent::Tip;
                     self.back_off().await?;
                 }
             }
         }
     }
 
-    async fn read_into(&mut self, round: &mut Round) -> Result<Option<Loaded>, String> {
+    async fn read_into(&mut self, round: &mut ShardRound) -> Result<Option<Loaded>, String> {
         let from = round.end.next;
-        if self.reached != Reached::Middle {
+        if self.reached != RoundExtent::Middle {
             let left = round.due_ms().map(|due_ms| due_ms.saturating_sub(self.now_ms()));
             let wait = left.map_or(POLL_WAIT, Duration::from_millis).min(POLL_WAIT);
             let read = self.read(from, 1, wait).await?;
             let Some(first) = read.records.first().map(entry) else {
                 self.advance(round, from, &read, read.next);
-                self.meter(Read::of(&read), Duration::ZERO);
+                self.meter(MeteredRead::of(&read), Duration::ZERO);
                 return Ok(None);
             };
             self.report_lag(Some(round.oldest().unwrap_or(&first).arrived_ms));
         }
         let mut loaded = self.reserve().await;
-        let begun = Instant::now();
-        let mut read = self.read(from, round.wanted() as u64, Duration::ZERO).await?;
-        let took = begun.elapsed();
+        let started = Instant::now();
+        let mut read = self.read(from, round.next_read_size() as u64, Duration::ZERO).await?;
+        let took = started.elapsed();
         let encoded = self.consumer.open(self.shard, &mut read.records).await?;
         let mut next = read.next;
         for (record, json) in read.records.iter().zip(encoded) {
@@ -166,7 +167,7 @@ impl Reader<'_> {
                 next = record.index;
                 break;
             }
-            self.consumer.count(Fate::RecordFiltered, json.is_none().into());
+            self.consumer.count(ItemOutcome::RecordFiltered, json.is_none().into());
             loaded.payloads.extend(json.map(|json| (record.index, json)));
         }
         self.advance(round, from, &read, next);
@@ -175,16 +176,16 @@ impl Reader<'_> {
             read.next_arrived_ms = read.records[at].arrived_ms;
             read.records.truncate(at);
         }
-        self.meter(Read::of(&read), took);
+        self.meter(MeteredRead::of(&read), took);
         Ok(Some(loaded))
     }
 
     /// Notes that the round has seen all records of a read before `next`.
-    fn advance(&mut self, round: &mut Round, from: u64, read: &Records, next: u64) {
+    fn advance(&mut self, round: &mut ShardRound, from: u64, read: &RecordsPage, next: u64) {
         let span = read.span.unwrap_or_default();
         let first = match self.consumer.settings.start {
             // Such a read skips the earlier records on purpose.
-            Start::AtTimestamp(_) => span.first,
+            MappingStart::AtTimestamp(_) => span.first,
             _ => read.records.first().map_or(read.next, |record| record.index),
         };
         if from > 0 && missed_records(from, first) > 0 {
@@ -195,14 +196,14 @@ impl Reader<'_> {
         }
         round.end.next = next;
         self.reached = match (next < span.end, span.is_closed) {
-            (true, _) => Reached::Middle,
-            (false, false) => Reached::Tip,
-            (false, true) => Reached::End,
+            (true, _) => RoundExtent::Middle,
+            (false, false) => RoundExtent::Tip,
+            (false, true) => RoundExtent::End,
         };
     }
 
     /// Tries the next batch of each lane. Returns whether to pause before the next attempt.
-    async fn attempt(&mut self, round: &mut Round, loaded: Option<Loaded>) -> bool {
+    async fn attempt(&mut self, round: &mut ShardRound, loaded: Option<Loaded>) -> bool {
         self.report_lag(round.oldest().map(|entry| entry.arrived_ms));
         let loaded = match loaded {
             Some(loaded) => Ok(loaded),
@@ -214,11 +215,11 @@ impl Reader<'_> {
         let bytes: usize = loaded.payloads.values().map(String::len).sum();
         loaded.held.iter_mut().for_each(|held| held.keep(COPIES * bytes));
         round.expire(self.now_ms(), |entry| loaded.payloads.contains_key(&entry.index));
-        let lasts = round.batches().filter_map(|(_, batch)| batch.entries.last());
-        let until = lasts.map(|last| last.index + 1).max();
+        let last_entries = round.batches().filter_map(|(_, batch)| batch.entries.last());
+        let until = last_entries.map(|last| last.index + 1).max();
         let from = round.oldest().map_or(round.end.next, |entry| entry.index);
-        let delivery = Delivery {
-            details: Details { from, until, batch: 0 },
+        let delivery = ShardDelivery {
+            details: TicketDetails { from, until, batch: 0 },
             claims: &self.claims,
             inherited: &self.inherited,
             consumer: self.consumer,
@@ -234,7 +235,7 @@ impl Reader<'_> {
     }
 
     /// Reads the payloads of each lane's next batch, as far as the shard still has them.
-    async fn reload(&mut self, round: &Round) -> Result<Loaded, String> {
+    async fn reload(&mut self, round: &ShardRound) -> Result<Loaded, String> {
         let entries = round.batches().flat_map(|(_, batch)| &batch.entries);
         let mut missing: BTreeSet<u64> = entries.map(|entry| entry.index).collect();
         let mut loaded = self.reserve().await;
@@ -253,14 +254,14 @@ impl Reader<'_> {
     async fn reserve(&self) -> Loaded {
         let own = self.consumer.budget.reserve(COPIES * ROUND_BYTES_MAX).await;
         let shared = self.consumer.task.budget.reserve(COPIES * ROUND_BYTES_MAX).await;
-        Loaded { payloads: Payloads::new(), held: [own, shared] }
+        Loaded { payloads: RecordPayloads::new(), held: [own, shared] }
     }
 
-    async fn read(&mut self, from: u64, count: u64, wait: Duration) -> Result<Records, String> {
+    async fn read(&mut self, from: u64, count: u64, wait: Duration) -> Result<RecordsPage, String> {
         let question = ReadRecords {
             from,
             since_ms: match self.consumer.settings.start {
-                Start::AtTimestamp(since_ms) => since_ms,
+                MappingStart::AtTimestamp(since_ms) => since_ms,
                 _ => 0,
             },
             records_max: count.min(READ_RECORDS_MAX) as u32,
@@ -283,7 +284,11 @@ impl Reader<'_> {
     }
 
     /// Nothing is invoked until the position is stored, so a failover repeats one round at most.
-    async fn store(&mut self, stored: &mut Stored<Position>, round: &Round) -> Option<()> {
+    async fn store(
+        &mut self,
+        stored: &mut StoredMappingItem<MappingPosition>,
+        round: &ShardRound,
+    ) -> Option<()> {
         let _unsettled = (std::mem::take(&mut self.inherited), std::mem::take(&mut self.claims));
         let Some(position) = round.position() else {
             return Some(());
@@ -298,21 +303,24 @@ impl Reader<'_> {
     }
 
     /// A retry counts as an empty read, so that the stream's iterator age shows a stuck shard.
-    async fn wait_to_retry(&mut self, round: &Round) -> Option<()> {
+    async fn wait_to_retry(&mut self, round: &ShardRound) -> Option<()> {
         let age_ms = round.oldest().map(|entry| self.now_ms().saturating_sub(entry.arrived_ms));
-        self.meter(Read { records: 0, bytes: 0, behind_ms: age_ms.unwrap_or(0) }, Duration::ZERO);
+        self.meter(
+            MeteredRead { records: 0, bytes: 0, behind_ms: age_ms.unwrap_or(0) },
+            Duration::ZERO,
+        );
         self.back_off().await
     }
 
     /// Counts a read in the stream's metrics, as the call that Lambda would make on AWS.
-    fn meter(&self, read: Read, took: Duration) {
+    fn meter(&self, read: MeteredRead, took: Duration) {
         let (backend, arn) = (&self.consumer.task.backend, &self.consumer.mapping.source_arn);
         let Some(stream) = source::find(backend, arn) else { return };
-        backend.with_service(|lambda: &Lambda| {
+        backend.with_service(|lambda: &LambdaService| {
             let mapping = self.consumer.mapping.key();
             lambda.reads.record(Some(&mapping), |events| events.add(RECORDS_READ, read.records));
         });
-        let meter = Meter(&backend.meters, &stream);
+        let meter = StreamMeter(&backend.meters, &stream);
         match arn.split_once("/consumer/").and_then(|(_, rest)| rest.split(':').next()) {
             Some(name) => meter.pushed(&name.into(), read),
             None => meter.get_records(self.shard.number, Some(read), false, took),

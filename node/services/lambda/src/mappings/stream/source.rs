@@ -8,15 +8,15 @@ use api_lambda::errors::invalid;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
 use futures::future::try_join_all;
-use node_core::access::{Keys, Requester};
-use node_core::routing::catalog::{Partition, View};
+use node_core::access::{ConditionKeys, Requester};
+use node_core::routing::catalog::{Partition, ResourceView};
 use node_core::routing::router::RouteError;
 use node_core::service::Backend;
-use node_streams::Stream;
+use node_streams::StreamView;
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::command::shard::{ReadRecords, Records};
+use raft::command::shard::{ReadRecords, RecordsPage};
 
-use crate::destinations::Role;
+use crate::destinations::ExecutionRole;
 
 /// The key of the stream that a stream's or a consumer's ARN names.
 pub(super) fn key(source_arn: &str) -> Option<ResourceKey> {
@@ -29,8 +29,8 @@ pub(super) fn key(source_arn: &str) -> Option<ResourceKey> {
     ))
 }
 
-pub(super) fn find(backend: &Backend, source_arn: &str) -> Option<Arc<View<Stream>>> {
-    backend.catalog.resource_here(&key(source_arn)?)
+pub(super) fn find(backend: &Backend, source_arn: &str) -> Option<Arc<ResourceView<StreamView>>> {
+    backend.catalog.local_resource(&key(source_arn)?)
 }
 
 pub(super) fn not_found(source_arn: &str) -> String {
@@ -38,7 +38,11 @@ pub(super) fn not_found(source_arn: &str) -> String {
 }
 
 /// Checks that the stream or consumer exists, and that the role may read it.
-pub(crate) fn check(backend: &Backend, source_arn: &str, role: Role<'_>) -> Result<(), ApiError> {
+pub(crate) fn check(
+    backend: &Backend,
+    source_arn: &str,
+    role: ExecutionRole<'_>,
+) -> Result<(), ApiError> {
     authorize(backend, source_arn, role).map(drop).map_err(invalid)
 }
 
@@ -46,7 +50,7 @@ pub(crate) fn check(backend: &Backend, source_arn: &str, role: Role<'_>) -> Resu
 pub(super) fn authorize(
     backend: &Backend,
     source_arn: &str,
-    role: Role<'_>,
+    role: ExecutionRole<'_>,
 ) -> Result<Requester, String> {
     let target = Arn::parse(source_arn).and_then(|arn| node_streams::target(&backend.catalog, arn));
     let target = target.ok_or_else(|| not_found(source_arn))?;
@@ -56,7 +60,7 @@ pub(super) fn authorize(
         false => &["kinesis:GetRecords", "kinesis:GetShardIterator"],
     };
     for action in actions {
-        if backend.access.check(&session, action, &target, &Keys::default()).is_err() {
+        if backend.access.check(&session, action, &target, &ConditionKeys::default()).is_err() {
             // Terraform retries when it sees "ensure the role can perform".
             return Err(format!(
                 "Cannot access stream {source_arn}. Please ensure the role can perform {action}."
@@ -87,7 +91,7 @@ pub(super) async fn read(
     shard: &Partition,
     question: ReadRecords,
     wait: Duration,
-) -> Result<Records, RouteError> {
+) -> Result<RecordsPage, RouteError> {
     let read = backend.internal().records(shard, question, wait).await?;
     read.map_err(|_| RouteError::Unavailable(shard.group))
 }

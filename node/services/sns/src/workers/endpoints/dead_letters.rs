@@ -5,26 +5,26 @@ use bytes::Bytes;
 use node_core::routing::router::RouteError;
 use node_sqs::origin;
 use prost::Message;
-use raft::command::queue::{Delivered, QueueOp, Send, SendEntry};
+use raft::command::queue::{DeliveredMessage, QueueOp, SendEntry, SendMessages};
 use raft::command::topic::DeliveryFields;
 use raft::types::GroupId;
 
-use super::Endpoints;
-use super::report::Ended;
+use super::EndpointWorker;
+use super::report::DeliveryReport;
 use crate::permissions::admitting_queue;
 use crate::workers::queue_key::KeyedQueue;
 use crate::workers::topics::attributes_of;
 
-impl Endpoints {
+impl EndpointWorker {
     /// Sends a message to the subscription's dead-letter queue, as it would have been delivered.
     /// Without such a queue, the message is lost.
     ///
     /// # Errors
     /// If the queue does not answer. The message may still have arrived.
-    pub(super) async fn bury(
+    pub(super) async fn send_dead_letter(
         &self,
         group: GroupId,
-        ended: &Ended<'_>,
+        ended: &DeliveryReport<'_>,
         body: Bytes,
         cause: &'static str,
     ) -> Result<(), RouteError> {
@@ -57,12 +57,12 @@ impl Endpoints {
             delay_ms: queue.view.settings.delay_ms,
             ..SendEntry::default()
         };
-        let send = QueueOp::Send(Send { entries: vec![entry] });
+        let send = QueueOp::Send(SendMessages { entries: vec![entry] });
         // Always use the first partition: it is permanent, so it can detect duplicates.
         let to = queue.view.partitions[0].group;
         self.internal.queue_once(to, invocation(group, ended.message), send).await?;
         node_sqs::meters::sent(&self.topics.meters, &queue.view, Some(bytes.into()));
-        self.metrics.buried();
+        self.metrics.dead_lettered();
         self.count(ended, |totals| totals.redriven += 1);
         Ok(())
     }
@@ -78,7 +78,7 @@ fn attributes(fields: &DeliveryFields, raw: bool) -> Bytes {
 }
 
 /// The idempotency key of a dead letter or a failure event: the same on every node that sends it.
-pub(super) fn invocation(group: GroupId, message: &Delivered) -> Bytes {
+pub(super) fn invocation(group: GroupId, message: &DeliveredMessage) -> Bytes {
     let sequence = message.receipt.map_or(0, |receipt| receipt.sequence);
     [group.0.to_le_bytes(), sequence.to_le_bytes()].concat().into()
 }

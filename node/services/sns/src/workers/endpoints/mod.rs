@@ -18,21 +18,21 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_wire::endpoint::Endpoint;
-use node_core::access::Access;
+use api_wire::endpoint::EndpointUrl;
+use node_core::access::AccessControl;
 use node_core::routing::internal_client::InternalClient;
 use node_core::sealing::Sealer;
 use node_core::service::Backend;
-use node_core::workers::frame::{Need, Turn, Worker};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
 use raft::command::catalog::ResourceKey;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use raft::types::GroupId;
 
 use crate::config;
-use crate::metrics::{Deliveries, Topics};
-use crate::signing::Signing;
+use crate::metrics::{EndpointMetrics, TopicMetrics};
+use crate::signing::ClusterSigner;
 use crate::workers::status_log::StatusLines;
 
 mod attempt;
@@ -49,55 +49,55 @@ mod state;
 mod takeover;
 mod target;
 
-use gateways::Gateways;
+use gateways::GatewayClients;
 use state::EndpointStates;
-use takeover::Takeovers;
-use target::Targets;
+use takeover::TakenOverGroups;
+use target::DeliveryTargetCache;
 
 /// Delay before rechecking a group whose leader does not know the time yet or cannot commit a
 /// command.
 const LEADER_PAUSE: Duration = Duration::from_secs(1);
 
 /// The worker that delivers to endpoints.
-pub(crate) struct Endpoints {
-    access: Arc<Access>,
+pub(crate) struct EndpointWorker {
+    access: Arc<AccessControl>,
     internal: InternalClient,
     groups: Arc<Groups>,
-    signing: Arc<Signing>,
+    signing: Arc<ClusterSigner>,
     sealer: Arc<Sealer>,
-    metrics: Arc<Deliveries>,
-    topics: Arc<Topics>,
+    metrics: Arc<EndpointMetrics>,
+    topics: Arc<TopicMetrics>,
     status_lines: Arc<StatusLines>,
     /// The base URL of links in messages.
-    endpoint: Endpoint,
+    endpoint: EndpointUrl,
     /// Timeout for looking up a queue.
     timeout: Duration,
-    gateways: Gateways,
-    targets: Targets,
-    memories: EndpointStates,
-    takeovers: Takeovers,
+    gateways: GatewayClients,
+    targets: DeliveryTargetCache,
+    endpoint_states: EndpointStates,
+    takeovers: TakenOverGroups,
 }
 
 /// The worker's dependencies.
-pub(crate) struct Parts {
+pub(crate) struct EndpointWorkerParts {
     /// Checks the policies of dead-letter queues.
-    pub access: Arc<Access>,
+    pub access: Arc<AccessControl>,
     /// Sends the worker's commands.
     pub internal: InternalClient,
     /// The Raft groups on this node.
     pub groups: Arc<Groups>,
     /// Signs outgoing messages.
-    pub signing: Arc<Signing>,
+    pub signing: Arc<ClusterSigner>,
     /// Decrypts messages, and encrypts dead letters.
     pub sealer: Arc<Sealer>,
     /// Counts delivery outcomes.
-    pub metrics: Arc<Deliveries>,
+    pub metrics: Arc<EndpointMetrics>,
     /// Counts delivery outcomes per topic.
-    pub topics: Arc<Topics>,
+    pub topics: Arc<TopicMetrics>,
     /// Takes the lines of delivery status logs.
     pub status_lines: Arc<StatusLines>,
     /// The base URL of links in messages.
-    pub endpoint: Endpoint,
+    pub endpoint: EndpointUrl,
     /// Timeout for looking up a queue.
     pub timeout: Duration,
     /// The gateways' access to the cluster and the network.
@@ -105,13 +105,13 @@ pub(crate) struct Parts {
     /// Whether subscribers may have private addresses.
     pub allows_private: bool,
     /// External gateways: email, SMS, push and Lambda.
-    pub gateways: config::Gateways,
+    pub gateways: config::GatewayConfig,
 }
 
-impl Endpoints {
-    pub(crate) fn new(parts: Parts) -> Endpoints {
-        let gateways = Gateways::new(parts.gateways, parts.backend, parts.allows_private);
-        Endpoints {
+impl EndpointWorker {
+    pub(crate) fn new(parts: EndpointWorkerParts) -> EndpointWorker {
+        let gateways = GatewayClients::new(parts.gateways, parts.backend, parts.allows_private);
+        EndpointWorker {
             access: parts.access,
             internal: parts.internal,
             groups: parts.groups,
@@ -123,9 +123,9 @@ impl Endpoints {
             endpoint: parts.endpoint,
             timeout: parts.timeout,
             gateways,
-            targets: Targets::default(),
-            memories: EndpointStates::default(),
-            takeovers: Takeovers::default(),
+            targets: DeliveryTargetCache::default(),
+            endpoint_states: EndpointStates::default(),
+            takeovers: TakenOverGroups::default(),
         }
     }
 
@@ -138,42 +138,42 @@ impl Endpoints {
     }
 }
 
-impl Worker for Endpoints {
+impl Worker for EndpointWorker {
     const NAME: &'static str = "endpoints";
     /// A turn lasts while calls are under way, so only the budget limits turns.
     const TURNS_MAX: usize = usize::MAX;
     const BYTES_MAX: usize = 256 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Arrived)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Arrived)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         if self.sender(group.id()).is_none() {
-            return Need::Nothing;
+            return WorkNeed::Nothing;
         }
         if !group.leads_with_lease() || !group.knows_time() {
-            return Need::Look(LEADER_PAUSE);
+            return WorkNeed::CheckAfter(LEADER_PAUSE);
         }
         if self.takeovers.is_due(group) {
-            return Need::Turn;
+            return WorkNeed::Turn;
         }
         let need = commands::read(group, |queue, now| {
             if queue.has_visible(now) {
-                return Need::Turn;
+                return WorkNeed::Turn;
             }
-            queue.next_change(now).map_or(Need::Nothing, |next| {
-                Need::Look(Duration::from_millis(next.0.saturating_sub(now.0).max(1)))
+            queue.next_change(now).map_or(WorkNeed::Nothing, |next| {
+                WorkNeed::CheckAfter(Duration::from_millis(next.0.saturating_sub(now.0).max(1)))
             })
         });
-        need.unwrap_or(Need::Nothing)
+        need.unwrap_or(WorkNeed::Nothing)
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let sender = self.sender(turn.group)?;
         let group = self.groups.get(turn.group)?;
         if !self.takeovers.take_over(&group, &self.groups).await {

@@ -2,35 +2,35 @@
 
 use anyhow::Context;
 use api_sns::notification::{
-    Confirmation, ConfirmationKind, Headers, MessageType, Notification, subscribe_url,
-    unsubscribe_url,
+    ConfirmationKind, MessageType, NotificationHeaders, SubscriptionConfirmation,
+    TopicNotification, subscribe_url, unsubscribe_url,
 };
 use api_sns::topic_attributes::SignatureVersion;
 use api_sqs::message_attributes::MessageAttribute;
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use api_wire::timestamp::Timestamp;
 use api_wire::types::MessageId;
 use bytes::Bytes;
 use http::HeaderMap;
 use raft::command::topic::{DeliveryFields, DeliveryKind};
 
-use super::target::Subscribed;
-use crate::signing::{Signature, Signing};
+use super::target::SubscriptionDetails;
+use crate::signing::{ClusterSigner, NotificationSignature};
 use crate::workers::topics::attributes_of;
 
 /// A notification or confirmation for one subscriber.
-pub(super) struct Notice<'a> {
-    pub(super) subscribed: &'a Subscribed,
+pub(super) struct SubscriberNotice<'a> {
+    pub(super) subscribed: &'a SubscriptionDetails,
     pub(super) fields: &'a DeliveryFields,
     /// The message.
     pub(super) text: &'a Bytes,
     /// The base URL of links.
-    pub(super) endpoint: &'a Endpoint,
+    pub(super) endpoint: &'a EndpointUrl,
 }
 
-impl Notice<'_> {
+impl SubscriberNotice<'_> {
     /// The request body: the raw message or a JSON envelope.
-    pub(super) async fn body(&self, signing: &Signing) -> anyhow::Result<Bytes> {
+    pub(super) async fn body(&self, signing: &ClusterSigner) -> anyhow::Result<Bytes> {
         match self.fields.kind() {
             DeliveryKind::Notification if self.subscribed.raw => Ok(self.text.clone()),
             DeliveryKind::Notification => {
@@ -50,7 +50,7 @@ impl Notice<'_> {
     }
 
     /// The event for a function.
-    pub(super) async fn event(&self, signing: &Signing) -> anyhow::Result<Bytes> {
+    pub(super) async fn event(&self, signing: &ClusterSigner) -> anyhow::Result<Bytes> {
         let (attributes, unsubscribe_url) = (self.attributes(), self.unsubscribe_url());
         let notification = self.notification(&attributes)?;
         // On AWS, functions get version 1 whatever the topic says.
@@ -62,7 +62,7 @@ impl Notice<'_> {
     /// The subject and the text of an email.
     pub(super) async fn mail(
         &self,
-        signing: &Signing,
+        signing: &ClusterSigner,
         is_json: bool,
     ) -> anyhow::Result<(String, Bytes)> {
         let attributes = self.attributes();
@@ -87,7 +87,7 @@ impl Notice<'_> {
             DeliveryKind::UnsubscribeConfirmation => MessageType::UnsubscribeConfirmation,
         };
         let is_known = message_type != MessageType::SubscriptionConfirmation;
-        let headers = Headers {
+        let headers = NotificationHeaders {
             message_type,
             message_id: self.message_id(),
             topic_arn: &self.subscribed.topic_arn,
@@ -98,7 +98,11 @@ impl Notice<'_> {
         Ok(headers.to_map()?)
     }
 
-    async fn sign(&self, signing: &Signing, text: String) -> anyhow::Result<Signature> {
+    async fn sign(
+        &self,
+        signing: &ClusterSigner,
+        text: String,
+    ) -> anyhow::Result<NotificationSignature> {
         signing.sign(self.subscribed.signature, text).await
     }
 
@@ -109,9 +113,9 @@ impl Notice<'_> {
     fn notification<'a>(
         &'a self,
         attributes: &'a [MessageAttribute],
-    ) -> anyhow::Result<Notification<'a>> {
+    ) -> anyhow::Result<TopicNotification<'a>> {
         let subject = Some(self.fields.subject.as_str());
-        Ok(Notification {
+        Ok(TopicNotification {
             message_id: self.message_id(),
             topic_arn: &self.subscribed.topic_arn,
             subject: subject.filter(|subject| !subject.is_empty()),
@@ -123,8 +127,8 @@ impl Notice<'_> {
         })
     }
 
-    fn confirmation<'a>(&'a self, subscribe_url: &'a str) -> Confirmation<'a> {
-        Confirmation {
+    fn confirmation<'a>(&'a self, subscribe_url: &'a str) -> SubscriptionConfirmation<'a> {
+        SubscriptionConfirmation {
             kind: match self.fields.kind() {
                 DeliveryKind::UnsubscribeConfirmation => {
                     ConfirmationKind::Unsubscribe { subscription_arn: &self.subscribed.arn }

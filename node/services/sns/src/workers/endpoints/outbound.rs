@@ -2,105 +2,106 @@
 //! payload.
 
 use anyhow::Context;
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use bytes::Bytes;
 use http::HeaderMap;
 use raft::command::topic::{DeliveryFields, DeliveryKind};
 use ring::digest::{SHA256, digest};
 
-use super::gateways::mail::Letter;
-use super::gateways::push::Push;
-use super::gateways::{Function, Text};
-use super::notice::Notice;
-use super::recipient::Recipient;
-use super::target::Target;
-use crate::phones::Phones;
-use crate::signing::Signing;
+use super::gateways::mail::EmailDelivery;
+use super::gateways::push::PushDelivery;
+use super::gateways::{FunctionDelivery, SmsDelivery};
+use super::notice::SubscriberNotice;
+use super::recipient::DeliveryRecipient;
+use super::target::DeliveryTarget;
+use crate::phones::AccountPhones;
+use crate::signing::ClusterSigner;
 use crate::workers::topics::attributes_of;
 
 /// A message that is ready to send.
-pub(super) struct Outbound {
+pub(super) struct OutboundMessage {
     /// The payload for the endpoint, also used for a dead letter.
     pub(super) body: Bytes,
-    pub(super) way: Transport,
+    pub(super) transport: DeliveryTransport,
 }
 
 /// The transport to an endpoint, with its parameters.
-pub(super) enum Transport {
+pub(super) enum DeliveryTransport {
     Http { url: String, headers: HeaderMap },
-    Function(Function),
-    Mail(Letter),
-    Text(Text),
-    Push(Push),
+    Function(FunctionDelivery),
+    Mail(EmailDelivery),
+    Text(SmsDelivery),
+    Push(PushDelivery),
 }
 
 /// The inputs for building an `Outbound`.
-pub(super) struct Contents<'a> {
-    pub(super) target: &'a Target,
+pub(super) struct OutboundContents<'a> {
+    pub(super) target: &'a DeliveryTarget,
     pub(super) fields: &'a DeliveryFields,
     /// The message.
     pub(super) text: &'a Bytes,
     /// The group of the delivery queue, and the message's sequence in it.
-    pub(super) place: [u64; 2],
+    pub(super) position: [u64; 2],
     /// The base URL of links.
-    pub(super) endpoint: &'a Endpoint,
+    pub(super) endpoint: &'a EndpointUrl,
 }
 
-impl Contents<'_> {
+impl OutboundContents<'_> {
     /// Builds the outbound message.
     ///
     /// # Errors
     /// If signing is unavailable, or no valid request can be built.
-    pub(super) async fn pack(&self, signing: &Signing) -> anyhow::Result<Outbound> {
-        let (body, way) = match &self.target.to {
-            Recipient::Url(url) => {
+    pub(super) async fn build(&self, signing: &ClusterSigner) -> anyhow::Result<OutboundMessage> {
+        let (body, transport) = match &self.target.to {
+            DeliveryRecipient::Url(url) => {
                 let notice = self.notice()?;
-                let way = Transport::Http { url: url.clone(), headers: notice.headers()? };
-                (notice.body(signing).await?, way)
+                let transport =
+                    DeliveryTransport::Http { url: url.clone(), headers: notice.headers()? };
+                (notice.body(signing).await?, transport)
             }
-            Recipient::Function(arn) => {
+            DeliveryRecipient::Function(arn) => {
                 let notice = self.notice()?;
-                let id = digest(&SHA256, self.place.map(u64::to_be_bytes).as_flattened());
-                let way = Transport::Function(Function {
+                let id = digest(&SHA256, self.position.map(u64::to_be_bytes).as_flattened());
+                let transport = DeliveryTransport::Function(FunctionDelivery {
                     arn: arn.clone(),
                     topic_arn: notice.subscribed.topic_arn.clone(),
                     was_created: notice.subscribed.has_created_function,
                     id: Bytes::copy_from_slice(&id.as_ref()[..16]),
                 });
-                (notice.event(signing).await?, way)
+                (notice.event(signing).await?, transport)
             }
-            Recipient::Mailbox { address, is_json } => {
+            DeliveryRecipient::Mailbox { address, is_json } => {
                 let (subject, body) = self.notice()?.mail(signing, *is_json).await?;
                 let to = address.clone();
-                (body, Transport::Mail(Letter { to, subject }))
+                (body, DeliveryTransport::Mail(EmailDelivery { to, subject }))
             }
-            Recipient::Phone { number, account } => {
+            DeliveryRecipient::Phone { number, account } => {
                 let (attributes, _) = attributes_of(&self.fields.attributes);
                 let settings = account.settings.clone().for_message(&attributes);
-                let text = Text {
-                    phones: Phones(account.key.clone()),
+                let text = SmsDelivery {
+                    phones: AccountPhones(account.key.clone()),
                     number: number.clone(),
                     settings,
                     message_id: self.message_id(),
                 };
-                (self.text.clone(), Transport::Text(text))
+                (self.text.clone(), DeliveryTransport::Text(text))
             }
-            Recipient::Device(device) => {
-                let push = Push {
+            DeliveryRecipient::Device(device) => {
+                let push = PushDelivery {
                     device: device.clone(),
                     structured: self.fields.structured,
                     attributes: attributes_of(&self.fields.attributes).0,
                     published_ms: self.fields.published_ms,
                 };
-                (self.text.clone(), Transport::Push(push))
+                (self.text.clone(), DeliveryTransport::Push(push))
             }
         };
-        Ok(Outbound { body, way })
+        Ok(OutboundMessage { body, transport })
     }
 
-    fn notice(&self) -> anyhow::Result<Notice<'_>> {
+    fn notice(&self) -> anyhow::Result<SubscriberNotice<'_>> {
         let subscribed = self.target.subscribed.as_ref();
-        Ok(Notice {
+        Ok(SubscriberNotice {
             subscribed: subscribed.context("only subscribers get notifications")?,
             fields: self.fields,
             text: self.text,

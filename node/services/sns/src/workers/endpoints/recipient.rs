@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use api_sns::endpoint::Protocol;
+use api_sns::endpoint::DeliveryProtocol;
 use api_sns::platform::EndpointRef;
 use api_sns::sms::SmsSettings;
 use node_core::routing::catalog::CatalogView;
@@ -11,7 +11,7 @@ use raft::command::catalog::ResourceKey;
 use crate::view::{TextMessages, text_messages_key};
 
 /// The recipient of a message.
-pub(super) enum Recipient {
+pub(super) enum DeliveryRecipient {
     Url(String),
     /// The ARN of a function.
     Function(String),
@@ -21,26 +21,26 @@ pub(super) enum Recipient {
     },
     Phone {
         number: String,
-        account: Account,
+        account: SmsAccount,
     },
     Device(EndpointRef),
 }
 
-impl Recipient {
+impl DeliveryRecipient {
     /// The address as it appears in a subscription.
     pub(super) fn address(&self) -> String {
         match self {
-            Recipient::Url(address)
-            | Recipient::Function(address)
-            | Recipient::Mailbox { address, .. }
-            | Recipient::Phone { number: address, .. } => address.clone(),
-            Recipient::Device(device) => device.to_string(),
+            DeliveryRecipient::Url(address)
+            | DeliveryRecipient::Function(address)
+            | DeliveryRecipient::Mailbox { address, .. }
+            | DeliveryRecipient::Phone { number: address, .. } => address.clone(),
+            DeliveryRecipient::Device(device) => device.to_string(),
         }
     }
 }
 
 /// The account that sends an SMS message.
-pub(super) struct Account {
+pub(super) struct SmsAccount {
     pub(super) key: ResourceKey,
     pub(super) settings: SmsSettings,
 }
@@ -48,32 +48,32 @@ pub(super) struct Account {
 pub(super) fn recipient(
     catalog: &CatalogView,
     sender: &ResourceKey,
-    protocol: Protocol,
+    protocol: DeliveryProtocol,
     address: &str,
-) -> Option<Recipient> {
+) -> Option<DeliveryRecipient> {
     let address = address.to_owned();
     Some(match protocol {
-        Protocol::Http | Protocol::Https => Recipient::Url(address),
-        Protocol::Lambda => Recipient::Function(address),
-        Protocol::Email | Protocol::EmailJson => {
-            Recipient::Mailbox { address, is_json: protocol == Protocol::EmailJson }
+        DeliveryProtocol::Http | DeliveryProtocol::Https => DeliveryRecipient::Url(address),
+        DeliveryProtocol::Lambda => DeliveryRecipient::Function(address),
+        DeliveryProtocol::Email | DeliveryProtocol::EmailJson => {
+            DeliveryRecipient::Mailbox { address, is_json: protocol == DeliveryProtocol::EmailJson }
         }
-        Protocol::Sms => {
-            Recipient::Phone { number: address, account: Account::of(catalog, sender) }
+        DeliveryProtocol::Sms => {
+            DeliveryRecipient::Phone { number: address, account: SmsAccount::of(catalog, sender) }
         }
-        Protocol::Application => Recipient::Device(EndpointRef::read(&address)?),
+        DeliveryProtocol::Application => DeliveryRecipient::Device(EndpointRef::read(&address)?),
         // Topics deliver to queues and delivery streams directly.
-        Protocol::Sqs | Protocol::Firehose => return None,
+        DeliveryProtocol::Sqs | DeliveryProtocol::Firehose => return None,
     })
 }
 
-impl Account {
+impl SmsAccount {
     /// The account that a resource belongs to.
-    fn of(catalog: &CatalogView, sender: &ResourceKey) -> Account {
+    fn of(catalog: &CatalogView, sender: &ResourceKey) -> SmsAccount {
         let key = text_messages_key(&sender.account, &sender.region);
-        let view = catalog.resource_here::<TextMessages>(&key);
+        let view = catalog.local_resource::<TextMessages>(&key);
         let settings =
             view.map_or_else(|| SmsSettings::of(&BTreeMap::new()), |view| view.settings.clone());
-        Account { key, settings }
+        SmsAccount { key, settings }
     }
 }

@@ -1,35 +1,35 @@
 //! Reports delivery outcomes to the topic's metrics and its delivery status log.
 
-use api_sns::delivery_policy::Outcome;
+use api_sns::delivery_policy::DeliveryOutcome;
 use api_sns::delivery_status::DeliveryStatus;
 use api_sns::endpoint::hide_password;
 use api_wire::foreign;
 use api_wire::timestamp::Timestamp;
 use api_wire::types::MessageId;
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::command::queue::Delivered;
+use raft::command::queue::DeliveredMessage;
 use raft::command::topic::DeliveryFields;
 use serde_json::json;
 
-use super::Endpoints;
-use super::gateways::Sent;
+use super::EndpointWorker;
+use super::gateways::GatewayOutcome;
 use super::outbound::is_confirmation;
-use super::recipient::Recipient;
-use super::target::Target;
+use super::recipient::DeliveryRecipient;
+use super::target::DeliveryTarget;
 use crate::metrics::topics::TopicTotals;
 
 /// A message whose delivery, or one attempt at it, has ended.
-pub(super) struct Ended<'a> {
+pub(super) struct DeliveryReport<'a> {
     pub(super) sender: &'a ResourceKey,
-    pub(super) target: &'a Target,
+    pub(super) target: &'a DeliveryTarget,
     pub(super) fields: &'a DeliveryFields,
-    pub(super) message: &'a Delivered,
+    pub(super) message: &'a DeliveredMessage,
     /// The endpoint's response.
     pub(super) response: &'a str,
     pub(super) is_success: bool,
 }
 
-impl Ended<'_> {
+impl DeliveryReport<'_> {
     /// A direct message uses the id that its delivery queue assigned.
     pub(super) fn message_id(&self) -> MessageId {
         let own = [&self.fields.message_id, &self.message.message_id];
@@ -37,15 +37,15 @@ impl Ended<'_> {
     }
 }
 
-impl Endpoints {
+impl EndpointWorker {
     /// Updates the counters if the sender is a topic.
-    pub(super) fn count(&self, ended: &Ended<'_>, count: impl FnOnce(&mut TopicTotals)) {
+    pub(super) fn count(&self, ended: &DeliveryReport<'_>, count: impl FnOnce(&mut TopicTotals)) {
         if ended.sender.resource_type() == ResourceType::Topic {
             self.topics.count(ended.sender, count);
         }
     }
 
-    pub(super) fn report(&self, ended: &Ended<'_>) {
+    pub(super) fn report(&self, ended: &DeliveryReport<'_>) {
         if is_confirmation(ended.fields) {
             return;
         }
@@ -61,17 +61,17 @@ impl Endpoints {
     }
 
     /// As on AWS, each failed attempt is logged, also if a retry follows.
-    pub(super) fn log(&self, ended: &Ended<'_>, sent: &Sent) {
+    pub(super) fn log(&self, ended: &DeliveryReport<'_>, sent: &GatewayOutcome) {
         let id = ended.message_id();
         let Some(role) = ended.target.log.role(id, ended.is_success) else {
             return;
         };
         let (to, subscribed) = (&ended.target.to, ended.target.subscribed.as_ref());
         let (is_function, delivery_id) =
-            (matches!(to, Recipient::Function(_)), self.status_lines.new_delivery_id());
+            (matches!(to, DeliveryRecipient::Function(_)), self.status_lines.new_delivery_id());
         let response = match (to, sent.status.and_then(|status| status.canonical_reason())) {
-            (Recipient::Function(_), _) => function_response(sent, delivery_id),
-            (Recipient::Url(_), Some(phrase)) => phrase.to_owned(),
+            (DeliveryRecipient::Function(_), _) => function_response(sent, delivery_id),
+            (DeliveryRecipient::Url(_), Some(phrase)) => phrase.to_owned(),
             _ => sent.reason.clone(),
         };
         let time = |millis| Timestamp::from_millis(millis).unwrap_or_default();
@@ -93,8 +93,8 @@ impl Endpoints {
 }
 
 /// The `providerResponse` of a function. One that is only a URL may give no request id.
-fn function_response(sent: &Sent, delivery_id: MessageId) -> String {
-    if sent.outcome == Outcome::Delivered {
+fn function_response(sent: &GatewayOutcome, delivery_id: MessageId) -> String {
+    if sent.outcome == DeliveryOutcome::Delivered {
         let id = sent.request_id.as_ref().and_then(|id| id.to_str().ok());
         let id = id.map_or_else(|| delivery_id.to_string(), foreign::excerpt);
         return json!({ "lambdaRequestId": id }).to_string();

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use api_sns::delivery_policy::RetryPolicy;
-use node_core::workers::frame::lanes::Outage;
+use node_core::workers::frame::lanes::TargetOutage;
 
 /// A message is abandoned after this many failures that it caused itself: function errors or
 /// panics. Lambda also runs a function three times for an event.
@@ -17,7 +17,7 @@ const AGE_MAX: Duration = Duration::from_secs(47 * 12 * 60 * 60);
 /// The attempts that a message of this age would have had while its endpoint was seen failing.
 /// Time before the outage does not count, because the message may have waited in a backlog. Time
 /// after the latest failure does not count, because the endpoint may be back.
-pub(super) fn attempts_during(outage: &Outage, policy: &RetryPolicy, age: Duration) -> u32 {
+pub(super) fn attempts_during(outage: &TargetOutage, policy: &RetryPolicy, age: Duration) -> u32 {
     let Some(age_at_failure) = age.checked_sub(outage.last.elapsed()) else {
         return 0;
     };
@@ -30,7 +30,7 @@ pub(super) fn attempts_during(outage: &Outage, policy: &RetryPolicy, age: Durati
 
 #[cfg(test)]
 mod tests {
-    use api_sns::endpoint::Protocol;
+    use api_sns::endpoint::DeliveryProtocol;
     use tokio::time::{Instant, sleep};
 
     use super::*;
@@ -38,13 +38,17 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn only_the_time_in_which_an_endpoint_was_seen_failing_counts() {
         let (seconds, first) = (Duration::from_secs, Instant::now());
-        let outage =
-            Outage { first, last: first + seconds(45), reason: String::new(), next_probe: first };
+        let outage = TargetOutage {
+            first,
+            last: first + seconds(45),
+            reason: String::new(),
+            next_probe: first,
+        };
         sleep(seconds(55)).await;
         // Retries are 20 seconds apart.
         let attempts = |age| attempts_during(&outage, &RetryPolicy::default(), seconds(age));
         assert_eq!([5, 10, 29, 30, 50, 3_600].map(attempts), [0, 1, 1, 2, 3, 3]);
-        let policy = RetryPolicy::of(Protocol::Lambda);
+        let policy = RetryPolicy::of(DeliveryProtocol::Lambda);
         assert!(attempts_during(&outage, &policy, AGE_MAX) > policy.num_retries);
     }
 }

@@ -39,8 +39,7 @@ impl EndpointStates {
         if all.swept.is_none_or(|swept| now.duration_since(swept) >= SWEEP_INTERVAL) {
             all.swept = Some(now);
             // A turn that holds the state may still add to it.
-            all.by_group
-                .retain(|_, memory| !memory.forget_old(now) || Arc::strong_count(memory) > 1);
+            all.by_group.retain(|_, state| !state.forget_old(now) || Arc::strong_count(state) > 1);
         }
         all.by_group.entry(group).or_default().clone()
     }

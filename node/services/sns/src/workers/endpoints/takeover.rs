@@ -10,14 +10,14 @@ use raft::group::Group;
 use raft::groups::Groups;
 use raft::types::GroupId;
 
-use super::commands::free_unanswered;
+use super::commands::release_unanswered;
 
 /// Fewer groups than this are never swept.
 const GROUPS_MIN: usize = 1_024;
 
 /// The groups that this node has taken over, each with the term of its leadership.
 #[derive(Default)]
-pub(super) struct Takeovers(Mutex<Terms>);
+pub(super) struct TakenOverGroups(Mutex<Terms>);
 
 #[derive(Default)]
 struct Terms {
@@ -25,7 +25,7 @@ struct Terms {
     after_sweep: usize,
 }
 
-impl Takeovers {
+impl TakenOverGroups {
     /// Whether this node leads the group in a term in which it has not taken it over.
     pub(super) fn is_due(&self, group: &Group) -> bool {
         let term = group.leadership().term;
@@ -39,7 +39,7 @@ impl Takeovers {
             return true;
         }
         let term = group.leadership().term;
-        let is_done = free_unanswered(group).await;
+        let is_done = release_unanswered(group).await;
         if is_done {
             self.0.lock().insert(group.id(), term, groups);
         }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use api_sns::delivery_policy::{EffectivePolicy, RetryPolicy};
 use api_sns::delivery_status::StatusLog;
-use api_sns::endpoint::Protocol;
+use api_sns::endpoint::DeliveryProtocol;
 use api_sns::subscription_arn::{SubscriptionId, SubscriptionRef};
 use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
 use api_sns::topic_attributes::SignatureVersion;
@@ -16,15 +16,15 @@ use node_core::routing::router::RouteError;
 use node_sqs::view::key_of;
 use parking_lot::Mutex;
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::command::topic::{DeliveryFields, List, Subscription};
+use raft::command::topic::{DeliveryFields, ListTopicSubscriptions, TopicSubscription};
 use raft::types::GroupId;
 use tokio::sync::OnceCell;
 use tokio::time::Instant;
 
-use super::Endpoints;
+use super::EndpointWorker;
 use super::outbound::is_confirmation;
-use super::recipient::{Recipient, recipient};
-use crate::view::{Topic, TopicView, TopicViewExt, text_messages_key, topic_of};
+use super::recipient::{DeliveryRecipient, recipient};
+use crate::view::{TopicResource, TopicView, TopicViewExt, text_messages_key, topic_of};
 
 /// How long a subscription is cached. Changes and deletions may go unnoticed for this long.
 const FRESH: Duration = Duration::from_secs(5);
@@ -32,20 +32,20 @@ const FRESH: Duration = Duration::from_secs(5);
 const KNOWN_MAX: usize = 10_000;
 
 /// A message's destination and delivery settings.
-pub(super) struct Target {
-    pub(super) to: Recipient,
+pub(super) struct DeliveryTarget {
+    pub(super) to: DeliveryRecipient,
     pub(super) retries: RetryPolicy,
     pub(super) per_second_max: Option<u32>,
     /// The queue for messages that cannot be delivered.
     pub(super) dead_letters: Option<ResourceKey>,
     /// `None` for a message published directly to the endpoint.
-    pub(super) subscribed: Option<Subscribed>,
+    pub(super) subscribed: Option<SubscriptionDetails>,
     /// Which deliveries are logged.
     pub(super) log: StatusLog,
 }
 
 /// The subscription details needed to format a message.
-pub(super) struct Subscribed {
+pub(super) struct SubscriptionDetails {
     pub(super) topic_arn: String,
     pub(super) arn: String,
     pub(super) raw: bool,
@@ -54,12 +54,12 @@ pub(super) struct Subscribed {
     pub(super) signature: SignatureVersion,
 }
 
-impl Target {
+impl DeliveryTarget {
     /// The target's name in logs.
     pub(super) fn name(&self) -> String {
         match (&self.subscribed, &self.to) {
             (Some(subscribed), _) => subscribed.arn.clone(),
-            (None, Recipient::Device(device)) => device.to_string(),
+            (None, DeliveryRecipient::Device(device)) => device.to_string(),
             // Phone numbers are personal data.
             (None, _) => "a phone".to_owned(),
         }
@@ -67,28 +67,28 @@ impl Target {
 }
 
 /// The result of a subscription lookup: `None` if the subscription has ended.
-type Found = Arc<OnceCell<Option<Arc<Target>>>>;
+type Found = Arc<OnceCell<Option<Arc<DeliveryTarget>>>>;
 
 /// Recently looked-up subscriptions, by topic group and subscription id.
 #[derive(Default)]
-pub(super) struct Targets(Mutex<BTreeMap<(GroupId, Bytes), (Instant, Found)>>);
+pub(super) struct DeliveryTargetCache(Mutex<BTreeMap<(GroupId, Bytes), (Instant, Found)>>);
 
-impl Targets {
-    fn place(&self, topic: GroupId, id: &Bytes) -> Found {
+impl DeliveryTargetCache {
+    fn slot(&self, topic: GroupId, id: &Bytes) -> Found {
         let (mut known, now) = (self.0.lock(), Instant::now());
         if known.len() >= KNOWN_MAX {
-            known.retain(|_, (asked, _)| now.duration_since(*asked) < FRESH);
+            known.retain(|_, (fetched, _)| now.duration_since(*fetched) < FRESH);
         }
-        let (asked, found) =
+        let (fetched, found) =
             known.entry((topic, id.clone())).or_insert_with(|| (now, Found::default()));
-        if now.duration_since(*asked) >= FRESH {
-            (*asked, *found) = (now, Found::default());
+        if now.duration_since(*fetched) >= FRESH {
+            (*fetched, *found) = (now, Found::default());
         }
         found.clone()
     }
 }
 
-impl Endpoints {
+impl EndpointWorker {
     /// Resolves the target of a message from `sender`. Returns `None` if its subscription has
     /// ended.
     ///
@@ -98,26 +98,30 @@ impl Endpoints {
         &self,
         sender: &ResourceKey,
         fields: &DeliveryFields,
-    ) -> Result<Option<Arc<Target>>, RouteError> {
+    ) -> Result<Option<Arc<DeliveryTarget>>, RouteError> {
         let catalog = &self.internal.catalog;
         if sender.resource_type() != ResourceType::Topic {
-            return Ok(alone(catalog, sender, fields).map(Arc::new));
+            return Ok(direct_target(catalog, sender, fields).map(Arc::new));
         }
-        let Some(view) = catalog.resource_here::<Topic>(sender) else {
+        let Some(view) = catalog.local_resource::<TopicResource>(sender) else {
             return Ok(None);
         };
         if is_confirmation(fields) {
             return Ok(confirmed(catalog, sender, &view, fields).map(Arc::new));
         }
         let group = view.log().group;
-        let ask = async || {
-            let list = List { id: fields.subscription.clone(), max: 1, ..List::default() };
+        let fetch = async || {
+            let list = ListTopicSubscriptions {
+                id: fields.subscription.clone(),
+                max: 1,
+                ..ListTopicSubscriptions::default()
+            };
             let mut listed = self.internal.subscriptions(group, list).await?;
             let found = listed.subscriptions.pop().filter(|found| !found.is_pending());
             Ok(found.and_then(|found| subscribed(catalog, sender, &view, &found)).map(Arc::new))
         };
-        let place = self.targets.place(group, &fields.subscription);
-        place.get_or_try_init(ask).await.cloned()
+        let slot = self.targets.slot(group, &fields.subscription);
+        slot.get_or_try_init(fetch).await.cloned()
     }
 }
 
@@ -126,31 +130,31 @@ fn subscribed(
     catalog: &CatalogView,
     topic: &ResourceKey,
     view: &TopicView,
-    found: &Subscription,
-) -> Option<Target> {
-    let protocol = Protocol::named(&found.protocol)?;
+    found: &TopicSubscription,
+) -> Option<DeliveryTarget> {
+    let protocol = DeliveryProtocol::named(&found.protocol)?;
     let settings = SubscriptionSettings::of(&found.attributes);
     let attributes = &view.record.attributes;
     let policy = EffectivePolicy::of_attributes(attributes, &found.attributes);
-    let is_http = matches!(protocol, Protocol::Http | Protocol::Https);
+    let is_http = matches!(protocol, DeliveryProtocol::Http | DeliveryProtocol::Https);
     let retries = match is_http {
         true => policy.healthy_retry_policy,
         false => RetryPolicy::of(protocol),
     };
     let throttle = policy.throttle_policy.filter(|_| is_http);
     let content_type = policy.request_policy.header_content_type;
-    Some(Target {
+    Some(DeliveryTarget {
         to: recipient(catalog, topic, protocol, &found.endpoint)?,
         retries,
         per_second_max: throttle.map(|throttle| throttle.max_receives_per_second),
         dead_letters: settings.dead_letters.map(|queue| key_of(&queue.0)),
-        subscribed: Some(Subscribed {
+        subscribed: Some(SubscriptionDetails {
             raw: settings.raw,
             has_created_function: found.attributes.contains_key(CREATED_FUNCTION),
             ..subscription(topic, view, &found.id, content_type)?
         }),
         log: match protocol {
-            Protocol::Sms => of_texts(catalog, topic),
+            DeliveryProtocol::Sms => of_texts(catalog, topic),
             _ => StatusLog::of_topic(attributes, protocol),
         },
     })
@@ -162,14 +166,14 @@ fn confirmed(
     topic: &ResourceKey,
     view: &TopicView,
     fields: &DeliveryFields,
-) -> Option<Target> {
-    let protocol = Protocol::named(&fields.protocol).unwrap_or(Protocol::Http);
+) -> Option<DeliveryTarget> {
+    let protocol = DeliveryProtocol::named(&fields.protocol).unwrap_or(DeliveryProtocol::Http);
     let policy = EffectivePolicy::of_attributes(&view.record.attributes, &BTreeMap::new());
     let content_type = fields.content_type.clone();
-    Some(Target {
+    Some(DeliveryTarget {
         to: recipient(catalog, topic, protocol, &fields.endpoint)?,
         retries: match protocol {
-            Protocol::Http => policy.healthy_retry_policy,
+            DeliveryProtocol::Http => policy.healthy_retry_policy,
             _ => RetryPolicy::of(protocol),
         },
         per_second_max: None,
@@ -180,19 +184,23 @@ fn confirmed(
 }
 
 /// The target of a message published directly to one endpoint.
-fn alone(catalog: &CatalogView, sender: &ResourceKey, fields: &DeliveryFields) -> Option<Target> {
+fn direct_target(
+    catalog: &CatalogView,
+    sender: &ResourceKey,
+    fields: &DeliveryFields,
+) -> Option<DeliveryTarget> {
     let protocol = match sender.resource_type() {
-        ResourceType::PlatformApplication => Protocol::Application,
-        _ => Protocol::Sms,
+        ResourceType::PlatformApplication => DeliveryProtocol::Application,
+        _ => DeliveryProtocol::Sms,
     };
-    Some(Target {
+    Some(DeliveryTarget {
         to: recipient(catalog, sender, protocol, &fields.endpoint)?,
         retries: RetryPolicy::of(protocol),
         per_second_max: None,
         dead_letters: None,
         subscribed: None,
         log: match protocol {
-            Protocol::Application => catalog
+            DeliveryProtocol::Application => catalog
                 .read(|c| Some(StatusLog::of_application(&c.resource(sender)?.attributes)))
                 .unwrap_or_default(),
             _ => of_texts(catalog, sender),
@@ -212,11 +220,11 @@ fn subscription(
     view: &TopicView,
     id: &[u8],
     content_type: String,
-) -> Option<Subscribed> {
+) -> Option<SubscriptionDetails> {
     let topic = topic_of(key)?;
     let topic_arn = topic.to_string();
     let id = SubscriptionId(id.try_into().ok()?);
-    Some(Subscribed {
+    Some(SubscriptionDetails {
         topic_arn,
         arn: SubscriptionRef { topic, id }.to_string(),
         raw: false,

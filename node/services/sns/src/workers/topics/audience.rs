@@ -3,47 +3,47 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};
 
-use api_sns::endpoint::Protocol;
-use api_sns::filter::{FilterPolicy, Matcher, Published, Unmatched};
+use api_sns::endpoint::DeliveryProtocol;
+use api_sns::filter::{FilterInput, FilterMatcher, FilterMismatch, FilterPolicy};
 use api_sns::notification::unsubscribe_url;
 use api_sns::platform::EndpointRef;
 use api_sns::subscription_arn::{SubscriptionId, SubscriptionRef};
 use api_sns::subscription_attributes::SubscriptionSettings;
 use api_sns::topic_arn::TopicRef;
 use api_sqs::queue_arn::QueueArn;
-use api_wire::endpoint::Endpoint;
+use api_wire::endpoint::EndpointUrl;
 use node_sqs::view::key_of;
 use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
-use raft::command::queue::{Accept, Incoming, QueueOp, origin_of_subscription};
-use raft::command::topic::{Spread, Subscription};
+use raft::command::queue::{AcceptMessages, IncomingMessage, QueueOp, origin_of_subscription};
+use raft::command::topic::{PartitionSpread, TopicSubscription};
 use raft::group::Group;
 use raft::machine::topic::Topic;
 use raft::types::{GroupId, Millis};
 use tokio::task::{JoinError, spawn_blocking};
 
-use super::message::Message;
-use super::streams::Stream;
+use super::message::OutgoingTopicMessage;
+use super::streams::SubscribedStream;
 
 /// The parts of a subscription that delivery needs.
-pub(super) struct Subscriber {
+pub(super) struct TopicSubscriber {
     pub(super) number: u64,
     /// The number of ended subscriptions directly before this one.
     pub(super) ended_before: u64,
     /// The last part of the subscription's ARN.
     pub(super) id: SubscriptionId,
     /// The delivery protocol.
-    pub(super) protocol: Protocol,
+    pub(super) protocol: DeliveryProtocol,
     /// Selects the subscriber's text in a structured message: the protocol, or an app's platform.
     pub(super) text_key: &'static str,
     /// The endpoint, as it was subscribed.
     pub(super) address: String,
     /// The subscribed delivery stream, if any.
-    pub(super) stream: Option<Stream>,
+    pub(super) stream: Option<SubscribedStream>,
     /// The subscribed queue, if any. Other endpoints are served through the topic's delivery queue.
     pub(super) queue: Option<ResourceKey>,
     /// The partitions of the queue or stream over which messages are spread.
-    pub(super) spreads: Vec<Spread>,
+    pub(super) spreads: Vec<PartitionSpread>,
     /// Whether messages are delivered without an envelope.
     pub(super) raw: bool,
     /// The dead-letter queue.
@@ -57,15 +57,15 @@ pub(super) struct Subscriber {
     until: Option<Millis>,
 }
 
-impl Subscriber {
+impl TopicSubscriber {
     /// The command that makes a partition accept the subscription's messages or dead letters.
     pub(super) fn accept(
         &self,
         topic: GroupId,
         dead_letters: bool,
-        messages: Vec<Incoming>,
+        messages: Vec<IncomingMessage>,
     ) -> QueueOp {
-        QueueOp::Accept(Accept {
+        QueueOp::Accept(AcceptMessages {
             origin: origin_of_subscription(topic, self.number, dead_letters),
             messages,
             ended_before: self.ended_before,
@@ -77,30 +77,30 @@ impl Subscriber {
     }
 
     /// Whether a message is within the subscription's range.
-    pub(super) fn is_for(&self, message: &Message) -> bool {
+    pub(super) fn is_for(&self, message: &OutgoingTopicMessage) -> bool {
         let is_too_late = self.until.is_some_and(|until| message.published() > until);
         self.after < message.sequence && !is_too_late
     }
 }
 
 /// The subscribers of a topic.
-pub(super) struct Audience {
-    pub(super) subscribers: BTreeMap<u64, Subscriber>,
+pub(super) struct TopicAudience {
+    pub(super) subscribers: BTreeMap<u64, TopicSubscriber>,
     /// Subscribers without a filter policy.
     unfiltered: Vec<u64>,
     /// Subscribers with one.
     filtered: Vec<u64>,
     /// Whether a queue gets envelopes.
     has_envelopes: bool,
-    matcher: Matcher<u64>,
+    matcher: FilterMatcher<u64>,
 }
 
-impl Audience {
+impl TopicAudience {
     fn new<'a>(
         topic: &TopicRef,
-        endpoint: &Endpoint,
-        subscriptions: impl Iterator<Item = &'a Arc<Subscription>>,
-    ) -> Audience {
+        endpoint: &EndpointUrl,
+        subscriptions: impl Iterator<Item = &'a Arc<TopicSubscription>>,
+    ) -> TopicAudience {
         let (mut subscribers, mut unfiltered) = (BTreeMap::new(), Vec::new());
         let mut policies = Vec::new();
         let mut last = 0;
@@ -125,20 +125,20 @@ impl Audience {
         }
         let filtered = policies.iter().map(|(number, _)| *number).collect();
         let policies = policies.iter().map(|(number, policy)| (*number, policy));
-        Audience {
-            has_envelopes: subscribers.values().any(Subscriber::is_queue_with_envelopes),
+        TopicAudience {
+            has_envelopes: subscribers.values().any(TopicSubscriber::is_queue_with_envelopes),
             subscribers,
             unfiltered,
             filtered,
-            matcher: Matcher::new(policies),
+            matcher: FilterMatcher::new(policies),
         }
     }
 
     /// Counts the messages that each policy rejected, given those that it matched.
     pub(super) fn rejections(
         &self,
-        messages: &[Message],
-        shares: &BTreeMap<u64, Vec<&Message>>,
+        messages: &[OutgoingTopicMessage],
+        shares: &BTreeMap<u64, Vec<&OutgoingTopicMessage>>,
     ) -> Vec<(SubscriptionId, u64)> {
         let rejections = self.filtered.iter().filter_map(|number| {
             let to = &self.subscribers[number];
@@ -151,14 +151,14 @@ impl Audience {
     }
 
     /// Finds the subscribers that get a message.
-    pub(super) fn of_message(&self, message: &Message) -> Receivers {
+    pub(super) fn of_message(&self, message: &OutgoingTopicMessage) -> MessageReceivers {
         let filtered = self
             .matcher
-            .filter(&Published { attributes: &message.attributes, body: message.text() });
+            .filter(&FilterInput { attributes: &message.attributes, body: message.text() });
         let all = self.unfiltered.iter().copied().chain(filtered.matching);
         let all = all.filter(|number| self.subscribers[number].is_for(message));
         let unmatched = filtered.unmatched.into_iter();
-        Receivers {
+        MessageReceivers {
             numbers: all.collect(),
             unmatched: unmatched.map(|(why, count)| (why, count as u64)).collect(),
         }
@@ -166,33 +166,35 @@ impl Audience {
 }
 
 /// The subscribers that get a message.
-pub(super) struct Receivers {
+pub(super) struct MessageReceivers {
     /// The numbers of the subscriptions.
     pub(super) numbers: Vec<u64>,
     /// The number of subscribers excluded by their filter policy, by reason.
-    pub(super) unmatched: Vec<(Unmatched, u64)>,
+    pub(super) unmatched: Vec<(FilterMismatch, u64)>,
 }
 
 fn subscriber(
     topic: &TopicRef,
-    endpoint: &Endpoint,
-    subscription: &Subscription,
+    endpoint: &EndpointUrl,
+    subscription: &TopicSubscription,
     settings: &SubscriptionSettings,
-) -> Option<Subscriber> {
+) -> Option<TopicSubscriber> {
     if subscription.is_pending() {
         return None;
     }
-    let protocol = Protocol::named(&subscription.protocol)?;
+    let protocol = DeliveryProtocol::named(&subscription.protocol)?;
     let queue = match protocol {
-        Protocol::Sqs => Some(QueueArn::read(&subscription.endpoint)?.0),
+        DeliveryProtocol::Sqs => Some(QueueArn::read(&subscription.endpoint)?.0),
         _ => None,
     };
     let stream = match protocol {
-        Protocol::Firehose => Some(Stream::new(&subscription.endpoint, settings.role.clone()?)?),
+        DeliveryProtocol::Firehose => {
+            Some(SubscribedStream::new(&subscription.endpoint, settings.role.clone()?)?)
+        }
         _ => None,
     };
     let text_key = match protocol {
-        Protocol::Application => {
+        DeliveryProtocol::Application => {
             let device = EndpointRef::read(&subscription.endpoint)?;
             device.application.platform.as_str()
         }
@@ -201,7 +203,7 @@ fn subscriber(
     let id = SubscriptionId(subscription.id.as_ref().try_into().ok()?);
     let arn = SubscriptionRef { topic: topic.clone(), id };
     let dead_letters = settings.dead_letters.as_ref();
-    Some(Subscriber {
+    Some(TopicSubscriber {
         number: subscription.number,
         ended_before: 0,
         id,
@@ -226,42 +228,42 @@ const AT_ONCE_MAX: usize = 256;
 
 /// Audiences by topic, until their subscriptions change.
 #[derive(Default)]
-pub(super) struct Audiences(Mutex<BTreeMap<GroupId, Known>>);
+pub(super) struct AudienceCache(Mutex<BTreeMap<GroupId, Known>>);
 
 struct Known {
     /// Subscription versions restart when a replica is opened.
     replica: Weak<Group>,
     version: u64,
-    audience: Arc<Audience>,
+    audience: Arc<TopicAudience>,
 }
 
 /// A snapshot of a topic's subscriptions.
-pub(super) enum Found {
-    Known(Arc<Audience>),
-    Changed(u64, Vec<Arc<Subscription>>),
+pub(super) enum AudienceSnapshot {
+    Known(Arc<TopicAudience>),
+    Changed(u64, Vec<Arc<TopicSubscription>>),
 }
 
-impl Found {
+impl AudienceSnapshot {
     /// Whether any queue may get envelopes. True if that is not known yet.
     pub(super) fn may_have_envelopes(&self) -> bool {
         match self {
-            Found::Known(audience) => audience.has_envelopes,
-            Found::Changed(..) => true,
+            AudienceSnapshot::Known(audience) => audience.has_envelopes,
+            AudienceSnapshot::Changed(..) => true,
         }
     }
 }
 
-impl Audiences {
+impl AudienceCache {
     /// Call this while reading the messages, so that both come from the same state.
-    pub(super) fn find(&self, group: &Arc<Group>, topic: &Topic) -> Found {
+    pub(super) fn find(&self, group: &Arc<Group>, topic: &Topic) -> AudienceSnapshot {
         let version = topic.subscriptions_version();
         let all = self.0.lock();
         let known = all.get(&group.id()).filter(|known| {
             known.version == version && known.replica.as_ptr() == Arc::as_ptr(group)
         });
         match known {
-            Some(known) => Found::Known(known.audience.clone()),
-            None => Found::Changed(version, topic.subscriptions().cloned().collect()),
+            Some(known) => AudienceSnapshot::Known(known.audience.clone()),
+            None => AudienceSnapshot::Changed(version, topic.subscriptions().cloned().collect()),
         }
     }
 
@@ -273,16 +275,16 @@ impl Audiences {
         &self,
         group: &Arc<Group>,
         topic: &TopicRef,
-        endpoint: &Endpoint,
-        found: Found,
-    ) -> Result<Arc<Audience>, JoinError> {
+        endpoint: &EndpointUrl,
+        found: AudienceSnapshot,
+    ) -> Result<Arc<TopicAudience>, JoinError> {
         let (version, subscriptions) = match found {
-            Found::Known(audience) => return Ok(audience),
-            Found::Changed(version, subscriptions) => (version, subscriptions),
+            AudienceSnapshot::Known(audience) => return Ok(audience),
+            AudienceSnapshot::Changed(version, subscriptions) => (version, subscriptions),
         };
         let (topic, endpoint) = (topic.clone(), endpoint.clone());
         let is_large = subscriptions.len() > AT_ONCE_MAX;
-        let new = move || Arc::new(Audience::new(&topic, &endpoint, subscriptions.iter()));
+        let new = move || Arc::new(TopicAudience::new(&topic, &endpoint, subscriptions.iter()));
         let audience = if is_large { spawn_blocking(new).await? } else { new() };
         let known = Known { replica: Arc::downgrade(group), version, audience: audience.clone() };
         let mut all = self.0.lock();
@@ -301,20 +303,20 @@ mod tests {
     fn a_subscriber_knows_which_subscriptions_before_it_have_ended() {
         let topic = TopicRef::read("arn:aws:sns:us-east-1:000000000000:news").unwrap();
         let subscription = |number, token: &str| {
-            Arc::new(Subscription {
+            Arc::new(TopicSubscription {
                 number,
                 id: vec![7; 16].into(),
                 protocol: "sqs".into(),
                 endpoint: format!("arn:aws:sqs:us-east-1:000000000000:q{number}"),
                 token: token.into(),
-                ..Subscription::default()
+                ..TopicSubscription::default()
             })
         };
         // The fifth one waits to be confirmed.
         let all = [(3, ""), (4, ""), (5, "token"), (8, "")];
         let all = all.map(|(number, token)| subscription(number, token));
-        let endpoint = Endpoint::parse("http://localhost").unwrap();
-        let audience = Audience::new(&topic, &endpoint, all.iter());
+        let endpoint = EndpointUrl::parse("http://localhost").unwrap();
+        let audience = TopicAudience::new(&topic, &endpoint, all.iter());
         let ended = audience.subscribers.values();
         let ended = ended.map(|subscriber| (subscriber.number, subscriber.ended_before));
         assert!(ended.eq([(3, 2), (4, 0), (8, 2)]));

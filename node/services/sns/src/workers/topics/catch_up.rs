@@ -5,14 +5,14 @@ use std::time::Duration;
 
 use api_wire::error::data_damaged;
 use futures::{FutureExt, StreamExt, stream};
-use node_core::workers::frame::{Held, Need, Turn, Worker};
-use raft::command::topic::{Behind, TopicOp};
+use node_core::workers::frame::{BudgetReservation, WorkNeed, Worker, WorkerTurn};
+use raft::command::topic::{LaggingSubscriber, TopicOp};
 use raft::group::{Group, ProposeError};
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 
-use super::message::Message;
-use super::{BYTES_MAX, Delivery, bytes_of};
+use super::message::OutgoingTopicMessage;
+use super::{BYTES_MAX, TopicDelivery, bytes_of};
 
 /// Delay before retrying a queue that did not accept its messages.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -22,30 +22,30 @@ const QUEUES_AT_ONCE: usize = 64;
 const TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The worker for lagging subscribers.
-pub(crate) struct CatchUps(pub(crate) Arc<Delivery>);
+pub(crate) struct CatchUpWorker(pub(crate) Arc<TopicDelivery>);
 
-impl Worker for CatchUps {
+impl Worker for CatchUpWorker {
     const NAME: &'static str = "topic_catch_ups";
     const TURNS_MAX: usize = 64;
     const BYTES_MAX: usize = 128 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Published)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Published)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.0.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         match behind(group).is_empty() {
-            true => Need::Nothing,
-            false => Need::Turn,
+            true => WorkNeed::Nothing,
+            false => WorkNeed::Turn,
         }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
-        let group = self.0.led(turn.group)?;
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
+        let group = self.0.led_group(turn.group)?;
         let tries = behind(&group).into_iter();
         let tries = tries.map(|subscriber| self.0.catch_up(&group, turn, subscriber).boxed());
         let pauses: Vec<_> = stream::iter(tries).buffer_unordered(QUEUES_AT_ONCE).collect().await;
@@ -54,40 +54,42 @@ impl Worker for CatchUps {
 }
 
 /// Returns the lagging subscribers.
-fn behind(group: &Group) -> Vec<Behind> {
+fn behind(group: &Group) -> Vec<LaggingSubscriber> {
     group.replica().read(|machine| {
         let Some(topic) = machine.as_topic() else {
             return Vec::new();
         };
         let behind = topic.behind().iter().filter(|(_, done)| **done < topic.done());
-        let behind =
-            behind.map(|(subscription, done)| Behind { subscription: *subscription, done: *done });
+        let behind = behind.map(|(subscription, done)| LaggingSubscriber {
+            subscription: *subscription,
+            done: *done,
+        });
         behind.collect()
     })
 }
 
-impl Delivery {
+impl TopicDelivery {
     /// Delivers a subscriber's backlog in batches. Returns the delay before the next attempt, or
     /// `None` once it has caught up.
     async fn catch_up(
         &self,
         group: &Arc<Group>,
-        turn: &Turn,
-        subscriber: Behind,
+        turn: &WorkerTurn,
+        subscriber: LaggingSubscriber,
     ) -> Option<Duration> {
-        let Behind { subscription, mut done } = subscriber;
-        while self.led(group.id()).is_some() {
+        let LaggingSubscriber { subscription, mut done } = subscriber;
+        while self.led_group(group.id()).is_some() {
             let held = turn.budget().reserve(BYTES_MAX).await;
-            let Some(to) = self.portion(group, held, subscription, done).await else {
+            let Some(to) = self.deliver_batch(group, held, subscription, done).await else {
                 return Some(PAUSE);
             };
             if to == done {
                 return None;
             }
             done = to;
-            let behind = Behind { subscription, done };
-            let noted = self.internal.topic(group.id(), TopicOp::CatchUp(behind)).await;
-            if noted.is_err() {
+            let behind = LaggingSubscriber { subscription, done };
+            let recorded = self.internal.topic(group.id(), TopicOp::CatchUp(behind)).await;
+            if recorded.is_err() {
                 return Some(PAUSE);
             }
             if turn.is_over() {
@@ -99,10 +101,10 @@ impl Delivery {
 
     /// Delivers messages after `done` to a subscriber. Returns its new position, or `None` if its
     /// queue does not answer.
-    async fn portion(
+    async fn deliver_batch(
         &self,
         group: &Arc<Group>,
-        mut held: Held,
+        mut held: BudgetReservation,
         subscription: u64,
         done: u64,
     ) -> Option<u64> {
@@ -110,9 +112,9 @@ impl Delivery {
         let found = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
             let found = self.audiences.find(group, topic);
-            let most = sender.messages_max(&found);
+            let messages_max = sender.messages_max(&found);
             let messages =
-                topic.messages_since(done, topic.start_of(subscription), most, BYTES_MAX);
+                topic.messages_since(done, topic.start_of(subscription), messages_max, BYTES_MAX);
             Some((found, messages, topic.done()))
         });
         let (found, messages, end) = found?;
@@ -126,15 +128,16 @@ impl Delivery {
         held.keep(bytes_of(&messages));
         // Later messages are left to the rounds.
         messages.retain(|message| message.sequence <= end);
-        let is_awaited = |message: &Message| subscriber.is_some_and(|to| to.is_for(message));
+        let is_awaited =
+            |message: &OutgoingTopicMessage| subscriber.is_some_and(|to| to.is_for(message));
         let (messages, last) = self.open(&sender, messages, is_awaited).await?;
         let to = last.unwrap_or(end);
-        let gets = |message: &&Message| {
+        let gets = |message: &&OutgoingTopicMessage| {
             let receivers = audience.of_message(message);
             receivers.numbers.contains(&subscription)
         };
         let own = messages.iter().filter(gets);
-        let own: Vec<&Message> = own.collect();
+        let own: Vec<&OutgoingTopicMessage> = own.collect();
         // An ended subscription gets nothing.
         if let Some(subscriber) = subscriber
             && !own.is_empty()

@@ -7,19 +7,19 @@ use api_sns::delivery_status::StatusLog;
 use api_sns::topic_attributes::SignatureVersion;
 use api_sqs::sequence_number::SequenceNumber;
 use futures::future::try_join_all;
-use node_core::meters::Tally;
+use node_core::meters::MeterTally;
 use node_core::routing::router::RouteError;
 use node_sqs::origin;
 use node_sqs::view::{QueueView, QueueViewExt};
 use raft::command::catalog::ResourceKey;
-use raft::command::queue::{Incoming, QueueOp};
-use raft::command::topic::Spread;
-use raft::planted::{Bug, planted};
+use raft::command::queue::{IncomingMessage, QueueOp};
+use raft::command::topic::PartitionSpread;
+use raft::planted::{PlantedBug, planted};
 use raft::types::GroupId;
 
-use super::audience::Subscriber;
-use super::message::Message;
-use super::{Delivery, spread};
+use super::audience::TopicSubscriber;
+use super::message::OutgoingTopicMessage;
+use super::{TopicDelivery, spread};
 use crate::permissions::admitting_queue;
 use crate::workers::queue_key::KeyedQueue;
 
@@ -32,7 +32,7 @@ const REJECTED: &str = "the destination was missing, denied access, or rejected 
 pub(super) const NO_QUEUE: &str = "queue missing or access denied";
 
 /// The topic details that delivery needs.
-pub(super) struct Sender {
+pub(super) struct SendingTopic {
     pub(super) key: ResourceKey,
     pub(super) group: GroupId,
     pub(super) arn: String,
@@ -49,7 +49,7 @@ pub(super) struct Sender {
     pub(super) stream_log: StatusLog,
 }
 
-impl Delivery {
+impl TopicDelivery {
     /// Delivers messages to the subscriber's queue. Messages that it can never accept
     /// become dead letters, or are lost without a dead-letter queue.
     ///
@@ -58,9 +58,9 @@ impl Delivery {
     /// deliver all messages again. Signing does not count toward the timeout.
     pub(super) async fn deliver(
         &self,
-        topic: &Sender,
-        to: &Subscriber,
-        messages: &[&Message],
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        messages: &[&OutgoingTopicMessage],
         timeout: Duration,
     ) -> Result<(), RouteError> {
         if topic.signs_for(to) {
@@ -76,9 +76,9 @@ impl Delivery {
 
     async fn deliver_signed(
         &self,
-        topic: &Sender,
-        to: &Subscriber,
-        messages: &[&Message],
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        messages: &[&OutgoingTopicMessage],
     ) -> Result<(), RouteError> {
         let (dead, cause) = match (&to.queue, &to.stream) {
             (Some(queue), _) => self.deliver_to_queue(topic, to, queue, messages).await?,
@@ -91,13 +91,13 @@ impl Delivery {
         if dead.is_empty() {
             return Ok(());
         }
-        let letters = match &to.dead_letters {
-            Some(letters) => self.queue(topic, letters).await?,
+        let dead_letter_queue = match &to.dead_letters {
+            Some(dead_letter_queue) => self.queue(topic, dead_letter_queue).await?,
             None => None,
         };
         self.log(topic, to, &dead, Some(cause));
         let failed = dead.len() as u64;
-        let Some(queue) = letters else {
+        let Some(queue) = dead_letter_queue else {
             let (name, endpoint) = (&topic.arn, &to.address);
             tracing::warn!(
                 topic = %name,
@@ -115,13 +115,13 @@ impl Delivery {
         let accept = |messages| to.accept(topic.group, true, messages);
         let subscription = format!("{}:{}", topic.arn, to.id);
         let origin = origin::new(&self.internal.catalog, &subscription, 1, cause);
-        let letter = |message: &&Message| {
-            let mut letter = message.incoming(topic, to, &queue);
-            letter.attributes = origin::attach(letter.attributes, origin.clone());
-            letter
+        let dead_letter = |message: &&OutgoingTopicMessage| {
+            let mut dead_letter = message.incoming(topic, to, &queue);
+            dead_letter.attributes = origin::attach(dead_letter.attributes, origin.clone());
+            dead_letter
         };
-        let incoming = dead.iter().map(letter).collect();
-        self.hand_over(&queue.view, &[], accept, incoming).await?;
+        let incoming = dead.iter().map(dead_letter).collect();
+        self.send_to_partitions(&queue.view, &[], accept, incoming).await?;
         self.totals.subscriptions.failed(&to.id.0, failed, REJECTED);
         self.totals.count(&topic.key, |totals| {
             totals.failed += failed;
@@ -133,24 +133,30 @@ impl Delivery {
     /// Delivers messages, and returns those that the queue can never accept, with the cause.
     async fn deliver_to_queue<'a>(
         &self,
-        topic: &Sender,
-        to: &Subscriber,
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
         key: &ResourceKey,
-        messages: &[&'a Message],
-    ) -> Result<(Vec<&'a Message>, &'static str), RouteError> {
+        messages: &[&'a OutgoingTopicMessage],
+    ) -> Result<(Vec<&'a OutgoingTopicMessage>, &'static str), RouteError> {
         let Some(queue) = self.queue(topic, key).await? else {
             return Ok((messages.to_vec(), NO_QUEUE));
         };
-        let fits = |message: &&&Message| message.fits(&queue.view, to.raw);
-        let (taken, dead): (Vec<&Message>, Vec<&Message>) = messages.iter().partition(fits);
+        let fits = |message: &&&OutgoingTopicMessage| message.fits(&queue.view, to.raw);
+        let (taken, dead): (Vec<&OutgoingTopicMessage>, Vec<&OutgoingTopicMessage>) =
+            messages.iter().partition(fits);
         let accept = |messages| to.accept(topic.group, false, messages);
         let incoming = taken.iter().map(|message| message.incoming(topic, to, &queue)).collect();
-        self.hand_over(&queue.view, &to.spreads, accept, incoming).await?;
-        self.note_delivered(topic, to, &taken);
+        self.send_to_partitions(&queue.view, &to.spreads, accept, incoming).await?;
+        self.record_delivered(topic, to, &taken);
         Ok((dead, "rejected by the queue"))
     }
 
-    pub(super) fn note_delivered(&self, topic: &Sender, to: &Subscriber, messages: &[&Message]) {
+    pub(super) fn record_delivered(
+        &self,
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        messages: &[&OutgoingTopicMessage],
+    ) {
         self.log(topic, to, messages, None);
         let delivered = messages.len() as u64;
         self.totals.subscriptions.delivered(&to.id.0, delivered);
@@ -159,7 +165,7 @@ impl Delivery {
 
     async fn queue(
         &self,
-        topic: &Sender,
+        topic: &SendingTopic,
         key: &ResourceKey,
     ) -> Result<Option<KeyedQueue>, RouteError> {
         let catalog = &self.internal.catalog;
@@ -168,23 +174,28 @@ impl Delivery {
     }
 
     /// A message always goes to the same partition: another one would not recognise a retry.
-    async fn hand_over(
+    async fn send_to_partitions(
         &self,
         queue: &QueueView,
-        spreads: &[Spread],
-        accept: impl Fn(Vec<Incoming>) -> QueueOp,
-        messages: Vec<Incoming>,
+        spreads: &[PartitionSpread],
+        accept: impl Fn(Vec<IncomingMessage>) -> QueueOp,
+        messages: Vec<IncomingMessage>,
     ) -> Result<(), RouteError> {
-        let mut shares: BTreeMap<usize, Vec<Incoming>> = BTreeMap::new();
+        let mut shares: BTreeMap<usize, Vec<IncomingMessage>> = BTreeMap::new();
         let was_deleted = |group| self.internal.catalog.read(|c| c.was_deleted(group));
         for mut message in messages {
             let share = match queue.settings.fifo {
-                true if planted(Bug::PublishedScattered) => queue.share(&message.deduplication_id),
-                true => queue.share(&message.group),
-                false => {
-                    spread::place(spreads, message.number, &queue.record.partitions, was_deleted)
-                        .ok_or(RouteError::Unavailable(GroupId::CATALOG))?
+                true if planted(PlantedBug::PublishedScattered) => {
+                    queue.share(&message.deduplication_id)
                 }
+                true => queue.share(&message.group),
+                false => spread::partition_index(
+                    spreads,
+                    message.number,
+                    &queue.record.partitions,
+                    was_deleted,
+                )
+                .ok_or(RouteError::Unavailable(GroupId::CATALOG))?,
             };
             message.delay_ms = queue.settings.delay_ms;
             shares.entry(share).or_default().push(message);
@@ -192,8 +203,9 @@ impl Delivery {
         let accept = &accept;
         let taken = shares.into_iter().map(|(share, messages)| async move {
             let group = queue.partitions[share].group;
-            for messages in portions(messages) {
-                let sizes = Tally::of(messages.iter().map(|message| message.body.len() as u64));
+            for messages in split_into_batches(messages) {
+                let sizes =
+                    MeterTally::of(messages.iter().map(|message| message.body.len() as u64));
                 self.internal.queue(group, accept(messages)).await?;
                 node_sqs::meters::sent(&self.totals.meters, queue, sizes);
             }
@@ -204,17 +216,17 @@ impl Delivery {
 }
 
 /// Splits messages into batches that each fit one command.
-pub(super) fn portions(messages: Vec<Incoming>) -> Vec<Vec<Incoming>> {
-    let (mut portions, mut bytes) = (vec![Vec::new()], 0);
+pub(super) fn split_into_batches(messages: Vec<IncomingMessage>) -> Vec<Vec<IncomingMessage>> {
+    let (mut split_into_batches, mut bytes) = (vec![Vec::new()], 0);
     for message in messages {
         if bytes >= ACCEPT_BYTES {
-            portions.push(Vec::new());
+            split_into_batches.push(Vec::new());
             bytes = 0;
         }
         bytes += message.body.len() + message.attributes.len();
-        if let Some(last) = portions.last_mut() {
+        if let Some(last) = split_into_batches.last_mut() {
             last.push(message);
         }
     }
-    portions
+    split_into_batches
 }

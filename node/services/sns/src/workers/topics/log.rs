@@ -4,18 +4,18 @@ use api_sns::delivery_status::DeliveryStatus;
 use api_wire::timestamp::Timestamp;
 use serde_json::json;
 
-use super::Delivery;
-use super::audience::Subscriber;
-use super::deliver::{NO_QUEUE, Sender};
-use super::message::Message;
+use super::TopicDelivery;
+use super::audience::TopicSubscriber;
+use super::deliver::{NO_QUEUE, SendingTopic};
+use super::message::OutgoingTopicMessage;
 
-impl Delivery {
+impl TopicDelivery {
     /// `failure` is the cause if the messages were not delivered.
     pub(super) fn log(
         &self,
-        topic: &Sender,
-        to: &Subscriber,
-        messages: &[&Message],
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        messages: &[&OutgoingTopicMessage],
         failure: Option<&str>,
     ) {
         let (log, id_name) = match to.stream {

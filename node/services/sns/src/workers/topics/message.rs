@@ -2,53 +2,56 @@
 
 use std::sync::OnceLock;
 
-use api_sns::endpoint::Protocol;
-use api_sns::notification::{Envelope, Notification};
+use api_sns::endpoint::DeliveryProtocol;
+use api_sns::notification::{NotificationEnvelope, TopicNotification};
 use api_sqs::body::sanitize;
 use api_sqs::message_attributes::MessageAttribute;
 use api_wire::timestamp::Timestamp;
 use api_wire::types::MessageId;
 use bytes::Bytes;
-use node_core::sealing::Encryption;
+use node_core::sealing::ResourceEncryption;
 use node_sqs::view::QueueView;
 use prost::Message as _;
-use raft::command::queue::{Attributes, Incoming};
+use raft::command::queue::{IncomingMessage, StoredAttributes};
 use raft::command::topic::{DeliveryFields, DeliveryKind, MessageFields};
-use raft::machine::topic::LogMessage;
+use raft::machine::topic::TopicMessage;
 use raft::types::Millis;
 
-use super::audience::Subscriber;
-use super::deliver::Sender;
-use crate::signing::Signature;
+use super::audience::TopicSubscriber;
+use super::deliver::SendingTopic;
+use crate::signing::NotificationSignature;
 use crate::workers::queue_key::KeyedQueue;
 
 /// SQS's limit on message attributes.
 const ATTRIBUTES_MAX: usize = 10;
 
 /// A message that is to be delivered.
-pub(super) struct Message {
+pub(super) struct OutgoingTopicMessage {
     pub(super) sequence: u64,
     pub(super) attributes: Vec<MessageAttribute>,
     /// The KMS key that it was published under.
-    pub(super) encryption: Option<Encryption>,
-    message: LogMessage,
+    pub(super) encryption: Option<ResourceEncryption>,
+    message: TopicMessage,
     fields: MessageFields,
     /// The sender id and the trace header.
-    origin: Attributes,
+    origin: StoredAttributes,
     /// The envelopes for normal and replayed delivery, each built on first use.
-    envelopes: [OnceLock<Envelope>; 2],
+    envelopes: [OnceLock<NotificationEnvelope>; 2],
     /// The body for raw delivery, built on first use.
     raw: OnceLock<Bytes>,
     /// Set for the first queue that gets a signed envelope.
-    signature: OnceLock<Signature>,
+    signature: OnceLock<NotificationSignature>,
 }
 
-impl Message {
+impl OutgoingTopicMessage {
     /// The publishing node encoded the fields. Undecodable ones are treated as empty.
-    pub(super) fn new(message: LogMessage, encryption: Option<Encryption>) -> Message {
+    pub(super) fn new(
+        message: TopicMessage,
+        encryption: Option<ResourceEncryption>,
+    ) -> OutgoingTopicMessage {
         let fields = MessageFields::decode(message.fields.clone()).unwrap_or_default();
         let (attributes, origin) = attributes_of(&fields.attributes);
-        Message {
+        OutgoingTopicMessage {
             sequence: message.sequence,
             attributes,
             encryption,
@@ -63,13 +66,13 @@ impl Message {
 
     /// The text for queues.
     pub(super) fn text(&self) -> &[u8] {
-        let own = self.fields.bodies.get(Protocol::Sqs.as_str());
+        let own = self.fields.bodies.get(DeliveryProtocol::Sqs.as_str());
         own.map_or(&self.message.body, |text| text.as_bytes())
     }
 
     /// The body in queues with raw delivery. A topic accepts characters that a queue does not.
     fn raw(&self) -> &Bytes {
-        self.raw.get_or_init(|| sanitize(self.text_for(Protocol::Sqs.as_str())))
+        self.raw.get_or_init(|| sanitize(self.text_for(DeliveryProtocol::Sqs.as_str())))
     }
 
     /// The message id.
@@ -93,7 +96,12 @@ impl Message {
     }
 
     /// Formats the message for a subscriber's queue.
-    pub(super) fn incoming(&self, topic: &Sender, to: &Subscriber, queue: &KeyedQueue) -> Incoming {
+    pub(super) fn incoming(
+        &self,
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        queue: &KeyedQueue,
+    ) -> IncomingMessage {
         let (body, attributes) = if to.raw {
             (self.raw().clone(), self.fields.attributes.clone())
         } else {
@@ -108,24 +116,24 @@ impl Message {
             true => Default::default(),
             false => (self.message.group.clone(), self.message.deduplication_id.clone()),
         };
-        Incoming {
+        IncomingMessage {
             number: self.sequence,
             body: queue.stored(body),
             attributes,
             group,
             deduplication_id,
             published: true,
-            ..Incoming::default()
+            ..IncomingMessage::default()
         }
     }
 
     /// Formats the message as a Firehose record: its text, or its unsigned envelope as one line.
-    pub(super) fn for_stream(&self, topic: &Sender, to: &Subscriber) -> Bytes {
+    pub(super) fn for_stream(&self, topic: &SendingTopic, to: &TopicSubscriber) -> Bytes {
         let text = self.text_for(to.text_key);
         if to.raw {
             return text;
         }
-        let notification = Notification {
+        let notification = TopicNotification {
             message: std::str::from_utf8(&text).unwrap_or_default(),
             ..self.notification(topic, false)
         };
@@ -134,7 +142,7 @@ impl Message {
 
     /// Formats the message for the topic's delivery queue. Each subscription is a message group, so
     /// that none blocks the others.
-    pub(super) fn for_endpoint(&self, to: &Subscriber) -> Incoming {
+    pub(super) fn for_endpoint(&self, to: &TopicSubscriber) -> IncomingMessage {
         let fields = DeliveryFields {
             kind: DeliveryKind::Notification.into(),
             message_id: self.message.id.clone(),
@@ -142,16 +150,17 @@ impl Message {
             subject: self.fields.subject.clone(),
             attributes: self.fields.attributes.clone(),
             subscription: Bytes::copy_from_slice(&to.id.0),
-            structured: to.protocol == Protocol::Application && self.has_text_for(to.text_key),
+            structured: to.protocol == DeliveryProtocol::Application
+                && self.has_text_for(to.text_key),
             ..DeliveryFields::default()
         };
-        Incoming {
+        IncomingMessage {
             number: self.sequence,
             body: self.text_for(to.text_key),
             attributes: fields.encode_to_vec().into(),
             group: to.id.to_string(),
             published: true,
-            ..Incoming::default()
+            ..IncomingMessage::default()
         }
     }
 
@@ -167,7 +176,7 @@ impl Message {
     }
 
     /// The string to sign for deliveries to queues.
-    pub(super) fn string_to_sign(&self, topic: &Sender) -> String {
+    pub(super) fn string_to_sign(&self, topic: &SendingTopic) -> String {
         self.notification(topic, false).string_to_sign()
     }
 
@@ -176,12 +185,12 @@ impl Message {
     }
 
     /// Sets the signature. Call this before delivering the message.
-    pub(super) fn sign(&self, signature: Signature) {
+    pub(super) fn sign(&self, signature: NotificationSignature) {
         // A second signature would be identical.
         let _ = self.signature.set(signature);
     }
 
-    fn envelope(&self, topic: &Sender, is_replayed: bool) -> Envelope {
+    fn envelope(&self, topic: &SendingTopic, is_replayed: bool) -> NotificationEnvelope {
         let notification = self.notification(topic, is_replayed);
         match self.signature.get() {
             Some(signature) => signature.with_signer(|signer| notification.envelope(Some(signer))),
@@ -189,10 +198,14 @@ impl Message {
         }
     }
 
-    fn notification<'a>(&'a self, topic: &'a Sender, is_replayed: bool) -> Notification<'a> {
+    fn notification<'a>(
+        &'a self,
+        topic: &'a SendingTopic,
+        is_replayed: bool,
+    ) -> TopicNotification<'a> {
         let subject = Some(self.fields.subject.as_str()).filter(|subject| !subject.is_empty());
         let timestamp = Timestamp::from_millis(self.message.published.0);
-        Notification {
+        TopicNotification {
             message_id: self.id(),
             topic_arn: &topic.arn,
             subject,
@@ -205,9 +218,9 @@ impl Message {
     }
 }
 
-/// Decodes [`Attributes`] into the API's message attributes and the remaining fields.
-pub(crate) fn attributes_of(encoded: &Bytes) -> (Vec<MessageAttribute>, Attributes) {
-    let mut attributes = Attributes::decode(encoded.clone()).unwrap_or_default();
+/// Decodes [`StoredAttributes`] into the API's message attributes and the remaining fields.
+pub(crate) fn attributes_of(encoded: &Bytes) -> (Vec<MessageAttribute>, StoredAttributes) {
+    let mut attributes = StoredAttributes::decode(encoded.clone()).unwrap_or_default();
     let own = std::mem::take(&mut attributes.message).into_iter();
     let own =
         own.map(|a| MessageAttribute { name: a.name, data_type: a.data_type, value: a.value });

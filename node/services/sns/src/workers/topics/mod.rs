@@ -11,19 +11,19 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_wire::endpoint::Endpoint;
-use node_core::access::Access;
+use api_wire::endpoint::EndpointUrl;
+use node_core::access::AccessControl;
 use node_core::routing::internal_client::InternalClient;
 use node_core::sealing::Sealer;
 use node_core::service::Backend;
 use node_core::service::destinations::Destinations;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::topic::LogMessage;
+use raft::machine::topic::TopicMessage;
 use raft::types::GroupId;
 
-use crate::metrics::Topics;
-use crate::signing::Signing;
+use crate::metrics::TopicMetrics;
+use crate::signing::ClusterSigner;
 use crate::workers::status_log::StatusLines;
 
 mod audience;
@@ -38,40 +38,40 @@ mod sign;
 mod spread;
 mod streams;
 
-use audience::Audiences;
-pub(crate) use catch_up::CatchUps;
+use audience::AudienceCache;
+pub(crate) use catch_up::CatchUpWorker;
 pub(crate) use message::attributes_of;
-pub(crate) use rounds::Rounds;
+pub(crate) use rounds::DeliveryRoundWorker;
 
 /// Maximum messages and bytes per read.
 const MESSAGES_MAX: usize = 1_000;
 const BYTES_MAX: usize = 4 << 20;
 
 /// State shared by the topic delivery workers.
-pub(crate) struct Delivery {
-    access: Arc<Access>,
+pub(crate) struct TopicDelivery {
+    access: Arc<AccessControl>,
     internal: InternalClient,
     destinations: Destinations,
     groups: Arc<Groups>,
     /// Timeout for looking up a queue.
     timeout: Duration,
     /// The base URL of links in messages.
-    endpoint: Endpoint,
-    signing: Arc<Signing>,
+    endpoint: EndpointUrl,
+    signing: Arc<ClusterSigner>,
     sealer: Arc<Sealer>,
-    audiences: Audiences,
-    totals: Arc<Topics>,
+    audiences: AudienceCache,
+    totals: Arc<TopicMetrics>,
     status_lines: Arc<StatusLines>,
 }
 
-impl Delivery {
+impl TopicDelivery {
     pub(crate) fn new(
         backend: &Backend,
-        totals: Arc<Topics>,
-        signing: Arc<Signing>,
+        totals: Arc<TopicMetrics>,
+        signing: Arc<ClusterSigner>,
         status_lines: Arc<StatusLines>,
-    ) -> Delivery {
-        Delivery {
+    ) -> TopicDelivery {
+        TopicDelivery {
             access: backend.access.clone(),
             internal: backend.internal(),
             destinations: backend.destinations.clone(),
@@ -80,19 +80,19 @@ impl Delivery {
             endpoint: backend.addresses.own(),
             signing,
             sealer: backend.sealer.clone(),
-            audiences: Audiences::default(),
+            audiences: AudienceCache::default(),
             totals,
             status_lines,
         }
     }
 
-    fn led(&self, id: GroupId) -> Option<Arc<Group>> {
+    fn led_group(&self, id: GroupId) -> Option<Arc<Group>> {
         self.groups.get(id).filter(|group| group.leadership().leads)
     }
 }
 
 /// The bytes that messages count against a worker's budget.
-fn bytes_of(messages: &[LogMessage]) -> usize {
+fn bytes_of(messages: &[TopicMessage]) -> usize {
     let sizes = messages.iter().map(|message| message.body.len() + message.fields.len());
     sizes.sum()
 }

@@ -3,14 +3,14 @@
 
 use bytes::Bytes;
 use node_core::keys::KeyError;
-use node_core::sealing::{Encryption, Opener};
-use raft::machine::topic::LogMessage;
+use node_core::sealing::{EnvelopeOpener, ResourceEncryption};
+use raft::machine::topic::TopicMessage;
 
-use super::Delivery;
-use super::deliver::Sender;
-use super::message::Message;
+use super::TopicDelivery;
+use super::deliver::SendingTopic;
+use super::message::OutgoingTopicMessage;
 
-impl Delivery {
+impl TopicDelivery {
     /// Decrypts messages up to the first awaited one whose key is unusable for now. That one stays
     /// in the log. Returns them and the last sequence number passed, or `None` if the first one
     /// must wait.
@@ -18,10 +18,10 @@ impl Delivery {
     /// A deleted key never returns, so its messages fail rather than block all later ones.
     pub(super) async fn open(
         &self,
-        topic: &Sender,
-        stored: Vec<LogMessage>,
-        is_awaited: impl Fn(&Message) -> bool,
-    ) -> Option<(Vec<Message>, Option<u64>)> {
+        topic: &SendingTopic,
+        stored: Vec<TopicMessage>,
+        is_awaited: impl Fn(&OutgoingTopicMessage) -> bool,
+    ) -> Option<(Vec<OutgoingTopicMessage>, Option<u64>)> {
         let mut opener = self.sealer.opener(None, None);
         let mut messages = Vec::with_capacity(stored.len());
         let mut last = None;
@@ -30,12 +30,12 @@ impl Delivery {
                 last = Some(message.sequence);
                 continue;
             }
-            let encryption = Encryption::of_envelope(&message.body);
+            let encryption = ResourceEncryption::of_envelope(&message.body);
             let opened = decrypt(&mut opener, &mut message).await;
             if opened.is_err() {
                 (message.body, message.fields) = (Bytes::new(), Bytes::new());
             }
-            let message = Message::new(message, encryption);
+            let message = OutgoingTopicMessage::new(message, encryption);
             let sequence = message.sequence;
             match opened {
                 Err(error @ KeyError::NotFound(_)) if is_awaited(&message) => {
@@ -54,7 +54,10 @@ impl Delivery {
     }
 }
 
-async fn decrypt(opener: &mut Opener<'_>, message: &mut LogMessage) -> Result<(), KeyError> {
+async fn decrypt(
+    opener: &mut EnvelopeOpener<'_>,
+    message: &mut TopicMessage,
+) -> Result<(), KeyError> {
     opener.open_text(&mut message.body).await?;
     opener.open_text(&mut message.fields).await
 }

@@ -3,23 +3,24 @@
 
 use node_core::routing::router::RouteError;
 
-use super::Delivery;
-use super::audience::Subscriber;
-use super::deliver::{Sender, portions};
-use super::message::Message;
-use crate::view::{Deliveries, Topic};
+use super::TopicDelivery;
+use super::audience::TopicSubscriber;
+use super::deliver::{SendingTopic, split_into_batches};
+use super::message::OutgoingTopicMessage;
+use crate::view::{DeliveryQueue, TopicResource};
 
-impl Delivery {
+impl TopicDelivery {
     /// Enqueues messages as published. The sending node formats them for the subscription's
     /// settings at that time and signs them. Other subscribers do not wait for that.
     pub(super) async fn post(
         &self,
-        topic: &Sender,
-        to: &Subscriber,
-        messages: &[&Message],
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        messages: &[&OutgoingTopicMessage],
     ) -> Result<(), RouteError> {
         let catalog = &self.internal.catalog;
-        let found = catalog.resource::<Deliveries<Topic>>(&topic.deliveries, self.timeout);
+        let found =
+            catalog.resource::<DeliveryQueue<TopicResource>>(&topic.deliveries, self.timeout);
         // The delivery queue is created before the first such subscription.
         let deliveries = found.await.ok().flatten();
         let deliveries = deliveries.ok_or(RouteError::Unavailable(topic.group))?;
@@ -33,7 +34,7 @@ impl Delivery {
             }
             copies.push(copy);
         }
-        for messages in portions(copies) {
+        for messages in split_into_batches(copies) {
             let accept = to.accept(topic.group, false, messages);
             let group = deliveries.partition(0).group;
             self.internal.queue(group, accept).await?;

@@ -5,23 +5,23 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_sns::delivery_status::StatusLog;
-use api_sns::endpoint::Protocol;
-use api_sns::filter::Unmatched;
+use api_sns::endpoint::DeliveryProtocol;
+use api_sns::filter::FilterMismatch;
 use api_sns::topic_arn::TopicRef;
 use futures::{FutureExt, StreamExt, stream};
-use node_core::workers::frame::{Budget, Need, Turn, Worker};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerBudget, WorkerTurn};
 use node_sqs::view::first_sequence_number;
-use raft::command::topic::{Advance, Behind, TopicOp};
+use raft::command::topic::{FinishRound, LaggingSubscriber, TopicOp};
 use raft::group::{Group, ProposeError};
-use raft::machine::Wake;
-use raft::machine::topic::{Topic, Undelivered};
-use raft::planted::{Bug, planted};
+use raft::machine::WorkerWake;
+use raft::machine::topic::{PendingTopicMessages, Topic};
+use raft::planted::{PlantedBug, planted};
 use raft::types::{GroupId, Millis};
 
-use super::audience::{Audience, Found, Subscriber};
-use super::deliver::Sender;
-use super::message::Message;
-use super::{BYTES_MAX, Delivery, bytes_of};
+use super::audience::{AudienceSnapshot, TopicAudience, TopicSubscriber};
+use super::deliver::SendingTopic;
+use super::message::OutgoingTopicMessage;
+use super::{BYTES_MAX, TopicDelivery, bytes_of};
 use crate::view::{self, deliveries_key, topic_of};
 
 /// A queue that does not accept its messages within this time is left behind.
@@ -33,25 +33,25 @@ const QUEUES_AT_ONCE: usize = 16;
 const PAUSE: Duration = Duration::from_millis(500);
 
 /// The worker that runs rounds.
-pub(crate) struct Rounds(pub(crate) Arc<Delivery>);
+pub(crate) struct DeliveryRoundWorker(pub(crate) Arc<TopicDelivery>);
 
 /// The topic's state at the start of a round.
 struct Round {
     number: u64,
     done: u64,
-    messages: Undelivered,
+    messages: PendingTopicMessages,
     /// Lagging subscribers and their positions.
     behind: BTreeMap<u64, u64>,
-    found: Found,
+    found: AudienceSnapshot,
 }
 
 impl Round {
-    fn of(topic: &Topic, sender: &Sender, found: Found) -> Round {
-        let most = sender.messages_max(&found);
+    fn of(topic: &Topic, sender: &SendingTopic, found: AudienceSnapshot) -> Round {
+        let messages_max = sender.messages_max(&found);
         Round {
             number: topic.round(),
             done: topic.done(),
-            messages: topic.messages_after(topic.done(), most, BYTES_MAX),
+            messages: topic.messages_after(topic.done(), messages_max, BYTES_MAX),
             behind: topic.behind().clone(),
             found,
         }
@@ -65,29 +65,29 @@ impl Round {
     }
 }
 
-impl Worker for Rounds {
+impl Worker for DeliveryRoundWorker {
     const NAME: &'static str = "topic_rounds";
     const TURNS_MAX: usize = 64;
     const BYTES_MAX: usize = 128 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Published)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Published)
     }
 
     fn groups(&self) -> &Arc<raft::groups::Groups> {
         &self.0.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         let has_more = group.replica().read(|machine| {
             let (topic, now) = (machine.as_topic(), group.time(machine));
             topic.is_some_and(|topic| Round::is_due(topic, now))
         });
-        if has_more { Need::Turn } else { Need::Nothing }
+        if has_more { WorkNeed::Turn } else { WorkNeed::Nothing }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
-        while let Some(group) = self.0.led(turn.group) {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
+        while let Some(group) = self.0.led_group(turn.group) {
             match self.0.round(&group, turn.budget()).await {
                 Some(true) if turn.is_over() => return Some(Duration::ZERO),
                 Some(true) => {}
@@ -101,11 +101,11 @@ impl Worker for Rounds {
 
 /// Returns the messages for each subscriber number, and the counts of filtered messages by reason.
 async fn share<'a>(
-    messages: &'a [Message],
-    audience: &Audience,
-) -> (BTreeMap<u64, Vec<&'a Message>>, BTreeMap<Unmatched, u64>) {
-    let mut shares: BTreeMap<u64, Vec<&Message>> = BTreeMap::new();
-    let mut filtered: BTreeMap<Unmatched, u64> = BTreeMap::new();
+    messages: &'a [OutgoingTopicMessage],
+    audience: &TopicAudience,
+) -> (BTreeMap<u64, Vec<&'a OutgoingTopicMessage>>, BTreeMap<FilterMismatch, u64>) {
+    let mut shares: BTreeMap<u64, Vec<&OutgoingTopicMessage>> = BTreeMap::new();
+    let mut filtered: BTreeMap<FilterMismatch, u64> = BTreeMap::new();
     for message in messages {
         let receivers = audience.of_message(message);
         for (reason, count) in receivers.unmatched {
@@ -120,10 +120,10 @@ async fn share<'a>(
     (shares, filtered)
 }
 
-impl Delivery {
+impl TopicDelivery {
     /// Delivers the next messages. Returns whether there were any, or `None` if the round must be
     /// retried.
-    async fn round(&self, group: &Arc<Group>, budget: &Budget) -> Option<bool> {
+    async fn round(&self, group: &Arc<Group>, budget: &WorkerBudget) -> Option<bool> {
         let (sender, topic) = self.sender(group.id())?;
         let mut held = budget.reserve(BYTES_MAX).await;
         let round = group.replica().read(|machine| {
@@ -146,8 +146,9 @@ impl Delivery {
         }
         let messages = messages.ok()?;
         held.keep(bytes_of(&messages));
-        let is_awaited =
-            |message: &Message| audience.subscribers.values().any(|to| to.is_for(message));
+        let is_awaited = |message: &OutgoingTopicMessage| {
+            audience.subscribers.values().any(|to| to.is_for(message))
+        };
         let (messages, last) = self.open(&sender, messages, is_awaited).await?;
         let to = last.unwrap_or(round.done);
 
@@ -169,15 +170,16 @@ impl Delivery {
         let deliveries = stream::iter(deliveries).buffer_unordered(QUEUES_AT_ONCE);
         let late: Vec<Option<u64>> = deliveries.collect().await;
         let late = late.into_iter().flatten();
-        let late: Vec<u64> = late.filter(|_| !planted(Bug::LateForgotten)).collect();
+        let late: Vec<u64> = late.filter(|_| !planted(PlantedBug::LateForgotten)).collect();
 
         let back = round.behind.keys().filter(|number| !is_left_out(number));
         let back = back.filter(|number| !late.contains(number));
         let back = back.map(|number| (*number, to));
         let subscribers = late.iter().map(|number| (*number, round.done)).chain(back);
-        let subscribers = subscribers.map(|(subscription, done)| Behind { subscription, done });
+        let subscribers =
+            subscribers.map(|(subscription, done)| LaggingSubscriber { subscription, done });
         let advance =
-            Advance { round: round.number, to, subscribers: subscribers.collect(), grown };
+            FinishRound { round: round.number, to, subscribers: subscribers.collect(), grown };
         self.internal.topic(group.id(), TopicOp::Advance(advance)).await.ok()?;
         for (reason, count) in filtered {
             self.totals.filtered(&sender.key, reason, count);
@@ -191,21 +193,21 @@ impl Delivery {
     /// Delivers messages to a subscriber. Returns its number if that fails or times out.
     async fn deliver_soon(
         &self,
-        topic: &Sender,
-        to: &Subscriber,
-        messages: Vec<&Message>,
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        messages: Vec<&OutgoingTopicMessage>,
     ) -> Option<u64> {
         let delivered = self.deliver(topic, to, &messages, TIMEOUT).await;
         delivered.is_err().then_some(to.number)
     }
 
     /// Looks up the topic details for a group.
-    pub(super) fn sender(&self, group: GroupId) -> Option<(Sender, TopicRef)> {
+    pub(super) fn sender(&self, group: GroupId) -> Option<(SendingTopic, TopicRef)> {
         let record = self.internal.catalog.read(|c| c.group(group).cloned())?;
         let key = record.resource?;
         let topic = topic_of(&key)?;
-        let view = self.internal.catalog.resource_here::<view::Topic>(&key)?;
-        let sender = Sender {
+        let view = self.internal.catalog.local_resource::<view::TopicResource>(&key)?;
+        let sender = SendingTopic {
             key,
             group,
             arn: topic.to_string(),
@@ -213,8 +215,8 @@ impl Delivery {
             first_number: first_sequence_number(&view.record),
             deliveries: deliveries_key(&topic),
             signature: self.signing.for_queues(&view.settings),
-            log: StatusLog::of_topic(&view.record.attributes, Protocol::Sqs),
-            stream_log: StatusLog::of_topic(&view.record.attributes, Protocol::Firehose),
+            log: StatusLog::of_topic(&view.record.attributes, DeliveryProtocol::Sqs),
+            stream_log: StatusLog::of_topic(&view.record.attributes, DeliveryProtocol::Firehose),
         };
         Some((sender, topic))
     }

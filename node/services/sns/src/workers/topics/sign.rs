@@ -7,25 +7,25 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::audience::{Audience, Found, Subscriber};
-use super::deliver::Sender;
-use super::message::Message;
-use super::{Delivery, MESSAGES_MAX};
+use super::audience::{AudienceSnapshot, TopicAudience, TopicSubscriber};
+use super::deliver::SendingTopic;
+use super::message::OutgoingTopicMessage;
+use super::{MESSAGES_MAX, TopicDelivery};
 
 /// Maximum messages signed in one round. One thread takes a few tenths of a second for them.
 const SIGNED_MAX: usize = 500;
 /// How long a delivery waits for the key. The other subscribers of its round wait, too.
 const KEY_TIMEOUT: Duration = Duration::from_millis(500);
 
-impl Sender {
+impl SendingTopic {
     /// Whether the topic's leader signs envelopes for a subscriber. For endpoints other than
     /// queues, the sending node signs.
-    pub(super) fn signs_for(&self, to: &Subscriber) -> bool {
+    pub(super) fn signs_for(&self, to: &TopicSubscriber) -> bool {
         self.signature.is_some() && to.is_queue_with_envelopes()
     }
 
     /// Maximum messages per read for these subscribers.
-    pub(super) fn messages_max(&self, found: &Found) -> usize {
+    pub(super) fn messages_max(&self, found: &AudienceSnapshot) -> usize {
         match self.signature.is_some() && found.may_have_envelopes() {
             true => SIGNED_MAX,
             false => MESSAGES_MAX,
@@ -33,21 +33,21 @@ impl Sender {
     }
 }
 
-impl Delivery {
+impl TopicDelivery {
     /// Signs the messages that a round's subscribers need, in one batch.
     pub(super) async fn sign_ahead(
         &self,
-        topic: &Sender,
-        audience: &Audience,
-        shares: &BTreeMap<u64, Vec<&Message>>,
+        topic: &SendingTopic,
+        audience: &TopicAudience,
+        shares: &BTreeMap<u64, Vec<&OutgoingTopicMessage>>,
     ) {
-        let mut needed: BTreeMap<u64, &Message> = BTreeMap::new();
+        let mut needed: BTreeMap<u64, &OutgoingTopicMessage> = BTreeMap::new();
         for (number, messages) in shares {
             if topic.signs_for(&audience.subscribers[number]) {
                 needed.extend(messages.iter().map(|message| (message.sequence, *message)));
             }
         }
-        let needed: Vec<&Message> = needed.into_values().collect();
+        let needed: Vec<&OutgoingTopicMessage> = needed.into_values().collect();
         if let Err(error) = self.sign(topic, &needed).await {
             tracing::info!(topic = topic.arn, %error, "notifications are waiting for the signing key");
         }
@@ -57,8 +57,12 @@ impl Delivery {
     ///
     /// # Errors
     /// If the cluster has no key yet.
-    pub(super) async fn sign(&self, topic: &Sender, messages: &[&Message]) -> anyhow::Result<()> {
-        let unsigned: Vec<&Message> =
+    pub(super) async fn sign(
+        &self,
+        topic: &SendingTopic,
+        messages: &[&OutgoingTopicMessage],
+    ) -> anyhow::Result<()> {
+        let unsigned: Vec<&OutgoingTopicMessage> =
             messages.iter().copied().filter(|message| !message.is_signed()).collect();
         let Some(version) = topic.signature.filter(|_| !unsigned.is_empty()) else {
             return Ok(());

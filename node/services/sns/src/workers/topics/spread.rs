@@ -3,18 +3,18 @@
 //! The choice depends only on the message's sequence and on the spreads in the topic's state. So a
 //! retry goes to the same partition, also from another leader and after the queue has grown.
 
-use raft::command::topic::{Grown, Spread};
+use raft::command::topic::{GrownQueue, PartitionSpread};
 use raft::types::GroupId;
 
-use super::Delivery;
-use super::audience::Subscriber;
+use super::TopicDelivery;
+use super::audience::TopicSubscriber;
 
 /// Consecutive messages that go to one partition, so that a small round needs few commands.
 const RUN: u64 = 16;
 
-impl Delivery {
+impl TopicDelivery {
     /// The growth to record, if the subscriber has partitions that it does not use yet.
-    pub(super) fn grown(&self, to: &Subscriber) -> Option<Grown> {
+    pub(super) fn grown(&self, to: &TopicSubscriber) -> Option<GrownQueue> {
         let standard = to.queue.as_ref().filter(|queue| !queue.name.ends_with(".fifo"));
         let key = standard.or(to.stream.as_ref().map(|stream| &stream.key))?;
         let last_partition =
@@ -23,14 +23,14 @@ impl Delivery {
                 _ => None,
             })?;
         let known = to.spreads.last().map_or(0, |spread| spread.last_partition);
-        (last_partition > known).then_some(Grown { subscription: to.number, last_partition })
+        (last_partition > known).then_some(GrownQueue { subscription: to.number, last_partition })
     }
 }
 
 /// The index of a message's partition in `partitions`. `None` if this node does not yet know the
 /// partitions that the spread names.
-pub(super) fn place(
-    spreads: &[Spread],
+pub(super) fn partition_index(
+    spreads: &[PartitionSpread],
     sequence: u64,
     partitions: &[u64],
     was_deleted: impl Fn(GroupId) -> bool,
@@ -50,24 +50,30 @@ mod tests {
     use super::*;
 
     /// The places of the first eight runs, as a node with these partitions sees them.
-    fn places(partitions: &[u64], deleted_up_to: u64) -> String {
+    fn indexes(partitions: &[u64], deleted_up_to: u64) -> String {
         let spreads = [(2 * RUN - 1, 11), (4 * RUN - 1, 21)]
-            .map(|(after, last_partition)| Spread { after, last_partition });
+            .map(|(after, last_partition)| PartitionSpread { after, last_partition });
         let was_deleted = |group: GroupId| group.0 <= deleted_up_to;
-        let places = (0..8).map(|run| place(&spreads, run * RUN, partitions, was_deleted));
-        places.map(|place| place.map_or("?".to_owned(), |place| place.to_string())).collect()
+        let indexes =
+            (0..8).map(|run| partition_index(&spreads, run * RUN, partitions, was_deleted));
+        indexes
+            .map(|partition_index| {
+                partition_index
+                    .map_or("?".to_owned(), |partition_index| partition_index.to_string())
+            })
+            .collect()
     }
 
     #[test]
     fn nodes_agree_on_a_place_or_wait_whatever_they_know_of_the_growth() {
-        assert_eq!(places(&[10], 0), "00??????");
-        assert_eq!(places(&[10, 11], 0), "0001????");
-        assert_eq!(places(&[10, 11, 20, 21], 0), "00010123");
-        assert_eq!(places(&[10, 11, 20, 21, 30], 0), "00010123");
+        assert_eq!(indexes(&[10], 0), "00??????");
+        assert_eq!(indexes(&[10, 11], 0), "0001????");
+        assert_eq!(indexes(&[10, 11, 20, 21], 0), "00010123");
+        assert_eq!(indexes(&[10, 11, 20, 21, 30], 0), "00010123");
     }
 
     #[test]
     fn a_new_queue_of_the_same_name_is_not_divided_by_old_spreads() {
-        assert_eq!(places(&[40, 41, 42, 43], 21), "00000000");
+        assert_eq!(indexes(&[40, 41, 42, 43], 21), "00000000");
     }
 }

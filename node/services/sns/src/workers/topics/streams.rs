@@ -5,27 +5,27 @@ use std::collections::BTreeMap;
 use api_wire::arn::Arn;
 use futures::future::try_join_all;
 use node_core::routing::router::RouteError;
-use node_core::service::destinations::{Numbered, Transfer, TransferError};
+use node_core::service::destinations::{MessageTransfer, NumberedMessage, TransferError};
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::command::queue::origin_of_subscription;
 
-use super::audience::Subscriber;
-use super::deliver::Sender;
-use super::message::Message;
-use super::{Delivery, spread};
+use super::audience::TopicSubscriber;
+use super::deliver::SendingTopic;
+use super::message::OutgoingTopicMessage;
+use super::{TopicDelivery, spread};
 use crate::permissions::PRINCIPAL;
 
 /// Firehose's limit on a record.
 const RECORD_BYTES_MAX: usize = 1_024_000;
 
 /// A subscribed delivery stream.
-pub(super) struct Stream {
+pub(super) struct SubscribedStream {
     pub(super) key: ResourceKey,
     role: String,
 }
 
-impl Stream {
-    pub(super) fn new(arn: &str, role: String) -> Option<Stream> {
+impl SubscribedStream {
+    pub(super) fn new(arn: &str, role: String) -> Option<SubscribedStream> {
         let arn = Arn::parse(arn)?;
         let key = ResourceKey::new(
             ResourceType::DeliveryStream,
@@ -33,35 +33,35 @@ impl Stream {
             arn.region,
             arn.resource.strip_prefix("deliverystream/")?,
         );
-        Some(Stream { key, role })
+        Some(SubscribedStream { key, role })
     }
 }
 
-impl Delivery {
+impl TopicDelivery {
     /// Delivers messages, and returns those that the stream can never accept.
     pub(super) async fn deliver_to_stream<'a>(
         &self,
-        topic: &Sender,
-        to: &Subscriber,
-        stream: &Stream,
-        messages: &[&'a Message],
-    ) -> Result<Vec<&'a Message>, RouteError> {
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        stream: &SubscribedStream,
+        messages: &[&'a OutgoingTopicMessage],
+    ) -> Result<Vec<&'a OutgoingTopicMessage>, RouteError> {
         let catalog = &self.internal.catalog;
         let unavailable = || RouteError::Unavailable(topic.group);
         let partitions = catalog.read(|c| Some(c.resource(&stream.key)?.partitions.clone()));
         let partitions = partitions.unwrap_or_default();
         let was_deleted = |group| catalog.read(|c| c.was_deleted(group));
         let (mut taken, mut dead) = (Vec::new(), Vec::new());
-        let mut shares: BTreeMap<usize, Vec<Numbered>> = BTreeMap::new();
+        let mut shares: BTreeMap<usize, Vec<NumberedMessage>> = BTreeMap::new();
         for message in messages {
             let (number, body) = (message.sequence, message.for_stream(topic, to));
             if body.len() > RECORD_BYTES_MAX {
                 dead.push(*message);
                 continue;
             }
-            let place = spread::place(&to.spreads, number, &partitions, was_deleted);
-            let share = shares.entry(place.ok_or_else(unavailable)?).or_default();
-            share.push(Numbered { number, body, trace: String::new() });
+            let index = spread::partition_index(&to.spreads, number, &partitions, was_deleted);
+            let share = shares.entry(index.ok_or_else(unavailable)?).or_default();
+            share.push(NumberedMessage { number, body, trace: String::new() });
             taken.push(*message);
         }
         let mut outcome = self.put_records(topic, to, stream, &shares).await;
@@ -72,7 +72,7 @@ impl Delivery {
         }
         match outcome {
             Ok(()) => {
-                self.note_delivered(topic, to, &taken);
+                self.record_delivered(topic, to, &taken);
                 Ok(dead)
             }
             Err(TransferError::Missing | TransferError::Denied) => Ok(messages.to_vec()),
@@ -82,10 +82,10 @@ impl Delivery {
 
     async fn put_records(
         &self,
-        topic: &Sender,
-        to: &Subscriber,
-        stream: &Stream,
-        shares: &BTreeMap<usize, Vec<Numbered>>,
+        topic: &SendingTopic,
+        to: &TopicSubscriber,
+        stream: &SubscribedStream,
+        shares: &BTreeMap<usize, Vec<NumberedMessage>>,
     ) -> Result<(), TransferError> {
         let catalog = &self.internal.catalog;
         let session = node_identity::service_session(
@@ -97,11 +97,11 @@ impl Delivery {
         );
         let session = session.ok_or(TransferError::Denied)?;
         let arn = Arn::parse(&to.address).ok_or(TransferError::Missing)?;
-        let transfers = shares.iter().map(|(place, messages)| {
-            self.destinations.transfer(Transfer {
+        let transfers = shares.iter().map(|(index, messages)| {
+            self.destinations.transfer(MessageTransfer {
                 sender: &session,
                 to: arn,
-                partition: *place as u64,
+                partition: *index as u64,
                 origin: origin_of_subscription(topic.group, to.number, false),
                 ended_before: to.ended_before,
                 subject: "",

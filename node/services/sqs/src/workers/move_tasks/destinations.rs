@@ -4,10 +4,10 @@ use node_core::routing::catalog::CatalogView;
 use prost::Message;
 use raft::command::catalog::ResourceKey;
 use raft::command::move_tasks::MoveTask;
-use raft::command::queue::{Attributes, Delivered, Moved};
+use raft::command::queue::{DeliveredMessage, MessageToMove, StoredAttributes};
 use raft::machine::catalog::arn;
 
-use crate::view::{Queue, QueueViewExt};
+use crate::view::{ParsedQueue, QueueViewExt};
 
 /// SQS's failure reason for a message that a client sent directly, and that therefore has no source
 /// queue.
@@ -19,9 +19,9 @@ const NO_QUEUE: &str = "AWS.SimpleQueueService.NonExistentQueue";
 /// reason.
 pub(super) fn of(
     task: &MoveTask,
-    messages: &[Delivered],
+    messages: &[DeliveredMessage],
     catalog: &CatalogView,
-) -> (Vec<Moved>, Option<&'static str>) {
+) -> (Vec<MessageToMove>, Option<&'static str>) {
     let mut moved = Vec::new();
     for message in messages {
         match of_message(task, message, catalog) {
@@ -34,25 +34,25 @@ pub(super) fn of(
 
 fn of_message(
     task: &MoveTask,
-    message: &Delivered,
+    message: &DeliveredMessage,
     catalog: &CatalogView,
-) -> Result<Moved, &'static str> {
+) -> Result<MessageToMove, &'static str> {
     let queue: ResourceKey = match &task.destination {
         Some(destination) => destination.clone(),
         None => source(message).ok_or(NO_SOURCE)?,
     };
-    let target = catalog.resource_here::<Queue>(&queue).ok_or(NO_QUEUE)?;
+    let target = catalog.local_resource::<ParsedQueue>(&queue).ok_or(NO_QUEUE)?;
     let sequence = message.receipt.unwrap_or_default().sequence;
     let partition = if target.settings.fifo {
         &target.partitions[target.share(&message.group)]
     } else {
         target.partition(sequence)
     };
-    Ok(Moved { sequence, target: partition.group.0 })
+    Ok(MessageToMove { sequence, target: partition.group.0 })
 }
 
 /// The source queue of a dead letter.
-fn source(message: &Delivered) -> Option<ResourceKey> {
-    let attributes = Attributes::decode(message.attributes.clone()).ok()?;
+fn source(message: &DeliveredMessage) -> Option<ResourceKey> {
+    let attributes = StoredAttributes::decode(message.attributes.clone()).ok()?;
     arn::queue(&attributes.dead_letter_source)
 }

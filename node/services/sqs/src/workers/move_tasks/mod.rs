@@ -9,11 +9,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use node_core::routing::internal_client::InternalClient;
-use node_core::routing::long_polls::Polls;
-use node_core::workers::frame::{Need, Turn, Worker};
+use node_core::routing::long_polls::LongPolls;
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use raft::types::GroupId;
 
 mod destinations;
@@ -31,7 +31,7 @@ pub(crate) struct MoveTaskRunner {
     /// The Raft groups on this node.
     pub groups: Arc<Groups>,
     /// Brings a partition up to the current time before messages move.
-    pub polls: Arc<Polls>,
+    pub polls: Arc<LongPolls>,
 }
 
 impl Worker for MoveTaskRunner {
@@ -40,22 +40,22 @@ impl Worker for MoveTaskRunner {
     const TURNS_MAX: usize = 1_024;
     const BYTES_MAX: usize = 256 << 20;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::MoveTask(_))
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::MoveTask(_))
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         match self.task_of(group.id()) {
-            Some(_) => Need::Turn,
-            None => Need::Nothing,
+            Some(_) => WorkNeed::Turn,
+            None => WorkNeed::Nothing,
         }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let task = self.task_of(turn.group)?;
         self.run_partition_task(task, turn).await;
         Some(PAUSE)

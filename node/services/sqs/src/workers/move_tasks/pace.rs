@@ -11,17 +11,17 @@ const BATCH_MAX: f64 = 100.0;
 const BATCHES_A_SECOND: f64 = 10.0;
 
 /// Spreads messages over time.
-pub(super) struct Pace {
+pub(super) struct MoveTaskPacer {
     /// Messages per second; `None` for no limit.
     rate: Option<f64>,
     limiter: RateLimiter,
 }
 
-impl Pace {
+impl MoveTaskPacer {
     /// Paces one of `parts` partitions, which together move at most `rate_max` messages per second.
     /// 0 means no limit.
-    pub(super) fn new(rate_max: u32, parts: usize) -> Pace {
-        Pace {
+    pub(super) fn new(rate_max: u32, parts: usize) -> MoveTaskPacer {
+        MoveTaskPacer {
             rate: (rate_max > 0).then(|| f64::from(rate_max) / parts.max(1) as f64),
             limiter: RateLimiter::default(),
         }

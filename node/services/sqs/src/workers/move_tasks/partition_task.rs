@@ -3,17 +3,17 @@
 use std::time::Duration;
 
 use node_core::routing::router::RouteError;
-use node_core::workers::frame::{Budget, Turn};
+use node_core::workers::frame::{WorkerBudget, WorkerTurn};
 use raft::command::catalog::CatalogOp;
 use raft::command::move_tasks::{MovePart, MoveStatus, MoveTask, ReportMoveTask};
-use raft::command::queue::{Move, Moved, QueueOp};
+use raft::command::queue::{MessageToMove, MoveMessages, QueueOp};
 use raft::group::Group;
-use raft::machine::queue::{Progress, Queue};
-use raft::planted::{Bug, planted};
+use raft::machine::queue::{MoveProgress, Queue};
+use raft::planted::{PlantedBug, planted};
 use raft::types::{GroupId, Millis};
 use tokio::time::Instant;
 
-use super::pace::Pace;
+use super::pace::MoveTaskPacer;
 use super::{MoveTaskRunner, destinations};
 
 /// Maximum messages in transit: enough to keep the courier busy.
@@ -51,13 +51,14 @@ struct Reported {
 impl MoveTaskRunner {
     /// Moves messages until the partition is finished, leadership is lost, a step fails, or the
     /// turn ends.
-    pub(super) async fn run_partition_task(&self, number: u64, turn: &Turn) {
+    pub(super) async fn run_partition_task(&self, number: u64, turn: &WorkerTurn) {
         let origin = turn.group;
         let task = |runner: &MoveTaskRunner| {
             runner.internal.catalog.read(|c| c.move_task(number).cloned())
         };
-        let mut pace =
-            task(self).map_or(Pace::new(0, 1), |task| Pace::new(task.rate_max, task.parts.len()));
+        let mut pace = task(self).map_or(MoveTaskPacer::new(0, 1), |task| {
+            MoveTaskPacer::new(task.rate_max, task.parts.len())
+        });
         let mut reported = Reported::default();
         while !turn.is_over() {
             let (group, task) = (self.led(origin), task(self));
@@ -88,14 +89,14 @@ impl MoveTaskRunner {
         &self,
         group: &Group,
         task: &MoveTask,
-        budget: &Budget,
-        pace: &mut Pace,
+        budget: &WorkerBudget,
+        pace: &mut MoveTaskPacer,
         reported: &mut Reported,
     ) -> Result<Next, RouteError> {
         // Expired messages are skipped one by one under the state lock. Catch up first, so that
         // only the leftovers of one batch remain.
         self.polls.catch_up_with_time(group).await;
-        if self.polls.is_behind(group) {
+        if self.polls.has_timed_backlog(group) {
             return Ok(Next::Wait);
         }
         let Some(progress) = read(group, |queue| queue.move_progress(task.number)).flatten() else {
@@ -110,7 +111,7 @@ impl MoveTaskRunner {
         let is_late = Millis(task.started_ms).after(SPAN) < self.internal.catalog.time();
         let failure = if is_late && task.failure.is_empty() {
             Some(TOO_LONG)
-        } else if goes_on && !progress.closed && progress.under_way < UNDER_WAY_MAX {
+        } else if goes_on && !progress.closed && progress.in_transit < UNDER_WAY_MAX {
             let (left, failure) = self.move_some(group, task, budget, pace.batch()).await?;
             if left > 0 {
                 self.report(group, task, &progress, None, reported).await?;
@@ -124,14 +125,14 @@ impl MoveTaskRunner {
         if let Some(reason) = failure {
             self.report(group, task, &progress, Some((false, reason)), reported).await?;
         }
-        let is_over = !goes_on || failure.is_some() || !progress.some_left;
-        let closed = progress.closed || (is_over && planted(Bug::MoveUnclosed));
+        let is_over = !goes_on || failure.is_some() || !progress.has_remaining;
+        let closed = progress.closed || (is_over && planted(PlantedBug::MoveUnclosed));
         if is_over && !closed {
             // Close the move, so that a new leader with a stale catalog does not continue it.
             self.command(group, task, Vec::new(), true).await?;
             return Ok(Next::Step);
         }
-        let end = closed && progress.under_way == 0;
+        let end = closed && progress.in_transit == 0;
         let last = end.then_some((true, ""));
         self.report(group, task, &progress, last, reported).await?;
         Ok(if end { Next::End } else { Next::Wait })
@@ -143,7 +144,7 @@ impl MoveTaskRunner {
         &self,
         group: &Group,
         task: &MoveTask,
-        budget: &Budget,
+        budget: &WorkerBudget,
         max: usize,
     ) -> Result<(usize, Option<&'static str>), RouteError> {
         let mut held = budget.reserve(max * MESSAGE_BYTES_MAX).await;
@@ -175,10 +176,10 @@ impl MoveTaskRunner {
         &self,
         group: &Group,
         task: &MoveTask,
-        messages: Vec<Moved>,
+        messages: Vec<MessageToMove>,
         close: bool,
     ) -> Result<(), RouteError> {
-        let command = Move { task: task.number, messages, close };
+        let command = MoveMessages { task: task.number, messages, close };
         self.internal.queue(group.id(), QueueOp::Move(command)).await
     }
 
@@ -188,7 +189,7 @@ impl MoveTaskRunner {
         &self,
         group: &Group,
         task: &MoveTask,
-        progress: &Progress,
+        progress: &MoveProgress,
         end: Option<(bool, &str)>,
         reported: &mut Reported,
     ) -> Result<(), RouteError> {

@@ -8,11 +8,11 @@ use std::collections::VecDeque;
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
-use crate::ebml::{self, Head};
+use crate::ebml::{self, ElementHead};
 
 mod rules;
 
-use rules::{Block, Rules};
+use rules::{MatroskaBlock, MatroskaRules};
 
 /// The tag with which a producer ends a fragment. It then waits for the acknowledgement.
 pub(crate) const END_OF_FRAGMENT: &str = "AWS_KINESISVIDEO_END_OF_FRAGMENT";
@@ -26,7 +26,7 @@ const BLOCK_HEAD_BYTES_MAX: u64 = 11;
 
 /// The next part of the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Event {
+pub enum MatroskaEvent {
     /// Everything before the first Cluster. The Segment's size is changed to unknown.
     Header(Bytes),
     /// A fragment begins.
@@ -41,12 +41,12 @@ pub enum Event {
     /// Bytes of the elements after the Cluster.
     Trailer(Bytes),
     /// The fragment is complete and valid.
-    End(Summary),
+    End(FragmentFacts),
 }
 
 /// Facts about a complete fragment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Summary {
+pub struct FragmentFacts {
     /// The time from the Cluster's timecode to the end of the first track's last frame.
     pub duration_ms: u64,
     /// Whether the first track begins with a key frame.
@@ -82,8 +82,8 @@ pub enum SplitError {
     TooManyTracks,
 }
 
-impl From<ebml::Malformed> for SplitError {
-    fn from(_: ebml::Malformed) -> SplitError {
+impl From<ebml::MalformedEbml> for SplitError {
+    fn from(_: ebml::MalformedEbml) -> SplitError {
         SplitError::Invalid("an element is malformed")
     }
 }
@@ -92,14 +92,14 @@ type Result<T = ()> = std::result::Result<T, SplitError>;
 
 /// The splitter of one input. Its results do not depend on how the input is divided into pieces.
 #[derive(Default)]
-pub struct Splitter {
+pub struct MatroskaSplitter {
     place: Place,
     /// The number of bytes consumed.
     offset: u64,
     /// The start of the current element, until there is enough to inspect it.
     element: BytesMut,
     /// Its head, and the length that `element` must reach.
-    wanted: Option<(Head, usize)>,
+    wanted: Option<(ElementHead, usize)>,
     /// The rest of the current element, which is not inspected.
     passing: u64,
     /// The header, or the start of a Cluster before its timecode.
@@ -111,12 +111,12 @@ pub struct Splitter {
     /// The offset at which the current BlockGroup ends, and whether it refers to another frame.
     group: Option<(u64, bool)>,
     /// The current block, until its group has ended.
-    block: Option<Block>,
+    block: Option<MatroskaBlock>,
     /// Tags that came after their fragment had ended. They go to the next one.
     late_tags: BytesMut,
     tags_bytes: u64,
-    rules: Rules,
-    events: VecDeque<Event>,
+    rules: MatroskaRules,
+    events: VecDeque<MatroskaEvent>,
     error: Option<SplitError>,
 }
 
@@ -133,12 +133,12 @@ enum Place {
     AfterFragment,
 }
 
-impl Splitter {
+impl MatroskaSplitter {
     /// Consumes `input` up to the next event. `None` means that more input is needed.
     ///
     /// # Errors
     /// If the input breaks a rule. All later calls return the same error.
-    pub fn next(&mut self, input: &mut Bytes) -> Result<Option<Event>> {
+    pub fn next(&mut self, input: &mut Bytes) -> Result<Option<MatroskaEvent>> {
         while self.events.is_empty() && self.error.is_none() && !input.is_empty() {
             self.error = self.consume(input).and_then(|()| self.leave_parents()).err();
             if let Some(SplitError::Invalid(_)) = self.error {
@@ -169,7 +169,7 @@ impl Splitter {
         }
     }
 
-    /// Ends the input. [`Splitter::next`] then returns the remaining events.
+    /// Ends the input. [`MatroskaSplitter::next`] then returns the remaining events.
     pub fn finish(&mut self) {
         if self.error.is_some() {
             return;
@@ -197,7 +197,7 @@ impl Splitter {
         self.offset += missing.min(input.len()) as u64;
         self.element.put(input.take(missing));
         if self.wanted.is_none()
-            && let Some(head) = Head::parse(&self.element)?
+            && let Some(head) = ElementHead::parse(&self.element)?
         {
             self.wanted = Some((head, head.bytes + self.admit(head)? as usize));
         }
@@ -208,7 +208,7 @@ impl Splitter {
     }
 
     /// Checks an element's place and size. Returns how much of its body must be inspected.
-    fn admit(&mut self, head: Head) -> Result<u64> {
+    fn admit(&mut self, head: ElementHead) -> Result<u64> {
         use ebml::*;
         // Only top-level elements have ids of four bytes.
         if self.place == Place::Cluster && self.parent_end().is_none() && head.id >> 24 != 0 {
@@ -256,7 +256,7 @@ impl Splitter {
     }
 
     /// Acts on the start of an admitted element.
-    fn inspect(&mut self, head: Head) -> Result {
+    fn inspect(&mut self, head: ElementHead) -> Result {
         let mut element = self.element.split().freeze();
         let body = element.slice(head.bytes..);
         let end = head.size.map(|size| self.offset - body.len() as u64 + size);
@@ -274,7 +274,7 @@ impl Splitter {
                 match self.place {
                     Place::Header => {
                         ensure(self.rules.has_tracks(), "the header has no tracks")?;
-                        self.events.push_back(Event::Header(self.held.split().freeze()));
+                        self.events.push_back(MatroskaEvent::Header(self.held.split().freeze()));
                     }
                     Place::AfterCluster => self.end_fragment()?,
                     _ => {}
@@ -284,17 +284,17 @@ impl Splitter {
                 self.is_sized = head.size.is_some();
             }
             ebml::TIMESTAMP => {
-                let timecode = ebml::uint(&body).ok_or(ebml::Malformed)?;
+                let timecode = ebml::uint(&body).ok_or(ebml::MalformedEbml)?;
                 let time_ms = self.rules.begin(timecode);
                 self.place = Place::Cluster;
-                let start = Event::Cluster(self.held.split().freeze());
-                self.events.extend([Event::Begin { timecode, time_ms }, start]);
+                let start = MatroskaEvent::Cluster(self.held.split().freeze());
+                self.events.extend([MatroskaEvent::Begin { timecode, time_ms }, start]);
                 self.check_size(self.cluster.1.unwrap_or(self.offset))?;
             }
             ebml::BLOCK_GROUP => self.group = end.map(|end| (end, false)),
             ebml::REFERENCE_BLOCK => self.group = self.group.map(|(end, _)| (end, true)),
-            ebml::BLOCK => self.block = Some(Block::parse(&body)?),
-            ebml::SIMPLE_BLOCK => self.rules.frame(Block::parse(&body)?)?,
+            ebml::BLOCK => self.block = Some(MatroskaBlock::parse(&body)?),
+            ebml::SIMPLE_BLOCK => self.rules.frame(MatroskaBlock::parse(&body)?)?,
             ebml::TAGS if self.place != Place::Header => return self.tags(element, &body),
             _ => {}
         }
@@ -321,8 +321,8 @@ impl Splitter {
             ensure(self.element.is_empty(), "an element exceeds its parent")?;
             ensure(self.place == Place::Cluster, "a cluster has no timecode")?;
             if let Some((_, has_reference)) = self.group.take() {
-                let block = self.block.take().ok_or(ebml::Malformed)?;
-                self.rules.frame(Block { is_key: !has_reference, ..block })?;
+                let block = self.block.take().ok_or(ebml::MalformedEbml)?;
+                self.rules.frame(MatroskaBlock { is_key: !has_reference, ..block })?;
             } else {
                 self.place = Place::AfterCluster;
                 self.cluster.1 = None;
@@ -342,8 +342,8 @@ impl Splitter {
 
     fn emit(&mut self, bytes: Bytes) {
         match self.place {
-            Place::Cluster => self.events.push_back(Event::Cluster(bytes)),
-            Place::AfterCluster => self.events.push_back(Event::Trailer(bytes)),
+            Place::Cluster => self.events.push_back(MatroskaEvent::Cluster(bytes)),
+            Place::AfterCluster => self.events.push_back(MatroskaEvent::Trailer(bytes)),
             Place::AfterFragment => {}
             _ => self.held.put(bytes),
         }
@@ -354,9 +354,9 @@ impl Splitter {
         self.tags_bytes = 0;
         let summary = self.rules.end()?;
         if !self.late_tags.is_empty() {
-            self.events.push_back(Event::Trailer(self.late_tags.split().freeze()));
+            self.events.push_back(MatroskaEvent::Trailer(self.late_tags.split().freeze()));
         }
-        self.events.push_back(Event::End(summary));
+        self.events.push_back(MatroskaEvent::End(summary));
         Ok(())
     }
 }

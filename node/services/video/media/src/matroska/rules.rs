@@ -1,7 +1,7 @@
 //! The rules for the tracks, times and tags of fragments.
 
-use super::{END_OF_FRAGMENT, Result, SplitError, Summary, ensure};
-use crate::ebml::{self, Malformed};
+use super::{END_OF_FRAGMENT, FragmentFacts, Result, SplitError, ensure};
+use crate::ebml::{self, MalformedEbml};
 
 const MILLISECOND_NS: i64 = 1_000_000;
 const SECOND_NS: i64 = 1_000_000_000;
@@ -17,30 +17,34 @@ const TOLERANCE_NS: i64 = SECOND_NS;
 
 /// The start of a block.
 #[derive(Clone, Copy)]
-pub(super) struct Block {
+pub(super) struct MatroskaBlock {
     pub(super) track: u64,
     pub(super) offset: i16,
     pub(super) is_key: bool,
 }
 
-impl Block {
-    pub(super) fn parse(body: &[u8]) -> Result<Block> {
-        let (track, length) = ebml::vint(body).ok_or(Malformed)?;
-        let [high, low, flags] = *body[length..].first_chunk().ok_or(Malformed)?;
-        Ok(Block { track, offset: i16::from_be_bytes([high, low]), is_key: flags & 0x80 != 0 })
+impl MatroskaBlock {
+    pub(super) fn parse(body: &[u8]) -> Result<MatroskaBlock> {
+        let (track, length) = ebml::vint(body).ok_or(MalformedEbml)?;
+        let [high, low, flags] = *body[length..].first_chunk().ok_or(MalformedEbml)?;
+        Ok(MatroskaBlock {
+            track,
+            offset: i16::from_be_bytes([high, low]),
+            is_key: flags & 0x80 != 0,
+        })
     }
 }
 
 /// The header's facts, and those of the open fragment.
 #[derive(Default)]
-pub(super) struct Rules {
+pub(super) struct MatroskaRules {
     scale_ns: Option<i64>,
     /// In the order of their numbers.
     tracks: Vec<Track>,
     timecode: Option<u64>,
     /// The time from the previous fragment's timecode to this one's.
     advance_ns: i64,
-    summary: Summary,
+    summary: FragmentFacts,
 }
 
 struct Track {
@@ -59,7 +63,7 @@ struct Frames {
     last_ns: i64,
 }
 
-impl Rules {
+impl MatroskaRules {
     pub(super) fn info(&mut self, body: &[u8]) -> Result {
         if let Some(scale) = number(body, ebml::TIMESTAMP_SCALE) {
             ensure((1..=SECOND_NS as u64).contains(&scale), "the timestamp scale is out of range")?;
@@ -77,7 +81,7 @@ impl Rules {
             }
             let frame_ns = number(entry, ebml::DEFAULT_DURATION);
             self.tracks.push(Track {
-                number: number(entry, ebml::TRACK_NUMBER).ok_or(Malformed)?,
+                number: number(entry, ebml::TRACK_NUMBER).ok_or(MalformedEbml)?,
                 frame_ns: frame_ns.map(|ns| ns.min(DURATION_NS_MAX as u64) as i64),
                 frames: None,
             });
@@ -100,7 +104,7 @@ impl Rules {
         u64::try_from(time_ns / i128::from(MILLISECOND_NS)).unwrap_or(u64::MAX)
     }
 
-    pub(super) fn frame(&mut self, block: Block) -> Result {
+    pub(super) fn frame(&mut self, block: MatroskaBlock) -> Result {
         let index = self.tracks.iter().position(|track| track.number == block.track);
         let index = index.ok_or(SplitError::UnknownTrack)?;
         let time_ns = i64::from(block.offset) * self.scale_ns.unwrap_or(MILLISECOND_NS);
@@ -140,7 +144,7 @@ impl Rules {
         Ok(tags[before..].iter().any(|(name, _)| name == END_OF_FRAGMENT))
     }
 
-    pub(super) fn end(&mut self) -> Result<Summary> {
+    pub(super) fn end(&mut self) -> Result<FragmentFacts> {
         let present = || self.tracks.iter().filter_map(|track| track.frames);
         let span_ns = present().map(|frames| frames.last_ns - frames.first_ns).max();
         if present().count() < self.tracks.len() && span_ns.is_none_or(|ns| ns > TOLERANCE_NS) {

@@ -39,8 +39,11 @@ fn document() -> Vec<u8> {
 }
 
 /// The events, with adjacent bytes joined, and the error.
-fn split(input: &[u8], mut piece_bytes: impl FnMut() -> usize) -> (Vec<Event>, Option<SplitError>) {
-    let (mut splitter, mut events) = (Splitter::default(), Vec::new());
+fn split(
+    input: &[u8],
+    mut piece_bytes: impl FnMut() -> usize,
+) -> (Vec<MatroskaEvent>, Option<SplitError>) {
+    let (mut splitter, mut events) = (MatroskaSplitter::default(), Vec::new());
     let mut input = Bytes::copy_from_slice(input);
     loop {
         let mut piece = input.split_to(piece_bytes().min(input.len()));
@@ -51,8 +54,8 @@ fn split(input: &[u8], mut piece_bytes: impl FnMut() -> usize) -> (Vec<Event>, O
         while let Some(event) = splitter.next(&mut piece).transpose() {
             match (events.last_mut(), event) {
                 (_, Err(error)) => return (events, Some(error)),
-                (Some(Event::Cluster(all)), Ok(Event::Cluster(more)))
-                | (Some(Event::Trailer(all)), Ok(Event::Trailer(more))) => {
+                (Some(MatroskaEvent::Cluster(all)), Ok(MatroskaEvent::Cluster(more)))
+                | (Some(MatroskaEvent::Trailer(all)), Ok(MatroskaEvent::Trailer(more))) => {
                     *all = [&all[..], &more].concat().into();
                 }
                 (_, Ok(event)) => events.push(event),
@@ -66,23 +69,28 @@ fn split(input: &[u8], mut piece_bytes: impl FnMut() -> usize) -> (Vec<Event>, O
 
 #[test]
 fn fragments_keep_their_bytes() {
-    let begin = |timecode| Event::Begin { timecode, time_ms: 2 * timecode };
+    let begin = |timecode| MatroskaEvent::Begin { timecode, time_ms: 2 * timecode };
     let end = |starts_with_key, names: &[&str]| {
         let tags = names.iter().map(|name| (name.to_string(), String::new())).collect();
-        Event::End(Summary { duration_ms: 40, starts_with_key, has_leading_frames: false, tags })
+        MatroskaEvent::End(FragmentFacts {
+            duration_ms: 40,
+            starts_with_key,
+            has_leading_frames: false,
+            tags,
+        })
     };
     let expected = vec![
-        Event::Header(header().into()),
+        MatroskaEvent::Header(header().into()),
         begin(1),
-        Event::Cluster(live(1).into()),
-        Event::Trailer(tags(END_OF_FRAGMENT).into()),
+        MatroskaEvent::Cluster(live(1).into()),
+        MatroskaEvent::Trailer(tags(END_OF_FRAGMENT).into()),
         end(true, &[END_OF_FRAGMENT]),
         begin(21),
-        Event::Cluster(sized(21).into()),
-        Event::Trailer([element(CUES, &[&[1; 9]]), tags("late")].concat().into()),
+        MatroskaEvent::Cluster(sized(21).into()),
+        MatroskaEvent::Trailer([element(CUES, &[&[1; 9]]), tags("late")].concat().into()),
         end(false, &["late"]),
         begin(30),
-        Event::Cluster(live(30).into()),
+        MatroskaEvent::Cluster(live(30).into()),
         end(true, &[]),
     ];
     assert_eq!(split(&document(), || 5), (expected, None));
@@ -101,7 +109,7 @@ fn a_truncated_cluster_never_ends() {
     for length in header().len() + 1..input.len() {
         let (events, error) = split(&input[..length], || 5);
         assert_eq!(error, Some(SplitError::Truncated));
-        assert!(!matches!(events.last(), Some(Event::End(_))));
+        assert!(!matches!(events.last(), Some(MatroskaEvent::End(_))));
     }
 }
 

@@ -21,7 +21,7 @@ const PIECE_BYTES: usize = 256 << 10;
 
 /// A file's description.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(super) struct Meta {
+pub(super) struct ObjectMetadata {
     pub(super) key: String,
     pub(super) size: u64,
     /// In quotes.
@@ -36,13 +36,13 @@ pub(super) struct Meta {
 }
 
 /// An open file.
-pub(super) struct Stored {
+pub(super) struct OpenObjectFile {
     file: File,
-    pub(super) meta: Meta,
+    pub(super) meta: ObjectMetadata,
 }
 
-impl Stored {
-    pub(super) fn open(path: &Path) -> io::Result<Option<Stored>> {
+impl OpenObjectFile {
+    pub(super) fn open(path: &Path) -> io::Result<Option<OpenObjectFile>> {
         let Some(file) = existing(File::open(path))? else {
             return Ok(None);
         };
@@ -52,7 +52,7 @@ impl Stored {
         let start = end.saturating_sub(json.len() as u64);
         file.read_exact_at(&mut json, start)?;
         let meta = serde_json::from_slice(&json)?;
-        Ok(Some(Stored { file, meta }))
+        Ok(Some(OpenObjectFile { file, meta }))
     }
 
     /// Reads a range of the data, or all of it.
@@ -70,17 +70,21 @@ impl Stored {
 }
 
 /// A file that no reader sees yet. Dropping it removes it.
-pub(super) struct Draft {
+pub(super) struct DraftFile {
     path: PathBuf,
-    meta: Meta,
+    meta: ObjectMetadata,
 }
 
-impl Draft {
+impl DraftFile {
     /// Writes a file. Its size, and its entity tag and time if `meta` has none, are filled in.
-    pub(super) fn write(job: &Job, meta: Meta, data: Data<'_>) -> Result<Draft, Failure> {
+    pub(super) fn write(
+        job: &Job,
+        meta: ObjectMetadata,
+        data: Data<'_>,
+    ) -> Result<DraftFile, Failure> {
         let path = job.store.root.join(INCOMING).join(job.fresh_name());
         let (mut file, mut md5) = (File::create_new(&path)?, Md5::new());
-        let mut draft = Draft { path, meta };
+        let mut draft = DraftFile { path, meta };
         let meta = &mut draft.meta;
         for piece in data {
             let piece = piece?;
@@ -102,14 +106,14 @@ impl Draft {
         Ok(draft)
     }
 
-    pub(super) fn install(mut self, path: &Path) -> Result<Meta, Failure> {
+    pub(super) fn install(mut self, path: &Path) -> Result<ObjectMetadata, Failure> {
         fs::rename(&self.path, path)?;
         sync_parent(path)?;
         Ok(std::mem::take(&mut self.meta))
     }
 }
 
-impl Drop for Draft {
+impl Drop for DraftFile {
     fn drop(&mut self) {
         let _ = fs::remove_file(&self.path);
     }

@@ -6,7 +6,7 @@ use std::fs;
 use api_s3::{names, routes, xml};
 use serde_json::json;
 
-use super::file::{Meta, Stored};
+use super::file::{ObjectMetadata, OpenObjectFile};
 use super::{Failure, Job, Reply};
 
 impl Job {
@@ -36,11 +36,11 @@ impl Job {
         &self,
         after: &str,
         count: usize,
-    ) -> Result<BTreeMap<String, Option<Meta>>, Failure> {
+    ) -> Result<BTreeMap<String, Option<ObjectMetadata>>, Failure> {
         let [prefix, delimiter] = ["prefix", "delimiter"].map(|name| self.request.parameter(name));
         let mut entries = BTreeMap::new();
         for file in fs::read_dir(self.bucket.join("objects"))? {
-            let found = Stored::open(&file?.path())?.map(|found| found.meta);
+            let found = OpenObjectFile::open(&file?.path())?.map(|found| found.meta);
             let Some(meta) = found.filter(|meta| meta.key.starts_with(prefix)) else {
                 continue;
             };

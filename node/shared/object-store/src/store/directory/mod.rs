@@ -20,7 +20,7 @@ use parking_lot::Mutex;
 use raft::env::Env;
 use tokio::sync::mpsc;
 
-use super::{Store, StoreRequest};
+use super::{ObjectStore, StoreRequest};
 
 mod file;
 mod listing;
@@ -31,32 +31,32 @@ const INCOMING: &str = ".incoming";
 
 /// A store in a directory. It is neither replicated nor encrypted.
 #[derive(Clone)]
-pub struct Directory {
+pub struct DirectoryStore {
     root: PathBuf,
     env: Env,
     /// Held from a write's condition to its effect.
     changing: Arc<Mutex<()>>,
 }
 
-impl fmt::Debug for Directory {
+impl fmt::Debug for DirectoryStore {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.root.fmt(f)
     }
 }
 
-impl Directory {
+impl DirectoryStore {
     /// Opens or creates the store, and removes the files of interrupted writes.
     ///
     /// # Errors
     /// If the directory is not writable.
-    pub fn open(root: PathBuf, env: &Env) -> io::Result<Directory> {
+    pub fn open(root: PathBuf, env: &Env) -> io::Result<DirectoryStore> {
         existing(fs::remove_dir_all(root.join(INCOMING)))?;
         fs::create_dir_all(root.join(INCOMING))?;
-        Ok(Directory { root, env: env.clone(), changing: Arc::default() })
+        Ok(DirectoryStore { root, env: env.clone(), changing: Arc::default() })
     }
 }
 
-impl Store for Directory {
+impl ObjectStore for DirectoryStore {
     fn call(&self, mut request: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>> {
         Box::pin(async move {
             let mut pieces = std::mem::take(&mut request.body).into_stream();
@@ -84,7 +84,7 @@ impl Store for Directory {
 
 /// One call.
 struct Job {
-    store: Directory,
+    store: DirectoryStore,
     bucket: PathBuf,
     request: StoreRequest,
 }

@@ -13,12 +13,12 @@ use api_wire::timestamp::utc;
 use http::{Response, StatusCode};
 use serde_json::json;
 
-use super::file::{Draft, Meta, Stored};
+use super::file::{DraftFile, ObjectMetadata, OpenObjectFile};
 use super::{Data, Failure, Job, Reply, existing, no_content, sync_parent};
 
 impl Job {
     pub(super) fn put_object(&self, data: Data<'_>) -> Reply {
-        stored(&self.publish(Draft::write(self, self.new_meta()?, data)?)?)
+        stored(&self.publish(DraftFile::write(self, self.new_meta()?, data)?)?)
     }
 
     pub(super) fn copy_object(&self) -> Reply {
@@ -31,7 +31,7 @@ impl Job {
         if self.header("x-amz-tagging-directive") != Some("REPLACE") {
             meta.tags = source.meta.tags.clone();
         }
-        let meta = self.publish(Draft::write(self, meta, &mut source.read(None))?)?;
+        let meta = self.publish(DraftFile::write(self, meta, &mut source.read(None))?)?;
         let content = json!({"ETag": meta.etag, "LastModified": xml::time(meta.modified_ms)});
         Ok(xml::reply("CopyObjectResult", content))
     }
@@ -93,20 +93,21 @@ impl Job {
     pub(super) fn set_tags(&self, tags: Tags) -> Reply {
         let _changing = self.store.changing.lock();
         let object = self.object()?;
-        let meta = Meta { tags, ..object.meta.clone() };
-        Draft::write(self, meta, &mut object.read(None))?.install(&self.path())?;
+        let meta = ObjectMetadata { tags, ..object.meta.clone() };
+        DraftFile::write(self, meta, &mut object.read(None))?.install(&self.path())?;
         Ok(Response::default())
     }
 
-    pub(super) fn object(&self) -> Result<Stored, Failure> {
-        Ok(Stored::open(&self.path())?.ok_or_else(errors::no_such_key)?)
+    pub(super) fn object(&self) -> Result<OpenObjectFile, Failure> {
+        Ok(OpenObjectFile::open(&self.path())?.ok_or_else(errors::no_such_key)?)
     }
 
     /// The object to copy, if it meets the conditions.
-    fn source(&self) -> Result<Stored, Failure> {
+    fn source(&self) -> Result<OpenObjectFile, Failure> {
         let CopySource { bucket, key, .. } =
             CopySource::parse(self.header("x-amz-copy-source").unwrap_or_default())?;
-        let source = Stored::open(&self.path_of(&bucket, &key))?.ok_or_else(errors::no_such_key)?;
+        let source =
+            OpenObjectFile::open(&self.path_of(&bucket, &key))?.ok_or_else(errors::no_such_key)?;
         match self.is_modified(&source.meta, "x-amz-copy-source-")? {
             true => Ok(source),
             false => Err(errors::precondition_failed().into()),
@@ -114,21 +115,21 @@ impl Job {
     }
 
     /// The request's key, headers and tags.
-    pub(super) fn new_meta(&self) -> Result<Meta, ApiError> {
+    pub(super) fn new_meta(&self) -> Result<ObjectMetadata, ApiError> {
         let names = self.request.headers.keys().map(|name| name.as_str());
         let header = |name: &str| Some((name.to_owned(), self.header(name)?.to_owned()));
-        Ok(Meta {
+        Ok(ObjectMetadata {
             key: self.request.key.clone(),
             headers: names.filter(|name| routes::is_stored(name)).filter_map(header).collect(),
             tags: Tags::from_iter(names::pairs(self.header("x-amz-tagging").unwrap_or_default())?),
-            ..Meta::default()
+            ..ObjectMetadata::default()
         })
     }
 
     /// Makes a draft the request's object, if the present one meets the conditions.
-    pub(super) fn publish(&self, draft: Draft) -> Result<Meta, Failure> {
+    pub(super) fn publish(&self, draft: DraftFile) -> Result<ObjectMetadata, Failure> {
         let _changing = self.store.changing.lock();
-        match Stored::open(&self.path())? {
+        match OpenObjectFile::open(&self.path())? {
             Some(old) if !self.is_modified(&old.meta, "")? => {
                 Err(errors::precondition_failed().into())
             }
@@ -139,7 +140,7 @@ impl Job {
 
     /// Evaluates the conditions whose headers start with `prefix`. Fails if the client wants
     /// another version, and returns `false` if it already has this one.
-    fn is_modified(&self, meta: &Meta, prefix: &str) -> Result<bool, ApiError> {
+    fn is_modified(&self, meta: &ObjectMetadata, prefix: &str) -> Result<bool, ApiError> {
         let header = |name| self.header(&format!("{prefix}{name}"));
         let is_own =
             |tag: &str| ["*", meta.etag.trim_matches('"')].contains(&tag.trim_matches(['"', ' ']));
@@ -169,7 +170,7 @@ fn range(header: &str, size: u64) -> Option<Range<u64>> {
 }
 
 /// The bytes of a part. An object that was written whole is its only part.
-fn part(meta: &Meta, number: usize) -> Result<Range<u64>, ApiError> {
+fn part(meta: &ObjectMetadata, number: usize) -> Result<Range<u64>, ApiError> {
     let sizes =
         if meta.parts.is_empty() { std::slice::from_ref(&meta.size) } else { &meta.parts[..] };
     let Some((size, before)) = sizes.get(..number).and_then(<[u64]>::split_last) else {
@@ -180,7 +181,7 @@ fn part(meta: &Meta, number: usize) -> Result<Range<u64>, ApiError> {
     Ok(start..start + size)
 }
 
-pub(super) fn stored(meta: &Meta) -> Reply {
+pub(super) fn stored(meta: &ObjectMetadata) -> Reply {
     let mut response = Response::default();
     set_header(response.headers_mut(), "etag", &meta.etag)?;
     if let Some(method) = meta.headers.get(routes::ENCRYPTION) {

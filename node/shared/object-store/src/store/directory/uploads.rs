@@ -6,12 +6,12 @@ use std::iter::{empty, once};
 use std::path::PathBuf;
 
 use api_s3::errors;
-use api_s3::xml::{self, Completion, Part};
+use api_s3::xml::{self, Completion, UploadedPart};
 use api_wire::error::ApiError;
 use md5::{Digest, Md5};
 use serde_json::json;
 
-use super::file::{Draft, Meta, Stored};
+use super::file::{DraftFile, ObjectMetadata, OpenObjectFile};
 use super::{Data, Failure, Job, Reply, existing, names_in, no_content, sync_parent};
 
 /// S3's limit for every part but the last.
@@ -23,33 +23,35 @@ impl Job {
         let directory = self.bucket.join("uploads").join(&id);
         fs::create_dir(&directory)?;
         sync_parent(&directory)?;
-        let meta =
-            Draft::write(self, self.new_meta()?, &mut empty())?.install(&directory.join("0"))?;
+        let meta = DraftFile::write(self, self.new_meta()?, &mut empty())?
+            .install(&directory.join("0"))?;
         let content = json!({"Bucket": self.request.bucket, "Key": meta.key, "UploadId": id});
         Ok(xml::reply("InitiateMultipartUploadResult", content))
     }
 
-    pub(super) fn add_part(&self, data: Data<'_>) -> Result<Meta, Failure> {
+    pub(super) fn add_part(&self, data: Data<'_>) -> Result<ObjectMetadata, Failure> {
         let number = self.request.parameter("partNumber").parse::<u32>();
         let path = self.upload()?.0.join(number.map_err(|_| invalid_part())?.to_string());
-        Draft::write(self, Meta::default(), data)?.install(&path)
+        DraftFile::write(self, ObjectMetadata::default(), data)?.install(&path)
     }
 
     pub(super) fn complete_upload(&self, completion: &Completion) -> Reply {
         let upload_id = self.request.parameter("uploadId").to_owned();
-        let reply =
-            |meta: Meta| xml::reply("CompleteMultipartUploadResult", json!({"ETag": meta.etag}));
+        let reply = |meta: ObjectMetadata| {
+            xml::reply("CompleteMultipartUploadResult", json!({"ETag": meta.etag}))
+        };
         // A retry finds its work done.
         if let Some(done) =
-            Stored::open(&self.path())?.filter(|done| done.meta.upload_id == upload_id)
+            OpenObjectFile::open(&self.path())?.filter(|done| done.meta.upload_id == upload_id)
         {
             return Ok(reply(done.meta));
         }
         let (directory, meta) = self.upload()?;
-        let open = |part: &Part| {
-            let found = Stored::open(&directory.join(part.part_number.to_string()));
-            let is_listed =
-                |found: &Stored| found.meta.etag.trim_matches('"') == part.e_tag.trim_matches('"');
+        let open = |part: &UploadedPart| {
+            let found = OpenObjectFile::open(&directory.join(part.part_number.to_string()));
+            let is_listed = |found: &OpenObjectFile| {
+                found.meta.etag.trim_matches('"') == part.e_tag.trim_matches('"')
+            };
             found.map_err(errors::store_failed)?.filter(is_listed).ok_or_else(invalid_part)
         };
         let (parts, mut md5, mut sizes) = (&completion.parts, Md5::new(), Vec::new());
@@ -71,8 +73,8 @@ impl Job {
             Ok(part) => Box::new(part.read(None)) as Box<dyn Iterator<Item = _>>,
             Err(error) => Box::new(once(Err(error))),
         });
-        let meta = Meta { etag, upload_id, parts: sizes, modified_ms: 0, ..meta };
-        let meta = self.publish(Draft::write(self, meta, &mut data)?)?;
+        let meta = ObjectMetadata { etag, upload_id, parts: sizes, modified_ms: 0, ..meta };
+        let meta = self.publish(DraftFile::write(self, meta, &mut data)?)?;
         existing(fs::remove_dir_all(&directory))?;
         Ok(reply(meta))
     }
@@ -89,8 +91,9 @@ impl Job {
         let numbers = BTreeSet::from_iter(numbers.filter(|number| *number > after));
         let (length, mut page) = (self.page_length("max-parts"), Vec::new());
         for number in numbers.iter().take(length) {
-            let meta =
-                Stored::open(&directory.join(number.to_string()))?.ok_or_else(no_upload)?.meta;
+            let meta = OpenObjectFile::open(&directory.join(number.to_string()))?
+                .ok_or_else(no_upload)?
+                .meta;
             page.push(json!({
                 "PartNumber": number, "ETag": meta.etag, "Size": meta.size,
                 "LastModified": xml::time(meta.modified_ms),
@@ -111,7 +114,8 @@ impl Job {
         let after = (after_key, if after_id.is_empty() { "~" } else { after_id });
         let (directory, mut all) = (self.bucket.join("uploads"), BTreeMap::new());
         for id in names_in(&directory)? {
-            if let Some(Stored { meta, .. }) = Stored::open(&directory.join(&id).join("0"))?
+            if let Some(OpenObjectFile { meta, .. }) =
+                OpenObjectFile::open(&directory.join(&id).join("0"))?
                 && meta.key.starts_with(prefix)
                 && (meta.key.as_str(), id.as_str()) > after
             {
@@ -133,11 +137,11 @@ impl Job {
     }
 
     /// The upload's directory and description. Permissions go by key, so it must be that key's.
-    fn upload(&self) -> Result<(PathBuf, Meta), Failure> {
+    fn upload(&self) -> Result<(PathBuf, ObjectMetadata), Failure> {
         let id = self.request.parameter("uploadId");
         u128::from_str_radix(id, 16).map_err(|_| no_upload())?;
         let directory = self.bucket.join("uploads").join(id);
-        let found = Stored::open(&directory.join("0"))?;
+        let found = OpenObjectFile::open(&directory.join("0"))?;
         let found = found.filter(|found| found.meta.key == self.request.key);
         Ok((directory, found.ok_or_else(no_upload)?.meta))
     }

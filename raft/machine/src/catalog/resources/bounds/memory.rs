@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use prost::Message;
 
-use super::{Resources, grown};
+use super::{CatalogResources, predict_record};
 use crate::catalog::rejection;
 use crate::command::catalog::{
     AccountLimit, CLUSTER_ACCOUNT, CatalogOp, CatalogRejection, CatalogRoom, RejectionReason,
@@ -26,7 +26,7 @@ const GROUP_BYTES: u64 = 2_048;
 /// Estimated memory of a recently deleted name.
 const DELETED_NAME_BYTES: u64 = 768;
 
-impl Resources {
+impl CatalogResources {
     /// The memory of all records.
     pub(in crate::catalog) fn memory_bytes(&self) -> u64 {
         self.totals.memory_bytes + self.deleted_names.len() * DELETED_NAME_BYTES
@@ -81,7 +81,7 @@ impl Resources {
             transaction.puts.iter().for_each(|record| count(record, 1));
         } else {
             let before = op.resource().and_then(|key| self.records.get(key));
-            if let Some(after) = grown(before, op) {
+            if let Some(after) = predict_record(before, op) {
                 before.inspect(|record| count(record, -1));
                 count(&after, 1);
             }

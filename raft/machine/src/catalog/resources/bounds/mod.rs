@@ -1,6 +1,6 @@
 //! Limits the size of each catalog record, and enforces each account's quotas.
 //!
-//! Every operation passes [`Resources::admit`] before it changes anything. That predicts the record
+//! Every operation passes [`CatalogResources::admit`] before it changes anything. That predicts the record
 //! after the operation, so no single operation needs its own check. Only growth is rejected: a
 //! record above a limit can still shrink or be deleted.
 
@@ -8,12 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use prost::Message;
 
-use super::Resources;
+use super::CatalogResources;
 use super::lifecycle::MAX_PARTITIONS;
 use super::update::change;
 use crate::catalog::rejection;
 use crate::command::catalog::{
-    CatalogOp, CatalogRejection, Quota, QuotaExceeded, RECORD_BYTES_MAX, RejectionReason,
+    CatalogOp, CatalogRejection, QuotaExceeded, QuotaKind, RECORD_BYTES_MAX, RejectionReason,
     ResourceKey, ResourceRecord,
 };
 
@@ -23,18 +23,18 @@ use memory::memory_bytes;
 
 /// Sums over all records. They are derived from the records, and have no rows.
 #[derive(Default)]
-pub(in crate::catalog) struct Totals {
+pub(in crate::catalog) struct UsageTotals {
     /// By account, region and quota. No entry is zero.
-    used: BTreeMap<(String, String, Quota), u64>,
+    used: BTreeMap<(String, String, QuotaKind), u64>,
     memory_bytes: u64,
     /// The memory of each account's records. No entry is zero.
     pub(in crate::catalog) by_account: BTreeMap<String, u64>,
 }
 
-impl Totals {
+impl UsageTotals {
     /// The usage of a quota in the account and region of `key`.
-    pub(in crate::catalog) fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
-        self.used.get(&place(key, quota)).copied().unwrap_or(0)
+    pub(in crate::catalog) fn used(&self, key: &ResourceKey, quota: QuotaKind) -> u64 {
+        self.used.get(&usage_key(key, quota)).copied().unwrap_or(0)
     }
 
     fn update(&mut self, key: &ResourceKey, record: &ResourceRecord, by: fn(u64, u64) -> u64) {
@@ -47,21 +47,21 @@ impl Totals {
         let key = &ResourceKey { account: owner.to_owned(), ..key.clone() };
         for (quota, amount) in record.usage() {
             match by(self.used(key, quota), amount) {
-                0 => self.used.remove(&place(key, quota)),
-                used => self.used.insert(place(key, quota), used),
+                0 => self.used.remove(&usage_key(key, quota)),
+                used => self.used.insert(usage_key(key, quota), used),
             };
         }
     }
 }
 
-impl Resources {
+impl CatalogResources {
     /// Rejects an operation that would grow a record beyond its bound, or exceed a quota.
     pub(in crate::catalog) fn admit(&self, op: &CatalogOp) -> Result<(), CatalogRejection> {
         let Some(key) = op.resource() else {
             return Ok(());
         };
         let before = self.records.get(key);
-        let Some(after) = grown(before, op) else {
+        let Some(after) = predict_record(before, op) else {
             return Ok(());
         };
         if bounded_bytes(&after) > RECORD_BYTES_MAX.max(before.map_or(0, bounded_bytes)) {
@@ -93,7 +93,11 @@ impl Resources {
     }
 
     /// Adds the records of these keys to the totals, or subtracts them.
-    pub(in crate::catalog) fn count(&mut self, keys: &[ResourceKey], by: fn(u64, u64) -> u64) {
+    pub(in crate::catalog) fn update_totals(
+        &mut self,
+        keys: &[ResourceKey],
+        by: fn(u64, u64) -> u64,
+    ) {
         for (key, record) in keys.iter().filter_map(|key| self.records.get_key_value(key)) {
             self.totals.update(key, record, by);
         }
@@ -102,7 +106,7 @@ impl Resources {
 
 /// Predicts the record after an operation. Returns `None` if the operation cannot grow it, or fails
 /// for another reason, which takes precedence.
-fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceRecord> {
+fn predict_record(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceRecord> {
     match op {
         CatalogOp::CreateResource(create) => before.is_none().then(|| ResourceRecord {
             key: create.key.clone(),
@@ -172,7 +176,7 @@ pub(super) fn bounded_bytes(record: &ResourceRecord) -> usize {
     maps.chain(others).chain(record.key.as_ref().map(Message::encoded_len)).sum()
 }
 
-fn place(key: &ResourceKey, quota: Quota) -> (String, String, Quota) {
+fn usage_key(key: &ResourceKey, quota: QuotaKind) -> (String, String, QuotaKind) {
     (key.account.clone(), key.region.clone(), quota)
 }
 

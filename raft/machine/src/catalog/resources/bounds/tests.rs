@@ -6,22 +6,22 @@
 use bytes::Bytes;
 
 use super::*;
-use crate::command::Batch;
+use crate::command::CommandBatch;
 use crate::command::catalog::{
-    CLUSTER_ACCOUNT, CatalogAnswer, CatalogCommand, CatalogReply, CatalogRoom, ConsumerRecord,
-    CreateResource, NodeRecord, ResourceType, SetAttributes, SetStream, StreamRecord, TagResource,
-    Transaction,
+    CLUSTER_ACCOUNT, CatalogAnswer, CatalogCommand, CatalogReply, CatalogRoom, CatalogTransaction,
+    ConsumerRecord, CreateResource, NodeRecord, ResourceType, SetAttributes, SetStream,
+    StreamRecord, TagResource,
 };
-use crate::{Machine, MachineKind, Reply};
+use crate::{Machine, MachineKind, MachineReply};
 
 /// Whether the catalog rejects an operation for its record's size. Any other rejection panics.
 fn is_too_large(catalog: &mut Machine, op: CatalogOp) -> bool {
-    let mut replies = catalog.apply(&Batch {
+    let mut replies = catalog.apply(&CommandBatch {
         now_ms: 1_000,
         commands: vec![CatalogCommand::new(Bytes::new(), op).encode_to_vec().into()],
-        ..Batch::default()
+        ..CommandBatch::default()
     });
-    let reply = replies.pop().and_then(Reply::into_message::<CatalogReply>);
+    let reply = replies.pop().and_then(MachineReply::into_message::<CatalogReply>);
     let CatalogAnswer::Rejected(rejection) = reply.unwrap().answer.unwrap() else {
         return false;
     };
@@ -94,12 +94,19 @@ fn the_memory_of_a_record_is_counted_until_it_is_deleted() {
 
 /// Applies an operation with limits of 3 MiB for each account and 8 MiB in total. Returns the
 /// reason if it is rejected.
-fn within_room(catalog: &mut Machine, op: CatalogOp) -> Option<RejectionReason> {
+fn apply_with_limits(catalog: &mut Machine, op: CatalogOp) -> Option<RejectionReason> {
     let room = Some(CatalogRoom { total_bytes: Some(8 << 20), account_bytes: Some(3 << 20) });
     let command = CatalogCommand { room, ..CatalogCommand::new(Bytes::new(), op) };
     let commands = vec![command.encode_to_vec().into()];
-    let mut replies = catalog.apply(&Batch { now_ms: 1_000, commands, ..Batch::default() });
-    match replies.pop().and_then(Reply::into_message::<CatalogReply>).unwrap().answer.unwrap() {
+    let mut replies =
+        catalog.apply(&CommandBatch { now_ms: 1_000, commands, ..CommandBatch::default() });
+    match replies
+        .pop()
+        .and_then(MachineReply::into_message::<CatalogReply>)
+        .unwrap()
+        .answer
+        .unwrap()
+    {
         CatalogAnswer::Rejected(rejection) => Some(rejection.reason()),
         _ => None,
     }
@@ -107,15 +114,15 @@ fn within_room(catalog: &mut Machine, op: CatalogOp) -> Option<RejectionReason> 
 
 fn put(key: ResourceKey, attributes: BTreeMap<String, String>) -> CatalogOp {
     let puts = vec![ResourceRecord { key: Some(key), attributes, ..ResourceRecord::default() }];
-    CatalogOp::Transaction(Box::new(Transaction { puts, ..Transaction::default() }))
+    CatalogOp::Transaction(Box::new(CatalogTransaction { puts, ..CatalogTransaction::default() }))
 }
 
 #[test]
 fn an_account_has_one_limit_for_all_regions_and_can_always_shrink() {
     let full = Some(RejectionReason::AccountFull);
     let (catalog, key) = (&mut catalog(), |at| ResourceKey::new(ResourceType::Queue, "1", at, "q"));
-    assert_eq!(within_room(catalog, create(&key("a"), 7)), None);
-    assert_eq!(within_room(catalog, create(&key("b"), 7)), None);
+    assert_eq!(apply_with_limits(catalog, create(&key("a"), 7)), None);
+    assert_eq!(apply_with_limits(catalog, create(&key("b"), 7)), None);
     let user = ResourceKey::new(ResourceType::User, "1", "", "u");
     let mut of_key = tenths("Secret", 2);
     of_key.insert("Account".to_owned(), "1".to_owned());
@@ -125,18 +132,18 @@ fn an_account_has_one_limit_for_all_regions_and_can_always_shrink() {
         put(user, tenths("Inline", 2)),
         put(ResourceKey::new(ResourceType::AccessKey, "", "", "k"), of_key),
     ] {
-        assert_eq!(within_room(catalog, growth), full);
+        assert_eq!(apply_with_limits(catalog, growth), full);
     }
     let account = ResourceKey::new(ResourceType::Account, "", "", "1");
     let limit =
         |bytes: u64| put(account.clone(), [("catalog-bytes".into(), bytes.to_string())].into());
-    assert_eq!(within_room(catalog, limit(0)), None);
-    assert_eq!(within_room(catalog, create(&key("a"), 7)), None, "it exists already");
-    assert_eq!(within_room(catalog, set(&key("a"), "First", 6)), None);
-    assert_eq!(within_room(catalog, CatalogOp::DeleteResource(key("b"))), None);
-    assert_eq!(within_room(catalog, create(&key("c"), 0)), full);
-    assert_eq!(within_room(catalog, limit(4 << 20)), None);
-    assert_eq!(within_room(catalog, create(&key("c"), 9)), None);
+    assert_eq!(apply_with_limits(catalog, limit(0)), None);
+    assert_eq!(apply_with_limits(catalog, create(&key("a"), 7)), None, "it exists already");
+    assert_eq!(apply_with_limits(catalog, set(&key("a"), "First", 6)), None);
+    assert_eq!(apply_with_limits(catalog, CatalogOp::DeleteResource(key("b"))), None);
+    assert_eq!(apply_with_limits(catalog, create(&key("c"), 0)), full);
+    assert_eq!(apply_with_limits(catalog, limit(4 << 20)), None);
+    assert_eq!(apply_with_limits(catalog, create(&key("c"), 9)), None);
 }
 
 #[test]
@@ -144,6 +151,7 @@ fn the_account_of_the_cluster_is_bounded_only_by_the_total() {
     let catalog = &mut catalog();
     let key =
         |name: u8| ResourceKey::new(ResourceType::Queue, CLUSTER_ACCOUNT, "", &name.to_string());
-    let answers = Vec::from_iter((0..5).map(|name| within_room(catalog, create(&key(name), 9))));
+    let answers =
+        Vec::from_iter((0..5).map(|name| apply_with_limits(catalog, create(&key(name), 9))));
     assert_eq!(answers, [None, None, None, None, Some(RejectionReason::CatalogFull)]);
 }

@@ -8,13 +8,13 @@ use std::collections::BTreeMap;
 
 use raft_types::Millis;
 
-use super::Resources;
+use super::CatalogResources;
 use crate::base::row::LoadError;
-use crate::catalog::cluster::Cluster;
-use crate::catalog::{Answer, rejection};
+use crate::catalog::cluster::CatalogCluster;
+use crate::catalog::{CatalogResult, rejection};
 use crate::command::catalog::{
-    CatalogAnswer, CatalogRejection, Done, EndShard, RejectionReason, ResourceKey, ResourceRecord,
-    ResourceType, ShardRecord, StreamRecord,
+    CatalogAnswer, CatalogDone, CatalogRejection, EndShard, RejectionReason, ResourceKey,
+    ResourceRecord, ResourceType, ShardRecord, StreamRecord,
 };
 use crate::scan::RowName;
 
@@ -32,7 +32,7 @@ pub(in crate::catalog) fn has_shard_rows(key: &ResourceKey) -> bool {
     key.resource_type() == ResourceType::Stream
 }
 
-impl Cluster {
+impl CatalogCluster {
     /// Marks a shard as added, changed or removed, for the next delta.
     pub(super) fn touch_shard(&mut self, key: &ResourceKey, number: u32) {
         if has_shard_rows(key) {
@@ -64,13 +64,13 @@ impl Cluster {
     }
 }
 
-impl Resources {
+impl CatalogResources {
     pub(in crate::catalog) fn end_shard(
         &mut self,
-        cluster: &mut Cluster,
+        cluster: &mut CatalogCluster,
         now: Millis,
         mut command: EndShard,
-    ) -> Answer {
+    ) -> CatalogResult {
         let key = command.key.take().unwrap_or_default();
         if let Some(stream) = &mut self.existing(&key)?.stream {
             let changed = stream.end_shard(&command, now);
@@ -84,7 +84,7 @@ impl Resources {
                 self.changed(cluster, key);
             }
         }
-        Ok(CatalogAnswer::Done(Done {}))
+        Ok(CatalogAnswer::Done(CatalogDone {}))
     }
 
     pub(in crate::catalog) fn shard_row(&self, key: &ResourceKey, number: u32) -> Option<ShardRow> {
@@ -119,7 +119,7 @@ impl Resources {
             by_stream.entry(row.stream.unwrap_or_default()).or_default().extend(row.shard);
         }
         let keys: Vec<ResourceKey> = by_stream.keys().cloned().collect();
-        self.count(&keys, u64::saturating_sub);
+        self.update_totals(&keys, u64::saturating_sub);
         for (key, mut shards) in by_stream {
             let missing = || LoadError::Damaged(format!("the stream {key} of a shard is missing"));
             let record = self.records.get_mut(&key).ok_or_else(missing)?;
@@ -128,7 +128,7 @@ impl Resources {
             record.partitions = groups.filter(|group| *group != 0).collect();
             record.stream.as_mut().ok_or_else(missing)?.shards = shards;
         }
-        self.count(&keys, u64::saturating_add);
+        self.update_totals(&keys, u64::saturating_add);
         Ok(())
     }
 }

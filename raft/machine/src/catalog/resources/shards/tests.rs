@@ -7,7 +7,7 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use super::*;
-use crate::command::Batch;
+use crate::command::CommandBatch;
 use crate::command::catalog::{
     CatalogCommand, CatalogOp, CatalogReply, CreateResource, NodeRecord, SetStream, ShardPhase,
 };
@@ -42,10 +42,10 @@ impl Fixture {
 
     /// Returns whether the catalog accepted the operation.
     fn apply(&mut self, op: CatalogOp) -> bool {
-        let mut replies = self.catalog.apply(&Batch {
+        let mut replies = self.catalog.apply(&CommandBatch {
             now_ms: 1_000,
             commands: vec![CatalogCommand::new(Bytes::new(), op).encode_to_vec().into()],
-            ..Batch::default()
+            ..CommandBatch::default()
         });
         let reply = replies.remove(0).into_message::<CatalogReply>();
         reply.is_some_and(|reply| !matches!(reply.answer, Some(CatalogAnswer::Rejected(_))))

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use raft::planted::{Bug, planted};
+use raft::planted::{PlantedBug, planted};
 use serde::{Deserialize, Serialize};
 
 #[cfg(test)]
@@ -23,7 +23,7 @@ const WINDOW_GRACE_MS: u64 = 1_000;
 
 /// A mapping's settings.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Rules {
+pub(super) struct RoundSettings {
     pub(super) batch_size: usize,
     pub(super) lanes: usize,
     pub(super) batching_ms: u64,
@@ -36,11 +36,11 @@ pub(super) struct Rules {
 
 /// A mapping's stored progress in a shard.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Position {
+pub(super) struct MappingPosition {
     /// The index of the first record that is not settled.
     pub(super) next: u64,
     /// The open tumbling window, with the state of the records before `next`.
-    pub(super) window: Option<Window>,
+    pub(super) window: Option<TumblingWindow>,
     /// The end of the last complete window. A late record joins the window after it.
     pub(super) windows_end_ms: u64,
     /// Whether the shard is closed and all is settled. Only then may its children start.
@@ -48,14 +48,14 @@ pub(super) struct Position {
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Window {
+pub(super) struct TumblingWindow {
     pub(super) start_ms: u64,
     pub(super) end_ms: u64,
     /// JSON.
     pub(super) state: String,
 }
 
-impl Window {
+impl TumblingWindow {
     pub(super) fn is_too_large(&self) -> bool {
         self.state.len() > STATE_BYTES_MAX
     }
@@ -63,25 +63,25 @@ impl Window {
 
 /// A record without its payload.
 #[derive(Clone, Copy)]
-pub(super) struct Entry {
+pub(super) struct RoundEntry {
     pub(super) index: u64,
     pub(super) arrived_ms: u64,
 }
 
 /// The records of one invocation. A window's final invocation has none.
 #[derive(Clone, Default)]
-pub(super) struct Batch {
-    pub(super) entries: Vec<Entry>,
+pub(super) struct RoundBatch {
+    pub(super) entries: Vec<RoundEntry>,
     /// The failures that count towards the retry limit.
     pub(super) failures: u32,
-    pub(super) last_failure: Option<Failure>,
+    pub(super) last_failure: Option<BatchFailure>,
     /// Set once the batch is given up. It then goes to the failure destination.
-    pub(super) condition: Option<Condition>,
+    pub(super) condition: Option<DiscardCondition>,
 }
 
 /// Why a batch is given up. The names are AWS's.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-pub(super) enum Condition {
+pub(super) enum DiscardCondition {
     RetryAttemptsExhausted,
     RecordAgeExceeded,
     MaximumPayloadSizeExceeded,
@@ -89,7 +89,7 @@ pub(super) enum Condition {
 
 /// An invocation that failed in whole or in part.
 #[derive(Clone, Default)]
-pub(super) struct Failure {
+pub(super) struct BatchFailure {
     /// The number of records before the first failed one.
     pub(super) succeeded: usize,
     pub(super) request_id: String,
@@ -98,37 +98,37 @@ pub(super) struct Failure {
 }
 
 /// The result of one attempt at a batch. A `state` is the window's new state.
-pub(super) enum Attempt {
+pub(super) enum BatchAttempt {
     /// The function processed the batch, or the failure destination has it.
     Settled {
         state: Option<String>,
     },
     Failed {
-        failure: Failure,
+        failure: BatchFailure,
         state: Option<String>,
     },
     /// The function is not at fault, so no retry is used up.
     Deferred,
 }
 
-pub(super) struct Round {
-    rules: Rules,
+pub(super) struct ShardRound {
+    rules: RoundSettings,
     /// The position once all batches are settled.
-    pub(super) end: Position,
+    pub(super) end: MappingPosition,
     /// Ends the round before this record, so that its batches are those that were adopted.
     pub(super) until: Option<u64>,
-    lanes: Vec<VecDeque<Batch>>,
+    lanes: Vec<VecDeque<RoundBatch>>,
     lane_of_key: BTreeMap<String, usize>,
     bytes: usize,
     filtered: usize,
     is_full: bool,
 }
 
-impl Round {
-    pub(super) fn new(rules: Rules, mut start: Position) -> Round {
+impl ShardRound {
+    pub(super) fn new(rules: RoundSettings, mut start: MappingPosition) -> ShardRound {
         // After an update that turns windows off, the function no longer expects state.
         start.window.take_if(|_| rules.tumbling_ms == 0);
-        Round {
+        ShardRound {
             rules,
             end: start,
             until: None,
@@ -141,19 +141,20 @@ impl Round {
     }
 
     /// How many records to read next. Reads grow while filters drop records.
-    pub(super) fn wanted(&self) -> usize {
-        self.room().max(self.filtered)
+    pub(super) fn next_read_size(&self) -> usize {
+        self.free_capacity().max(self.filtered)
     }
 
-    fn room(&self) -> usize {
+    fn free_capacity(&self) -> usize {
         let taken: usize = self.batches().map(|(_, batch)| batch.entries.len()).sum();
         self.rules.batch_size * self.rules.lanes - taken
     }
 
     /// Offers the next record, with the size of its JSON unless a filter drops it. Returns false if
     /// it belongs to the next round.
-    pub(super) fn offer(&mut self, entry: Entry, key: &str, bytes: Option<usize>) -> bool {
-        let is_over = |window: &Window| entry.arrived_ms >= window.end_ms || window.is_too_large();
+    pub(super) fn offer(&mut self, entry: RoundEntry, key: &str, bytes: Option<usize>) -> bool {
+        let is_over =
+            |window: &TumblingWindow| entry.arrived_ms >= window.end_ms || window.is_too_large();
         if self.is_full
             || (self.bytes > 0 && self.until.is_some_and(|until| entry.index >= until))
             || self.end.window.as_ref().is_some_and(is_over)
@@ -167,7 +168,7 @@ impl Round {
         true
     }
 
-    fn add(&mut self, entry: Entry, key: &str, bytes: usize) -> bool {
+    fn add(&mut self, entry: RoundEntry, key: &str, bytes: usize) -> bool {
         let period = self.rules.tumbling_ms;
         let bytes_max = ROUND_BYTES_MAX - if period > 0 { STATE_BYTES_MAX } else { 0 };
         let size = |lane: &usize| self.lanes[*lane].front().map_or(0, |batch| batch.entries.len());
@@ -181,16 +182,20 @@ impl Round {
         if self.lanes.len() > 1 {
             self.lane_of_key.insert(key.to_owned(), lane);
         }
-        self.lanes[lane].resize_with(1, Batch::default);
+        self.lanes[lane].resize_with(1, RoundBatch::default);
         let batch = &mut self.lanes[lane][0];
         batch.entries.push(entry);
-        batch.condition = (bytes > bytes_max).then_some(Condition::MaximumPayloadSizeExceeded);
+        batch.condition =
+            (bytes > bytes_max).then_some(DiscardCondition::MaximumPayloadSizeExceeded);
         self.bytes += bytes;
-        self.is_full = self.bytes >= bytes_max || self.room() == 0;
+        self.is_full = self.bytes >= bytes_max || self.free_capacity() == 0;
         if period > 0 && self.end.window.is_none() {
             let start_ms = entry.arrived_ms.max(self.end.windows_end_ms) / period * period;
-            self.end.window =
-                Some(Window { start_ms, end_ms: start_ms + period, state: "{}".to_owned() });
+            self.end.window = Some(TumblingWindow {
+                start_ms,
+                end_ms: start_ms + period,
+                state: "{}".to_owned(),
+            });
         }
         true
     }
@@ -206,20 +211,22 @@ impl Round {
     }
 
     /// Decides after a read whether the round starts. It may be empty, and only move the position.
-    pub(super) fn start(&mut self, reached: Reached, now_ms: u64) -> bool {
+    pub(super) fn start(&mut self, reached: RoundExtent, now_ms: u64) -> bool {
         let is_due = self.is_full
             || match reached {
-                Reached::Middle => false,
-                Reached::Tip => self.due_ms().is_some_and(|due_ms| due_ms <= now_ms),
-                Reached::End => true,
+                RoundExtent::Middle => false,
+                RoundExtent::Tip => self.due_ms().is_some_and(|due_ms| due_ms <= now_ms),
+                RoundExtent::End => true,
             };
         if is_due && self.is_settled() {
             match self.end.window {
-                Some(_) => self.lanes[0].push_back(Batch::default()),
-                None => self.end.is_finished = reached == Reached::End,
+                Some(_) => self.lanes[0].push_back(RoundBatch::default()),
+                None => self.end.is_finished = reached == RoundExtent::End,
             }
         }
-        is_due || self.filtered >= FILTERED_MAX || (self.is_settled() && reached == Reached::Tip)
+        is_due
+            || self.filtered >= FILTERED_MAX
+            || (self.is_settled() && reached == RoundExtent::Tip)
     }
 
     pub(super) fn is_settled(&self) -> bool {
@@ -227,38 +234,38 @@ impl Round {
     }
 
     /// The next batch of each lane.
-    pub(super) fn batches(&self) -> impl Iterator<Item = (usize, &Batch)> {
+    pub(super) fn batches(&self) -> impl Iterator<Item = (usize, &RoundBatch)> {
         let lanes = self.lanes.iter().enumerate();
         lanes.filter_map(|(lane, batches)| Some((lane, batches.front()?)))
     }
 
-    pub(super) fn oldest(&self) -> Option<&Entry> {
+    pub(super) fn oldest(&self) -> Option<&RoundEntry> {
         let firsts = self.batches().filter_map(|(_, batch)| batch.entries.first());
         firsts.min_by_key(|entry| entry.index)
     }
 
     /// Gives up the records that are too old, or that the shard no longer keeps.
-    pub(super) fn expire(&mut self, now_ms: u64, is_kept: impl Fn(&Entry) -> bool) {
+    pub(super) fn expire(&mut self, now_ms: u64, is_kept: impl Fn(&RoundEntry) -> bool) {
         let limit_ms = self.rules.age_ms_max.map_or(0, |age| now_ms.saturating_sub(age));
         let is_window_old = self.end.window.as_ref().is_some_and(|open| open.end_ms < limit_ms);
         for lane in &mut self.lanes {
             let Some(batch) = lane.front().filter(|batch| batch.condition.is_none()) else {
                 continue;
             };
-            let is_old = |entry: &&Entry| entry.arrived_ms < limit_ms || !is_kept(entry);
+            let is_old = |entry: &&RoundEntry| entry.arrived_ms < limit_ms || !is_kept(entry);
             let old = batch.entries.iter().take_while(is_old).count();
             if old > 0 || (batch.entries.is_empty() && batch.failures > 0 && is_window_old) {
                 split(lane, old);
-                lane[0].condition = Some(Condition::RecordAgeExceeded);
+                lane[0].condition = Some(DiscardCondition::RecordAgeExceeded);
             }
         }
     }
 
     /// Applies the result of a lane's next batch. Returns whether to pause before the next attempt.
-    pub(super) fn apply(&mut self, lane: usize, attempt: Attempt) -> bool {
+    pub(super) fn apply(&mut self, lane: usize, attempt: BatchAttempt) -> bool {
         let (state, pauses) = match attempt {
-            Attempt::Deferred => (None, true),
-            Attempt::Settled { state } => {
+            BatchAttempt::Deferred => (None, true),
+            BatchAttempt::Settled { state } => {
                 let settled = self.lanes[lane].pop_front();
                 if settled.is_some_and(|batch| batch.entries.is_empty())
                     && let Some(window) = self.end.window.take()
@@ -268,7 +275,7 @@ impl Round {
                 }
                 (state, false)
             }
-            Attempt::Failed { failure, state } => {
+            BatchAttempt::Failed { failure, state } => {
                 (state.filter(|_| failure.succeeded > 0), self.fail(lane, failure))
             }
         };
@@ -284,7 +291,7 @@ impl Round {
     }
 
     /// Returns whether the batch is retried as it is. Bisecting uses up no retry.
-    fn fail(&mut self, lane: usize, failure: Failure) -> bool {
+    fn fail(&mut self, lane: usize, failure: BatchFailure) -> bool {
         let (lane, succeeded) = (&mut self.lanes[lane], failure.succeeded);
         let batch = &mut lane[0];
         let size = batch.entries.len();
@@ -298,16 +305,16 @@ impl Round {
         }
         batch.failures = batch.failures.saturating_add(1);
         if self.rules.retries_max.is_some_and(|max| batch.failures > max) {
-            batch.condition = Some(Condition::RetryAttemptsExhausted);
+            batch.condition = Some(DiscardCondition::RetryAttemptsExhausted);
         }
         batch.condition.is_none()
     }
 
     /// Where a successor must resume. `None` while the window's state is too large to store.
-    pub(super) fn position(&self) -> Option<Position> {
-        let oldest = self.oldest().filter(|_| !planted(Bug::PositionAhead));
-        let fits = !self.end.window.as_ref().is_some_and(Window::is_too_large);
-        fits.then(|| Position {
+    pub(super) fn position(&self) -> Option<MappingPosition> {
+        let oldest = self.oldest().filter(|_| !planted(PlantedBug::PositionAhead));
+        let fits = !self.end.window.as_ref().is_some_and(TumblingWindow::is_too_large);
+        fits.then(|| MappingPosition {
             next: oldest.map_or(self.end.next, |entry| entry.index),
             ..self.end.clone()
         })
@@ -316,7 +323,7 @@ impl Round {
 
 /// How far a round has read.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Reached {
+pub(super) enum RoundExtent {
     /// The shard has more records.
     Middle,
     /// The shard is open, and has no more records yet.
@@ -326,9 +333,9 @@ pub(super) enum Reached {
 }
 
 /// Splits a lane's next batch after `count` records, if it has more.
-fn split(lane: &mut VecDeque<Batch>, count: usize) {
+fn split(lane: &mut VecDeque<RoundBatch>, count: usize) {
     let entries = lane[0].entries.split_off(count);
     if !entries.is_empty() {
-        lane.insert(1, Batch { entries, ..lane[0].clone() });
+        lane.insert(1, RoundBatch { entries, ..lane[0].clone() });
     }
 }

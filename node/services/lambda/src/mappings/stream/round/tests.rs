@@ -1,32 +1,33 @@
 use super::*;
 
-const SETTLED: Attempt = Attempt::Settled { state: None };
+const SETTLED: BatchAttempt = BatchAttempt::Settled { state: None };
 
-fn rules() -> Rules {
-    Rules { batch_size: 4, lanes: 1, ..Rules::default() }
+fn rules() -> RoundSettings {
+    RoundSettings { batch_size: 4, lanes: 1, ..RoundSettings::default() }
 }
 
 /// A round that was offered a record for each letter of `keys`, one a second.
-fn filled(rules: Rules, start: Position, keys: &str) -> Round {
-    let (mut round, first) = (Round::new(rules, start.clone()), start.next);
+fn filled(rules: RoundSettings, start: MappingPosition, keys: &str) -> ShardRound {
+    let (mut round, first) = (ShardRound::new(rules, start.clone()), start.next);
     for (index, key) in (first..).zip(keys.chars()) {
-        round.offer(Entry { index, arrived_ms: index * 1_000 }, &key.to_string(), Some(10));
+        round.offer(RoundEntry { index, arrived_ms: index * 1_000 }, &key.to_string(), Some(10));
     }
     round
 }
 
-fn next(round: &Round) -> Vec<Vec<u64>> {
-    let indexes = |batch: &Batch| batch.entries.iter().map(|entry| entry.index).collect();
+fn next(round: &ShardRound) -> Vec<Vec<u64>> {
+    let indexes = |batch: &RoundBatch| batch.entries.iter().map(|entry| entry.index).collect();
     round.batches().map(|(_, batch)| indexes(batch)).collect()
 }
 
-fn failed(succeeded: usize, state: Option<String>) -> Attempt {
-    Attempt::Failed { failure: Failure { succeeded, ..Failure::default() }, state }
+fn failed(succeeded: usize, state: Option<String>) -> BatchAttempt {
+    BatchAttempt::Failed { failure: BatchFailure { succeeded, ..BatchFailure::default() }, state }
 }
 
 #[test]
 fn a_key_keeps_its_lane_and_the_slowest_lane_keeps_the_position() {
-    let mut round = filled(Rules { lanes: 2, ..rules() }, Position::default(), "abaacaab");
+    let mut round =
+        filled(RoundSettings { lanes: 2, ..rules() }, MappingPosition::default(), "abaacaab");
     assert_eq!(next(&round), [vec![0, 2, 3, 5], vec![1, 4]]);
     round.apply(0, SETTLED);
     round.apply(1, failed(1, None));
@@ -37,13 +38,13 @@ fn a_key_keeps_its_lane_and_the_slowest_lane_keeps_the_position() {
 
 #[test]
 fn old_and_trimmed_records_are_given_up_without_the_others() {
-    let limited = Rules { age_ms_max: Some(60_000), ..rules() };
+    let limited = RoundSettings { age_ms_max: Some(60_000), ..rules() };
     for (rules, first_kept) in [(limited, 0), (rules(), 2)] {
-        let mut round = filled(rules, Position::default(), "aaaa");
+        let mut round = filled(rules, MappingPosition::default(), "aaaa");
         round.expire(61_500, |entry| entry.index >= first_kept);
         assert_eq!(next(&round), [[0, 1]]);
-        assert_eq!(round.lanes[0][0].condition, Some(Condition::RecordAgeExceeded));
-        round.apply(0, Attempt::Deferred);
+        assert_eq!(round.lanes[0][0].condition, Some(DiscardCondition::RecordAgeExceeded));
+        round.apply(0, BatchAttempt::Deferred);
         assert_eq!(round.position().unwrap().next, 0, "the destination lacks it");
         round.apply(0, SETTLED);
         assert_eq!((next(&round), round.lanes[0][0].condition), (vec![vec![2, 3]], None));
@@ -52,11 +53,11 @@ fn old_and_trimmed_records_are_given_up_without_the_others() {
 
 #[test]
 fn a_closed_shard_is_finished_only_after_its_last_window() {
-    let rules = Rules { tumbling_ms: 10_000, ..rules() };
-    let mut position = Position::default();
+    let rules = RoundSettings { tumbling_ms: 10_000, ..rules() };
+    let mut position = MappingPosition::default();
     for (keys, expected) in [("aa", vec![0, 1]), ("", vec![])] {
         let mut round = filled(rules, position, keys);
-        assert!(round.start(Reached::End, 2_000));
+        assert!(round.start(RoundExtent::End, 2_000));
         assert_eq!(next(&round), [expected]);
         round.apply(0, SETTLED);
         position = round.position().unwrap();
@@ -65,17 +66,17 @@ fn a_closed_shard_is_finished_only_after_its_last_window() {
     let late = filled(rules, position.clone(), "a");
     assert_eq!(late.end.window.unwrap().start_ms, 10_000);
     let mut round = filled(rules, position, "");
-    assert!(round.start(Reached::End, 2_000) && round.end.is_finished);
+    assert!(round.start(RoundExtent::End, 2_000) && round.end.is_finished);
 }
 
 #[test]
 fn too_much_state_ends_the_window_before_the_failed_records_return() {
-    let rules = Rules { tumbling_ms: 10_000, ..rules() };
-    let mut round = filled(rules, Position::default(), "aaa");
+    let rules = RoundSettings { tumbling_ms: 10_000, ..rules() };
+    let mut round = filled(rules, MappingPosition::default(), "aaa");
     round.apply(0, failed(1, Some("1".repeat(STATE_BYTES_MAX + 1))));
     assert!(round.is_settled() && round.position().is_none());
     let mut round = filled(rules, round.end, "aa");
-    assert!(round.start(Reached::Middle, 3_000));
+    assert!(round.start(RoundExtent::Middle, 3_000));
     round.apply(0, SETTLED);
-    assert_eq!(round.position(), Some(Position { next: 1, ..Position::default() }));
+    assert_eq!(round.position(), Some(MappingPosition { next: 1, ..MappingPosition::default() }));
 }

@@ -5,19 +5,19 @@ use std::time::Duration;
 use bytes::Bytes;
 use prost::Message;
 use raft::command::queue::{
-    ChangeVisibility, Delete, Delivered, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
-    Receive, UndoReceive, VisibilityEntry,
+    ChangeVisibility, DeleteMessages, DeliveredMessage, DeliveryReceipt, QueueAnswer, QueueCommand,
+    QueueOp, QueueReply, ReceiveMessages, UndoReceive, VisibilityEntry,
 };
 use raft::group::Group;
 use raft::machine::queue::Queue;
 use raft::types::Millis;
 
-use super::attempt::Settled;
+use super::attempt::AttemptDisposition;
 
 /// Maximum messages per receive.
 pub(super) const RECEIVE_MAX: u32 = 10;
 /// The visibility timeout during a delivery: up to 12 seconds of waiting, plus up to 30 for the
-/// call. After a failover, the new leader makes the message visible ([`free_unanswered`]).
+/// call. After a failover, the new leader makes the message visible ([`release_unanswered`]).
 const VISIBILITY: Duration = Duration::from_secs(45);
 const VISIBILITY_MS: u64 = VISIBILITY.as_millis() as u64;
 /// How long a command may wait for its commit. The worker holds part of the node's budget
@@ -37,13 +37,13 @@ pub(super) fn read<T>(group: &Group, read: impl Fn(&Queue, Millis) -> T) -> Opti
 /// Messages that await a retry count toward the queue's in-flight limit, but must not block other
 /// endpoints. At the limit, messages are therefore received without a visibility timeout, which the
 /// limit allows. They are then hidden before they are sent.
-pub(super) async fn receive(group: &Group, max: u32, busy: Vec<String>) -> Vec<Delivered> {
+pub(super) async fn receive(group: &Group, max: u32, busy: Vec<String>) -> Vec<DeliveredMessage> {
     let is_full = read(group, Queue::is_full).unwrap_or_default();
-    let receive = QueueOp::Receive(Receive {
+    let receive = QueueOp::Receive(ReceiveMessages {
         max,
         visibility_ms: if is_full { 0 } else { VISIBILITY_MS },
         passed_over: busy,
-        ..Receive::default()
+        ..ReceiveMessages::default()
     });
     let Some(QueueAnswer::Received(received)) = propose(group, receive).await else {
         return Vec::new();
@@ -61,7 +61,7 @@ pub(super) async fn receive(group: &Group, max: u32, busy: Vec<String>) -> Vec<D
 /// Makes the messages visible that the previous leader was still sending. Messages that await a
 /// retry stay hidden. So do those received beyond the limit, which were hidden the same way.
 /// Returns whether it succeeded.
-pub(super) async fn free_unanswered(group: &Group) -> bool {
+pub(super) async fn release_unanswered(group: &Group) -> bool {
     let unanswered = read(group, |queue, now| queue.unanswered(now, Millis(VISIBILITY_MS)));
     for receipts in unanswered.unwrap_or_default().chunks(FREED_AT_ONCE) {
         if !change_visibility(group, receipts.iter().copied(), 0).await {
@@ -73,7 +73,7 @@ pub(super) async fn free_unanswered(group: &Group) -> bool {
 
 async fn change_visibility(
     group: &Group,
-    receipts: impl Iterator<Item = Receipt>,
+    receipts: impl Iterator<Item = DeliveryReceipt>,
     visibility_ms: u64,
 ) -> bool {
     let entries = receipts.map(|receipt| VisibilityEntry { receipt: Some(receipt), visibility_ms });
@@ -83,19 +83,19 @@ async fn change_visibility(
 }
 
 /// Commits the outcomes of attempts. If that fails, the messages are sent again.
-pub(super) async fn settle(group: &Group, settled: Vec<Settled>) {
+pub(super) async fn settle(group: &Group, settled: Vec<AttemptDisposition>) {
     let (mut receipts, mut entries) = (Vec::new(), Vec::new());
     let mut undo = UndoReceive::default();
     for settled in settled {
         match settled {
-            Settled::Done(receipt) => receipts.push(receipt),
-            Settled::Later(entry) => entries.push(entry),
-            Settled::Undone(entry) => undo.entries.push(entry),
+            AttemptDisposition::Done(receipt) => receipts.push(receipt),
+            AttemptDisposition::Later(entry) => entries.push(entry),
+            AttemptDisposition::Undone(entry) => undo.entries.push(entry),
         }
     }
     let delete = async {
         if !receipts.is_empty() {
-            propose(group, QueueOp::Delete(Delete { receipts })).await;
+            propose(group, QueueOp::Delete(DeleteMessages { receipts })).await;
         }
     };
     let change = async {

@@ -6,8 +6,8 @@ use super::*;
 /// SQS's limit of messages in flight.
 const IN_FLIGHT_MAX: usize = 120_000;
 
-fn later(message: &Delivered) -> Settled {
-    Settled::Later(VisibilityEntry { receipt: message.receipt, visibility_ms: 20_000 })
+fn later(message: &DeliveredMessage) -> AttemptDisposition {
+    AttemptDisposition::Later(VisibilityEntry { receipt: message.receipt, visibility_ms: 20_000 })
 }
 
 fn visible(group: &Group) -> u64 {
@@ -23,9 +23,9 @@ async fn a_new_leader_frees_what_the_last_one_was_sending() {
     let taken = receive(&group, RECEIVE_MAX, Vec::new()).await;
     assert_eq!((taken.len(), visible(&group)), (5, 0));
     let done = taken[1].receipt.unwrap();
-    settle(&group, vec![later(&taken[0]), Settled::Done(done)]).await;
+    settle(&group, vec![later(&taken[0]), AttemptDisposition::Done(done)]).await;
 
-    assert!(free_unanswered(&group).await);
+    assert!(release_unanswered(&group).await);
     let again = receive(&group, RECEIVE_MAX, Vec::new()).await;
     let again: Vec<_> = again.into_iter().map(|message| message.message_id).collect();
     assert_eq!(again.len(), 3);

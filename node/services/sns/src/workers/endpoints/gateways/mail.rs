@@ -1,58 +1,61 @@
 //! Sends emails through the operator's mail server.
 
-use api_sns::delivery_policy::Outcome;
+use api_sns::delivery_policy::DeliveryOutcome;
 use lettre::message::header::ContentType;
 use lettre::message::{Mailbox, Message};
 use lettre::{AsyncSmtpTransport, AsyncTransport, Tokio1Executor};
 
-use super::Sent;
+use super::GatewayOutcome;
 use crate::config;
 
 /// An email to one subscriber.
-pub(in crate::workers::endpoints) struct Letter {
+pub(in crate::workers::endpoints) struct EmailDelivery {
     pub(in crate::workers::endpoints) to: String,
     pub(in crate::workers::endpoints) subject: String,
 }
 
 /// Sends emails over pooled connections.
-pub(super) struct Mail {
+pub(super) struct SmtpGateway {
     server: AsyncSmtpTransport<Tokio1Executor>,
     from: Mailbox,
 }
 
-impl Mail {
+impl SmtpGateway {
     /// # Errors
     /// If the server's URL or the sender's address is invalid.
-    pub(super) fn new(gateway: &config::Mail) -> anyhow::Result<Mail> {
+    pub(super) fn new(gateway: &config::SmtpConfig) -> anyhow::Result<SmtpGateway> {
         let server = AsyncSmtpTransport::<Tokio1Executor>::from_url(&gateway.url)?;
-        Ok(Mail {
+        Ok(SmtpGateway {
             server: server.timeout(Some(node_core::http_client::TIMEOUT)).build(),
             from: gateway.from.parse()?,
         })
     }
 
-    pub(super) async fn send(&self, letter: &Letter, text: &[u8]) -> Sent {
-        let message = match self.message(letter, text) {
+    pub(super) async fn send(&self, email: &EmailDelivery, text: &[u8]) -> GatewayOutcome {
+        let message = match self.message(email, text) {
             Ok(message) => message,
-            Err(error) => return Sent::new(Outcome::Rejected, error.to_string()),
+            Err(error) => return GatewayOutcome::new(DeliveryOutcome::Rejected, error.to_string()),
         };
         match self.server.send(message).await {
-            Ok(_) => Sent::new(Outcome::Delivered, "accepted by the mail server".to_owned()),
+            Ok(_) => GatewayOutcome::new(
+                DeliveryOutcome::Delivered,
+                "accepted by the mail server".to_owned(),
+            ),
             Err(error) => {
                 let outcome = match error.is_permanent() {
-                    true => Outcome::Rejected,
-                    false => Outcome::Retry,
+                    true => DeliveryOutcome::Rejected,
+                    false => DeliveryOutcome::Retry,
                 };
-                Sent::new(outcome, error.to_string())
+                GatewayOutcome::new(outcome, error.to_string())
             }
         }
     }
 
-    fn message(&self, letter: &Letter, text: &[u8]) -> anyhow::Result<Message> {
+    fn message(&self, email: &EmailDelivery, text: &[u8]) -> anyhow::Result<Message> {
         let message = Message::builder()
             .from(self.from.clone())
-            .to(letter.to.parse()?)
-            .subject(&letter.subject)
+            .to(email.to.parse()?)
+            .subject(&email.subject)
             .header(ContentType::TEXT_PLAIN)
             .body(String::from_utf8_lossy(text).into_owned())?;
         Ok(message)

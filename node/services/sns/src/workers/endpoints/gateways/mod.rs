@@ -2,43 +2,43 @@
 
 use std::time::Duration;
 
-use api_sns::delivery_policy::Outcome;
+use api_sns::delivery_policy::DeliveryOutcome;
 use api_sns::platform::PushFailure;
 use api_wire::foreign;
 use http::{HeaderValue, StatusCode};
-use node_core::http_client::{Answer, Client};
+use node_core::http_client::{EndpointResponse, HttpClient};
 use node_core::service::Backend;
 use tokio::sync::OwnedSemaphorePermit;
 
-use super::outbound::{Outbound, Transport};
+use super::outbound::{DeliveryTransport, OutboundMessage};
 use crate::config;
-use crate::inbox::Received;
+use crate::inbox::InboxMessage;
 
 mod functions;
 pub(super) mod mail;
 pub(super) mod push;
 mod sms;
 
-pub(super) use functions::Function;
-use mail::Mail;
-use push::Pushes;
-pub(super) use sms::Text;
+pub(super) use functions::FunctionDelivery;
+use mail::SmtpGateway;
+use push::PushClients;
+pub(super) use sms::SmsDelivery;
 
 /// The clients of all transports.
-pub(super) struct Gateways {
-    config: config::Gateways,
+pub(super) struct GatewayClients {
+    config: config::GatewayConfig,
     backend: Backend,
     /// The client for addresses chosen by subscribers.
-    subscribers: Client,
+    subscribers: HttpClient,
     /// The client for addresses chosen by the operator.
-    own: Client,
-    mail: Option<anyhow::Result<Mail>>,
-    pushes: Pushes,
+    own: HttpClient,
+    mail: Option<anyhow::Result<SmtpGateway>>,
+    pushes: PushClients,
 }
 
 /// The result of sending a message.
-pub(super) struct Sent {
-    pub(super) outcome: Outcome,
+pub(super) struct GatewayOutcome {
+    pub(super) outcome: DeliveryOutcome,
     /// The delay that the endpoint requested before the next attempt.
     pub(super) retry_after: Option<Duration>,
     /// Whether the endpoint works, and its own code failed on this message.
@@ -53,16 +53,16 @@ pub(super) struct Sent {
     pub(super) request_id: Option<HeaderValue>,
 }
 
-impl Sent {
-    pub(super) fn new(outcome: Outcome, reason: String) -> Sent {
-        Sent {
+impl GatewayOutcome {
+    pub(super) fn new(outcome: DeliveryOutcome, reason: String) -> GatewayOutcome {
+        GatewayOutcome {
             outcome,
             retry_after: None,
             is_function_error: false,
             reason: foreign::excerpt(&reason),
             failure: match outcome {
-                Outcome::Retry => PushFailure::UNAVAILABLE,
-                Outcome::Delivered | Outcome::Rejected => PushFailure::OTHER,
+                DeliveryOutcome::Retry => PushFailure::UNAVAILABLE,
+                DeliveryOutcome::Delivered | DeliveryOutcome::Rejected => PushFailure::OTHER,
             },
             status: None,
             request_id: None,
@@ -70,33 +70,33 @@ impl Sent {
     }
 
     /// Derives the result from an HTTP response.
-    fn of_answer(answer: Result<Answer, String>) -> Sent {
+    fn of_answer(answer: Result<EndpointResponse, String>) -> GatewayOutcome {
         match answer {
-            Ok(answer) => Sent {
+            Ok(answer) => GatewayOutcome {
                 retry_after: foreign::retry_after(&answer.headers),
                 status: Some(answer.status),
-                ..Sent::new(
-                    Outcome::of_status(answer.status),
+                ..GatewayOutcome::new(
+                    DeliveryOutcome::of_status(answer.status),
                     format!("responded with {}", answer.status),
                 )
             },
-            Err(reason) => Sent::new(Outcome::Retry, reason),
+            Err(reason) => GatewayOutcome::new(DeliveryOutcome::Retry, reason),
         }
     }
 }
 
-impl Gateways {
+impl GatewayClients {
     pub(super) fn new(
-        config: config::Gateways,
+        config: config::GatewayConfig,
         backend: Backend,
         allows_private: bool,
-    ) -> Gateways {
+    ) -> GatewayClients {
         let net = backend.env.net.clone();
-        Gateways {
-            subscribers: Client::new(net.clone(), allows_private),
-            own: Client::new(net.clone(), true),
-            mail: config.mail.as_ref().map(Mail::new),
-            pushes: Pushes::new(net),
+        GatewayClients {
+            subscribers: HttpClient::new(net.clone(), allows_private),
+            own: HttpClient::new(net.clone(), true),
+            mail: config.mail.as_ref().map(SmtpGateway::new),
+            pushes: PushClients::new(net),
             backend,
             config,
         }
@@ -105,40 +105,46 @@ impl Gateways {
     /// Sends a message once. `permit` is set for a function with a concurrency limit.
     pub(super) async fn send(
         &self,
-        parcel: &Outbound,
+        outbound: &OutboundMessage,
         permit: Option<OwnedSemaphorePermit>,
-    ) -> Sent {
-        let body = parcel.body.clone();
-        match &parcel.way {
-            Transport::Http { url, headers } => {
-                Sent::of_answer(self.subscribers.post_to_subscriber(url, headers, body).await)
-            }
-            Transport::Function(function) => self.invoke(function, body, permit).await,
-            Transport::Mail(letter) => match &self.mail {
-                Some(Ok(mail)) => mail.send(letter, &body).await,
-                Some(Err(error)) => Sent::new(Outcome::Retry, error.to_string()),
-                None => self.keep(&letter.to, Some(&letter.subject), &body, "--smtp-url"),
+    ) -> GatewayOutcome {
+        let body = outbound.body.clone();
+        match &outbound.transport {
+            DeliveryTransport::Http { url, headers } => GatewayOutcome::of_answer(
+                self.subscribers.post_to_subscriber(url, headers, body).await,
+            ),
+            DeliveryTransport::Function(function) => self.invoke(function, body, permit).await,
+            DeliveryTransport::Mail(email) => match &self.mail {
+                Some(Ok(mail)) => mail.send(email, &body).await,
+                Some(Err(error)) => GatewayOutcome::new(DeliveryOutcome::Retry, error.to_string()),
+                None => self.store_in_inbox(&email.to, Some(&email.subject), &body, "--smtp-url"),
             },
-            Transport::Text(text) => self.send_text(text, &body).await,
-            Transport::Push(push) => self.push(push, &body).await,
+            DeliveryTransport::Text(text) => self.send_text(text, &body).await,
+            DeliveryTransport::Push(push) => self.push(push, &body).await,
         }
     }
 
     /// Stores a message in the inbox, if there is one. `flag` names the missing gateway's option.
-    fn keep(&self, to: &str, subject: Option<&str>, message: &[u8], flag: &str) -> Sent {
+    fn store_in_inbox(
+        &self,
+        to: &str,
+        subject: Option<&str>,
+        message: &[u8],
+        flag: &str,
+    ) -> GatewayOutcome {
         let Some(inbox) = &self.config.inbox else {
             return missing(flag);
         };
-        inbox.put(Received {
+        inbox.put(InboxMessage {
             to: to.to_owned(),
             subject: subject.map(str::to_owned),
             message: String::from_utf8_lossy(message).into_owned(),
         });
-        Sent::new(Outcome::Delivered, "stored in the inbox".to_owned())
+        GatewayOutcome::new(DeliveryOutcome::Delivered, "stored in the inbox".to_owned())
     }
 }
 
 /// Retryable: other nodes may have the flag, or this one may be restarted with it.
-fn missing(flag: &str) -> Sent {
-    Sent::new(Outcome::Retry, format!("this node runs without {flag}"))
+fn missing(flag: &str) -> GatewayOutcome {
+    GatewayOutcome::new(DeliveryOutcome::Retry, format!("this node runs without {flag}"))
 }

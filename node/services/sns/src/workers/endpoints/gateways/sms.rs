@@ -4,19 +4,19 @@
 //! 410 means that the recipient has opted out. The number then stays opted out until
 //! `OptInPhoneNumber`. The gateway must reject a message that costs more than its `MaxPrice`.
 
-use api_sns::delivery_policy::Outcome;
+use api_sns::delivery_policy::DeliveryOutcome;
 use api_sns::sms::{SmsSettings, SmsType};
 use http::header::{CONTENT_TYPE, HeaderValue};
 use http::{HeaderMap, StatusCode};
 use serde::Serialize;
 
-use super::{Gateways, Sent};
-use crate::phones::Phones;
+use super::{GatewayClients, GatewayOutcome};
+use crate::phones::AccountPhones;
 
 /// An SMS message to one phone.
-pub(in crate::workers::endpoints) struct Text {
+pub(in crate::workers::endpoints) struct SmsDelivery {
     /// The phone numbers of the sending account.
-    pub(in crate::workers::endpoints) phones: Phones,
+    pub(in crate::workers::endpoints) phones: AccountPhones,
     pub(in crate::workers::endpoints) number: String,
     /// The account's settings, with the message's overrides.
     pub(in crate::workers::endpoints) settings: SmsSettings,
@@ -38,16 +38,17 @@ struct Request<'a> {
     max_price: Option<&'a str>,
 }
 
-impl Gateways {
-    pub(super) async fn send_text(&self, text: &Text, message: &[u8]) -> Sent {
-        let reject = |reason: &str| Sent::new(Outcome::Rejected, reason.to_owned());
-        match text.phones.may_get(&self.backend, &text.number, &text.settings).await {
+impl GatewayClients {
+    pub(super) async fn send_text(&self, text: &SmsDelivery, message: &[u8]) -> GatewayOutcome {
+        let reject =
+            |reason: &str| GatewayOutcome::new(DeliveryOutcome::Rejected, reason.to_owned());
+        match text.phones.check_recipient(&self.backend, &text.number, &text.settings).await {
             Ok(None) => {}
             Ok(Some(reason)) => return reject(reason),
-            Err(error) => return Sent::new(Outcome::Retry, error.to_string()),
+            Err(error) => return GatewayOutcome::new(DeliveryOutcome::Retry, error.to_string()),
         }
         let Some(url) = &self.config.texts else {
-            return self.keep(&text.number, None, message, "--sms-gateway");
+            return self.store_in_inbox(&text.number, None, message, "--sms-gateway");
         };
         let request = Request {
             phone_number: &text.number,
@@ -61,7 +62,7 @@ impl Gateways {
         let mut headers = HeaderMap::new();
         headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
         let answer = self.own.post(url, headers, body.into()).await;
-        let noted = match &answer {
+        let recorded = match &answer {
             Ok(answer) if answer.status == StatusCode::GONE => {
                 text.phones.opt_out(&self.backend, &text.number).await
             }
@@ -71,9 +72,9 @@ impl Gateways {
             }
             _ => Ok(()),
         };
-        if let Err(error) = noted {
+        if let Err(error) = recorded {
             tracing::warn!(%error, "could not record the outcome of an SMS message");
         }
-        Sent::of_answer(answer)
+        GatewayOutcome::of_answer(answer)
     }
 }

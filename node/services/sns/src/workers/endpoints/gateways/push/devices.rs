@@ -1,16 +1,16 @@
 //! Reads and disables the endpoints of platform applications, and reports their failures.
 
-use api_sns::platform::{EndpointRef, EventType, FailedPush};
+use api_sns::platform::{EndpointEventType, EndpointRef, FailedPush};
 use api_wire::error::ApiError;
 use bytes::Bytes;
 use node_shared::items::{ItemContent, ItemStore};
 use prost::Message;
-use raft::command::items::{Device, EventCause, Item};
+use raft::command::items::{EventCause, PushDevice, StoredItem};
 
-use super::super::Gateways;
+use super::super::GatewayClients;
 use crate::view::{ApplicationView, PlatformApplication, application_key, event_of};
 
-impl Gateways {
+impl GatewayClients {
     /// Looks up an endpoint. A local replica is considered fresh enough.
     ///
     /// # Errors
@@ -19,29 +19,29 @@ impl Gateways {
         &self,
         application: &ApplicationView,
         endpoint: &EndpointRef,
-    ) -> Result<Option<Device>, ApiError> {
+    ) -> Result<Option<PushDevice>, ApiError> {
         let store = ItemStore::OfGroup(&self.backend, application.partition(0).group);
         let item = match store.get_here(&endpoint.id.0).flatten() {
             Some(item) => Some(item),
             None => store.get(&endpoint.id.0).await?,
         };
-        Ok(item.and_then(|item| Device::decode(item.value).ok()))
+        Ok(item.and_then(|item| PushDevice::decode(item.value).ok()))
     }
 
     /// Stores a `DeliveryFailure` event once for each `invocation`, if the application wants it.
     ///
     /// # Errors
     /// If the group does not answer, or its outbox is full.
-    pub(in crate::workers::endpoints) async fn announce_failure(
+    pub(in crate::workers::endpoints) async fn report_failure(
         &self,
         endpoint: &EndpointRef,
         push: FailedPush,
         invocation: Bytes,
     ) -> Result<(), ApiError> {
         let (backend, key) = (&self.backend, application_key(&endpoint.application));
-        if let Some(view) = backend.catalog.resource_here::<PlatformApplication>(&key)
+        if let Some(view) = backend.catalog.local_resource::<PlatformApplication>(&key)
             && let Some(event) =
-                event_of(backend, &view, endpoint, EventType::DeliveryFailure, Some(push))
+                event_of(backend, &view, endpoint, EndpointEventType::DeliveryFailure, Some(push))
         {
             let store = ItemStore::OfGroup(backend, view.partition(0).group);
             store.announce(event, EventCause::Outside(invocation)).await?;
@@ -51,18 +51,24 @@ impl Gateways {
 
     /// Disables an endpoint with an invalid token, until it gets a new one. If the group does not
     /// answer, the next message triggers this again.
-    pub(super) async fn switch_off(
+    pub(super) async fn disable_endpoint(
         &self,
         application: &ApplicationView,
         endpoint: &EndpointRef,
-        device: &Device,
+        device: &PushDevice,
     ) {
-        let disable = |item: Option<&Item>| {
+        let disable = |item: Option<&StoredItem>| {
             // The owner may have replaced the token meanwhile.
-            let is_same = |item: &&Item| Device::decode(item.value.clone()).as_ref() == Ok(device);
-            let value = Device { enabled: false, ..device.clone() }.encode_to_vec().into();
-            let event =
-                event_of(&self.backend, application, endpoint, EventType::EndpointUpdated, None);
+            let is_same =
+                |item: &&StoredItem| PushDevice::decode(item.value.clone()).as_ref() == Ok(device);
+            let value = PushDevice { enabled: false, ..device.clone() }.encode_to_vec().into();
+            let event = event_of(
+                &self.backend,
+                application,
+                endpoint,
+                EndpointEventType::EndpointUpdated,
+                None,
+            );
             let alias = item.filter(is_same).map(|item| item.alias.clone());
             Ok(alias.map(|alias| ItemContent { value, alias, event }))
         };

@@ -5,28 +5,28 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
-use api_sns::delivery_policy::Outcome;
-use api_sns::platform::{Credentials, EndpointRef, PushFailure};
-use api_sns::push::{Message, PushOutcome, apns, fcm};
+use api_sns::delivery_policy::DeliveryOutcome;
+use api_sns::platform::{EndpointRef, PushCredentials, PushFailure};
+use api_sns::push::{PushMessage, PushOutcome, apns, fcm};
 use api_sqs::message_attributes::MessageAttribute;
 use api_wire::timestamp::Timestamp;
 use bytes::Bytes;
 use http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderName, HeaderValue};
 use http::{HeaderMap, StatusCode};
-use node_core::http_client::{Answer, Client, Identity};
+use node_core::http_client::{ClientCertificate, EndpointResponse, HttpClient};
 use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
 use raft::env::Net;
 use tokio::time::Instant;
 
-use super::{Gateways, Sent};
+use super::{GatewayClients, GatewayOutcome};
 use crate::view::{ApplicationView, PlatformApplication, application_key};
 
 mod devices;
 mod jwt;
 mod tokens;
 
-use tokens::Tokens;
+use tokens::PushTokenCache;
 
 /// The caches are swept at most this often.
 const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
@@ -34,7 +34,7 @@ const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
 const FCM: &str = "https://fcm.googleapis.com";
 
 /// A notification for one device.
-pub(in crate::workers::endpoints) struct Push {
+pub(in crate::workers::endpoints) struct PushDelivery {
     pub(in crate::workers::endpoints) device: EndpointRef,
     /// Whether the text is the payload for the push service.
     pub(in crate::workers::endpoints) structured: bool,
@@ -43,13 +43,13 @@ pub(in crate::workers::endpoints) struct Push {
 }
 
 /// Clients and tokens that are cached between notifications.
-pub(super) struct Pushes {
+pub(super) struct PushClients {
     net: Arc<dyn Net>,
-    tokens: Tokens,
+    tokens: PushTokenCache,
     /// The APNs client for applications that authenticate with a token.
-    apple: Client,
+    apple: HttpClient,
     /// APNs clients for applications with a certificate, each with the version of its record.
-    certified: Mutex<BTreeMap<ResourceKey, (u64, Arc<Client>)>>,
+    certified: Mutex<BTreeMap<ResourceKey, (u64, Arc<HttpClient>)>>,
     /// When deleted applications were last removed from `tokens` and `certified`.
     swept: Mutex<Option<Instant>>,
 }
@@ -58,15 +58,15 @@ pub(super) struct Pushes {
 struct Sender<'a> {
     key: ResourceKey,
     view: &'a ApplicationView,
-    credentials: &'a Credentials,
+    credentials: &'a PushCredentials,
 }
 
-impl Pushes {
-    pub(super) fn new(net: Arc<dyn Net>) -> Pushes {
-        Pushes {
-            apple: Client::http2(net.clone(), None),
+impl PushClients {
+    pub(super) fn new(net: Arc<dyn Net>) -> PushClients {
+        PushClients {
+            apple: HttpClient::http2(net.clone(), None),
             net,
-            tokens: Tokens::default(),
+            tokens: PushTokenCache::default(),
             certified: Mutex::default(),
             swept: Mutex::default(),
         }
@@ -84,26 +84,28 @@ impl Pushes {
     }
 
     /// Returns the client that authenticates with the application's certificate.
-    fn certified(&self, sender: &Sender<'_>, certificate: &str, key: &str) -> Arc<Client> {
+    fn certified(&self, sender: &Sender<'_>, certificate: &str, key: &str) -> Arc<HttpClient> {
         let version = sender.view.record.version;
         let mut known = self.certified.lock();
         if let Some((_, client)) = known.get(&sender.key).filter(|(of, _)| *of == version) {
             return client.clone();
         }
-        let identity = Identity { certificate: certificate.to_owned(), key: key.to_owned() };
-        let client = Arc::new(Client::http2(self.net.clone(), Some(identity)));
+        let identity =
+            ClientCertificate { certificate: certificate.to_owned(), key: key.to_owned() };
+        let client = Arc::new(HttpClient::http2(self.net.clone(), Some(identity)));
         known.insert(sender.key.clone(), (version, client.clone()));
         client
     }
 }
 
-impl Gateways {
-    pub(super) async fn push(&self, push: &Push, text: &Bytes) -> Sent {
-        let reject = |reason: &str| Sent::new(Outcome::Rejected, reason.to_owned());
+impl GatewayClients {
+    pub(super) async fn push(&self, push: &PushDelivery, text: &Bytes) -> GatewayOutcome {
+        let reject =
+            |reason: &str| GatewayOutcome::new(DeliveryOutcome::Rejected, reason.to_owned());
         let catalog = &self.backend.catalog;
         self.pushes.sweep(|key| catalog.read(|c| c.resource(key).is_some()));
         let key = application_key(&push.device.application);
-        let Some(view) = self.backend.catalog.resource_here::<PlatformApplication>(&key) else {
+        let Some(view) = self.backend.catalog.local_resource::<PlatformApplication>(&key) else {
             return reject("the platform application does not exist");
         };
         if !view.settings.enabled {
@@ -117,15 +119,15 @@ impl Gateways {
         let device = match self.device(&view, &push.device).await {
             Ok(Some(device)) if device.enabled => device,
             Ok(Some(_)) => {
-                return Sent {
+                return GatewayOutcome {
                     failure: PushFailure::DISABLED,
                     ..reject("the endpoint is disabled")
                 };
             }
             Ok(None) => return reject("the endpoint does not exist"),
-            Err(error) => return Sent::new(Outcome::Retry, error.to_string()),
+            Err(error) => return GatewayOutcome::new(DeliveryOutcome::Retry, error.to_string()),
         };
-        let message = Message {
+        let message = PushMessage {
             text: &String::from_utf8_lossy(text),
             structured: push.structured,
             attributes: &push.attributes,
@@ -134,11 +136,11 @@ impl Gateways {
         let age_seconds = self.now().as_millis().saturating_sub(push.published_ms) / 1000;
         if ttl.is_some_and(|ttl| ttl > 0 && ttl < age_seconds) {
             let sent = reject("the notification's time to live has expired");
-            return Sent { failure: PushFailure::EXPIRED, ..sent };
+            return GatewayOutcome { failure: PushFailure::EXPIRED, ..sent };
         }
         let sender = Sender { view: &view, credentials, key };
         let outcome = match sender.credentials {
-            Credentials::ServiceAccount { project_id, .. } => {
+            PushCredentials::ServiceAccount { project_id, .. } => {
                 self.to_google(&sender, project_id, &device.token, &message).await
             }
             _ => self.to_apple(&sender, push, &device.token, &message).await,
@@ -146,17 +148,18 @@ impl Gateways {
         let outcome = outcome.unwrap_or_else(|error| PushOutcome::Retry(format!("{error:#}")));
         let failure = outcome.failure();
         let sent = match outcome {
-            PushOutcome::Delivered => {
-                Sent::new(Outcome::Delivered, "accepted by the push service".to_owned())
-            }
-            PushOutcome::Retry(reason) => Sent::new(Outcome::Retry, reason),
+            PushOutcome::Delivered => GatewayOutcome::new(
+                DeliveryOutcome::Delivered,
+                "accepted by the push service".to_owned(),
+            ),
+            PushOutcome::Retry(reason) => GatewayOutcome::new(DeliveryOutcome::Retry, reason),
             PushOutcome::Rejected(reason) => reject(&reason),
             PushOutcome::Gone(reason) => {
-                self.switch_off(&view, &push.device, &device).await;
+                self.disable_endpoint(&view, &push.device, &device).await;
                 reject(&format!("the device's token is no longer valid: {reason}"))
             }
         };
-        Sent { failure, ..sent }
+        GatewayOutcome { failure, ..sent }
     }
 
     async fn to_google(
@@ -164,7 +167,7 @@ impl Gateways {
         sender: &Sender<'_>,
         project_id: &str,
         token: &str,
-        message: &Message<'_>,
+        message: &PushMessage<'_>,
     ) -> anyhow::Result<PushOutcome> {
         let request = fcm::request(project_id, token, message);
         let url = self.config.fcm.as_deref().unwrap_or(FCM);
@@ -178,16 +181,16 @@ impl Gateways {
     async fn to_apple(
         &self,
         sender: &Sender<'_>,
-        push: &Push,
+        push: &PushDelivery,
         token: &str,
-        message: &Message<'_>,
+        message: &PushMessage<'_>,
     ) -> anyhow::Result<PushOutcome> {
         let platform = push.device.application.platform;
         let bundle_id = sender.credentials.bundle_id();
         let published = Timestamp::from_millis(push.published_ms).unwrap_or_default();
         let request = apns::request(platform, bundle_id.as_deref(), token, published, message);
         let (mut headers, certified) = match sender.credentials {
-            Credentials::Certificate { certificate, key } => {
+            PushCredentials::Certificate { certificate, key } => {
                 let client = self.pushes.certified(sender, certificate, key);
                 (HeaderMap::new(), Some(client))
             }
@@ -225,8 +228,8 @@ impl Gateways {
     fn checked(
         &self,
         sender: &Sender<'_>,
-        answer: Result<Answer, String>,
-    ) -> anyhow::Result<Answer> {
+        answer: Result<EndpointResponse, String>,
+    ) -> anyhow::Result<EndpointResponse> {
         let answer = answer.map_err(|reason| anyhow::anyhow!("{reason}"))?;
         if is_token_old(&answer) {
             self.pushes.tokens.forget(&sender.key);
@@ -241,7 +244,7 @@ impl Gateways {
 
 /// Whether the sender needs a new token. Google answers 401. Apple answers 403, but also for other
 /// reasons, and it rejects senders that renew tokens too often.
-fn is_token_old(answer: &Answer) -> bool {
+fn is_token_old(answer: &EndpointResponse) -> bool {
     let says_expired = || {
         let reason = b"ExpiredProviderToken";
         answer.body.windows(reason.len()).any(|part| part == reason)
@@ -260,7 +263,7 @@ mod tests {
     #[test]
     fn a_rejection_for_another_reason_costs_no_token() {
         let is_old = |status, body: &'static str| {
-            is_token_old(&Answer {
+            is_token_old(&EndpointResponse {
                 status,
                 body: Bytes::from_static(body.as_bytes()),
                 headers: HeaderMap::new(),

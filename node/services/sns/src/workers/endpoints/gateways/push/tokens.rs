@@ -5,13 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
-use api_sns::platform::Credentials;
+use api_sns::platform::PushCredentials;
 use api_sns::push::{apns, fcm};
 use api_wire::foreign;
 use api_wire::timestamp::Timestamp;
 use http::HeaderMap;
 use http::header::{CONTENT_TYPE, HeaderValue};
-use node_core::http_client::Client;
+use node_core::http_client::HttpClient;
 use node_core::workers::frame::after;
 use parking_lot::Mutex;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -36,13 +36,13 @@ struct Token {
     until: Instant,
 }
 
-type Place = Arc<tokio::sync::Mutex<Option<Token>>>;
+type PushTokenSlot = Arc<tokio::sync::Mutex<Option<Token>>>;
 
 /// Tokens by platform application.
 #[derive(Default)]
-pub(super) struct Tokens(Mutex<BTreeMap<ResourceKey, Place>>);
+pub(super) struct PushTokenCache(Mutex<BTreeMap<ResourceKey, PushTokenSlot>>);
 
-impl Tokens {
+impl PushTokenCache {
     /// Returns an application's token. `client` connects to an address chosen by the application's
     /// owner.
     ///
@@ -52,20 +52,20 @@ impl Tokens {
         &self,
         application: &ResourceKey,
         version: u64,
-        credentials: &Credentials,
-        client: &Client,
+        credentials: &PushCredentials,
+        client: &HttpClient,
         now: Timestamp,
     ) -> anyhow::Result<String> {
-        let place = self.0.lock().entry(application.clone()).or_default().clone();
+        let slot = self.0.lock().entry(application.clone()).or_default().clone();
         // Concurrent callers wait for the same token.
-        let mut token = place.lock().await;
+        let mut token = slot.lock().await;
         if let Some(known) = token.as_ref()
             && known.version == version
             && Instant::now() < known.until
         {
             return Ok(known.text.clone());
         }
-        let (text, span) = make(credentials, client, now).await?;
+        let (text, span) = create_token(credentials, client, now).await?;
         let until = after(Instant::now(), span);
         let new = Token { version, text: text.clone(), until };
         *token = Some(new);
@@ -83,26 +83,26 @@ impl Tokens {
     }
 }
 
-async fn make(
-    credentials: &Credentials,
-    client: &Client,
+async fn create_token(
+    credentials: &PushCredentials,
+    client: &HttpClient,
     now: Timestamp,
 ) -> anyhow::Result<(String, Duration)> {
     match credentials {
-        Credentials::ServiceAccount { client_email, private_key, token_uri, .. } => {
+        PushCredentials::ServiceAccount { client_email, private_key, token_uri, .. } => {
             let claims = fcm::claims(client_email, token_uri, now);
             exchange(client, token_uri, &jwt::rs256(&claims, private_key)?).await
         }
-        Credentials::SigningKey { key, key_id, team_id, .. } => {
+        PushCredentials::SigningKey { key, key_id, team_id, .. } => {
             let token = jwt::es256(&apns::claims(team_id, now), key, key_id)?;
             Ok((token, PROVIDER_TOKEN_SPAN))
         }
-        Credentials::Certificate { .. } => anyhow::bail!("a certificate needs no token"),
+        PushCredentials::Certificate { .. } => anyhow::bail!("a certificate needs no token"),
     }
 }
 
 async fn exchange(
-    client: &Client,
+    client: &HttpClient,
     token_uri: &str,
     assertion: &str,
 ) -> anyhow::Result<(String, Duration)> {
@@ -131,8 +131,8 @@ mod tests {
     fn tokens_of_deleted_applications_are_dropped() {
         let [kept, deleted] = ["kept", "deleted"]
             .map(|name| ResourceKey { name: name.to_owned(), ..ResourceKey::default() });
-        let places = [kept.clone(), deleted].map(|key| (key, Place::default()));
-        let tokens = Tokens(Mutex::new(places.into()));
+        let slots = [kept.clone(), deleted].map(|key| (key, PushTokenSlot::default()));
+        let tokens = PushTokenCache(Mutex::new(slots.into()));
         tokens.retain(|key| *key == kept);
         assert!(tokens.0.lock().keys().eq([&kept]));
     }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use serde_json::Value;
 
-use super::{Call, Outcome, Resource};
+use super::{CallOutcome, CallResource, RecordedCall};
 
 /// Everything under way.
 #[derive(Default)]
@@ -21,7 +21,7 @@ struct State {
 
 struct Begun {
     client: String,
-    resource: Resource,
+    resource: CallResource,
     operation: &'static str,
     input: Value,
     at: Duration,
@@ -32,7 +32,7 @@ impl UnderWay {
     pub fn call(
         &self,
         client: &str,
-        resource: Resource,
+        resource: CallResource,
         operation: &'static str,
         input: &Value,
         at: Duration,
@@ -40,9 +40,9 @@ impl UnderWay {
         let mut state = self.0.lock();
         state.next += 1;
         let number = state.next;
-        let begun =
+        let started =
             Begun { client: client.to_owned(), resource, operation, input: input.clone(), at };
-        state.calls.insert(number, begun);
+        state.calls.insert(number, started);
         number
     }
 
@@ -52,8 +52,8 @@ impl UnderWay {
     }
 
     /// What a client's workload is doing now.
-    pub fn phase(&self, client: &str, what: String) {
-        self.0.lock().workloads.insert(client.to_owned(), what);
+    pub fn phase(&self, client: &str, description: String) {
+        self.0.lock().workloads.insert(client.to_owned(), description);
     }
 
     /// A client's workload is at its end.
@@ -65,10 +65,10 @@ impl UnderWay {
     pub fn lines(&self) -> String {
         let state = self.0.lock();
         let mut lines = String::new();
-        for (client, what) in &state.workloads {
-            lines += &format!("\n    {client}: {what}");
+        for (client, description) in &state.workloads {
+            lines += &format!("\n    {client}: {description}");
             for call in state.calls.values().filter(|call| call.client == *client) {
-                let Begun { resource: Resource { label, .. }, operation, input, at, .. } = call;
+                let Begun { resource: CallResource { label, .. }, operation, input, at, .. } = call;
                 let since = at.as_secs_f64();
                 lines += &format!("\n        since {since:.3} s: {operation} {label} {input}");
             }
@@ -77,18 +77,18 @@ impl UnderWay {
     }
 
     /// The calls that a run has cut off at its end. Nobody knows what became of them.
-    pub(super) fn cut_off(&self, at: Duration) -> Vec<Call> {
+    pub(super) fn unfinished_calls(&self, at: Duration) -> Vec<RecordedCall> {
         let calls = std::mem::take(&mut self.0.lock().calls);
-        let calls = calls.into_values().map(|begun| Call {
+        let calls = calls.into_values().map(|started| RecordedCall {
             number: 0,
-            client: begun.client,
-            resource: begun.resource,
-            operation: begun.operation,
-            began: begun.at,
+            client: started.client,
+            resource: started.resource,
+            operation: started.operation,
+            began: started.at,
             ended: at,
             attempts: 1,
-            input: begun.input,
-            outcome: Outcome::Unknown("the run has ended".to_owned()),
+            input: started.input,
+            outcome: CallOutcome::Unknown("the run has ended".to_owned()),
         });
         calls.collect()
     }

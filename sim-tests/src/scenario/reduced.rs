@@ -11,7 +11,7 @@ use super::Scenario;
 
 /// What is left of a scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cut {
+pub struct ReducedScenario {
     /// Only these occurrences of faults, if given.
     pub only: Option<Vec<usize>>,
     /// Only these clients, if given.
@@ -23,14 +23,14 @@ pub struct Cut {
 impl Scenario {
     /// The same with less in it.
     #[must_use]
-    pub fn cut(mut self, cut: &Cut) -> Scenario {
-        if let Some(only) = &cut.only {
+    pub fn reduce(mut self, reduce: &ReducedScenario) -> Scenario {
+        if let Some(only) = &reduce.only {
             self.schedule.retain(|occurrence| only.contains(&occurrence.number));
         }
-        if let Some(clients) = &cut.clients {
+        if let Some(clients) = &reduce.clients {
             self.clients.retain(|client| clients.contains(&client.number));
         }
-        if let Some(load_s) = cut.load_s {
+        if let Some(load_s) = reduce.load_s {
             self.load_end = self.load_end.min(self.begin + Duration::from_secs(load_s));
             self.deadline = self.end();
             let load_end = self.load_end;
@@ -44,7 +44,7 @@ impl Scenario {
 }
 
 /// As flags of the command line, each with a space before it.
-impl fmt::Display for Cut {
+impl fmt::Display for ReducedScenario {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let lists = [("only", &self.only), ("clients", &self.clients)];
         for (name, list) in lists {
@@ -69,8 +69,9 @@ mod tests {
     fn what_is_left_is_as_it_was() {
         let whole = Scenario::draw(1);
         assert!(whole.schedule.len() > 2 && whole.clients.len() > 2);
-        let cut = Cut { only: Some(vec![0, 2]), clients: Some(vec![1, 2]), load_s: None };
-        let left = whole.clone().cut(&cut);
+        let reduce =
+            ReducedScenario { only: Some(vec![0, 2]), clients: Some(vec![1, 2]), load_s: None };
+        let left = whole.clone().reduce(&reduce);
         let numbers: Vec<usize> = left.schedule.iter().map(|o| o.number).collect();
         assert_eq!(numbers, [0, 2]);
         assert_eq!(left.schedule[1].rng.seed(), whole.schedule[2].rng.seed());
@@ -81,14 +82,15 @@ mod tests {
 
     #[test]
     fn a_shorter_load_ends_faults_with_it() {
-        let cut = Cut { load_s: Some(5), ..Cut::default() };
-        let left = Scenario::draw(1).cut(&cut);
+        let reduce = ReducedScenario { load_s: Some(5), ..ReducedScenario::default() };
+        let left = Scenario::draw(1).reduce(&reduce);
         assert!(left.schedule.iter().all(|o| o.until <= left.load_end));
     }
 
     #[test]
     fn flags() {
-        let cut = Cut { only: Some(vec![]), clients: Some(vec![0, 3]), load_s: Some(7) };
-        assert_eq!(cut.to_string(), " --only --clients 0,3 --load 7");
+        let reduce =
+            ReducedScenario { only: Some(vec![]), clients: Some(vec![0, 3]), load_s: Some(7) };
+        assert_eq!(reduce.to_string(), " --only --clients 0,3 --load 7");
     }
 }

@@ -10,7 +10,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use raft::command::queue::{
-    Acknowledge, Configure, Delivered, QueueAnswer, QueueOp, Receive, Received,
+    AcknowledgeOutbox, ConfigureQueue, DeliveredMessage, QueueAnswer, QueueOp, ReceiveMessages,
+    ReceivedMessages,
 };
 use raft::env::{Clock, Env, Uptime};
 use raft::group::Group;
@@ -28,24 +29,24 @@ const VISIBILITY_MS: u64 = 30_000;
 
 /// A time in milliseconds that the test moves by hand.
 #[derive(Default)]
-struct Hand(AtomicU64);
+struct ManualTime(AtomicU64);
 
-impl Hand {
+impl ManualTime {
     fn add(&self, ms: u64) {
         self.0.fetch_add(ms, Ordering::SeqCst);
     }
 }
 
-impl Clock for Hand {
+impl Clock for ManualTime {
     fn now(&self) -> Millis {
         Millis(self.0.load(Ordering::SeqCst))
     }
 }
 
 /// The real uptime, which keeps leases working, plus an offset that the test moves by hand.
-struct Passing(Arc<dyn Uptime>, Arc<Hand>);
+struct OffsetUptime(Arc<dyn Uptime>, Arc<ManualTime>);
 
-impl Uptime for Passing {
+impl Uptime for OffsetUptime {
     fn uptime(&self) -> Duration {
         self.0.uptime() + Duration::from_millis(self.1.now().0)
     }
@@ -54,8 +55,8 @@ impl Uptime for Passing {
 struct World {
     dir: tempfile::TempDir,
     store: Arc<MemoryStore>,
-    clock: Arc<Hand>,
-    passed: Arc<Hand>,
+    clock: Arc<ManualTime>,
+    passed: Arc<ManualTime>,
 }
 
 impl World {
@@ -63,7 +64,7 @@ impl World {
         World {
             dir: tempfile::tempdir().unwrap(),
             store: Arc::default(),
-            clock: Arc::new(Hand(AtomicU64::new(NOW))),
+            clock: Arc::new(ManualTime(AtomicU64::new(NOW))),
             passed: Arc::default(),
         }
     }
@@ -72,7 +73,7 @@ impl World {
         let real = Env::real().unwrap();
         let env = Env {
             clock: self.clock.clone(),
-            uptime: Arc::new(Passing(real.uptime.clone(), self.passed.clone())),
+            uptime: Arc::new(OffsetUptime(real.uptime.clone(), self.passed.clone())),
             ..real
         };
         start_in(env, self.dir.path(), self.store.clone(), options())
@@ -91,21 +92,22 @@ fn latest(group: &Group) -> u64 {
 
 /// Proposes a command without any effect, which stamps the group with the current time.
 async fn tick(group: &Group) {
-    propose(group, QueueOp::Acknowledge(Acknowledge::default())).await;
+    propose(group, QueueOp::Acknowledge(AcknowledgeOutbox::default())).await;
 }
 
-async fn receive(group: &Group) -> Vec<Delivered> {
-    let receive = Receive { max: 10, visibility_ms: VISIBILITY_MS, ..Receive::default() };
+async fn receive(group: &Group) -> Vec<DeliveredMessage> {
+    let receive =
+        ReceiveMessages { max: 10, visibility_ms: VISIBILITY_MS, ..ReceiveMessages::default() };
     match propose(group, QueueOp::Receive(receive)).await {
-        QueueAnswer::Received(Received { messages }) => messages,
+        QueueAnswer::Received(ReceivedMessages { messages }) => messages,
         other => panic!("{other:?}"),
     }
 }
 
 /// Opens a queue, and stamps one of its entries 400 days ahead.
-async fn poisoned(world: &World, groups: &Arc<Groups>) -> Arc<Group> {
+async fn open_ahead(world: &World, groups: &Arc<Groups>) -> Arc<Group> {
     let group = open(groups, 1).await;
-    let configure = Configure { version: 1, retention_ms: DAY, ..Configure::default() };
+    let configure = ConfigureQueue { version: 1, retention_ms: DAY, ..ConfigureQueue::default() };
     propose(&group, QueueOp::Configure(configure)).await;
     world.clock.add(AHEAD);
     tick(&group).await;
@@ -118,7 +120,7 @@ async fn poisoned(world: &World, groups: &Arc<Groups>) -> Arc<Group> {
 async fn a_group_that_is_ahead_goes_on_and_loses_nothing() {
     let world = World::new();
     let groups = world.start();
-    let group = poisoned(&world, &groups).await;
+    let group = open_ahead(&world, &groups).await;
     send(&group, 10).await;
     assert_eq!(receive(&group).await.len(), 1);
     let begun = latest(&group);
@@ -149,7 +151,7 @@ async fn a_group_that_is_ahead_goes_on_and_loses_nothing() {
 async fn it_goes_on_from_the_last_stamp_after_a_restart() {
     let world = World::new();
     let groups = world.start();
-    let group = poisoned(&world, &groups).await;
+    let group = open_ahead(&world, &groups).await;
     tick(&group).await;
     world.pass(10_000);
     tick(&group).await;

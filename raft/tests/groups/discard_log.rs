@@ -16,15 +16,15 @@ use bytes::Bytes;
 use raft::env::real::StdDisk;
 use raft::env::{Disk, DiskFile};
 use raft::group::Group;
-use raft::groups::{Groups, InitialMembers, Origin};
+use raft::groups::{Groups, InitialMembers, ReplicaOrigin};
 use raft::machine::MachineKind;
-use raft::quarantine::Cause;
+use raft::quarantine::QuarantineCause;
 use raft::store::MemoryStore;
 use raft::types::GroupId;
 use raft::wal::{GroupLog, LogSpace};
 
 use crate::groups::cluster::{
-    GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
+    GROUP, NODES, TestNode, caught_up, connect_all, open, open_led, start, start_in, stop,
 };
 use crate::groups::node::{TICK, TIMEOUT, configure, options, send};
 use crate::groups::simulated;
@@ -36,9 +36,9 @@ const SENDS: usize = 200;
 /// The real disk, with a switch that makes the creation of WAL and quarantine files fail for lack
 /// of space.
 #[derive(Clone, Default)]
-struct Filling(Arc<AtomicBool>);
+struct FillableDisk(Arc<AtomicBool>);
 
-impl Disk for Filling {
+impl Disk for FillableDisk {
     fn open(&self, path: &Path, create: bool) -> io::Result<Arc<dyn DiskFile>> {
         let is_new = path.extension().is_some_and(|end| end == "new");
         if create && is_new && self.0.load(Ordering::SeqCst) {
@@ -70,22 +70,22 @@ impl Disk for Filling {
 }
 
 /// The storage of three nodes. The test can fill the third node's disk.
-struct Three {
-    disk: Filling,
+struct ThreeNodes {
+    disk: FillableDisk,
     dirs: [tempfile::TempDir; 3],
     store: Arc<MemoryStore>,
 }
 
-impl Three {
-    fn new() -> Three {
-        Three {
-            disk: Filling::default(),
+impl ThreeNodes {
+    fn new() -> ThreeNodes {
+        ThreeNodes {
+            disk: FillableDisk::default(),
             dirs: NODES.map(|_| tempfile::tempdir().unwrap()),
             store: Arc::default(),
         }
     }
 
-    async fn third(&self) -> Node {
+    async fn third(&self) -> TestNode {
         let mut env = simulated::env();
         env.disk = Arc::new(self.disk.clone());
         start_in(env, NODES[2], self.dirs[2].path(), self.store.clone(), options()).await
@@ -94,8 +94,10 @@ impl Three {
 
 /// Opens a second group, whose only member is the third node.
 async fn open_other(groups: &Arc<Groups>) -> Arc<Group> {
-    let origin =
-        Origin::Bootstrap(InitialMembers { members: BTreeSet::from([NODES[2]]), first: true });
+    let origin = ReplicaOrigin::Bootstrap(InitialMembers {
+        members: BTreeSet::from([NODES[2]]),
+        first: true,
+    });
     let opened = groups.open(OTHER, MachineKind::Queue, &[NODES[2]], None, origin);
     let group = opened.await.unwrap();
     let leads = async {
@@ -112,7 +114,7 @@ async fn open_other(groups: &Arc<Groups>) -> Arc<Group> {
 
 /// Sends to the other group until the quarantined replica's log is discarded. Then checks that many
 /// more sends succeed.
-async fn makes_way(third: &Node, log: &GroupLog, other: &Group) {
+async fn send_until_discarded(third: &TestNode, log: &GroupLog, other: &Group) {
     let discard_log = async {
         // A peer that answers too slowly is queried again in the next pass. The other group's
         // purges also free space, so the sends must go on.
@@ -133,13 +135,18 @@ async fn makes_way(third: &Node, log: &GroupLog, other: &Group) {
 
 /// Restarts the third node. Its replica must still have its vote, and must not open before it has
 /// fetched a snapshot.
-async fn comes_back(three: &Three, others: [&Node; 2], vote: Option<Bytes>, leader: &Group) {
+async fn restart_and_recover(
+    three: &ThreeNodes,
+    others: [&TestNode; 2],
+    vote: Option<Bytes>,
+    leader: &Group,
+) {
     let third = three.third().await;
     assert_eq!(third.groups.wal().group(GROUP).vote(), vote);
     assert!(third.groups.retry(GROUP, false).is_some());
     let rejected = open(&third).await.err();
     assert!(matches!(rejected, Some(raft::group::OpenError::NoState(GROUP))), "{rejected:?}");
-    introduce(&[others[0], others[1], &third]);
+    connect_all(&[others[0], others[1], &third]);
     let replica = open(&third).await.unwrap();
     caught_up(&replica, leader, 6).await;
     send(leader, 1_000).await;
@@ -149,12 +156,12 @@ async fn comes_back(three: &Three, others: [&Node; 2], vote: Option<Bytes>, lead
 
 #[tokio::test(start_paused = true)]
 async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_went_on() {
-    let three = Three::new();
+    let three = ThreeNodes::new();
     let store = || Arc::new(MemoryStore::default());
     let one = start(NODES[0], three.dirs[0].path(), store()).await;
     let two = start(NODES[1], three.dirs[1].path(), store()).await;
     let third = three.third().await;
-    introduce(&[&one, &two, &third]);
+    connect_all(&[&one, &two, &third]);
     let [leader, _second, replica] = open_led([&one, &two, &third]).await;
     configure(&leader).await;
     for _ in 0..5 {
@@ -167,7 +174,7 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
     drop(replica);
     third.groups.handle_faults().await.unwrap();
     let quarantine = third.groups.quarantine_of(GROUP).unwrap();
-    assert_eq!(quarantine.broken.cause, Cause::Entry);
+    assert_eq!(quarantine.broken.cause, QuarantineCause::Entry);
     let (log, other) = (third.groups.wal().group(GROUP), open_other(&third.groups).await);
     let (had, vote) = (log.range(), log.vote());
     assert!(!had.is_empty() && vote.is_some());
@@ -188,16 +195,16 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
 
     // The other replicas advance, so the log is discarded and the node's other group can write.
     send(&leader, 1_000).await;
-    makes_way(&third, &log, &other).await;
+    send_until_discarded(&third, &log, &other).await;
     let quarantine = third.groups.quarantine_of(GROUP).unwrap();
     let reason = quarantine.broken.reason;
     assert!(reason.contains("a reader panics") && reason.contains("had no space"), "{reason}");
     drop(other);
 
     // Only the others now have what the replica acknowledged, so it reports those entries as lost.
-    let lost = third.groups.assess(GROUP, MachineKind::Queue).await.unwrap();
-    assert_eq!(lost, [raft::group::Loss::Checkpoint(0..had.end)]);
+    let lost = third.groups.assess_losses(GROUP, MachineKind::Queue).await.unwrap();
+    assert_eq!(lost, [raft::group::ReplicaLoss::Checkpoint(0..had.end)]);
 
     stop(third).await;
-    comes_back(&three, [&one, &two], vote, &leader).await;
+    restart_and_recover(&three, [&one, &two], vote, &leader).await;
 }

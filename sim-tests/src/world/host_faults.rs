@@ -8,29 +8,29 @@ use std::time::Duration;
 use parking_lot::Mutex;
 
 use super::bit_rot::BitRot;
-use super::pages::Pages;
+use super::pages::HostPages;
 
 /// Where a process ends within a step of its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Ending {
+pub(crate) enum CrashPoint {
     /// After so many more calls that change the disk.
     AfterCalls(u64),
     /// Before it writes the first batch of the next segment.
     AtSegment,
 }
 
-impl fmt::Display for Ending {
+impl fmt::Display for CrashPoint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Ending::AfterCalls(calls) => write!(f, "after {calls} calls of its disk"),
-            Ending::AtSegment => write!(f, "where its log goes on to another segment"),
+            CrashPoint::AfterCalls(calls) => write!(f, "after {calls} calls of its disk"),
+            CrashPoint::AtSegment => write!(f, "where its log goes on to another segment"),
         }
     }
 }
 
 /// The dials of one host. They stay as they are when it dies.
 #[derive(Debug, Default)]
-pub struct Dials {
+pub struct HostFaults {
     clock_offset_ms: AtomicI64,
     /// How far all clocks were set forward together.
     pub(super) clock_steps_ms: AtomicU64,
@@ -41,16 +41,16 @@ pub struct Dials {
     disk_is_nearly_full: AtomicBool,
     sync_fails: AtomicBool,
     next_sync_fails: AtomicBool,
-    ending: Mutex<Option<Ending>>,
+    crash_point: Mutex<Option<CrashPoint>>,
     /// The process has ended within a call of its disk, and all that comes after it fails.
     has_ended: AtomicBool,
     /// The disk has rejected something in this life, in a way that ends a process.
     has_failed: AtomicBool,
-    pub(super) pages: Mutex<Pages>,
+    pub(super) pages: Mutex<HostPages>,
     pub(crate) bit_rot: Mutex<BitRot>,
 }
 
-impl Dials {
+impl HostFaults {
     /// What the host's clock would show without a fault.
     pub(super) fn correct_time(&self) -> Duration {
         let steps = Duration::from_millis(self.clock_steps_ms.load(Ordering::Relaxed));
@@ -114,13 +114,13 @@ impl Dials {
     }
 
     /// Has the process end within a call of its disk, or not any more.
-    pub(crate) fn set_ending(&self, ending: Option<Ending>) {
-        *self.ending.lock() = ending;
+    pub(crate) fn set_crash_point(&self, crash_point: Option<CrashPoint>) {
+        *self.crash_point.lock() = crash_point;
     }
 
     /// Another process begins; the disk works for it.
-    pub(super) fn begin_life(&self) {
-        self.set_ending(None);
+    pub(super) fn begin_incarnation(&self) {
+        self.set_crash_point(None);
         self.has_ended.store(false, Ordering::Relaxed);
         self.has_failed.store(false, Ordering::Relaxed);
     }
@@ -158,17 +158,17 @@ impl Dials {
     /// To be called before each change of the disk; `is_new_segment` says that it is the first
     /// batch of one.
     pub(super) fn change(&self, is_new_segment: bool) -> io::Result<()> {
-        let mut ending = self.ending.lock();
-        let ends = match &mut *ending {
-            Some(Ending::AfterCalls(left)) => {
+        let mut crash_point = self.crash_point.lock();
+        let ends = match &mut *crash_point {
+            Some(CrashPoint::AfterCalls(left)) => {
                 *left = left.saturating_sub(1);
                 *left == 0
             }
-            Some(Ending::AtSegment) => is_new_segment,
+            Some(CrashPoint::AtSegment) => is_new_segment,
             None => false,
         };
         if ends {
-            *ending = None;
+            *crash_point = None;
             self.has_ended.store(true, Ordering::Relaxed);
         }
         if self.has_ended.load(Ordering::Relaxed) {

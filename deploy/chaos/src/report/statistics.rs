@@ -3,22 +3,22 @@
 
 use std::collections::BTreeMap;
 
-use sim_tests::history::{Call, Outcome};
+use sim_tests::history::{CallOutcome, RecordedCall};
 
-use crate::journal::Event;
-use crate::judge::{Judged, successes};
+use crate::journal::ChaosEvent;
+use crate::judge::{JudgedRun, successes};
 
 /// After a fault was healed, so long its cost still counts as its own.
 const AFTERMATH_S: f64 = 5.0;
 
 /// A run in numbers. All times are seconds since the clients began.
-pub struct Numbers {
+pub struct RunStatistics {
     /// One for each second.
-    pub seconds: Vec<Second>,
+    pub seconds: Vec<SecondStatistics>,
     /// Faults that happened.
-    pub spans: Vec<Span>,
+    pub spans: Vec<FaultSpan>,
     /// By kind of fault.
-    pub kinds: BTreeMap<String, Kind>,
+    pub kinds: BTreeMap<String, FaultKindStatistics>,
     /// The longest time without a successful send to any one queue while nothing was wrong.
     pub quiet_gap: f64,
     /// When the load ended.
@@ -29,7 +29,7 @@ pub struct Numbers {
 
 /// One second.
 #[derive(Clone, Debug, Default)]
-pub struct Second {
+pub struct SecondStatistics {
     /// Calls that ended with success.
     pub done: usize,
     /// Calls that clients gave up.
@@ -40,17 +40,17 @@ pub struct Second {
 
 /// A fault.
 #[derive(Clone, Debug)]
-pub struct Span {
+pub struct FaultSpan {
     /// Its number.
     pub fault: usize,
     /// Its kind.
     pub kind: String,
     /// What was done.
-    pub what: String,
+    pub description: String,
     /// When it began.
-    pub begun: f64,
+    pub started: f64,
     /// When it was over.
-    pub over: f64,
+    pub ended: f64,
     /// When all was healed, or the end.
     pub healed: f64,
     /// The longest time without a successful send to one of the queues whose leaders it hit.
@@ -63,7 +63,7 @@ pub struct Span {
 
 /// All faults of a kind.
 #[derive(Clone, Debug, Default)]
-pub struct Kind {
+pub struct FaultKindStatistics {
     /// How often it happened.
     pub times: usize,
     /// Gaps of the queues whose leaders were hit, an occurrence each.
@@ -74,33 +74,33 @@ pub struct Kind {
     pub failed: usize,
 }
 
-impl Numbers {
+impl RunStatistics {
     /// The numbers of a run.
-    pub fn of(judged: &Judged) -> Numbers {
+    pub fn compute(judged: &JudgedRun) -> RunStatistics {
         let load_end = judged.plan.load_ms as f64 / 1000.0;
-        let successes = successes(&judged.plan, &judged.seen);
+        let successes = successes(&judged.plan, &judged.recorded);
         let mut spans = spans(judged);
         for at in 0..spans.len() {
-            let next = spans.get(at + 1).map_or(f64::MAX, |next| next.begun);
-            let to = (spans[at].healed + AFTERMATH_S).min(next.max(spans[at].over)).min(load_end);
+            let next = spans.get(at + 1).map_or(f64::MAX, |next| next.started);
+            let to = (spans[at].healed + AFTERMATH_S).min(next.max(spans[at].ended)).min(load_end);
             let hit = hit(judged, spans[at].fault);
             let gap = |of: &dyn Fn(&str) -> bool| {
                 let queues = successes.iter().filter(|(queue, _)| of(queue));
                 queues
-                    .map(|(_, times)| longest(times, spans[at].begun, to, load_end))
+                    .map(|(_, times)| longest(times, spans[at].started, to, load_end))
                     .reduce(f64::max)
             };
             let gaps = (gap(&|queue| hit.contains(&queue)), gap(&|queue| !hit.contains(&queue)));
-            let failed = judged.seen.history.0.iter().filter(|call| {
+            let failed = judged.recorded.history.0.iter().filter(|call| {
                 let ended = call.ended.as_secs_f64();
                 let is_steady = judged.plan.steady.contains(&call.resource.label);
-                is_steady && is_failed(call) && ended >= spans[at].begun && ended < to
+                is_steady && is_failed(call) && ended >= spans[at].started && ended < to
             });
             let failed = failed.count();
             (spans[at].hit_gap, spans[at].other_gap) = gaps;
             spans[at].failed = failed;
         }
-        Numbers {
+        RunStatistics {
             seconds: seconds(judged),
             kinds: kinds(&spans),
             quiet_gap: quiet_gap(&successes, &spans, load_end),
@@ -111,8 +111,8 @@ impl Numbers {
     }
 }
 
-fn is_failed(call: &Call) -> bool {
-    matches!(call.outcome, Outcome::Unknown(_))
+fn is_failed(call: &RecordedCall) -> bool {
+    matches!(call.outcome, CallOutcome::Unknown(_))
 }
 
 /// The longest time between two successes that overlaps a span; after the last one comes the end of
@@ -126,9 +126,9 @@ fn longest(times: &[f64], from: f64, to: f64, load_end: f64) -> f64 {
     overlapping.map(|(before, after)| after - before).fold(0.0, f64::max)
 }
 
-fn quiet_gap(successes: &BTreeMap<&str, Vec<f64>>, spans: &[Span], load_end: f64) -> f64 {
+fn quiet_gap(successes: &BTreeMap<&str, Vec<f64>>, spans: &[FaultSpan], load_end: f64) -> f64 {
     let busy = |from: f64, to: f64| {
-        spans.iter().any(|span| span.begun < to && span.healed + AFTERMATH_S > from)
+        spans.iter().any(|span| span.started < to && span.healed + AFTERMATH_S > from)
     };
     let mut longest = 0.0;
     for times in successes.values() {
@@ -139,31 +139,34 @@ fn quiet_gap(successes: &BTreeMap<&str, Vec<f64>>, spans: &[Span], load_end: f64
     longest
 }
 
-fn hit(judged: &Judged, number: usize) -> Vec<&str> {
+fn hit(judged: &JudgedRun, number: usize) -> Vec<&str> {
     let events = judged.events.iter().filter_map(|entry| match &entry.event {
-        Event::Begun { fault, hit, .. } if *fault == number => Some(hit),
+        ChaosEvent::Begun { fault, hit, .. } if *fault == number => Some(hit),
         _ => None,
     });
     events.flatten().map(String::as_str).collect()
 }
 
-fn spans(judged: &Judged) -> Vec<Span> {
-    let end = judged.seen.history.0.iter().map(|call| call.ended.as_secs_f64()).fold(0.0, f64::max);
-    let mut spans: Vec<Span> = Vec::new();
+fn spans(judged: &JudgedRun) -> Vec<FaultSpan> {
+    let end =
+        judged.recorded.history.0.iter().map(|call| call.ended.as_secs_f64()).fold(0.0, f64::max);
+    let mut spans: Vec<FaultSpan> = Vec::new();
     for entry in &judged.events {
-        let at = (entry.unix_ms as f64 - judged.seen.began_unix_ms as f64) / 1000.0;
+        let at = (entry.unix_ms as f64 - judged.recorded.began_unix_ms as f64) / 1000.0;
         match &entry.event {
-            Event::Over { fault } => of_number(&mut spans, *fault).for_each(|span| span.over = at),
-            Event::Healed { fault } => of_number(&mut spans, *fault).for_each(|span| {
+            ChaosEvent::Over { fault } => {
+                of_number(&mut spans, *fault).for_each(|span| span.ended = at)
+            }
+            ChaosEvent::Healed { fault } => of_number(&mut spans, *fault).for_each(|span| {
                 span.healed = at;
-                span.over = span.over.min(at);
+                span.ended = span.ended.min(at);
             }),
-            Event::Begun { fault, kind, what, .. } => spans.push(Span {
+            ChaosEvent::Begun { fault, kind, what: description, .. } => spans.push(FaultSpan {
                 fault: *fault,
                 kind: kind.clone(),
-                what: what.clone(),
-                begun: at,
-                over: end,
+                description: description.clone(),
+                started: at,
+                ended: end,
                 healed: end,
                 hit_gap: None,
                 other_gap: None,
@@ -175,12 +178,12 @@ fn spans(judged: &Judged) -> Vec<Span> {
     spans
 }
 
-fn of_number(spans: &mut [Span], fault: usize) -> impl Iterator<Item = &mut Span> {
+fn of_number(spans: &mut [FaultSpan], fault: usize) -> impl Iterator<Item = &mut FaultSpan> {
     spans.iter_mut().filter(move |span| span.fault == fault)
 }
 
-fn kinds(spans: &[Span]) -> BTreeMap<String, Kind> {
-    let mut kinds: BTreeMap<String, Kind> = BTreeMap::new();
+fn kinds(spans: &[FaultSpan]) -> BTreeMap<String, FaultKindStatistics> {
+    let mut kinds: BTreeMap<String, FaultKindStatistics> = BTreeMap::new();
     for span in spans {
         let kind = kinds.entry(span.kind.clone()).or_default();
         kind.times += 1;
@@ -195,19 +198,19 @@ fn kinds(spans: &[Span]) -> BTreeMap<String, Kind> {
     kinds
 }
 
-fn seconds(judged: &Judged) -> Vec<Second> {
-    let mut seconds: Vec<Second> = Vec::new();
+fn seconds(judged: &JudgedRun) -> Vec<SecondStatistics> {
+    let mut seconds: Vec<SecondStatistics> = Vec::new();
     let mut latencies: Vec<Vec<f64>> = Vec::new();
-    for call in &judged.seen.history.0 {
+    for call in &judged.recorded.history.0 {
         let at = call.ended.as_secs() as usize;
         if seconds.len() <= at {
-            seconds.resize(at + 1, Second::default());
+            seconds.resize(at + 1, SecondStatistics::default());
             latencies.resize(at + 1, Vec::new());
         }
         match call.outcome {
-            Outcome::Done(_) => seconds[at].done += 1,
-            Outcome::Unknown(_) => seconds[at].failed += 1,
-            Outcome::Rejected(_) => {}
+            CallOutcome::Done(_) => seconds[at].done += 1,
+            CallOutcome::Unknown(_) => seconds[at].failed += 1,
+            CallOutcome::Rejected(_) => {}
         }
         let is_steady =
             call.operation == "SendMessage" && judged.plan.steady.contains(&call.resource.label);
@@ -229,12 +232,12 @@ pub(super) fn percentile(sorted: &[f64], percent: usize) -> f64 {
     sorted.get(place).copied().unwrap_or_default()
 }
 
-fn calls(judged: &Judged) -> BTreeMap<&'static str, [usize; 3]> {
+fn calls(judged: &JudgedRun) -> BTreeMap<&'static str, [usize; 3]> {
     let mut calls: BTreeMap<&'static str, [usize; 3]> = BTreeMap::new();
-    for call in &judged.seen.history.0 {
+    for call in &judged.recorded.history.0 {
         let [made, rejected, failed] = calls.entry(call.operation).or_default();
         *made += 1;
-        *rejected += usize::from(matches!(call.outcome, Outcome::Rejected(_)));
+        *rejected += usize::from(matches!(call.outcome, CallOutcome::Rejected(_)));
         *failed += usize::from(is_failed(call));
     }
     calls

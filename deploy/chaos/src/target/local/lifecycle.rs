@@ -4,18 +4,18 @@ use std::time::Duration;
 
 use rustix::process::Signal;
 
-use super::Local;
+use super::LocalTarget;
 use crate::target::unsupported;
 
 /// How long a node may take to end when it is asked to.
-pub(super) const STOP_LIMIT: Duration = Duration::from_secs(30);
+pub(super) const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 
-impl Local {
+impl LocalTarget {
     pub(in crate::target) async fn kill(&self, node: u64) -> anyhow::Result<()> {
         let process = self.node(node)?;
         process.forget();
         process.signal(Signal::KILL);
-        process.gone().await;
+        process.wait_for_exit().await;
         Ok(())
     }
 
@@ -28,11 +28,13 @@ impl Local {
         let process = self.node(node)?;
         process.forget();
         process.signal(Signal::TERM);
-        if tokio::time::timeout(STOP_LIMIT, process.gone()).await.is_err() {
-            self.journal
-                .wrong("nodes end when asked", format!("node {node} has not after {STOP_LIMIT:?}"));
+        if tokio::time::timeout(STOP_TIMEOUT, process.wait_for_exit()).await.is_err() {
+            self.journal.add_violation(
+                "nodes end when asked",
+                format!("node {node} has not after {STOP_TIMEOUT:?}"),
+            );
             process.signal(Signal::KILL);
-            process.gone().await;
+            process.wait_for_exit().await;
         }
         Ok(())
     }

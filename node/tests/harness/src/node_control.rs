@@ -8,14 +8,14 @@ use std::time::Duration;
 use rustix::process::Signal;
 use serde_json::Value;
 
-use super::cluster::Cluster;
+use super::cluster::TestCluster;
 use super::poll;
-use super::process::{Process, Release, millrace_command};
+use super::process::{NodeProcess, Release, millrace_command};
 
 /// How long a restarted replica may take to have everything.
-const CATCH_UP_LIMIT: Duration = Duration::from_secs(60);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(60);
 
-impl Cluster {
+impl TestCluster {
     /// The data directory of node `i`.
     pub fn data(&self, i: usize) -> &Path {
         &self.nodes[i].data
@@ -43,10 +43,10 @@ impl Cluster {
 
     /// From its next start on, node `i` is started with what an operator was told, and its own
     /// ports.
-    pub fn start_as_told(&mut self, i: usize, arguments: &str) {
+    pub fn use_command_line(&mut self, i: usize, arguments: &str) {
         let data = self.nodes[i].data.display().to_string();
-        let told = arguments.replace("DIR", &data).replace("HOST", "127.0.0.1");
-        self.nodes[i].set_arguments(told.split(' '));
+        let expanded = arguments.replace("DIR", &data).replace("HOST", "127.0.0.1");
+        self.nodes[i].set_arguments(expanded.split(' '));
     }
 
     /// Where peers reach node `i`.
@@ -58,15 +58,15 @@ impl Cluster {
     /// all. None of them may run.
     pub fn move_ports(&mut self, by: u16) {
         for i in 0..self.nodes.len() {
-            assert!(!self.nodes[i].runs(), "node {} runs", i + 1);
+            assert!(!self.nodes[i].is_running(), "node {} runs", i + 1);
             let addresses = self.addresses_of(i, by);
             self.nodes[i].move_to(addresses);
         }
-        self.tell_seeds();
+        self.update_seeds();
     }
 
     /// From their next start on, all nodes know where all are.
-    pub(super) fn tell_seeds(&mut self) {
+    pub(super) fn update_seeds(&mut self) {
         let seeds: Vec<String> = self.nodes.iter().map(|node| node.peer.to_string()).collect();
         for node in &mut self.nodes {
             node.set_flag("--seeds", Some(&seeds.join(",")));
@@ -79,7 +79,7 @@ impl Cluster {
     }
 
     /// What node `i` answers to a GET of its admin port: the status and the text.
-    pub fn admin_says(&self, i: usize, path: &str) -> (u16, String) {
+    pub fn admin_get(&self, i: usize, path: &str) -> (u16, String) {
         let answer = super::raw(self.nodes[i].admin, "GET", path, &[], b"");
         let answer = answer.expect("the node listens");
         (answer.status, answer.body)
@@ -87,7 +87,7 @@ impl Cluster {
 
     /// The value of a metric without labels on node `i`.
     pub fn metric(&self, i: usize, name: &str) -> u64 {
-        let (_, page) = self.admin_says(i, "/metrics");
+        let (_, page) = self.admin_get(i, "/metrics");
         let value = page.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
         let value = value.unwrap_or_else(|| panic!("node {} has no metric {name}", i + 1));
         value.parse::<f64>().expect("a metric is a number") as u64
@@ -104,14 +104,14 @@ impl Cluster {
     }
 
     /// Waits until node `i` ends by itself.
-    pub fn await_end(&mut self, i: usize, limit: Duration) -> ExitStatus {
-        let ended = self.nodes[i].await_end(limit);
+    pub fn await_exit(&mut self, i: usize, limit: Duration) -> ExitStatus {
+        let ended = self.nodes[i].await_exit(limit);
         ended.unwrap_or_else(|reason| panic!("node {}: {reason}", i + 1))
     }
 
     /// Whether node `i` runs.
-    pub fn runs(&mut self, i: usize) -> bool {
-        self.nodes[i].runs()
+    pub fn is_running(&mut self, i: usize) -> bool {
+        self.nodes[i].is_running()
     }
 
     /// Whether node `i` says that it takes requests.
@@ -123,7 +123,7 @@ impl Cluster {
     pub fn await_listening(&self, i: usize) {
         let admin = self.nodes[i].admin;
         let connects = || std::net::TcpStream::connect(admin).ok().map(drop);
-        poll::until(CATCH_UP_LIMIT, "a node to listen", connects)
+        poll::until(CATCH_UP_TIMEOUT, "a node to listen", connects)
             .unwrap_or_else(|reason| panic!("{reason}"));
     }
 
@@ -233,27 +233,28 @@ impl Cluster {
             replica["queue"].as_str().is_some_and(|full| full.ends_with(&name))
                 && replica["applied"].as_u64() >= Some(entries)
         };
-        let what = format!("{partitions} partitions of {queue}");
-        let there = poll::until(CATCH_UP_LIMIT, &what, || {
+        let description = format!("{partitions} partitions of {queue}");
+        let reached = poll::until(CATCH_UP_TIMEOUT, &description, || {
             let mut nodes = (0..self.nodes.len()).filter_map(|i| self.replicas(i));
             nodes.find(|replicas| replicas.iter().filter(is_used).count() >= partitions)
         });
-        there.unwrap_or_else(|reason| panic!("{reason}"));
+        reached.unwrap_or_else(|reason| panic!("{reason}"));
     }
 
     /// Waits until so many receives wait at leaders, on all nodes together.
     pub fn await_waiting(&self, receives: u64) {
-        let there = poll::until(CATCH_UP_LIMIT, &format!("{receives} waiting receives"), || {
-            let on_nodes = self.nodes.iter().map(|node| {
-                let answer = super::raw(node.admin, "GET", "/metrics", &[], b"").ok()?;
-                let mut lines = answer.body.lines();
-                lines.find_map(|line| {
-                    line.strip_prefix("millrace_polls_waiting ")?.parse::<u64>().ok()
-                })
+        let reached =
+            poll::until(CATCH_UP_TIMEOUT, &format!("{receives} waiting receives"), || {
+                let on_nodes = self.nodes.iter().map(|node| {
+                    let answer = super::raw(node.admin, "GET", "/metrics", &[], b"").ok()?;
+                    let mut lines = answer.body.lines();
+                    lines.find_map(|line| {
+                        line.strip_prefix("millrace_polls_waiting ")?.parse::<u64>().ok()
+                    })
+                });
+                (on_nodes.sum::<Option<u64>>()? == receives).then_some(())
             });
-            (on_nodes.sum::<Option<u64>>()? == receives).then_some(())
-        });
-        there.unwrap_or_else(|reason| panic!("{reason}"));
+        reached.unwrap_or_else(|reason| panic!("{reason}"));
     }
 
     /// Waits until node `i` has a checkpoint of a queue's partition that covers at least `entries`.
@@ -280,8 +281,8 @@ impl Cluster {
         at_least: u64,
         replica: impl Fn() -> Option<Value>,
     ) {
-        let what = format!("node {}: {name} to be {at_least}", i + 1);
-        poll::until(CATCH_UP_LIMIT, &what, || {
+        let description = format!("node {}: {name} to be {at_least}", i + 1);
+        poll::until(CATCH_UP_TIMEOUT, &description, || {
             let index = replica()?[name].as_u64()?;
             (index >= at_least).then_some(())
         })
@@ -290,11 +291,11 @@ impl Cluster {
 
     /// Waits until every replica of the running nodes has applied all that the cluster knows.
     pub fn await_caught_up(&mut self) {
-        let running: Vec<bool> = self.nodes.iter_mut().map(Process::runs).collect();
-        let first = running.iter().position(|runs| *runs).expect("some node runs");
-        let expected = running.iter().filter(|runs| **runs).count();
+        let running: Vec<bool> = self.nodes.iter_mut().map(NodeProcess::is_running).collect();
+        let first = running.iter().position(|is_running| *is_running).expect("some node runs");
+        let expected = running.iter().filter(|is_running| **is_running).count();
         let mut last = Value::Null;
-        let caught_up = poll::until(CATCH_UP_LIMIT, "all replicas to catch up", || {
+        let caught_up = poll::until(CATCH_UP_TIMEOUT, "all replicas to catch up", || {
             last = self.status(first);
             let groups = last["groups"].as_array()?;
             let level = |group: &Value| {

@@ -12,8 +12,8 @@ use raft::env::Env;
 use raft::env::encryption::Cipher;
 use raft::groups::Groups;
 use raft::machine::MachineKind;
-use raft::planted::{Bug, POISON, plant};
-use raft::quarantine::Cause;
+use raft::planted::{POISON, PlantedBug, plant};
+use raft::quarantine::QuarantineCause;
 use raft::store::MemoryStore;
 use raft::types::GroupId;
 
@@ -26,7 +26,7 @@ const SENDS: usize = 200;
 
 /// Creates a replica with a vote, a purge mark and entries, and gets it quarantined. Returns the
 /// number of its messages.
-async fn broken(groups: &Arc<Groups>) -> u64 {
+async fn quarantine_replica(groups: &Arc<Groups>) -> u64 {
     let group = open(groups, BROKEN.0).await;
     configure(&group).await;
     let mut sent = 0;
@@ -39,19 +39,19 @@ async fn broken(groups: &Arc<Groups>) -> u64 {
     for _ in 0..5 {
         send(&group, 1_000).await;
     }
-    plant(Some(Bug::PoisonPanics));
+    plant(Some(PlantedBug::PoisonPanics));
     let poisoned = send_body(&group, POISON).await;
     assert!(poisoned.is_err(), "{poisoned:?}");
     drop(group);
     groups.handle_faults().await.unwrap();
     let quarantine = groups.quarantine_of(BROKEN).unwrap();
-    assert_eq!(quarantine.broken.cause, Cause::Entry);
+    assert_eq!(quarantine.broken.cause, QuarantineCause::Entry);
     // The count includes the poisoned message.
     sent + 6
 }
 
 /// Has another group write several times the WAL's budget. Returns the segments in use afterwards.
-async fn press(groups: &Arc<Groups>) -> u64 {
+async fn overfill_wal(groups: &Arc<Groups>) -> u64 {
     let other = open(groups, 2).await;
     if other.progress().applied < 3 {
         configure(&other).await;
@@ -77,9 +77,9 @@ async fn a_quarantined_log_pins_nothing_and_comes_back_whole() {
     let dir = tempfile::tempdir().unwrap();
     let store = Arc::new(MemoryStore::default());
     let groups = start(dir.path(), store.clone());
-    let sent = broken(&groups).await;
+    let sent = quarantine_replica(&groups).await;
     let budget = options().wal.live_segments_budget as u64;
-    let in_use = press(&groups).await;
+    let in_use = overfill_wal(&groups).await;
     assert!(in_use <= 2 * budget, "{in_use} segments are in use");
     assert!(file(dir.path()).exists() && !groups.wal().groups().contains(&BROKEN));
     assert!(groups.on_disk().await.unwrap().contains(&BROKEN));
@@ -91,7 +91,7 @@ async fn a_quarantined_log_pins_nothing_and_comes_back_whole() {
     assert!(groups.on_disk().await.unwrap().contains(&BROKEN));
     let had = groups.log_on_disk(BROKEN).await.unwrap().unwrap();
     assert!(!file(dir.path()).exists());
-    let in_use = press(&groups).await;
+    let in_use = overfill_wal(&groups).await;
     assert!(in_use <= 2 * budget && file(dir.path()).exists(), "{in_use}");
 
     // Once the bug is gone, the replica resumes where it stopped.
@@ -115,8 +115,8 @@ async fn a_quarantined_log_pins_nothing_and_comes_back_whole() {
 async fn a_damaged_file_keeps_the_replica_closed_and_says_why() {
     let dir = tempfile::tempdir().unwrap();
     let groups = start(dir.path(), Arc::new(MemoryStore::default()));
-    let sent = broken(&groups).await;
-    press(&groups).await;
+    let sent = quarantine_replica(&groups).await;
+    overfill_wal(&groups).await;
     plant(None);
     let bytes = std::fs::read(file(dir.path())).unwrap();
     for at in [3, 20, bytes.len() / 2, bytes.len() - 1] {
@@ -141,8 +141,8 @@ async fn a_damaged_file_keeps_the_replica_closed_and_says_why() {
 }
 
 async fn try_open(groups: &Arc<Groups>) -> String {
-    let origin = raft::groups::Origin::Learns;
-    let replicas = [groups.me()];
+    let origin = raft::groups::ReplicaOrigin::Learns;
+    let replicas = [groups.node_id()];
     let opened = groups.open(BROKEN, MachineKind::Queue, &replicas, None, origin);
     let rejected = opened.await.err();
     rejected.map(|error| error.to_string()).unwrap_or_default()
@@ -155,9 +155,9 @@ async fn a_key_encrypts_the_quarantine_and_the_evicted_log() {
         let env = Env { cipher, ..Env::real().unwrap() };
         let start = || start_in(env.clone(), dir.path(), store.clone(), options());
         let groups = start();
-        let sent = broken(&groups).await;
+        let sent = quarantine_replica(&groups).await;
         let quarantine = groups.quarantine_of(BROKEN).unwrap();
-        press(&groups).await;
+        overfill_wal(&groups).await;
         end(groups).await;
         for (name, secret) in [("1.log", POISON), ("1", quarantine.broken.reason.as_bytes())] {
             let bytes = std::fs::read(dir.path().join("quarantine").join(name)).unwrap();

@@ -13,7 +13,7 @@ use crate::admin::pb;
 const NAMED_MAX: usize = 10;
 
 /// A problem that makes `millrace status` fail.
-pub struct Trouble {
+pub struct StatusProblem {
     /// Its code in `GetCluster`.
     pub code: &'static str,
     /// One sentence.
@@ -23,9 +23,9 @@ pub struct Trouble {
 }
 
 /// The cluster's troubles, the most serious first.
-pub fn troubles(status: &pb::ClusterStatus) -> Vec<Trouble> {
+pub fn problems(status: &pb::ClusterStatus) -> Vec<StatusProblem> {
     let mut found = Vec::new();
-    let mut add = |code, summary, advice| found.push(Trouble { code, summary, advice });
+    let mut add = |code, summary, advice| found.push(StatusProblem { code, summary, advice });
     let unrepaired = BTreeSet::from_iter(status.nodes.iter().flat_map(|it| it.unrepaired.keys()));
     if !unrepaired.is_empty() {
         let named = Vec::from_iter(unrepaired.iter().take(NAMED_MAX).map(|id| format!("g{id}")));
@@ -92,9 +92,9 @@ pub fn describe_damage(status: &pb::ClusterStatus, damage: &pb::DamagedObject) -
 /// The troubles and the damaged objects as text. Empty if there are none.
 pub(super) fn advice(status: &pb::ClusterStatus) -> String {
     let mut text = String::new();
-    for trouble in troubles(status) {
-        let _ = writeln!(text, "\n{} {}", trouble.summary, trouble.advice);
-        if trouble.code == "TierDamaged" {
+    for problem in problems(status) {
+        let _ = writeln!(text, "\n{} {}", problem.summary, problem.advice);
+        if problem.code == "TierDamaged" {
             for damage in damaged_objects(status).into_iter().take(NAMED_MAX) {
                 let _ = writeln!(text, "  {}", describe_damage(status, damage));
             }

@@ -6,11 +6,11 @@
 use raft_machine::command::catalog::{CatalogAnswer, RejectionReason, ResourceRecord};
 use raft_machine::command::move_tasks::MoveTask;
 
-pub(super) fn tell(answer: CatalogAnswer) -> String {
+pub(super) fn format_answer(answer: CatalogAnswer) -> String {
     match answer {
         CatalogAnswer::Done(_) => "done".into(),
-        CatalogAnswer::Resource(queue) => tell_queue(&queue),
-        CatalogAnswer::MoveTask(task) => tell_task(&task),
+        CatalogAnswer::Resource(queue) => format_queue(&queue),
+        CatalogAnswer::MoveTask(task) => format_task(&task),
         CatalogAnswer::Node(node) => format!("node {}", node.node_id),
         CatalogAnswer::Rejected(rejection) => {
             let reason =
@@ -20,20 +20,20 @@ pub(super) fn tell(answer: CatalogAnswer) -> String {
     }
 }
 
-pub(super) fn tell_task(task: &MoveTask) -> String {
+pub(super) fn format_task(task: &MoveTask) -> String {
     let id = String::from_utf8_lossy(&task.id);
     let destination = task.destination.as_ref().map_or("its sources", |to| &to.name);
     let to_move = task.to_move().map_or("?".into(), |count| count.to_string());
-    let mut told = format!("{}: {id} to {destination} {:?}", task.number, task.status());
-    told += &format!(" moved {} of {to_move}", task.moved());
-    told += &format!(" started {} rate {}", task.started_ms, task.rate_max);
+    let mut output = format!("{}: {id} to {destination} {:?}", task.number, task.status());
+    output += &format!(" moved {} of {to_move}", task.moved());
+    output += &format!(" started {} rate {}", task.started_ms, task.rate_max);
     if !task.failure.is_empty() {
-        told += &format!(" failure {}", task.failure);
+        output += &format!(" failure {}", task.failure);
     }
-    told
+    output
 }
 
-pub(super) fn tell_queue(queue: &ResourceRecord) -> String {
+pub(super) fn format_queue(queue: &ResourceRecord) -> String {
     let name = queue.key.clone().unwrap_or_default().name;
     let attributes: Vec<String> =
         queue.attributes.iter().map(|(name, value)| format!("{name}={value}")).collect();

@@ -6,38 +6,38 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use node_core::keys::KeyError;
-use node_core::metrics::Page;
+use node_core::metrics::MetricsPage;
 use node_core::service::Backend;
-use node_core::service::destinations::{Numbered, TransferError};
-use node_core::workers::frame::{Need, Turn, Worker};
-use raft::command::video::{Notification, VideoCommand, VideoOp};
+use node_core::service::destinations::{NumberedMessage, TransferError};
+use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
+use raft::command::video::{FragmentNotification, VideoCommand, VideoOp};
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Wake;
+use raft::machine::WorkerWake;
 use serde::Serialize;
 
 use crate::metrics::NOTIFICATIONS;
 use crate::store::format_number;
-use crate::streams::Settings;
+use crate::streams::VideoStreamSettings;
 
 /// A notification has at most ten short tags, so a batch stays below 1 MiB.
 const BATCH_MAX: usize = 32;
 const BLOCKED_PAUSE: Duration = Duration::from_secs(1);
 
-pub(crate) struct Courier {
+pub(crate) struct FragmentNotifier {
     pub(crate) backend: Backend,
-    pub(crate) outcomes: Arc<Outcomes>,
+    pub(crate) outcomes: Arc<NotificationOutcomes>,
 }
 
 /// Counts of notifications.
 #[derive(Default)]
-pub(crate) struct Outcomes {
+pub(crate) struct NotificationOutcomes {
     published: AtomicU64,
     dropped: AtomicU64,
 }
 
-impl Outcomes {
-    pub(crate) fn collect(&self, page: &mut Page) {
+impl NotificationOutcomes {
+    pub(crate) fn collect(&self, page: &mut MetricsPage) {
         for (outcome, count) in [("ok", &self.published), ("failed", &self.dropped)] {
             page.counter(&NOTIFICATIONS, [outcome.into()], count.load(Ordering::Relaxed));
         }
@@ -55,27 +55,27 @@ struct Message<'a> {
     notification_payload: BTreeMap<String, String>,
 }
 
-impl Worker for Courier {
+impl Worker for FragmentNotifier {
     const NAME: &'static str = "video_notifications";
     const TURNS_MAX: usize = 64;
     const BYTES_MAX: usize = 0;
 
-    fn hears(wake: Wake) -> bool {
-        matches!(wake, Wake::NewLeader | Wake::Outbox)
+    fn wakes_on(wake: WorkerWake) -> bool {
+        matches!(wake, WorkerWake::NewLeader | WorkerWake::Outbox)
     }
 
     fn groups(&self) -> &Arc<Groups> {
         &self.backend.groups
     }
 
-    fn look(&self, group: &Group) -> Need {
+    fn check(&self, group: &Group) -> WorkNeed {
         match waiting(group, 1).is_empty() {
-            true => Need::Nothing,
-            false => Need::Turn,
+            true => WorkNeed::Nothing,
+            false => WorkNeed::Turn,
         }
     }
 
-    async fn work(&self, turn: &Turn) -> Option<Duration> {
+    async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {
         let group = self.groups().get(turn.group)?;
         let batch = waiting(&group, BATCH_MAX);
         let (last, count) = (batch.last()?.0, batch.len());
@@ -100,24 +100,24 @@ impl Worker for Courier {
     }
 }
 
-impl Courier {
+impl FragmentNotifier {
     /// Returns how many the topic rejected.
     async fn publish(
         &self,
         group: &Group,
-        batch: Vec<(u64, Notification)>,
+        batch: Vec<(u64, FragmentNotification)>,
     ) -> Result<usize, TransferError> {
         let (backend, catalog) = (&self.backend, &self.backend.catalog);
         // The producer's node may know newer settings than this one.
         let caught_up = catalog.catch_up(backend.limits.timeout).await;
         caught_up.map_err(|_| TransferError::Unavailable)?;
         let key = catalog.read(|c| c.group(group.id())?.resource.clone());
-        let stream = key.and_then(|key| catalog.resource_here::<Settings>(&key));
+        let stream = key.and_then(|key| catalog.local_resource::<VideoStreamSettings>(&key));
         let stream = stream.filter(|stream| stream.of_group(group.id()).is_some());
         let stream = stream.ok_or(TransferError::Missing)?;
         let topic = stream.topic().ok_or(TransferError::Missing)?;
         let (mut opener, mut messages) = (backend.sealer.opener(None, None), Vec::new());
-        for (number, Notification { fragment, mut details }) in batch {
+        for (number, FragmentNotification { fragment, mut details }) in batch {
             opener.open_text(&mut details).await?;
             let message = Message {
                 stream_arn: &stream.arn,
@@ -128,13 +128,13 @@ impl Courier {
                 notification_payload: serde_json::from_slice(&details).unwrap_or_default(),
             };
             let body = serde_json::to_vec(&message).unwrap_or_default().into();
-            messages.push(Numbered { number, body, trace: String::new() });
+            messages.push(NumberedMessage { number, body, trace: String::new() });
         }
         super::publish(backend, &stream, topic, &messages).await
     }
 }
 
-fn waiting(group: &Group, limit: usize) -> Vec<(u64, Notification)> {
+fn waiting(group: &Group, limit: usize) -> Vec<(u64, FragmentNotification)> {
     group.replica().read(|machine| {
         let all = machine.as_video().into_iter().flat_map(|video| video.notifications());
         all.take(limit).map(|(number, one)| (number, one.clone())).collect()

@@ -24,7 +24,7 @@ const RESTARTING_ADVICE: &str = "The job restarts until the cause is gone. An up
 
 /// What the rules know about a resource, apart from its members on the map.
 #[derive(Default)]
-pub(super) struct Signs {
+pub(super) struct HealthSignals {
     pub(super) now_ms: u64,
     /// The nodes that are missing from its groups without a majority.
     pub(super) lost_nodes: BTreeSet<NodeId>,
@@ -44,10 +44,10 @@ pub(super) struct Signs {
     pub(super) alarm: AlarmState,
 }
 
-type Rule = fn(&Resource, &Signs) -> Option<Verdict>;
+type Rule = fn(&Resource, &HealthSignals) -> Option<Verdict>;
 
 /// The verdict of the first rule that applies. Do not add a wildcard: a new kind needs rules.
-pub(super) fn judge(resource: &Resource, signs: &Signs) -> Option<Verdict> {
+pub(super) fn assess_health(resource: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     let rules: &[Rule] = match resource.kind {
         Kind::Queue => &[|_, signs| signs.diagnosis.clone()],
         Kind::Topic => &[unreachable, subscriptions_failing],
@@ -68,7 +68,7 @@ pub(super) fn judge(resource: &Resource, signs: &Signs) -> Option<Verdict> {
     rules.iter().find_map(|rule| rule(resource, signs))
 }
 
-fn unreachable(_: &Resource, signs: &Signs) -> Option<Verdict> {
+fn unreachable(_: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     no_majority_of(&signs.lost_nodes).or_else(|| {
         signs.is_unknown.then(|| Verdict {
             code: "Unknown".to_owned(),
@@ -80,13 +80,13 @@ fn unreachable(_: &Resource, signs: &Signs) -> Option<Verdict> {
     })
 }
 
-fn subscriptions_failing(topic: &Resource, signs: &Signs) -> Option<Verdict> {
+fn subscriptions_failing(topic: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     let failing = Some(signs.failing_subscriptions).filter(|count| *count > 0)?;
     let summary = format!("Messages do not reach {}.", counted(failing, "subscription"));
     Some(warning(topic, "SubscriptionFailing", summary, "show"))
 }
 
-fn throttled(resource: &Resource, signs: &Signs) -> Option<Verdict> {
+fn throttled(resource: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     let summary = match resource.kind {
         Kind::Stream => "Writes exceed the limit of a shard.",
         _ => "Invocations are throttled.",
@@ -94,7 +94,7 @@ fn throttled(resource: &Resource, signs: &Signs) -> Option<Verdict> {
     signs.is_throttled.then(|| warning(resource, "Throttled", summary.to_owned(), "show"))
 }
 
-fn silent(stream: &Resource, signs: &Signs) -> Option<Verdict> {
+fn silent(stream: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     let summary = match stream.last_fragment_time.map(|time| signs.now_ms.saturating_sub(time)) {
         Some(..SILENCE_MS) => return None,
         Some(silence_ms) => format!("No video has arrived for {}.", span(silence_ms)),
@@ -105,7 +105,7 @@ fn silent(stream: &Resource, signs: &Signs) -> Option<Verdict> {
 }
 
 /// The summary lacks the error's text, which not every caller may see.
-fn function_errors(function: &Resource, signs: &Signs) -> Option<Verdict> {
+fn function_errors(function: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     let (failed_ms, _) = signs.invocations.failed.as_ref()?;
     let ago_ms = signs.now_ms.saturating_sub(*failed_ms);
     let (subject, ms_max) = if *failed_ms >= signs.invocations.succeeded_ms {
@@ -118,7 +118,7 @@ fn function_errors(function: &Resource, signs: &Signs) -> Option<Verdict> {
 }
 
 /// The mapping's link has the error.
-fn mapping_failing(function: &Resource, signs: &Signs) -> Option<Verdict> {
+fn mapping_failing(function: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     signs.has_failing_mapping.then(|| {
         let summary = "The last attempt of an event source mapping failed.".to_owned();
         let command = Some("millrace function list".to_owned());
@@ -126,13 +126,13 @@ fn mapping_failing(function: &Resource, signs: &Signs) -> Option<Verdict> {
     })
 }
 
-fn lagging(reader: &Resource, signs: &Signs) -> Option<Verdict> {
+fn lagging(reader: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     let lag_ms = reader.lag_millis.filter(|_| signs.overdue_ms >= LAG_MS)?;
     Some(warning(reader, "Lagging", format!("It is {} behind.", span(lag_ms)), "show"))
 }
 
 /// The summary lacks the error's text, which not every caller may see.
-fn application_failing(application: &Resource, signs: &Signs) -> Option<Verdict> {
+fn application_failing(application: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     signs.error.as_ref()?;
     let verdict = |verb| warning(application, "Failing", "It has failed.".to_owned(), verb);
     if !signs.is_restarting {
@@ -142,11 +142,11 @@ fn application_failing(application: &Resource, signs: &Signs) -> Option<Verdict>
     Some(Verdict { severity: Severity::Critical, advice, ..verdict("logs") })
 }
 
-fn failing(resource: &Resource, signs: &Signs, code: &str) -> Option<Verdict> {
+fn failing(resource: &Resource, signs: &HealthSignals, code: &str) -> Option<Verdict> {
     Some(warning(resource, code, signs.error.clone()?, "show"))
 }
 
-fn alarm(alarm: &Resource, signs: &Signs) -> Option<Verdict> {
+fn alarm(alarm: &Resource, signs: &HealthSignals) -> Option<Verdict> {
     let (code, severity) = match signs.alarm {
         AlarmState::Quiet | AlarmState::ScalingIn => return None,
         // Alarms on idle resources often lack data. That is no trouble, but not healthy either.
@@ -190,15 +190,19 @@ mod tests {
 
     const NOW_MS: u64 = 1_000 * MINUTE_MS;
 
-    fn summary(resource: Resource, signs: Signs) -> Option<String> {
-        judge(&resource, &Signs { now_ms: NOW_MS, ..signs }).map(|verdict| verdict.summary)
+    fn summary(resource: Resource, signs: HealthSignals) -> Option<String> {
+        assess_health(&resource, &HealthSignals { now_ms: NOW_MS, ..signs })
+            .map(|verdict| verdict.summary)
     }
 
     #[test]
     fn a_camera_is_silent_after_a_minute() {
         let after = |ms: u64| {
             let (kind, last_fragment_time) = (Kind::VideoStream, Some(NOW_MS - ms));
-            summary(Resource { kind, last_fragment_time, ..Resource::default() }, Signs::default())
+            summary(
+                Resource { kind, last_fragment_time, ..Resource::default() },
+                HealthSignals::default(),
+            )
         };
         assert_eq!(after(59_000), None);
         assert_eq!(after(60_000).unwrap(), "No video has arrived for 60 seconds.");
@@ -212,7 +216,7 @@ mod tests {
                 failed: Some((NOW_MS - failure * MINUTE_MS, "secret".to_owned())),
             };
             let function = Resource { kind: Kind::Function, ..Resource::default() };
-            summary(function, Signs { invocations, ..Signs::default() })
+            summary(function, HealthSignals { invocations, ..HealthSignals::default() })
         };
         assert_eq!(minutes_ago(59, 100).unwrap(), "Its last invocation failed 59 minutes ago.");
         assert_eq!(minutes_ago(60, 100), None);
@@ -224,7 +228,7 @@ mod tests {
         for kind in [Kind::Function, Kind::DeliveryStream, Kind::Application] {
             let overdue = |overdue_ms| {
                 let reader = Resource { kind, lag_millis: Some(2 * LAG_MS), ..Resource::default() };
-                summary(reader, Signs { overdue_ms, ..Signs::default() })
+                summary(reader, HealthSignals { overdue_ms, ..HealthSignals::default() })
             };
             assert_eq!(overdue(LAG_MS - 1), None);
             assert_eq!(overdue(LAG_MS).unwrap(), "It is 10 minutes behind.");

@@ -2,18 +2,18 @@
 
 use api_kinesis::{SequenceNumber, ShardId};
 use raft::command::catalog::ShardRecord;
-use raft::command::producer::Produced;
-use raft::command::shard::Placed;
+use raft::command::producer::ProducedCall;
+use raft::command::shard::PlacedRecords;
 
 use super::Result;
 
 /// A record's shard and sequence number.
-pub(super) type Place = (ShardId, SequenceNumber);
+pub(super) type RecordPosition = (ShardId, SequenceNumber);
 
 /// Stores the results of records by their index in the call.
 pub(super) fn fill(
-    places: &mut [Option<Result<Place>>],
-    found: impl IntoIterator<Item = (usize, Result<Place>)>,
+    places: &mut [Option<Result<RecordPosition>>],
+    found: impl IntoIterator<Item = (usize, Result<RecordPosition>)>,
 ) {
     for (number, place) in found {
         if let Some(slot) = places.get_mut(number) {
@@ -24,25 +24,25 @@ pub(super) fn fill(
 
 /// Stores the places of the records that a shard has of a producer's call.
 pub(super) fn fill_produced(
-    places: &mut [Option<Result<Place>>],
+    places: &mut [Option<Result<RecordPosition>>],
     shard: &ShardRecord,
-    stored: &Produced,
+    stored: &ProducedCall,
 ) {
     for attempt in &stored.attempts {
-        fill(places, places_of(shard, &attempt.into()));
+        fill(places, positions_of(shard, &attempt.into()));
     }
 }
 
 /// The places of stored records, by their index in the call.
-pub(super) fn places_of(
+pub(super) fn positions_of(
     shard: &ShardRecord,
-    placed: &Placed,
-) -> impl Iterator<Item = (usize, Result<Place>)> {
-    let Placed { first, arrived_ms, .. } = *placed;
+    placed: &PlacedRecords,
+) -> impl Iterator<Item = (usize, Result<RecordPosition>)> {
+    let PlacedRecords { first, arrived_ms, .. } = *placed;
     let (number, born_seconds) = (shard.number, shard.born_seconds);
     placed.numbers.iter().zip(first..).map(move |(of_call, index)| {
         let sequence_number = SequenceNumber {
-            born_seconds,
+            shard_created_seconds: born_seconds,
             index,
             arrived_seconds: arrived_ms / 1000,
             shard: number,

@@ -4,45 +4,45 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use parking_lot::Mutex;
-use raft::probe::Probe;
+use raft::probe::ReplicaProbe;
 use raft::types::{GroupId, NodeId};
 
 use super::probe::NodeWatch;
 use crate::history::Timeline;
-use crate::rules::{Property, RAFT, Step, Violation};
+use crate::rules::{RAFT, ReplicaStep, SafetyProperty, Violation};
 use crate::world::names;
 
 /// All that was seen.
-pub struct Watch {
+pub struct Observations {
     seen: Mutex<Seen>,
     timeline: Timeline,
 }
 
 struct Seen {
-    properties: Vec<(&'static str, Box<dyn Property>)>,
+    properties: Vec<(&'static str, Box<dyn SafetyProperty>)>,
     violations: Vec<Violation>,
     leaders: BTreeMap<GroupId, (u64, NodeId)>,
     /// Deleted groups. A node whose catalog is behind may open one again, empty; nobody relies on
     /// it.
-    forgotten: BTreeSet<GroupId>,
+    deleted_groups: BTreeSet<GroupId>,
     /// The nodes whose logs a fault has damaged.
     damaged_logs: BTreeSet<NodeId>,
-    votes: Last,
-    appends: Last,
+    votes: LastOccurrence,
+    appends: LastOccurrence,
     steps: u64,
     hash: u64,
 }
 
 /// How often something happened, and on which node last.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Last {
+pub struct LastOccurrence {
     /// How often.
     pub times: u64,
     /// Where.
     pub node: Option<NodeId>,
 }
 
-impl Last {
+impl LastOccurrence {
     fn happened(&mut self, node: NodeId) {
         self.times += 1;
         self.node = Some(node);
@@ -51,25 +51,25 @@ impl Last {
 
 /// Violations beyond these say nothing new.
 const VIOLATIONS_MAX: usize = 20;
-impl Watch {
+impl Observations {
     /// Nothing was seen yet.
-    pub fn new(timeline: Timeline) -> Arc<Watch> {
+    pub fn new(timeline: Timeline) -> Arc<Observations> {
         let seen = Mutex::new(Seen {
             properties: RAFT.iter().map(|(name, make)| (*name, make())).collect(),
             violations: Vec::new(),
             leaders: BTreeMap::new(),
-            forgotten: BTreeSet::new(),
+            deleted_groups: BTreeSet::new(),
             damaged_logs: BTreeSet::new(),
-            votes: Last::default(),
-            appends: Last::default(),
+            votes: LastOccurrence::default(),
+            appends: LastOccurrence::default(),
             steps: 0,
             hash: 0,
         });
-        Arc::new(Watch { seen, timeline })
+        Arc::new(Observations { seen, timeline })
     }
 
     /// The probe of one node.
-    pub fn of(self: &Arc<Watch>, node: NodeId) -> Arc<dyn Probe> {
+    pub fn of(self: &Arc<Observations>, node: NodeId) -> Arc<dyn ReplicaProbe> {
         let watch = self.clone();
         Arc::new(NodeWatch { node, watch })
     }
@@ -80,9 +80,9 @@ impl Watch {
     }
 
     /// A rule is broken that is no property of steps.
-    pub(crate) fn report(&self, rule: &str, what: String) {
+    pub(crate) fn report(&self, rule: &str, description: String) {
         let at = turmoil::sim_elapsed().unwrap_or_default();
-        let violation = Violation::of_steps(rule, what, at);
+        let violation = Violation::of_steps(rule, description, at);
         self.timeline.add(at, "check", format!("VIOLATION {violation}"));
         self.seen.lock().violations.push(violation);
     }
@@ -92,11 +92,11 @@ impl Watch {
     }
 
     /// No crash may look like damage. Otherwise the repairs would hide a missing sync.
-    pub(super) fn see_damaged_log(&self, node: NodeId) {
+    pub(super) fn observe_damaged_log(&self, node: NodeId) {
         let is_expected = self.seen.lock().damaged_logs.contains(&node);
         if !is_expected {
-            let what = format!("node {node} finds damage in its log, and its disk is sound");
-            self.report("sound logs", what);
+            let description = format!("node {node} finds damage in its log, and its disk is sound");
+            self.report("sound logs", description);
         }
     }
 
@@ -113,16 +113,16 @@ impl Watch {
     }
 
     /// The last vote for somebody who was not elected yet.
-    pub(crate) fn last_vote(&self) -> Last {
+    pub(crate) fn last_vote(&self) -> LastOccurrence {
         self.seen.lock().votes
     }
 
     /// The last time that entries were handed to a log.
-    pub(crate) fn last_append(&self) -> Last {
+    pub(crate) fn last_append(&self) -> LastOccurrence {
         self.seen.lock().appends
     }
 
-    pub(super) fn see(&self, node: NodeId, group: GroupId, step: &Step) {
+    pub(super) fn observe(&self, node: NodeId, group: GroupId, step: &ReplicaStep) {
         let mut seen = self.seen.lock();
         let at = turmoil::sim_elapsed().unwrap_or_default();
         let text = format!("{at:?} {node} {group} {step:?}");
@@ -130,19 +130,19 @@ impl Watch {
         seen.steps += 1;
         seen.hash = (seen.hash.rotate_left(5) ^ u64::from(crc32c::crc32c(text.as_bytes())))
             .wrapping_mul(0x9e37_79b9_7f4a_7c15);
-        if matches!(step, Step::Forgotten) {
-            seen.forgotten.insert(group);
+        if matches!(step, ReplicaStep::Forgotten) {
+            seen.deleted_groups.insert(group);
             seen.leaders.remove(&group);
         }
-        if seen.forgotten.contains(&group) {
+        if seen.deleted_groups.contains(&group) {
             return;
         }
         match step {
-            Step::Voted { leads: false, .. } => seen.votes.happened(node),
-            Step::Appended(_) => seen.appends.happened(node),
+            ReplicaStep::Voted { leads: false, .. } => seen.votes.happened(node),
+            ReplicaStep::Appended(_) => seen.appends.happened(node),
             _ => {}
         }
-        if let Step::Voted { term, candidate, leads: true } = step
+        if let ReplicaStep::Voted { term, candidate, leads: true } = step
             && *candidate == node
             && seen.leaders.insert(group, (*term, node)) != Some((*term, node))
         {
@@ -150,10 +150,10 @@ impl Watch {
         }
         let Seen { properties, violations, .. } = &mut *seen;
         for (name, property) in properties {
-            if let Err(what) = property.see(node, group, step)
+            if let Err(description) = property.observe(node, group, step)
                 && violations.len() < VIOLATIONS_MAX
             {
-                let violation = Violation::of_steps(name, what, at);
+                let violation = Violation::of_steps(name, description, at);
                 self.timeline.add(at, "check", format!("VIOLATION {violation}"));
                 violations.push(violation);
             }

@@ -5,24 +5,24 @@
 
 use bytes::Bytes;
 use raft_machine::Machine;
-use raft_machine::Reply;
-use raft_machine::command::Batch;
+use raft_machine::MachineReply;
+use raft_machine::command::CommandBatch;
 
 /// One input line: `[at TIME] verb word… name=value…`.
-pub(crate) struct Line<'a> {
+pub(crate) struct ScriptLine<'a> {
     pub(crate) verb: &'a str,
     words: Vec<&'a str>,
 }
 
-impl<'a> Line<'a> {
+impl<'a> ScriptLine<'a> {
     /// Parses a line. If it starts with `at TIME`, this also sets `now`.
-    pub(crate) fn parse(line: &'a str, now: &mut u64) -> Line<'a> {
+    pub(crate) fn parse(line: &'a str, now: &mut u64) -> ScriptLine<'a> {
         let mut words = line.split_whitespace().peekable();
         if words.next_if_eq(&"at").is_some() {
             *now = span(words.next().expect("a time after `at`"));
         }
         let verb = words.next().expect("a verb");
-        Line { verb, words: words.collect() }
+        ScriptLine { verb, words: words.collect() }
     }
 
     /// Everything after the verb.
@@ -69,14 +69,14 @@ pub(crate) fn span(text: &str) -> u64 {
 }
 
 /// Applies one command as a batch of its own.
-pub(crate) fn apply(machine: &mut Machine, now_ms: u64, command: impl Into<Bytes>) -> Reply {
+pub(crate) fn apply(machine: &mut Machine, now_ms: u64, command: impl Into<Bytes>) -> MachineReply {
     let replies = machine.apply(&batch(now_ms, command)).pop();
     replies.expect("one reply for one command")
 }
 
 /// A batch of one command. The seed is derived from the time, because scripts never show raw ids.
-pub(crate) fn batch(now_ms: u64, command: impl Into<Bytes>) -> Batch {
-    Batch { now_ms, seed: now_ms ^ 0x5eed, commands: vec![command.into()] }
+pub(crate) fn batch(now_ms: u64, command: impl Into<Bytes>) -> CommandBatch {
+    CommandBatch { now_ms, seed: now_ms ^ 0x5eed, commands: vec![command.into()] }
 }
 
 /// Rebuilds a machine from its rows, as a restart does, and checks that nothing changed.

@@ -11,41 +11,45 @@ use aws_sdk_sqs::config::retry::RetryConfig;
 use aws_sdk_sqs::config::timeout::TimeoutConfig;
 use aws_sdk_sqs::config::{ConfigBag, Intercept, RuntimeComponents};
 use aws_sdk_sqs::error::BoxError;
-use sim_tests::services::Manner;
+use sim_tests::services::CallStyle;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The terms of one call.
-pub(super) struct Terms {
+pub(super) struct CallOptions {
     /// What it was made from, for a service without an SDK here.
-    pub(super) manner: Manner,
+    pub(super) style: CallStyle,
     retries: RetryConfig,
     timeouts: TimeoutConfig,
-    pub(super) endpoints: Endpoints,
+    pub(super) endpoints: EndpointRotation,
     /// How often the SDK has tried.
-    pub(super) attempts: Attempts,
+    pub(super) attempts: AttemptCounter,
 }
 
-impl Terms {
+impl CallOptions {
     /// Those of a manner, for a call that may wait so long on purpose.
-    pub(super) fn of(manner: &Manner, wait: Duration, endpoints: Endpoints) -> Terms {
-        Terms {
-            manner: *manner,
+    pub(super) fn new(
+        style: &CallStyle,
+        wait: Duration,
+        endpoints: EndpointRotation,
+    ) -> CallOptions {
+        CallOptions {
+            style: *style,
             retries: RetryConfig::standard()
-                .with_max_attempts(manner.attempts as u32)
-                .with_max_backoff(Duration::from_millis(manner.pause_max_ms)),
+                .with_max_attempts(style.attempts as u32)
+                .with_max_backoff(Duration::from_millis(style.pause_max_ms)),
             timeouts: TimeoutConfig::builder()
-                .connect_timeout(CONNECT_TIMEOUT.min(manner.limit))
-                .operation_attempt_timeout(manner.limit + wait)
+                .connect_timeout(CONNECT_TIMEOUT.min(style.timeout))
+                .operation_attempt_timeout(style.timeout + wait)
                 .build(),
             endpoints,
-            attempts: Attempts::default(),
+            attempts: AttemptCounter::default(),
         }
     }
 }
 
-impl From<Terms> for aws_sdk_sqs::config::Builder {
-    fn from(terms: Terms) -> Self {
+impl From<CallOptions> for aws_sdk_sqs::config::Builder {
+    fn from(terms: CallOptions) -> Self {
         aws_sdk_sqs::Config::builder()
             .retry_config(terms.retries)
             .timeout_config(terms.timeouts)
@@ -54,8 +58,8 @@ impl From<Terms> for aws_sdk_sqs::config::Builder {
     }
 }
 
-impl From<Terms> for aws_sdk_sns::config::Builder {
-    fn from(terms: Terms) -> Self {
+impl From<CallOptions> for aws_sdk_sns::config::Builder {
+    fn from(terms: CallOptions) -> Self {
         aws_sdk_sns::Config::builder()
             .retry_config(terms.retries)
             .timeout_config(terms.timeouts)
@@ -67,15 +71,15 @@ impl From<Terms> for aws_sdk_sns::config::Builder {
 /// Sends each attempt of a call to the next of several endpoints, so that none is asked twice while
 /// there is another one. It knows nothing of their health.
 #[derive(Debug)]
-pub(super) struct Endpoints {
+pub(super) struct EndpointRotation {
     all: Vec<String>,
     next: AtomicUsize,
 }
 
-impl Endpoints {
+impl EndpointRotation {
     /// Begins with the one at this place.
-    pub(super) fn of(all: &[String], first: usize) -> Endpoints {
-        Endpoints { all: all.to_vec(), next: AtomicUsize::new(first) }
+    pub(super) fn new(all: &[String], first: usize) -> EndpointRotation {
+        EndpointRotation { all: all.to_vec(), next: AtomicUsize::new(first) }
     }
 
     /// The URL for the next attempt.
@@ -88,7 +92,7 @@ impl Endpoints {
     }
 }
 
-impl aws_sdk_sqs::config::endpoint::ResolveEndpoint for Endpoints {
+impl aws_sdk_sqs::config::endpoint::ResolveEndpoint for EndpointRotation {
     fn resolve_endpoint<'a>(
         &'a self,
         _: &'a aws_sdk_sqs::config::endpoint::Params,
@@ -97,7 +101,7 @@ impl aws_sdk_sqs::config::endpoint::ResolveEndpoint for Endpoints {
     }
 }
 
-impl aws_sdk_sns::config::endpoint::ResolveEndpoint for Endpoints {
+impl aws_sdk_sns::config::endpoint::ResolveEndpoint for EndpointRotation {
     fn resolve_endpoint<'a>(
         &'a self,
         _: &'a aws_sdk_sns::config::endpoint::Params,
@@ -108,9 +112,9 @@ impl aws_sdk_sns::config::endpoint::ResolveEndpoint for Endpoints {
 
 /// Counts how often the SDK tries.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Attempts(Arc<AtomicUsize>);
+pub(super) struct AttemptCounter(Arc<AtomicUsize>);
 
-impl Attempts {
+impl AttemptCounter {
     /// Counts another one.
     pub(super) fn add(&self) {
         self.0.fetch_add(1, Ordering::Relaxed);
@@ -122,7 +126,7 @@ impl Attempts {
     }
 }
 
-impl Intercept for Attempts {
+impl Intercept for AttemptCounter {
     fn name(&self) -> &'static str {
         "attempts"
     }
