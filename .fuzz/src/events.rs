@@ -19,7 +19,7 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
             intents: numbers,
             events,
             settles: recipe.chance(50),
-            looks_again: recipe.chance(50),
+            checks_again: recipe.chance(50),
             sequencers: (0..recipe.below(3)).map(|_| recipe.number()).collect(),
         }),
     });

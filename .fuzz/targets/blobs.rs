@@ -19,7 +19,7 @@ use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
 use raft::types::GroupId;
 
 const GROUP: GroupId = GroupId(7);
-const DIRECTORY: &str = "/letters";
+const DIRECTORY: &str = "/payloads";
 const BATCHES_MAX: usize = 16;
 /// So small that chunks and files come and go all the time.
 const OPTIONS: BlobOptions =

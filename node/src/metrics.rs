@@ -15,7 +15,7 @@ this document from the declarations (`declare_metrics!`). The dashboard and aler
 
 You can sum a metric over nodes unless its description says otherwise. Only the leader reports the
 metrics of a queue or a group. Each node reports up to 1,000 queues, choosing the busiest and the
-deepest. `--queues-in-metrics` changes that limit, and 0 removes it. `millrace_queues_left_out`
+deepest. `--queues-in-metrics` changes that limit, and 0 removes it. `millrace_queues_omitted`
 counts the omitted queues. `millrace_messages` and `millrace_oldest_message_age_seconds` always
 cover all queues.
 ";

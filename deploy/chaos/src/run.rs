@@ -39,7 +39,7 @@ pub async fn run(
         target,
         journal: journal.clone(),
         clients: Cell::new(None),
-        founders: plan.nodes,
+        bootstrap_members: plan.nodes,
         steady: plan.steady.clone(),
         interrupted: interrupted.clone(),
     });

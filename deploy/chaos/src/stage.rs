@@ -31,7 +31,7 @@ pub struct ChaosStage {
     /// The clients' process, while it runs.
     pub clients: Cell<Option<Pid>>,
     /// How many nodes founded it.
-    pub founders: u64,
+    pub bootstrap_members: u64,
     /// The queues of the steady load.
     pub steady: Vec<String>,
     /// Cancelled when the run is to end.

@@ -115,7 +115,7 @@ function stepsOf(demo: Demo, seen: { hasSeenError: boolean; hasSurvived: boolean
   };
   const letter = {
     title: "Mend a dead letter",
-    isDone: demo.IsMended,
+    isDone: demo.IsRepaired,
     task: (
       <>
         Orders without a postcode cannot be shipped. Open{" "}
@@ -169,7 +169,7 @@ function Counts({ demo }: { demo: Demo }) {
     <dl>
       {figure("Acknowledged", count(demo.Acknowledged), "An order counts once for each queue.")}
       {figure("Delivered", count(demo.Delivered), "The shop's consumers got these.")}
-      {figure("On their way", count(demo.OnTheirWay), "Waiting, held, or dead letters.")}
+      {figure("On their way", count(demo.Pending), "Waiting, held, or dead letters.")}
       {demo.Expired > 0 && figure("Expired", count(demo.Expired), "These waited for an hour.")}
       {figure("Duplicates", count(demo.Duplicates), "The shop's consumers got these again.")}
       {Lost === undefined

@@ -45,7 +45,7 @@ fn survive_flipped_bits(storage: Storage, records: u64, flips: u64) {
     fill(&cluster, records);
     NODES.into_iter().for_each(|node| cluster.kill(node));
     for node in NODES {
-        let files = open_all(&cluster.data(node).join("letters"));
+        let files = open_all(&cluster.data(node).join("payloads"));
         let total: u64 = files.iter().map(length).sum();
         for block in (0..flips).map(|flip| 3 * flip + node as u64) {
             if storage == Storage::Segments {
@@ -95,7 +95,7 @@ fn survive_flipped_bits(storage: Storage, records: u64, flips: u64) {
 fn lost_files_are_replaced() {
     let mut cluster = start(false);
     fill(&cluster, 2);
-    let payload_directories = NODES.map(|node| cluster.data(node).join("letters"));
+    let payload_directories = NODES.map(|node| cluster.data(node).join("payloads"));
     let await_copies = |cluster: &TestCluster, node: usize, copies: usize| {
         let count = || cluster.log(node).matches("restored lost payloads").count();
         poll::until(LIMIT, "a new copy", || (count() >= copies).then_some(())).unwrap();
@@ -204,7 +204,7 @@ fn flip(files: &[File], at: u64) {
 /// Finds a plain record in a payload file or a segment, and flips one of its bits.
 fn flip_in_record(data_dir: &Path, number: u64) {
     let pattern = BASE64_STANDARD.decode(&data(number)[..16]).unwrap();
-    for file in ["letters", "segments"].iter().flat_map(|part| open_all(&data_dir.join(part))) {
+    for file in ["payloads", "segments"].iter().flat_map(|part| open_all(&data_dir.join(part))) {
         let is_in_record = |at: &u64| {
             let mut bytes = [0; 12];
             file.read_exact_at(&mut bytes, *at).is_ok() && bytes == *pattern

@@ -178,7 +178,7 @@ pub(crate) async fn begin(
     id: GroupId,
     kind: MachineKind,
     epoch: u64,
-    founders: &BTreeSet<NodeId>,
+    bootstrap_members: &BTreeSet<NodeId>,
 ) -> io::Result<()> {
     if on_disk(deps, id).await?.is_none() {
         let mut log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
@@ -186,8 +186,8 @@ pub(crate) async fn begin(
         let replica = load(deps, id, kind).await.ok().flatten();
         if let Some(applied) = replica.and_then(|replica| replica.view(|s| s.applied)) {
             log.purge(applied).await?;
-        } else if !founders.is_empty() {
-            members::append_first_entry(&mut log, founders).await?;
+        } else if !bootstrap_members.is_empty() {
+            members::append_first_entry(&mut log, bootstrap_members).await?;
         }
     }
     let Some(had) = on_disk(deps, id).await? else {

@@ -159,7 +159,7 @@ impl Groups {
         let quarantine = data_dir.join("quarantine");
         let (ledger, known) = QuarantineFiles::open(&env, &quarantine)?;
         let evicted_logs = EvictedLogs::open(&env, &quarantine).map_err(StartError::Quarantine)?;
-        let (disk, directory) = (env.disk.clone(), data_dir.join("letters"));
+        let (disk, directory) = (env.disk.clone(), data_dir.join("payloads"));
         let store = BlobStore::open(open_store()?, disk, &directory, blobs)?;
         let store = store.with_log(wal.clone(), &data_dir.join("segments"))?;
         let evicted = evicted_logs.groups();
@@ -345,10 +345,10 @@ impl Groups {
         id: GroupId,
         kind: MachineKind,
         epoch: u64,
-        founders: &BTreeSet<NodeId>,
+        bootstrap_members: &BTreeSet<NodeId>,
     ) -> io::Result<()> {
         self.damage.write().remove(&id);
-        epoch::begin(&self.deps, id, kind, epoch, founders).await
+        epoch::begin(&self.deps, id, kind, epoch, bootstrap_members).await
     }
 
     /// What a replica lacks, if it is quarantined for damage and has asked the others.

@@ -88,11 +88,11 @@ impl CheckpointStore for MemoryStore {
 
     fn set_aside(&self, group: GroupId, reason: &str) -> Result<(), CheckpointError> {
         if self.groups.lock().remove(&group).is_some() {
-            let put_aside = DamagedCheckpoint {
+            let set_aside = DamagedCheckpoint {
                 reason: reason.to_owned(),
                 ..DamagedCheckpoint::found(group, 0, Default::default())
             };
-            self.aside.lock().entry(group).or_default().push(put_aside);
+            self.aside.lock().entry(group).or_default().push(set_aside);
         }
         Ok(())
     }

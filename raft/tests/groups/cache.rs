@@ -66,5 +66,5 @@ async fn payloads_of_a_checkpoint_stay_in_the_page_cache_of_the_leader_only() {
         replica.checkpoint().await.unwrap();
         wait_until("no checkpoint is written", || replica.progress().checkpointed > 0).await;
     }
-    assert_eq!(gates.map(|gate| gate.has_uncached("letters")), [false, true, true]);
+    assert_eq!(gates.map(|gate| gate.has_uncached("payloads")), [false, true, true]);
 }

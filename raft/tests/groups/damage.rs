@@ -80,7 +80,7 @@ impl Disks {
     }
 
     fn payloads(&self, node: usize, number: u64) -> PathBuf {
-        self.dirs[node].path().join(format!("letters/{}/{number}", GROUP.0))
+        self.dirs[node].path().join(format!("payloads/{}/{number}", GROUP.0))
     }
 
     /// Truncates a node's WAL at a message, and removes the outline and manifest that record what

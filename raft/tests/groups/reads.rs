@@ -62,7 +62,7 @@ async fn a_read_that_stands_still_stops_neither_other_groups_nor_its_own() {
     send_and_evict(&slow, 20).await;
     configure(&other).await;
 
-    gate.close("letters");
+    gate.close("payloads");
     let receives: Vec<_> = (0..8).map(|_| tokio::spawn(receive(slow.clone()))).collect();
     wait_until("nothing is read", || gate.waiting() > 0).await;
     for _ in 0..10 {

@@ -64,7 +64,7 @@ impl Cluster {
     }
 
     fn path(&self, node: usize, name: &str) -> PathBuf {
-        self.dirs[node].path().join(format!("letters/{}/{name}", GROUP.0))
+        self.dirs[node].path().join(format!("payloads/{}/{name}", GROUP.0))
     }
 
     fn flip(&self, node: usize, find: impl Fn(&[u8]) -> usize) {

@@ -142,7 +142,7 @@ fn a_checkpoint_whose_payloads_cannot_be_found_stays_with_all_its_files() {
         // This destroys both copies of each list.
         |file| (16..std::fs::read(file).unwrap().len()).for_each(|at| flip(file, at)),
         |file| std::fs::remove_file(file).unwrap(),
-        |file| std::fs::write(file, b"MRLETTER").unwrap(),
+        |file| std::fs::write(file, b"MRPAYLOD").unwrap(),
     ];
     for damage in damages {
         let dir = tempfile::tempdir().unwrap();
@@ -248,7 +248,7 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
         let rows: Arc<dyn CheckpointStore> = Arc::new(open_on(&disk).unwrap());
         let options = BlobOptions { file_bytes, ..OPTIONS };
         let store =
-            BlobStore::open(rows, Arc::new(disk.clone()), Path::new("/letters"), options).unwrap();
+            BlobStore::open(rows, Arc::new(disk.clone()), Path::new("/payloads"), options).unwrap();
         let store = store.with_cipher(disk.cipher());
         let mut machine = Machine::new(MachineKind::Queue);
         let mut unwritten = Delta::default();
@@ -270,7 +270,7 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
         };
         write(true, 0).unwrap();
         let files = disk.paths();
-        let payloads = |path: &&PathBuf| path.starts_with("/letters");
+        let payloads = |path: &&PathBuf| path.starts_with("/payloads");
         let bytes = || files.iter().filter(payloads).map(|path| disk.read(path).len());
         let bytes_before: usize = bytes().sum();
         disk.set_room(Some(room));

@@ -37,7 +37,7 @@ async fn a_thousand_groups_grow_and_shrink_without_a_stall() {
     let open =
         || FileStore::open(env.disk.clone(), env.random.clone(), &directory, options).unwrap();
     let rows = Arc::new(open());
-    let payloads = dir.path().join("letters");
+    let payloads = dir.path().join("payloads");
     let store = BlobStore::open(rows.clone(), env.disk.clone(), &payloads, BlobOptions::default());
     let checkpointer = Checkpointer::start(&env, store.unwrap());
     let (begun, written) = (Instant::now(), Arc::new(AtomicU64::new(0)));

@@ -38,7 +38,7 @@ impl TestNode {
         let rows = FileStore::open(env.disk, env.random, &path.join("rows"), SMALL).unwrap();
         let options =
             BlobOptions { bytes_min: 1, file_bytes: segment_bytes / 2, ..BlobOptions::default() };
-        let store = BlobStore::open(Arc::new(rows), disk, &path.join("letters"), options).unwrap();
+        let store = BlobStore::open(Arc::new(rows), disk, &path.join("payloads"), options).unwrap();
         let store = store.with_log(wal.clone(), &path.join("segments")).unwrap();
         store.remove_leftovers(|_| false).unwrap();
         TestNode { workers, wal, store }
@@ -226,7 +226,7 @@ fn records_are_written_once_and_a_dead_neighbour_frees_its_space() {
         one.put(&node, 125).and(two.put(&node, 125)).and(node.work()).unwrap();
     }
     one.checkpoint(&node).and(two.checkpoint(&node)).and(node.churn(4)).unwrap();
-    assert!(kib("letters/1") < 150, "{} KiB for 3,000 records", kib("letters/1"));
+    assert!(kib("payloads/1") < 150, "{} KiB for 3,000 records", kib("payloads/1"));
 
     // A reader keeps the records of a removed file.
     let before = checksum(&two.machine).unwrap();
@@ -283,7 +283,7 @@ fn a_damaged_claim_frees_nothing_and_a_damaged_segment_is_noticed() {
 
 #[test]
 fn absent_payload_files_or_claims_free_nothing() {
-    for (directory, only_claims) in [("/data/letters/2", false), ("/data/segments", true)] {
+    for (directory, only_claims) in [("/data/payloads/2", false), ("/data/segments", true)] {
         let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(TestShard::new));
         run_workload(&TestNode::on(&disk), &mut shards).unwrap();
         let mut absent = disk.list(Path::new(directory)).unwrap();

@@ -30,7 +30,7 @@ impl Node {
     fn start(&self) -> BlobStore {
         let rows = Arc::new(open(&self.directory.path().join("checkpoints")));
         let options = BlobOptions { bytes_min: 1, chunk_span: 8, file_bytes: 1_000, front: 0 };
-        let payloads = self.directory.path().join("letters");
+        let payloads = self.directory.path().join("payloads");
         BlobStore::open(rows, self.env.disk.clone(), &payloads, options).unwrap()
     }
 

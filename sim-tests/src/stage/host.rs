@@ -120,7 +120,7 @@ impl SimHost {
     /// A damaged disk counts as empty, because its node may never run again.
     async fn measure_payloads(self: Arc<SimHost>) {
         while !self.is_corrupted.load(Ordering::Relaxed) {
-            let directories = ["letters", "segments"].map(|name| Path::new(DATA).join(name));
+            let directories = ["payloads", "segments"].map(|name| Path::new(DATA).join(name));
             let bytes: u64 = directories.iter().map(|path| world::bytes_below(path)).sum();
             let bytes = bytes - self.faults.bytes_shared_with_log();
             self.faults.payload_bytes.store(bytes, Ordering::Relaxed);

@@ -71,6 +71,6 @@ pub(crate) fn restore_files(data: &Path, mut files: Vec<AbsentFile>) -> io::Resu
 fn directory(data: &Path, kind: FileKind, group: u64) -> PathBuf {
     match kind {
         FileKind::Checkpoints => data.join("checkpoints"),
-        FileKind::Payloads => data.join("letters").join(group.to_string()),
+        FileKind::Payloads => data.join("payloads").join(group.to_string()),
     }
 }

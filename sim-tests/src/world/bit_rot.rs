@@ -44,7 +44,7 @@ impl BitRot {
         }
         let range = offset..offset + buf.len() as u64;
         if let Some(rng) = &mut self.spreading
-            && path.iter().any(|part| part == "letters" || part == "segments")
+            && path.iter().any(|part| part == "payloads" || part == "segments")
             && rng.percent(READS_PERCENT)
         {
             let at = rng.range(range.clone());

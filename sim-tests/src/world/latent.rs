@@ -35,7 +35,7 @@ impl DamageAllowance {
         let mut rng = self.rng.child(&format!("host {}", self.host));
         let records = self.damage_log(&data.join("wal"), &mut rng)?;
         let checkpoints = flip_checkpoints(&data.join("checkpoints"), &mut rng)?;
-        let files = self.damage_payloads(&data.join("letters"), faults, &mut rng)?;
+        let files = self.damage_payloads(&data.join("payloads"), faults, &mut rng)?;
         Ok(format!(
             "damage in {records} log records, {checkpoints} checkpoints and {files} payload files"
         ))

@@ -19,7 +19,7 @@ structures! {
         acknowledged: u64,
         delivered: u64,
         /// This includes dead letters, and messages in a held group.
-        on_their_way: u64,
+        pending: u64,
         /// These were older than their queue's retention period.
         expired: u64,
         /// No consumer got these, and no queue has them. It is absent without a recent check.
@@ -31,7 +31,7 @@ structures! {
         /// The payment that held its group was delivered again.
         is_released: bool,
         /// An order that had no postcode was shipped.
-        is_mended: bool,
+        is_repaired: bool,
         /// It is absent until a node is stopped.
         delivered_since_stop?: u64,
         /// Whether `Lost` would by now include what that stop has lost.

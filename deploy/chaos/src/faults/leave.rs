@@ -18,7 +18,7 @@ pub(super) const LEAVE: ChaosFault = ChaosFault {
 
 async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
     stage.target.can_leave().await?;
-    let joined = if stage.target.members().len() as u64 <= stage.founders {
+    let joined = if stage.target.members().len() as u64 <= stage.bootstrap_members {
         let node = stage.target.join().await?;
         stage.await_ready(&[node]).await?;
         Some(node)

@@ -311,9 +311,9 @@ tests:
   - name: more calls than can be remembered
     interval: 1m
     input_series:
-      - series: millrace_calls_forgotten_early_total{instance="one"}
+      - series: millrace_reply_cache_early_evictions_total{instance="one"}
         values: 0x20 0+100x60
-      - series: millrace_calls_forgotten_early_total{instance="two"}
+      - series: millrace_reply_cache_early_evictions_total{instance="two"}
         values: 7x80
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -328,9 +328,9 @@ tests:
   - name: a node whose cached replies approach their budget
     interval: 1m
     input_series:
-      - series: millrace_calls_remembered_bytes{instance="one"}
+      - series: millrace_reply_cache_bytes{instance="one"}
         values: 700x20 900x40
-      - series: millrace_calls_remembered_limit_bytes{instance="one"}
+      - series: millrace_reply_cache_limit_bytes{instance="one"}
         values: 1000x60
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -345,9 +345,9 @@ tests:
   - name: a runtime whose threads stand still, and one where that happened once
     interval: 1m
     input_series:
-      - series: millrace_runtime_standstill_duration_seconds_sum{instance="one"}
+      - series: millrace_runtime_stall_duration_seconds_sum{instance="one"}
         values: 0+3x60
-      - series: millrace_runtime_standstill_duration_seconds_sum{instance="two"}
+      - series: millrace_runtime_stall_duration_seconds_sum{instance="two"}
         values: 0x20 5x40
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -359,7 +359,7 @@ tests:
   - name: a log without space, which finds some again
     interval: 1m
     input_series:
-      - series: millrace_wal_without_space{instance="one"}
+      - series: millrace_wal_out_of_space{instance="one"}
         values: 0x5 1x2 2x2 0x10
     promql_expr_test:
       - expr: ALERTS{alertname="MillraceLogWithoutSpace", alertstate="firing"}
@@ -425,7 +425,7 @@ tests:
     input_series:
       - series: millrace_worker_panics_total{instance="one", worker="endpoints"}
         values: 0x5 1x30
-      - series: millrace_worker_panics_total{instance="one", worker="courier"}
+      - series: millrace_worker_panics_total{instance="one", worker="dead_letters"}
         values: 0x36
     promql_expr_test:
       - expr: ALERTS{alertname="MillraceWorkerPanicked"}
@@ -471,9 +471,9 @@ tests:
   - name: a damaged checkpoint that is kept until there is another state
     interval: 1m
     input_series:
-      - series: millrace_checkpoints_put_aside{instance="one"}
+      - series: millrace_checkpoints_set_aside{instance="one"}
         values: 0x5 1x10 0x5
-      - series: millrace_checkpoints_put_aside{instance="two"}
+      - series: millrace_checkpoints_set_aside{instance="two"}
         values: 0x20
     promql_expr_test:
       - expr: ALERTS{alertname="MillraceCheckpointDamaged", alertstate="firing"}
@@ -513,7 +513,7 @@ tests:
   - name: a replica that has no room to catch up
     interval: 1m
     input_series:
-      - series: millrace_snapshot_without_room_bytes{instance="one"}
+      - series: millrace_snapshot_blocked_bytes{instance="one"}
         values: 0x5 900000000x10
     promql_expr_test:
       - expr: ALERTS{alertname="MillraceNoRoomToCatchUp", alertstate="firing"}

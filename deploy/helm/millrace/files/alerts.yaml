@@ -225,7 +225,7 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} requests per second are being throttled"
           description: Nodes or groups are overloaded. Clients back off and retry.
-          runbook: If `millrace_raft_commands_refused_total` is rising, a partition is saturated. Check whether the queue is gaining partitions; FIFO queues cannot. If `millrace_requests_refused_total` is rising, nodes have reached their limits for requests or bodies. Add nodes or raise the limits.
+          runbook: If `millrace_raft_commands_rejected_total` is rising, a partition is saturated. Check whether the queue is gaining partitions; FIFO queues cannot. If `millrace_requests_rejected_total` is rising, nodes have reached their limits for requests or bodies. Add nodes or raise the limits.
 
       - alert: MillraceInFlightLimitReached
         expr: sum(rate(millrace_requests_total{operation="ReceiveMessage", code="OverLimit"}[5m])) > 0
@@ -325,7 +325,7 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.instance }} will be full within a day"
           description: Free space has been falling for hours, and less than 40% is left.
-          runbook: "`millrace_disk_used_bytes` shows usage by part. Growing `letters` (message bodies) means a backlog, so add consumers. `segments` has records of streams, and shrinks with their retention. A growing `wal` means that a group is not releasing its log entries. You can also expand the volume."
+          runbook: "`millrace_disk_used_bytes` shows usage by part. Growing `payloads` (message bodies) means a backlog, so add consumers. `segments` has records of streams, and shrinks with their retention. A growing `wal` means that a group is not releasing its log entries. You can also expand the volume."
 
       - alert: MillraceDiskAlmostFull
         expr: millrace_disk_free_bytes / millrace_disk_size_bytes < 0.1
@@ -338,7 +338,7 @@ groups:
           runbook: Expand the volume now, or purge an unused queue. Do not delete files from the data directory.
 
       - alert: MillraceLogWithoutSpace
-        expr: millrace_wal_without_space > 0
+        expr: millrace_wal_out_of_space > 0
         for: 1m
         labels:
           severity: critical
@@ -355,7 +355,7 @@ groups:
         annotations:
           summary: the Raft log of {{ $labels.instance }} needs {{ $value | humanize1024 }}B, more than its budget
           description: A group is holding on to old log entries. Either its checkpoint is not being written, a follower still needs the entries, or a quarantined replica's log cannot be moved to a separate file.
-          runbook: Look for failed or slow checkpoints (`millrace_checkpoints_failed_total`, `millrace_checkpoint_duration_seconds_sum`). In `/metrics/groups`, find the group with the highest `millrace_raft_group_log_holds_bytes`.
+          runbook: Look for failed or slow checkpoints (`millrace_checkpoints_failed_total`, `millrace_checkpoint_duration_seconds_sum`). In `/metrics/groups`, find the group with the highest `millrace_raft_group_log_pinned_bytes`.
 
       - alert: MillraceFsyncSlow
         expr: histogram_quantile(0.99, sum by (instance, job, le) (rate(millrace_wal_sync_duration_seconds_bucket[5m]))) > 0.1
@@ -377,7 +377,7 @@ groups:
           runbook: The leader's log names the node ("do not trust its disk"). Never restore a data directory from a backup or a volume snapshot. If nobody did, the disk loses synced writes (a volatile write cache or a faulty volume). Start a new node, and remove this one with `millrace cluster remove NODE --lost`.
 
       - alert: MillraceCallsForgotten
-        expr: max(increase(millrace_calls_forgotten_early_total[15m])) > 0
+        expr: max(increase(millrace_reply_cache_early_evictions_total[15m])) > 0
         for: 15m
         labels:
           severity: warning
@@ -387,7 +387,7 @@ groups:
           runbook: Find the client that keeps creating or changing resources (`millrace_account_used`), and slow it down.
 
       - alert: MillraceRepliesNearLimit
-        expr: millrace_calls_remembered_bytes / millrace_calls_remembered_limit_bytes > 0.8
+        expr: millrace_reply_cache_bytes / millrace_reply_cache_limit_bytes > 0.8
         for: 15m
         labels:
           severity: warning
@@ -397,7 +397,7 @@ groups:
           runbook: Send in batches, give the nodes more memory, or spread the load over more nodes (see `millrace cluster add`).
 
       - alert: MillraceRuntimeStandsStill
-        expr: rate(millrace_runtime_standstill_duration_seconds_sum[10m]) > 0.02
+        expr: rate(millrace_runtime_stall_duration_seconds_sum[10m]) > 0.02
         for: 10m
         labels:
           severity: warning
@@ -416,7 +416,7 @@ groups:
           runbook: The node's log gives the reason. For "no space for a checkpoint", free some space and the node continues automatically. For "the checkpoint store has failed", the disk is the usual cause. No data is lost; restart the node once the disk works.
 
       - alert: MillraceCheckpointDamaged
-        expr: millrace_checkpoints_put_aside > 0
+        expr: millrace_checkpoints_set_aside > 0
         labels:
           severity: warning
         annotations:
@@ -444,7 +444,7 @@ groups:
           runbook: The node's log names the group and the reason (search for "cannot repair"). Bring back the group's other nodes, or free disk space. The node retries every 5 seconds. If all copies are damaged, run `millrace cluster accept-loss all --dry-run`.
 
       - alert: MillraceNoRoomToCatchUp
-        expr: millrace_snapshot_without_room_bytes > 0
+        expr: millrace_snapshot_blocked_bytes > 0
         for: 5m
         labels:
           severity: warning

@@ -62,7 +62,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{ include "millrace.peers" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end -}}
 
-{{/* The founders, by the names that they have whether they run or not. They do not follow `replicas` either: a pod template that
+{{/* The bootstrap_members, by the names that they have whether they run or not. They do not follow `replicas` either: a pod template that
 changes with the scale would restart every node at each change of it. */}}
 {{- define "millrace.seeds" -}}
 {{- $seeds := list -}}

@@ -58,15 +58,15 @@ node_core::declare_metrics! {
         "Batches of commands that this node proposed as leader. Each is one log entry.";
     COMMANDS: Counter One [] "millrace_raft_commands_total"
         "Commands that this node proposed as leader.";
-    COMMANDS_REJECTED: Counter One [] "millrace_raft_commands_refused_total"
+    COMMANDS_REJECTED: Counter One [] "millrace_raft_commands_rejected_total"
         "Commands rejected because their group's queue of commands was full.";
     COMMANDS_WAITING: Gauge One [] "millrace_raft_commands_waiting"
         "Commands waiting for a batch.";
-    CALLS_REMEMBERED: Gauge Bytes [] "millrace_calls_remembered_bytes"
+    REPLY_CACHE: Gauge Bytes [] "millrace_reply_cache_bytes"
         "Approximate size of the results that this node's replicas keep, so that a call retried within 5 minutes takes effect once.";
-    CALLS_REMEMBERED_LIMIT: Gauge Bytes [] "millrace_calls_remembered_limit_bytes"
+    REPLY_CACHE_LIMIT: Gauge Bytes [] "millrace_reply_cache_limit_bytes"
         "The budget for those results. Beyond it, this node throttles new writes to its busiest resources.";
-    CALLS_FORGOTTEN: Counter One [] "millrace_calls_forgotten_early_total"
+    REPLY_CACHE_EVICTIONS: Counter One [] "millrace_reply_cache_early_evictions_total"
         "Results of calls to the catalog, such as creating a queue, that were evicted in less than 5 minutes. A late retry of such a call takes effect again. Every node counts them, so take the maximum.";
     BATCHES_IN_FLIGHT: Gauge One [] "millrace_raft_batches_in_flight"
         "Batches that were proposed and have not completed.";
@@ -86,7 +86,7 @@ node_core::declare_metrics! {
         "Size of the log segments in use.";
     WAL_BUDGET: Gauge Bytes [] "millrace_wal_budget_bytes"
         "Size of the log above which groups must release their oldest entries.";
-    WAL_SPACE: Gauge One [] "millrace_wal_without_space"
+    WAL_SPACE: Gauge One [] "millrace_wal_out_of_space"
         "1 while the disk is full and the log uses its reserve, 2 when the reserve is exhausted and entries wait, and 0 otherwise.";
     CHECKPOINT: Histogram Seconds [] "millrace_checkpoint_duration_seconds"
         "Duration of successful checkpoint writes.";
@@ -94,7 +94,7 @@ node_core::declare_metrics! {
         "Checkpoints that could not be written.";
     CHECKPOINTS_WAITING: Gauge One [] "millrace_checkpoints_waiting"
         "Checkpoint reads and writes that are queued or in progress.";
-    CHECKPOINTS_PUT_ASIDE: Gauge One [] "millrace_checkpoints_put_aside"
+    CHECKPOINTS_SET_ASIDE: Gauge One [] "millrace_checkpoints_set_aside"
         "Damaged checkpoints that are kept until their group has a new one on disk.";
     PAYLOADS_REPAIRED: Counter One [] "millrace_payloads_repaired_total"
         "Damaged blocks, messages, lists and headers in payload files that were repaired.";
@@ -108,14 +108,14 @@ node_core::declare_metrics! {
         "Replicas on this node whose state differs from their leader's.";
     SNAPSHOT_SENT: Counter Bytes [] "millrace_snapshot_sent_bytes_total"
         "Bytes of snapshots sent to other nodes. --snapshot-bytes-per-second limits the rate.";
-    SNAPSHOT_NO_ROOM: Gauge Bytes [] "millrace_snapshot_without_room_bytes"
+    SNAPSHOT_BLOCKED: Gauge Bytes [] "millrace_snapshot_blocked_bytes"
         "Bytes that replicas on this node lack and that its disk has no room for. They stay behind until it has.";
     SNAPSHOTS_INSTALLED: Counter One [] "millrace_snapshots_installed_total"
         "Snapshots installed on this node because a replica was too far behind or had lost its state.";
 
     // The disk.
     DISK_USED: Gauge Bytes ["part"] "millrace_disk_used_bytes"
-        "Disk space used by this node, by part: wal, checkpoints, letters (message bodies) or segments (records of streams). Refreshed every few seconds.";
+        "Disk space used by this node, by part: wal, checkpoints, payloads (message bodies) or segments (records of streams). Refreshed every few seconds.";
     DISK_FREE: Gauge Bytes [] "millrace_disk_free_bytes"
         "Space available on the data directory's file system.";
     DISK_SIZE: Gauge Bytes [] "millrace_disk_size_bytes"
@@ -147,7 +147,7 @@ node_core::declare_metrics! {
         "An account's limit, if it has one. Beyond it, the account's calls are throttled.";
     ADMISSION_FULL: Gauge One ["resource"] "millrace_admission_full"
         "Whether this node's disk or memory is above its high watermark. If so, its largest accounts or resources cannot grow. Above the hard watermark, none can.";
-    ADMISSION_REJECTED: Counter One [] "millrace_admission_refused_total"
+    ADMISSION_REJECTED: Counter One [] "millrace_admission_rejected_total"
         "Commands that this node throttled as leader because no majority of their group has space for their data, or because the group keeps too many results.";
     VIDEO_DISK: Gauge Bytes [] "millrace_video_disk_bytes"
         "Video that this node stores, including parked streams.";
@@ -193,11 +193,11 @@ node_core::declare_metrics! {
         "Limit on open file descriptors.";
     THREADS: Gauge One [] "process_threads"
         "Threads in the process.";
-    STANDSTILL: Histogram Seconds [] "millrace_runtime_standstill_duration_seconds"
+    STALL: Histogram Seconds [] "millrace_runtime_stall_duration_seconds"
         "Duration of completed task polls that blocked a runtime thread for 50 ms or more.";
-    STANDSTILL_LONGEST: Gauge Seconds [] "millrace_runtime_standstill_longest_seconds"
+    STALL_LONGEST: Gauge Seconds [] "millrace_runtime_stall_longest_seconds"
         "Longest time that a task has blocked a runtime thread since the process started, including one that is still blocked. Take the maximum over nodes.";
-    STANDSTILL_NOW: Gauge One [] "millrace_runtime_threads_standing_still"
+    STALL_NOW: Gauge One [] "millrace_runtime_threads_stalled"
         "Runtime threads that are blocked right now.";
     STARTED: Gauge Seconds [] "process_start_time_seconds"
         "Start time of the process, as Unix time.";

@@ -20,7 +20,7 @@ node_core::declare_metrics! {
         "Index of the first entry that is still in the log.";
     GROUP_LOG: Gauge Bytes ["group", "queue"] "millrace_raft_group_log_bytes"
         "Bytes of the group's entries that are still in the log.";
-    GROUP_LOG_HOLDS: Gauge Bytes ["group", "queue"] "millrace_raft_group_log_holds_bytes"
+    GROUP_LOG_PINNED: Gauge Bytes ["group", "queue"] "millrace_raft_group_log_pinned_bytes"
         "Size of the log segments that cannot be reused until the group releases its oldest entry. Also reported for quarantined replicas.";
     GROUP_BYTES: Gauge Bytes ["group", "queue"] "millrace_raft_group_bytes"
         "Approximate size of the messages in this replica, in memory and on disk.";
@@ -28,6 +28,6 @@ node_core::declare_metrics! {
         "Commands waiting for a batch.";
     GROUP_FOLLOWER_LAG: Gauge One ["group", "queue", "follower"] "millrace_raft_group_follower_lag_entries"
         "A follower's lag, in entries. Reported only by the leader.";
-    GROUP_FOLLOWER_HEARD: Gauge Seconds ["group", "queue", "follower"] "millrace_raft_group_follower_heard_seconds"
+    GROUP_FOLLOWER_CONTACT: Gauge Seconds ["group", "queue", "follower"] "millrace_raft_group_follower_last_contact_seconds"
         "Time since the leader sent the last request that the follower acknowledged. Reported only by the leader.";
 }

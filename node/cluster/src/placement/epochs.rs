@@ -54,9 +54,9 @@ pub(super) async fn enter(groups: &Groups, record: &GroupRecord) -> Result<(), O
     let (id, node_id) = (GroupId(record.group_id), groups.node_id().0);
     let had = groups.log_on_disk(id).await?;
     let is_bootstrap_member =
-        record.founders.contains(&node_id) && !record.joined.contains(&node_id);
+        record.bootstrap_members.contains(&node_id) && !record.joined.contains(&node_id);
     if record.survivor == node_id && (had.is_some() || is_bootstrap_member) {
-        let bootstrap_members = record.founders.iter().filter(|_| is_bootstrap_member);
+        let bootstrap_members = record.bootstrap_members.iter().filter(|_| is_bootstrap_member);
         let bootstrap_members = bootstrap_members.copied().map(NodeId).collect();
         let kind = MachineKind::of_group(record);
         match groups.begin_epoch(id, kind, record.epoch, &bootstrap_members).await {
@@ -83,7 +83,7 @@ mod tests {
         GroupRecord {
             replicas: vec![4, 5, 3],
             members: vec![2, 3, 4, 5, 6],
-            founders: vec![4, 5, 2],
+            bootstrap_members: vec![4, 5, 2],
             joined: vec![3, 6],
             version: 1,
             ..GroupRecord::default()

@@ -208,7 +208,7 @@ async fn open_one(
     epochs::enter(groups, &record).await?;
     let origin = if record.is_initial_member(groups.node_id().0) {
         ReplicaOrigin::Bootstrap(InitialMembers {
-            members: record.founders.iter().copied().map(NodeId).collect(),
+            members: record.bootstrap_members.iter().copied().map(NodeId).collect(),
             // The node that gets the first command becomes the leader.
             first: false,
         })

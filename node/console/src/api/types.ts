@@ -127,7 +127,7 @@ export interface Demo {
   Acknowledged: number;
   Delivered: number;
   /** This includes dead letters, and messages in a held group. */
-  OnTheirWay: number;
+  Pending: number;
   /** These were older than their queue's retention period. */
   Expired: number;
   /** No consumer got these, and no queue has them. It is absent without a recent check. */
@@ -139,7 +139,7 @@ export interface Demo {
   /** The payment that held its group was delivered again. */
   IsReleased: boolean;
   /** An order that had no postcode was shipped. */
-  IsMended: boolean;
+  IsRepaired: boolean;
   /** It is absent until a node is stopped. */
   DeliveredSinceStop?: number;
   /** Whether `Lost` would by now include what that stop has lost. */

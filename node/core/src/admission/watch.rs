@@ -6,7 +6,7 @@
 //!
 //! A log that cannot be purged needs no watermark of its own. Its files, spares included, occupy
 //! their full length on the watched disk, so they count towards its high watermark. The metric
-//! `millrace_raft_group_log_holds_bytes` shows which group keeps the log from shrinking.
+//! `millrace_raft_group_log_pinned_bytes` shows which group keeps the log from shrinking.
 
 use std::path::PathBuf;
 use std::sync::Arc;

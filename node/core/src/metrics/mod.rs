@@ -28,7 +28,7 @@ crate::declare_metrics! {
         "Time from a request's headers to its response, excluding long-poll waits.";
     RECEIVE_WAIT: Histogram Seconds [] "millrace_receive_wait_duration_seconds"
         "Time that long polls waited for a message. Receives that did not wait are not counted.";
-    REQUESTS_REJECTED: Counter One [] "millrace_requests_refused_total"
+    REQUESTS_REJECTED: Counter One [] "millrace_requests_rejected_total"
         "Requests that this node throttled for overload: too many requests, too many bytes, or an account's limit of calls.";
     REQUESTS_IN_FLIGHT: Gauge One [] "millrace_requests_in_flight"
         "Requests in progress, including long polls.";

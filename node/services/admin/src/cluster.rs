@@ -139,7 +139,7 @@ impl Problems {
             let undo = format!("cluster drain {id} --undo");
             self.add(Warning, "DrainStuck", summary, "Add a node, or cancel the drain.", &undo);
         }
-        for seed in &node.strangers {
+        for seed in &node.foreign_seeds {
             let summary = format!("The seed {seed} of node {id} belongs to another cluster.");
             self.add(Warning, "ForeignSeed", summary, "Correct the node's seeds.", "status");
         }
@@ -154,7 +154,7 @@ impl Problems {
                 self.add(Critical, "NodeFull", summary, advice, "cluster add");
             }
         }
-        if !node.put_aside.is_empty() {
+        if !node.set_aside.is_empty() {
             let summary = format!("Node {id} has a damaged checkpoint.");
             self.add(Warning, "DamagedCheckpoint", summary, "Check its disk.", "status");
         }

@@ -31,7 +31,7 @@ node_core::declare_metrics! {
         "Reads rejected by the shard's read limit (CloudWatch: ReadProvisionedThroughputExceeded).";
     SHARD_ITERATOR_AGE: Gauge Seconds ["account", "region", "stream", "shard"] "millrace_stream_iterator_age_seconds"
         "Age of a reader's next unread record, as the maximum of the last one to two minutes (CloudWatch: IteratorAgeMilliseconds). Take the maximum over nodes.";
-    SHARDS_LEFT_OUT: Gauge One [] "millrace_shards_left_out"
+    SHARDS_OMITTED: Gauge One [] "millrace_shards_omitted"
         "Shards without their own series because the limit was reached.";
 }
 
@@ -175,7 +175,7 @@ impl StreamTotals {
             None => false,
         });
         let all: usize = streams.values().map(BTreeMap::len).sum();
-        page.gauge(&SHARDS_LEFT_OUT, [], all.saturating_sub(SHARDS_MAX));
+        page.gauge(&SHARDS_OMITTED, [], all.saturating_sub(SHARDS_MAX));
         let shards = streams
             .iter()
             .flat_map(|(stream, shards)| shards.iter().map(move |shard| (stream, shard)));

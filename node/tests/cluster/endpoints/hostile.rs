@@ -10,7 +10,7 @@ use super::{LIMIT, element, sns, subscribe};
 
 const FAILED: &str = r#"millrace_endpoint_requests_total{outcome="failed"}"#;
 const NOT_SENT: &str = r#"millrace_endpoint_requests_total{outcome="not_sent"}"#;
-const DEAD_LETTERS: &str = r#"millrace_endpoint_messages_given_up_total{to="dead_letters"}"#;
+const DEAD_LETTERS: &str = r#"millrace_endpoint_messages_undeliverable_total{to="dead_letters"}"#;
 const PANICS: &str = r#"millrace_worker_panics_total{worker="endpoints"}"#;
 const REDRIVE: [(&str, &str); 2] = [
     ("Attributes.entry.1.key", "RedrivePolicy"),

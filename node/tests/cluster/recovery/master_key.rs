@@ -50,7 +50,7 @@ async fn only_the_files_of_a_node_without_a_key_reveal_anything() {
         ("checkpoints", NAME),
         ("checkpoints", ATTRIBUTE),
         ("checkpoints", MESSAGE),
-        ("letters", RECORD),
+        ("payloads", RECORD),
         ("journal", NAME),
     ]);
     let mut found = BTreeSet::new();
@@ -182,7 +182,7 @@ async fn assert_has_all(
 fn await_files(cluster: &TestCluster, node: usize) {
     cluster.await_catalog_purge(node, 1);
     cluster.await_checkpoint(node, &format!("{NAME}.fifo"), 5);
-    let payloads = cluster.data(node).join("letters");
+    let payloads = cluster.data(node).join("payloads");
     let written = || files(&payloads).into_values().find(|bytes| bytes.len() > 500_000);
     poll::until(LIMIT, "a payload file", written).unwrap();
 }
@@ -210,7 +210,7 @@ fn assert_rejected(cluster: &mut TestCluster, node: usize, parts: &[&str]) {
 fn readable(data: &Path) -> BTreeSet<(&'static str, &'static str)> {
     let mut found = BTreeSet::new();
     for (path, bytes) in files(data) {
-        let mut parts = ["wal", "checkpoints", "letters", "journal"].into_iter();
+        let mut parts = ["wal", "checkpoints", "payloads", "journal"].into_iter();
         let part = parts.find(|part| path.starts_with(data.join(part))).unwrap_or("other");
         // Most of a log is zeros, and searching them is slow without optimisation.
         let used: Vec<_> = bytes.chunks(4096).filter(|page| **page != [0; 4096]).collect();

@@ -39,7 +39,7 @@ fn records_in_linked_segments_outlast_all_nodes() {
     }
     let deadline = Instant::now() + Duration::from_secs(120);
     for node in 0..3 {
-        while bytes_in(&cluster.data(node).join("letters")) < 100_000 {
+        while bytes_in(&cluster.data(node).join("payloads")) < 100_000 {
             assert!(Instant::now() < deadline, "node {node} writes no checkpoint");
             std::thread::sleep(Duration::from_millis(20));
         }
@@ -47,7 +47,7 @@ fn records_in_linked_segments_outlast_all_nodes() {
 
     (0..3).for_each(|node| cluster.kill(node));
     // A slow follower may have needed a snapshot, which is copied.
-    let copied = [0, 1, 2].map(|node| bytes_in(&cluster.data(node).join("letters")));
+    let copied = [0, 1, 2].map(|node| bytes_in(&cluster.data(node).join("payloads")));
     assert!(copied.iter().filter(|bytes| **bytes < 4 << 20).count() >= 2, "{copied:?}");
     cluster.restart(&[0, 1, 2]);
     let start = json!({"StreamName": STREAM, "ShardId": "0", "ShardIteratorType": "TRIM_HORIZON"});

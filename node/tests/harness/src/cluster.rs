@@ -25,7 +25,7 @@ const PORTS_PER_NODE: usize = 3;
 pub struct TestCluster {
     pub(super) nodes: Vec<NodeProcess>,
     /// The peer listeners of those that founded it.
-    pub(super) founders: Vec<SocketAddr>,
+    pub(super) bootstrap_members: Vec<SocketAddr>,
     directory: Option<TempDir>,
     ports: PortBlock,
 }
@@ -93,7 +93,7 @@ impl TestCluster {
                 NodeProcess::new(i + 1, directory.path(), addresses, &peers).with(flags)
             })
             .collect();
-        Self { nodes, founders: peers, directory: Some(directory), ports }
+        Self { nodes, bootstrap_members: peers, directory: Some(directory), ports }
     }
 
     fn bring_up(&mut self) -> Result<(), String> {
@@ -108,7 +108,7 @@ impl TestCluster {
         let i = self.nodes.len();
         let addresses = self.addresses_of(i, 0);
         let directory = self.directory.as_ref().expect("it goes last").path();
-        self.nodes.push(NodeProcess::new(i + 1, directory, addresses, &self.founders).with(flags));
+        self.nodes.push(NodeProcess::new(i + 1, directory, addresses, &self.bootstrap_members).with(flags));
         i
     }
 

@@ -177,9 +177,9 @@ impl Catalog {
             Some(&tables::GROUPS) => {
                 let mut group: GroupRecord = decode(tables::GROUPS, value)?;
                 check_known_type(group.resource.as_ref())?;
-                if group.founders.is_empty() {
+                if group.bootstrap_members.is_empty() {
                     // From before groups could move.
-                    group.founders = group.replicas.clone();
+                    group.bootstrap_members = group.replicas.clone();
                     group.members = sorted_ids(&group.replicas);
                 }
                 cluster.loads.add(&group.replicas);

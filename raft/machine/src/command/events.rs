@@ -86,7 +86,7 @@ pub struct CommitEvents {
     /// With `settles`, keeps the intent for another check, because the store may still finish its
     /// write. The pause doubles with each check.
     #[prost(bool, tag = "5")]
-    pub looks_again: bool,
+    pub checks_again: bool,
 }
 
 /// The numbers of intents or events. Unknown ones are ignored.

@@ -69,7 +69,7 @@ pub struct EventEntry {
     overlaps: bool,
     /// How often the leader has checked the store since the intent was created or last renewed.
     #[prost(uint32, tag = "5")]
-    pub looks: u32,
+    pub checks: u32,
 }
 
 impl EventsMachine {
@@ -159,7 +159,7 @@ impl EventsMachine {
                 sequencer: 0,
                 overlaps: other.is_some(),
                 lease_end_ms,
-                looks: 0,
+                checks: 0,
             });
             self.index(number);
         }
@@ -169,7 +169,7 @@ impl EventsMachine {
     fn renew(&mut self, now: Millis, number: u64) {
         if self.intent(number).is_some() {
             self.change(number, |intent| {
-                (intent.lease_end_ms, intent.looks) = (now.after(LEASE).0, 0);
+                (intent.lease_end_ms, intent.checks) = (now.after(LEASE).0, 0);
             });
         }
     }
@@ -187,11 +187,11 @@ impl EventsMachine {
             };
             commit.events.retain(|event| event.state != intent.event.state);
         }
-        match settled.filter(|_| commit.looks_again) {
+        match settled.filter(|_| commit.checks_again) {
             Some(number) => self.change(number, |intent| {
-                let pause = Millis(LEASE.0 << intent.looks.min(DOUBLINGS_MAX));
+                let pause = Millis(LEASE.0 << intent.checks.min(DOUBLINGS_MAX));
                 intent.lease_end_ms = now.after(pause).0;
-                intent.looks = intent.looks.saturating_add(1);
+                intent.checks = intent.checks.saturating_add(1);
             }),
             None => commit.intents.iter().for_each(|number| self.remove(*number)),
         }

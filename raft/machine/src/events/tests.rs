@@ -69,13 +69,13 @@ fn settle(intent: u64, state: &str) -> EventsOp {
     check_store(intent, state, false)
 }
 
-fn check_store(intent: u64, state: &str, looks_again: bool) -> EventsOp {
+fn check_store(intent: u64, state: &str, checks_again: bool) -> EventsOp {
     EventsOp::Commit(CommitEvents {
         intents: vec![intent],
         events: vec![event(state)],
         settles: true,
         sequencers: vec![intent],
-        looks_again,
+        checks_again,
     })
 }
 

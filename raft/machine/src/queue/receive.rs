@@ -51,7 +51,7 @@ impl Queue {
             return QueueAnswer::Received(ReceivedMessages::default());
         }
         self.move_dead_letters(&command, max);
-        let mut picked = self.backlog.pick_except(&command.passed_over, max);
+        let mut picked = self.backlog.pick_except(&command.skipped_groups, max);
         picked.retain(|sequence| self.is_deliverable(*sequence, &command));
         if room == 0 && !picked.is_empty() {
             return QueueAnswer::Rejected(QueueOutcome::TooManyInFlight.into());
@@ -230,7 +230,7 @@ mod tests {
             let receive = QueueOp::Receive(ReceiveMessages {
                 max: 10,
                 visibility_ms: 1_000,
-                passed_over: skipped_groups,
+                skipped_groups: skipped_groups,
                 ..ReceiveMessages::default()
             });
             let QueueAnswer::Received(received) = apply(&mut queue, now_ms, receive) else {

@@ -18,7 +18,7 @@ use crate::env::{Disk, DiskFile};
 use crate::store::CheckpointError;
 use crate::types::GroupId;
 
-const MAGIC: [u8; 8] = *b"MRLETTER";
+const MAGIC: [u8; 8] = *b"MRPAYLOD";
 const VERSION: u32 = 1;
 /// Where the first chunk begins.
 pub(super) const START: u64 = 16;

@@ -41,7 +41,7 @@ pub struct LocalTarget {
     /// What they run after an upgrade.
     upgrade: Option<PathBuf>,
     flags: Vec<String>,
-    founders: u64,
+    bootstrap_members: u64,
     small: u64,
     next: Cell<u64>,
     /// Whether the cluster has given numbers itself: then it may have given the next one.
@@ -84,7 +84,7 @@ impl LocalTarget {
             upgrade: before.is_some().then(|| binary.clone()),
             binary: RefCell::new(before.unwrap_or(binary)),
             flags,
-            founders: plan.nodes,
+            bootstrap_members: plan.nodes,
             small: plan.nodes,
             next: Cell::new(plan.nodes + 1),
             has_renumbered: Cell::new(false),

@@ -45,7 +45,7 @@ impl LocalTarget {
         let members = self.members();
         let may = |node: &&u64| Some(**node) != joined && **node != self.small;
         let later: Vec<u64> =
-            members.iter().filter(may).copied().filter(|node| *node > self.founders).collect();
+            members.iter().filter(may).copied().filter(|node| *node > self.bootstrap_members).collect();
         let any: Vec<u64> = members.iter().filter(may).copied().collect();
         *rng.pick(if later.is_empty() { &any } else { &later })
     }

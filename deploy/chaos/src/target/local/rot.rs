@@ -10,7 +10,7 @@ use anyhow::ensure;
 use sim_tests::rng::Rng;
 
 /// The directories that may be harmed, within a node's data directory.
-const DIRECTORIES: [&str; 3] = ["wal", "checkpoints", "letters"];
+const DIRECTORIES: [&str; 3] = ["wal", "checkpoints", "payloads"];
 /// Bits that flip at a time.
 const FLIPS: usize = 16;
 /// The end that a file loses is at most this.
@@ -101,7 +101,7 @@ mod tests {
 
     fn directory() -> tempfile::TempDir {
         let directory = tempfile::tempdir().unwrap();
-        for (name, bytes) in [("wal/1.wal", 9_000), ("letters/4/1", 50), ("checkpoints/4/2", 5_000)]
+        for (name, bytes) in [("wal/1.wal", 9_000), ("payloads/4/1", 50), ("checkpoints/4/2", 5_000)]
         {
             let path = directory.path().join(name);
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();

@@ -39,7 +39,7 @@ pub struct LeaveFlags {
     pub drain_on_scale_down: bool,
     /// Seconds that a restarting node waits for every group to have a majority without it.
     #[arg(long, env = "MILLRACE_STOP_PATIENCE_SECONDS", default_value_t = 60)]
-    pub patience_seconds: u64,
+    pub timeout_seconds: u64,
     /// Seconds to keep serving afterwards, while services and ingresses stop routing clients to the
     /// pod.
     #[arg(long, env = "MILLRACE_LINGER_SECONDS", default_value_t = 5)]
@@ -61,7 +61,7 @@ pub(super) async fn run(env: &Env, flags: &LeaveFlags) -> anyhow::Result<()> {
         PodOutcome::ScaledAway if flags.drain_on_scale_down => leave_cluster(env, flags).await,
         PodOutcome::StopsWithAll => Ok(()),
         PodOutcome::ScaledAway | PodOutcome::Restarts => {
-            spare::wait(env, &flags.admin, Duration::from_secs(flags.patience_seconds)).await;
+            spare::wait(env, &flags.admin, Duration::from_secs(flags.timeout_seconds)).await;
             Ok(())
         }
     };

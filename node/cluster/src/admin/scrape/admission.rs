@@ -4,7 +4,7 @@ use node_core::admission::{AccountLimiter, Admission, LatestMeasurements, LimitU
 use node_core::metrics::MetricsPage;
 
 use crate::metrics::{
-    ACCOUNT_LIMIT, ACCOUNT_USED, ADMISSION_FULL, ADMISSION_REJECTED, CALLS_REMEMBERED_LIMIT,
+    ACCOUNT_LIMIT, ACCOUNT_USED, ADMISSION_FULL, ADMISSION_REJECTED, REPLY_CACHE_LIMIT,
     MEMORY_LIMIT, MEMORY_STORED, VIDEO_DISK, VIDEO_DISK_FULL, VIDEO_DISK_LIMIT,
 };
 
@@ -13,7 +13,7 @@ pub(super) fn collect(admission: &Admission, watched: &LatestMeasurements, page:
     page.gauge(&ADMISSION_FULL, ["disk".into()], full.disk);
     page.gauge(&ADMISSION_FULL, ["memory".into()], full.memory);
     page.counter(&ADMISSION_REJECTED, [], admission.rejected());
-    page.gauge(&CALLS_REMEMBERED_LIMIT, [], watched.reply_budget_bytes());
+    page.gauge(&REPLY_CACHE_LIMIT, [], watched.reply_budget_bytes());
     let video = watched.bulk();
     page.gauge(&VIDEO_DISK, [], video.bytes);
     page.gauge(&VIDEO_DISK_FULL, [], video.is_throttled);

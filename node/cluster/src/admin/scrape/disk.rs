@@ -17,7 +17,7 @@ use crate::metrics::{DISK_FREE, DISK_SIZE, DISK_USED};
 /// Interval between measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
 /// The large subdirectories of the data directory.
-const PARTS: [&str; 4] = ["wal", "checkpoints", "letters", "segments"];
+const PARTS: [&str; 4] = ["wal", "checkpoints", "payloads", "segments"];
 
 /// The latest disk usage measurement.
 #[derive(Clone, Default)]
@@ -130,7 +130,7 @@ mod tests {
         let expected = [
             "{part=\"wal\"} 30",
             "{part=\"checkpoints\"} 7",
-            "{part=\"letters\"} 0",
+            "{part=\"payloads\"} 0",
             "{part=\"segments\"} 0",
         ];
         assert_eq!(page(&Made).lines(&DISK_USED), expected);

@@ -8,8 +8,8 @@ use raft::machine::Machine;
 use raft::types::GroupId;
 
 use crate::metrics::{
-    GROUP_APPLIED, GROUP_BYTES, GROUP_CHECKPOINTED, GROUP_FIRST, GROUP_FOLLOWER_HEARD,
-    GROUP_FOLLOWER_LAG, GROUP_LAST, GROUP_LEADER, GROUP_LEADS, GROUP_LOG, GROUP_LOG_HOLDS,
+    GROUP_APPLIED, GROUP_BYTES, GROUP_CHECKPOINTED, GROUP_FIRST, GROUP_FOLLOWER_CONTACT,
+    GROUP_FOLLOWER_LAG, GROUP_LAST, GROUP_LEADER, GROUP_LEADS, GROUP_LOG, GROUP_LOG_PINNED,
     GROUP_TERM, GROUP_WAITING,
 };
 
@@ -21,7 +21,7 @@ pub(super) fn collect_log_space(
 ) {
     for (group, bytes) in groups.wal().pinned_bytes() {
         let labels = [group.0.to_string().into(), queue_of(group, catalog).into()];
-        page.gauge(&GROUP_LOG_HOLDS, labels, bytes);
+        page.gauge(&GROUP_LOG_PINNED, labels, bytes);
     }
 }
 
@@ -57,7 +57,7 @@ pub(super) fn collect_group(
             page.gauge(&GROUP_FOLLOWER_LAG, labels(), lag);
         }
         if let Some(since_response) = follower.last_contact {
-            page.gauge(&GROUP_FOLLOWER_HEARD, labels(), since_response);
+            page.gauge(&GROUP_FOLLOWER_CONTACT, labels(), since_response);
         }
     }
 }

@@ -8,10 +8,10 @@ use raft::store::CheckpointStats;
 use raft::wal::{LogSpace, WalBatches, WalStats};
 
 use crate::metrics::{
-    BATCHES, BATCHES_IN_FLIGHT, CALLS_FORGOTTEN, CALLS_REMEMBERED, CHECKPOINT, CHECKPOINTS_FAILED,
-    CHECKPOINTS_PUT_ASIDE, CHECKPOINTS_WAITING, COMMANDS, COMMANDS_REJECTED, FOLLOWERS_REVERTED,
+    BATCHES, BATCHES_IN_FLIGHT, REPLY_CACHE_EVICTIONS, REPLY_CACHE, CHECKPOINT, CHECKPOINTS_FAILED,
+    CHECKPOINTS_SET_ASIDE, CHECKPOINTS_WAITING, COMMANDS, COMMANDS_REJECTED, FOLLOWERS_REVERTED,
     PAYLOADS_REPAIRED, PAYLOADS_UNREPAIRED, REPLICAS_DIVERGED, SCRUB_PASSES, SCRUBBED,
-    SNAPSHOT_NO_ROOM, SNAPSHOT_SENT, SNAPSHOTS_INSTALLED, WAL_BATCH_BYTES, WAL_BATCH_RECORDS,
+    SNAPSHOT_BLOCKED, SNAPSHOT_SENT, SNAPSHOTS_INSTALLED, WAL_BATCH_BYTES, WAL_BATCH_RECORDS,
     WAL_BUDGET, WAL_NEEDED, WAL_QUEUED, WAL_SEGMENTS, WAL_SPACE, WAL_SYNC,
 };
 
@@ -34,15 +34,15 @@ pub(super) fn collect(groups: &Groups, page: &mut MetricsPage) {
     page.counter(&SCRUB_PASSES, [], repairs.scrub_passes);
     page.gauge(&REPLICAS_DIVERGED, [], diverged(groups));
     page.counter(&SNAPSHOT_SENT, [], groups.snapshot_bytes_sent());
-    page.gauge(&SNAPSHOT_NO_ROOM, [], groups.snapshot_bytes_without_room());
+    page.gauge(&SNAPSHOT_BLOCKED, [], groups.snapshot_bytes_without_room());
     proposals(&groups.proposals(), page);
     collect_reply_cache(&groups.reply_cache_stats(), page);
     page.counter(&FOLLOWERS_REVERTED, [], groups.followers_reverted());
 }
 
 fn collect_reply_cache(calls: &WindowStats, page: &mut MetricsPage) {
-    page.gauge(&CALLS_REMEMBERED, [], calls.bytes);
-    page.counter(&CALLS_FORGOTTEN, [], calls.evicted_early);
+    page.gauge(&REPLY_CACHE, [], calls.bytes);
+    page.counter(&REPLY_CACHE_EVICTIONS, [], calls.evicted_early);
 }
 
 fn diverged(groups: &Groups) -> usize {
@@ -63,7 +63,7 @@ fn checkpoints(stats: &CheckpointStats, page: &mut MetricsPage) {
     page.histogram(&CHECKPOINT, [], &stats.written_ns);
     page.counter(&CHECKPOINTS_FAILED, [], stats.failed);
     page.gauge(&CHECKPOINTS_WAITING, [], stats.waiting);
-    page.gauge(&CHECKPOINTS_PUT_ASIDE, [], stats.damaged);
+    page.gauge(&CHECKPOINTS_SET_ASIDE, [], stats.damaged);
     page.counter(&SNAPSHOTS_INSTALLED, [], stats.installed);
 }
 
@@ -118,14 +118,14 @@ mod tests {
             "millrace_checkpoint_duration_seconds_count 1",
             "millrace_checkpoints_failed_total 2",
             "millrace_checkpoints_waiting 4",
-            "millrace_checkpoints_put_aside 7",
+            "millrace_checkpoints_set_aside 7",
             "millrace_snapshots_installed_total 1",
             "millrace_raft_batches_total 5",
             "millrace_raft_commands_total 50",
-            "millrace_raft_commands_refused_total 6",
+            "millrace_raft_commands_rejected_total 6",
             "millrace_raft_batches_in_flight 1",
-            "millrace_calls_remembered_bytes 70",
-            "millrace_calls_forgotten_early_total 8",
+            "millrace_reply_cache_bytes 70",
+            "millrace_reply_cache_early_evictions_total 8",
         ] {
             assert!(text.lines().any(|l| l == line), "no {line} in {text}");
         }

@@ -6,7 +6,7 @@ use raft::env::{Env, ProcessUsage};
 
 use crate::metrics::{
     BUILD, CPU, DESCRIPTORS, DESCRIPTORS_MAX, DISK_READ, DISK_READS_WAITING, READY, RESIDENT,
-    STANDSTILL, STANDSTILL_LONGEST, STANDSTILL_NOW, STARTED, THREADS, VIRTUAL,
+    STALL, STALL_LONGEST, STALL_NOW, STARTED, THREADS, VIRTUAL,
 };
 
 /// Collects metrics for runtime threads and disk reader threads.
@@ -15,9 +15,9 @@ pub(super) fn collect_threads(env: &Env, page: &mut MetricsPage) {
     page.histogram(&DISK_READ, [], &reads.read_ns);
     page.gauge(&DISK_READS_WAITING, [], reads.waiting);
     if let Some(stalls) = env.host.stalls() {
-        page.histogram(&STANDSTILL, [], &stalls.lasted_ns);
-        page.gauge(&STANDSTILL_LONGEST, [], stalls.longest);
-        page.gauge(&STANDSTILL_NOW, [], stalls.now);
+        page.histogram(&STALL, [], &stalls.lasted_ns);
+        page.gauge(&STALL_LONGEST, [], stalls.longest);
+        page.gauge(&STALL_NOW, [], stalls.now);
     }
 }
 

@@ -44,7 +44,7 @@ pub struct NodeStatus {
     pub waits: String,
     /// Its seeds that belong to another cluster.
     #[serde(default)]
-    pub strangers: Vec<String>,
+    pub foreign_seeds: Vec<String>,
     /// The members, from its catalog.
     pub members: Vec<MemberStatus>,
     /// The replicas on this page.
@@ -89,7 +89,7 @@ pub struct NodeStatus {
     pub quarantined: Vec<QuarantinedReplica>,
     /// Damaged checkpoints that were set aside and have not been replaced yet.
     #[serde(default)]
-    pub put_aside: Vec<pb::PutAside>,
+    pub set_aside: Vec<pb::PutAside>,
     /// The cluster's feature level, from the local catalog.
     #[serde(default)]
     pub level: u32,

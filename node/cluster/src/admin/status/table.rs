@@ -113,7 +113,7 @@ fn next_steps(status: &pb::ClusterStatus) -> String {
                 node.id
             );
         }
-        for seed in &node.strangers {
+        for seed in &node.foreign_seeds {
             let _ = writeln!(
                 text,
                 "\nNode {}: its seed {seed} belongs to another cluster. The two clusters do not share messages.",
@@ -187,7 +187,7 @@ fn full(node: &pb::Node) -> String {
 fn damaged(status: &pb::ClusterStatus) -> String {
     let mut text = String::new();
     for node in &status.nodes {
-        for checkpoint in &node.put_aside {
+        for checkpoint in &node.set_aside {
             let group = GroupId(checkpoint.group);
             let _ = writeln!(
                 text,

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 /// The format of the whole data directory. Until the first release, raise it with each change that
 /// makes existing data unreadable. A node rejects every other format.
-pub(super) const FORMAT: u32 = 8;
+pub(super) const FORMAT: u32 = 9;
 
 /// The contents of the file.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -24,9 +24,9 @@ pub(super) struct IdentityRecord {
     /// The founder that this node has promised to bootstrap with, possibly itself.
     pub(super) promised_to: Option<BootstrapMember>,
     /// The cluster's bootstrap members. Empty on a node that joined later.
-    pub(super) founders: Vec<BootstrapMember>,
+    pub(super) bootstrap_members: Vec<BootstrapMember>,
     /// The configured node id, if the cluster assigned a different one.
-    pub(super) wished: Option<u64>,
+    pub(super) configured_id: Option<u64>,
     /// The cluster has removed this node. The next start empties the directory.
     pub(super) spent: bool,
     /// The feature level required to read the directory.
@@ -35,7 +35,7 @@ pub(super) struct IdentityRecord {
     pub(super) catalog_epoch: u64,
     /// Peer addresses saved on entering that epoch, because the old catalog replica is discarded.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(super) acquaintances: Vec<KnownPeer>,
+    pub(super) known_peers: Vec<KnownPeer>,
     /// The key of all other files, if the directory is encrypted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) data_key: Option<WrappedKey>,
@@ -55,19 +55,19 @@ impl IdentityRecord {
             has_log: false,
             cluster: String::new(),
             promised_to: None,
-            founders: Vec::new(),
-            wished: None,
+            bootstrap_members: Vec::new(),
+            configured_id: None,
             spent: false,
             level: FeatureLevel::FIRST.0,
             catalog_epoch: 0,
-            acquaintances: Vec::new(),
+            known_peers: Vec::new(),
             data_key,
         }
     }
 
     /// The configured node id.
     pub(super) fn configured_node_id(&self) -> NodeId {
-        NodeId(self.wished.unwrap_or(self.node_id))
+        NodeId(self.configured_id.unwrap_or(self.node_id))
     }
 }
 

@@ -37,7 +37,7 @@ impl NodeIdentity {
             return Ok(());
         }
         // Leftovers would be plaintext, or need a data key that is lost.
-        let parts = ["wal", "checkpoints", "letters", "segments", "quarantine", "journal"];
+        let parts = ["wal", "checkpoints", "payloads", "segments", "quarantine", "journal"];
         let mut parts = parts.into_iter().map(|part| directory.join(part));
         if let Some(part) = parts.find(|part| has_files(env, part)) {
             return Err(IdentityError::DataWithoutIdentity(part));

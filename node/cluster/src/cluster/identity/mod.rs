@@ -45,7 +45,7 @@ impl NodeIdentity {
 
     /// The peer addresses saved on entering that epoch.
     pub(crate) fn known_peers(&self) -> &[KnownPeer] {
-        &self.contents.acquaintances
+        &self.contents.known_peers
     }
 
     /// Enters a later catalog epoch, and saves `acquaintances` as the peers to contact.
@@ -59,7 +59,7 @@ impl NodeIdentity {
     ) -> io::Result<()> {
         self.persist(IdentityRecord {
             catalog_epoch: epoch.max(self.contents.catalog_epoch),
-            acquaintances: known_peers,
+            known_peers: known_peers,
             ..self.contents.clone()
         })
     }
@@ -81,7 +81,7 @@ impl NodeIdentity {
 
     /// The cluster's bootstrap members, if this node is one of them.
     pub fn bootstrap_members(&self) -> &[BootstrapMember] {
-        &self.contents.founders
+        &self.contents.bootstrap_members
     }
 
     /// The founder that this node has promised to bootstrap with.
@@ -100,7 +100,7 @@ impl NodeIdentity {
     ) -> io::Result<()> {
         self.persist(IdentityRecord {
             cluster: cluster.to_owned(),
-            founders: bootstrap_members,
+            bootstrap_members: bootstrap_members,
             ..self.contents.clone()
         })
     }
@@ -113,9 +113,9 @@ impl NodeIdentity {
         let configured = self.contents.configured_node_id().0;
         self.persist(IdentityRecord {
             node_id: node.0,
-            wished: Some(configured),
+            configured_id: Some(configured),
             cluster: cluster.to_owned(),
-            founders: Vec::new(),
+            bootstrap_members: Vec::new(),
             ..self.contents.clone()
         })
     }
@@ -329,7 +329,7 @@ fn malformed(directory: &Path, reason: String) -> IdentityError {
 
 /// Removes a node's data. The identity file stays, so an interrupted removal resumes.
 fn empty(env: &Env, directory: &Path) -> io::Result<()> {
-    for part in ["wal", "checkpoints", "letters", "segments"] {
+    for part in ["wal", "checkpoints", "payloads", "segments"] {
         match env.disk.remove_dir_all(&directory.join(part)) {
             Err(e) if e.kind() != io::ErrorKind::NotFound => return Err(e),
             _ => {}

@@ -258,8 +258,8 @@ fn a_removed_node_stays_encrypted() {
 #[test]
 fn leftover_data_gets_no_new_data_key() {
     let directory = tempfile::tempdir().unwrap();
-    std::fs::create_dir_all(directory.path().join("letters/7")).unwrap();
-    std::fs::write(directory.path().join("letters/7/1"), "a payload").unwrap();
+    std::fs::create_dir_all(directory.path().join("payloads/7")).unwrap();
+    std::fs::write(directory.path().join("payloads/7/1"), "a payload").unwrap();
     let opened = open_encrypted(directory.path(), &[1]);
     assert!(matches!(opened, Err(IdentityError::DataWithoutIdentity(_))));
     assert!(!directory.path().join(FILE).exists());

@@ -177,7 +177,7 @@ pub(super) async fn read_shard(
 
 pub(super) fn describe(shard: &ShardRecord, record: &StoredRecord) -> Message {
     let number = SequenceNumber {
-        shard_created_seconds: shard.born_seconds,
+        shard_created_seconds: shard.created_seconds,
         index: record.index,
         arrived_seconds: record.arrived_ms / 1_000,
         shard: shard.number,

@@ -263,7 +263,7 @@ fn entry(
     stored: shard::StoredRecord,
 ) -> RecordEntry {
     let sequence_number = SequenceNumber {
-        shard_created_seconds: shard.born_seconds,
+        shard_created_seconds: shard.created_seconds,
         index: stored.index,
         arrived_seconds: stored.arrived_ms / 1_000,
         shard: shard.number,

@@ -130,14 +130,14 @@ fn to_output(view: &StreamView, shard: &ShardRecord) -> Shard {
     let id = ShardId(shard.number);
     let mut parents = shard.parents.iter().copied().map(ShardId);
     let ending = (!view.lineage.is_open(shard))
-        .then(|| SequenceNumber::last(id, shard.born_seconds, shard.closed_ms / 1000));
+        .then(|| SequenceNumber::last(id, shard.created_seconds, shard.closed_ms / 1000));
     Shard {
         shard_id: id,
         parent_shard_id: parents.next(),
         adjacent_parent_shard_id: parents.next(),
         hash_key_range: range_of(shard),
         sequence_number_range: SequenceNumberRange {
-            starting_sequence_number: SequenceNumber::first(id, shard.born_seconds),
+            starting_sequence_number: SequenceNumber::first(id, shard.created_seconds),
             ending_sequence_number: ending,
         },
     }

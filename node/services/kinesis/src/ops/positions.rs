@@ -39,10 +39,10 @@ pub(super) fn positions_of(
     placed: &PlacedRecords,
 ) -> impl Iterator<Item = (usize, Result<RecordPosition>)> {
     let PlacedRecords { first, arrived_ms, .. } = *placed;
-    let (number, born_seconds) = (shard.number, shard.born_seconds);
+    let (number, created_seconds) = (shard.number, shard.created_seconds);
     placed.numbers.iter().zip(first..).map(move |(of_call, index)| {
         let sequence_number = SequenceNumber {
-            shard_created_seconds: born_seconds,
+            shard_created_seconds: created_seconds,
             index,
             arrived_seconds: arrived_ms / 1000,
             shard: number,

@@ -173,7 +173,7 @@ pub(super) fn count(
 pub(super) fn to_output(shard: &ShardRecord, read: RecordsPage) -> Vec<Record> {
     let records = read.records.into_iter().map(|record| Record {
         sequence_number: SequenceNumber {
-            shard_created_seconds: shard.born_seconds,
+            shard_created_seconds: shard.created_seconds,
             index: record.index,
             arrived_seconds: record.arrived_ms / 1000,
             shard: shard.number,
@@ -240,7 +240,7 @@ pub(super) async fn start_position(
         }
     };
     // A reader that starts beyond the end would silently skip the next records.
-    if number.shard_created_seconds != shard.born_seconds || !number.is_within(end().await?) {
+    if number.shard_created_seconds != shard.created_seconds || !number.is_within(end().await?) {
         return Err(errors::foreign_starting_number(number, id, stream));
     }
     if number.is_last() && matches!(position, StartingPosition::AfterSequenceNumber(_)) {

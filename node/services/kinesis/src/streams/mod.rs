@@ -97,9 +97,9 @@ fn new_shard(
     now: Millis,
 ) -> ShardRecord {
     let parent_born =
-        |number: &u32| stream.shard(*number).map_or(0, |parent| parent.born_seconds + 1);
+        |number: &u32| stream.shard(*number).map_or(0, |parent| parent.created_seconds + 1);
     let after_parents = parents.iter().map(parent_born).max().unwrap_or(0);
-    let born_seconds = match after_parents {
+    let created_seconds = match after_parents {
         1.. if planted(PlantedBug::ChildAsOld) => after_parents - 1,
         _ => after_parents.max(now.0 / 1000),
     };
@@ -108,7 +108,7 @@ fn new_shard(
         first_hash_key: Bytes::copy_from_slice(&range.first.to_bytes()),
         last_hash_key: Bytes::copy_from_slice(&range.last.to_bytes()),
         parents,
-        born_seconds,
+        created_seconds,
         phase: phase.into(),
         closed_ms: match phase {
             ShardPhase::Closed => now.0,

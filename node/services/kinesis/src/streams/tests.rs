@@ -93,7 +93,7 @@ fn children_are_born_after_their_parents() {
     for shard in &stream.shards {
         for parent in &shard.parents {
             let parent = &stream.shards[*parent as usize];
-            assert!(parent.born_seconds < shard.born_seconds, "{shard:?}");
+            assert!(parent.created_seconds < shard.created_seconds, "{shard:?}");
         }
     }
 }

@@ -160,6 +160,6 @@ impl ShardScaling {
 }
 
 fn is_as_old(shard: &ShardRecord, span: Duration, now: Millis) -> bool {
-    let created = Millis(shard.born_seconds.saturating_mul(1_000));
+    let created = Millis(shard.created_seconds.saturating_mul(1_000));
     created.after(Millis(span.as_millis() as u64)) <= now
 }

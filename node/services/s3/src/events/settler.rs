@@ -86,8 +86,8 @@ impl IntentSettler {
         self.0.store.ready(bucket_and_key(&intent.event).0).await?;
         let commit = match OwnUpload::of(&intent.event) {
             Some(upload) => {
-                let checks_again = self.check_upload(&upload, intent.looks).await;
-                CommitEvents { looks_again: checks_again, ..CommitEvents::default() }
+                let checks_again = self.check_upload(&upload, intent.checks).await;
+                CommitEvents { checks_again: checks_again, ..CommitEvents::default() }
             }
             None => self.check_object(group, number, intent).await?,
         };
@@ -117,11 +117,11 @@ impl IntentSettler {
         number: u64,
         intent: &EventEntry,
     ) -> Result<CommitEvents, ApiError> {
-        let (checks, intent) = (intent.looks.saturating_add(1), &intent.event);
+        let (checks, intent) = (intent.checks.saturating_add(1), &intent.event);
         let ((bucket, key), record) = (bucket_and_key(intent), record_of(intent));
         let sequencers = vec![self.0.reserve(group, &[number]).await.map_err(api_error)?];
         let mut commit =
-            CommitEvents { sequencers, looks_again: checks < CHECKS, ..CommitEvents::default() };
+            CommitEvents { sequencers, checks_again: checks < CHECKS, ..CommitEvents::default() };
         match self.0.stat(bucket, key, &record.version).await {
             Ok(object)
                 if may_have_happened(&record, object.as_ref())
@@ -134,7 +134,7 @@ impl IntentSettler {
                 commit.events.push(completed(intent, size, &etag, version, Millis(record.time_ms)));
             }
             Ok(_) => {}
-            Err(_) if checks < CHECKS_MAX => commit.looks_again = true,
+            Err(_) if checks < CHECKS_MAX => commit.checks_again = true,
             Err(error) => {
                 tracing::warn!(bucket, %error, "cannot learn from the store whether a write happened");
                 self.0.totals.count(0, 1);

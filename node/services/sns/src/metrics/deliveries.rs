@@ -7,7 +7,7 @@ use api_sns::delivery_policy::DeliveryOutcome;
 use node_core::metrics::MetricsPage;
 use raft::histogram::Histogram;
 
-use super::{APPLICATION_EVENTS, ENDPOINT_DURATION, ENDPOINT_MESSAGES_GIVEN_UP, ENDPOINT_REQUESTS};
+use super::{APPLICATION_EVENTS, ENDPOINT_DURATION, ENDPOINT_MESSAGES_UNDELIVERABLE, ENDPOINT_REQUESTS};
 
 /// From 1 ms to 33 s.
 type Durations = Histogram<1_000_000, 17>;
@@ -78,7 +78,7 @@ impl EndpointMetrics {
         }
         page.histogram(&ENDPOINT_DURATION, [], &self.durations.snapshot());
         for (to, counter) in [("dead_letters", &self.dead_lettered), ("nowhere", &self.lost)] {
-            page.counter(&ENDPOINT_MESSAGES_GIVEN_UP, [to.into()], read(counter));
+            page.counter(&ENDPOINT_MESSAGES_UNDELIVERABLE, [to.into()], read(counter));
         }
     }
 }

@@ -26,13 +26,13 @@ node_core::declare_metrics! {
         "Times that deliveries were postponed because a KMS key is disabled or missing. The log names the key.";
     TOPIC_FILTERED: Counter One ["account", "region", "topic", "reason"] "millrace_topic_notifications_filtered_total"
         "Messages excluded by a filter policy, by reason (CloudWatch: NumberOfNotificationsFilteredOut).";
-    TOPICS_LEFT_OUT: Gauge One [] "millrace_topics_left_out"
+    TOPICS_OMITTED: Gauge One [] "millrace_topics_omitted"
         "Topics without their own series because the limit was reached.";
     ENDPOINT_REQUESTS: Counter One ["outcome"] "millrace_endpoint_requests_total"
         "Notifications to endpoints other than queues, by outcome: delivered, failed, or rejected (a permanent failure). `not_sent` counts those that were postponed or abandoned without a request because the endpoint was down.";
     ENDPOINT_DURATION: Histogram Seconds [] "millrace_endpoint_request_duration_seconds"
         "Time until an endpoint other than a queue responded or failed.";
-    ENDPOINT_MESSAGES_GIVEN_UP: Counter One ["to"] "millrace_endpoint_messages_given_up_total"
+    ENDPOINT_MESSAGES_UNDELIVERABLE: Counter One ["to"] "millrace_endpoint_messages_undeliverable_total"
         "Notifications that could not be delivered to an endpoint, by destination: dead_letters or nowhere.";
     APPLICATION_EVENTS: Counter One ["outcome"] "millrace_application_events_total"
         "Events of platform applications: `ok`, or `failed` if their topic is missing or denies them.";

@@ -14,7 +14,7 @@ use tokio::time::Instant;
 use super::subscriptions::SubscriptionMetrics;
 use super::{
     TOPIC_DELIVERED, TOPIC_FAILED, TOPIC_FILTERED, TOPIC_KEY_WAITS, TOPIC_PUBLISHED,
-    TOPIC_REDRIVEN, TOPIC_REDRIVES_FAILED, TOPICS_LEFT_OUT,
+    TOPIC_REDRIVEN, TOPIC_REDRIVES_FAILED, TOPICS_OMITTED,
 };
 use crate::meters;
 
@@ -101,7 +101,7 @@ impl TopicMetrics {
     pub(crate) fn collect(&self, exists: impl Fn(&ResourceKey) -> bool, page: &mut MetricsPage) {
         let mut topics = self.totals.lock();
         topics.retain(|topic, _| exists(topic));
-        page.gauge(&TOPICS_LEFT_OUT, [], topics.len().saturating_sub(TOPICS_MAX));
+        page.gauge(&TOPICS_OMITTED, [], topics.len().saturating_sub(TOPICS_MAX));
         for (topic, totals) in topics.iter().take(TOPICS_MAX) {
             let [account, region, name] = [&topic.account, &topic.region, &topic.name];
             let labels = || [account.clone().into(), region.clone().into(), name.clone().into()];

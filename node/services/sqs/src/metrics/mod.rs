@@ -33,7 +33,7 @@ node_core::declare_metrics! {
         "Messages dropped at the end of the queue's retention period.";
     QUEUES_SHOWN: Gauge One [] "millrace_queues_shown"
         "Queues that have their own series on this node.";
-    QUEUES_LEFT_OUT: Gauge One [] "millrace_queues_left_out"
+    QUEUES_OMITTED: Gauge One [] "millrace_queues_omitted"
         "Queues without their own series because of --queues-in-metrics. The busiest and deepest queues are shown.";
     MESSAGES: Gauge One ["state"] "millrace_messages"
         "Messages in all queues by state: visible, in_flight or delayed. Includes queues without their own series.";

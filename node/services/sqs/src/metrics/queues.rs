@@ -20,7 +20,7 @@ use raft::types::{GroupId, Millis, NodeId};
 
 use crate::metrics::{
     MESSAGES, MESSAGES_EXPIRED, OLDEST_AGE, QUEUE_DELAYED, QUEUE_DELETED, QUEUE_EXPIRED,
-    QUEUE_IN_FLIGHT, QUEUE_OLDEST_AGE, QUEUE_RECEIVED, QUEUE_SENT, QUEUE_VISIBLE, QUEUES_LEFT_OUT,
+    QUEUE_IN_FLIGHT, QUEUE_OLDEST_AGE, QUEUE_RECEIVED, QUEUE_SENT, QUEUE_VISIBLE, QUEUES_OMITTED,
     QUEUES_SHOWN,
 };
 
@@ -136,7 +136,7 @@ impl QueueMetrics {
 
         let left_out = self.0.len().saturating_sub(queues_max);
         page.gauge(&QUEUES_SHOWN, [], self.0.len() - left_out);
-        page.gauge(&QUEUES_LEFT_OUT, [], left_out);
+        page.gauge(&QUEUES_OMITTED, [], left_out);
         let mut shown: Vec<_> = self.0.into_iter().collect();
         if left_out > 0 {
             // The sorts are stable, so names break ties and each scrape shows the same queues.
@@ -252,7 +252,7 @@ mod tests {
         assert_eq!(count("millrace_queue_messages_sent_total{"), QUEUES_MAX);
         assert!(text.contains("queue=\"z\"} 1000\n"), "the fullest");
         assert!(!text.contains("queue=\"queue-01001\"} 0\n"), "an empty one");
-        assert!(text.contains("millrace_queues_left_out 12\n"));
+        assert!(text.contains("millrace_queues_omitted 12\n"));
         assert!(text.contains("millrace_queues_shown 1000\n"));
         assert!(text.contains("millrace_messages{state=\"in_flight\"} 1012\n"));
     }

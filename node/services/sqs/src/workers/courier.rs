@@ -46,7 +46,7 @@ pub(crate) struct DeadLetterCourier {
 }
 
 impl Worker for DeadLetterCourier {
-    const NAME: &'static str = "courier";
+    const NAME: &'static str = "dead_letters";
     const TURNS_MAX: usize = 64;
     const BYTES_MAX: usize = 64 << 20;
 

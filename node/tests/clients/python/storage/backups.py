@@ -383,7 +383,7 @@ def a_damaged_block_fails_only_its_group():
     name, node = queue_apart("rotten", bodies)
     until("the queue to be parked", lambda: (node.replica(name) or {}).get("parked"))
     node.kill()
-    files = {path: path.read_bytes() for path in (node.directory / "letters").rglob("*") if path.is_file()}
+    files = {path: path.read_bytes() for path in (node.directory / "payloads").rglob("*") if path.is_file()}
     body = bodies[len(bodies) // 2].encode()
     [path] = [path for path, content in files.items() if body in content]
     path.write_bytes(files[path].replace(body, body[::-1]))

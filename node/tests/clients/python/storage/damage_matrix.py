@@ -25,7 +25,7 @@ from storage.damage.items import GROUPS
 from storage.damage.nodes import Failed, Nodes
 
 STOPPED, RUNNING = MOMENTS = ("stopped", "running")
-DIRECTORIES = ("letters", "segments", "checkpoints", "wal", "journal")
+DIRECTORIES = ("payloads", "segments", "checkpoints", "wal", "journal")
 # The cases of a run without --all. Some damage several files, which saves time.
 COVERING = [
     "old segment cut + wal.id flip + owner remove + node.json flip + journal flip, 3, stopped",

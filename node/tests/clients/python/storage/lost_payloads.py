@@ -139,7 +139,7 @@ def flip_everywhere():
     for n in range(3):
         until("parked groups", lambda: are_parked(n))
         flipped = []
-        for path in filter(pathlib.Path.is_file, pathlib.Path(f"node{n}/letters").rglob("*")):
+        for path in filter(pathlib.Path.is_file, pathlib.Path(f"node{n}/payloads").rglob("*")):
             data = path.read_bytes()
             for mark in (mark for mark in marks if mark in data):
                 with path.open("r+b") as file:
@@ -223,7 +223,7 @@ def accept():
     fails("cluster accept-loss all", "nothing was done")
     kill(2)
     until("a refusal", lambda: "--without 3" in millrace("cluster accept-loss stream --yes")[1])
-    assert not any(pathlib.Path().glob("node*/letters/*/patches/*"))
+    assert not any(pathlib.Path().glob("node*/payloads/*/patches/*"))
     until("the stream's consent", lambda: millrace("cluster accept-loss stream --yes --without 3")[0] == 0)
     start(2)
     accept_cut_files()
@@ -238,7 +238,7 @@ def accept_cut_files():
     """The replicas cannot be patched. They close, and one of them begins a new epoch."""
     until("the restarted node", lambda: all(len(group_of(name)["replica_states"]) == 3 for name in ("cut", "cut.fifo")))
     for name in "cut", "cut.fifo":
-        files = [path for path in pathlib.Path().glob("node*/letters/*/*") if path.is_file() and f"<{name}>".encode() in path.read_bytes()]
+        files = [path for path in pathlib.Path().glob("node*/payloads/*/*") if path.is_file() and f"<{name}>".encode() in path.read_bytes()]
         equal(len(files), 3)
         for path in files:
             os.truncate(path, 1_000)

@@ -36,7 +36,7 @@ impl CatalogCluster {
         let group = GroupRecord {
             group_id,
             members: placement::sorted_ids(&replicas),
-            founders: replicas.clone(),
+            bootstrap_members: replicas.clone(),
             replicas,
             resource: Some(resource.clone()),
             ..Default::default()
@@ -61,7 +61,7 @@ impl CatalogCluster {
             group_id,
             members: placement::sorted_ids(&replicas),
             joined: placement::sorted_ids(&replicas),
-            founders: replicas.clone(),
+            bootstrap_members: replicas.clone(),
             replicas,
             resource: Some(resource.clone()),
             epoch,

@@ -43,11 +43,11 @@ impl CatalogCluster {
         if !group.members.contains(&survivor) || !self.nodes.contains_key(&survivor) {
             return Err(rejection(RejectionReason::BadPlacement, id.to_string()));
         }
-        group.joined.extend(group.members.iter().chain(&group.founders));
+        group.joined.extend(group.members.iter().chain(&group.bootstrap_members));
         group.joined = placement::sorted_ids(&group.joined);
         if command.begins_empty {
             // Only an initial member may start a group empty. SettleGroup ends that.
-            group.founders = vec![survivor];
+            group.bootstrap_members = vec![survivor];
             group.joined.retain(|node| *node != survivor);
         }
         self.loads.remove(&group.replicas);
@@ -85,7 +85,7 @@ impl CatalogCluster {
         let groups: Vec<u64> = self.groups.keys().copied().collect();
         for id in groups {
             if let Some(group) = self.groups.get_mut(&id) {
-                group.joined.extend(group.founders.iter().chain(&group.members));
+                group.joined.extend(group.bootstrap_members.iter().chain(&group.members));
                 group.joined = placement::sorted_ids(&group.joined);
                 group.members.extend(&nodes);
                 group.members = placement::sorted_ids(&group.members);

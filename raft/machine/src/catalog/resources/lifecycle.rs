@@ -56,7 +56,7 @@ impl CatalogResources {
             stream.shards.truncate(MAX_PARTITIONS as usize);
             cluster.check_shards(&key, stream)?;
             for shard in &mut stream.shards {
-                shard.born_seconds = shard.born_seconds.max(earliest_birth);
+                shard.created_seconds = shard.created_seconds.max(earliest_birth);
             }
         }
         let partitions = match &mut stream {
@@ -122,7 +122,7 @@ impl CatalogResources {
         }
         cluster.changes.touch(RowName::Resource(key.clone()));
         let born = resource.stream.iter().flat_map(|stream| &stream.shards);
-        let born = born.map(|shard| Millis(shard.born_seconds.saturating_mul(1_000)));
+        let born = born.map(|shard| Millis(shard.created_seconds.saturating_mul(1_000)));
         let newest_shard_time = born.max();
         if has_name_cooldown || newest_shard_time.is_some() {
             cluster.changes.touch(RowName::DeletedName(key.clone()));

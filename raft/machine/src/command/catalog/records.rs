@@ -274,7 +274,7 @@ pub struct GroupRecord {
     pub members: Vec<u64>,
     /// The initial members. Only a recovery that starts the group empty changes them.
     #[prost(uint64, repeated, tag = "5")]
-    pub founders: Vec<u64>,
+    pub bootstrap_members: Vec<u64>,
     /// The nodes that ever joined or rejoined the group, sorted.
     #[prost(uint64, repeated, tag = "6")]
     pub joined: Vec<u64>,
@@ -304,6 +304,6 @@ impl GroupRecord {
 
     /// Whether `node` is an initial member that never left.
     pub fn is_initial_member(&self, node: u64) -> bool {
-        self.epoch == 0 && self.founders.contains(&node) && !self.joined.contains(&node)
+        self.epoch == 0 && self.bootstrap_members.contains(&node) && !self.joined.contains(&node)
     }
 }

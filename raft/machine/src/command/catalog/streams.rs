@@ -59,7 +59,7 @@ pub struct ShardRecord {
     /// The creation time, in seconds since the Unix epoch. It is always later than the parents'.
     /// The shard's sequence numbers begin with it.
     #[prost(uint64, tag = "6")]
-    pub born_seconds: u64,
+    pub created_seconds: u64,
     #[prost(enumeration = "ShardPhase", tag = "7")]
     pub phase: i32,
     /// For a closed shard, the number of records that it ever had.

@@ -35,7 +35,7 @@ pub struct ReceiveMessages {
     pub partitions: u32,
     /// The message groups of a standard queue that this receive must skip.
     #[prost(string, repeated, tag = "8")]
-    pub passed_over: Vec<String>,
+    pub skipped_groups: Vec<String>,
 }
 
 /// The reply to [`ReceiveMessages`]: the messages in order, if any were visible.

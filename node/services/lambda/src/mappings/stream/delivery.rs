@@ -340,7 +340,7 @@ pub(super) fn entry(record: &StoredRecord) -> RoundEntry {
 
 fn sequence_number(shard: &ShardRecord, entry: &RoundEntry) -> String {
     let number = SequenceNumber {
-        shard_created_seconds: shard.born_seconds,
+        shard_created_seconds: shard.created_seconds,
         index: entry.index,
         arrived_seconds: entry.arrived_ms / 1_000,
         shard: shard.number,

@@ -42,7 +42,7 @@ def let_cleanups_run(items):
 
 
 def payload_directory_absent_once(items, draw):
-    stage.hide_for_one_start(items, "letters", items.nodes, lambda: let_cleanups_run(items))
+    stage.hide_for_one_start(items, "payloads", items.nodes, lambda: let_cleanups_run(items))
     return stage.check_all_is_back(items)
 
 

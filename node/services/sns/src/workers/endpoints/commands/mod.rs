@@ -42,7 +42,7 @@ pub(super) async fn receive(group: &Group, max: u32, busy: Vec<String>) -> Vec<D
     let receive = QueueOp::Receive(ReceiveMessages {
         max,
         visibility_ms: if is_full { 0 } else { VISIBILITY_MS },
-        passed_over: busy,
+        skipped_groups: busy,
         ..ReceiveMessages::default()
     });
     let Some(QueueAnswer::Received(received)) = propose(group, receive).await else {
