@@ -80,10 +80,11 @@ fn subscription(recipe: &mut Recipe) -> Subscription {
 
 /// The id of a subscription, or an unknown one.
 fn id(recipe: &mut Recipe, ids: &[Bytes]) -> Bytes {
-    match ids.is_empty() || recipe.chance(10) {
-        true => Bytes::copy_from_slice(recipe.bytes()),
-        false => recipe.pick(ids).clone(),
-    }
+    if ids.is_empty() || recipe.chance(10) {
+Bytes::copy_from_slice(recipe.bytes())
+} else {
+recipe.pick(ids).clone()
+}
 }
 
 /// Nothing, or one of few.

@@ -71,15 +71,13 @@ impl CadenceTimer {
     /// Waits for the next tick. Several missed ticks count as one. The future is safe to cancel.
     pub async fn tick(&mut self) {
         let is_on_beats = self.period >= self.cadence.spacing;
-        let at = match is_on_beats {
-            true => self.cadence.last_beat_by(self.due),
-            false => self.due,
-        };
+        let at = if is_on_beats { self.cadence.last_beat_by(self.due) } else { self.due };
         tokio::time::sleep_until(at).await;
         // Some callers measure time by counting ticks, so a whole period must follow a late tick.
-        let from = match is_on_beats && at.elapsed() >= self.cadence.spacing {
-            true => self.cadence.next_beat(),
-            false => self.due.max(Instant::now()),
+        let from = if is_on_beats && at.elapsed() >= self.cadence.spacing {
+            self.cadence.next_beat()
+        } else {
+            self.due.max(Instant::now())
         };
         self.due = from + self.period;
     }

@@ -86,10 +86,8 @@ macro_rules! with_handlers {
         let errors = operations.flat_map(|operation| &operation.errors);
         let mut errors: BTreeSet<&str> = errors.map(|error| error.shape.as_str()).collect();
         // Any operation can fail validation, whether its model says so or not.
-        let validation = match service.speaks_query() {
-            true => "ValidationError",
-            false => "ValidationException",
-        };
+        let validation =
+            if service.speaks_query() { "ValidationError" } else { "ValidationException" };
         errors.insert(validation);
         writeln!(self.out, "\n/// The errors of the served operations.\npub mod specs {{")?;
         writeln!(self.out, "    use api_wire::error::ErrorSpec;\n")?;
@@ -199,10 +197,7 @@ macro_rules! with_handlers {
     }
 
     fn boxed(&self, structure: &str, member: &ShapeMember, rust: String) -> String {
-        match self.service.is_recursive(structure, member) {
-            true => format!("Box<{rust}>"),
-            false => rust,
-        }
+        if self.service.is_recursive(structure, member) { format!("Box<{rust}>") } else { rust }
     }
 
     fn validate(&mut self, name: &str, type_name: &str) -> Result<()> {
@@ -219,12 +214,13 @@ impl validation::Validate for {type_name} {{
             let presence = if shape.requires(field) { "required" } else { "optional" };
             let secret = if service.is_sensitive(&member.shape) { ".sensitive()" } else { "" };
             let at = format!("at.member({:?}){secret}", names::in_message(field));
-            let rule = match service.is_recursive(name, member) {
-                true => format!(
+            let rule = if service.is_recursive(name, member) {
+                format!(
                     "validation::StructureRule::<Box<{}>>::RULE",
                     service.type_name(&member.shape)
-                ),
-                false => format!("rules::{}", service.rule_name(&member.shape)),
+                )
+            } else {
+                format!("rules::{}", service.rule_name(&member.shape))
             };
             let field = names::snake(field);
             let check = format!("violations.{presence}({at}, unchecked.{field}, &{rule})");

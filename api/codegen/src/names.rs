@@ -24,9 +24,10 @@ pub(crate) fn constant(name: &str) -> String {
 pub(crate) fn pascal(name: &str) -> String {
     let capital = |word: &String| word[..1].to_ascii_uppercase() + &word[1..];
     let name: String = words(name).iter().map(capital).collect();
-    match name.starts_with(|c: char| c.is_ascii_alphabetic()) && name != "Self" {
-        true => name,
-        false => format!("Value{name}"),
+    if name.starts_with(|c: char| c.is_ascii_alphabetic()) && name != "Self" {
+        name
+    } else {
+        format!("Value{name}")
     }
 }
 

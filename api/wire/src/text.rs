@@ -87,9 +87,10 @@ pub(crate) fn header_text(value: &HeaderValue) -> Option<&str> {
 
 /// An error message, cut if it is too long.
 pub(crate) fn truncate_message(message: Cow<'static, str>) -> Cow<'static, str> {
-    match message.len() > MESSAGE_BYTES_MAX {
-        true => format!("{}...", prefix(&message, MESSAGE_BYTES_MAX)).into(),
-        false => message,
+    if message.len() > MESSAGE_BYTES_MAX {
+        format!("{}...", prefix(&message, MESSAGE_BYTES_MAX)).into()
+    } else {
+        message
     }
 }
 

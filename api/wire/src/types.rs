@@ -121,9 +121,10 @@ pub struct Blob(pub Bytes);
 
 impl Serialize for Blob {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match serializer.is_human_readable() {
-            true => serializer.serialize_str(&STANDARD.encode_to_string(&self.0)),
-            false => serializer.serialize_bytes(&self.0),
+        if serializer.is_human_readable() {
+            serializer.serialize_str(&STANDARD.encode_to_string(&self.0))
+        } else {
+            serializer.serialize_bytes(&self.0)
         }
     }
 }
@@ -143,9 +144,10 @@ impl<'de> Deserialize<'de> for Blob {
                 Ok(Blob(bytes.into()))
             }
         }
-        match deserializer.is_human_readable() {
-            true => deserializer.deserialize_str(Base64).map_err(D::Error::custom),
-            false => deserializer.deserialize_byte_buf(Base64),
+        if deserializer.is_human_readable() {
+            deserializer.deserialize_str(Base64).map_err(D::Error::custom)
+        } else {
+            deserializer.deserialize_byte_buf(Base64)
         }
     }
 }

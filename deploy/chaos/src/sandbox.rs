@@ -66,15 +66,14 @@ pub fn interrupted() -> anyhow::Result<CancellationToken> {
     let cancel = token.clone();
     tokio::spawn(async move {
         let pipe = async {
-            match is_inside() {
+            if is_inside() {
                 // Nothing is ever written into it: it ends.
-                true => tokio::task::spawn_blocking(|| {
-                    std::io::Read::read(&mut std::io::stdin(), &mut [0])
-                })
-                .await
-                .map(drop)
-                .unwrap_or_default(),
-                false => std::future::pending().await,
+                tokio::task::spawn_blocking(|| std::io::Read::read(&mut std::io::stdin(), &mut [0]))
+                    .await
+                    .map(drop)
+                    .unwrap_or_default()
+            } else {
+                std::future::pending().await
             }
         };
         tokio::select! {

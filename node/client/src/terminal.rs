@@ -34,10 +34,7 @@ fn is_unsafe(c: char) -> bool {
 pub fn escape(text: &str) -> String {
     let mut line = String::new();
     for c in text.chars() {
-        match is_unsafe(c) {
-            true => line.extend(c.escape_default()),
-            false => line.push(c),
-        }
+        if is_unsafe(c) { line.extend(c.escape_default()) } else { line.push(c) }
     }
     line
 }
@@ -46,9 +43,10 @@ pub fn escape(text: &str) -> String {
 pub fn escape_json(encoded: &str) -> String {
     let mut text = String::new();
     for c in encoded.chars() {
-        match is_unsafe(c) && c != '\n' {
-            true => text += &format!("\\u{:04x}", c as u32),
-            false => text.push(c),
+        if is_unsafe(c) && c != '\n' {
+            text += &format!("\\u{:04x}", c as u32);
+        } else {
+            text.push(c)
         }
     }
     text

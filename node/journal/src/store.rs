@@ -186,9 +186,10 @@ impl JournalStore {
             }
             self.db.flush()?;
         }
-        match self.db.size_on_disk()? > self.limits.disk_bytes {
-            true => Err(JournalError::Damaged("too large even after a rewrite".into())),
-            false => Ok(()),
+        if self.db.size_on_disk()? > self.limits.disk_bytes {
+            Err(JournalError::Damaged("too large even after a rewrite".into()))
+        } else {
+            Ok(())
         }
     }
 

@@ -75,9 +75,10 @@ impl JournalSupervisor {
     pub(crate) fn run(mut self, messages: &Receiver<JournalRequest>) {
         let (mut batch, mut write_at) = (Vec::new(), Instant::now());
         let _closed = loop {
-            let message = match batch.is_empty() {
-                true => messages.recv().map_err(RecvTimeoutError::from),
-                false => messages.recv_timeout(write_at.saturating_duration_since(Instant::now())),
+            let message = if batch.is_empty() {
+                messages.recv().map_err(RecvTimeoutError::from)
+            } else {
+                messages.recv_timeout(write_at.saturating_duration_since(Instant::now()))
             };
             match message {
                 Ok(JournalRequest::Record(event)) => batch.push(event),

@@ -95,9 +95,10 @@ impl Net for ReservedPorts {
 
     fn bind<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Listener>>> {
         let is_api = |index| self::address(self.port, 0, index).to_string() == address;
-        let reserved: Option<Box<dyn Listener>> = match (0..NODES).any(is_api) {
-            true => Some(Box::new(Relayed(address.to_owned()))),
-            false => self.listeners.lock().remove(address),
+        let reserved: Option<Box<dyn Listener>> = if (0..NODES).any(is_api) {
+            Some(Box::new(Relayed(address.to_owned())))
+        } else {
+            self.listeners.lock().remove(address)
         };
         match reserved {
             Some(listener) => Box::pin(std::future::ready(Ok(listener))),

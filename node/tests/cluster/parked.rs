@@ -81,9 +81,10 @@ async fn a_queue_that_nobody_uses_is_parked_and_there_with_the_next_call() {
     let send = |client: &Client, url: &str, body: &str| {
         let fifo = url.ends_with(".fifo");
         let message = client.send_message().queue_url(url).message_body(body);
-        let message = match fifo {
-            true => message.message_group_id("g").message_deduplication_id(body),
-            false => message,
+        let message = if fifo {
+            message.message_group_id("g").message_deduplication_id(body)
+        } else {
+            message
         };
         async move { message.send().await.unwrap().message_id.unwrap() }
     };

@@ -42,9 +42,10 @@ pub struct ParkedMessages {
 impl ParkedMessages {
     /// The summary at `now`. All messages count until the newest has expired.
     pub fn at(self, now: Millis) -> ParkedMessages {
-        match self.last_expiry().is_some_and(|end| end <= now) {
-            true => ParkedMessages::default(),
-            false => self,
+        if self.last_expiry().is_some_and(|end| end <= now) {
+            ParkedMessages::default()
+        } else {
+            self
         }
     }
 

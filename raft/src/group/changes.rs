@@ -44,9 +44,12 @@ pub(super) async fn collect_changes(
     // A running snapshot transfer must see every change, and portions bypass it. A transfer that
     // starts later reads the earlier portions as part of the state.
     let take = || {
-        replica.update(None, |s| match replica.senders().is_empty() {
-            true => s.machine.take_partial_delta(PORTION_ROWS),
-            false => None,
+        replica.update(None, |s| {
+            if replica.senders().is_empty() {
+                s.machine.take_partial_delta(PORTION_ROWS)
+            } else {
+                None
+            }
         })
     };
     while let Some(portion) = take()? {
@@ -85,9 +88,10 @@ impl UnwrittenChanges {
     /// Copies a delta before it is written, in case the write fails. The copy shares all large
     /// buffers. Returns `Lost` if the delta is too large to keep.
     pub(super) fn copy(delta: &Delta) -> UnwrittenChanges {
-        match delta.memory_bytes() <= KEPT_BYTES_MAX {
-            true => UnwrittenChanges::Kept(delta.clone()),
-            false => UnwrittenChanges::Lost,
+        if delta.memory_bytes() <= KEPT_BYTES_MAX {
+            UnwrittenChanges::Kept(delta.clone())
+        } else {
+            UnwrittenChanges::Lost
         }
     }
 }

@@ -31,9 +31,10 @@ impl Group {
     /// The row of a payload, if the state has it.
     pub(crate) fn payload(&self, number: u64) -> Result<Option<MessageRow>, Status> {
         let row = self.replica.read(|machine| find(machine, number));
-        match self.replica.has_ended() {
-            true => Err(Status::unavailable("the replica has stopped")),
-            false => Ok(row),
+        if self.replica.has_ended() {
+            Err(Status::unavailable("the replica has stopped"))
+        } else {
+            Ok(row)
         }
     }
 

@@ -39,9 +39,10 @@ impl Groups {
         let bytes = log.wal().bytes_since_purge();
         let gone = self.evicted_logs.unless_opening(id, async || {
             // An operator may have started a new epoch on this replica meanwhile.
-            match log.wal().last_index() == Some(last) {
-                true => log.discard_log().await.map(|()| true),
-                false => Ok(false),
+            if log.wal().last_index() == Some(last) {
+                log.discard_log().await.map(|()| true)
+            } else {
+                Ok(false)
             }
         });
         let is_gone = gone.await?.unwrap_or(false);

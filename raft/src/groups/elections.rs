@@ -42,10 +42,7 @@ impl ElectionSchedule {
     /// Schedules a campaign for a replica without a leader, unless one is scheduled already.
     pub(super) fn add(&mut self, group: &Group, now: u64) {
         self.0.entry(group.id()).or_insert_with(|| {
-            let timeout = match group.may_hear_its_leader() {
-                true => RETURN_STEPS,
-                false => 0,
-            };
+            let timeout = if group.may_hear_its_leader() { RETURN_STEPS } else { 0 };
             let due = now + timeout + STAGGER_STEPS * group.campaign_rank() as u64;
             Leaderless { due, tries: 0 }
         });

@@ -85,10 +85,7 @@ impl EvictedLogs {
         body: impl AsyncFnOnce() -> io::Result<T>,
     ) -> io::Result<Option<T>> {
         let opening = self.opening.lock().await;
-        match opening.contains(&id) {
-            true => Ok(None),
-            false => body().await.map(Some),
-        }
+        if opening.contains(&id) { Ok(None) } else { body().await.map(Some) }
     }
 
     /// Evicts a replica's log, unless the replica is being opened. Returns whether it did.

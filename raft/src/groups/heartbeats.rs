@@ -73,9 +73,10 @@ pub(super) async fn send(groups: Weak<Groups>, cadence: Cadence) {
     let (mut now, mut next_beat, mut next_forget) = (0, 0, 0);
     loop {
         // The steps in between are needed only while a group has no leader.
-        let (steps, next) = match state.elections.is_empty() {
-            true => (STEPS, cadence.next_beat()),
-            false => (1, Instant::now() + step),
+        let (steps, next) = if state.elections.is_empty() {
+            (STEPS, cadence.next_beat())
+        } else {
+            (1, Instant::now() + step)
         };
         now += steps;
         loop {

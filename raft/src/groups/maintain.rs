@@ -96,16 +96,19 @@ impl Groups {
     async fn limit_log_of(&self, groups: &[Arc<Group>], pressed: &BTreeSet<GroupId>) {
         let wal = &self.deps.wal;
         let passes = self.maintenance_passes.fetch_add(1, Ordering::Relaxed);
-        let of_others = match self.disk_pressure.load(Ordering::Relaxed) {
-            true if passes.is_multiple_of(DISK_PASSES) => LogPressure::Some,
-            true => LogPressure::Disk,
-            false => LogPressure::None,
+        let of_others = if !self.disk_pressure.load(Ordering::Relaxed) {
+            LogPressure::None
+        } else if passes.is_multiple_of(DISK_PASSES) {
+            LogPressure::Some
+        } else {
+            LogPressure::Disk
         };
         let in_use = wal.used_bytes();
         let is_short = wal.space() != LogSpace::Ample;
-        let pressure = match is_short || in_use > 2 * wal.budget_bytes() {
-            true => LogPressure::Critical,
-            false => LogPressure::Some,
+        let pressure = if is_short || in_use > 2 * wal.budget_bytes() {
+            LogPressure::Critical
+        } else {
+            LogPressure::Some
         };
         self.evict_quarantined_logs(pressed).await;
         let on_damage = BTreeSet::from_iter(wal.groups_pinning_damage());

@@ -69,9 +69,10 @@ impl CheckpointError {
     /// Classifies a failed write.
     pub(super) fn from_write_error(what: &str, error: &io::Error) -> CheckpointError {
         let reason = format!("{what}: {error}");
-        match is_no_space(error) {
-            true => CheckpointError::Full(reason),
-            false => CheckpointError::Failed(reason),
+        if is_no_space(error) {
+            CheckpointError::Full(reason)
+        } else {
+            CheckpointError::Failed(reason)
         }
     }
 

@@ -61,10 +61,7 @@ impl ReadGate {
         state.waiting += 1;
         let waited = self.changed.wait_while_for(&mut state, is_closed, TIMEOUT);
         state.waiting -= 1;
-        match waited.timed_out() {
-            true => Err(io::Error::from(io::ErrorKind::TimedOut)),
-            false => Ok(()),
-        }
+        if waited.timed_out() { Err(io::Error::from(io::ErrorKind::TimedOut)) } else { Ok(()) }
     }
 }
 

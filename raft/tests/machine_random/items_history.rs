@@ -84,10 +84,7 @@ impl ItemsCommandGenerator {
     fn put(&mut self, key: Bytes, version: u64) -> PutItem {
         PutItem {
             key,
-            alias: match self.random.chance(50) {
-                true => self.name(),
-                false => Bytes::new(),
-            },
+            alias: if self.random.chance(50) { self.name() } else { Bytes::new() },
             value: vec![b'v'; self.random.below(60) as usize].into(),
             version,
         }

@@ -48,9 +48,10 @@ impl ShardCommandGenerator {
     }
 
     pub(crate) fn next_batch(&mut self) -> CommandBatch {
-        self.now += match self.random.chance(2) {
-            true => self.random.below(1_000_000),
-            false => self.random.below(10_000),
+        self.now += if self.random.chance(2) {
+            self.random.below(1_000_000)
+        } else {
+            self.random.below(10_000)
         };
         let mut commands = vec![set_level(FeatureLevel::NEXT)];
         for _ in 0..1 + self.random.below(4) {
@@ -102,10 +103,8 @@ impl ShardCommandGenerator {
 
     fn put(&mut self) -> PutRecords {
         // A few calls are large enough to fill a block.
-        let count = match self.random.chance(5) {
-            true => self.random.below(6_000),
-            false => self.random.below(10),
-        };
+        let count =
+            if self.random.chance(5) { self.random.below(6_000) } else { self.random.below(10) };
         let mut entries: Vec<RecordEntry> = (0..count).map(|number| self.entry(number)).collect();
         if self.random.chance(self.large) {
             let data = vec![b'l'; self.random.below(700 << 10) as usize];

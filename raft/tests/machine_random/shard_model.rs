@@ -234,14 +234,8 @@ impl ShardReplica {
 
 fn read_request(random: &mut SplitMix64, end: u64, now: u64) -> ReadRecords {
     ReadRecords {
-        from: match random.chance(30) {
-            true => 0,
-            false => random.below(end + 10),
-        },
-        since_ms: match random.chance(50) {
-            true => 0,
-            false => now.saturating_sub(random.below(300_000)),
-        },
+        from: if random.chance(30) { 0 } else { random.below(end + 10) },
+        since_ms: if random.chance(50) { 0 } else { now.saturating_sub(random.below(300_000)) },
         records_max: 1 + random.below(8_000) as u32,
         bytes_max: random.below(2 << 20),
         ..ReadRecords::default()

@@ -43,9 +43,10 @@ impl TopicCommandGenerator {
     }
 
     pub(crate) fn next_batch(&mut self) -> CommandBatch {
-        self.now += match self.random.chance(1) {
-            true => 24 * 60 * 60 * 1000 * self.random.below(25),
-            false => self.random.below(20_000),
+        self.now += if self.random.chance(1) {
+            24 * 60 * 60 * 1000 * self.random.below(25)
+        } else {
+            self.random.below(20_000)
         };
         let mut commands = vec![set_level(FeatureLevel::NEXT)];
         for _ in 0..1 + self.random.below(4) {
@@ -86,9 +87,10 @@ impl TopicCommandGenerator {
             }),
             3 => TopicOp::Unsubscribe(EndSubscription {
                 id: self.id(),
-                token: match self.random.chance(50) {
-                    true => self.random.below(8).to_string(),
-                    false => String::new(),
+                token: if self.random.chance(50) {
+                    self.random.below(8).to_string()
+                } else {
+                    String::new()
                 },
             }),
             4 => TopicOp::List(ListTopicSubscriptions {
@@ -128,9 +130,10 @@ impl TopicCommandGenerator {
         let entries = (0..1 + self.random.below(5)).map(|_| PublishEntry {
             body: vec![b'm'; self.random.below(60) as usize].into(),
             group: self.random.below(3).to_string(),
-            deduplication_id: match self.random.chance(30) {
-                true => self.random.below(9).to_string(),
-                false => String::new(),
+            deduplication_id: if self.random.chance(30) {
+                self.random.below(9).to_string()
+            } else {
+                String::new()
             },
             ..PublishEntry::default()
         });

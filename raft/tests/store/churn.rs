@@ -112,10 +112,11 @@ fn next(model: &mut Model, group: u64, number: u64) -> Delta {
             }
         }
     }
-    match is_new || below(20) == 0 {
-        true => Delta::whole(
+    if is_new || below(20) == 0 {
+        Delta::whole(
             rows.iter().map(|(key, value)| StateRow::from((key.clone(), value.clone()))).collect(),
-        ),
-        false => delta,
+        )
+    } else {
+        delta
     }
 }

@@ -40,9 +40,10 @@ impl Node {
         let mut files = Vec::new();
         while let Some(directory) = directories.pop() {
             for path in StdDisk.list(&directory).unwrap() {
-                match path.is_dir() {
-                    true => directories.push(path),
-                    false => files.push((path.clone(), std::fs::read(path).unwrap())),
+                if path.is_dir() {
+                    directories.push(path)
+                } else {
+                    files.push((path.clone(), std::fs::read(path).unwrap()))
                 }
             }
         }

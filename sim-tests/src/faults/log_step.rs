@@ -22,9 +22,10 @@ const CALLS_MAX: u64 = 24;
 
 fn begin(stage: &mut SimStage, mut rng: Rng) -> OngoingFault {
     let node = stage.any_node(&mut rng);
-    let ending = match rng.percent(50) {
-        true => CrashPoint::AtSegment,
-        false => CrashPoint::AfterCalls(rng.range(1..CALLS_MAX)),
+    let ending = if rng.percent(50) {
+        CrashPoint::AtSegment
+    } else {
+        CrashPoint::AfterCalls(rng.range(1..CALLS_MAX))
     };
     // A slow disk has much to do in one step.
     let delay = Duration::from_millis(*rng.pick(&[0, 10, 50, 150]));

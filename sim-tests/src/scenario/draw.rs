@@ -42,10 +42,8 @@ impl Scenario {
         let nodes = if rng.percent(75) { 3 } else { 5 };
         let load = Duration::from_secs(rng.range(LOAD_S));
         let load_end = STARTUP + load;
-        let end_phase_max = match root.child("long").percent(LONG_PERCENT) {
-            true => Duration::MAX,
-            false => LONG,
-        };
+        let end_phase_max =
+            if root.child("long").percent(LONG_PERCENT) { Duration::MAX } else { LONG };
         let mut clients: Vec<ScenarioClient> = (0..rng.range(CLIENTS))
             .map(|number| ScenarioClient {
                 number: number as usize,
@@ -135,10 +133,8 @@ impl Scenario {
 
 /// A workload, by weight, of those that go on for less than so long after the load.
 fn any_workload(rng: &mut Rng, end_phase_max: Duration) -> usize {
-    let weight = |workload: &&Workload| match workload.end_phase < end_phase_max {
-        true => workload.weight,
-        false => 0,
-    };
+    let weight =
+        |workload: &&Workload| if workload.end_phase < end_phase_max { workload.weight } else { 0 };
     let mut left = rng.range(0..WORKLOADS.iter().map(weight).sum());
     let found = WORKLOADS.iter().position(|workload| {
         let it = left < weight(workload);

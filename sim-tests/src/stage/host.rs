@@ -136,10 +136,7 @@ impl SimHost {
         let identity = String::from_utf8(identity.unwrap_or_default()).unwrap_or_default();
         let has_first = identity.contains(&keys(&[1]).generate().master_key_id);
         let (old, new) = if has_first { (1, 2) } else { (2, 1) };
-        match self.faults.disk_is_full() {
-            true => keys(&[old]),
-            false => keys(&[new, old]),
-        }
+        if self.faults.disk_is_full() { keys(&[old]) } else { keys(&[new, old]) }
     }
 
     /// A node ends only for a fault of its disk: whatever else ends it would end all replicas of a

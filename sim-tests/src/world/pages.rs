@@ -58,9 +58,8 @@ impl HostPages {
     /// So many bytes of `path` are written anew, and not lost any more.
     pub(super) fn restore(&mut self, path: &Path, offset: u64, bytes: u64) {
         let lost = std::mem::take(&mut self.lost).into_iter();
-        let rest = lost.flat_map(|page| match page.path == path {
-            true => page.without(offset, offset + bytes),
-            false => vec![page],
+        let rest = lost.flat_map(|page| {
+            if page.path == path { page.without(offset, offset + bytes) } else { vec![page] }
         });
         self.lost = rest.collect();
     }

@@ -50,10 +50,7 @@ impl MemoryStore {
         let latency_ms = self.rng.lock().range(1..LATENCY_MS_MAX);
         tokio::time::sleep(Duration::from_millis(latency_ms)).await;
         let is_lost = operation == Operation::PutObject && self.rng.lock().percent(LOST_PERCENT);
-        match is_lost {
-            true => Err(internal_failure()),
-            false => Ok(()),
-        }
+        if is_lost { Err(internal_failure()) } else { Ok(()) }
     }
 
     fn execute(&self, request: &StoreRequest, body: Bytes) -> Result<Response<Body>, ApiError> {

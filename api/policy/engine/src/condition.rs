@@ -46,9 +46,10 @@ impl CompiledCondition {
         let tests = parsed.values.iter().map(|value| Test::new(&operator, value, variables));
         let tests: Vec<Test> = tests.collect::<Option<_>>()?;
         // A plain negated operator demands that no value matches.
-        let quantifier = parsed.quantifier.unwrap_or(match negated {
-            true => Quantifier::ForAllValues,
-            false => Quantifier::ForAnyValue,
+        let quantifier = parsed.quantifier.unwrap_or(if negated {
+            Quantifier::ForAllValues
+        } else {
+            Quantifier::ForAnyValue
         });
         let matches_if_absent = match operator.as_str() {
             "Null" if parsed.if_exists => return None,

@@ -103,9 +103,10 @@ impl ScalingGroup {
         now_ms: u64,
     ) -> Result<(), ApiError> {
         let own = &policy.definition;
-        let wanted = match is_simple(own) {
-            true => adjust(own, self.desired, own.scaling_adjustment.unwrap_or_default()),
-            false => self.follow_metric(policy, breach, now_ms)?,
+        let wanted = if is_simple(own) {
+            adjust(own, self.desired, own.scaling_adjustment.unwrap_or_default())
+        } else {
+            self.follow_metric(policy, breach, now_ms)?
         };
         let reason = format!("{actor} policy {}", own.policy_name);
         if self.set_desired(wanted, &reason, now_ms) && is_simple(own) {
@@ -135,12 +136,11 @@ impl ScalingGroup {
             let needed = |workers: u32| {
                 (f64::from(workers.max(1)) * newest / tracking.target_value).ceil() as u32
             };
-            match policy.alarm_names().get(1).is_some_and(|low| low == breach.alarm) {
-                true => {
-                    let needed = needed(self.count(InstanceLifecycle::InService));
-                    self.agree_on_scale_in(&own.policy_name, needed, breach.firing)
-                }
-                false => needed(warm).max(desired),
+            if policy.alarm_names().get(1).is_some_and(|low| low == breach.alarm) {
+                let needed = needed(self.count(InstanceLifecycle::InService));
+                self.agree_on_scale_in(&own.policy_name, needed, breach.firing)
+            } else {
+                needed(warm).max(desired)
             }
         } else {
             let amount = step_for(own, breach)?;

@@ -149,9 +149,10 @@ impl protocol::OperationInput for CheckedMetricData {
                 data.push(datum.check(&format!("{list}.member.{}", at + 1))?);
             }
         }
-        match data.is_empty() {
-            true => Err(errors::missing("MetricData")),
-            false => Ok(CheckedMetricData { namespace, data }),
+        if data.is_empty() {
+            Err(errors::missing("MetricData"))
+        } else {
+            Ok(CheckedMetricData { namespace, data })
         }
     }
 

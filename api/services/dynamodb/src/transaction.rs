@@ -15,11 +15,12 @@ const BYTES_MAX: usize = 4 << 20;
 /// # Errors
 /// `ValidationException` if it exceeds 4 MiB.
 pub fn check_total(bytes: usize) -> Result<(), ApiError> {
-    match bytes > BYTES_MAX {
-        true => Err(errors::invalid(format!(
+    if bytes > BYTES_MAX {
+        Err(errors::invalid(format!(
             "The items of a transaction cannot be larger than {BYTES_MAX} bytes of JSON in total"
-        ))),
-        false => Ok(()),
+        )))
+    } else {
+        Ok(())
     }
 }
 

@@ -12,9 +12,10 @@ impl IamQuota {
     /// Fails with `LimitExceeded` if `amount` is above the quota.
     pub fn check(self, amount: usize) -> Result<(), ApiError> {
         let IamQuota(name, max) = self;
-        match amount <= max {
-            true => Ok(()),
-            false => Err(limit_exceeded(format!("Cannot exceed quota for {name}: {max}"))),
+        if amount <= max {
+            Ok(())
+        } else {
+            Err(limit_exceeded(format!("Cannot exceed quota for {name}: {max}")))
         }
     }
 }

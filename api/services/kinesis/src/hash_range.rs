@@ -28,9 +28,8 @@ impl HashRange {
             return Vec::new();
         };
         let first = |range: u128| HashKey(range.wrapping_mul(width));
-        let last = |range: u128| match range + 1 == count {
-            true => HashKey::MAX,
-            false => HashKey(first(range + 1).0 - 1),
+        let last = |range: u128| {
+            if range + 1 == count { HashKey::MAX } else { HashKey(first(range + 1).0 - 1) }
         };
         (0..count).map(|range| HashRange { first: first(range), last: last(range) }).collect()
     }

@@ -165,15 +165,16 @@ pub enum PutRecordOutcome {
 impl From<ApiError> for PutRecordOutcome {
     /// Clients know two errors here: throughput exceeded and internal failure.
     fn from(error: ApiError) -> PutRecordOutcome {
-        match error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED) {
-            true => PutRecordOutcome::Failed {
+        if error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED) {
+            PutRecordOutcome::Failed {
                 error_code: error.spec().shape,
                 error_message: error.message().to_owned(),
-            },
-            false => PutRecordOutcome::Failed {
+            }
+        } else {
+            PutRecordOutcome::Failed {
                 error_code: error::INTERNAL_FAILURE.shape,
                 error_message: "Internal service failure.".to_owned(),
-            },
+            }
         }
     }
 }

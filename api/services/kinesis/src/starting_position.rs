@@ -41,9 +41,10 @@ impl StartingPosition {
             let number = number.ok_or_else(|| errors::sequence_number_missing(kind))?;
             let read = SequenceNumber::read(number)
                 .ok_or_else(|| errors::invalid_starting_number(number, shard, stream))?;
-            match read.shard == shard.0 {
-                true => Ok(read),
-                false => Err(errors::number_of_other_shard(ShardId(read.shard), shard)),
+            if read.shard == shard.0 {
+                Ok(read)
+            } else {
+                Err(errors::number_of_other_shard(ShardId(read.shard), shard))
             }
         };
         let position = match kind {

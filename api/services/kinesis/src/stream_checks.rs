@@ -70,9 +70,10 @@ impl StreamRef {
         let fits = |given_ms: u64| {
             given_ms == created_ms / 1000 * 1000 || given_ms.abs_diff(created_ms) <= 1
         };
-        match given.map(Timestamp::as_millis).is_none_or(fits) {
-            true => Ok(()),
-            false => Err(errors::stream_not_found(self)),
+        if given.map(Timestamp::as_millis).is_none_or(fits) {
+            Ok(())
+        } else {
+            Err(errors::stream_not_found(self))
         }
     }
 

@@ -71,9 +71,10 @@ pub fn context(given: &Option<EncryptionContext>) -> Result<&EncryptionContext, 
     static EMPTY: EncryptionContext = EncryptionContext::new();
     let context = given.as_ref().unwrap_or(&EMPTY);
     let bytes: usize = context.iter().map(|(name, value)| name.len() + value.len() + 4).sum();
-    match bytes <= CONTEXT_BYTES_MAX {
-        true => Ok(context),
-        false => Err(invalid(format!("The encryption context exceeds {CONTEXT_BYTES_MAX} bytes."))),
+    if bytes <= CONTEXT_BYTES_MAX {
+        Ok(context)
+    } else {
+        Err(invalid(format!("The encryption context exceeds {CONTEXT_BYTES_MAX} bytes.")))
     }
 }
 

@@ -32,9 +32,10 @@ impl<'a> KeyRef<'a> {
             }
             Some(_) => return None,
         };
-        let name = match resource.starts_with("alias/") {
-            true => KeyName::Alias(resource),
-            false => KeyName::Id(id?),
+        let name = if resource.starts_with("alias/") {
+            KeyName::Alias(resource)
+        } else {
+            KeyName::Id(id?)
         };
         Some(KeyRef { account, region, name })
     }

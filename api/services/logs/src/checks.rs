@@ -35,9 +35,10 @@ impl CreateLogGroupInput {
 impl PutRetentionPolicyInput {
     /// Rejects periods that AWS does not offer.
     pub fn check(&self) -> Result<(), ApiError> {
-        match RETENTION_DAYS.contains(&self.retention_in_days) {
-            true => Ok(()),
-            false => Err(invalid(format!("retentionInDays must be one of {RETENTION_DAYS:?}."))),
+        if RETENTION_DAYS.contains(&self.retention_in_days) {
+            Ok(())
+        } else {
+            Err(invalid(format!("retentionInDays must be one of {RETENTION_DAYS:?}.")))
         }
     }
 }

@@ -168,9 +168,10 @@ impl SignatureChain {
         let previous = std::mem::replace(&mut self.previous, signature.to_owned());
         let text =
             format!("AWS4-HMAC-SHA256-{kind}\n{}\n{previous}\n{hashes}", self.time_and_scope);
-        match self.key.has_signed(&text, signature) {
-            true => Ok(()),
-            false => Err(errors::unauthenticated(mismatch())),
+        if self.key.has_signed(&text, signature) {
+            Ok(())
+        } else {
+            Err(errors::unauthenticated(mismatch()))
         }
     }
 }

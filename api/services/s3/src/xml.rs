@@ -306,9 +306,10 @@ impl Completion {
     /// `MalformedXML` or `InvalidPartOrder`.
     pub fn parse(document: &[u8]) -> Result<Completion, ApiError> {
         let completion: Completion = parse(document)?;
-        match completion.parts.is_sorted_by(|a, b| a.part_number < b.part_number) {
-            true => Ok(completion),
-            false => Err(ApiError::new(&errors::INVALID_PART_ORDER, "Part numbers must ascend.")),
+        if completion.parts.is_sorted_by(|a, b| a.part_number < b.part_number) {
+            Ok(completion)
+        } else {
+            Err(ApiError::new(&errors::INVALID_PART_ORDER, "Part numbers must ascend."))
         }
     }
 

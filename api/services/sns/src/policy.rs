@@ -123,9 +123,10 @@ pub fn with_permission(attributes: &Map, permission: &TopicGrant) -> Result<Map,
         resource: &topic.to_string(),
     });
     let attributes = with_policy(attributes, policy);
-    match attributes[ATTRIBUTE].len() > POLICY_BYTES_MAX {
-        true => Err(invalid(ATTRIBUTE)),
-        false => Ok(attributes),
+    if attributes[ATTRIBUTE].len() > POLICY_BYTES_MAX {
+        Err(invalid(ATTRIBUTE))
+    } else {
+        Ok(attributes)
     }
 }
 

@@ -27,10 +27,7 @@ pub fn check(tags: Tags, queue: &str) -> Result<Tags, ApiError> {
 /// Checks the keys of tags to remove. The queue need not have them.
 pub(crate) fn check_keys(keys: Vec<String>) -> Result<Vec<String>, ApiError> {
     let fits = |key: &String| (1..=KEY_LENGTH_MAX).contains(&key.chars().count());
-    match keys.iter().all(fits) {
-        true => Ok(keys),
-        false => Err(bad_length("keys", 1, KEY_LENGTH_MAX)),
-    }
+    if keys.iter().all(fits) { Ok(keys) } else { Err(bad_length("keys", 1, KEY_LENGTH_MAX)) }
 }
 
 fn bad_length(what: &str, min: usize, max: usize) -> ApiError {

@@ -86,8 +86,5 @@ impl<'de, A: MapAccess<'de>, const JSON: bool> MapAccess<'de> for GuardedChildre
 }
 
 fn charge<E: Error>(bytes: usize) -> Result<(), E> {
-    match budget::charge(bytes) {
-        true => Ok(()),
-        false => Err(E::custom("the document has too many values")),
-    }
+    if budget::charge(bytes) { Ok(()) } else { Err(E::custom("the document has too many values")) }
 }

@@ -155,9 +155,10 @@ macro_rules! strings {
 
 fn enter_member<E: Error>(key: &str) -> Result<(), E> {
     mismatch::enter_member(key);
-    match key.starts_with(RESERVED_KEYS) {
-        true => Err(inner_error(Error::unknown_field(key, &[]))),
-        false => Ok(()),
+    if key.starts_with(RESERVED_KEYS) {
+        Err(inner_error(Error::unknown_field(key, &[])))
+    } else {
+        Ok(())
     }
 }
 

@@ -61,10 +61,12 @@ pub(super) struct ErrorObject<'a> {
 impl<'a> ErrorObject<'a> {
     pub(super) fn new(framing: Framing, error: &'a ApiError) -> ErrorObject<'a> {
         let spec = error.spec();
-        let namespace = match spec.modelled {
-            true => framing.service.json_namespace,
-            false if spec.shape == VALIDATION.0 => VALIDATION.1,
-            false => COMMON_NAMESPACE,
+        let namespace = if spec.modelled {
+            framing.service.json_namespace
+        } else if spec.shape == VALIDATION.0 {
+            VALIDATION.1
+        } else {
+            COMMON_NAMESPACE
         };
         let __type = match framing.codec {
             Codec::AwsJson10 | Codec::RpcCbor => Cow::Owned(format!("{namespace}#{}", spec.shape)),

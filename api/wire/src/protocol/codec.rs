@@ -59,11 +59,14 @@ impl Codec {
             let beginning = media_type.get(..prefix.len());
             beginning.is_some_and(|beginning| beginning.eq_ignore_ascii_case(prefix))
         };
-        match media_type.ends_with("1.1") {
-            _ if begins("application/x-amz-cbor") => Some(Codec::Cbor),
-            true if begins("application/x-amz-json") => Some(Codec::AwsJson11),
-            false if begins("application/x-amz-json") => Some(Codec::AwsJson10),
-            _ => None,
+        if begins("application/x-amz-cbor") {
+            Some(Codec::Cbor)
+        } else if !begins("application/x-amz-json") {
+            None
+        } else if media_type.ends_with("1.1") {
+            Some(Codec::AwsJson11)
+        } else {
+            Some(Codec::AwsJson10)
         }
     }
 

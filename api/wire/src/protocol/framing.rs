@@ -120,10 +120,8 @@ impl Framing {
             return Framing { codec, ..self }.fail(error, request_id);
         }
         let spec = error.spec();
-        let number = match self.codec.has_json_status() {
-            true => spec.json_status,
-            false => spec.query_status,
-        };
+        let number =
+            if self.codec.has_json_status() { spec.json_status } else { spec.query_status };
         let body = match self.codec {
             Codec::Query => xml::error(self.service, error, request_id),
             Codec::QueryInJson => query_json::error(error, request_id),

@@ -167,10 +167,7 @@ fn codec(service: &ServiceSpec, request: &Request<'_>, has_action: bool) -> Code
     } else if has_target {
         service.target_codec(declared)
     } else if service.supports(Codec::Query) && (has_action || !has_routes) {
-        match request.accepts_json() {
-            true => Codec::QueryInJson,
-            false => Codec::Query,
-        }
+        if request.accepts_json() { Codec::QueryInJson } else { Codec::Query }
     } else if has_routes {
         Codec::RestJson
     } else {

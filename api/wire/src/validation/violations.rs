@@ -19,10 +19,7 @@ impl Violations {
     /// `spec`, with all violations in its message.
     #[inline]
     pub(super) fn into_result(self, spec: &'static ErrorSpec) -> Result<(), ApiError> {
-        match self.0.is_empty() {
-            true => Ok(()),
-            false => Err(ApiError::new(spec, self.to_string())),
-        }
+        if self.0.is_empty() { Ok(()) } else { Err(ApiError::new(spec, self.to_string())) }
     }
 
     /// The error for hand-written checks, which stop at the first violation.
@@ -83,9 +80,10 @@ impl Violations {
         value: &dyn Display,
         constraint: &dyn Display,
     ) {
-        match at.is_sensitive {
-            true => self.add_without_value(at, constraint),
-            false => self.add(at, QuotedValue(value), constraint),
+        if at.is_sensitive {
+            self.add_without_value(at, constraint)
+        } else {
+            self.add(at, QuotedValue(value), constraint)
         }
     }
 

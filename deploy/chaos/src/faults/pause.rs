@@ -18,9 +18,10 @@ pub(super) const PAUSE: ChaosFault = ChaosFault {
 };
 
 async fn run(stage: Rc<ChaosStage>, mut context: FaultContext) -> anyhow::Result<()> {
-    let node = match context.rng.percent(50) && !context.has_node() {
-        true => stage.any_leader(&mut context).await?.1,
-        false => context.node(&stage),
+    let node = if context.rng.percent(50) && !context.has_node() {
+        stage.any_leader(&mut context).await?.1
+    } else {
+        context.node(&stage)
     };
     let hit = stage.led_by(&[node]).await;
     stage.target.freeze(node).await?;

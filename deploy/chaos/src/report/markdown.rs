@@ -92,9 +92,12 @@ pub(super) fn kinds(numbers: &RunStatistics) -> Table {
     let head = ["fault", "times", "hit, p50", "hit, max", "others, p50", "others, max", "given up"];
     let rows = numbers.kinds.iter().map(|(name, kind)| {
         let [hit, other] = [&kind.hit, &kind.other];
-        let show = |list: &[f64], percent| match list.is_empty() {
-            true => "-".to_owned(),
-            false => format!("{:.2} s", percentile(list, percent)),
+        let show = |list: &[f64], percent| {
+            if list.is_empty() {
+                "-".to_owned()
+            } else {
+                format!("{:.2} s", percentile(list, percent))
+            }
         };
         let gaps = [show(hit, 50), show(hit, 100), show(other, 50), show(other, 100)];
         let mut row = vec![name.clone(), kind.times.to_string()];

@@ -124,9 +124,10 @@ impl Printer<'_> {
             (ResultFormat::Table, Some(text)) => text.to_owned(),
             (ResultFormat::Csv, Some(text)) => {
                 let text = if self.is_terminal { escape(text) } else { text.to_owned() };
-                match text.is_empty() || text.contains([',', '"', '\n', '\r']) {
-                    true => format!("\"{}\"", text.replace('"', "\"\"")),
-                    false => text,
+                if text.is_empty() || text.contains([',', '"', '\n', '\r']) {
+                    format!("\"{}\"", text.replace('"', "\"\""))
+                } else {
+                    text
                 }
             }
         }

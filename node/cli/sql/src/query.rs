@@ -36,9 +36,10 @@ pub(crate) fn run(
     declare_streams(&db, sql, source, &paths).map_err(|error| match error {
         Error::SqlInputError { msg, offset: offset @ 0.., .. } => {
             let offset = span.start + offset as usize;
-            let advice = match msg.starts_with("no such column") {
-                true => "\nnext: for a member of the record's JSON, write data->>'NAME'",
-                false => "",
+            let advice = if msg.starts_with("no such column") {
+                "\nnext: for a member of the record's JSON, write data->>'NAME'"
+            } else {
+                ""
             };
             usage(&format!("{msg} at {}{advice}", syntax::point_at(script, offset)))
         }

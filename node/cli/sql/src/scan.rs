@@ -244,9 +244,10 @@ impl Shard {
             if output.as_ref().is_err_and(is_invalid) && !input["Timestamp"].take().is_null() {
                 // The node finds the time in the future. But its clock may lag, as after a restart.
                 let now_ms = std::time::UNIX_EPOCH.elapsed()?.as_millis() as u64;
-                input["ShardIteratorType"] = match self.follow || self.from_ms > Some(now_ms) {
-                    true => json!("LATEST"),
-                    false => json!("TRIM_HORIZON"),
+                input["ShardIteratorType"] = if self.follow || self.from_ms > Some(now_ms) {
+                    json!("LATEST")
+                } else {
+                    json!("TRIM_HORIZON")
                 };
                 output = connection.stream("GetShardIterator", &input).await;
             }

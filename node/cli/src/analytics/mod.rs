@@ -102,10 +102,7 @@ pub enum AnalyticsCommand {
 }
 
 fn require_code(flag: Arg) -> Arg {
-    match flag.get_id() == "code" {
-        true => flag.required_unless_present("input"),
-        false => flag,
-    }
+    if flag.get_id() == "code" { flag.required_unless_present("input") } else { flag }
 }
 
 impl AnalyticsCommand {
@@ -192,9 +189,10 @@ impl OperationFlags {
                     break details;
                 }
                 let cause = printable(cause(&details).unwrap_or("it was cancelled"));
-                let advice = match MISMATCHES.iter().any(|text| cause.contains(text)) {
-                    true => MISMATCH_ADVICE.to_owned(),
-                    false => format!("`millrace analytics logs {name}` has the details"),
+                let advice = if MISMATCHES.iter().any(|text| cause.contains(text)) {
+                    MISMATCH_ADVICE.to_owned()
+                } else {
+                    format!("`millrace analytics logs {name}` has the details")
                 };
                 bail!("{operation} failed, and {name} is {status}: {cause}\nnext: {advice}");
             }

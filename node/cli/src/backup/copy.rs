@@ -72,9 +72,8 @@ impl BackupCopier {
     /// A group's members, unless it is deleted, or parked in the state of its copy.
     pub(super) async fn if_changed(&self, group: u64) -> anyhow::Result<Option<Vec<String>>> {
         let members = self.nodes.members(group).await?;
-        let at = self.with_copy(group, |it| match it.header.is_empty() || !it.lost.is_empty() {
-            true => (0, 0),
-            false => (it.term, it.index),
+        let at = self.with_copy(group, |it| {
+            if it.header.is_empty() || !it.lost.is_empty() { (0, 0) } else { (it.term, it.index) }
         });
         let is_same = members.is_empty() || self.nodes.is_parked_at(&members, group, at).await;
         Ok((!is_same).then_some(members))
@@ -261,9 +260,10 @@ impl Incoming {
             self.in_pack.insert(number);
             self.pack.push(row.key.clone(), value.clone());
         }
-        Ok(match row.omitted {
-            true => Some(value).filter(|history| !history.is_empty()),
-            false => MessageRow::from_encoded(value)?.encode_history(),
+        Ok(if row.omitted {
+            Some(value).filter(|history| !history.is_empty())
+        } else {
+            MessageRow::from_encoded(value)?.encode_history()
         })
     }
 }

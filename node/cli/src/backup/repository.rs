@@ -74,11 +74,10 @@ impl BackupRepository {
     ) -> anyhow::Result<Self> {
         let location = &flags.location;
         let (region, file) = (&flags.backup_region, &flags.backup_credentials_file);
-        let storage = match location.contains("://") {
-            true => {
-                BackupStorage::bucket(env, "backup", location, region.as_deref(), file.as_deref())?
-            }
-            false => BackupStorage::Directory(env.clone(), location.into()),
+        let storage = if location.contains("://") {
+            BackupStorage::bucket(env, "backup", location, region.as_deref(), file.as_deref())?
+        } else {
+            BackupStorage::Directory(env.clone(), location.into())
         };
         let master = flags.key_file.as_deref().map(MasterKeys::read).transpose();
         let master = master.context("--key-file cannot be used")?;

@@ -130,10 +130,7 @@ fn summary(manifest: &Manifest) -> String {
     if !manifest.gaps.is_empty() {
         all += &format!(", partial in {}", manifest.gaps.len());
     }
-    match manifest.only.is_empty() {
-        true => all,
-        false => format!("{all}, only {}", manifest.only.join(" ")),
-    }
+    if manifest.only.is_empty() { all } else { format!("{all}, only {}", manifest.only.join(" ")) }
 }
 
 /// A backup that is being read.

@@ -143,10 +143,12 @@ impl BenchFlags {
         );
         let batch_max = if self.work.is_on_stream() { 500 } else { 10 };
         within("batch", self.batch, batch_max)?;
-        let size_max = match self.work.is_on_stream() {
-            true => SIZE_MAX.min(BATCH_BYTES_MAX / self.batch) - stream::KEY_BYTES,
-            false if self.work.is_on_topic() => PUBLISH_BYTES_MAX / self.batch,
-            false => SIZE_MAX / self.batch,
+        let size_max = if self.work.is_on_stream() {
+            SIZE_MAX.min(BATCH_BYTES_MAX / self.batch) - stream::KEY_BYTES
+        } else if self.work.is_on_topic() {
+            PUBLISH_BYTES_MAX / self.batch
+        } else {
+            SIZE_MAX / self.batch
         };
         within("size", self.size, size_max)?;
         within("seconds", usize::try_from(self.seconds)?, 86_400)
@@ -215,10 +217,7 @@ fn print_report(
 }
 
 async fn create(env: &Env, flags: &BenchFlags, name: String) -> anyhow::Result<String> {
-    let mut attributes = match flags.fifo {
-        true => json!({ "FifoQueue": "true" }),
-        false => json!({}),
-    };
+    let mut attributes = if flags.fifo { json!({ "FifoQueue": "true" }) } else { json!({}) };
     if let Some(key) = flags.kms_key.as_deref().filter(|_| !flags.work.is_on_topic()) {
         attributes["KmsMasterKeyId"] = key.into();
     }

@@ -41,10 +41,7 @@ pub(super) fn show_next_node(
     has_certificate: bool,
     output: OutputFormat,
 ) -> anyhow::Result<()> {
-    let security = match has_certificate {
-        true => "--peer-tls-dir CERTIFICATES",
-        false => "--insecure-peers",
-    };
+    let security = if has_certificate { "--peer-tls-dir CERTIFICATES" } else { "--insecure-peers" };
     let number = status.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1;
     let seeds: Vec<&str> = status.nodes.iter().map(|node| node.peer.as_str()).collect();
     let seeds = seeds.join(",");

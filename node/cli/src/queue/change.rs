@@ -185,9 +185,10 @@ async fn select(
             });
         }
     }
-    let gap = match scan.at_end {
-        true => (!missing.is_empty()).then(|| format!("not found: {}", missing.join(" "))),
-        false => (limit > SELECTED_MAX).then(|| "repeat the command to select more".to_owned()),
+    let gap = if scan.at_end {
+        (!missing.is_empty()).then(|| format!("not found: {}", missing.join(" ")))
+    } else {
+        (limit > SELECTED_MAX).then(|| "repeat the command to select more".to_owned())
     };
     Ok((entries, gap))
 }

@@ -107,9 +107,10 @@ impl QueueSubcommand {
             QueueSubcommand::Receive(receive) => receive.run(client, shared).await,
             QueueSubcommand::Peek { queue, summary, viewer, selector } => {
                 let arn = client.resolve("sqs", queue).await?;
-                match summary {
-                    true => inspect::summarize(client, shared, arn).await,
-                    false => viewer.run(client, shared, selector.of(arn)).await,
+                if summary {
+                    inspect::summarize(client, shared, arn).await
+                } else {
+                    viewer.run(client, shared, selector.of(arn)).await
                 }
             }
             QueueSubcommand::Why { queue } => inspect::diagnose(client, shared, queue).await,

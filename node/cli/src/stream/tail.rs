@@ -39,10 +39,7 @@ pub(super) async fn run(
     shared: &SharedAccessFlags,
     tail: &StreamTailFlags,
 ) -> anyhow::Result<()> {
-    let position = match tail.from_beginning {
-        true => "TRIM_HORIZON",
-        false => "LATEST",
-    };
+    let position = if tail.from_beginning { "TRIM_HORIZON" } else { "LATEST" };
     let mut iterators = VecDeque::new();
     let shards = client.shards(&tail.stream).await?;
     let (first, mut ended) = beginning(&shards, tail.from_beginning);
@@ -99,9 +96,10 @@ fn beginning(shards: &[Value], from_beginning: bool) -> (Vec<&str>, BTreeMap<Str
     for shard in shards {
         let parents = ["ParentShardId", "AdjacentParentShardId"].map(|name| shard[name].as_str());
         let (listed, expired): (Vec<&str>, _) = parents.into_iter().flatten().partition(is_listed);
-        let is_first = match from_beginning {
-            true => listed.is_empty(),
-            false => shard["SequenceNumberRange"]["EndingSequenceNumber"].is_null(),
+        let is_first = if from_beginning {
+            listed.is_empty()
+        } else {
+            shard["SequenceNumberRange"]["EndingSequenceNumber"].is_null()
         };
         let id = text(&shard["ShardId"]);
         first.extend(is_first.then_some(id));

@@ -107,12 +107,13 @@ impl Supervisor<'_> {
                     instances.entry(id.clone()).or_insert_with(SupervisedProcess::new);
                 }
             }
-            instances.retain(|id, instance| match wanted.contains(id) {
-                true => {
+            instances.retain(|id, instance| {
+                if wanted.contains(id) {
                     instance.keep_running(id, self.flags);
                     true
+                } else {
+                    !instance.stop(id, self.flags)
                 }
-                false => !instance.stop(id, self.flags),
             });
         }
     }
@@ -169,9 +170,10 @@ impl Supervisor<'_> {
         };
         let (connection, output) =
             timeout(HEARTBEAT_TIMEOUT, call).await.context("no response")??;
-        let status = match output["GroupExists"].as_bool().context("the response is malformed")? {
-            true => "joined the group",
-            false => "waiting for the group to be created",
+        let status = if output["GroupExists"].as_bool().context("the response is malformed")? {
+            "joined the group"
+        } else {
+            "waiting for the group to be created"
         };
         let ids = output["InstanceIds"].as_array().into_iter().flatten();
         self.wanted.replace(ids.map(|id| text(id).to_owned()).collect());

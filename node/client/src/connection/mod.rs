@@ -266,9 +266,10 @@ impl ApiConnection {
         let (head, body) = self.sign_and_send(service, request).await?.into_parts();
         let body = http_client::read_body(body, ANSWER_BYTES_MAX).await?;
         let response = Response::from_parts(head, body);
-        match response.status().is_success() {
-            true => Ok(response),
-            false => Err(ServiceError::parse(service, self.region(), &response).into()),
+        if response.status().is_success() {
+            Ok(response)
+        } else {
+            Err(ServiceError::parse(service, self.region(), &response).into())
         }
     }
 

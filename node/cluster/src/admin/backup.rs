@@ -87,9 +87,10 @@ impl BackupService {
 #[tonic::async_trait]
 impl Backup for BackupService {
     async fn describe(&self, request: Request<Call>) -> Reply<Description> {
-        let call = match request.get_ref().cluster.is_empty() {
-            true => request.into_inner(),
-            false => self.admit(request)?,
+        let call = if request.get_ref().cluster.is_empty() {
+            request.into_inner()
+        } else {
+            self.admit(request)?
         };
         let (InternalClient { catalog, .. }, record) = self.current(call.group).await?;
         let (groups, id) = (&self.node.peer_handler.groups, GroupId(call.group));

@@ -38,9 +38,10 @@ impl AdminRpcService {
         };
         // A node without its catalog knows no peers, so it retries only its own replicas.
         let is_alone = self.peer_handler.internal.read().is_none();
-        let nodes = match request.here || is_alone {
-            true => vec![self.peer_handler.this_node.clone()],
-            false => self.internal()?.catalog.nodes(),
+        let nodes = if request.here || is_alone {
+            vec![self.peer_handler.this_node.clone()]
+        } else {
+            self.internal()?.catalog.nodes()
         };
         let selected =
             |node: &&NodeRecord| request.node.is_none_or(|number| number == node.node_id);
@@ -90,9 +91,12 @@ impl AdminRpcService {
 
 /// The groups of a queue, by its name or by `account/region/name`.
 fn groups_of(catalog: &CatalogView, name: &str) -> Result<Vec<GroupId>, Status> {
-    let is_selected = |key: &ResourceKey| match name.contains('/') {
-        true => name == format!("{}/{}/{}", key.account, key.region, key.name),
-        false => name == key.name,
+    let is_selected = |key: &ResourceKey| {
+        if name.contains('/') {
+            name == format!("{}/{}/{}", key.account, key.region, key.name)
+        } else {
+            name == key.name
+        }
     };
     let found: Vec<(ResourceKey, GroupId)> = catalog.read(|c| {
         let queues = c.groups().filter_map(|group| Some((group.resource.clone()?, group.group_id)));

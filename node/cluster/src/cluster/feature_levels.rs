@@ -90,10 +90,7 @@ pub(crate) async fn run(levels: FeatureLevelTask, stop: CancellationToken) -> an
 /// returning node could let the level rise.
 pub(crate) fn registration(catalog: &CatalogView, this_node: &NodeRecord) -> NodeRecord {
     let (_, held) = catalog.read(|c| c.level_of_nodes());
-    match held.is_empty() {
-        true => this_node.clone(),
-        false => with_hold_mark(this_node, true),
-    }
+    if held.is_empty() { this_node.clone() } else { with_hold_mark(this_node, true) }
 }
 
 /// Whether the catalog has this node's current record, held or not.

@@ -277,9 +277,10 @@ async fn check<F: Future<Output = anyhow::Result<()>>>(
         let passed = !is_stalled && catalog.catch_up(CHECK_INTERVAL).await.is_ok();
         readiness.checked(passed, &mut failures);
         if failures >= FAILURES_MAX {
-            readiness.blockers().wait(match is_stalled {
-                true => "the disk is full, and the log cannot accept entries".to_owned(),
-                false => leaderless(catalog, catalog.peers()),
+            readiness.blockers().wait(if is_stalled {
+                "the disk is full, and the log cannot accept entries".to_owned()
+            } else {
+                leaderless(catalog, catalog.peers())
             });
         }
         if catalog.read(|c| c.is_removed(this_node)) {

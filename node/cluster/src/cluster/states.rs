@@ -77,9 +77,10 @@ pub async fn poll_states(
                     requests.spawn(query_state(peers.clone(), node));
                 }
                 let is_known = clock.status().offset_ms.is_some();
-                next = match is_known {
-                    true => groups.slow_cadence().beat_within(INTERVAL),
-                    false => now + INTERVAL_UNKNOWN,
+                next = if is_known {
+                    groups.slow_cadence().beat_within(INTERVAL)
+                } else {
+                    now + INTERVAL_UNKNOWN
                 };
             }
         }

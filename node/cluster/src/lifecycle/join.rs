@@ -66,9 +66,10 @@ impl NodeParts {
             polls: self.polls.clone(),
             sealer: Arc::new(Sealer::new(key_service.clone(), catalog.clone())),
             key_service,
-            meters: match self.config.limits.service_metrics {
-                true => Meters::enabled(),
-                false => Meters::default(),
+            meters: if self.config.limits.service_metrics {
+                Meters::enabled()
+            } else {
+                Meters::default()
             },
             limits: self.config.limits,
             addresses: PublicAddresses::new(&self.config),

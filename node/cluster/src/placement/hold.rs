@@ -28,9 +28,10 @@ impl RestoreHold {
 
     /// Takes over the catalog's stage. Waiting for a restore counts as loading.
     pub(crate) fn update(&self, catalog: &Catalog) {
-        let stage = match self.awaits && catalog.is_unused() {
-            true => RestoreStage::Loading,
-            false => catalog.restore_stage(),
+        let stage = if self.awaits && catalog.is_unused() {
+            RestoreStage::Loading
+        } else {
+            catalog.restore_stage()
         };
         self.clock.hold(is_held(&stage));
         self.stage.send_if_modified(|old| std::mem::replace(old, stage) != stage);

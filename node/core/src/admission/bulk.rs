@@ -106,10 +106,7 @@ impl BulkShare {
 
     /// The groups that may not grow here.
     pub(super) fn throttled(&self) -> BTreeSet<GroupId> {
-        match self.is_throttled() {
-            true => self.sizes.keys().copied().collect(),
-            false => BTreeSet::new(),
-        }
+        if self.is_throttled() { self.sizes.keys().copied().collect() } else { BTreeSet::new() }
     }
 }
 

@@ -186,9 +186,10 @@ fn report_free(groups: &Groups, space: DiskSpace, bounds: WatermarkBytes, bulk: 
     let used = space.total_bytes.saturating_sub(space.free_bytes);
     let free = FreeSpace {
         bytes: bounds.low.saturating_sub(used),
-        bulk_bytes: match bulk.is_throttled {
-            true => 0,
-            false => bulk.limit_bytes.unwrap_or(u64::MAX).saturating_sub(bulk.bytes),
+        bulk_bytes: if bulk.is_throttled {
+            0
+        } else {
+            bulk.limit_bytes.unwrap_or(u64::MAX).saturating_sub(bulk.bytes)
         },
     };
     groups.shortages().report_free(groups.node_id(), free);

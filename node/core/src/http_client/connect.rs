@@ -78,9 +78,10 @@ impl HttpConnector {
     async fn connect_to(&self, host: &str) -> io::Result<Box<dyn NetStream>> {
         let found = self.net.resolve(host).await?;
         let is_allowed = |address: &&SocketAddr| self.allows_private || is_public(address.ip());
-        let mut failed = io::Error::other(match found.is_empty() {
-            true => "the host has no address",
-            false => "the host has a private address, which --private-endpoints would allow",
+        let mut failed = io::Error::other(if found.is_empty() {
+            "the host has no address"
+        } else {
+            "the host has a private address, which --private-endpoints would allow"
         });
         for address in found.iter().filter(is_allowed) {
             match self.net.connect(&address.to_string()).await {

@@ -158,9 +158,10 @@ impl KubernetesApi {
             String::from_utf8(self.read("token")?).context("the token is not valid UTF-8")?;
         let bare = self.host.trim_matches(['[', ']']);
         let name = trust::name(bare).context("the API server's host name is invalid")?;
-        let host = match bare.contains(':') {
-            true => format!("[{bare}]:{}", self.port),
-            false => format!("{bare}:{}", self.port),
+        let host = if bare.contains(':') {
+            format!("[{bare}]:{}", self.port)
+        } else {
+            format!("{bare}:{}", self.port)
         };
         let request = request
             .header("host", &host)

@@ -44,9 +44,10 @@ impl Gauges {
 
     /// Reports a resource for every tick, until it is reported again.
     pub fn hold(&mut self, resource: &ResourceKey, readings: GaugeReadings) {
-        let before = match readings.is_empty() {
-            true => self.current.remove(resource),
-            false => self.current.insert(resource.clone(), readings),
+        let before = if readings.is_empty() {
+            self.current.remove(resource)
+        } else {
+            self.current.insert(resource.clone(), readings)
         };
         self.before.entry(resource.clone()).or_insert(before.unwrap_or_default());
     }

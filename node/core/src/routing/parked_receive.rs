@@ -159,10 +159,7 @@ impl LocalExecutor {
                 None => return ReplicaSetState::Unknown,
             }
         }
-        match self.groups.is_parked(id) {
-            true => ReplicaSetState::Empty,
-            false => ReplicaSetState::InUse,
-        }
+        if self.groups.is_parked(id) { ReplicaSetState::Empty } else { ReplicaSetState::InUse }
     }
 
     async fn counts_of(&self, node: NodeId, id: GroupId) -> Option<CountsReply> {

@@ -171,10 +171,7 @@ impl EnvelopeOpener<'_> {
     /// # Errors
     /// As for [`EnvelopeOpener::open`].
     pub async fn open_text(&mut self, text: &mut Bytes) -> Result<(), KeyError> {
-        match is_envelope(text) {
-            true => self.open(text).await,
-            false => Ok(()),
-        }
+        if is_envelope(text) { self.open(text).await } else { Ok(()) }
     }
 
     async fn key(&self, envelope: &Envelope<'_>) -> Unwrapped {

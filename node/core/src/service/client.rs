@@ -157,9 +157,10 @@ impl ServiceRequest<'_> {
     /// gets an error that SDKs retry, and by then this node has caught up.
     async fn deleted<R>(&self, partition: &Partition) -> Result<Option<R>, ApiError> {
         self.catch_up().await?;
-        match partition.owner.is_replaced(&self.backend.catalog) {
-            true => Err(error::service_unavailable()),
-            false => Ok(None),
+        if partition.owner.is_replaced(&self.backend.catalog) {
+            Err(error::service_unavailable())
+        } else {
+            Ok(None)
         }
     }
 

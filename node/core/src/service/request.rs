@@ -124,9 +124,10 @@ impl ServiceRequest<'_> {
 
     /// The id of the caller's user or session. For an unknown access key it is the account.
     pub fn sender_id(&self) -> String {
-        match self.requester.has_known_key {
-            true => self.requester.identity.principal.user_id(),
-            false => self.call.caller.account.to_string(),
+        if self.requester.has_known_key {
+            self.requester.identity.principal.user_id()
+        } else {
+            self.call.caller.account.to_string()
         }
     }
 

@@ -44,9 +44,10 @@ impl CoordinatorClient {
 
     /// Returns the term of the coordinator that got the report.
     pub(crate) async fn report(&self, report: InvocationReport) -> anyhow::Result<u64> {
-        let request = match report.payload.len() + report.event.len() <= INLINE_BYTES_MAX {
-            true => request(REPORT_PATH, &report)?,
-            false => tokio::task::spawn_blocking(move || request(REPORT_PATH, &report)).await??,
+        let request = if report.payload.len() + report.event.len() <= INLINE_BYTES_MAX {
+            request(REPORT_PATH, &report)?
+        } else {
+            tokio::task::spawn_blocking(move || request(REPORT_PATH, &report)).await??
         };
         Ok(serde_json::from_slice(&self.nodes.call(SERVICE, &request).await?)?)
     }

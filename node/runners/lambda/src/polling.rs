@@ -82,10 +82,8 @@ impl CoordinatorPoller {
     }
 
     fn poll(&self, coordinator: u32, sequence: u64, listed: RunnerPoll) -> RunnerPoll {
-        let (runtimes, missing) = match self.stop.is_cancelled() {
-            true => Default::default(),
-            false => self.host.runtimes.offer(),
-        };
+        let (runtimes, missing) =
+            if self.stop.is_cancelled() { Default::default() } else { self.host.runtimes.offer() };
         RunnerPoll {
             runner: self.id.clone(),
             coordinator,

@@ -83,9 +83,10 @@ pub(crate) fn serve(head: &Parts, sso: Option<&SingleSignOn>) -> Option<Response
         // The edge recognises the console's own GET requests by their referrer.
         .header(header::REFERRER_POLICY, "same-origin")
         .header("cross-origin-opener-policy", "same-origin");
-    match contains(head, header::IF_NONE_MATCH, etag) {
-        true => response.status(StatusCode::NOT_MODIFIED).body(Body::default()).ok(),
-        false => response.body(Body::Whole(Bytes::from_static(content))).ok(),
+    if contains(head, header::IF_NONE_MATCH, etag) {
+        response.status(StatusCode::NOT_MODIFIED).body(Body::default()).ok()
+    } else {
+        response.body(Body::Whole(Bytes::from_static(content))).ok()
     }
 }
 

@@ -75,8 +75,9 @@ fn owner_only(request: &ServiceRequest<'_>, resource: &str) -> Checked {
     on_resource(request, resource)?;
     let arn = parse_arn(resource)?;
     let reason = "because only the resource's account may do so";
-    match request.requester.account() == Some(arn.account) {
-        true => Ok(()),
-        false => request.deny(&action(request, arn.service), resource, reason),
+    if request.requester.account() == Some(arn.account) {
+        Ok(())
+    } else {
+        request.deny(&action(request, arn.service), resource, reason)
     }
 }

@@ -124,9 +124,10 @@ async fn copy(
             }
             piece.extend_from_slice(&rest.split_to(rest.len().min(size - piece.len())));
         }
-        match file.is_sql {
-            true => ensure(str::from_utf8(&piece).is_ok(), "The script is not UTF-8.")?,
-            false => ensure(index > 0 || piece.starts_with(b"PK"), "The code is not a jar.")?,
+        if file.is_sql {
+            ensure(str::from_utf8(&piece).is_ok(), "The script is not UTF-8.")?
+        } else {
+            ensure(index > 0 || piece.starts_with(b"PK"), "The code is not a jar.")?
         }
         let piece = Bytes::from(piece);
         files::append(context, group, index, piece.clone()).await?;

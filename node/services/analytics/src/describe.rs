@@ -166,9 +166,10 @@ fn configuration(
     run: Option<RunConfigurationDescription>,
 ) -> ApplicationConfigurationDescription {
     let code = version.is_sql.map(|is_sql| ApplicationCodeConfigurationDescription {
-        code_content_type: match is_sql {
-            true => CodeContentType::Plaintext,
-            false => CodeContentType::Zipfile,
+        code_content_type: if is_sql {
+            CodeContentType::Plaintext
+        } else {
+            CodeContentType::Zipfile
         },
         code_content_description: content,
     });
@@ -197,9 +198,8 @@ fn configuration(
 }
 
 fn flink(version: &ApplicationVersion) -> FlinkApplicationConfigurationDescription {
-    let type_of = |is_custom| match is_custom {
-        true => Some(ConfigurationType::Custom),
-        false => Some(ConfigurationType::Default),
+    let type_of = |is_custom| {
+        if is_custom { Some(ConfigurationType::Custom) } else { Some(ConfigurationType::Default) }
     };
     let checkpoints = version.checkpoints.unwrap_or_default();
     let monitoring = version.monitoring.clone().unwrap_or_default();

@@ -43,9 +43,10 @@ impl ApplicationOutline {
         (first.account, first.region) = (account.to_owned(), region.to_owned());
         let all =
             store::scan(backend, &first, &|key| key.account == account && key.region == region);
-        let mut reports = match all.iter().any(|one| one.lifecycle.needs_flink()) {
-            true => runners::reports(backend, first).await.unwrap_or_default(),
-            false => Default::default(),
+        let mut reports = if all.iter().any(|one| one.lifecycle.needs_flink()) {
+            runners::reports(backend, first).await.unwrap_or_default()
+        } else {
+            Default::default()
         };
         all.iter().map(|one| outline(one, reports.remove(&one.id))).collect()
     }

@@ -79,9 +79,10 @@ fn action_of(write: &ConditionalWrite) -> &'static str {
 fn create(request: &ServiceRequest<'_>, input: &CreateTable) -> Checked {
     let keys = request_tags(&input.tags);
     request.authorize_input(&request.action(), input, &keys)?;
-    match input.tags.is_empty() {
-        true => Ok(()),
-        false => request.authorize_input("dynamodb:TagResource", input, &keys),
+    if input.tags.is_empty() {
+        Ok(())
+    } else {
+        request.authorize_input("dynamodb:TagResource", input, &keys)
     }
 }
 

@@ -234,9 +234,10 @@ impl Batch {
         let settings = &self.settings;
         let keys =
             self.query.as_ref().map_or(Ok(BTreeMap::new()), |query| query.keys(&record.data));
-        let partition = match settings.processing.partitioned {
-            true => keys.and_then(|keys| settings.bucket.partition(&keys, function_keys)),
-            false => Ok(String::new()),
+        let partition = if settings.processing.partitioned {
+            keys.and_then(|keys| settings.bucket.partition(&keys, function_keys))
+        } else {
+            Ok(String::new())
         };
         self.results.push(match partition {
             Ok(partition) => {

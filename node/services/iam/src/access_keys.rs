@@ -40,16 +40,17 @@ pub(crate) fn of<'a>(
 
 /// Gives an owner a new key, stores both, and reports the key.
 pub(crate) fn create(change: &IdentityChange<'_>, mut owner: IamEntity<'_>) -> Result {
-    let (account, user) = match owner.is(EntityKind::User) {
-        true => (change.account, owner.name()),
+    let (account, user) = if owner.is(EntityKind::User) {
+        (change.account, owner.name())
+    } else if owner.name() == CLUSTER_ACCOUNT {
         // Such a key would survive a rotation of the configured credentials.
-        false if owner.name() == CLUSTER_ACCOUNT => {
-            return Err(invalid_input(format!(
-                "The root credentials of account {CLUSTER_ACCOUNT} are set in the configuration of \
+
+        return Err(invalid_input(format!(
+            "The root credentials of account {CLUSTER_ACCOUNT} are set in the configuration of \
                  the nodes."
-            )));
-        }
-        false => (owner.name(), ""),
+        )));
+    } else {
+        (owner.name(), "")
     };
     let id = ids::access_key_id(ids::LONG_TERM, account, change.random());
     let mut key = change.create(EntityKind::AccessKey, None, &id)?;

@@ -118,9 +118,10 @@ fn simulate(
                 "A resource of another account needs an ARN with that account.",
             ));
         }
-        let target = match uses_stored {
-            true => stored_target(context, action, resource)?,
-            false => PolicyTarget::named(resource),
+        let target = if uses_stored {
+            stored_target(context, action, resource)?
+        } else {
+            PolicyTarget::named(resource)
         };
         let request = AccessRequest {
             action,

@@ -49,9 +49,10 @@ pub(crate) fn add(entity: &mut IamEntity<'_>, tags: Option<&[Tag]>) -> Result {
         remove(entity, key);
         entity.0.to_mut().tags.insert(key.clone(), value.clone());
     }
-    match entity.tags().len() <= TAGS_MAX {
-        true => Ok(()),
-        false => Err(limit_exceeded("The number of tags has reached the maximum limit.")),
+    if entity.tags().len() <= TAGS_MAX {
+        Ok(())
+    } else {
+        Err(limit_exceeded("The number of tags has reached the maximum limit."))
     }
 }
 

@@ -89,10 +89,7 @@ impl Age {
         let since = self.began.map(|began| now.duration_since(began));
         if since.is_none_or(|since| since >= AGE_SPAN) {
             let was_just_before = since.is_some_and(|since| since < 2 * AGE_SPAN);
-            self.before = match was_just_before {
-                true => self.greatest,
-                false => Duration::ZERO,
-            };
+            self.before = if was_just_before { self.greatest } else { Duration::ZERO };
             (self.began, self.greatest) = (Some(now), Duration::ZERO);
         }
         self.greatest = self.greatest.max(age);

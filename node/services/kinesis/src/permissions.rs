@@ -13,9 +13,10 @@ node_core::permissions! { KinesisService, |context, input|
     CreateStream => create(context, input, Some(&input.tags), "kinesis:AddTagsToStream");
     OnStream<RegisterStreamConsumerInput>
         => create(context, input, input.request.tags.as_ref(), "kinesis:TagResource");
-    OnResource<DeleteResourcePolicyInput> => match context.is_root_of(input) {
-        true => Ok(()),
-        false => context.authorize_input(&context.action(), input, &ConditionKeys::default()),
+    OnResource<DeleteResourcePolicyInput> => if context.is_root_of(input) {
+        Ok(())
+    } else {
+        context.authorize_input(&context.action(), input, &ConditionKeys::default())
     };
     OnStream<AddTagsToStreamInput>, OnResource<TagResourceInput>
         => context.authorize_input(&context.action(), input, &request_tags(&input.request.tags));
@@ -47,8 +48,9 @@ fn create(
 ) -> Result<(), ApiError> {
     let keys = request_tags(tags.into_iter().flatten());
     request.authorize_input(&request.action(), input, &keys)?;
-    match tags.is_none_or(Tags::is_empty) {
-        true => Ok(()),
-        false => request.authorize_input(tag_action, input, &keys),
+    if tags.is_none_or(Tags::is_empty) {
+        Ok(())
+    } else {
+        request.authorize_input(tag_action, input, &keys)
     }
 }

@@ -86,9 +86,10 @@ impl DataKeys {
                 let (action, (target, keys)) =
                     (permission.action(), permission.on(store, requester, &key));
                 // Only `check` records a denial.
-                let denied = match is_final || access.mode() == AccessMode::Audit {
-                    true => access.check(requester, &action, &target, &keys).err(),
-                    false => access.denial(requester, &action, &target, &keys),
+                let denied = if is_final || access.mode() == AccessMode::Audit {
+                    access.check(requester, &action, &target, &keys).err()
+                } else {
+                    access.denial(requester, &action, &target, &keys)
                 };
                 if let Some(denied) = denied {
                     return Err(KeyError::Denied(denied.to_string()));

@@ -456,9 +456,10 @@ impl Ending {
             self.result.as_ref().and_then(|result| serde_json::from_slice(&result.payload).ok());
         let mut message = error.map_or_else(String::new, |error: Error| error.message);
         message.retain(|c| matches!(c, '\n' | ' '..='\u{fffd}' | '\u{10000}'..));
-        match message.is_empty() {
-            true => format!("{:?}", self.condition),
-            false => message.chars().take(ERROR_CHARS_MAX).collect(),
+        if message.is_empty() {
+            format!("{:?}", self.condition)
+        } else {
+            message.chars().take(ERROR_CHARS_MAX).collect()
         }
     }
 }

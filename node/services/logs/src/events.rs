@@ -62,9 +62,12 @@ pub(crate) async fn filter_log_events(
         permit,
     };
     let mut page = query.run(context, &group).await?;
-    page.events.sort_by(|left, right| match query.from.is_forward {
-        true => left.timestamp.cmp(&right.timestamp),
-        false => right.timestamp.cmp(&left.timestamp),
+    page.events.sort_by(|left, right| {
+        if query.from.is_forward {
+            left.timestamp.cmp(&right.timestamp)
+        } else {
+            right.timestamp.cmp(&left.timestamp)
+        }
     });
     Ok(FilterLogEventsOutput {
         events: Some(page.events),

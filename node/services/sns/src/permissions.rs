@@ -40,9 +40,10 @@ node_core::permissions! { Sns, |context, input|
     Publication, BatchPublication
         => context.authorize_input("SNS:Publish", input, &ConditionKeys::default());
     NewTopic => create(context, input);
-    TopicUpdate => match context.is_root_of(input) {
-        true => Ok(()),
-        false => with_roles(context, input, &input.change.to_map()),
+    TopicUpdate => if context.is_root_of(input) {
+        Ok(())
+    } else {
+        with_roles(context, input, &input.change.to_map())
     };
     NewPlatformApplication
         => with_roles(context, input, &input.attributes.clone().into_map());
@@ -153,9 +154,10 @@ fn check_endpoint_owner(
     owner: Option<&str>,
 ) -> Checked {
     let reason = "because the endpoint belongs to another account";
-    match owner == request.requester.account() {
-        true => Ok(()),
-        false => request.deny(&action(request), address, reason),
+    if owner == request.requester.account() {
+        Ok(())
+    } else {
+        request.deny(&action(request), address, reason)
     }
 }
 
@@ -234,10 +236,7 @@ pub(crate) fn check_owner(
             || queue.is_some_and(|queue| queue.account == account)
     });
     let reason = "because the subscription belongs to another account";
-    match is_allowed {
-        true => Ok(()),
-        false => request.deny(&action(request), &topic.to_string(), reason),
-    }
+    if is_allowed { Ok(()) } else { request.deny(&action(request), &topic.to_string(), reason) }
 }
 
 /// Looks up a queue for a delivery from the resource `source_arn`. Returns `None` if the queue does

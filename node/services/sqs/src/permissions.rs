@@ -31,9 +31,10 @@ node_core::permissions! { Sqs, |context, input|
     OnQueue<PurgeQueueInput> => shared(context, &action(context), input.queue.arn());
     OnQueue<DeleteQueueInput>, OnQueue<ListQueueTagsInput>
         => owner_only(context, input, &ConditionKeys::default());
-    SetQueueAttributes => match context.is_root_of(input) {
-        true => Ok(()),
-        false => owner_only(context, input, &ConditionKeys::default()),
+    SetQueueAttributes => if context.is_root_of(input) {
+        Ok(())
+    } else {
+        owner_only(context, input, &ConditionKeys::default())
     };
     AddQueuePermission, RemoveQueuePermission, ListQueues
         => owner_only(context, input, &ConditionKeys::default());
@@ -86,9 +87,10 @@ fn owner_only(
 fn create(request: &ServiceRequest<'_>, input: &CreateQueue) -> Checked {
     let keys = request_tags(&input.tags);
     owner_only(request, input, &keys)?;
-    match input.tags.is_empty() {
-        true => Ok(()),
-        false => request.authorize_input("sqs:tagqueue", input, &keys),
+    if input.tags.is_empty() {
+        Ok(())
+    } else {
+        request.authorize_input("sqs:tagqueue", input, &keys)
     }
 }
 

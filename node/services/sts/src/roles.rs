@@ -172,9 +172,10 @@ fn account_of(arn: &str) -> &str {
 
 fn duration(role: &IamEntity<'_>, seconds: Option<u32>) -> Result<u32> {
     let seconds = seconds.unwrap_or(HOUR_SECONDS);
-    match seconds <= role.max_session_seconds() {
-        true => Ok(seconds),
-        false => Err(too_long("MaxSessionDuration set for this role")),
+    if seconds <= role.max_session_seconds() {
+        Ok(seconds)
+    } else {
+        Err(too_long("MaxSessionDuration set for this role"))
     }
 }
 

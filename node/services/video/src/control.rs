@@ -228,9 +228,10 @@ fn new_version(context: &Context<'_>) -> String {
 
 fn check_version(settings: &VideoStreamSettings, given: &str) -> Result<()> {
     let message = "The stream has another version. DescribeStream returns the current one.";
-    match settings.version == given {
-        true => Ok(()),
-        false => Err(ApiError::new(&specs::VERSION_MISMATCH, message)),
+    if settings.version == given {
+        Ok(())
+    } else {
+        Err(ApiError::new(&specs::VERSION_MISMATCH, message))
     }
 }
 

@@ -16,9 +16,10 @@ impl StreamingService for VideoService {
         arrival: &'a StreamingRequest<'a>,
         _: ByteStream,
     ) -> PendingResponse<'a> {
-        match play::claims(arrival.head) {
-            true => Box::pin(play::serve(self, arrival)),
-            false => Box::pin(capture::put_media(self, arrival)),
+        if play::claims(arrival.head) {
+            Box::pin(play::serve(self, arrival))
+        } else {
+            Box::pin(capture::put_media(self, arrival))
         }
     }
 }

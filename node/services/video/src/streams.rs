@@ -193,9 +193,8 @@ pub(crate) async fn edit(
     change: &(dyn Fn(&mut VideoStreamSettings) -> Result<()> + Sync),
 ) -> Result<VideoStreamSettings> {
     let (stream, missing) = (StreamRef::of(request, input)?, errors::stream_not_found);
-    let change = |settings: &mut VideoStreamSettings| match stream.matches(settings) {
-        true => change(settings),
-        false => Err(missing()),
+    let change = |settings: &mut VideoStreamSettings| {
+        if stream.matches(settings) { change(settings) } else { Err(missing()) }
     };
     request.edit(&stream.key, &missing, &change, VideoStreamSettings::attributes).await
 }

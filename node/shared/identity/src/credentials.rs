@@ -234,15 +234,16 @@ impl AccountDirectory<'_> {
     pub fn identity(&self, entity: &IamEntity<'_>, session_name: &str) -> CallerIdentity {
         let [account, arn, id, name] =
             [self.account, entity.arn(), entity.id(), entity.name()].map(str::to_owned);
-        let mut identity = CallerIdentity::new(match entity.is(EntityKind::Role) {
-            true => Principal::RoleSession {
+        let mut identity = CallerIdentity::new(if entity.is(EntityKind::Role) {
+            Principal::RoleSession {
                 arn: format!("arn:aws:sts::{account}:assumed-role/{name}/{session_name}"),
                 account,
                 role_arn: arn,
                 role_id: id,
                 session_name: session_name.to_owned(),
-            },
-            false => Principal::User { account, arn, id, name },
+            }
+        } else {
+            Principal::User { account, arn, id, name }
         });
         for holder in [entity].into_iter().chain(&self.groups_of(entity)) {
             // Simulations show these names, such as `user_ann_rights`.

@@ -256,9 +256,10 @@ impl IamEntity<'_> {
     /// Sets a field. The empty string removes it.
     pub fn set(&mut self, field: EntityField, value: &str) {
         let attributes = &mut self.0.to_mut().attributes;
-        match value.is_empty() {
-            true => attributes.remove(field.0),
-            false => attributes.insert(field.0.to_owned(), value.to_owned()),
+        if value.is_empty() {
+            attributes.remove(field.0)
+        } else {
+            attributes.insert(field.0.to_owned(), value.to_owned())
         };
     }
 

@@ -116,10 +116,7 @@ impl ReaderState {
             let may_take_over = known.began_ms + TAKEOVER_AGE_MS <= new.began_ms;
             if !may_take_over || new.has_ended {
                 others.push((known, last_read));
-                return match new.has_ended {
-                    true => Ok(()),
-                    false => Err(ShardRejection::Subscribed),
-                };
+                return if new.has_ended { Ok(()) } else { Err(ShardRejection::Subscribed) };
             }
         }
         if !new.has_ended {

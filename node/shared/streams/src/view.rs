@@ -124,9 +124,10 @@ impl StreamViewExt for StreamView {
     }
 
     fn configure(&self, is_limited: bool) -> ConfigureShard {
-        let (records, bytes) = match is_limited && self.settings.mode == StreamMode::Provisioned {
-            true => (SHARD_RECORDS_PER_SECOND, SHARD_BYTES_PER_SECOND),
-            false => (0, 0),
+        let (records, bytes) = if is_limited && self.settings.mode == StreamMode::Provisioned {
+            (SHARD_RECORDS_PER_SECOND, SHARD_BYTES_PER_SECOND)
+        } else {
+            (0, 0)
         };
         ConfigureShard {
             version: self.record.version,

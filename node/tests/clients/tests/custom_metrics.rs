@@ -32,9 +32,10 @@ fn each_put_counts_once_while_nodes_are_killed() {
     let mut answers = child.stdin.take().unwrap();
     for line in BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap) {
         let nodes: Vec<usize> = line.split(' ').skip(1).map(|node| node.parse().unwrap()).collect();
-        match line.starts_with("kill") {
-            true => nodes.into_iter().for_each(|node| cluster.kill(node)),
-            false => cluster.restart(&nodes),
+        if line.starts_with("kill") {
+            nodes.into_iter().for_each(|node| cluster.kill(node))
+        } else {
+            cluster.restart(&nodes)
         }
         writeln!(answers).unwrap();
     }

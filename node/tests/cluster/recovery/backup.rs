@@ -18,9 +18,10 @@ const DAY_MS: i64 = 86_400_000;
 fn run(cluster: &TestCluster, place: &Path, words: &[&str]) -> Result<String, String> {
     let server = format!("--server={}", cluster.peer(0));
     let out = millrace_command().args(words).arg(server).arg(place).output().unwrap();
-    match out.status.success() {
-        true => Ok(String::from_utf8(out.stdout).unwrap()),
-        false => Err(String::from_utf8(out.stderr).unwrap()),
+    if out.status.success() {
+        Ok(String::from_utf8(out.stdout).unwrap())
+    } else {
+        Err(String::from_utf8(out.stderr).unwrap())
     }
 }
 

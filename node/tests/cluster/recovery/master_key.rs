@@ -226,9 +226,10 @@ fn files(directory: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
     let mut all = BTreeMap::new();
     for entry in fs::read_dir(directory).unwrap() {
         let path = entry.unwrap().path();
-        match path.is_dir() {
-            true => all.extend(files(&path)),
-            false => all.extend(fs::read(&path).map(|bytes| (path, bytes))),
+        if path.is_dir() {
+            all.extend(files(&path))
+        } else {
+            all.extend(fs::read(&path).map(|bytes| (path, bytes)))
         }
     }
     all

@@ -55,10 +55,7 @@ pub fn certs(directory: &Path, arguments: &[&str]) -> Result<String, String> {
 pub fn run(command: &mut Command) -> Result<String, String> {
     let out = command.output().map_err(|error| error.to_string())?;
     let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
-    match out.status.success() {
-        true => Ok(text(&out.stdout)),
-        false => Err(text(&out.stderr)),
-    }
+    if out.status.success() { Ok(text(&out.stdout)) } else { Err(text(&out.stderr)) }
 }
 
 impl TestCluster {

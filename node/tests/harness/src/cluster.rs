@@ -108,7 +108,9 @@ impl TestCluster {
         let i = self.nodes.len();
         let addresses = self.addresses_of(i, 0);
         let directory = self.directory.as_ref().expect("it goes last").path();
-        self.nodes.push(NodeProcess::new(i + 1, directory, addresses, &self.bootstrap_members).with(flags));
+        self.nodes.push(
+            NodeProcess::new(i + 1, directory, addresses, &self.bootstrap_members).with(flags),
+        );
         i
     }
 

@@ -106,8 +106,9 @@ fn base64(text: &str) -> String {
 fn open(node: SocketAddr) -> usize {
     let summary = call(node, "DescribeStreamSummary", &json!({ "StreamName": STREAM }));
     let summary = &summary["StreamDescriptionSummary"];
-    match summary["StreamStatus"] == "ACTIVE" {
-        true => summary["OpenShardCount"].as_u64().unwrap_or(0) as usize,
-        false => 0,
+    if summary["StreamStatus"] == "ACTIVE" {
+        summary["OpenShardCount"].as_u64().unwrap_or(0) as usize
+    } else {
+        0
     }
 }

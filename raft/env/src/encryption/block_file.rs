@@ -109,8 +109,9 @@ fn position(block: u64) -> u64 {
 
 /// The block that starts at `offset`.
 fn block_at(offset: u64) -> io::Result<u64> {
-    match offset.is_multiple_of(PLAIN_BYTES as u64) {
-        true => Ok(offset / PLAIN_BYTES as u64),
-        false => Err(io::Error::other(format!("offset {offset} is inside an encrypted block"))),
+    if offset.is_multiple_of(PLAIN_BYTES as u64) {
+        Ok(offset / PLAIN_BYTES as u64)
+    } else {
+        Err(io::Error::other(format!("offset {offset} is inside an encrypted block")))
     }
 }

@@ -128,9 +128,10 @@ impl Net for SecureNet {
         Box::pin(async move {
             let mut stream = BufReader::with_capacity(READ_BYTES, stream);
             if stream.fill_buf().await?.first() != Some(&HANDSHAKE) {
-                let caller = match self.allows_plaintext() {
-                    true => ConnectionCaller::Unrestricted,
-                    false => ConnectionCaller::Unauthenticated,
+                let caller = if self.allows_plaintext() {
+                    ConnectionCaller::Unrestricted
+                } else {
+                    ConnectionCaller::Unauthenticated
                 };
                 return Ok((Box::new(stream) as Box<dyn NetStream>, caller));
             }

@@ -115,9 +115,10 @@ impl ServerCertVerifier for NodeVerifier {
         if !self.any_host {
             verify_server_name(&parsed, server_name)?;
         }
-        match check_cluster(&self.cluster, end_entity)?.has(CertificateRole::Node) {
-            true => Ok(ServerCertVerified::assertion()),
-            false => Err(CertificateError::ApplicationVerificationFailure.into()),
+        if check_cluster(&self.cluster, end_entity)?.has(CertificateRole::Node) {
+            Ok(ServerCertVerified::assertion())
+        } else {
+            Err(CertificateError::ApplicationVerificationFailure.into())
         }
     }
 

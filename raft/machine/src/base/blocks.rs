@@ -176,9 +176,10 @@ impl BlockLog {
         bytes_max: usize,
     ) {
         let numbered = self.rows_in(cursor.next..cursor.ends[cursor.table - 1]);
-        match cursor.is_slice {
-            true => cursor.take_weighed(numbered, |_| SLICED_BYTES, rows, bytes, bytes_max),
-            false => cursor.take_numbered(numbered, rows, bytes, bytes_max),
+        if cursor.is_slice {
+            cursor.take_weighed(numbered, |_| SLICED_BYTES, rows, bytes, bytes_max)
+        } else {
+            cursor.take_numbered(numbered, rows, bytes, bytes_max)
         }
     }
 

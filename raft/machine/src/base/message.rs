@@ -48,10 +48,7 @@ impl MessageState {
 
     /// Delayed until `until`, or ready if that has passed.
     pub(crate) fn delayed(until: Millis, now: Millis) -> MessageState {
-        match until > now {
-            true => MessageState::Delayed(until),
-            false => MessageState::Ready,
-        }
+        if until > now { MessageState::Delayed(until) } else { MessageState::Ready }
     }
 
     /// Whether a consumer holds the message at `now`.

@@ -72,10 +72,7 @@ const _: () = assert!(size_of::<MessagePayload>() <= 48);
 impl PayloadLabel {
     /// The label of a message group; the empty name means none.
     pub(crate) fn of_group(name: &str) -> PayloadLabel {
-        match name.is_empty() {
-            true => PayloadLabel::Run(None),
-            false => PayloadLabel::Group(name.into()),
-        }
+        if name.is_empty() { PayloadLabel::Run(None) } else { PayloadLabel::Group(name.into()) }
     }
 }
 

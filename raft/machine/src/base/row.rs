@@ -210,11 +210,13 @@ impl LoadError {
     /// The error for a format version other than the one that this release reads.
     pub(crate) fn format(of: &str, found: u32, known: u32) -> LoadError {
         let reason = format!("format {found} of {of}, and this version reads {known}");
-        match found > known {
-            true => LoadError::TooNew(reason),
+        if found > known {
+            LoadError::TooNew(reason)
+        } else if found == 0 {
             // Every format began at 1.
-            false if found == 0 => LoadError::Damaged(reason),
-            false => LoadError::TooOld(reason),
+            LoadError::Damaged(reason)
+        } else {
+            LoadError::TooOld(reason)
         }
     }
 }

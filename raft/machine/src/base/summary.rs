@@ -133,9 +133,10 @@ impl ChunkSummary {
         let (mut low, mut high) = (0, self.count());
         while low < high {
             let middle = low.midpoint(high);
-            match self.sequence(middle) < sequence {
-                true => low = middle + 1,
-                false => high = middle,
+            if self.sequence(middle) < sequence {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
         low

@@ -25,9 +25,10 @@ impl ResourceRules for DeliveryRules {
         _attributes: &ResourceAttributes,
     ) -> Result<(), CatalogRejection> {
         let sender = key.resource_type().sender();
-        match sender.is_none_or(|sender| records.contains_key(&key.with_type(sender))) {
-            true => Ok(()),
-            false => Err(rejection(RejectionReason::NoSuchResource, &key.name)),
+        if sender.is_none_or(|sender| records.contains_key(&key.with_type(sender))) {
+            Ok(())
+        } else {
+            Err(rejection(RejectionReason::NoSuchResource, &key.name))
         }
     }
 }

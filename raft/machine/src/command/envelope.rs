@@ -15,8 +15,5 @@ pub fn overhead(envelope: &[u8]) -> Option<usize> {
 
 /// The size of stored data as its client sent it. Throughput limits count that.
 pub fn plain_bytes(data: &[u8], is_envelope: bool) -> usize {
-    match is_envelope {
-        true => data.len() - overhead(data).unwrap_or(0),
-        false => data.len(),
-    }
+    if is_envelope { data.len() - overhead(data).unwrap_or(0) } else { data.len() }
 }

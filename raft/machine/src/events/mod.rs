@@ -246,9 +246,10 @@ impl EventsMachine {
             return;
         };
         self.bytes -= ENTRY_BYTES + entry.encoded_len();
-        let (index, key) = match self.leases.remove(&(entry.lease_end_ms, number)) {
-            true => (&mut self.intents, &entry.event.object),
-            false => (&mut self.waiting, &entry.event.destination),
+        let (index, key) = if self.leases.remove(&(entry.lease_end_ms, number)) {
+            (&mut self.intents, &entry.event.object)
+        } else {
+            (&mut self.waiting, &entry.event.destination)
         };
         if index.get_mut(key).is_some_and(|all| all.remove(&number) && all.is_empty()) {
             index.remove(key);

@@ -232,10 +232,7 @@ fn key(bytes: &Bytes) -> Option<LookupKey> {
 
 /// Parses a key that may be empty. The outer `None` means that it is malformed.
 fn optional_key(bytes: &Bytes) -> Option<Option<LookupKey>> {
-    match bytes.is_empty() {
-        true => Some(None),
-        false => key(bytes).map(Some),
-    }
+    if bytes.is_empty() { Some(None) } else { key(bytes).map(Some) }
 }
 
 impl StateMachine for ItemsMachine {

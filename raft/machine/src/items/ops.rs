@@ -30,9 +30,10 @@ impl ItemsMachine {
         let invocation = idempotency::key(&write.invocation);
         let parameters = ParameterDigest(write.parameters);
         if let Some(first) = invocation.and_then(|key| self.invocations.get(&key)) {
-            return Some(match first.0 == 0 || first == parameters {
-                true => ItemsAnswer::Done(ItemsDone {}),
-                false => ItemsAnswer::Mismatch(ItemsDone {}),
+            return Some(if first.0 == 0 || first == parameters {
+                ItemsAnswer::Done(ItemsDone {})
+            } else {
+                ItemsAnswer::Mismatch(ItemsDone {})
             });
         }
         let answer = self.write(write)?;

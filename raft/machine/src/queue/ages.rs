@@ -96,9 +96,10 @@ impl AgeIndex {
         let Some(states) = self.states(at) else { return };
         states.change(state, -1);
         if states.total() == 0 {
-            match at.is_late {
-                true => drop(self.late_blocks.remove(&(at.sent.0 / LATE_BLOCK_MS))),
-                false => drop(self.blocks.remove(&(at.sequence / BLOCK))),
+            if at.is_late {
+                drop(self.late_blocks.remove(&(at.sent.0 / LATE_BLOCK_MS)))
+            } else {
+                drop(self.blocks.remove(&(at.sequence / BLOCK)))
             }
         }
         if at.is_late {
@@ -119,9 +120,10 @@ impl AgeIndex {
 
     /// Returns the counts of the block that contains a message.
     fn states(&mut self, at: AgePosition) -> Option<&mut StateCounts> {
-        match at.is_late {
-            true => self.late_blocks.get_mut(&(at.sent.0 / LATE_BLOCK_MS)),
-            false => Some(&mut self.blocks.get_mut(&(at.sequence / BLOCK))?.states),
+        if at.is_late {
+            self.late_blocks.get_mut(&(at.sent.0 / LATE_BLOCK_MS))
+        } else {
+            Some(&mut self.blocks.get_mut(&(at.sequence / BLOCK))?.states)
         }
     }
 

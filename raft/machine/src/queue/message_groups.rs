@@ -141,9 +141,10 @@ impl MessageGroups {
         change(group);
         self.in_flight += usize::from(group.in_flight > 0);
         let key = |sequence: u64| Some((turn(sequence)?.or_of_sequence(sequence), sequence));
-        group.ready = match planted(PlantedBug::GroupUnlocked) {
-            true => group.members().find_map(key),
-            false => group.members().next().and_then(key),
+        group.ready = if planted(PlantedBug::GroupUnlocked) {
+            group.members().find_map(key)
+        } else {
+            group.members().next().and_then(key)
         };
         let (ready, is_gone) = (group.ready, group.members.is_empty());
         if was_ready != ready {

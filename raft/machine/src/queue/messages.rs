@@ -213,10 +213,7 @@ impl ColdChunk {
     }
 
     fn memory_bytes(&self) -> u64 {
-        let each = match self.summary.has_groups() {
-            true => GROUPED_BYTES,
-            false => INDEXED_BYTES,
-        };
+        let each = if self.summary.has_groups() { GROUPED_BYTES } else { INDEXED_BYTES };
         (size_of::<ColdChunk>() + self.summary.encoded_len()) as u64 + each * self.summary.count()
     }
 }

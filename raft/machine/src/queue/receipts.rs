@@ -119,15 +119,9 @@ impl Queue {
         }
         if accepts_any_receipt || self.is_held_by(receipt) {
             let latest = message.history().last_received.after(MAX_VISIBILITY);
-            return match until > latest {
-                true => Err(QueueOutcome::BeyondTwelveHours),
-                false => Ok(()),
-            };
+            return if until > latest { Err(QueueOutcome::BeyondTwelveHours) } else { Ok(()) };
         }
         let superseded = message.state().is_in_flight_at(self.clock.now()) && self.settings.fifo;
-        Err(match superseded {
-            true => QueueOutcome::ReceiptExpired,
-            false => QueueOutcome::NotInFlight,
-        })
+        Err(if superseded { QueueOutcome::ReceiptExpired } else { QueueOutcome::NotInFlight })
     }
 }

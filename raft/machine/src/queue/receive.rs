@@ -78,9 +78,10 @@ impl Queue {
     /// that.
     fn in_flight_room(&self, wanted: usize) -> usize {
         let in_flight = self.backlog.in_flight();
-        match in_flight + wanted <= MAX_IN_FLIGHT {
-            true => wanted,
-            false => MAX_IN_FLIGHT.saturating_sub(in_flight - self.stale_counts().in_flight),
+        if in_flight + wanted <= MAX_IN_FLIGHT {
+            wanted
+        } else {
+            MAX_IN_FLIGHT.saturating_sub(in_flight - self.stale_counts().in_flight)
         }
     }
 
@@ -230,7 +231,7 @@ mod tests {
             let receive = QueueOp::Receive(ReceiveMessages {
                 max: 10,
                 visibility_ms: 1_000,
-                skipped_groups: skipped_groups,
+                skipped_groups,
                 ..ReceiveMessages::default()
             });
             let QueueAnswer::Received(received) = apply(&mut queue, now_ms, receive) else {

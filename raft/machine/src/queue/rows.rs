@@ -155,9 +155,10 @@ impl Queue {
     /// Takes the remaining changes. After a purge, the cached replies are deferred, because they
     /// may be many.
     pub(super) fn take_final_delta(&mut self) -> (Delta, DeferredRows) {
-        match std::mem::take(&mut self.since_delta.clear) {
-            true => self.take_whole_delta(),
-            false => (self.take_changes(), DeferredRows::default()),
+        if std::mem::take(&mut self.since_delta.clear) {
+            self.take_whole_delta()
+        } else {
+            (self.take_changes(), DeferredRows::default())
         }
     }
 

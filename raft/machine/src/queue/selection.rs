@@ -122,9 +122,10 @@ impl Queue {
     /// Makes a message visible. The other in-flight messages of its FIFO group are released too,
     /// because they would still block the group.
     fn end_visibility_timeout(&mut self, sequence: u64) {
-        let held = match self.settings.fifo {
-            true => self.in_flight_in_group(sequence).collect(),
-            false => vec![sequence],
+        let held = if self.settings.fifo {
+            self.in_flight_in_group(sequence).collect()
+        } else {
+            vec![sequence]
         };
         for sequence in held {
             self.backlog.set_state_by_request(sequence, MessageState::Ready);

@@ -121,9 +121,10 @@ impl SealedBlocks {
     /// Evicts payloads that are now in files, except those of the newest blocks.
     pub(super) fn release(&mut self, stored: Vec<(u64, StoredPayload)>) {
         for (number, stored) in stored {
-            match number >= self.tail && self.ring.get(number).is_some() {
-                true => drop(self.stored.insert(number, stored)),
-                false => self.evict(number, stored),
+            if number >= self.tail && self.ring.get(number).is_some() {
+                drop(self.stored.insert(number, stored))
+            } else {
+                self.evict(number, stored)
             }
         }
     }
@@ -157,9 +158,10 @@ impl SealedBlocks {
             let is_before = |block: &SealedBlock| {
                 block.summary.end() <= index || block.summary.newest() < since
             };
-            match self.ring.get(middle).is_some_and(is_before) {
-                true => start = middle + 1,
-                false => end = middle,
+            if self.ring.get(middle).is_some_and(is_before) {
+                start = middle + 1;
+            } else {
+                end = middle;
             }
         }
         start

@@ -359,9 +359,10 @@ impl StateMachine for Shard {
     }
 
     fn take_wakes(&mut self) -> BTreeSet<WorkerWake> {
-        match std::mem::take(&mut self.buffer_changed) {
-            true => BTreeSet::from([WorkerWake::Buffered]),
-            false => BTreeSet::new(),
+        if std::mem::take(&mut self.buffer_changed) {
+            BTreeSet::from([WorkerWake::Buffered])
+        } else {
+            BTreeSet::new()
         }
     }
 

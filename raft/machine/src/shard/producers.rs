@@ -82,10 +82,8 @@ impl Shard {
         if last.is_none() {
             self.producers.make_room(now)?;
         }
-        let data = match command.are_envelopes {
-            true => RecordDataKind::Envelopes,
-            false => RecordDataKind::Plain,
-        };
+        let data =
+            if command.are_envelopes { RecordDataKind::Envelopes } else { RecordDataKind::Plain };
         // A small record must not overtake a throttled one.
         let mut throughput = self.throughput.at(now, &self.settings);
         let sizes = entries.iter().map(|entry| records::plain_size(entry, data));

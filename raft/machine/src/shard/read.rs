@@ -64,9 +64,10 @@ impl ReadBounds {
         if records.oldest() < self.since {
             return (0, 0);
         }
-        match self.from <= records.first {
-            true => (u64::from(records.count), records.bytes),
-            false => (records.end().saturating_sub(self.from), 0),
+        if self.from <= records.first {
+            (u64::from(records.count), records.bytes)
+        } else {
+            (records.end().saturating_sub(self.from), 0)
         }
     }
 }

@@ -133,9 +133,10 @@ impl TopicLog {
         let (mut begin, mut end) = (numbers.start, numbers.end);
         while begin < end {
             let middle = begin + (end - begin) / 2;
-            match self.messages.get(middle).is_some_and(|payload| payload.sent() < time) {
-                true => begin = middle + 1,
-                false => end = middle,
+            if self.messages.get(middle).is_some_and(|payload| payload.sent() < time) {
+                begin = middle + 1;
+            } else {
+                end = middle;
             }
         }
         self.gaps.sequence(begin)

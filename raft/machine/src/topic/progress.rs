@@ -57,9 +57,10 @@ impl DeliveryProgress {
     /// Marks a subscriber as behind, or as caught up.
     pub(super) fn put(&mut self, subscriber: LaggingSubscriber) {
         let LaggingSubscriber { subscription, done } = subscriber;
-        match done < self.done {
-            true => self.behind.insert(subscription, done),
-            false => self.behind.remove(&subscription),
+        if done < self.done {
+            self.behind.insert(subscription, done)
+        } else {
+            self.behind.remove(&subscription)
         };
         self.touched.insert(subscription);
     }

@@ -49,9 +49,10 @@ impl Topic {
             let same = |(name, value): (&String, &String)| {
                 existing.attributes.get(name).map_or("", String::as_str) == value
             };
-            return match command.given.iter().all(same) {
-                true => self.subscribe_again(context.now, (**existing).clone()),
-                false => rejected(TopicRejection::SubscriptionDiffers),
+            return if command.given.iter().all(same) {
+                self.subscribe_again(context.now, (**existing).clone())
+            } else {
+                rejected(TopicRejection::SubscriptionDiffers)
             };
         }
         let is_full =
@@ -74,14 +75,8 @@ impl Topic {
         let subscription = TopicSubscription {
             number,
             id,
-            after: match planted(PlantedBug::SubscribedTooEarly) {
-                true => 0,
-                false => self.log.last(),
-            },
-            waits_since_ms: match wanted.is_pending() {
-                true => context.now.0,
-                false => 0,
-            },
+            after: if planted(PlantedBug::SubscribedTooEarly) { 0 } else { self.log.last() },
+            waits_since_ms: if wanted.is_pending() { context.now.0 } else { 0 },
             ended: false,
             reminders: 0,
             spreads: Vec::new(),
@@ -136,9 +131,10 @@ impl Topic {
         let bytes_before = subscription.encoded_len();
         let mut subscription = (**subscription).clone();
         for (name, value) in command.changes {
-            match value.is_empty() {
-                true => subscription.attributes.remove(&name),
-                false => subscription.attributes.insert(name, value),
+            if value.is_empty() {
+                subscription.attributes.remove(&name)
+            } else {
+                subscription.attributes.insert(name, value)
             };
         }
         if is_too_large(&subscription, bytes_before) {
@@ -163,17 +159,16 @@ impl Topic {
         let version = self.subscriptions.version;
         if let Some(found) = self.subscriptions.find_by_id(&command.id).cloned() {
             self.progress.remove(found.number);
-            match command.token.is_empty() {
-                true => self.subscriptions.remove(found.number),
-                false => {
-                    self.put_subscription(TopicSubscription {
-                        token: command.token,
-                        used_token: String::new(),
-                        waits_since_ms: context.now.0,
-                        ended: true,
-                        ..(*found).clone()
-                    });
-                }
+            if command.token.is_empty() {
+                self.subscriptions.remove(found.number)
+            } else {
+                self.put_subscription(TopicSubscription {
+                    token: command.token,
+                    used_token: String::new(),
+                    waits_since_ms: context.now.0,
+                    ended: true,
+                    ..(*found).clone()
+                });
             }
             if planted(PlantedBug::EndUnnoticed) {
                 self.subscriptions.version = version;

@@ -119,9 +119,10 @@ impl SubscriptionTable {
 
     pub(super) fn list(&self, command: &ListTopicSubscriptions) -> ListedSubscriptions {
         let max = command.max.min(LISTED_MAX) as usize;
-        let ids = match command.id.is_empty() {
-            true => (Excluded(&command.after), Unbounded),
-            false => (Included(&command.id), Included(&command.id)),
+        let ids = if command.id.is_empty() {
+            (Excluded(&command.after), Unbounded)
+        } else {
+            (Included(&command.id), Included(&command.id))
         };
         let wanted = self.by_id.range::<Bytes, _>(ids).take(max);
         let wanted = wanted.filter_map(|(_, number)| self.get(*number));

@@ -202,8 +202,9 @@ fn position_after(row: &mut FragmentRow, last: &FragmentRow) {
     row.server_ms = row.server_ms.max(last.server_ms);
     row.breaks = last.breaks.saturating_add(u64::from(!continues));
     row.elapsed_ms = end(last.timeline_ms).max(last.elapsed_ms.saturating_add(1));
-    row.timeline_ms = match continues {
-        true => last.timeline_ms.saturating_add(row.producer_ms).saturating_sub(last.producer_ms),
-        false => row.elapsed_ms,
+    row.timeline_ms = if continues {
+        last.timeline_ms.saturating_add(row.producer_ms).saturating_sub(last.producer_ms)
+    } else {
+        row.elapsed_ms
     };
 }

@@ -61,9 +61,10 @@ impl VideoMachine {
         let mut pages = pages.filter(|(block, bounds)| {
             bounds.overlaps(&list.select) && block.is_none_or(|block| !is_among(&lost, block))
         });
-        let ((block, _), resume) = match list.is_reverse {
-            false => (pages.next()?, pages.next().map(|(_, next)| next.positions.min)),
-            true => (pages.next_back()?, pages.next_back().map(|(_, next)| next.positions.max)),
+        let ((block, _), resume) = if list.is_reverse {
+            (pages.next_back()?, pages.next_back().map(|(_, next)| next.positions.max))
+        } else {
+            (pages.next()?, pages.next().map(|(_, next)| next.positions.min))
         };
         let first_block = self.block_numbers().start;
         let listing = PageFilter { list, first_block, lost, resume };

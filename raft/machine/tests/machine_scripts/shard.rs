@@ -143,9 +143,10 @@ fn format_placed(placed: &PlacedRecords) -> String {
     let positions = placed.numbers.iter().zip(placed.first..);
     let positions: Vec<String> =
         positions.map(|(number, index)| format!("entry {number} is #{index}")).collect();
-    match positions.is_empty() {
-        true => "nothing was put".to_owned(),
-        false => format!("at {}: {}", placed.arrived_ms, positions.join(", ")),
+    if positions.is_empty() {
+        "nothing was put".to_owned()
+    } else {
+        format!("at {}: {}", placed.arrived_ms, positions.join(", "))
     }
 }
 

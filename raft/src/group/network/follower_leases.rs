@@ -86,9 +86,10 @@ impl FollowerLeases {
             return AppendUrgency::Redundant;
         }
         // Clients wait for other nodes to apply the catalog's changes.
-        match self.group == GroupId::CATALOG {
-            true => AppendUrgency::Urgent,
-            false => AppendUrgency::Deferrable,
+        if self.group == GroupId::CATALOG {
+            AppendUrgency::Urgent
+        } else {
+            AppendUrgency::Deferrable
         }
     }
 }

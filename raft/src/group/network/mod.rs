@@ -255,9 +255,12 @@ impl ReplicaConnection {
     /// Records whether the follower is a spare: whether a majority had entry `index` before it did.
     fn note_appended(&self, leader: LeaderId, index: u64) {
         let Some(thrifty) = &self.thrifty else { return };
-        let is_spare = thrifty.is_spare(self.target, |node| match node == leader.voted_for {
-            true => self.log.is_durable(LogIndex(index)),
-            false => self.acks.has_acknowledged(leader.term, node, index),
+        let is_spare = thrifty.is_spare(self.target, |node| {
+            if node == leader.voted_for {
+                self.log.is_durable(LogIndex(index))
+            } else {
+                self.acks.has_acknowledged(leader.term, node, index)
+            }
         });
         self.is_spare.send_if_modified(|was| std::mem::replace(was, is_spare) != is_spare);
     }
@@ -283,9 +286,10 @@ impl ReplicaConnection {
 fn check_same_epoch(answered: &Vote, term: u64) -> Result<(), RpcError> {
     // A replica that has never voted answers in epoch 0, and its term does not count.
     let theirs = answered.leader_id.term;
-    match theirs == 0 || epoch::of_term(theirs) == epoch::of_term(term) {
-        true => Ok(()),
-        false => Err(unexpected_reply()),
+    if theirs == 0 || epoch::of_term(theirs) == epoch::of_term(term) {
+        Ok(())
+    } else {
+        Err(unexpected_reply())
     }
 }
 

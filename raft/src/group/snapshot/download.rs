@@ -125,9 +125,10 @@ impl SnapshotDownload<'_> {
         let mut connection = None;
         let mut is_begun = is_final && fetch.transfer.from == Some(from);
         loop {
-            let chunk = match is_begun {
-                true => self.next_chunk(fetch, from, &mut connection).await?,
-                false => Some(self.first_chunk(fetch, from, &mut connection).await?),
+            let chunk = if is_begun {
+                self.next_chunk(fetch, from, &mut connection).await?
+            } else {
+                Some(self.first_chunk(fetch, from, &mut connection).await?)
             };
             is_begun = chunk.is_some();
             let Some(chunk) = chunk else { continue };

@@ -160,10 +160,8 @@ impl Group {
             let are_omitted =
                 !read.is_empty() && read.iter().all(|row| progress.omissions.omits(row));
             progress.pending_rows.extend(read);
-            let finished = match progress.pending_rows.is_empty() {
-                true => sender.take_changes(progress),
-                false => None,
-            };
+            let finished =
+                if progress.pending_rows.is_empty() { sender.take_changes(progress) } else { None };
             // This check comes last, so that it sees any failure or replacement since the read.
             if sender.has_failed() || self.replica.has_ended() {
                 return Err(restart_error("the state was replaced"));

@@ -105,10 +105,7 @@ impl CheckpointBuilder {
         }
         let bytes = self.replica.read(Machine::memory_bytes);
         let keeps = self.replica.reads_payloads() && self.checkpointer.budget().reserve(bytes);
-        let front = match keeps {
-            true => self.front,
-            false => 0,
-        };
+        let front = if keeps { self.front } else { 0 };
         let mut stored = stored.into_iter();
         loop {
             let part: Vec<_> = stored.by_ref().take(RELEASED_MAX).collect();

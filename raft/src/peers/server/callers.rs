@@ -53,21 +53,21 @@ pub(super) fn check_node_id(
     node: NodeId,
 ) -> Result<(), Status> {
     let known = peers.recorded_address(node);
-    match known.is_none_or(|address| caller.is_at(&address)) {
-        true => Ok(()),
-        false => Err(Status::permission_denied(format!(
+    if known.is_none_or(|address| caller.is_at(&address)) {
+        Ok(())
+    } else {
+        Err(Status::permission_denied(format!(
             "the certificate is not for the host at which the cluster knows node {node}"
-        ))),
+        )))
     }
 }
 
 /// Rejects a node that announces an address which its certificate lacks.
 pub(super) fn check_address(caller: &ConnectionCaller, address: &str) -> Result<(), Status> {
-    match caller.is_at(address) {
-        true => Ok(()),
-        false => Err(Status::permission_denied(format!(
-            "the certificate is not for the host of {address}"
-        ))),
+    if caller.is_at(address) {
+        Ok(())
+    } else {
+        Err(Status::permission_denied(format!("the certificate is not for the host of {address}")))
     }
 }
 

@@ -79,10 +79,10 @@ impl BlobStore {
             None if !delta.clear => return Err(CheckpointError::NoBase(group)),
             None => self.new_index(group)?,
         };
-        index.options.bytes_min = match self.budget.is_tight() || index.chunks.len() >= LONG_CHUNKS
-        {
-            true => self.options.bytes_min.min(TIGHT_BYTES_MIN),
-            false => self.options.bytes_min,
+        index.options.bytes_min = if self.budget.is_tight() || index.chunks.len() >= LONG_CHUNKS {
+            self.options.bytes_min.min(TIGHT_BYTES_MIN)
+        } else {
+            self.options.bytes_min
         };
         let (first_new, last) = (index.next_file, index.active_file.clone());
         let written = index.write_payloads(delta).and_then(|(rows, stored)| {

@@ -99,10 +99,8 @@ pub(super) fn open(
         Err(_) => VERSION,
     };
     if version != VERSION {
-        let version_error = match version > VERSION {
-            true => CheckpointError::TooNew,
-            false => CheckpointError::TooOld,
-        };
+        let version_error =
+            if version > VERSION { CheckpointError::TooNew } else { CheckpointError::TooOld };
         return Err(version_error(format!(
             "{} has payload format version {version}, and this build reads {VERSION}",
             path.display()

@@ -292,9 +292,10 @@ impl BlobStore {
         group: GroupId,
         index: &mut BlobIndex,
     ) -> Result<(), CheckpointError> {
-        match self.keeps_files(group) {
-            true => Ok(()),
-            false => index.remove_empty_files(&self.files_of_staged(group)),
+        if self.keeps_files(group) {
+            Ok(())
+        } else {
+            index.remove_empty_files(&self.files_of_staged(group))
         }
     }
 

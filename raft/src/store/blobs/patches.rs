@@ -136,9 +136,8 @@ impl DiskFile for PatchedFile {
         let [group, file] = files::id(&self.directory, self.number);
         let location = PayloadLocation { group: GroupId(group), file, at };
         let patch = self.read_patch(location).filter(|bytes| is_valid(bytes));
-        patch.ok_or_else(|| match self.reports_damage {
-            true => self.files.damage.report(location, error),
-            false => error,
+        patch.ok_or_else(|| {
+            if self.reports_damage { self.files.damage.report(location, error) } else { error }
         })
     }
 

@@ -83,9 +83,10 @@ impl Checkpointer {
     /// See [`BlobStore::trim_segments`]. It runs on an I/O thread, not on the worker.
     pub(crate) async fn trim_segments(&self, env: &Env) -> std::io::Result<()> {
         let store = self.store.clone();
-        match store.should_trim_segments() {
-            true => env.io.run(move || store.trim_segments()).await?,
-            false => Ok(()),
+        if store.should_trim_segments() {
+            env.io.run(move || store.trim_segments()).await?
+        } else {
+            Ok(())
         }
     }
 

@@ -141,9 +141,10 @@ impl CheckpointReader<'_> {
     ) -> Result<(), CheckpointReadError> {
         let found = (index.rows(), index.digest(), last + 1);
         let said = (commit.rows, commit.digest, commit.number);
-        match found == said {
-            true => Ok(()),
-            false => Err(CheckpointReadError::Damaged(format!(
+        if found == said {
+            Ok(())
+        } else {
+            Err(CheckpointReadError::Damaged(format!(
                 "{}: commit {} says {} rows with digest {:016x}, and there are {} with {:016x} after commit {last}",
                 self.path.display(),
                 commit.number,
@@ -151,7 +152,7 @@ impl CheckpointReader<'_> {
                 commit.digest,
                 found.0,
                 found.1,
-            ))),
+            )))
         }
     }
 

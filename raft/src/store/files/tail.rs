@@ -86,10 +86,7 @@ impl RecordAppender {
         written.map_err(|error| {
             CheckpointError::from_write_error("a checkpoint cannot be written", &error)
         })?;
-        match self.unsynced >= UNSYNCED_BYTES_MAX {
-            true => self.sync_data(),
-            false => Ok(()),
-        }
+        if self.unsynced >= UNSYNCED_BYTES_MAX { self.sync_data() } else { Ok(()) }
     }
 
     fn sync_data(&mut self) -> Result<(), CheckpointError> {

@@ -85,9 +85,10 @@ impl FileStore {
         header: Bytes,
         delta: Delta,
     ) -> Result<UnsyncedWrite, CheckpointError> {
-        match delta.clear {
-            true => self.write_whole(group, &header, delta.puts),
-            false => self.write_delta(group, header, delta),
+        if delta.clear {
+            self.write_whole(group, &header, delta.puts)
+        } else {
+            self.write_delta(group, header, delta)
         }
     }
 

@@ -63,9 +63,10 @@ fn copy(from: &Path) -> tempfile::TempDir {
         for entry in std::fs::read_dir(from).unwrap() {
             let entry = entry.unwrap();
             let to = to.join(entry.file_name());
-            match entry.file_type().unwrap().is_dir() {
-                true => into(&entry.path(), &to),
-                false => drop(std::fs::copy(entry.path(), to).unwrap()),
+            if entry.file_type().unwrap().is_dir() {
+                into(&entry.path(), &to)
+            } else {
+                drop(std::fs::copy(entry.path(), to).unwrap())
             }
         }
     }

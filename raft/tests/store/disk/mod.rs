@@ -167,10 +167,7 @@ impl CrashDiskState {
     fn operate(&mut self) -> io::Result<()> {
         let is_over = self.ends_at.is_some_and(|end| self.operations >= end);
         self.operations += 1;
-        match is_over {
-            true => Err(io::Error::other("this is the end")),
-            false => Ok(()),
-        }
+        if is_over { Err(io::Error::other("this is the end")) } else { Ok(()) }
     }
 
     /// Counts an operation that needs space.

@@ -143,9 +143,10 @@ impl LogWriter {
         }
         let (bytes, records) = self.live.pending_marks_size();
         let overhead = record_overhead(&self.shared.cipher);
-        let pending_marks = match self.has_room(overhead * records + bytes, 0)? {
-            true => self.live.take_pending_marks(),
-            false => Vec::new(),
+        let pending_marks = if self.has_room(overhead * records + bytes, 0)? {
+            self.live.take_pending_marks()
+        } else {
+            Vec::new()
         };
         for (group, kind, index, body) in &pending_marks {
             self.add_record(*kind, *group, *index, body)?;

@@ -19,9 +19,10 @@ const BLOCK_BYTES: u64 = 4 << 10;
 /// Returns the end of a batch's write, padded with zeros to a whole block. To write part of a block
 /// that is not cached, the kernel would first read the block from the disk.
 pub(super) fn padded_end(segment: &LogSegment, batch_end: u64) -> u64 {
-    match segment.capacity() > STRETCH_BYTES {
-        true => batch_end.next_multiple_of(BLOCK_BYTES).min(segment.capacity()),
-        false => batch_end,
+    if segment.capacity() > STRETCH_BYTES {
+        batch_end.next_multiple_of(BLOCK_BYTES).min(segment.capacity())
+    } else {
+        batch_end
     }
 }
 

@@ -49,9 +49,10 @@ pub(super) async fn recover(via_node: u64, group: &pb::Group, survivor: u64) {
 /// Cuts a node off from the other nodes, or connects it again.
 pub(super) fn isolate(node: u64, nodes: u64, is_cut: bool) {
     for other in (1..=nodes).filter(|other| *other != node) {
-        match is_cut {
-            true => turmoil::partition(names::node(node), names::node(other)),
-            false => turmoil::repair(names::node(node), names::node(other)),
+        if is_cut {
+            turmoil::partition(names::node(node), names::node(other))
+        } else {
+            turmoil::repair(names::node(node), names::node(other))
         }
     }
 }

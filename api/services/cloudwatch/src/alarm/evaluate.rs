@@ -108,11 +108,10 @@ impl AlarmDefinition {
 
     fn crossing(&self, is_alarm: bool, points: &[PeriodValue]) -> String {
         let (periods, needed) = (self.periods(), self.breaches_needed());
-        let (needed, not, transition, treatment) = match is_alarm {
-            true => (needed, "", "OK -> ALARM", ("breaching", "Breaching")),
-            false => {
-                (periods - needed + 1, "not ", "ALARM -> OK", ("notBreaching", "NonBreaching"))
-            }
+        let (needed, not, transition, treatment) = if is_alarm {
+            (needed, "", "OK -> ALARM", ("breaching", "Breaching"))
+        } else {
+            (periods - needed + 1, "not ", "ALARM -> OK", ("notBreaching", "NonBreaching"))
         };
         let causes = points.iter().rev().filter(|point| self.is_breach(point) == is_alarm);
         let count = causes.clone().count();

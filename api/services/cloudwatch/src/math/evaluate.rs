@@ -91,9 +91,10 @@ pub(super) struct MathEvaluator {
 impl MathEvaluator {
     pub(super) fn charge(&mut self, count: usize, cost: u64) -> Outcome<()> {
         self.work_units = self.work_units.saturating_add(cost.saturating_mul(count as u64));
-        match self.work_units <= WORK_MAX {
-            true => Ok(()),
-            false => Err("Too many data points. Increase the period, or shorten the range".into()),
+        if self.work_units <= WORK_MAX {
+            Ok(())
+        } else {
+            Err("Too many data points. Increase the period, or shorten the range".into())
         }
     }
 
@@ -302,9 +303,12 @@ impl MathEvaluator {
         otherwise: &MathValue,
     ) -> Outcome<MathValue> {
         let MathValue::Scalar(condition) = *condition else {
-            let pick = |&(time, condition): &(u64, f64)| match condition != 0.0 {
-                true => (time, then.at(time).unwrap_or(0.0)),
-                false => (time, otherwise.at(time).unwrap_or(f64::NAN)),
+            let pick = |&(time, condition): &(u64, f64)| {
+                if condition != 0.0 {
+                    (time, then.at(time).unwrap_or(0.0))
+                } else {
+                    (time, otherwise.at(time).unwrap_or(f64::NAN))
+                }
             };
             return self.map(condition, |_, series| Ok(series.points.iter().map(pick).collect()));
         };

@@ -159,9 +159,10 @@ impl Parser<'_> {
         let name = self.text.quoted()?;
         let stat =
             MetricStatistic::parse(name).ok_or(format!("The statistic {name} is not supported"))?;
-        let period_seconds = match self.text.eat(",") {
-            true => self.number()?,
-            false => self.period_seconds.ok_or("SEARCH needs a period")?,
+        let period_seconds = if self.text.eat(",") {
+            self.number()?
+        } else {
+            self.period_seconds.ok_or("SEARCH needs a period")?
         };
         self.text.expect(")")?;
         let selector = MetricSelector::Search(Arc::new(search));

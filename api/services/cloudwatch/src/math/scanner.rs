@@ -70,8 +70,9 @@ pub(super) fn is_word(char: char) -> bool {
 }
 
 pub(super) fn deeper(depth: usize) -> Outcome<usize> {
-    match depth < DEPTH_MAX {
-        true => Ok(depth + 1),
-        false => Err(format!("The expression is nested more than {DEPTH_MAX} levels deep")),
+    if depth < DEPTH_MAX {
+        Ok(depth + 1)
+    } else {
+        Err(format!("The expression is nested more than {DEPTH_MAX} levels deep"))
     }
 }

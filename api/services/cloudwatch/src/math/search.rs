@@ -38,9 +38,10 @@ impl MetricSearch {
             text.expect("}")?;
             text.eat(",");
         }
-        let term = match schema.is_some() && text.rest.is_empty() {
-            true => Term::All(Vec::new()),
-            false => alternatives(text, 0)?,
+        let term = if schema.is_some() && text.rest.is_empty() {
+            Term::All(Vec::new())
+        } else {
+            alternatives(text, 0)?
         };
         text.expect_end()?;
         Ok(MetricSearch { schema, term, bytes: expression.len() })
@@ -130,10 +131,12 @@ fn term(text: &mut ExpressionScanner<'_>, depth: usize) -> Outcome<Term> {
     }
     let is_exact = text.rest.starts_with('"');
     let name = name(text)?;
-    Ok(match text.eat("=") {
-        true => Term::Property(name, Box::new(term(text, depth)?)),
-        false if is_exact => Term::Exact(name),
-        false => Term::Partial(tokens(&name)),
+    Ok(if text.eat("=") {
+        Term::Property(name, Box::new(term(text, depth)?))
+    } else if is_exact {
+        Term::Exact(name)
+    } else {
+        Term::Partial(tokens(&name))
     })
 }
 

@@ -92,10 +92,7 @@ impl<'a> ExpressionParser<'a> {
     }
 
     pub(super) fn expect_symbol(&mut self, symbol: &str) -> Result<(), ApiError> {
-        match self.eat_symbol(symbol) {
-            true => Ok(()),
-            false => Err(self.syntax_error()),
-        }
+        if self.eat_symbol(symbol) { Ok(()) } else { Err(self.syntax_error()) }
     }
 
     /// Parses a construct that can nest.
@@ -209,10 +206,11 @@ impl<'a> ExpressionParser<'a> {
 
 /// Charges memory to the request's budget. Each use of a placeholder copies what it stands for.
 fn charge(member: &str, bytes: usize) -> Result<(), ApiError> {
-    match budget::charge(bytes) {
-        true => Ok(()),
-        false => Err(invalid(format!(
+    if budget::charge(bytes) {
+        Ok(())
+    } else {
+        Err(invalid(format!(
             "Invalid {member}: Expression size has exceeded the maximum allowed size; its names and values are too large in total"
-        ))),
+        )))
     }
 }

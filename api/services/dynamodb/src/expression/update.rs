@@ -218,10 +218,7 @@ fn sections(parser: &mut ExpressionParser<'_>) -> Result<UpdateExpression, ApiEr
             )));
         }
     }
-    match seen.is_empty() {
-        true => Err(parser.syntax_error()),
-        false => Ok(update),
-    }
+    if seen.is_empty() { Err(parser.syntax_error()) } else { Ok(update) }
 }
 
 fn assignment(

@@ -263,9 +263,10 @@ fn partition<'a>(
     }
     let value = partition.ok_or_else(|| missing_key_error(keys, false))?;
     let key = ItemAttributes::from([(keys.partition().to_owned(), value.clone())]);
-    match keys.has_partition_of(&key) {
-        true => Ok(value),
-        false => Err(invalid_parameters("Condition parameter type does not match schema type")),
+    if keys.has_partition_of(&key) {
+        Ok(value)
+    } else {
+        Err(invalid_parameters("Condition parameter type does not match schema type"))
     }
 }
 

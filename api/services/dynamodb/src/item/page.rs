@@ -166,9 +166,12 @@ impl ItemPageBuilder<'_> {
         let Some(condition) = &self.find.keys else {
             return true;
         };
-        let is_behind = |after: &ItemAttributes| match self.find.is_backward {
-            true => *position < self.position(after),
-            false => *position > self.position(after),
+        let is_behind = |after: &ItemAttributes| {
+            if self.find.is_backward {
+                *position < self.position(after)
+            } else {
+                *position > self.position(after)
+            }
         };
         self.keys.of_item(item).is_some()
             && condition.holds(item)
@@ -199,9 +202,10 @@ impl ItemPageBuilder<'_> {
     fn trim(&mut self) {
         loop {
             let others = self.entries.len().saturating_sub(1);
-            let last = match self.find.is_backward {
-                true => self.entries.first_entry(),
-                false => self.entries.last_entry(),
+            let last = if self.find.is_backward {
+                self.entries.first_entry()
+            } else {
+                self.entries.last_entry()
             };
             let Some(last) = last else { return };
             let bytes = self.bytes - last.get().bytes;

@@ -95,11 +95,12 @@ pub(crate) fn check_mix(
         used.map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
     };
     let (legacy_names, expression_names) = (used(legacy_names), used(expression_names));
-    match legacy_names.is_empty() || expression_names.is_empty() {
-        true => Ok(()),
-        false => Err(invalid(format!(
+    if legacy_names.is_empty() || expression_names.is_empty() {
+        Ok(())
+    } else {
+        Err(invalid(format!(
             "Can not use both expression and non-expression parameters in the same request: Non-expression parameters: {{{legacy_names}}} Expression parameters: {{{expression_names}}}"
-        ))),
+        )))
     }
 }
 

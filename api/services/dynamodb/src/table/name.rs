@@ -34,12 +34,11 @@ impl TableRef {
     /// Reads the member `TableName`, which may be an ARN.
     pub(crate) fn read(text: Option<String>, caller: &Caller) -> Result<TableRef, ApiError> {
         let text = text.ok_or_else(|| missing("tableName"))?;
-        match text.starts_with("arn:") {
-            true => TableRef::of_arn(&text),
-            false => {
-                check_name("tableName", &text)?;
-                Ok(TableRef::own(caller, &text))
-            }
+        if text.starts_with("arn:") {
+            TableRef::of_arn(&text)
+        } else {
+            check_name("tableName", &text)?;
+            Ok(TableRef::own(caller, &text))
         }
     }
 

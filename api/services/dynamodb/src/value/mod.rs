@@ -123,19 +123,21 @@ pub(crate) fn item_bytes(item: &ItemAttributes) -> usize {
 
 /// Checks the size of an item, or of a part of it.
 pub(crate) fn check_size(bytes: usize) -> Result<(), ApiError> {
-    match bytes > ITEM_BYTES_MAX {
-        true => Err(invalid(format!(
+    if bytes > ITEM_BYTES_MAX {
+        Err(invalid(format!(
             "Item size has exceeded the maximum allowed size of {ITEM_BYTES_MAX} bytes"
-        ))),
-        false => Ok(()),
+        )))
+    } else {
+        Ok(())
     }
 }
 
 /// Checks the memory of an item, or of a part of it.
 pub(crate) fn check_memory(bytes: usize) -> Result<(), ApiError> {
-    match bytes > ITEM_MEMORY_MAX {
-        true => Err(invalid("Item has too many nested maps, list elements or digits")),
-        false => Ok(()),
+    if bytes > ITEM_MEMORY_MAX {
+        Err(invalid("Item has too many nested maps, list elements or digits"))
+    } else {
+        Ok(())
     }
 }
 

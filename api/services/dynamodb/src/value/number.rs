@@ -131,9 +131,8 @@ impl DecimalNumber {
     }
 
     fn compare_magnitude(&self, other: &DecimalNumber) -> Ordering {
-        let exponent = |number: &DecimalNumber| match number.digits.is_empty() {
-            true => i64::MIN,
-            false => number.exponent,
+        let exponent = |number: &DecimalNumber| {
+            if number.digits.is_empty() { i64::MIN } else { number.exponent }
         };
         let order = exponent(self).cmp(&exponent(other));
         order.then_with(|| self.digits.cmp(&other.digits))

@@ -154,9 +154,10 @@ fn set<T: Ord>(
     let members = texts.into_iter().map(read);
     let mut members: Vec<T> = members.collect::<Result<_, _>>()?;
     members.sort_unstable();
-    match members.windows(2).any(|pair| pair[0] == pair[1]) {
-        true => Err(invalid_parameters(format!("Input collection [{given}] contains duplicates."))),
-        false => Ok(members),
+    if members.windows(2).any(|pair| pair[0] == pair[1]) {
+        Err(invalid_parameters(format!("Input collection [{given}] contains duplicates.")))
+    } else {
+        Ok(members)
     }
 }
 

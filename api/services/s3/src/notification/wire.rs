@@ -143,9 +143,10 @@ fn destination(arn: Option<String>, member: &str, service: &str) -> Result<Strin
     if arn.len() > ARN_BYTES_MAX || Arn::parse(&arn).is_none_or(|arn| arn.service != service) {
         return Err(invalid("The ARN could not be parsed", member, &arn));
     }
-    match arn.ends_with(".fifo") {
-        true => Err(invalid("FIFO queues and topics cannot get events.", member, &arn)),
-        false => Ok(arn),
+    if arn.ends_with(".fifo") {
+        Err(invalid("FIFO queues and topics cannot get events.", member, &arn))
+    } else {
+        Ok(arn)
     }
 }
 

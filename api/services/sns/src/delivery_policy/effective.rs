@@ -24,10 +24,7 @@ impl EffectivePolicy {
     /// Merges both policies. Pass the default value for a policy that is not set.
     pub fn of(topic: &TopicPolicy, subscription: &SubscriptionPolicy) -> EffectivePolicy {
         let ignored = SubscriptionPolicy::default();
-        let own = match topic.disable_subscription_overrides {
-            true => &ignored,
-            false => subscription,
-        };
+        let own = if topic.disable_subscription_overrides { &ignored } else { subscription };
         let healthy = own.healthy_retry_policy.or(topic.default_healthy_retry_policy);
         let sickly = own.sickly_retry_policy.or(topic.default_sickly_retry_policy);
         let request = own.request_policy.as_ref().or(topic.default_request_policy.as_ref());

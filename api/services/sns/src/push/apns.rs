@@ -14,10 +14,7 @@ const NOTICED: [&str; 3] = ["alert", "badge", "sound"];
 
 /// The host that takes a platform's notifications.
 pub fn host(platform: PushPlatform) -> &'static str {
-    match platform.is_sandbox() {
-        true => "api.sandbox.push.apple.com",
-        false => "api.push.apple.com",
-    }
+    if platform.is_sandbox() { "api.sandbox.push.apple.com" } else { "api.push.apple.com" }
 }
 
 /// A request that sends one notification.

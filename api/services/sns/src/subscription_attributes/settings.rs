@@ -60,9 +60,10 @@ impl EffectivePolicy {
     /// The effective policy for the given topic and subscription attributes.
     pub fn of_attributes(topic: &Map, subscription: &Map) -> EffectivePolicy {
         // A raw delivery may have more content types.
-        let framing = match SubscriptionSettings::of(subscription).raw {
-            true => DeliveryFraming::Raw,
-            false => DeliveryFraming::Envelope,
+        let framing = if SubscriptionSettings::of(subscription).raw {
+            DeliveryFraming::Raw
+        } else {
+            DeliveryFraming::Envelope
         };
         let topic = topic.get(DELIVERY_POLICY).and_then(|text| TopicPolicy::parse(text).ok());
         let own = subscription.get(DELIVERY_POLICY);

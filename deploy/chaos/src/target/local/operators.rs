@@ -44,8 +44,12 @@ impl LocalTarget {
     pub(in crate::target) fn node_to_remove(&self, rng: &mut Rng, joined: Option<u64>) -> u64 {
         let members = self.members();
         let may = |node: &&u64| Some(**node) != joined && **node != self.small;
-        let later: Vec<u64> =
-            members.iter().filter(may).copied().filter(|node| *node > self.bootstrap_members).collect();
+        let later: Vec<u64> = members
+            .iter()
+            .filter(may)
+            .copied()
+            .filter(|node| *node > self.bootstrap_members)
+            .collect();
         let any: Vec<u64> = members.iter().filter(may).copied().collect();
         *rng.pick(if later.is_empty() { &any } else { &later })
     }

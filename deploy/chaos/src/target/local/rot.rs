@@ -82,10 +82,8 @@ fn flip(file: &File, length: u64, rng: &mut Rng) -> std::io::Result<u64> {
         }
     }
     // A file of nothing but zeros has nothing to spoil but these.
-    let (at, size) = match blocks.is_empty() {
-        true => (0, BLOCK.min(length) as usize),
-        false => *rng.pick(&blocks),
-    };
+    let (at, size) =
+        if blocks.is_empty() { (0, BLOCK.min(length) as usize) } else { *rng.pick(&blocks) };
     file.read_exact_at(&mut bytes[..size], at)?;
     for _ in 0..FLIPS {
         let bit = rng.below(size * 8);
@@ -101,7 +99,8 @@ mod tests {
 
     fn directory() -> tempfile::TempDir {
         let directory = tempfile::tempdir().unwrap();
-        for (name, bytes) in [("wal/1.wal", 9_000), ("payloads/4/1", 50), ("checkpoints/4/2", 5_000)]
+        for (name, bytes) in
+            [("wal/1.wal", 9_000), ("payloads/4/1", 50), ("checkpoints/4/2", 5_000)]
         {
             let path = directory.path().join(name);
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();

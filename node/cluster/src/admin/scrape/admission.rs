@@ -4,8 +4,8 @@ use node_core::admission::{AccountLimiter, Admission, LatestMeasurements, LimitU
 use node_core::metrics::MetricsPage;
 
 use crate::metrics::{
-    ACCOUNT_LIMIT, ACCOUNT_USED, ADMISSION_FULL, ADMISSION_REJECTED, REPLY_CACHE_LIMIT,
-    MEMORY_LIMIT, MEMORY_STORED, VIDEO_DISK, VIDEO_DISK_FULL, VIDEO_DISK_LIMIT,
+    ACCOUNT_LIMIT, ACCOUNT_USED, ADMISSION_FULL, ADMISSION_REJECTED, MEMORY_LIMIT, MEMORY_STORED,
+    REPLY_CACHE_LIMIT, VIDEO_DISK, VIDEO_DISK_FULL, VIDEO_DISK_LIMIT,
 };
 
 pub(super) fn collect(admission: &Admission, watched: &LatestMeasurements, page: &mut MetricsPage) {

@@ -27,10 +27,7 @@ pub(crate) async fn of_node(
 ) -> NodeStatus {
     let members = catalog.map_or_else(Vec::new, |catalog| members(catalog));
     let is_first = page.from == 0 && page.limit > 0;
-    let on_disk = match page.limit > 0 {
-        true => on_disk(&admin.node.groups).await,
-        false => None,
-    };
+    let on_disk = if page.limit > 0 { on_disk(&admin.node.groups).await } else { None };
     let (listed, next) = listed(&admin.node.groups, page);
     let mut quarantined = quarantined(&admin.node.groups, catalog);
     // A page must cover its groups completely, because a replica may close between pages.

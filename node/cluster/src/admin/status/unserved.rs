@@ -19,10 +19,7 @@ pub(crate) fn unserved(group: &pb::Group) -> String {
             return format!("no majority: nodes {silent:?} are unreachable");
         }
     }
-    match group.parked {
-        true => String::new(),
-        false => "no leader has been elected yet".to_owned(),
-    }
+    if group.parked { String::new() } else { "no leader has been elected yet".to_owned() }
 }
 
 #[cfg(test)]

@@ -59,7 +59,7 @@ impl NodeIdentity {
     ) -> io::Result<()> {
         self.persist(IdentityRecord {
             catalog_epoch: epoch.max(self.contents.catalog_epoch),
-            known_peers: known_peers,
+            known_peers,
             ..self.contents.clone()
         })
     }
@@ -100,7 +100,7 @@ impl NodeIdentity {
     ) -> io::Result<()> {
         self.persist(IdentityRecord {
             cluster: cluster.to_owned(),
-            bootstrap_members: bootstrap_members,
+            bootstrap_members,
             ..self.contents.clone()
         })
     }

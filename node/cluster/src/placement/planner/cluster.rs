@@ -66,9 +66,12 @@ impl ClusterLayout {
         let wanted = wanted(replicas, nodes, groups);
         let changes = plan::plan(nodes, groups, wanted, bounds);
         let is_moving = !changes.is_empty() || groups.iter().any(PlacedGroup::is_moving);
-        let count = || match is_moving {
-            true => plan::plan(nodes, groups, wanted, MoveLimits::count(PLANNED_MAX)).len() as u64,
-            false => 0,
+        let count = || {
+            if is_moving {
+                plan::plan(nodes, groups, wanted, MoveLimits::count(PLANNED_MAX)).len() as u64
+            } else {
+                0
+            }
         };
         PlannerDecision {
             changes,

@@ -40,9 +40,10 @@ async fn pages_name_each_led_and_each_parked_group_once() {
     let page = GROUPS_MAX as u64;
     let (ids, led) = (1..=3 * page + 1, [1, page, page + 1]);
     for id in ids.clone() {
-        match led.contains(&id) {
-            true => drop(testing::open(&groups, id).await),
-            false => groups.park_unused(GroupId(id)),
+        if led.contains(&id) {
+            drop(testing::open(&groups, id).await)
+        } else {
+            groups.park_unused(GroupId(id))
         }
     }
     let stalls = StallTracker::default();

@@ -228,9 +228,10 @@ impl ApiFrontend {
 
     fn body_bytes_max(&self, head: &Parts) -> usize {
         let limits = &self.services.backend().limits;
-        match self.registry.puts_records(head) {
-            true => limits.records_body_bytes,
-            false => self.registry.body_bytes_max(head).unwrap_or(limits.body_bytes),
+        if self.registry.puts_records(head) {
+            limits.records_body_bytes
+        } else {
+            self.registry.body_bytes_max(head).unwrap_or(limits.body_bytes)
         }
     }
 

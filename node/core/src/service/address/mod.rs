@@ -38,10 +38,7 @@ impl PublicAddresses {
         PublicAddresses {
             public: config.http.public_url.clone(),
             trusts_forwarded: config.http.trusts_forwarded,
-            scheme: match config.http.tls.required {
-                true => UrlScheme::Https,
-                false => UrlScheme::Http,
-            },
+            scheme: if config.http.tls.required { UrlScheme::Https } else { UrlScheme::Http },
             own: UrlHost {
                 name: config.advertise.clone(),
                 port: port.and_then(|port| port.parse().ok()),
@@ -63,10 +60,8 @@ impl PublicAddresses {
         if let Some(public) = &self.public {
             return Ok(public.clone());
         }
-        let forwarded = match self.trusts_forwarded {
-            true => Forwarded::of(head),
-            false => Forwarded::default(),
-        };
+        let forwarded =
+            if self.trusts_forwarded { Forwarded::of(head) } else { Forwarded::default() };
         let scheme = match forwarded.scheme {
             Some(name) => {
                 UrlScheme::parse(name).ok_or_else(|| malformed("forwarded protocol", name))?

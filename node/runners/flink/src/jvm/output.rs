@@ -129,10 +129,11 @@ async fn send(cluster: FailoverClient, mut batch: ApplicationLogs, backlog: Arc<
         if batch.lines.is_empty() {
             let mut backlog = backlog.lock();
             batch.lines = backlog.take_batch();
-            match batch.lines.is_empty() {
-                true if backlog.is_closed => return,
-                true => continue,
-                false => {}
+            if batch.lines.is_empty() {
+                if backlog.is_closed {
+                    return;
+                }
+                continue;
             }
         }
         let Ok(request) = protocol::request("PutApplicationLogs", &batch) else {

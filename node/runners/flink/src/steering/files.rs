@@ -75,10 +75,11 @@ impl RunFiles {
                 if let Some(id) = file.strip_prefix("stop-")
                     && let Some(path) = self.snapshot_of(id, attempt).await?
                 {
-                    return Ok(match is_finished {
-                        true => RunProgress::Stopped { snapshot: id.to_owned(), path },
+                    return Ok(if is_finished {
+                        RunProgress::Stopped { snapshot: id.to_owned(), path }
+                    } else {
                         // The sinks may not have committed all that the snapshot holds.
-                        false => RunProgress::Resume(path),
+                        RunProgress::Resume(path)
                     });
                 }
             }

@@ -243,9 +243,12 @@ impl Builder<'_> {
         // The catalog's leader directs the runners.
         let signals = self.depends(&arn, &[GroupId::CATALOG.0]);
         (signals.error, signals.is_restarting) = (outline.error, outline.is_failing);
-        let stream_arn = |name: String| match name.starts_with("arn:") {
-            true => Some(name),
-            false => Some(describe(&scope.key(ResourceType::Stream, &name))?.1),
+        let stream_arn = |name: String| {
+            if name.starts_with("arn:") {
+                Some(name)
+            } else {
+                Some(describe(&scope.key(ResourceType::Stream, &name))?.1)
+            }
         };
         for source in outline.sources.into_iter().filter_map(stream_arn) {
             self.graph.link(&source, LinkKind::Delivery, &arn);

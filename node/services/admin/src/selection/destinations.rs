@@ -70,9 +70,10 @@ async fn entry(
     if to.settings.fifo != from.settings.fifo {
         return reject("Only one of the queues is FIFO. Name another destination.".to_owned());
     }
-    let partition = match to.settings.fifo {
-        true => &to.partitions[to.share(&message.group)],
-        false => to.partition(message.sequence),
+    let partition = if to.settings.fifo {
+        &to.partitions[to.share(&message.group)]
+    } else {
+        to.partition(message.sequence)
     };
     Ok(SelectEntry {
         sequence: message.sequence,

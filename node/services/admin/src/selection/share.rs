@@ -152,10 +152,8 @@ impl SelectionShare<'_> {
 
     async fn select(&self, select: SelectMessages) -> Result<Vec<SelectedEntry>> {
         let count = select.entries.len();
-        let invocation = match select.dry_run {
-            true => Bytes::new(),
-            false => self.context.invocation.clone(),
-        };
+        let invocation =
+            if select.dry_run { Bytes::new() } else { self.context.invocation.clone() };
         match self.request(invocation, QueueOp::Select(select)).await? {
             QueueAnswer::Selected(answer) if answer.entries.len() == count => Ok(answer.entries),
             QueueAnswer::Rejected(_) => {

@@ -59,7 +59,9 @@ pub(super) async fn reader(
             (leases, held) = (leases + 1, held + usize::from(!text("leaseOwner").is_empty()));
         }
         let (next, since_ms) = match (number, checkpoint) {
-            (Some(number), _) if number.shard_created_seconds != shard.created_seconds => return None,
+            (Some(number), _) if number.shard_created_seconds != shard.created_seconds => {
+                return None;
+            }
             // A continuation number has no real time.
             (Some(number), _) if number.index_at() > number.index => (number.index_at(), 0),
             (Some(number), _) => (number.index_after(), number.arrived_seconds * 1_000),

@@ -41,9 +41,10 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
     let opened =
         backend.internal().subscriptions(log.group, ListTopicSubscriptions::default()).await;
     opened.map_err(|_| service_unavailable())?;
-    let kept_since_ms = match backend.env.clock.is_held() {
-        true => 0,
-        false => backend.catalog.time().0.saturating_sub(archive_ms),
+    let kept_since_ms = if backend.env.clock.is_held() {
+        0
+    } else {
+        backend.catalog.time().0.saturating_sub(archive_ms)
     };
     let since_ms = kept_since_ms.max(peek.start_time.unwrap_or(0));
     let (stored, at_end) = if peek.is_backwards() {

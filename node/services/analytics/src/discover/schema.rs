@@ -64,9 +64,12 @@ fn json(sample: &[String]) -> Option<Table> {
 
 /// All values other than objects, with their paths.
 fn leaves(path: String, value: Value) -> Vec<(String, Value)> {
-    let member = |(name, value): (String, _)| match name.contains(['.', ' ', '[']) {
-        true => leaves(format!("{path}.['{name}']"), value),
-        false => leaves(format!("{path}.{name}"), value),
+    let member = |(name, value): (String, _)| {
+        if name.contains(['.', ' ', '[']) {
+            leaves(format!("{path}.['{name}']"), value)
+        } else {
+            leaves(format!("{path}.{name}"), value)
+        }
     };
     match value {
         _ if path.len() > PATH_BYTES_MAX => Vec::new(),
@@ -90,9 +93,10 @@ fn csv(sample: &[String]) -> Option<Table> {
     let row = |line: &&str| Vec::from_iter(split(line, delimiter).map(str::trim).map(cell));
     let mut rows = Vec::from_iter(lines.iter().map(row));
     let is_text = |row: &Vec<Value>| row.iter().all(|it| it.is_string() || it.is_null());
-    let columns = match is_text(&rows[0]) && !rows.iter().all(is_text) {
-        true => rows.remove(0).iter().map(|name| (text(name), None)).collect(),
-        false => (0..rows[0].len()).map(|n| (format!("COL{n}"), None)).collect(),
+    let columns = if is_text(&rows[0]) && !rows.iter().all(is_text) {
+        rows.remove(0).iter().map(|name| (text(name), None)).collect()
+    } else {
+        (0..rows[0].len()).map(|n| (format!("COL{n}"), None)).collect()
     };
     let format = RecordFormat {
         record_format_type: RecordFormatType::Csv,

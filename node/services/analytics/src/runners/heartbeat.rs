@@ -81,9 +81,10 @@ impl RunnerScheduler {
             return Some(keeps.then(|| assign(&after)));
         }
         // A failed write must not cost a runner the application that it runs.
-        match holds(beat, before) {
-            true => (old == Some(lease) && !beat.leaving).then(|| Some(assign(before))),
-            false => Some(None),
+        if holds(beat, before) {
+            (old == Some(lease) && !beat.leaving).then(|| Some(assign(before)))
+        } else {
+            Some(None)
         }
     }
 }

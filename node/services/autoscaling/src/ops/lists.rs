@@ -113,9 +113,8 @@ pub(super) async fn describe_scheduled_actions(
     let entries = |group: &ScalingGroup| {
         let all = group.schedules.keys().cloned().zip(group.describe_schedules());
         // As on AWS, names override the range of times.
-        Vec::from_iter(all.filter(|(name, own)| match names.0.is_empty() {
-            true => is_in_range(own.start_time),
-            false => names.has(name),
+        Vec::from_iter(all.filter(|(name, own)| {
+            if names.0.is_empty() { is_in_range(own.start_time) } else { names.has(name) }
         }))
     };
     let groups = existing(context, input.auto_scaling_group_name).await?;

@@ -103,10 +103,7 @@ impl<'a> MetricPartitions<'a> {
 
 /// The partitions that hold a namespace.
 pub(super) fn of_namespace(namespace: &str) -> Range<u64> {
-    match namespace.starts_with("AWS/") {
-        true => SERVICE_PARTITIONS,
-        false => SERVICE_PARTITIONS.end..ALL.end,
-    }
+    if namespace.starts_with("AWS/") { SERVICE_PARTITIONS } else { SERVICE_PARTITIONS.end..ALL.end }
 }
 
 /// For each class, the series and bytes of the open partitions that this node leads.

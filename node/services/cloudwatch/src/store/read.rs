@@ -87,9 +87,10 @@ fn outcome(range: RangePoints) -> Outcome {
         unit: MetricUnit(point.unit),
         summary: point.summary,
     };
-    match range.is_too_large {
-        true => Err(too_large()),
-        false => Ok(range.points.into_iter().map(point).collect()),
+    if range.is_too_large {
+        Err(too_large())
+    } else {
+        Ok(range.points.into_iter().map(point).collect())
     }
 }
 

@@ -26,9 +26,10 @@ pub(super) async fn batch_get_item(
     for read in &input.tables {
         let table = find_table(context, &read.table, errors::no_such_table).await?;
         for key in &read.keys {
-            let item = match output.is_full() {
-                true => table.keys.check_key(key).map(|()| None)?,
-                false => read_item(context, &table, key).await?.1,
+            let item = if output.is_full() {
+                table.keys.check_key(key).map(|()| None)?
+            } else {
+                read_item(context, &table, key).await?.1
             };
             output.add(read, key, item);
         }

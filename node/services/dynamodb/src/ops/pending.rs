@@ -149,12 +149,9 @@ async fn find_home(
 
 /// A record's content once its transaction is decided.
 fn decided(stored: TableItem, pending: PendingWrite, committed: bool) -> TableItem {
-    match committed {
-        true => TableItem {
-            attributes: pending.attributes,
-            writer: pending.writer,
-            ..TableItem::default()
-        },
-        false => stored,
+    if committed {
+        TableItem { attributes: pending.attributes, writer: pending.writer, ..TableItem::default() }
+    } else {
+        stored
     }
 }

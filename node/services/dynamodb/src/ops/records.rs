@@ -53,9 +53,10 @@ impl TableRecord {
 
     /// The item, if there is one, even if it has expired.
     pub(super) fn item(&self) -> Result<Option<ItemAttributes>> {
-        match self.stored.attributes.is_empty() {
-            true => Ok(None),
-            false => decode_item(&self.stored.attributes).map(Some),
+        if self.stored.attributes.is_empty() {
+            Ok(None)
+        } else {
+            decode_item(&self.stored.attributes).map(Some)
         }
     }
 

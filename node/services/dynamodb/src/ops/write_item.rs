@@ -62,9 +62,10 @@ async fn write_one(
         let before = record.item()?;
         if record.stored.writer == context.invocation {
             return Ok(Some(WriteItemOutput {
-                attributes: match record.stored.answer.is_empty() {
-                    true => None,
-                    false => Some(decode_item(&record.stored.answer)?),
+                attributes: if record.stored.answer.is_empty() {
+                    None
+                } else {
+                    Some(decode_item(&record.stored.answer)?)
                 },
                 report: report(None, before.as_ref()),
             }));

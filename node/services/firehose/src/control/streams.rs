@@ -209,8 +209,9 @@ fn source(input: &CreateDeliveryStreamInput, start_ms: u64) -> Result<Option<Kin
 }
 
 fn type_of(record: &ResourceRecord) -> DeliveryStreamType {
-    match record.attributes.contains_key(SOURCE_ATTRIBUTE) {
-        true => DeliveryStreamType::KinesisStreamAsSource,
-        false => DeliveryStreamType::DirectPut,
+    if record.attributes.contains_key(SOURCE_ATTRIBUTE) {
+        DeliveryStreamType::KinesisStreamAsSource
+    } else {
+        DeliveryStreamType::DirectPut
     }
 }

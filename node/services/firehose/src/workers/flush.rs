@@ -98,9 +98,10 @@ impl FlushJob {
     /// The stage's bucket. `None` if this node does not know of the backup bucket yet.
     fn bucket(&self) -> Option<BucketDestination> {
         let settings = &self.stream.settings;
-        match self.stage == BufferStage::Backup && settings.endpoint.is_none() {
-            true => settings.backup.clone(),
-            false => Some(settings.bucket.clone()),
+        if self.stage == BufferStage::Backup && settings.endpoint.is_none() {
+            settings.backup.clone()
+        } else {
+            Some(settings.bucket.clone())
         }
     }
 

@@ -56,9 +56,10 @@ pub(super) async fn commitment(context: &Context<'_>) -> Result<Commitment> {
         })
     };
     let (started_at, ended_at) = (time(STARTED), time(ENDED));
-    let status = match started_at.is_some() && ended_at.is_none() {
-        true => CommitmentStatus::Enabled,
-        false => CommitmentStatus::Disabled,
+    let status = if started_at.is_some() && ended_at.is_none() {
+        CommitmentStatus::Enabled
+    } else {
+        CommitmentStatus::Disabled
     };
     Ok(Commitment { status, started_at, ended_at })
 }

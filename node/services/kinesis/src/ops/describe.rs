@@ -83,17 +83,11 @@ pub(super) async fn list_streams(
 
 /// The time by which closed shards expire. None does while a restored cluster is held.
 pub(super) fn expiry_time(context: &Context<'_>) -> Millis {
-    match context.backend.env.clock.is_held() {
-        true => Millis(0),
-        false => context.backend.catalog.time(),
-    }
+    if context.backend.env.clock.is_held() { Millis(0) } else { context.backend.catalog.time() }
 }
 
 fn status(is_resharding: bool) -> StreamStatus {
-    match is_resharding {
-        true => StreamStatus::Updating,
-        false => StreamStatus::Active,
-    }
+    if is_resharding { StreamStatus::Updating } else { StreamStatus::Active }
 }
 
 /// A stream's state for API responses.

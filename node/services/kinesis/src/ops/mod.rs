@@ -54,9 +54,10 @@ api_kinesis::with_handlers!(node_core::handlers! {
 /// Only active streams can be changed.
 fn check_active(view: &StreamView, stream: &StreamRef) -> Result<()> {
     let state = describe::state(view, stream);
-    match streams::is_resharding(view.content()) {
-        true => Err(errors::stream_in_use(stream, state.status)),
-        false => Ok(()),
+    if streams::is_resharding(view.content()) {
+        Err(errors::stream_in_use(stream, state.status))
+    } else {
+        Ok(())
     }
 }
 

@@ -245,7 +245,8 @@ impl Subscription {
         });
         self.question.from = read.next + u64::from(planted(PlantedBug::RecordUnsent));
         self.silence = SILENCE_MAX;
-        let continuation = SequenceNumber::continuation(shard, self.shard.created_seconds, read.next);
+        let continuation =
+            SequenceNumber::continuation(shard, self.shard.created_seconds, read.next);
         if span.is_closed && read.next >= span.end {
             if read.records.is_empty() {
                 return self.end().await;

@@ -125,9 +125,12 @@ async fn set_policy(
     resource: &KinesisResource,
     policy: &str,
 ) -> Result<EmptyOutput> {
-    let check = |before: &str| match before.is_empty() && policy.is_empty() {
-        true => Err(errors::no_policy(resource)),
-        false => Ok(()),
+    let check = |before: &str| {
+        if before.is_empty() && policy.is_empty() {
+            Err(errors::no_policy(resource))
+        } else {
+            Ok(())
+        }
     };
     match resource {
         KinesisResource::Stream(stream) => {

@@ -54,10 +54,7 @@ pub(crate) fn reshard(
             ParentShard::New(place) => first + *place as u32,
         };
         let parents = new.parents.iter().map(number).collect();
-        let phase = match new.is_intermediate {
-            true => ShardPhase::Closed,
-            false => ShardPhase::Awaited,
-        };
+        let phase = if new.is_intermediate { ShardPhase::Closed } else { ShardPhase::Awaited };
         let shard = new_shard(&stream, &new.range, parents, phase, now);
         replaced.extend(shard.parents.iter().copied());
         add(&mut stream, shard);

@@ -54,9 +54,10 @@ impl Worker for ReshardingWorker {
 
     fn check(&self, group: &Group) -> WorkNeed {
         let is_shard = group.kind() == MachineKind::Shard;
-        match is_shard && self.change(group.id()).is_some() {
-            true => WorkNeed::Turn,
-            false => WorkNeed::Nothing,
+        if is_shard && self.change(group.id()).is_some() {
+            WorkNeed::Turn
+        } else {
+            WorkNeed::Nothing
         }
     }
 

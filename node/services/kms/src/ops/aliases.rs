@@ -130,8 +130,9 @@ async fn target(context: &Context<'_>, alias: &str, id: &str) -> Result<String> 
 }
 
 fn own_key<'a>(context: &Context<'_>, id: &'a str) -> Result<&'a str> {
-    match key_ref(context, id)?.account == context.call.caller.account.as_str() {
-        true => Ok(id),
-        false => Err(errors::invalid("An alias and its key must be in the same account.")),
+    if key_ref(context, id)?.account == context.call.caller.account.as_str() {
+        Ok(id)
+    } else {
+        Err(errors::invalid("An alias and its key must be in the same account."))
     }
 }

@@ -155,9 +155,10 @@ fn metadata(key: &KmsKey, record: &ResourceRecord) -> KeyMetadata {
         key_state: key.status.state,
         deletion_date: key.status.delete_at.and_then(date),
         origin: Some(OriginType::AwsKms),
-        key_manager: Some(match key.is_managed {
-            true => KeyManagerType::Aws,
-            false => KeyManagerType::Customer,
+        key_manager: Some(if key.is_managed {
+            KeyManagerType::Aws
+        } else {
+            KeyManagerType::Customer
         }),
         customer_master_key_spec: Some(CustomerMasterKeySpec::SymmetricDefault),
         key_spec: Some(KeySpec::SymmetricDefault),

@@ -84,9 +84,10 @@ pub(super) async fn list_key_rotations(
         let entry = RotationsListEntry {
             key_id: Some(key.arn()),
             key_material_id: Some(material.id.clone()),
-            key_material_state: Some(match number + 1 == key.materials.len() {
-                true => KeyMaterialState::Current,
-                false => KeyMaterialState::NonCurrent,
+            key_material_state: Some(if number + 1 == key.materials.len() {
+                KeyMaterialState::Current
+            } else {
+                KeyMaterialState::NonCurrent
             }),
             rotation_date: time.and_then(date),
             rotation_type,

@@ -364,8 +364,9 @@ pub(crate) async fn convert<T: Send + 'static>(
     bytes: usize,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Option<T> {
-    match bytes <= INLINE_BYTES_MAX {
-        true => Some(work()),
-        false => tokio::task::spawn_blocking(work).await.ok(),
+    if bytes <= INLINE_BYTES_MAX {
+        Some(work())
+    } else {
+        tokio::task::spawn_blocking(work).await.ok()
     }
 }

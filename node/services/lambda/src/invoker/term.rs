@@ -178,9 +178,10 @@ impl CoordinatorTerm {
                 jobs.has_waiting(&name.key)
             }
         };
-        match is_full {
-            true => Err(InvokeOutcome::Throttled(LIMIT_EXCEEDED.to_owned())),
-            false => self.check_role(&found),
+        if is_full {
+            Err(InvokeOutcome::Throttled(LIMIT_EXCEEDED.to_owned()))
+        } else {
+            self.check_role(&found)
         }
     }
 

@@ -78,9 +78,10 @@ impl MappingFilters {
         let is_json = payload.trim_start().starts_with('{')
             && serde_json::from_str::<IgnoredAny>(&payload).is_ok();
         // The payload stays text: as a tree it could take a hundred times its size.
-        let mut document = match is_json {
-            true => format!("{{\"{field}\":{payload}"),
-            false => format!("{{\"{field}\":{}", json!(payload)),
+        let mut document = if is_json {
+            format!("{{\"{field}\":{payload}")
+        } else {
+            format!("{{\"{field}\":{}", json!(payload))
         };
         let members = record.as_object().into_iter().flatten();
         for (name, value) in members.filter(|(name, _)| *name != field) {

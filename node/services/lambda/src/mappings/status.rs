@@ -127,8 +127,5 @@ async fn write(
     if status == before {
         return Ok(Write::Needless);
     }
-    Ok(match stored.write(backend, &status).await? {
-        true => Write::Done,
-        false => Write::Overtaken,
-    })
+    Ok(if stored.write(backend, &status).await? { Write::Done } else { Write::Overtaken })
 }

@@ -43,9 +43,10 @@ pub(crate) async fn put_bucket_notification_configuration(
     }
     let skips = request.head.headers.get(SKIP_VALIDATION);
     let skips = skips.is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"true"));
-    let tested: BTreeMap<&str, &NotificationRule> = match skips {
-        true => BTreeMap::new(),
-        false => rules.iter().map(|rule| (rule.destination.as_str(), rule)).collect(),
+    let tested: BTreeMap<&str, &NotificationRule> = if skips {
+        BTreeMap::new()
+    } else {
+        rules.iter().map(|rule| (rule.destination.as_str(), rule)).collect()
     };
     let test = S3EventRecord {
         time_ms: backend.catalog.time().0,
@@ -102,10 +103,7 @@ async fn validate(
         };
         failures.push((*arn, reason));
     }
-    match failures.is_empty() {
-        true => Ok(()),
-        false => Err(invalid_destinations(&failures)),
-    }
+    if failures.is_empty() { Ok(()) } else { Err(invalid_destinations(&failures)) }
 }
 
 async fn find_or_create_group(

@@ -46,9 +46,10 @@ impl Worker for EventSender {
     }
 
     fn check(&self, group: &Group) -> WorkNeed {
-        match read(group, |events| events.destinations().next().is_some()) {
-            true => WorkNeed::Turn,
-            false => WorkNeed::Nothing,
+        if read(group, |events| events.destinations().next().is_some()) {
+            WorkNeed::Turn
+        } else {
+            WorkNeed::Nothing
         }
     }
 

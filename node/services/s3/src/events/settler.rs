@@ -68,9 +68,10 @@ impl Worker for IntentSettler {
             first.map(|(number, intent)| (number, intent.clone())).collect()
         });
         let all = intents.iter().map(|(number, intent)| self.settle(turn.group, *number, intent));
-        match join_all(all).await.iter().all(Result::is_ok) {
-            true => Some(Duration::ZERO),
-            false => Some(BLOCKED_PAUSE),
+        if join_all(all).await.iter().all(Result::is_ok) {
+            Some(Duration::ZERO)
+        } else {
+            Some(BLOCKED_PAUSE)
         }
     }
 }
@@ -87,7 +88,7 @@ impl IntentSettler {
         let commit = match OwnUpload::of(&intent.event) {
             Some(upload) => {
                 let checks_again = self.check_upload(&upload, intent.checks).await;
-                CommitEvents { checks_again: checks_again, ..CommitEvents::default() }
+                CommitEvents { checks_again, ..CommitEvents::default() }
             }
             None => self.check_object(group, number, intent).await?,
         };

@@ -260,8 +260,9 @@ fn location(cx: &S3Context<'_>) -> Result<String, ApiError> {
     let origin = cx.request.endpoint()?.to_string();
     let origin = Vec::from_iter(origin.split('/').take(3)).join("/");
     let (bucket, key) = (&cx.input.bucket, names::encode_path(&cx.input.key));
-    Ok(match cx.input.is_virtual_host && origin.contains(&format!("//{bucket}.")) {
-        true => format!("{origin}/{key}"),
-        false => format!("{origin}/{bucket}/{key}"),
+    Ok(if cx.input.is_virtual_host && origin.contains(&format!("//{bucket}.")) {
+        format!("{origin}/{key}")
+    } else {
+        format!("{origin}/{bucket}/{key}")
     })
 }

@@ -7,7 +7,9 @@ use api_sns::delivery_policy::DeliveryOutcome;
 use node_core::metrics::MetricsPage;
 use raft::histogram::Histogram;
 
-use super::{APPLICATION_EVENTS, ENDPOINT_DURATION, ENDPOINT_MESSAGES_UNDELIVERABLE, ENDPOINT_REQUESTS};
+use super::{
+    APPLICATION_EVENTS, ENDPOINT_DURATION, ENDPOINT_MESSAGES_UNDELIVERABLE, ENDPOINT_REQUESTS,
+};
 
 /// From 1 ms to 33 s.
 type Durations = Histogram<1_000_000, 17>;

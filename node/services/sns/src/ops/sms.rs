@@ -239,13 +239,16 @@ pub(super) async fn delete_sms_sandbox_phone_number(
 ) -> Result<DeleteSmsSandboxPhoneNumberOutput> {
     let view = known_text_messages(context).await?;
     let view = view.ok_or_else(errors::phone_number_not_in_sandbox)?;
-    let change = |phone: PhoneRecord| match phone.sandboxed {
-        true => Ok(PhoneRecord {
-            number: phone.number,
-            opted_out: phone.opted_out,
-            ..PhoneRecord::default()
-        }),
-        false => Err(errors::phone_number_not_in_sandbox()),
+    let change = |phone: PhoneRecord| {
+        if phone.sandboxed {
+            Ok(PhoneRecord {
+                number: phone.number,
+                opted_out: phone.opted_out,
+                ..PhoneRecord::default()
+            })
+        } else {
+            Err(errors::phone_number_not_in_sandbox())
+        }
     };
     change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
     Ok(DeleteSmsSandboxPhoneNumberOutput {})

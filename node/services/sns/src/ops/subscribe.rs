@@ -44,10 +44,7 @@ pub(super) async fn subscribe(
     check_endpoint(context, &input.endpoint).await?;
     let wanted = prepare(context, &input, &topic).await?;
     let quotas = &context.backend.limits.quotas;
-    let quota = match topic.settings.fifo {
-        true => quotas.fifo_subscriptions,
-        false => quotas.subscriptions,
-    };
+    let quota = if topic.settings.fifo { quotas.fifo_subscriptions } else { quotas.subscriptions };
     let subscribe = CreateSubscription {
         // A topic counts subscriptions in a `u32` anyway.
         quota: u32::try_from(quota).ok(),
@@ -196,9 +193,10 @@ pub(super) async fn unsubscribe(
     if subscription.authenticated && context.call.caller.access_key.is_none() {
         return Err(errors::unsubscribe_needs_signature());
     }
-    let token = match needs_unsubscribe_confirmation(context, &subscription) {
-        true => link_key(context, &input.subscription.topic).await?.new_token(topic.log().group)?,
-        false => String::new(),
+    let token = if needs_unsubscribe_confirmation(context, &subscription) {
+        link_key(context, &input.subscription.topic).await?.new_token(topic.log().group)?
+    } else {
+        String::new()
     };
     let end = EndSubscription { id: subscription.id.clone(), token: token.clone() };
     call_topic(context, &topic, TopicOp::Unsubscribe(end)).await?;
@@ -237,10 +235,7 @@ pub(super) fn check_gateway(context: &Context<'_>, protocol: DeliveryProtocol) -
         | DeliveryProtocol::Lambda
         | DeliveryProtocol::Sqs => (true, ""),
     };
-    match is_there {
-        true => Ok(()),
-        false => Err(errors::no_gateway(protocol, flag)),
-    }
+    if is_there { Ok(()) } else { Err(errors::no_gateway(protocol, flag)) }
 }
 
 /// The attributes of a new subscription, with the hidden one for a function.

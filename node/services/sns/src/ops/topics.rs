@@ -37,9 +37,10 @@ pub(super) async fn create_topic(
     .await?;
     // An existing topic must have the given tags. It may have more.
     let mut tags = input.tags.iter().flatten();
-    match tags.all(|(key, value)| record.tags.get(key) == Some(value)) {
-        true => Ok(CreateTopicOutput { topic_arn: Some(topic.to_string()) }),
-        false => Err(errors::topic_has_other_tags()),
+    if tags.all(|(key, value)| record.tags.get(key) == Some(value)) {
+        Ok(CreateTopicOutput { topic_arn: Some(topic.to_string()) })
+    } else {
+        Err(errors::topic_has_other_tags())
     }
 }
 

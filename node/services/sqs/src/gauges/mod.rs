@@ -199,9 +199,10 @@ impl SampledQueue {
     }
 
     fn report(&self, key: &ResourceKey, gauges: &mut Gauges) {
-        match self.is_active && !self.counts.is_empty() {
-            true => gauges.hold(key, readings(&self.counts, key.name.ends_with(".fifo"))),
-            false => gauges.hold(key, Vec::new()),
+        if self.is_active && !self.counts.is_empty() {
+            gauges.hold(key, readings(&self.counts, key.name.ends_with(".fifo")))
+        } else {
+            gauges.hold(key, Vec::new())
         }
     }
 }

@@ -39,9 +39,10 @@ pub(super) async fn put(
     let mut sent = put_by_group(context, queue, new).await?.into_iter();
     let mut results = Vec::new();
     for (at, (entry, holder)) in wanted.iter().zip(&holders).enumerate() {
-        match is_new(at) {
-            true => results.extend(sent.next()),
-            false => results.push(original(context, queue, &entry.deduplication_id, holder).await),
+        if is_new(at) {
+            results.extend(sent.next())
+        } else {
+            results.push(original(context, queue, &entry.deduplication_id, holder).await)
         }
     }
     Ok(results)

@@ -178,9 +178,10 @@ impl Urls {
         let agent = agent.and_then(|agent| agent.to_str().ok());
         Ok(Urls {
             endpoint: context.endpoint()?,
-            region: match agent.is_some_and(|agent| agent.contains(TERRAFORM)) {
-                true => Region::default_region(),
-                false => region.clone(),
+            region: if agent.is_some_and(|agent| agent.contains(TERRAFORM)) {
+                Region::default_region()
+            } else {
+                region.clone()
             },
         })
     }

@@ -410,9 +410,10 @@ async fn gather<'a>(
     let mut is_first = true;
     while !left.is_empty() && (gathered.deliveries.len() as u32) < wanted {
         let more = wanted - gathered.deliveries.len() as u32;
-        let shares = match is_first || is_sequential {
-            true => vec![(left.remove(0), more)],
-            false => allocate_shares(context, &mut left, more, &mut gathered).await,
+        let shares = if is_first || is_sequential {
+            vec![(left.remove(0), more)]
+        } else {
+            allocate_shares(context, &mut left, more, &mut gathered).await
         };
         is_first = false;
         let requests = shares.into_iter().map(async |(partition, max)| {
@@ -443,10 +444,7 @@ async fn allocate_shares<'a>(
     mut more: u32,
     gathered: &mut Gathered,
 ) -> Vec<(&'a Partition, u32)> {
-    let limit = match gathered.deliveries.is_empty() {
-        true => Duration::MAX,
-        false => OTHERS_LIMIT,
-    };
+    let limit = if gathered.deliveries.is_empty() { Duration::MAX } else { OTHERS_LIMIT };
     let counted = left.iter().map(async |partition| {
         let counts = context.backend.router.counts(partition.group, &partition.replicas);
         tokio::time::timeout(limit, counts).await.ok().flatten()

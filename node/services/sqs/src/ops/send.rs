@@ -201,10 +201,8 @@ async fn put_anywhere(
 ) -> Result<(Partition, QueueAnswer)> {
     let command = encode_command(context, QueueOp::Send(SendMessages { entries }));
     // An earlier attempt may have seen a growth that this node has not seen yet.
-    let mut newer = match context.may_be_retry() {
-        true => Some(current_queue(context, name).await?),
-        false => None,
-    };
+    let mut newer =
+        if context.may_be_retry() { Some(current_queue(context, name).await?) } else { None };
     for _ in 0..ATTEMPTS_MAX {
         let queue = newer.as_deref().unwrap_or(queue);
         // A call that is known to be a first attempt needs no fencing.

@@ -71,9 +71,10 @@ pub fn frames(
                 time_ns,
                 // AWS's producers do not flag audio.
                 is_key: is_key.unwrap_or(flags & KEY_FLAG != 0) || !track.is_video(),
-                data: match track.is_video() && !nal::has_lengths(data) {
-                    true => from_annex_b(data)?,
-                    false => fragment.slice_ref(data),
+                data: if track.is_video() && !nal::has_lengths(data) {
+                    from_annex_b(data)?
+                } else {
+                    fragment.slice_ref(data)
                 },
             });
             time_ns += track.duration_ns(data.len());

@@ -167,9 +167,10 @@ impl Samples {
         for (frame, time) in frames.iter().zip(times) {
             let decoded = time.max(self.all.last().map_or(0, |last| last.decoded + 1));
             let duration_ns = track.duration_ns(frame.data.len());
-            let (offset, end) = match track.is_video() {
-                true => (shown(frame).max(0) - decoded, span.end),
-                false => (0, decoded + duration_ns / 1_000 * TICKS_PER_MS / 1_000),
+            let (offset, end) = if track.is_video() {
+                (shown(frame).max(0) - decoded, span.end)
+            } else {
+                (0, decoded + duration_ns / 1_000 * TICKS_PER_MS / 1_000)
             };
             let (bytes, is_key) = (frame.data.len() as u32, frame.is_key);
             self.all.push(Sample { decoded, offset, bytes, is_key });

@@ -75,9 +75,10 @@ pub(crate) async fn describe_notification_configuration(
     let stream = streams::current(context, &input).await?;
     let notification_configuration =
         stream.topic_arn.clone().map(|uri| NotificationConfiguration {
-            status: match stream.notifies {
-                true => ConfigurationStatus::Enabled,
-                false => ConfigurationStatus::Disabled,
+            status: if stream.notifies {
+                ConfigurationStatus::Enabled
+            } else {
+                ConfigurationStatus::Disabled
             },
             destination_config: NotificationDestinationConfig { uri },
         });

@@ -69,10 +69,7 @@ impl Worker for FragmentNotifier {
     }
 
     fn check(&self, group: &Group) -> WorkNeed {
-        match waiting(group, 1).is_empty() {
-            true => WorkNeed::Nothing,
-            false => WorkNeed::Turn,
-        }
+        if waiting(group, 1).is_empty() { WorkNeed::Nothing } else { WorkNeed::Turn }
     }
 
     async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {

@@ -25,9 +25,10 @@ pub(super) fn manifest(
     let (timeline, bandwidth) = (timeline(session, window), window.bits_per_second());
     let first = session.sequence_number(&window.fragments[0]);
     for (number, track) in (1..).zip(tracks) {
-        let (kind, size) = match track.is_video() {
-            true => ("video", format!(" width=\"{}\" height=\"{}\"", track.width, track.height)),
-            false => ("audio", String::new()),
+        let (kind, size) = if track.is_video() {
+            ("video", format!(" width=\"{}\" height=\"{}\"", track.width, track.height))
+        } else {
+            ("audio", String::new())
         };
         let query = format!("SessionToken={token}&amp;TrackNumber={number}");
         text += &format!(

@@ -85,9 +85,10 @@ impl FragmentSelection {
     }
 
     fn select(&self, times: Range<u64>) -> FragmentFilter {
-        match self.by_producer {
-            true => FragmentFilter::ALL.producer_ms(times),
-            false => FragmentFilter::ALL.server_ms(times),
+        if self.by_producer {
+            FragmentFilter::ALL.producer_ms(times)
+        } else {
+            FragmentFilter::ALL.server_ms(times)
         }
     }
 }

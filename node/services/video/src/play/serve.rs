@@ -105,10 +105,7 @@ pub(crate) async fn serve(video: &VideoService, arrival: &StreamingRequest<'_>) 
 
 /// Players retry after a 503, and give up after the 400 of throttling.
 fn status(error: &ApiError) -> u16 {
-    match error.is(&specs::CLIENT_LIMIT_EXCEEDED) {
-        true => 503,
-        false => error.spec().query_status,
-    }
+    if error.is(&specs::CLIENT_LIMIT_EXCEEDED) { 503 } else { error.spec().query_status }
 }
 
 async fn answer(
@@ -171,9 +168,10 @@ impl Viewer<'_> {
             File::MasterPlaylist | File::Manifest => {
                 let window = session.window(store, self.now_ms).await?;
                 let tracks = self.tracks_for(&window.fragments[0]).await?;
-                MediaContent::new(match session.is_dash {
-                    true => dash::manifest(token, session, &window, &tracks, self.now_ms),
-                    false => hls::master_playlist(token, &window, &tracks),
+                MediaContent::new(if session.is_dash {
+                    dash::manifest(token, session, &window, &tracks, self.now_ms)
+                } else {
+                    hls::master_playlist(token, &window, &tracks)
                 })
             }
             File::MediaPlaylist => {

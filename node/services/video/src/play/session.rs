@@ -98,9 +98,10 @@ impl PlaybackSession {
         let (signature, contents) = token.split_first_chunk::<32>().ok_or_else(invalid_token)?;
         hmac::verify(key, contents, signature).map_err(|_| invalid_token())?;
         let session = PlaybackSession::decode(contents).map_err(|_| invalid_token())?;
-        match now_ms < session.expires_ms {
-            true => Ok(session),
-            false => Err(ApiError::new(&FORBIDDEN, "The session token has expired.")),
+        if now_ms < session.expires_ms {
+            Ok(session)
+        } else {
+            Err(ApiError::new(&FORBIDDEN, "The session token has expired."))
         }
     }
 

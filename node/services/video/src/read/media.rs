@@ -192,9 +192,10 @@ impl Follower {
         for wait_ms in [self.newest.duration_ms + 1000, 2000] {
             let found = store.wait(self.select, limit, Duration::from_millis(wait_ms)).await?;
             if let Some(last) = found.last().cloned() {
-                self.newest = match found.len() < limit {
-                    true => last,
-                    false => store.last(FragmentFilter::ALL, 1).await?.pop().unwrap_or(last),
+                self.newest = if found.len() < limit {
+                    last
+                } else {
+                    store.last(FragmentFilter::ALL, 1).await?.pop().unwrap_or(last)
                 };
                 self.found = found.into();
                 break;

@@ -111,9 +111,10 @@ impl VideoStore {
     async fn list(&self, mut list: ListFragments, deadline: Instant) -> Result<Vec<FragmentRow>> {
         let mut fragments = Vec::new();
         while list.limit > 0 {
-            let wait = match fragments.is_empty() {
-                true => deadline.saturating_duration_since(Instant::now()),
-                false => Duration::ZERO,
+            let wait = if fragments.is_empty() {
+                deadline.saturating_duration_since(Instant::now())
+            } else {
+                Duration::ZERO
             };
             let page = self.execute(VideoOp::List(list), Some(wait)).await?;
             list.limit = list.limit.saturating_sub(page.fragments.len() as u64);

@@ -174,9 +174,10 @@ impl TierObjects {
         let mut start = self.pages.first().map_or(end, |(number, _)| number);
         while start < end {
             let middle = start.midpoint(end);
-            match self.page(middle).last().is_some_and(&is_before) {
-                true => start = middle + 1,
-                false => end = middle,
+            if self.page(middle).last().is_some_and(&is_before) {
+                start = middle + 1;
+            } else {
+                end = middle;
             }
         }
         let objects = (start..=self.head.last_page).flat_map(|number| self.page(number));
@@ -232,9 +233,10 @@ impl TierObjects {
             let count = page.objects.iter().take_while(|o| is_expired(o.extent)).count();
             self.len -= count;
             self.bytes -= page.objects[..count].iter().map(TierObject::bytes).sum::<u64>();
-            match count == page.objects.len() {
-                true => self.pages.remove(number),
-                false => self.pages.change(number, |page| drop(page.objects.drain(..count))),
+            if count == page.objects.len() {
+                self.pages.remove(number)
+            } else {
+                self.pages.change(number, |page| drop(page.objects.drain(..count)))
             }
         }
     }

@@ -99,9 +99,10 @@ impl RemoteRead {
             if block.is_before(from, since_ms) {
                 at += u64::from(entry.bytes);
             } else if chosen.is_empty() || count < self.limits.count && bytes < bytes_max {
-                count += match block.oldest_ms < since_ms {
-                    true => 1,
-                    false => block.end.saturating_sub(block.first.max(from)),
+                count += if block.oldest_ms < since_ms {
+                    1
+                } else {
+                    block.end.saturating_sub(block.first.max(from))
                 };
                 bytes += u64::from(entry.bytes);
                 chosen.push(entry);

@@ -43,10 +43,8 @@ pub(in crate::catalog) struct ClosingGroup {
 impl ClosingGroup {
     /// A group that has just been deleted.
     fn of(group: GroupRecord) -> ClosingGroup {
-        let members_min = match group.is_settled() {
-            true => group.replicas.len(),
-            false => group.members_min as usize,
-        };
+        let members_min =
+            if group.is_settled() { group.replicas.len() } else { group.members_min as usize };
         let harmless = members_min.saturating_sub(1) / 2;
         ClosingGroup {
             group_id: group.group_id,

@@ -104,9 +104,10 @@ impl CatalogCluster {
         if group.replicas == replicas {
             return Ok(CatalogAnswer::Done(CatalogDone {}));
         }
-        let members_min = match group.is_settled() {
-            true => replicas.len().min(group.replicas.len()),
-            false => replicas.len().min(group.members_min as usize),
+        let members_min = if group.is_settled() {
+            replicas.len().min(group.replicas.len())
+        } else {
+            replicas.len().min(group.members_min as usize)
         };
         let had = placement::sorted_ids(&group.replicas);
         let is_done = group.is_settled() && had == wanted;

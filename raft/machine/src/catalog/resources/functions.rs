@@ -67,8 +67,9 @@ fn named(beside: &ResourceKey, resource_type: ResourceType, name: &str) -> Resou
 }
 
 fn require(records: &ResourceRecords, key: &ResourceKey) -> Result<(), CatalogRejection> {
-    match records.contains_key(key) {
-        true => Ok(()),
-        false => Err(rejection(RejectionReason::NoSuchResource, &key.name)),
+    if records.contains_key(key) {
+        Ok(())
+    } else {
+        Err(rejection(RejectionReason::NoSuchResource, &key.name))
     }
 }

@@ -46,10 +46,8 @@ impl CatalogResources {
             return Err(rejection(RejectionReason::NoNodes, &key.name));
         }
         rules.check(records, &key, &command.complete)?;
-        let partitions = match rules.has_groups() {
-            true => command.partitions.clamp(1, MAX_PARTITIONS),
-            false => 0,
-        };
+        let partitions =
+            if rules.has_groups() { command.partitions.clamp(1, MAX_PARTITIONS) } else { 0 };
         let (replicas, candidates) = (command.replicas, &command.candidates);
         let mut stream = command.stream;
         if let Some(stream) = &mut stream {

@@ -117,9 +117,10 @@ impl CatalogResources {
         }
         self.change_attributes(cluster, now, &key, command.changes);
         let record = self.existing(&key)?;
-        Ok(CatalogAnswer::Resource(match command.is_partial {
-            true => without_shards(record),
-            false => record.clone(),
+        Ok(CatalogAnswer::Resource(if command.is_partial {
+            without_shards(record)
+        } else {
+            record.clone()
         }))
     }
 

@@ -232,16 +232,14 @@ fn join(
                 payload.approximate_bytes() > records::encoded_bytes(&summary)
             }
         };
-        match is_valid && (1..=BLOCK_RECORDS).contains(&summary.count) {
-            true => Ok((number, SealedBlock { summary, payload })),
-            false => Err(damaged("a block does not match its summary")),
+        if is_valid && (1..=BLOCK_RECORDS).contains(&summary.count) {
+            Ok((number, SealedBlock { summary, payload }))
+        } else {
+            Err(damaged("a block does not match its summary"))
         }
     });
     let blocks = blocks.collect::<Result<_, _>>()?;
-    match summaries.is_empty() {
-        true => Ok(blocks),
-        false => Err(damaged("a summary without a block")),
-    }
+    if summaries.is_empty() { Ok(blocks) } else { Err(damaged("a summary without a block")) }
 }
 
 /// Rejects records that are not in order of index and time.

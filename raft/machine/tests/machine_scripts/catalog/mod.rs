@@ -102,7 +102,10 @@ impl CatalogScript {
                 output += &format!(" members {:?}", group.members);
             }
             if !group.joined.is_empty() {
-                output += &format!(" founded on {:?} joined by {:?}", group.bootstrap_members, group.joined);
+                output += &format!(
+                    " founded on {:?} joined by {:?}",
+                    group.bootstrap_members, group.joined
+                );
             }
             if group.epoch > 0 {
                 output += &format!(" epoch {} from node {}", group.epoch, group.survivor);

@@ -301,9 +301,10 @@ impl SenderProgress {
         let mut bytes = 0;
         let first = self.pending_rows.iter().take_while(|update| {
             let fits = bytes < bytes_max;
-            bytes += match self.omissions.omits(update) {
-                true => OMITTED_BYTES,
-                false => approximate_bytes(update),
+            bytes += if self.omissions.omits(update) {
+                OMITTED_BYTES
+            } else {
+                approximate_bytes(update)
             };
             fits
         });

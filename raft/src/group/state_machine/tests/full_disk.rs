@@ -11,9 +11,10 @@ struct FillableStore(MemoryStore, AtomicBool, AtomicUsize);
 
 impl FillableStore {
     fn has_space(&self) -> Result<(), CheckpointError> {
-        match self.1.load(Ordering::Relaxed) {
-            true => Err(CheckpointError::Full("a test".to_owned())),
-            false => Ok(()),
+        if self.1.load(Ordering::Relaxed) {
+            Err(CheckpointError::Full("a test".to_owned()))
+        } else {
+            Ok(())
         }
     }
 }

@@ -58,10 +58,7 @@ fn puts(call: &RecordedCall) -> impl Iterator<Item = PutFact> + '_ {
     let records = batch.map_or(std::slice::from_ref(&call.input), Vec::as_slice);
     records.iter().enumerate().map(move |(number, record)| {
         let reply = call.outcome.done();
-        let result = reply.map(|reply| match is_batch {
-            true => &reply["Records"][number],
-            false => reply,
-        });
+        let result = reply.map(|reply| if is_batch { &reply["Records"][number] } else { reply });
         let place = result.and_then(|result| {
             Some(ObservedPosition {
                 shard: result["ShardId"].as_str()?.to_owned(),

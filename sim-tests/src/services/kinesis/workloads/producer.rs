@@ -69,13 +69,12 @@ impl Producer {
                 lost_replies: usize::from(self.rng.percent(self.description.lost_percent)),
                 ..CallStyle::SDK_DEFAULT
             };
-            let (operation, input) = match self.rng.percent(self.description.batch_percent) {
-                true => {
-                    let records = 0..self.rng.range(1..21);
-                    let records: Vec<Value> = records.map(|_| self.record()).collect();
-                    ("PutRecords", json!({"Records": records}))
-                }
-                false => ("PutRecord", self.record()),
+            let (operation, input) = if self.rng.percent(self.description.batch_percent) {
+                let records = 0..self.rng.range(1..21);
+                let records: Vec<Value> = records.map(|_| self.record()).collect();
+                ("PutRecords", json!({"Records": records}))
+            } else {
+                ("PutRecord", self.record())
             };
             stream.call_with(style, operation, input).await;
             pause(&mut self.rng, self.description.pause_ms).await;

@@ -115,11 +115,14 @@ impl SimStreamReader {
         for child in std::mem::take(&mut self.awaited) {
             let is_known = self.done.contains(&child.shard)
                 || self.reading.iter().any(|place| place.shard == child.shard);
-            match child.parents.iter().all(|parent| self.done.contains(parent)) {
-                // Each parent names it.
-                _ if is_known => {}
-                true => self.reading.push(ReaderPosition::first(&child.shard)),
-                false => self.awaited.push(child),
+            // Each parent names it.
+            if is_known {
+                continue;
+            }
+            if child.parents.iter().all(|parent| self.done.contains(parent)) {
+                self.reading.push(ReaderPosition::first(&child.shard));
+            } else {
+                self.awaited.push(child);
             }
         }
         Ok(may_have_more)
@@ -153,10 +156,7 @@ impl SimStreamReader {
             return Ok(ReaderStep::End(children.filter_map(WaitingShard::read).collect()));
         };
         place.iterator = Some(next).filter(|_| !self.rng.percent(FORGOTTEN_PERCENT));
-        Ok(match is_empty {
-            true => ReaderStep::Nothing,
-            false => ReaderStep::Something,
-        })
+        Ok(if is_empty { ReaderStep::Nothing } else { ReaderStep::Something })
     }
 
     /// An iterator for what comes next in a shard; none if nobody answers.

@@ -40,9 +40,10 @@ async fn run(
         let mut rng = context.rng.child(&name);
         let is_sent = rng.percent(SENT_PERCENT);
         let reader = SimStreamReader::new(stream.clone(), rng, &shards);
-        let reader = match is_sent {
-            true => reader.of_consumer(fan_out::register(&stream, &format!("c{number}")).await?),
-            false => reader,
+        let reader = if is_sent {
+            reader.of_consumer(fan_out::register(&stream, &format!("c{number}")).await?)
+        } else {
+            reader
         };
         reader.follow(until).await
     });

@@ -30,12 +30,13 @@ impl SimTopic {
             arn: String::new(),
             client: context.client.clone(),
         };
-        let input = match fifo {
-            true => json!({
+        let input = if fifo {
+            json!({
                 "Name": format!("{}.fifo", topic.label),
                 "Attributes": {"FifoTopic": "true"},
-            }),
-            false => json!({"Name": topic.label}),
+            })
+        } else {
+            json!({"Name": topic.label})
         };
         let input = context.with_key("sns", input);
         loop {

@@ -22,10 +22,7 @@ async fn run(context: WorkloadContext) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queue");
     let is_fifo = rng.percent(50);
     let end = if is_fifo { ".fifo" } else { "" };
-    let attributes = |which| match is_fifo {
-        true => fifo(&context, which),
-        false => json!({}),
-    };
+    let attributes = |which| if is_fifo { fifo(&context, which) } else { json!({}) };
     let (name, label) = (format!("{}-dead{end}", context.name), format!("{}{DEAD}", context.name));
     let dead = SimQueue::create(&context, &name, &label, attributes("dead letters")).await?;
     let mut attributes = attributes("it");

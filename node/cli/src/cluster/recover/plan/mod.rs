@@ -129,9 +129,10 @@ fn request(
     // The catalog may have forgotten an epoch that replicas are in.
     let latest = terms.map(epoch::of_term).fold(group.epoch, u64::max);
     let empty = judge(group, status) == RecoveryVerdict::NoReplicaLeft;
-    let survivor = match empty {
-        true => bootstrap_member(group, flags.survivor, status)?,
-        false => survivor(group, flags.survivor)?.node,
+    let survivor = if empty {
+        bootstrap_member(group, flags.survivor, status)?
+    } else {
+        survivor(group, flags.survivor)?.node
     };
     Ok(pb::UnsafeRecoverRequest {
         group: group.id,

@@ -109,9 +109,10 @@ impl<B: Body<Data = Bytes> + Unpin> Body for OutgoingBody<B> {
                 other => return Poll::Ready(other),
             }
         }
-        let piece = match self.rest.len() > PIECE_BYTES {
-            true => self.rest.split_to(PIECE_BYTES),
-            false => std::mem::take(&mut self.rest),
+        let piece = if self.rest.len() > PIECE_BYTES {
+            self.rest.split_to(PIECE_BYTES)
+        } else {
+            std::mem::take(&mut self.rest)
         };
         Poll::Ready(Some(Ok(Frame::data(self.unwritten.track(piece)))))
     }

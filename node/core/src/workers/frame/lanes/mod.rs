@@ -208,10 +208,8 @@ impl CallPermit<'_> {
     pub fn failed(self, reason: &str, retry_after: Duration) -> bool {
         let (mut state, now) = (self.lane.state.lock(), Instant::now());
         let backoff = Backoff::new(PAUSE_MIN, self.pause_max);
-        state.pause = match self.is_probe {
-            true => backoff.next(state.pause),
-            false => backoff.clamp(state.pause),
-        };
+        state.pause =
+            if self.is_probe { backoff.next(state.pause) } else { backoff.clamp(state.pause) };
         state.failures = state.failures.saturating_add(1);
         state.rate.hold(now, retry_after);
         state.outage = Some(TargetOutage {

@@ -67,9 +67,10 @@ pub(crate) fn no_majority_of(lost: &BTreeSet<NodeId>) -> Option<Verdict> {
 
 fn node_full(facts: &QueueFacts) -> Option<Verdict> {
     let full = nodes(&facts.full_nodes)?;
-    let (severity, effect) = match facts.is_throttled {
-        true => (Severity::Critical, "so sends are throttled"),
-        false => (Severity::Warning, "but a majority still has room"),
+    let (severity, effect) = if facts.is_throttled {
+        (Severity::Critical, "so sends are throttled")
+    } else {
+        (Severity::Warning, "but a majority still has room")
     };
     let summary = format!("Disk or memory is short on {full}, {effect}.");
     let advice = "Consume or purge the largest queues, or add disk, memory or nodes.";

@@ -136,11 +136,10 @@ pub(crate) fn updated(
 
 impl ApplicationLifecycle {
     fn require(&self, allowed: &[Status], verb: &str) -> Result<()> {
-        match allowed.contains(&self.status) {
-            true => Ok(()),
-            false => {
-                Err(in_use(format!("Application cannot be {verb} in '{}' state.", self.status())))
-            }
+        if allowed.contains(&self.status) {
+            Ok(())
+        } else {
+            Err(in_use(format!("Application cannot be {verb} in '{}' state.", self.status())))
         }
     }
 

@@ -167,12 +167,17 @@ impl JsonRowReader {
             HiveType::Date | HiveType::Timestamp | HiveType::Decimal { .. } => true,
             _ => self.is_openx || !is_string,
         };
-        let text: Cow<str> = match is_string {
-            _ if !fits => return None,
-            true if json.contains('\\') => parse::<Text>(json).ok()?.0,
-            true => json[1..json.len() - 1].into(),
-            false if json.starts_with(['[', '{']) => self.compact(json)?.into(),
-            false => json.into(),
+        if !fits {
+            return None;
+        }
+        let text: Cow<str> = if is_string && json.contains('\\') {
+            parse::<Text>(json).ok()?.0
+        } else if is_string {
+            json[1..json.len() - 1].into()
+        } else if json.starts_with(['[', '{']) {
+            self.compact(json)?.into()
+        } else {
+            json.into()
         };
         scalars::push(&text, column, &self.timestamps)
     }

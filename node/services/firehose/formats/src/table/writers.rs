@@ -112,9 +112,10 @@ fn parquet_options(options: ParquetOptions) -> ArrowWriterOptions {
             ColumnCodec::Gzip => Compression::GZIP(GzipLevel::default()),
             ColumnCodec::Snappy => Compression::SNAPPY,
         })
-        .set_writer_version(match options.version_2 {
-            true => WriterVersion::PARQUET_2_0,
-            false => WriterVersion::PARQUET_1_0,
+        .set_writer_version(if options.version_2 {
+            WriterVersion::PARQUET_2_0
+        } else {
+            WriterVersion::PARQUET_1_0
         })
         .set_data_page_size_limit(options.page_bytes)
         .set_dictionary_enabled(options.dictionary);
@@ -158,9 +159,12 @@ fn csv_line(
     fields: impl Iterator<Item = Option<String>>,
     output: &mut OutputBuffer,
 ) -> io::Result<()> {
-    let quote = |text: String| match text.is_empty() || text.contains([',', '"', '\r', '\n']) {
-        true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text,
+    let quote = |text: String| {
+        if text.is_empty() || text.contains([',', '"', '\r', '\n']) {
+            format!("\"{}\"", text.replace('"', "\"\""))
+        } else {
+            text
+        }
     };
     let fields: Vec<_> = fields.map(|field| field.map(quote).unwrap_or_default()).collect();
     let line = fields.join(",");

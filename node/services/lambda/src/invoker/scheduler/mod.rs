@@ -160,10 +160,11 @@ impl<T: Clone> InvocationScheduler<T> {
         let (attempts, absent): (BTreeMap<_, _>, _) =
             given.into_iter().partition(|(id, _)| running.contains(id));
         for (id, number) in absent {
-            match arrived.contains(&id) {
-                true => drop(self.jobs.remove(&number)),
+            if arrived.contains(&id) {
+                drop(self.jobs.remove(&number))
+            } else {
                 // The answer to the last poll was lost.
-                false => self.enqueue(number),
+                self.enqueue(number)
             }
         }
         reported.retain(|id| running.contains(id));

@@ -343,14 +343,15 @@ impl<'a> Poller<'a> {
             Some(adopted) => Either::Left(task.follow(adopted)),
             None => Either::Right(task.invoke(self.invocation(batch.event, &batch.items, &claim))),
         };
-        let outcome = match self.mapping.is_fifo() {
-            false => lease.during(invoking).await,
+        let outcome = if self.mapping.is_fifo() {
             // The call is cancelled, or it could run beside later messages of its groups.
-            true => tokio::select! {
+            tokio::select! {
                 biased;
                 outcome = invoking => outcome,
                 () = lease.until_lost() => InvokeOutcome::Lost("the visibility timeout ended".to_owned()),
-            },
+            }
+        } else {
+            lease.during(invoking).await
         };
         let succeeded = match &outcome {
             InvokeOutcome::Succeeded(ran) => self.succeeded(batch.items, &ran.payload),

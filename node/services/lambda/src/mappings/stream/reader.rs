@@ -107,9 +107,10 @@ impl Reader<'_> {
                     self.pause = Duration::ZERO;
                 }
                 self.store(&mut stored, &round).await?;
-                match pauses {
-                    true => self.wait_to_retry(&round).await?,
-                    false => self.pause = Duration::ZERO,
+                if pauses {
+                    self.wait_to_retry(&round).await?
+                } else {
+                    self.pause = Duration::ZERO;
                 }
             }
             self.store(&mut stored, &round).await?;

@@ -55,9 +55,10 @@ pub(super) fn authorize(
     let target = Arn::parse(source_arn).and_then(|arn| node_streams::target(&backend.catalog, arn));
     let target = target.ok_or_else(|| not_found(source_arn))?;
     let session = role.session(backend).map_err(|error| error.to_string())?;
-    let actions: &[&str] = match source_arn.contains("/consumer/") {
-        true => &["kinesis:SubscribeToShard"],
-        false => &["kinesis:GetRecords", "kinesis:GetShardIterator"],
+    let actions: &[&str] = if source_arn.contains("/consumer/") {
+        &["kinesis:SubscribeToShard"]
+    } else {
+        &["kinesis:GetRecords", "kinesis:GetShardIterator"]
     };
     for action in actions {
         if backend.access.check(&session, action, &target, &ConditionKeys::default()).is_err() {

@@ -72,10 +72,7 @@ impl SubscriberNotice<'_> {
             }
             _ => self.confirmation(&self.subscribe_url()).email(),
         };
-        let text = match is_json {
-            true => self.body(signing).await?,
-            false => email.text.into(),
-        };
+        let text = if is_json { self.body(signing).await? } else { email.text.into() };
         Ok((email.subject, text))
     }
 

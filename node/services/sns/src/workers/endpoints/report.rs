@@ -49,14 +49,18 @@ impl EndpointWorker {
         if is_confirmation(ended.fields) {
             return;
         }
-        self.count(ended, |totals| match ended.is_success {
-            true => totals.delivered += 1,
-            false => totals.failed += 1,
+        self.count(ended, |totals| {
+            if ended.is_success {
+                totals.delivered += 1;
+            } else {
+                totals.failed += 1;
+            }
         });
         let (counts, subscription) = (&self.topics.subscriptions, &ended.fields.subscription);
-        match ended.is_success {
-            true => counts.delivered(subscription, 1),
-            false => counts.failed(subscription, 1, ended.response),
+        if ended.is_success {
+            counts.delivered(subscription, 1)
+        } else {
+            counts.failed(subscription, 1, ended.response)
         }
     }
 

@@ -21,9 +21,10 @@ pub(super) fn attempts_during(outage: &TargetOutage, policy: &RetryPolicy, age: 
     let Some(age_at_failure) = age.checked_sub(outage.last.elapsed()) else {
         return 0;
     };
-    let span = match age < AGE_MAX {
-        true => age_at_failure.min(outage.last.duration_since(outage.first)),
-        false => age_at_failure,
+    let span = if age < AGE_MAX {
+        age_at_failure.min(outage.last.duration_since(outage.first))
+    } else {
+        age_at_failure
     };
     policy.attempts_within(span)
 }

@@ -137,10 +137,7 @@ fn subscribed(
     let attributes = &view.record.attributes;
     let policy = EffectivePolicy::of_attributes(attributes, &found.attributes);
     let is_http = matches!(protocol, DeliveryProtocol::Http | DeliveryProtocol::Https);
-    let retries = match is_http {
-        true => policy.healthy_retry_policy,
-        false => RetryPolicy::of(protocol),
-    };
+    let retries = if is_http { policy.healthy_retry_policy } else { RetryPolicy::of(protocol) };
     let throttle = policy.throttle_policy.filter(|_| is_http);
     let content_type = policy.request_policy.header_content_type;
     Some(DeliveryTarget {

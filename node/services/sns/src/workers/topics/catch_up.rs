@@ -38,10 +38,7 @@ impl Worker for CatchUpWorker {
     }
 
     fn check(&self, group: &Group) -> WorkNeed {
-        match behind(group).is_empty() {
-            true => WorkNeed::Nothing,
-            false => WorkNeed::Turn,
-        }
+        if behind(group).is_empty() { WorkNeed::Nothing } else { WorkNeed::Turn }
     }
 
     async fn work(&self, turn: &WorkerTurn) -> Option<Duration> {

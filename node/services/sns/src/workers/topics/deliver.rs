@@ -184,18 +184,18 @@ impl TopicDelivery {
         let mut shares: BTreeMap<usize, Vec<IncomingMessage>> = BTreeMap::new();
         let was_deleted = |group| self.internal.catalog.read(|c| c.was_deleted(group));
         for mut message in messages {
-            let share = match queue.settings.fifo {
-                true if planted(PlantedBug::PublishedScattered) => {
-                    queue.share(&message.deduplication_id)
-                }
-                true => queue.share(&message.group),
-                false => spread::partition_index(
+            let share = if queue.settings.fifo && planted(PlantedBug::PublishedScattered) {
+                queue.share(&message.deduplication_id)
+            } else if queue.settings.fifo {
+                queue.share(&message.group)
+            } else {
+                spread::partition_index(
                     spreads,
                     message.number,
                     &queue.record.partitions,
                     was_deleted,
                 )
-                .ok_or(RouteError::Unavailable(GroupId::CATALOG))?,
+                .ok_or(RouteError::Unavailable(GroupId::CATALOG))?
             };
             message.delay_ms = queue.settings.delay_ms;
             shares.entry(share).or_default().push(message);

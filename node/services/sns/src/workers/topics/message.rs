@@ -112,9 +112,10 @@ impl OutgoingTopicMessage {
             (body, self.origin.encode_to_vec().into())
         };
         // On AWS, a FIFO topic's message loses both ids in a standard queue.
-        let (group, deduplication_id) = match topic.fifo && !queue.view.settings.fifo {
-            true => Default::default(),
-            false => (self.message.group.clone(), self.message.deduplication_id.clone()),
+        let (group, deduplication_id) = if topic.fifo && !queue.view.settings.fifo {
+            Default::default()
+        } else {
+            (self.message.group.clone(), self.message.deduplication_id.clone())
         };
         IncomingMessage {
             number: self.sequence,

@@ -26,9 +26,10 @@ impl SendingTopic {
 
     /// Maximum messages per read for these subscribers.
     pub(super) fn messages_max(&self, found: &AudienceSnapshot) -> usize {
-        match self.signature.is_some() && found.may_have_envelopes() {
-            true => SIGNED_MAX,
-            false => MESSAGES_MAX,
+        if self.signature.is_some() && found.may_have_envelopes() {
+            SIGNED_MAX
+        } else {
+            MESSAGES_MAX
         }
     }
 }

@@ -108,9 +108,10 @@ impl Job {
             CopySource::parse(self.header("x-amz-copy-source").unwrap_or_default())?;
         let source =
             OpenObjectFile::open(&self.path_of(&bucket, &key))?.ok_or_else(errors::no_such_key)?;
-        match self.is_modified(&source.meta, "x-amz-copy-source-")? {
-            true => Ok(source),
-            false => Err(errors::precondition_failed().into()),
+        if self.is_modified(&source.meta, "x-amz-copy-source-")? {
+            Ok(source)
+        } else {
+            Err(errors::precondition_failed().into())
         }
     }
 

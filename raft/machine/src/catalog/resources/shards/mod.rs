@@ -57,9 +57,10 @@ impl CatalogCluster {
     ) -> Result<(), CatalogRejection> {
         let is_sorted = stream.shards.is_sorted_by(|a, b| a.number < b.number);
         let fits = stream.shards.len() <= StreamRecord::SHARDS_MAX;
-        match fits && (is_sorted || !has_shard_rows(key)) {
-            true => Ok(()),
-            false => Err(rejection(RejectionReason::BadPlacement, &key.name)),
+        if fits && (is_sorted || !has_shard_rows(key)) {
+            Ok(())
+        } else {
+            Err(rejection(RejectionReason::BadPlacement, &key.name))
         }
     }
 }

@@ -202,10 +202,10 @@ impl ShardRound {
 
     /// When the round starts even if no more records come.
     pub(super) fn due_ms(&self) -> Option<u64> {
-        let window = self.end.window.as_ref().map(|window| match window.is_too_large() {
-            true => 0,
-            false => window.end_ms + WINDOW_GRACE_MS,
-        });
+        let window =
+            self.end.window.as_ref().map(|window| {
+                if window.is_too_large() { 0 } else { window.end_ms + WINDOW_GRACE_MS }
+            });
         let batch = self.oldest().map(|oldest| oldest.arrived_ms + self.rules.batching_ms);
         window.into_iter().chain(batch).min()
     }

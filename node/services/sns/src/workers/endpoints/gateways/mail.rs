@@ -42,9 +42,10 @@ impl SmtpGateway {
                 "accepted by the mail server".to_owned(),
             ),
             Err(error) => {
-                let outcome = match error.is_permanent() {
-                    true => DeliveryOutcome::Rejected,
-                    false => DeliveryOutcome::Retry,
+                let outcome = if error.is_permanent() {
+                    DeliveryOutcome::Rejected
+                } else {
+                    DeliveryOutcome::Retry
                 };
                 GatewayOutcome::new(outcome, error.to_string())
             }
