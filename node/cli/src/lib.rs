@@ -91,33 +91,33 @@ pub enum ClientCommand {
     /// Show how messages flow between resources. Exits with 8 if it finds trouble.
     Map(access::SharedAccessFlags),
     /// Manage queues, look at their messages, find out why they are stuck, and redrive.
-    Queue(Box<access::AccessFlags<queue::QueueSubcommand>>),
+    Queue(Box<access::AccessCommandFlags<queue::QueueSubcommand>>),
     /// Manage topics, publish messages, subscribe, and test filters.
-    Topic(access::AccessFlags<topic::TopicSubcommand>),
+    Topic(access::AccessCommandFlags<topic::TopicSubcommand>),
     /// Manage streams, and put and read records.
-    Stream(access::AccessFlags<stream::StreamSubcommand>),
+    Stream(access::AccessCommandFlags<stream::StreamSubcommand>),
     /// Manage video streams, record cameras, save clips and play.
-    Video(access::AccessFlags<video::VideoSubcommand>),
+    Video(access::AccessCommandFlags<video::VideoSubcommand>),
     /// Manage S3 buckets.
-    Bucket(access::AccessFlags<bucket::BucketCommand>),
+    Bucket(access::AccessCommandFlags<bucket::BucketCommand>),
     /// Manage DynamoDB tables.
-    Table(access::AccessFlags<table::TableSubcommand>),
+    Table(access::AccessCommandFlags<table::TableSubcommand>),
     /// Manage delivery streams, and put records.
-    Firehose(access::AccessFlags<firehose::FirehoseCommand>),
+    Firehose(access::AccessCommandFlags<firehose::FirehoseCommand>),
     /// Manage applications that process streams on Apache Flink.
-    Analytics(access::AccessFlags<analytics::AnalyticsCommand>),
+    Analytics(access::AccessCommandFlags<analytics::AnalyticsCommand>),
     /// Show the user or role that your credentials belong to.
     Whoami(access::SharedAccessFlags),
     /// Manage Auto Scaling groups.
-    Scaling(access::AccessFlags<scaling::ScalingCommand>),
+    Scaling(access::AccessCommandFlags<scaling::ScalingCommand>),
     /// Create and list accounts. Needs the cluster's root credentials.
-    Account(access::AccessFlags<access::AccountCommand>),
+    Account(access::AccessCommandFlags<access::AccountCommand>),
     /// Find out why a call is allowed or denied.
-    Policy(access::AccessFlags<access::PolicyCommand>),
+    Policy(access::AccessCommandFlags<access::PolicyCommand>),
     /// Manage KMS keys.
-    Key(access::AccessFlags<key::KeyCommand>),
+    Key(access::AccessCommandFlags<key::KeyCommand>),
     /// Manage CloudWatch alarms.
-    Alarm(access::AccessFlags<alarm::AlarmCommand>),
+    Alarm(access::AccessCommandFlags<alarm::AlarmCommand>),
     /// Run an Auto Scaling group's workers as processes on this machine.
     ///
     /// Several machines can share a group. Each worker gets MILLRACE_INSTANCE_ID and

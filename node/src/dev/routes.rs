@@ -59,11 +59,11 @@ pub(super) struct DevRoutes {
     pub(super) orders: mpsc::Sender<DevRequest>,
     /// The counts of the shop, with `--demo`.
     pub(super) ledger: Option<Arc<Mutex<OrderLedger>>>,
-    pub(super) state: Mutex<DevState>,
+    pub(super) state: Mutex<RouteState>,
 }
 
 #[derive(Default)]
-pub(super) struct DevState {
+pub(super) struct RouteState {
     /// The running nodes, by index.
     pub(super) nodes: BTreeMap<u16, NodeHandle>,
     /// Whether all nodes have been ready, and the init file is applied.
@@ -72,7 +72,7 @@ pub(super) struct DevState {
     pub(super) errors: VecDeque<FailedCall>,
 }
 
-impl DevState {
+impl RouteState {
     /// Why the cluster cannot serve.
     fn problem(&self) -> Option<&'static str> {
         match (self.is_initialized, self.nodes.len() > usize::from(NODES / 2)) {

@@ -19,7 +19,7 @@ macro_rules! structures {
 
         #[cfg(test)]
         impl $crate::typescript::TypeScript for $name {
-            fn expression(declarations: &mut $crate::typescript::Declarations) -> String {
+            fn expression(declarations: &mut $crate::typescript::TypeDeclarations) -> String {
                 use $crate::typescript;
                 let members = [$(typescript::member(
                     &[$(stringify!($doc)),*],
@@ -51,7 +51,7 @@ macro_rules! enumerations {
 
         #[cfg(test)]
         impl $crate::typescript::TypeScript for $name {
-            fn expression(declarations: &mut $crate::typescript::Declarations) -> String {
+            fn expression(declarations: &mut $crate::typescript::TypeDeclarations) -> String {
                 let (name, values) = (stringify!($name), [Self::$first, $(Self::$other),*]);
                 let text = $crate::typescript::union(&[$(stringify!($doc)),*], name, &values);
                 declarations.insert(name, text);
@@ -69,7 +69,7 @@ macro_rules! calls {
         }
 
         #[cfg(test)]
-        fn signatures(declarations: &mut typescript::Declarations) -> Vec<String> {
+        fn signatures(declarations: &mut typescript::TypeDeclarations) -> Vec<String> {
             use typescript::TypeScript;
             vec![$({
                 let input = <$input>::expression(declarations);

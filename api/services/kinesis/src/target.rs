@@ -51,7 +51,7 @@ macro_rules! with_target {
         }
 
         impl<R: AddressedRequest<Target = $target>> FromRequest for $name<R> {
-            type ValidatedRequest = R;
+            type Request = R;
 
             fn parse(request: R, caller: &Caller) -> Result<Self, ApiError> {
                 let $field = request.resolve(caller)?;

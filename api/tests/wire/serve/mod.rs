@@ -15,7 +15,7 @@ use api::sqs::queue_url::{QueueRef, queue_url};
 use api::sqs::receipt::ReceiptHandle;
 use api::sqs::sequence_number::SequenceNumber;
 use api::sqs::tags::{TAGS_MAX, Tags};
-use api::sqs::{self, DeliveredMessage, EmptyOutput, MoveTaskEntry, OnQueue, dead_letters, errors};
+use api::sqs::{self, ReceivedMessage, EmptyOutput, MoveTaskEntry, OnQueue, dead_letters, errors};
 use api::sts::{self, GetCallerIdentityInput, GetCallerIdentityOutput};
 use api::types::{AccountId, MessageId};
 use bytes::Bytes;
@@ -443,14 +443,14 @@ fn sequence(queue: &QueueRef) -> Option<SequenceNumber> {
     queue.name.is_fifo().then_some(SequenceNumber(41))
 }
 
-fn delivered(queue: &QueueRef) -> DeliveredMessage {
+fn delivered(queue: &QueueRef) -> ReceivedMessage {
     let attribute = |name: &str, data_type: &str, value: &'static [u8]| MessageAttribute {
         name: name.to_owned(),
         data_type: data_type.to_owned(),
         value: Bytes::from_static(value),
     };
     let fifo = queue.name.is_fifo();
-    DeliveredMessage {
+    ReceivedMessage {
         receipt: ReceiptHandle { group: 7, sequence: 41, delivery: 2 },
         message_id: MESSAGE_ID,
         body: Bytes::from_static("<one> & \"two\"\r\n\té".as_bytes()),

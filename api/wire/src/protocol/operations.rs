@@ -48,7 +48,7 @@ macro_rules! operations {
             }
         }
 
-        impl $crate::protocol::Operation for Operation {
+        impl $crate::protocol::ServiceOperation for Operation {
             const PROTOCOLS: &'static [$crate::protocol::Codec] = crate::SERVICE.protocols;
 
             #[inline]

@@ -18,7 +18,7 @@ pub use policy::PolicyCommand;
 
 /// Flags of a command with subcommands.
 #[derive(Args, Debug)]
-pub struct AccessFlags<C: Subcommand> {
+pub struct AccessCommandFlags<C: Subcommand> {
     /// The endpoint and the output format.
     #[command(flatten)]
     pub shared: SharedAccessFlags,

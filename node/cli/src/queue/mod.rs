@@ -107,7 +107,7 @@ impl QueueSubcommand {
             QueueSubcommand::Receive(receive) => receive.run(client, shared).await,
             QueueSubcommand::Peek { queue, summary, viewer, selector } => {
                 let arn = client.resolve("sqs", queue).await?;
-                if summary {
+                if *summary {
                     inspect::summarize(client, shared, arn).await
                 } else {
                     viewer.run(client, shared, selector.of(arn)).await

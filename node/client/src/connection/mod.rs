@@ -14,7 +14,7 @@ use raft::env::{Backoff, Env};
 use serde_json::Value;
 use tokio::time::Instant;
 
-use self::signer::RequestSigner;
+use self::signer::ClientSigner;
 use crate::api::{ClientProtocol, ServiceApi};
 use crate::exit::ExitKind;
 use crate::progress::ProgressDisplay;
@@ -42,7 +42,7 @@ const RETRY_WINDOW: Duration = Duration::from_secs(45);
 pub struct ApiConnection {
     http: http_client::HttpConnection,
     host: String,
-    signer: RequestSigner,
+    signer: ClientSigner,
     /// Where to reconnect, if calls are retried.
     retry: Option<(ApiTarget, Env)>,
 }

@@ -10,7 +10,7 @@ use raft::env::Clock;
 /// If a request has this header, its value is signed in place of the body's hash.
 pub(super) const PAYLOAD_HEADER: &str = "x-amz-content-sha256";
 
-pub(super) struct RequestSigner {
+pub(super) struct ClientSigner {
     pub(super) credentials: RequestSigner,
     pub(super) region: String,
     pub(super) clock: Arc<dyn Clock>,
@@ -18,7 +18,7 @@ pub(super) struct RequestSigner {
     pub(super) repeated: Option<(Bytes, String)>,
 }
 
-impl RequestSigner {
+impl ClientSigner {
     /// Adds the headers of a signature over the body and all other headers, `host` among them.
     pub(super) fn sign(
         &mut self,

@@ -13,7 +13,7 @@ use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 
 use super::profile::AwsProfile;
-use super::signer::RequestSigner;
+use super::signer::ClientSigner;
 use super::{ApiConnection, with_timeout};
 use crate::exit::ExitKind;
 
@@ -98,12 +98,12 @@ impl ApiTarget {
     pub(super) async fn dial(
         &self,
         env: &Env,
-    ) -> anyhow::Result<(Box<dyn NetStream>, String, RequestSigner)> {
+    ) -> anyhow::Result<(Box<dyn NetStream>, String, ClientSigner)> {
         let (profile, endpoint) = (self.load_profile().await?, self.url().await?);
         let region = self.region.clone().or_else(|| profile.region());
         let stream = self.open(env, &endpoint).await?;
         let authority = endpoint.authority().context("the endpoint has no host")?;
-        let signer = RequestSigner {
+        let signer = ClientSigner {
             credentials: profile.credentials(),
             region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),
             clock: env.clock.clone(),

@@ -23,7 +23,7 @@ use crate::cluster::readiness::StartupTask;
 use crate::cluster::recorder::ClusterEventRecorder;
 use crate::cluster::{foreign_cluster, membership, notices, quorum, states};
 use crate::placement;
-use crate::placement::moves::{self, MoveTask};
+use crate::placement::moves::{self, ReplicaMover};
 use crate::placement::planner::{self, Planner, PlannerPolicy};
 use crate::workers::parking::ParkingWorker;
 use crate::workers::verify::VerifyWorker;
@@ -151,7 +151,7 @@ impl JoinedNode {
                 Ok(())
             });
         }
-        let moves = MoveTask {
+        let moves = ReplicaMover {
             journal: core.live.journal.clone(),
             catalog: self.catalog.clone(),
             groups: core.groups.clone(),

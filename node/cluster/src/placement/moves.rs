@@ -42,7 +42,7 @@ const STEP_MAX: Duration = Duration::from_secs(10);
 pub(crate) const LAG_MAX: u64 = 1_000;
 
 /// Dependencies of the task that carries out moves.
-pub(crate) struct MoveTask {
+pub(crate) struct ReplicaMover {
     /// This node's event journal.
     pub(crate) journal: Journal,
     /// Provides the target placement.
@@ -76,7 +76,7 @@ enum Step {
 ///
 /// # Errors
 /// If a step panics.
-pub(crate) async fn run(moves: MoveTask, stop: CancellationToken) -> anyhow::Result<()> {
+pub(crate) async fn run(moves: ReplicaMover, stop: CancellationToken) -> anyhow::Result<()> {
     let moves = Arc::new(moves);
     let mut interval = moves.groups.cadence().every(INTERVAL);
     let wakes_on = |wake| matches!(wake, WorkerWake::NewLeader | WorkerWake::Placement(_));
@@ -117,7 +117,7 @@ pub(crate) async fn run(moves: MoveTask, stop: CancellationToken) -> anyhow::Res
     }
 }
 
-impl MoveTask {
+impl ReplicaMover {
     /// Finds the watched groups led here that need a membership change or another leader. Only
     /// those, and groups whose leader is unknown, stay in `watched`.
     fn classify(&self, watched: &mut BTreeSet<GroupId>) -> (Vec<Unsettled>, Vec<MisplacedLeader>) {

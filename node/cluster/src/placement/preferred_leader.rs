@@ -10,7 +10,7 @@ use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 
 use super::leader_transfer;
-use super::moves::{MisplacedLeader, MoveTask};
+use super::moves::{MisplacedLeader, ReplicaMover};
 
 /// A node must be connected for this long before it gets its leaderships back.
 const STABLE: Duration = Duration::from_secs(5);
@@ -21,7 +21,7 @@ const TRANSFER_COOLDOWN: Duration = Duration::from_secs(15);
 /// A coordinator of functions notes a use every second while it has invocations.
 const COORDINATOR_IDLE: Duration = Duration::from_secs(3);
 
-impl MoveTask {
+impl ReplicaMover {
     /// Transfers some groups to their preferred leaders, if those are stable and up to date.
     pub(super) async fn transfer_to_preferred(
         &self,

@@ -17,8 +17,8 @@ pub(crate) async fn answer(
 ) -> Option<ServiceMessage> {
     macro_rules! questions {
         ($($type:ty,)*) => {
-            $(if asked.head == <$type>::NAME {
-                return answer_as::<$type>(admin, asked).await;
+            $(if request.head == <$type>::NAME {
+                return answer_as::<$type>(admin, request).await;
             })*
         };
     }

@@ -27,7 +27,7 @@ pub(crate) async fn topic(
 pub(crate) async fn stream(
     request: &ServiceRequest<'_>,
     arn: &str,
-) -> Found<node_streams::StreamView> {
+) -> Found<node_streams::ParsedStream> {
     find(request, arn, "stream").await
 }
 

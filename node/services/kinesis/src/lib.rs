@@ -15,7 +15,7 @@ use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
-use node_streams::{StreamReader, StreamView, StreamViewExt};
+use node_streams::{StreamReader, ParsedStream, StreamViewExt};
 use raft::command::catalog::{QuotaExceeded, QuotaKind, ResourceKey, StreamRecord};
 use raft::command::shard::{ShardCommand, ShardOp};
 use raft::machine::Machine;
@@ -30,14 +30,14 @@ mod workers;
 
 use config::KinesisConfig;
 pub use metrics::METRICS;
-use metrics::StreamTotals;
+use metrics::KinesisTotals;
 use workers::resharding::ReshardingWorker;
 use workers::shard_scaling::ShardScaling;
 
 /// The Kinesis service.
 pub struct KinesisService {
     config: KinesisConfig,
-    streams: Arc<StreamTotals>,
+    streams: Arc<KinesisTotals>,
     read_ahead: read_ahead::ReadAhead,
 }
 
@@ -92,7 +92,7 @@ impl Service for KinesisService {
         machine: &Machine,
     ) -> Option<Bytes> {
         let known = machine.as_shard()?.config_version();
-        let view = catalog.local_resource::<StreamView>(key)?;
+        let view = catalog.local_resource::<ParsedStream>(key)?;
         let configure = || ShardOp::Configure(view.configure(self.config.limits_shards));
         (view.record.version > known).then(|| ShardCommand::encoded(configure()))
     }

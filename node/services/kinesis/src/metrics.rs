@@ -106,9 +106,9 @@ type Shards = BTreeMap<u32, ShardTotals>;
 
 /// The counters of all streams that this node has served.
 #[derive(Default)]
-pub(crate) struct StreamTotals(Mutex<BTreeMap<ResourceKey, Shards>>);
+pub(crate) struct KinesisTotals(Mutex<BTreeMap<ResourceKey, Shards>>);
 
-impl StreamTotals {
+impl KinesisTotals {
     /// Updates a shard's counters.
     pub(crate) fn count(
         &self,
@@ -217,7 +217,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn shards_have_lines_while_they_exist() {
-        let streams = StreamTotals::default();
+        let streams = KinesisTotals::default();
         for shard in [0, 1, 2] {
             streams.count(Some(&key("clicks")), shard, |totals| totals.records_in += 3);
         }

@@ -36,7 +36,7 @@ use crate::invoker::{
 use crate::lineage;
 use crate::meters::LAMBDA;
 use crate::polling::{
-    self, AFTER_ERROR, CONCURRENCY_MAX, CapacitySignal, LONG_POLL, QueueConsumer, UNAVAILABLE,
+    self, AFTER_ERROR, CONCURRENCY_MAX, CapacitySignal, LONG_POLL, PolledQueue, UNAVAILABLE,
     VisibilityLease, execute, has_message,
 };
 use crate::task::LambdaTask;
@@ -128,7 +128,7 @@ struct Ending {
     result: Option<FunctionResult>,
 }
 
-impl<'a> QueueConsumer for Poller<'a> {
+impl<'a> PolledQueue for Poller<'a> {
     type Batch = Taken<'a>;
 
     fn concurrency_max(&self) -> u32 {

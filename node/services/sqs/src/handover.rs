@@ -4,23 +4,23 @@
 
 use std::sync::Arc;
 
-use api_sqs::{AttributeSelection, DeliveredMessage, ReceiveMessageOutput};
+use api_sqs::{AttributeSelection, ReceivedMessage, ReceiveMessageOutput};
 use parking_lot::Mutex;
 
 /// An extension of an internal `ReceiveMessage`. The call's own reply then has no messages.
 #[derive(Clone, Default)]
 pub struct ReceiveHandover(Arc<Mutex<Option<Received>>>);
 
-type Received = (Vec<DeliveredMessage>, AttributeSelection);
+type Received = (Vec<ReceivedMessage>, AttributeSelection);
 
 impl ReceiveHandover {
-    pub(crate) fn put(&self, messages: Vec<DeliveredMessage>, selection: AttributeSelection) {
+    pub(crate) fn put(&self, messages: Vec<ReceivedMessage>, selection: AttributeSelection) {
         *self.0.lock() = Some((messages, selection));
     }
 
     /// The size of the messages' bodies and attribute values.
     pub fn bytes(&self) -> usize {
-        let size = |message: &DeliveredMessage| {
+        let size = |message: &ReceivedMessage| {
             let values = message.attributes.iter().map(|attribute| attribute.value.len());
             message.body.len() + values.sum::<usize>()
         };

@@ -11,7 +11,7 @@ use raft::command::shard::ConfigureShard;
 use raft::types::{GroupId, Millis};
 
 /// A stream's attributes in typed form, and an index from hash keys to shards.
-pub struct StreamView {
+pub struct ParsedStream {
     /// The stream's settings.
     pub settings: StreamSettings,
     /// The KMS key for new records.
@@ -26,12 +26,12 @@ pub struct StreamView {
 }
 
 /// A stream's record, partitions and parsed attributes.
-pub type StreamView = ResourceView<StreamView>;
+pub type StreamView = ResourceView<ParsedStream>;
 
-impl ParsedResource for StreamView {
+impl ParsedResource for ParsedStream {
     const TYPE: ResourceType = ResourceType::Stream;
 
-    fn parse(record: &ResourceRecord) -> StreamView {
+    fn parse(record: &ResourceRecord) -> ParsedStream {
         let (mut by_last_key, mut by_closed_ms) = (Vec::new(), Vec::new());
         let shards = record.stream.iter().flat_map(|stream| &stream.shards);
         // Intermediate shards have no group.
@@ -48,7 +48,7 @@ impl ParsedResource for StreamView {
         by_closed_ms.sort_unstable();
         let settings = StreamSettings::of(&record.attributes);
         let key_id = settings.key_id.as_ref().zip(record.key.as_ref());
-        StreamView {
+        ParsedStream {
             encryption: key_id.map(|(key_id, stream)| encryption(stream, key_id)),
             settings,
             by_last_key,

@@ -97,9 +97,9 @@ impl AgeIndex {
         states.change(state, -1);
         if states.total() == 0 {
             if at.is_late {
-                drop(self.late_blocks.remove(&(at.sent.0 / LATE_BLOCK_MS)))
+                self.late_blocks.remove(&(at.sent.0 / LATE_BLOCK_MS));
             } else {
-                drop(self.blocks.remove(&(at.sequence / BLOCK)))
+                self.blocks.remove(&(at.sequence / BLOCK));
             }
         }
         if at.is_late {

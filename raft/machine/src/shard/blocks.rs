@@ -122,7 +122,7 @@ impl SealedBlocks {
     pub(super) fn release(&mut self, stored: Vec<(u64, StoredPayload)>) {
         for (number, stored) in stored {
             if number >= self.tail && self.ring.get(number).is_some() {
-                drop(self.stored.insert(number, stored))
+                self.stored.insert(number, stored);
             } else {
                 self.evict(number, stored)
             }

@@ -66,7 +66,7 @@ fn copy(from: &Path) -> tempfile::TempDir {
             if entry.file_type().unwrap().is_dir() {
                 into(&entry.path(), &to)
             } else {
-                drop(std::fs::copy(entry.path(), to).unwrap())
+                std::fs::copy(entry.path(), to).unwrap();
             }
         }
     }

@@ -10,7 +10,7 @@ use raft_types::{GroupId, LogIndex};
 use raft_wal::{EntryRun, Wal};
 
 use crate::disk::TestDisk;
-use crate::random::Random;
+use crate::random::SplitMix64;
 use crate::support::{open, vote};
 
 const GROUPS: u64 = 4;
@@ -39,7 +39,7 @@ fn state(wal: &Wal) -> Models {
 }
 
 /// One random operation, on the log and on the model.
-async fn step(random: &mut Random, wal: &Wal, models: &mut Models) {
+async fn step(random: &mut SplitMix64, wal: &Wal, models: &mut Models) {
     let group = random.below(GROUPS);
     let log = wal.group(GroupId(group));
     let model = models.entry(group).or_default();
@@ -89,7 +89,7 @@ async fn step(random: &mut Random, wal: &Wal, models: &mut Models) {
 #[tokio::test]
 async fn the_log_is_what_was_written_to_it() {
     for seed in [1, 2, 3, 42, 4711] {
-        let mut random = Random(seed);
+        let mut random = SplitMix64(seed);
         let dir = tempfile::tempdir().unwrap();
         let mut models: Models = (0..GROUPS).map(|group| (group, Model::default())).collect();
         for _ in 0..6 {
@@ -108,7 +108,7 @@ async fn the_log_is_what_was_written_to_it() {
 #[tokio::test]
 async fn a_crash_leaves_a_prefix_that_holds_all_that_was_acknowledged() {
     for seed in [5, 6, 7] {
-        let mut random = Random(seed);
+        let mut random = SplitMix64(seed);
         let dir = tempfile::tempdir().unwrap();
         let disk = TestDisk::default();
         let wal = disk.open_wal(dir.path());

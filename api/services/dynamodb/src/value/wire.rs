@@ -15,7 +15,7 @@ use crate::errors::{invalid, invalid_parameters};
 /// An unchecked attribute value. It is a sixth the size of its [`AttributeValueMembers`], so that long lists fit
 /// the budget of a request.
 #[derive(Clone, Debug, Deserialize)]
-#[serde(from = "Members")]
+#[serde(from = "AttributeValueMembers")]
 pub(crate) enum UncheckedAttributeValue {
     Text(String),
     Number(String),

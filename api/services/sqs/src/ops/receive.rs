@@ -81,7 +81,7 @@ impl FromRequest for ReceiveMessage {
 
 /// One delivery of one message, as the node has it.
 #[derive(Clone, Debug)]
-pub struct DeliveredMessage {
+pub struct ReceivedMessage {
     /// The delivery's receipt handle.
     pub receipt: ReceiptHandle,
     /// The message's id.
@@ -110,7 +110,7 @@ pub struct DeliveredMessage {
     pub sequence_number: Option<SequenceNumber>,
 }
 
-type SystemAttribute = (&'static str, fn(&DeliveredMessage) -> Option<String>);
+type SystemAttribute = (&'static str, fn(&ReceivedMessage) -> Option<String>);
 
 /// The system attributes and where they come from.
 static SYSTEM_ATTRIBUTES: [SystemAttribute; 9] = [
@@ -162,7 +162,7 @@ impl AttributeSelection {
 
 impl ReceiveMessageOutput {
     /// Builds the output with the attributes that the receiver requested.
-    pub fn new(delivered: Vec<DeliveredMessage>, selection: &AttributeSelection) -> Self {
+    pub fn new(delivered: Vec<ReceivedMessage>, selection: &AttributeSelection) -> Self {
         Self {
             messages: delivered
                 .into_iter()
@@ -173,7 +173,7 @@ impl ReceiveMessageOutput {
 }
 
 impl ReceiveMessageResultEntry {
-    fn new(mut message: DeliveredMessage, selection: &AttributeSelection) -> Self {
+    fn new(mut message: ReceivedMessage, selection: &AttributeSelection) -> Self {
         let mut chosen = std::mem::take(&mut message.attributes);
         chosen.retain(|attribute| selection.wants(&attribute.name));
         let rows = SYSTEM_ATTRIBUTES

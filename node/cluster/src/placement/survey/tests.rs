@@ -41,7 +41,7 @@ async fn pages_name_each_led_and_each_parked_group_once() {
     let (ids, led) = (1..=3 * page + 1, [1, page, page + 1]);
     for id in ids.clone() {
         if led.contains(&id) {
-            drop(testing::open(&groups, id).await)
+            testing::open(&groups, id).await;
         } else {
             groups.park_unused(GroupId(id))
         }

@@ -48,7 +48,7 @@ pub(super) async fn build(backend: &Backend, scope: OverviewScope) -> ResourceGr
     for (topic, listing) in topics.iter().zip(listings) {
         map.topic(&topic.record, listing);
     }
-    for stream in map.views::<node_streams::StreamView>(Kind::Stream).await {
+    for stream in map.views::<node_streams::ParsedStream>(Kind::Stream).await {
         map.stream(&stream.record);
     }
     for stream in map.views::<node_video::VideoStreamSettings>(Kind::VideoStream).await {

@@ -161,7 +161,7 @@ impl NodeQuestion for SurveyStream {
 
     async fn answer(self, admin: &AdminService) -> Option<StreamSurvey> {
         let (backend, key) = (&admin.backend, resources::key_of(&self.arn)?);
-        let stream = backend.catalog.local_resource::<node_streams::StreamView>(&key)?;
+        let stream = backend.catalog.local_resource::<node_streams::ParsedStream>(&key)?;
         let content = stream.record.stream.as_ref()?;
         let mut applications = Vec::new();
         let deadline = Instant::now() + parked::DISK_WAIT;

@@ -11,7 +11,7 @@ use api_admin::{Page, Peek};
 use api_wire::error::ApiError;
 use futures::future::try_join_all;
 use node_core::routing::catalog::ResourceView;
-use node_streams::StreamView;
+use node_streams::ParsedStream;
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::command::shard::{ReadRecords, StoredRecord};
 use serde::{Deserialize, Serialize};
@@ -29,7 +29,7 @@ pub(super) struct UnreadRange(u64, u64);
 pub(super) async fn page(
     context: &Context<'_>,
     (peek, matcher): (&Peek, &PeekMatcher),
-    stream: &ResourceView<StreamView>,
+    stream: &ResourceView<ParsedStream>,
     mut shards: Vec<(&ShardRecord, u64)>,
     rests: &mut BTreeMap<u32, UnreadRange>,
 ) -> Result<Page, ApiError> {
@@ -93,7 +93,7 @@ pub(super) async fn page(
 async fn read<'a>(
     context: &Context<'_>,
     peek: &Peek,
-    stream: &ResourceView<StreamView>,
+    stream: &ResourceView<ParsedStream>,
     (shard, indexes): (&'a ShardRecord, Range<u64>),
     shards: usize,
 ) -> Result<ShardPortion<'a>, ApiError> {

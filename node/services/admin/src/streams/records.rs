@@ -11,7 +11,7 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use futures::future::try_join_all;
 use node_core::routing::catalog::ResourceView;
 use node_core::routing::router::RouteError;
-use node_streams::StreamView;
+use node_streams::ParsedStream;
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::command::shard::{ReadRecords, RecordsPage, StoredRecord};
 use raft::types::GroupId;
@@ -95,7 +95,7 @@ impl Cursor {
         BASE64_URL_SAFE_NO_PAD.encode(serde_json::to_vec(self).unwrap_or_default())
     }
 
-    fn parse(peek: &Peek, stream: &ResourceView<StreamView>) -> Option<Cursor> {
+    fn parse(peek: &Peek, stream: &ResourceView<ParsedStream>) -> Option<Cursor> {
         let (arn, created_ms) = (peek.arn.clone(), stream.record.created_ms);
         let Some(token) = &peek.next_token else {
             let rests = peek.is_backwards().then(BTreeMap::new);
@@ -111,7 +111,7 @@ impl Cursor {
 /// The shards that this pass still has to read, parents first, each with its first index.
 fn starts<'a>(
     peek: &Peek,
-    stream: &'a ResourceView<StreamView>,
+    stream: &'a ResourceView<ParsedStream>,
     cursor: &Cursor,
 ) -> Result<Vec<(&'a ShardRecord, u64)>, ApiError> {
     let mut shards: Vec<_> =
@@ -142,7 +142,7 @@ fn starts<'a>(
 async fn read<'a>(
     context: &Context<'_>,
     peek: &Peek,
-    stream: &ResourceView<StreamView>,
+    stream: &ResourceView<ParsedStream>,
     (shard, from): (&'a ShardRecord, u64),
     shards: usize,
 ) -> Result<ShardPortion<'a>, ApiError> {
@@ -163,7 +163,7 @@ async fn read<'a>(
 /// Reads below the Kinesis service, so its limits and metrics do not see the read.
 pub(super) async fn read_shard(
     context: &Context<'_>,
-    stream: &ResourceView<StreamView>,
+    stream: &ResourceView<ParsedStream>,
     shard: &ShardRecord,
     question: ReadRecords,
 ) -> Result<RecordsPage, ApiError> {

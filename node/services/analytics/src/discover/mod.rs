@@ -57,7 +57,7 @@ async fn sample_stream(
     let unknown = || invalid(format!("{text} is not a Kinesis stream that the role may read."));
     let arn = Arn::parse(text).filter(|arn| arn.service == "kinesis").ok_or_else(unknown)?;
     let name = arn.resource.strip_prefix("stream/").ok_or_else(unknown)?;
-    let stream = backend.catalog.resource_at::<node_streams::StreamView>(arn, name);
+    let stream = backend.catalog.resource_at::<node_streams::ParsedStream>(arn, name);
     let target = node_streams::target(&backend.catalog, arn);
     let (stream, target) = stream.zip(target).ok_or_else(unknown)?;
     for action in ["kinesis:GetShardIterator", "kinesis:GetRecords"] {

@@ -235,7 +235,7 @@ pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> V
 fn find<'a>(
     catalog: &CatalogView,
     arn: &'a str,
-) -> Option<(Arn<'a>, Arc<ResourceView<node_streams::StreamView>>)> {
+) -> Option<(Arn<'a>, Arc<ResourceView<node_streams::ParsedStream>>)> {
     let arn = Arn::parse(arn)?;
     Some((arn, catalog.resource_at(arn, arn.resource.strip_prefix("stream/")?)?))
 }

@@ -23,7 +23,7 @@ use tokio::time::Instant;
 
 use super::encryption::open_records;
 use super::{Result, current_stream, shard_read, stream_with_shard};
-use crate::metrics::StreamTotals;
+use crate::metrics::KinesisTotals;
 use crate::ops::Context;
 
 /// A response ends with the record that reaches this size. AWS returns at most 10 MiB.
@@ -155,7 +155,7 @@ async fn read_and_read_ahead(
 
 /// Updates the read metrics, and returns what it counted.
 pub(super) fn count(
-    streams: &StreamTotals,
+    streams: &KinesisTotals,
     stream: Option<&ResourceKey>,
     shard: ShardId,
     read: &RecordsPage,

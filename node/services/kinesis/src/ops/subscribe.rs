@@ -23,7 +23,7 @@ use node_core::sealing::Sealer;
 use node_core::service::StreamedResponse;
 use node_streams::meters::{MeteredRead, StreamMeter};
 use node_streams::read_limits;
-use node_streams::{StreamView as StreamType, StreamView, StreamViewExt, stream_key};
+use node_streams::{ParsedStream, StreamView, StreamViewExt, stream_key};
 use raft::command::catalog::ShardRecord;
 use raft::command::shard as pb;
 use raft::command::shard::{ReadRecords, RecordsPage};
@@ -34,7 +34,7 @@ use tokio::time::Instant;
 use super::encryption::open_records;
 use super::reading::{self, start_position};
 use super::{Result, consumers, current_stream};
-use crate::metrics::StreamTotals;
+use crate::metrics::KinesisTotals;
 use crate::ops::Context;
 
 /// How long a subscription lasts.
@@ -70,7 +70,7 @@ struct Subscription {
     client: InternalClient,
     sealer: Arc<Sealer>,
     reader: Requester,
-    streams: Arc<StreamTotals>,
+    streams: Arc<KinesisTotals>,
     meters: Meters,
     consumer_name: Arc<str>,
     consumer: ConsumerRef,
@@ -268,7 +268,7 @@ impl Subscription {
 
     fn view(&self) -> Result<Arc<StreamView>> {
         let stream = &self.consumer.stream;
-        let view = self.client.catalog.local_resource::<StreamType>(&stream_key(stream));
+        let view = self.client.catalog.local_resource::<ParsedStream>(&stream_key(stream));
         view.ok_or_else(|| errors::stream_not_found(stream))
     }
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use node_core::routing::internal_client::InternalClient;
 use node_core::workers::frame::{WorkNeed, Worker, WorkerTurn};
-use node_streams::{StreamView, StreamViewExt};
+use node_streams::{ParsedStream, StreamView, StreamViewExt};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, EndShard, SetStream, ShardPhase};
 use raft::command::shard::{CloseShard, ShardAnswer, ShardOp, ShardSpan};
 use raft::group::Group;
@@ -84,7 +84,7 @@ impl ReshardingWorker {
     fn change(&self, id: GroupId) -> Option<(Arc<StreamView>, Change)> {
         let catalog = &self.internal.catalog;
         let key = catalog.read(|c| c.group(id)?.resource.clone())?;
-        let view = catalog.local_resource::<StreamView>(&key)?;
+        let view = catalog.local_resource::<ParsedStream>(&key)?;
         let (shard, now) = (view.content().shard_of_group(id.0)?, catalog.time());
         let change = match shard.phase() {
             ShardPhase::Closing => Change::Close,

@@ -12,7 +12,7 @@ use futures::future::{BoxFuture, FutureExt};
 use futures::stream::{self, StreamExt};
 use node_core::routing::internal_client::InternalClient;
 use node_core::workers::frame::{PanicGuard, Sweep};
-use node_streams::{StreamView, StreamViewExt};
+use node_streams::{ParsedStream, StreamView, StreamViewExt};
 use parking_lot::Mutex;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, ResourceKey, SetStream, ShardPhase, ShardRecord, StreamRecord,
@@ -78,7 +78,7 @@ impl ShardScaling {
     async fn check_shard(&self, group: &Group) -> Option<()> {
         let catalog = &self.internal.catalog;
         let key = catalog.read(|c| c.group(group.id())?.resource.clone())?;
-        let view = catalog.local_resource::<StreamView>(&key)?;
+        let view = catalog.local_resource::<ParsedStream>(&key)?;
         if view.settings.mode != StreamMode::OnDemand {
             return None;
         }

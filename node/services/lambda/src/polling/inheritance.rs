@@ -3,14 +3,14 @@
 use futures::future::join_all;
 use tokio::time::{Instant, sleep_until};
 
-use super::{QueueConsumer, unless_retired};
+use super::{PolledQueue, unless_retired};
 use crate::task::LambdaTask;
 
 /// Waits for adopted batches, and hides their messages again. `None` once the task is retired.
 ///
 /// With a `start`, it also returns when the poller may begin to receive, and then with no `start`.
 /// An earlier receive could exceed a limit, or make a dead letter of a message that is running.
-pub(super) async fn next<C: QueueConsumer>(
+pub(super) async fn next<C: PolledQueue>(
     task: &LambdaTask,
     consumer: &C,
     start: Option<Instant>,

@@ -43,7 +43,7 @@ pub(crate) const AFTER_ERROR: Backoff =
 pub(crate) const UNAVAILABLE: &str = "The queue is not available.";
 
 /// A queue, and what is done with its messages.
-pub(crate) trait QueueConsumer {
+pub(crate) trait PolledQueue {
     type Batch;
 
     /// The current limit on concurrent batches.
@@ -66,7 +66,7 @@ pub(crate) trait QueueConsumer {
 
     async fn process(&self, batch: Self::Batch) -> CapacitySignal;
 
-    /// Reports an error of [`QueueConsumer::wait`] or [`QueueConsumer::take`].
+    /// Reports an error of [`PolledQueue::wait`] or [`PolledQueue::take`].
     fn report(&self, problem: &str);
 }
 
@@ -80,7 +80,7 @@ pub(crate) enum CapacitySignal {
 }
 
 /// Runs until the task is retired and all batches have ended. It receives nothing before `start`.
-pub(crate) async fn run<C: QueueConsumer>(task: &LambdaTask, consumer: &C, start: Instant) {
+pub(crate) async fn run<C: PolledQueue>(task: &LambdaTask, consumer: &C, start: Instant) {
     let (mut inheriting, mut is_open) = (FuturesUnordered::new(), false);
     inheriting.push(inheritance::next(task, consumer, Some(start)));
     let (mut taking, mut running) = (FuturesUnordered::new(), FuturesUnordered::new());
@@ -141,7 +141,7 @@ pub(crate) async fn run<C: QueueConsumer>(task: &LambdaTask, consumer: &C, start
 }
 
 /// Only a poller's single receive waits for messages.
-async fn next_batch<C: QueueConsumer>(
+async fn next_batch<C: PolledQueue>(
     task: &LambdaTask,
     consumer: &C,
     start: Instant,

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use api_sqs::message_attributes::MessageAttribute;
 use api_sqs::receipt::ReceiptHandle;
-use api_sqs::{DeliveredMessage, ReceiveMessage, ReceiveMessageOutput, errors};
+use api_sqs::{ReceivedMessage, ReceiveMessage, ReceiveMessageOutput, errors};
 use node_core::routing::catalog::Partition;
 use node_core::sealing::is_envelope;
 use prost::Message;
@@ -99,11 +99,11 @@ fn delivered(
     queue: &QueueView,
     group: GroupId,
     message: DeliveredMessage,
-) -> Result<DeliveredMessage> {
+) -> Result<ReceivedMessage> {
     let receipt = message.receipt.unwrap_or_default();
     // The sending node encoded the attributes. Treat undecodable ones as empty.
     let attributes = StoredAttributes::decode(message.attributes).unwrap_or_default();
-    Ok(DeliveredMessage {
+    Ok(ReceivedMessage {
         receipt: ReceiptHandle {
             group: group.0,
             sequence: receipt.sequence,

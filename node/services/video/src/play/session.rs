@@ -42,7 +42,7 @@ pub(super) struct PlaybackSession {
     pub(super) expires_ms: u64,
     #[prost(bool, tag = "3")]
     pub(super) is_dash: bool,
-    #[prost(enumeration = "Mode", tag = "4")]
+    #[prost(enumeration = "SessionMode", tag = "4")]
     pub(super) mode: i32,
     /// It starts at the time of the first fragment.
     #[prost(message, required, tag = "5")]
@@ -60,7 +60,7 @@ pub(super) struct PlaybackSession {
     /// The cluster's time at which time 0 was live.
     #[prost(uint64, tag = "10")]
     pub(super) live_since_ms: u64,
-    #[prost(enumeration = "Discontinuities", tag = "11")]
+    #[prost(enumeration = "DiscontinuityPolicy", tag = "11")]
     pub(super) discontinuities: i32,
     #[prost(bool, tag = "12")]
     pub(super) shows_times: bool,

@@ -161,7 +161,7 @@ impl<T: Clone> InvocationScheduler<T> {
             given.into_iter().partition(|(id, _)| running.contains(id));
         for (id, number) in absent {
             if arrived.contains(&id) {
-                drop(self.jobs.remove(&number))
+                self.jobs.remove(&number);
             } else {
                 // The answer to the last poll was lost.
                 self.enqueue(number)

@@ -35,7 +35,7 @@ use crate::invoker::{
     fingerprint,
 };
 use crate::polling::{
-    self, CONCURRENCY_MAX, CapacitySignal, EMPTY_PAUSE, LONG_POLL, QueueConsumer, VisibilityLease,
+    self, CONCURRENCY_MAX, CapacitySignal, EMPTY_PAUSE, LONG_POLL, PolledQueue, VisibilityLease,
     has_message, is_retired, unless_retired,
 };
 use crate::task::LambdaTask;
@@ -122,7 +122,7 @@ struct Batch<'a> {
     adopted: Option<DetachedInvocation>,
 }
 
-impl<'a> QueueConsumer for Poller<'a> {
+impl<'a> PolledQueue for Poller<'a> {
     type Batch = Batch<'a>;
 
     fn concurrency_max(&self) -> u32 {

@@ -44,7 +44,7 @@ const METADATA_BYTES: usize = 512;
 pub(super) type RecordPayloads = BTreeMap<u64, String>;
 
 /// A running mapping. All its shards share this.
-pub(super) struct StreamConsumer<'a> {
+pub(super) struct RunningMapping<'a> {
     pub(super) task: &'a LambdaTask,
     pub(super) mapping: &'a SourceMapping,
     pub(super) settings: &'a StreamSettings,
@@ -54,7 +54,7 @@ pub(super) struct StreamConsumer<'a> {
     pub(super) status: MappingReporter,
 }
 
-impl StreamConsumer<'_> {
+impl RunningMapping<'_> {
     pub(super) fn rules(&self) -> RoundSettings {
         let millis = |seconds: u32| u64::from(seconds) * 1_000;
         RoundSettings {
@@ -139,7 +139,7 @@ impl Encoder {
 
 /// What the concurrent attempts of one shard share.
 pub(super) struct ShardDelivery<'a> {
-    pub(super) consumer: &'a StreamConsumer<'a>,
+    pub(super) consumer: &'a RunningMapping<'a>,
     pub(super) shard: &'a ShardRecord,
     pub(super) payloads: &'a RecordPayloads,
     pub(super) window: Option<&'a TumblingWindow>,
@@ -174,7 +174,7 @@ impl ShardDelivery<'_> {
 
     /// The request id and the outcome of a new invocation, or of an adopted one for the same batch.
     async fn run(&self, batch: &RoundBatch) -> (String, InvokeOutcome) {
-        let StreamConsumer { task, function, mapping, .. } = self.consumer;
+        let RunningMapping { task, function, mapping, .. } = self.consumer;
         let owner = inheritance::owner(&mapping.uuid, self.shard);
         let items =
             Vec::from_iter(batch.entries.iter().map(|entry| fingerprint((&owner, entry.index))));
@@ -279,7 +279,7 @@ impl ShardDelivery<'_> {
         batch: &RoundBatch,
         condition: DiscardCondition,
     ) -> Result<BatchAttempt, String> {
-        let StreamConsumer { task, mapping, settings, function, status, .. } = self.consumer;
+        let RunningMapping { task, mapping, settings, function, status, .. } = self.consumer;
         let (shard, size) = (ShardId(self.shard.number).to_string(), batch.entries.len());
         if condition != DiscardCondition::RetryAttemptsExhausted {
             status.failed(format!("{condition:?}: gave up {size} records of {shard}."));

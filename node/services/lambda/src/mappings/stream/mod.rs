@@ -23,7 +23,7 @@ mod reader;
 mod round;
 mod source;
 
-use delivery::StreamConsumer;
+use delivery::RunningMapping;
 pub(crate) use source::{check, ends};
 
 /// One mapping's share of the node's budget, so that a slow function leaves room for others.
@@ -37,7 +37,7 @@ pub(crate) async fn run(task: &LambdaTask, mapping: &SourceMapping) {
     let (MappingSource::Stream(settings), Some(function)) = (&mapping.source, function) else {
         return std::future::pending().await;
     };
-    let consumer = StreamConsumer {
+    let consumer = RunningMapping {
         task,
         mapping,
         settings,
@@ -51,7 +51,7 @@ pub(crate) async fn run(task: &LambdaTask, mapping: &SourceMapping) {
 
 /// Shards are known by their groups, which are never reused. So a stream that was deleted and
 /// created again only has new shards.
-async fn follow(consumer: &StreamConsumer<'_>) {
+async fn follow(consumer: &RunningMapping<'_>) {
     let (backend, arn) = (&consumer.task.backend, &consumer.mapping.source_arn);
     let key = source::key(arn).unwrap_or_default();
     let (mut running, mut finished) = (BTreeSet::new(), BTreeSet::new());

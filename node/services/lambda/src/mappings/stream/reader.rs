@@ -21,7 +21,7 @@ use raft::env::Backoff;
 use raft::types::GroupId;
 use tokio::time::{Instant, sleep};
 
-use super::delivery::{RecordPayloads, ShardDelivery, StreamConsumer, entry};
+use super::delivery::{RecordPayloads, ShardDelivery, RunningMapping, entry};
 use super::inheritance::{self, InheritedBatches, TicketDetails};
 use super::round::{MappingPosition, ROUND_BYTES_MAX, RoundExtent, ShardRound};
 use super::source;
@@ -42,7 +42,7 @@ const READ_RECORDS_MAX: u64 = 10_000;
 const COPIES: usize = 2;
 
 /// Returns the shard's group once the shard is finished or gone.
-pub(super) async fn run(consumer: &StreamConsumer<'_>, shard: ShardRecord) -> u64 {
+pub(super) async fn run(consumer: &RunningMapping<'_>, shard: ShardRecord) -> u64 {
     let owner = inheritance::owner(&consumer.mapping.uuid, &shard);
     let inherited = inheritance::collect(consumer.task, &owner).await;
     let mut reader = Reader {
@@ -61,7 +61,7 @@ pub(super) async fn run(consumer: &StreamConsumer<'_>, shard: ShardRecord) -> u6
 
 /// Its methods return `None` if the shard is gone, or if the stored position must be read again.
 struct Reader<'a> {
-    consumer: &'a StreamConsumer<'a>,
+    consumer: &'a RunningMapping<'a>,
     shard: &'a ShardRecord,
     reached: RoundExtent,
     /// The shard's time at the last read.
@@ -81,7 +81,7 @@ struct Loaded {
 impl Reader<'_> {
     /// Continues from the stored position to the shard's end.
     async fn resume(&mut self) -> Option<()> {
-        let StreamConsumer { task, mapping, .. } = self.consumer;
+        let RunningMapping { task, mapping, .. } = self.consumer;
         let mut stored =
             StoredMappingItem::read(&task.backend, &mapping.uuid, self.shard.group).await.ok()?;
         let start = MappingPosition {

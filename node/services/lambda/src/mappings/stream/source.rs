@@ -12,7 +12,7 @@ use node_core::access::{ConditionKeys, Requester};
 use node_core::routing::catalog::{Partition, ResourceView};
 use node_core::routing::router::RouteError;
 use node_core::service::Backend;
-use node_streams::StreamView;
+use node_streams::ParsedStream;
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::command::shard::{ReadRecords, RecordsPage};
 
@@ -29,7 +29,7 @@ pub(super) fn key(source_arn: &str) -> Option<ResourceKey> {
     ))
 }
 
-pub(super) fn find(backend: &Backend, source_arn: &str) -> Option<Arc<ResourceView<StreamView>>> {
+pub(super) fn find(backend: &Backend, source_arn: &str) -> Option<Arc<ResourceView<ParsedStream>>> {
     backend.catalog.local_resource(&key(source_arn)?)
 }
 
