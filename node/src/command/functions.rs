@@ -1,7 +1,7 @@
 //! `millrace function`, which joins the runner and the client's commands.
 
 use clap::Subcommand;
-use node_cli::access::AccessFlags;
+use node_cli::access::AccessCommandFlags;
 use node_client::stop_on_signal;
 use raft::env::Env;
 
@@ -28,7 +28,7 @@ pub enum FunctionCommand {
 /// # Errors
 /// If it fails.
 pub async fn run(
-    AccessFlags { shared, command }: AccessFlags<FunctionCommand>,
+    AccessCommandFlags { shared, command }: AccessCommandFlags<FunctionCommand>,
     env: Env,
 ) -> anyhow::Result<()> {
     match command {

@@ -113,7 +113,7 @@ pub enum MainCommand {
     Server(Box<ServerSettings>),
     /// Manage and invoke Lambda functions, show their logs, or run them on this machine.
     #[command(visible_alias = "functions")]
-    Function(node_cli::access::AccessFlags<functions::FunctionCommand>),
+    Function(node_cli::access::AccessCommandFlags<functions::FunctionCommand>),
     /// Query the records of streams with SQL.
     ///
     /// Each stream is a table with the columns shard, sequence_number, partition_key, arrived and
