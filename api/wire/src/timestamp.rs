@@ -117,19 +117,46 @@ impl Serialize for Timestamp {
     }
 }
 
+/// The name under which a time asks for its form in CBOR.
+pub(crate) const CBOR_TIME: &str = "CborTime";
+
+impl Timestamp {
+    /// Reads a time directly from ciborium's parser, which alone can read tags.
+    pub(crate) fn from_cbor<'de, D: Deserializer<'de>>(parser: D) -> Result<Timestamp, D::Error> {
+        if CBOR_HAS_SECONDS.get() {
+            let Captured(_, crate::number::WireFloat(seconds)) = Captured::deserialize(parser)?;
+            let invalid = || de::Error::invalid_value(de::Unexpected::Float(seconds), &"a time");
+            return Timestamp::from_seconds(seconds).ok_or_else(invalid);
+        }
+        // AWS's own clients tag times. Others leave that out.
+        let Captured(_, Millis(time)) = Captured::deserialize(parser)?;
+        Ok(time)
+    }
+}
+
+/// Takes ciborium's parser, or the milliseconds that [`crate::parsing`] has read from it.
+struct CborTime;
+
+impl<'de> Visitor<'de> for CborTime {
+    type Value = Timestamp;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a time")
+    }
+
+    fn visit_u64<E: de::Error>(self, millis: u64) -> Result<Timestamp, E> {
+        Ok(Timestamp(millis))
+    }
+
+    fn visit_newtype_struct<D: Deserializer<'de>>(self, parser: D) -> Result<Timestamp, D::Error> {
+        Timestamp::from_cbor(parser)
+    }
+}
+
 impl<'de> Deserialize<'de> for Timestamp {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Timestamp, D::Error> {
         if !deserializer.is_human_readable() {
-            if CBOR_HAS_SECONDS.get() {
-                let Captured(_, crate::number::WireFloat(seconds)) =
-                    Captured::deserialize(deserializer)?;
-                let invalid =
-                    || de::Error::invalid_value(de::Unexpected::Float(seconds), &"a time");
-                return Timestamp::from_seconds(seconds).ok_or_else(invalid);
-            }
-            // AWS's own clients tag times. Others leave that out.
-            let Captured(_, Millis(time)) = Captured::deserialize(deserializer)?;
-            return Ok(time);
+            return deserializer.deserialize_newtype_struct(CBOR_TIME, CborTime);
         }
         struct SecondsOrDate;
         impl Visitor<'_> for SecondsOrDate {

@@ -1,34 +1,20 @@
-//! A layer between a parser and the types that it fills. It charges list items and map entries to
-//! the budget by their real sizes, and tracks the path of the current member.
+//! Connects a parser to the decoder of `decoder.rs`. This layer tracks the path of the current
+//! member, and is compiled once for each parser.
 
 use std::fmt;
 
-use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{
-    Deserialize, DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Unexpected, Visitor,
+    Deserialize, DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess,
+    Unexpected, Visitor,
 };
 
-use super::children::GuardedChildren;
-use super::mismatch::{self, RewordedError};
+use super::children::{Entries, Items};
+use super::decoder::{Decoded, ParsedValue, ReadValue, TypeHint, ValueParser, ValueSink, once};
+use super::mismatch::{self, DecodeError, ParserError};
+use crate::timestamp::Timestamp;
 
-/// The name under which ciborium passes a tagged value as an enum.
-const CBOR_TAG: &str = "@@TAG@@";
 /// `serde_json::Value` parses the string under such a key as JSON, which would bypass the guard.
 const RESERVED_KEYS: &str = "$serde_json::private::";
-
-/// A `T` that is parsed within the budget. `JSON` says whether the parser is serde_json.
-pub(crate) struct Guarded<T, const JSON: bool>(pub(crate) T);
-
-impl<'de, T: Deserialize<'de>, const JSON: bool> Deserialize<'de> for Guarded<T, JSON> {
-    fn deserialize<D: Deserializer<'de>>(parser: D) -> Result<Self, D::Error> {
-        mismatch::truncate_path(0);
-        let value = T::deserialize(Guard::<D, JSON>(parser, ValueRole::Value));
-        value.map(Guarded).map_err(inner_error)
-    }
-}
-
-/// Wraps a deserializer, a seed or a visitor.
-pub(super) struct Guard<X, const JSON: bool>(pub(super) X, pub(super) ValueRole);
 
 /// The kind of value being parsed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -40,175 +26,177 @@ pub(super) enum ValueRole {
     Struct,
 }
 
-fn inner_error<E>(error: RewordedError<E>) -> E {
-    error.0
+/// Gives a parser's next value to a [`ReadValue`]. `JSON` says whether the parser is serde_json.
+pub(super) struct Seed<'a, 'de, const JSON: bool>(pub(super) ReadValue<'a, 'de>, pub(super) ValueRole);
+
+impl<'de, const JSON: bool> DeserializeSeed<'de> for Seed<'_, 'de, JSON> {
+    type Value = ();
+
+    fn deserialize<D: Deserializer<'de>>(self, parser: D) -> Result<(), D::Error> {
+        let mut guard = Guard::<D, JSON> {
+            is_human_readable: parser.is_human_readable(),
+            parser: Some(parser),
+            role: self.1,
+            error: ParserError(None),
+        };
+        (self.0)(&mut guard).map_err(|error| guard.error.restore(error))
+    }
 }
 
-/// Asked for a type, serde_json makes its own error and quotes the whole value in it. Asked for any
-/// value, it leaves the error to the visitor.
-macro_rules! typed {
-    ($($method:ident($($argument:ident: $type:ty),*))*) => {$(
-        fn $method<V: Visitor<'de>>(
-            self,
-            $($argument: $type,)*
-            visitor: V,
-        ) -> Result<V::Value, Self::Error> {
-            let visitor = Guard::<V, JSON>(visitor, self.1);
-            if JSON {
-                self.0.deserialize_any(visitor).map_err(RewordedError)
-            } else {
-                self.0.$method($($argument,)* visitor).map_err(RewordedError)
-            }
-        }
-    )*};
-}
+/// As a visitor, a seed reads an optional value.
+impl<'de, const JSON: bool> Visitor<'de> for Seed<'_, 'de, JSON> {
+    type Value = ();
 
-impl<'de, D: Deserializer<'de>, const JSON: bool> Deserializer<'de> for Guard<D, JSON> {
-    type Error = RewordedError<D::Error>;
-
-    typed! {
-        deserialize_any() deserialize_bool() deserialize_char() deserialize_f32() deserialize_f64()
-        deserialize_i8() deserialize_i16() deserialize_i32() deserialize_i64()
-        deserialize_u8() deserialize_u16() deserialize_u32() deserialize_u64()
-        deserialize_str() deserialize_string() deserialize_bytes() deserialize_byte_buf()
-        deserialize_unit() deserialize_seq() deserialize_map() deserialize_identifier()
-        deserialize_unit_struct(name: &'static str) deserialize_tuple(length: usize)
-        deserialize_tuple_struct(name: &'static str, length: usize)
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("option")
     }
 
-    fn deserialize_struct<V: Visitor<'de>>(
-        self,
-        name: &'static str,
-        fields: &'static [&'static str],
-        visitor: V,
-    ) -> Result<V::Value, Self::Error> {
-        let visitor = Guard::<V, JSON>(visitor, ValueRole::Struct);
-        if JSON {
-            self.0.deserialize_any(visitor).map_err(RewordedError)
+    fn visit_none<E: Error>(self) -> Result<(), E> {
+        Ok(())
+    }
+
+    fn visit_some<D: Deserializer<'de>>(self, parser: D) -> Result<(), D::Error> {
+        self.deserialize(parser)
+    }
+}
+
+struct Guard<'de, D: Deserializer<'de>, const JSON: bool> {
+    parser: Option<D>,
+    is_human_readable: bool,
+    role: ValueRole,
+    error: ParserError<D::Error>,
+}
+
+impl<'de, D: Deserializer<'de>, const JSON: bool> ValueParser<'de> for Guard<'de, D, JSON> {
+    fn parse(&mut self, hint: TypeHint, sink: &mut dyn ValueSink<'de>) -> Decoded {
+        let parser = once(self.parser.take());
+        let role = if matches!(hint, TypeHint::Struct(_)) { ValueRole::Struct } else { self.role };
+        let visitor = SinkVisitor::<JSON>(sink, role);
+        // Asked for a type, serde_json makes its own error and quotes the whole value in it. Asked
+        // for any value, it leaves the error to the visitor.
+        let parsed = if JSON {
+            parser.deserialize_any(visitor)
         } else {
-            self.0.deserialize_struct(name, fields, visitor).map_err(RewordedError)
-        }
+            match hint {
+                TypeHint::Any => parser.deserialize_any(visitor),
+                TypeHint::Bool => parser.deserialize_bool(visitor),
+                TypeHint::Signed => parser.deserialize_i64(visitor),
+                TypeHint::Unsigned => parser.deserialize_u64(visitor),
+                TypeHint::Float => parser.deserialize_f64(visitor),
+                TypeHint::Str => parser.deserialize_str(visitor),
+                TypeHint::String => parser.deserialize_string(visitor),
+                TypeHint::Bytes => parser.deserialize_bytes(visitor),
+                TypeHint::ByteBuf => parser.deserialize_byte_buf(visitor),
+                TypeHint::Unit => parser.deserialize_unit(visitor),
+                TypeHint::List => parser.deserialize_seq(visitor),
+                TypeHint::Map => parser.deserialize_map(visitor),
+                TypeHint::Identifier => parser.deserialize_identifier(visitor),
+                TypeHint::Struct(fields) => parser.deserialize_struct("", fields, visitor),
+                TypeHint::CborTime => {
+                    Timestamp::from_cbor(parser).and_then(|time| visitor.visit_u64(time.as_millis()))
+                }
+            }
+        };
+        self.error.keep(parsed)
     }
 
-    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Self::Error> {
-        let visitor = Guard::<V, JSON>(visitor, self.1);
-        self.0.deserialize_option(visitor).map_err(RewordedError)
+    fn parse_optional(&mut self, read: ReadValue<'_, 'de>) -> Decoded {
+        let parser = once(self.parser.take());
+        self.error.keep(parser.deserialize_option(Seed::<JSON>(read, self.role)))
     }
 
-    fn deserialize_newtype_struct<V: Visitor<'de>>(
-        self,
-        _: &'static str,
-        visitor: V,
-    ) -> Result<V::Value, Self::Error> {
-        visitor.visit_newtype_struct(self)
-    }
-
-    fn deserialize_enum<V: Visitor<'de>>(
-        self,
-        name: &'static str,
-        variants: &'static [&'static str],
-        visitor: V,
-    ) -> Result<V::Value, Self::Error> {
-        // Only timestamps are tagged, and they allocate nothing.
-        if !JSON && name == CBOR_TAG {
-            return self.0.deserialize_enum(name, variants, visitor).map_err(RewordedError);
-        }
-        self.deserialize_any(Variant(visitor))
-    }
-
-    /// Skipped values take no memory.
-    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Self::Error> {
-        self.0.deserialize_ignored_any(visitor).map_err(RewordedError)
+    fn skip(&mut self) -> Decoded {
+        let parser = once(self.parser.take());
+        self.error.keep(IgnoredAny::deserialize(parser).map(drop))
     }
 
     fn is_human_readable(&self) -> bool {
-        self.0.is_human_readable()
+        self.is_human_readable
     }
 }
 
-impl<'de, S: DeserializeSeed<'de>, const JSON: bool> DeserializeSeed<'de> for Guard<S, JSON> {
-    type Value = S::Value;
+/// Passes what a parser finds on to a sink.
+struct SinkVisitor<'a, 'de, const JSON: bool>(&'a mut dyn ValueSink<'de>, ValueRole);
 
-    fn deserialize<D: Deserializer<'de>>(self, parser: D) -> Result<S::Value, D::Error> {
-        self.0.deserialize(Guard::<D, JSON>(parser, self.1)).map_err(inner_error)
+impl<'de, const JSON: bool> SinkVisitor<'_, 'de, JSON> {
+    fn pass<E: Error>(self, value: ParsedValue<'_, 'de>) -> Result<(), E> {
+        self.0.visit(value).map_err(E::custom)
+    }
+
+    fn note_string<E: Error>(&self, text: &str) -> Result<(), E> {
+        if self.1 == ValueRole::Key {
+            mismatch::enter_member(text);
+            if text.starts_with(RESERVED_KEYS) {
+                return Err(E::custom(DecodeError::unknown_field(text, &[])));
+            }
+        }
+        Ok(())
     }
 }
 
 macro_rules! scalars {
-    ($($method:ident($($value:ident: $type:ty)?))*) => {$(
-        fn $method<E: Error>(self $(, $value: $type)?) -> Result<V::Value, E> {
-            self.0.$method($($value)?).map_err(inner_error)
+    ($($method:ident($type:ty) => $variant:ident,)*) => {$(
+        fn $method<E: Error>(self, value: $type) -> Result<(), E> {
+            self.pass(ParsedValue::$variant(value))
         }
     )*};
 }
 
 macro_rules! strings {
-    ($($method:ident($type:ty))*) => {$(
-        fn $method<E: Error>(self, text: $type) -> Result<V::Value, E> {
-            if self.1 == ValueRole::Key {
-                enter_member::<E>(&text)?;
-            }
-            self.0.$method(text).map_err(inner_error)
+    ($($method:ident($type:ty) => $variant:ident,)*) => {$(
+        fn $method<E: Error>(self, text: $type) -> Result<(), E> {
+            self.note_string::<E>(&text)?;
+            self.pass(ParsedValue::$variant(text))
         }
     )*};
 }
 
-fn enter_member<E: Error>(key: &str) -> Result<(), E> {
-    mismatch::enter_member(key);
-    if key.starts_with(RESERVED_KEYS) {
-        Err(inner_error(Error::unknown_field(key, &[])))
-    } else {
-        Ok(())
-    }
-}
-
-impl<'de, V: Visitor<'de>, const JSON: bool> Visitor<'de> for Guard<V, JSON> {
-    type Value = V::Value;
+impl<'de, const JSON: bool> Visitor<'de> for SinkVisitor<'_, 'de, JSON> {
+    type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.expecting(f)
     }
 
     scalars! {
-        visit_bool(value: bool) visit_i64(value: i64) visit_u64(value: u64) visit_f64(value: f64)
-        visit_i128(value: i128) visit_u128(value: u128) visit_unit() visit_none()
-        visit_bytes(value: &[u8]) visit_byte_buf(value: Vec<u8>)
+        visit_bool(bool) => Bool,
+        visit_i64(i64) => Signed,
+        visit_u64(u64) => Unsigned,
+        visit_f64(f64) => Float,
+        visit_bytes(&[u8]) => Bytes,
+        visit_byte_buf(Vec<u8>) => ByteBuf,
     }
 
-    strings! { visit_str(&str) visit_borrowed_str(&'de str) visit_string(String) }
-
-    fn visit_some<D: Deserializer<'de>>(self, parser: D) -> Result<V::Value, D::Error> {
-        self.0.visit_some(Guard::<D, JSON>(parser, self.1)).map_err(inner_error)
+    strings! {
+        visit_str(&str) => Str,
+        visit_borrowed_str(&'de str) => BorrowedStr,
+        visit_string(String) => String,
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<V::Value, A::Error> {
-        // serde would take a list as the members of a structure, in their order.
-        if self.1 == ValueRole::Struct {
-            return Err(inner_error(Error::invalid_type(Unexpected::Seq, &self)));
-        }
-        self.0.visit_seq(GuardedChildren::<A, JSON>::new(items, self.1)).map_err(inner_error)
+    fn visit_unit<E: Error>(self) -> Result<(), E> {
+        self.pass(ParsedValue::Unit)
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<V::Value, A::Error> {
-        self.0.visit_map(GuardedChildren::<A, JSON>::new(entries, self.1)).map_err(inner_error)
-    }
-}
-
-/// Reads an enum from a string, or from an object with one member.
-struct Variant<V>(V);
-
-impl<'de, V: Visitor<'de>> Visitor<'de> for Variant<V> {
-    type Value = V::Value;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.expecting(f)
+    fn visit_none<E: Error>(self) -> Result<(), E> {
+        self.pass(ParsedValue::None)
     }
 
-    fn visit_str<E: Error>(self, name: &str) -> Result<V::Value, E> {
-        self.0.visit_enum(StrDeserializer::new(name))
+    /// No member takes CBOR's big integers.
+    fn visit_i128<E: Error>(self, _: i128) -> Result<(), E> {
+        Err(E::custom(DecodeError::invalid_type(Unexpected::Other("a big integer"), &self)))
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, member: A) -> Result<V::Value, A::Error> {
-        self.0.visit_enum(MapAccessDeserializer::new(member))
+    fn visit_u128<E: Error>(self, _: u128) -> Result<(), E> {
+        self.visit_i128(0)
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<(), A::Error> {
+        let mut items = Items::<A, JSON>::new(items);
+        self.0.visit(ParsedValue::List(&mut items)).map_err(|error| items.error.restore(error))
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<(), A::Error> {
+        let mut entries = Entries::<A, JSON>::new(entries, self.1);
+        self.0.visit(ParsedValue::Map(&mut entries)).map_err(|error| entries.error.restore(error))
     }
 }

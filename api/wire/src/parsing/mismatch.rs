@@ -67,21 +67,48 @@ fn wire_type(expected: &str) -> &str {
     }
 }
 
-/// A parser's error, with our wording for the errors that `Deserialize` implementations make.
+/// The error that `Deserialize` implementations make and see, whatever the parser is. It is one
+/// pointer, because each member of each type has a `Result` with it.
 #[derive(Debug)]
-pub(super) struct RewordedError<E>(pub(super) E);
+pub(crate) struct DecodeError(Box<Cause>);
 
-impl<E: Display> Display for RewordedError<E> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
+#[derive(Debug)]
+struct Cause {
+    message: String,
+    /// Whether this stands for the error in a [`ParserError`].
+    is_from_parser: bool,
+}
+
+/// Holds a parser's own error while a [`DecodeError`] stands for it. Callers need the original to
+/// tell bad syntax from a wrong type.
+pub(super) struct ParserError<E>(pub(super) Option<E>);
+
+impl<E: Error> ParserError<E> {
+    /// Keeps the error of a call to the parser.
+    pub(super) fn keep<T>(&mut self, result: Result<T, E>) -> Result<T, DecodeError> {
+        result.map_err(|error| {
+            let message = self.0.insert(error).to_string();
+            DecodeError(Box::new(Cause { message, is_from_parser: true }))
+        })
+    }
+
+    /// Converts an error back to the parser's type.
+    pub(super) fn restore(&mut self, error: DecodeError) -> E {
+        self.0.take().filter(|_| error.0.is_from_parser).unwrap_or_else(|| E::custom(error))
     }
 }
 
-impl<E: Error> std::error::Error for RewordedError<E> {}
+impl Display for DecodeError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.message)
+    }
+}
 
-impl<E: Error> Error for RewordedError<E> {
+impl std::error::Error for DecodeError {}
+
+impl Error for DecodeError {
     fn custom<T: Display>(message: T) -> Self {
-        RewordedError(E::custom(message))
+        DecodeError(Box::new(Cause { message: message.to_string(), is_from_parser: false }))
     }
 
     fn invalid_type(found: Unexpected<'_>, expected: &dyn Expected) -> Self {

@@ -3,14 +3,13 @@
 use std::borrow::Cow;
 
 use serde::Serialize;
-use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::codec::Codec;
 use super::framing::Framing;
 use crate::error::{self, ApiError};
 use crate::json::ErrorMembers;
-use crate::parsing;
+use crate::parsing::{self, ReadInput};
 
 /// The namespace of errors of AWS's common framework.
 const COMMON_NAMESPACE: &str = "com.amazon.coral.service";
@@ -18,13 +17,13 @@ const COMMON_NAMESPACE: &str = "com.amazon.coral.service";
 const VALIDATION: (&str, &str) = ("ValidationException", "com.amazon.coral.validate");
 
 /// Reads an operation's input. An empty body is an empty object.
-pub(super) fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, ApiError> {
+pub(super) fn decode(body: &[u8], read: ReadInput<'_>) -> Result<(), ApiError> {
     let body = if body.trim_ascii().is_empty() { b"{}" } else { body };
-    let read = match parsing::json_in_budget(body) {
-        Err(error) if parsing::is_duplicate(&error) => decode_with_duplicates(body),
-        read => read,
+    let parsed = match parsing::json_in_budget(body, &mut |parser| read(parser)) {
+        Err(error) if parsing::is_duplicate(&error) => decode_with_duplicates(body, read),
+        parsed => parsed,
     };
-    read.map_err(|error| {
+    parsed.map_err(|error| {
         let mut message = error.to_string();
         // These messages name the member, which says more than a column.
         if let Some(end) = message.rfind(" at line ").filter(|_| error.is_data()) {
@@ -36,9 +35,9 @@ pub(super) fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, ApiError> {
 
 /// Parses an input with duplicate members. The last one wins, as in most parsers. serde's structs
 /// reject duplicates, so this is a second attempt.
-fn decode_with_duplicates<T: DeserializeOwned>(body: &[u8]) -> serde_json::Result<T> {
-    let unique = serde_json::to_vec(&parsing::json_in_budget::<Value>(body)?)?;
-    parsing::json_in_budget(&unique)
+fn decode_with_duplicates(body: &[u8], read: ReadInput<'_>) -> serde_json::Result<()> {
+    let unique = serde_json::to_vec(&parsing::input::<Value, _>(|read| parsing::json_in_budget(body, &mut |parser| read(parser)))?)?;
+    parsing::json_in_budget(&unique, &mut |parser| read(parser))
 }
 
 /// Writes an operation's output.

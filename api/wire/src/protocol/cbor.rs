@@ -17,7 +17,7 @@ const EMPTY_MAP: &[u8] = &[0xa0];
 pub(super) fn decode<T: DeserializeOwned>(codec: Codec, body: &[u8]) -> Result<T, ApiError> {
     let _unit = (codec == Codec::RpcCbor).then(CborSeconds::enter);
     let body = if body.is_empty() { EMPTY_MAP } else { body };
-    let read = ciborium::from_reader(body).map(|Guarded::<T, false>(input)| input);
+    let read = ciborium::from_reader(body).map(|Guarded(input)| input);
     read.map_err(|e| {
         let reason = match e {
             Error::Semantic(_, reason) => match reason.rsplit_once(", expected ") {

@@ -9,7 +9,8 @@ use super::query::{self, Charset, QueryForm};
 use super::route::{BoundMembers, RestRoute};
 use super::service::{OperationSpec, ServiceOperation};
 use super::{aws_json, cbor, rest_json, without_bom};
-use crate::error::{self, ApiError};
+use crate::error::ApiError;
+use crate::parsing::{self, ReadInput};
 use crate::text;
 
 /// The parts of a request that hold the input.
@@ -49,34 +50,39 @@ impl RawInput {
         framing: Framing,
         operation: &'static OperationSpec,
     ) -> Result<T, ApiError> {
-        let body = without_bom(&self.body);
         let is_cbor = matches!(framing.codec, Codec::Cbor | Codec::RpcCbor);
-        text::with_request_body(&self.body, || match &self.outside_body {
-            OutsideBody::Form(form) if const { CodecSet::of(O::PROTOCOLS).query } => {
-                form.read(body, framing, operation)
+        text::with_request_body(&self.body, || {
+            if const { CodecSet::of(O::PROTOCOLS).cbor } && is_cbor {
+                return cbor::decode(framing.codec, &self.body);
             }
-            OutsideBody::BoundMembers(route, bound) if const { CodecSet::of(O::PROTOCOLS).rest } => {
-                rest_json::decode(route, bound, &self.body)
-            }
-            OutsideBody::Nothing if is_cbor && const { CodecSet::of(O::PROTOCOLS).cbor } => {
-                cbor::decode(framing.codec, &self.body)
-            }
-            OutsideBody::Nothing if !is_cbor && const { CodecSet::of(O::PROTOCOLS).json } => {
-                aws_json::decode(body)
-            }
-            // `recognise` accepts only the protocols of the operation's service.
-            _ => Err(error::internal_failure()),
+            parsing::input(|read| self.read_text(framing, operation, read))
         })
+    }
+
+    /// Reads an input in any protocol but CBOR.
+    fn read_text(
+        &self,
+        framing: Framing,
+        operation: &'static OperationSpec,
+        read: ReadInput<'_>,
+    ) -> Result<(), ApiError> {
+        let body = without_bom(&self.body);
+        match &self.outside_body {
+            OutsideBody::Form(form) => form.read(body, framing, operation, read),
+            OutsideBody::BoundMembers(route, bound) => rest_json::decode(route, bound, &self.body, read),
+            OutsideBody::Nothing => aws_json::decode(body, read),
+        }
     }
 }
 
 impl FormParts {
-    fn read<T: DeserializeOwned>(
+    fn read(
         &self,
         body: &[u8],
         framing: Framing,
         operation: &'static OperationSpec,
-    ) -> Result<T, ApiError> {
+        read: ReadInput<'_>,
+    ) -> Result<(), ApiError> {
         let mut form = QueryForm::default();
         form.read(body, self.charset).map_err(|e| e.0)?;
         if let Some(url_query) = &self.url_query {
@@ -85,6 +91,6 @@ impl FormParts {
         if let (Some(path), Some(member)) = (&self.resource_path, framing.service.resource_member) {
             form.imply(member, path);
         }
-        query::from_form(form.root(), framing.members(operation)).map_err(|e| e.0)
+        query::from_form(form.root(), framing.members(operation), read).map_err(|e| e.0)
     }
 }

@@ -5,26 +5,25 @@
 
 use http::{HeaderValue, Response, StatusCode};
 use serde::Serialize;
-use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
 use super::aws_json;
 use super::route::{BindingLocation, RestRoute};
 use super::without_bom;
 use crate::error::{self, ApiError, FaultParty};
-use crate::parsing::Guarded;
+use crate::parsing::{self, ReadInput};
 
 /// Decodes an input. `bound` has the members that were found in the request's head.
-pub(super) fn decode<T: DeserializeOwned>(
+pub(super) fn decode(
     route: &RestRoute,
     bound: &[(&'static str, Value)],
     body: &[u8],
-) -> Result<T, ApiError> {
+    read: ReadInput<'_>,
+) -> Result<(), ApiError> {
     if bound.is_empty() && route.input.is_empty() {
-        return aws_json::decode(without_bom(body));
+        return aws_json::decode(without_bom(body), read);
     }
-    serde_json::from_value(gather(route, bound, body)?)
-        .map(|Guarded::<T, true>(input)| input)
+    parsing::parse::<_, true>(gather(route, bound, body)?, &mut |parser| read(parser))
         .map_err(|error| ApiError::new(&error::SERIALIZATION, error.to_string()))
 }
 
@@ -38,7 +37,7 @@ fn gather(route: &RestRoute, bound: &[(&str, Value)], body: &[u8]) -> Result<Val
             members.insert(payload.member.to_owned(), blob.into());
         }
         None => {
-            members = aws_json::decode(without_bom(body))?;
+            members = parsing::input(|read| aws_json::decode(without_bom(body), read))?;
             members.retain(|name, _| route.input.iter().all(|binding| binding.member != name));
         }
     }

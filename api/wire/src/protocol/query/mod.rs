@@ -10,7 +10,7 @@ use serde::de::value::{BorrowedStrDeserializer, MapDeserializer, StrDeserializer
 use serde::de::{self, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 
 use crate::error::{self, ApiError};
-use crate::parsing::Guarded;
+use crate::parsing::{self, ReadInput};
 use crate::protocol::members::{CollectionKind, CollectionMember, CollectionMembers};
 
 mod form;
@@ -43,12 +43,13 @@ impl de::Error for QueryError {
 }
 
 /// Reads a whole form as an operation's input.
-pub(super) fn from_form<'de, T: de::Deserialize<'de>>(
-    form: FormNode<'de>,
+pub(super) fn from_form(
+    form: FormNode<'_>,
     members: CollectionMembers,
-) -> Result<T, QueryError> {
+    read: ReadInput<'_>,
+) -> Result<(), QueryError> {
     let root = Value { form, members, name: "", member: None };
-    <Guarded<T, false> as de::Deserialize>::deserialize(root).map(|input| input.0)
+    parsing::parse::<_, false>(root, &mut |parser| read(parser))
 }
 
 /// One value of the tree.
