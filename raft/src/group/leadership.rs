@@ -12,6 +12,7 @@
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use futures::future::BoxFuture;
 use openraft::async_runtime::WatchReceiver;
 use openraft::{ReadPolicy, ServerState};
 use tokio::time::Instant;
@@ -205,13 +206,15 @@ impl Group {
     /// # Errors
     /// [`ProposeError::NotLeader`] if there is no leader after `timeout`. [`ProposeError::Stopped`]
     /// if the replica has stopped.
-    pub async fn lead_or_follow(&self, timeout: Duration) -> Result<(), ProposeError> {
-        // A second campaign could depose the winner of the first. Its voters would then elect no
-        // other leader for one lease. If the first fails, `groups/elections.rs` tries again.
-        if !self.has_had_election.swap(true, Ordering::AcqRel) {
-            self.campaign().await?;
-        }
-        self.wait_for_leader(timeout).await
+    pub fn lead_or_follow(&self, timeout: Duration) -> BoxFuture<'_, Result<(), ProposeError>> {
+        Box::pin(async move {
+            // A second campaign could depose the winner of the first. Its voters would then elect no
+            // other leader for one lease. If the first fails, `groups/elections.rs` tries again.
+            if !self.has_had_election.swap(true, Ordering::AcqRel) {
+                self.campaign().await?;
+            }
+            self.wait_for_leader(timeout).await
+        })
     }
 
     /// Returns once this replica can serve, or follows a leader that was elected after it was
@@ -253,27 +256,29 @@ impl Group {
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] with the leader, if known.
-    pub async fn read_index(&self) -> Result<u64, ProposeError> {
-        // openraft sends only one round. If a reply is lost, a quiet group would send no other.
-        let asked = self.raft.get_read_log_id(ReadPolicy::ReadIndex);
-        let heartbeats = async {
-            loop {
-                tokio::time::sleep(HEARTBEAT_PAUSE).await;
-                if self.raft.trigger().heartbeat().await.is_err() {
-                    return;
+    pub fn read_index(&self) -> BoxFuture<'_, Result<u64, ProposeError>> {
+        Box::pin(async move {
+            // openraft sends only one round. If a reply is lost, a quiet group would send no other.
+            let asked = self.raft.get_read_log_id(ReadPolicy::ReadIndex);
+            let heartbeats = async {
+                loop {
+                    tokio::time::sleep(HEARTBEAT_PAUSE).await;
+                    if self.raft.trigger().heartbeat().await.is_err() {
+                        return;
+                    }
                 }
+            };
+            let read = tokio::select! {
+                // A finished read wins. The other branch only repeats the heartbeats.
+                biased;
+                read = asked => read,
+                () = heartbeats => return Err(ProposeError::Stopped),
+            };
+            match read {
+                Ok((read, _)) => Ok(read.log_id().index + 1),
+                Err(_) => Err(ProposeError::NotLeader(self.leadership().leader)),
             }
-        };
-        let read = tokio::select! {
-            // A finished read wins. The other branch only repeats the heartbeats.
-            biased;
-            read = asked => read,
-            () = heartbeats => return Err(ProposeError::Stopped),
-        };
-        match read {
-            Ok((read, _)) => Ok(read.log_id().index + 1),
-            Err(_) => Err(ProposeError::NotLeader(self.leadership().leader)),
-        }
+        })
     }
 
     /// Like [`Group::read_index`], but uses the lease if it is valid.
@@ -297,8 +302,10 @@ impl Group {
     /// # Errors
     /// [`ProposeError::NotLeader`] with the leader, if known; [`ProposeError::Stopped`] if the
     /// replica stops before.
-    pub async fn confirm_leadership(&self) -> Result<(), ProposeError> {
-        let index = self.read_index().await?;
-        self.wait_applied(index).await
+    pub fn confirm_leadership(&self) -> BoxFuture<'_, Result<(), ProposeError>> {
+        Box::pin(async move {
+            let index = self.read_index().await?;
+            self.wait_applied(index).await
+        })
     }
 }

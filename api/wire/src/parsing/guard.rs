@@ -27,7 +27,10 @@ pub(super) enum ValueRole {
 }
 
 /// Gives a parser's next value to a [`ReadValue`]. `JSON` says whether the parser is serde_json.
-pub(super) struct Seed<'a, 'de, const JSON: bool>(pub(super) ReadValue<'a, 'de>, pub(super) ValueRole);
+pub(super) struct Seed<'a, 'de, const JSON: bool>(
+    pub(super) ReadValue<'a, 'de>,
+    pub(super) ValueRole,
+);
 
 impl<'de, const JSON: bool> DeserializeSeed<'de> for Seed<'_, 'de, JSON> {
     type Value = ();
@@ -92,9 +95,8 @@ impl<'de, D: Deserializer<'de>, const JSON: bool> ValueParser<'de> for Guard<'de
                 TypeHint::Map => parser.deserialize_map(visitor),
                 TypeHint::Identifier => parser.deserialize_identifier(visitor),
                 TypeHint::Struct(fields) => parser.deserialize_struct("", fields, visitor),
-                TypeHint::CborTime => {
-                    Timestamp::from_cbor(parser).and_then(|time| visitor.visit_u64(time.as_millis()))
-                }
+                TypeHint::CborTime => Timestamp::from_cbor(parser)
+                    .and_then(|time| visitor.visit_u64(time.as_millis())),
             }
         };
         self.error.keep(parsed)

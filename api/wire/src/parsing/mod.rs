@@ -37,7 +37,10 @@ pub fn json<'a, T: Deserialize<'a>>(
 }
 
 /// Parses JSON within the budget that is in force.
-pub(crate) fn json_in_budget<'de>(json: &'de [u8], read: ReadValue<'_, 'de>) -> serde_json::Result<()> {
+pub(crate) fn json_in_budget<'de>(
+    json: &'de [u8],
+    read: ReadValue<'_, 'de>,
+) -> serde_json::Result<()> {
     let mut parser = serde_json::Deserializer::from_slice(json);
     parse::<_, true>(&mut parser, read)?;
     parser.end()

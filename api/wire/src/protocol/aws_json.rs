@@ -36,7 +36,9 @@ pub(super) fn decode(body: &[u8], read: ReadInput<'_>) -> Result<(), ApiError> {
 /// Parses an input with duplicate members. The last one wins, as in most parsers. serde's structs
 /// reject duplicates, so this is a second attempt.
 fn decode_with_duplicates(body: &[u8], read: ReadInput<'_>) -> serde_json::Result<()> {
-    let unique = serde_json::to_vec(&parsing::input::<Value, _>(|read| parsing::json_in_budget(body, &mut |parser| read(parser)))?)?;
+    let unique = serde_json::to_vec(&parsing::input::<Value, _>(|read| {
+        parsing::json_in_budget(body, &mut |parser| read(parser))
+    })?)?;
     parsing::json_in_budget(&unique, &mut |parser| read(parser))
 }
 

@@ -69,7 +69,9 @@ impl RawInput {
         let body = without_bom(&self.body);
         match &self.outside_body {
             OutsideBody::Form(form) => form.read(body, framing, operation, read),
-            OutsideBody::BoundMembers(route, bound) => rest_json::decode(route, bound, &self.body, read),
+            OutsideBody::BoundMembers(route, bound) => {
+                rest_json::decode(route, bound, &self.body, read)
+            }
             OutsideBody::Nothing => aws_json::decode(body, read),
         }
     }

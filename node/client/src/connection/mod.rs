@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::Context;
 use api_wire::signature::{RequestSigner, payload_hash};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use http::{Request, Response, request};
 use hyper::body::Incoming;
 use node_core::http_client;
@@ -258,19 +259,21 @@ impl ApiConnection {
     }
 
     /// Makes a single attempt. An error response becomes a [`ServiceError`].
-    pub async fn send_once(
-        &mut self,
-        service: &str,
+    pub fn send_once<'a>(
+        &'a mut self,
+        service: &'a str,
         request: Request<Bytes>,
-    ) -> anyhow::Result<Response<Bytes>> {
-        let (head, body) = self.sign_and_send(service, request).await?.into_parts();
-        let body = http_client::read_body(body, ANSWER_BYTES_MAX).await?;
-        let response = Response::from_parts(head, body);
-        if response.status().is_success() {
-            Ok(response)
-        } else {
-            Err(ServiceError::parse(service, self.region(), &response).into())
-        }
+    ) -> BoxFuture<'a, anyhow::Result<Response<Bytes>>> {
+        Box::pin(async move {
+            let (head, body) = self.sign_and_send(service, request).await?.into_parts();
+            let body = http_client::read_body(body, ANSWER_BYTES_MAX).await?;
+            let response = Response::from_parts(head, body);
+            if response.status().is_success() {
+                Ok(response)
+            } else {
+                Err(ServiceError::parse(service, self.region(), &response).into())
+            }
+        })
     }
 
     async fn sign_and_send(

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use anyhow::{Context, bail};
 use clap::Args;
+use futures::future::BoxFuture;
 use http::Uri;
 use node_core::{http_client, trust};
 use raft::env::{Env, NetStream};
@@ -116,26 +117,34 @@ impl ApiTarget {
     ///
     /// # Errors
     /// As for [`ApiTarget::connect`].
-    pub async fn open(&self, env: &Env, endpoint: &Uri) -> anyhow::Result<Box<dyn NetStream>> {
-        let (is_https, default_port) = match endpoint.scheme_str() {
-            Some("http") => (false, 80),
-            Some("https") => (true, 443),
-            _ => bail!("{endpoint} is not an http:// or https:// URL"),
-        };
-        let authority = endpoint.authority().context("the endpoint has no host")?;
-        let (host, port) = (authority.host(), authority.port_u16().unwrap_or(default_port));
-        let address = format!("{host}:{port}");
-        let stream = env.net.connect(&address).await;
-        let failed = || ExitKind::Unreachable.with_message(format!("cannot connect to {address}"));
-        let mut stream = stream.with_context(failed)?;
-        if is_https {
-            let config = self.tls.get_or_try_init(|| self.tls_config()).await?;
-            let secured = TlsConnector::from(config.clone()).connect(trust::name(host)?, stream);
-            let advice = "use --ca-bundle to set the certificates to trust";
-            let failed = || format!("the TLS handshake with {address} failed; {advice}");
-            stream = Box::new(secured.await.with_context(failed)?);
-        }
-        Ok(stream)
+    pub fn open<'a>(
+        &'a self,
+        env: &'a Env,
+        endpoint: &'a Uri,
+    ) -> BoxFuture<'a, anyhow::Result<Box<dyn NetStream>>> {
+        Box::pin(async move {
+            let (is_https, default_port) = match endpoint.scheme_str() {
+                Some("http") => (false, 80),
+                Some("https") => (true, 443),
+                _ => bail!("{endpoint} is not an http:// or https:// URL"),
+            };
+            let authority = endpoint.authority().context("the endpoint has no host")?;
+            let (host, port) = (authority.host(), authority.port_u16().unwrap_or(default_port));
+            let address = format!("{host}:{port}");
+            let stream = env.net.connect(&address).await;
+            let failed =
+                || ExitKind::Unreachable.with_message(format!("cannot connect to {address}"));
+            let mut stream = stream.with_context(failed)?;
+            if is_https {
+                let config = self.tls.get_or_try_init(|| self.tls_config()).await?;
+                let secured =
+                    TlsConnector::from(config.clone()).connect(trust::name(host)?, stream);
+                let advice = "use --ca-bundle to set the certificates to trust";
+                let failed = || format!("the TLS handshake with {address} failed; {advice}");
+                stream = Box::new(secured.await.with_context(failed)?);
+            }
+            Ok(stream)
+        })
     }
 
     async fn load_profile(&self) -> anyhow::Result<&AwsProfile> {

@@ -14,6 +14,7 @@ use std::time::Duration;
 
 use api_wire::foreign::UserPassword;
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use http::header::{AUTHORIZATION, HeaderMap, HeaderValue, USER_AGENT};
 use http::{Method, Request, StatusCode, Uri};
 use http_body_util::Full;
@@ -184,24 +185,26 @@ impl HttpClient {
     ///
     /// # Errors
     /// If there is no response, with a human-readable reason.
-    pub async fn exchange(
+    pub fn exchange(
         &self,
         request: Request<Full<Bytes>>,
         limits: ResponseLimits,
-    ) -> Result<EndpointResponse, String> {
-        let answered = tokio::time::timeout(limits.timeout, async {
-            let response = self.start(request).await.map_err(|error| reason(&error))?;
-            let (head, body) = response.into_parts();
-            // The connection can be reused only after its body is read.
-            let body = read_body(body, limits.bytes_max).await;
-            Ok(EndpointResponse {
-                status: head.status,
-                headers: head.headers,
-                body: body.unwrap_or_default(),
-            })
-        });
-        let too_late = || Err(format!("no response within {} s", limits.timeout.as_secs()));
-        answered.await.unwrap_or_else(|_| too_late())
+    ) -> BoxFuture<'_, Result<EndpointResponse, String>> {
+        Box::pin(async move {
+            let answered = tokio::time::timeout(limits.timeout, async {
+                let response = self.start(request).await.map_err(|error| reason(&error))?;
+                let (head, body) = response.into_parts();
+                // The connection can be reused only after its body is read.
+                let body = read_body(body, limits.bytes_max).await;
+                Ok(EndpointResponse {
+                    status: head.status,
+                    headers: head.headers,
+                    body: body.unwrap_or_default(),
+                })
+            });
+            let too_late = || Err(format!("no response within {} s", limits.timeout.as_secs()));
+            answered.await.unwrap_or_else(|_| too_late())
+        })
     }
 
     /// Starts a request. This is separate from `exchange` because an async function is compiled in

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use prost::Message;
 use raft::command::catalog::{CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, ShardPhase};
 use raft::command::events::{EventsCommand, EventsOp, EventsReply};
@@ -58,14 +59,16 @@ impl InternalClient {
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
-    pub async fn queue_once(
+    pub fn queue_once(
         &self,
         group: GroupId,
         invocation: Bytes,
         op: QueueOp,
-    ) -> Result<(), RouteError> {
-        let command = QueueCommand { invocation, op: Some(op) };
-        self.route_to_partition(group, command.encode_to_vec().into()).await.map(drop)
+    ) -> BoxFuture<'_, Result<(), RouteError>> {
+        Box::pin(async move {
+            let command = QueueCommand { invocation, op: Some(op) };
+            self.route_to_partition(group, command.encode_to_vec().into()).await.map(drop)
+        })
     }
 
     /// Reads subscriptions of a topic.
@@ -91,26 +94,34 @@ impl InternalClient {
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
-    pub async fn events(
+    pub fn events(
         &self,
         group: GroupId,
         invocation: Bytes,
         op: EventsOp,
-    ) -> Result<EventsReply, RouteError> {
-        let op = Some(op);
-        let command = EventsCommand { invocation, op }.encode_to_vec();
-        let reply = self.route_to_partition(group, command.into()).await?;
-        reply.into_message().ok_or(RouteError::Unavailable(group))
+    ) -> BoxFuture<'_, Result<EventsReply, RouteError>> {
+        Box::pin(async move {
+            let op = Some(op);
+            let command = EventsCommand { invocation, op }.encode_to_vec();
+            let reply = self.route_to_partition(group, command.into()).await?;
+            reply.into_message().ok_or(RouteError::Unavailable(group))
+        })
     }
 
     /// Executes a command on a group of items.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
-    pub async fn items(&self, group: GroupId, op: ItemsOp) -> Result<ItemsAnswer, RouteError> {
-        let reply = self.route_to_partition(group, ItemsCommand::encoded(op)).await?;
-        let answer = reply.into_message().and_then(|reply: ItemsReply| reply.answer);
-        answer.ok_or(RouteError::Unavailable(group))
+    pub fn items(
+        &self,
+        group: GroupId,
+        op: ItemsOp,
+    ) -> BoxFuture<'_, Result<ItemsAnswer, RouteError>> {
+        Box::pin(async move {
+            let reply = self.route_to_partition(group, ItemsCommand::encoded(op)).await?;
+            let answer = reply.into_message().and_then(|reply: ItemsReply| reply.answer);
+            answer.ok_or(RouteError::Unavailable(group))
+        })
     }
 
     /// Executes a command on a shard.
@@ -125,17 +136,19 @@ impl InternalClient {
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
-    pub async fn shard_once(
+    pub fn shard_once(
         &self,
         group: GroupId,
         invocation: Bytes,
         op: ShardOp,
-    ) -> Result<ShardAnswer, RouteError> {
-        let op = Some(op);
-        let command = ShardCommand { invocation, op }.encode_to_vec();
-        let reply = self.route_to_partition(group, command.into()).await?;
-        let answer = reply.into_message().and_then(|reply: ShardReply| reply.answer);
-        answer.ok_or(RouteError::Unavailable(group))
+    ) -> BoxFuture<'_, Result<ShardAnswer, RouteError>> {
+        Box::pin(async move {
+            let op = Some(op);
+            let command = ShardCommand { invocation, op }.encode_to_vec();
+            let reply = self.route_to_partition(group, command.into()).await?;
+            let answer = reply.into_message().and_then(|reply: ShardReply| reply.answer);
+            answer.ok_or(RouteError::Unavailable(group))
+        })
     }
 
     /// Reads records from a shard, waiting up to `wait` for the first. The shard may reject the
@@ -143,26 +156,28 @@ impl InternalClient {
     ///
     /// # Errors
     /// As for [`InternalClient::queue`]; [`RouteError::NoSuchGroup`] if the shard is gone.
-    pub async fn records(
-        &self,
-        shard: &Partition,
+    pub fn records<'a>(
+        &'a self,
+        shard: &'a Partition,
         request: ReadRecords,
         wait: Duration,
-    ) -> Result<Result<RecordsPage, ShardRejection>, RouteError> {
-        let command = RoutedCommand {
-            group: shard.group,
-            replicas: shard.replicas.clone(),
-            bytes: ShardCommand::encoded(ShardOp::Read(request)),
-            receive: Some(wait),
-        };
-        let reply = self.router.command(command).await?;
-        match reply.into_message().and_then(|reply: ShardReply| reply.answer) {
-            Some(ShardAnswer::Records(records)) => Ok(Ok(records)),
-            Some(ShardAnswer::Rejected(rejection)) => {
-                Ok(Err(ShardRejection::try_from(rejection).unwrap_or_default()))
+    ) -> BoxFuture<'a, Result<Result<RecordsPage, ShardRejection>, RouteError>> {
+        Box::pin(async move {
+            let command = RoutedCommand {
+                group: shard.group,
+                replicas: shard.replicas.clone(),
+                bytes: ShardCommand::encoded(ShardOp::Read(request)),
+                receive: Some(wait),
+            };
+            let reply = self.router.command(command).await?;
+            match reply.into_message().and_then(|reply: ShardReply| reply.answer) {
+                Some(ShardAnswer::Records(records)) => Ok(Ok(records)),
+                Some(ShardAnswer::Rejected(rejection)) => {
+                    Ok(Err(ShardRejection::try_from(rejection).unwrap_or_default()))
+                }
+                _ => Err(RouteError::Unavailable(shard.group)),
             }
-            _ => Err(RouteError::Unavailable(shard.group)),
-        }
+        })
     }
 
     /// Executes an encoded command on a group of any kind, and decodes its reply. `wait` is set for
@@ -198,23 +213,25 @@ impl InternalClient {
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
-    pub async fn catalog(&self, op: CatalogOp) -> Result<CatalogAnswer, RouteError> {
-        let adds_groups = match &op {
-            CatalogOp::CreateResource(_) | CatalogOp::AddPartitions(_) => true,
-            CatalogOp::SetStream(set) => set
-                .stream
-                .iter()
-                .flat_map(|stream| &stream.shards)
-                .any(|shard| shard.group == 0 && shard.phase() != ShardPhase::Closed),
-            _ => false,
-        };
-        let room = adds_groups.then(|| self.router.accounts().catalog_room());
-        let command = CatalogCommand { room, ..CatalogCommand::new(Bytes::new(), op) };
-        let no_replicas = Arc::from([] as [NodeId; 0]);
-        let reply =
-            self.route(GroupId::CATALOG, no_replicas, command.encode_to_vec().into()).await?;
-        let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
-        answer.ok_or(RouteError::Unavailable(GroupId::CATALOG))
+    pub fn catalog(&self, op: CatalogOp) -> BoxFuture<'_, Result<CatalogAnswer, RouteError>> {
+        Box::pin(async move {
+            let adds_groups = match &op {
+                CatalogOp::CreateResource(_) | CatalogOp::AddPartitions(_) => true,
+                CatalogOp::SetStream(set) => set
+                    .stream
+                    .iter()
+                    .flat_map(|stream| &stream.shards)
+                    .any(|shard| shard.group == 0 && shard.phase() != ShardPhase::Closed),
+                _ => false,
+            };
+            let room = adds_groups.then(|| self.router.accounts().catalog_room());
+            let command = CatalogCommand { room, ..CatalogCommand::new(Bytes::new(), op) };
+            let no_replicas = Arc::from([] as [NodeId; 0]);
+            let reply =
+                self.route(GroupId::CATALOG, no_replicas, command.encode_to_vec().into()).await?;
+            let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
+            answer.ok_or(RouteError::Unavailable(GroupId::CATALOG))
+        })
     }
 
     async fn route(

@@ -10,6 +10,7 @@ use std::time::Duration;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, ErrorSpec, service_unavailable};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use raft::command::catalog::ResourceType;
 use ring::aead::LessSafeKey;
 
@@ -70,22 +71,24 @@ impl Sealer {
     ///
     /// # Errors
     /// If the requester cannot use the resource's key.
-    pub async fn key(
-        &self,
-        encryption: Option<&ResourceEncryption>,
-        requester: Option<&Requester>,
-    ) -> Result<Option<Arc<SealingKey>>, KeyError> {
-        let Some(encryption) = encryption else {
-            return Ok(None);
-        };
-        let slot =
-            self.slot(requester, &[encryption.resource.as_bytes(), encryption.key_id.as_bytes()]);
-        if let Some(key) = self.sealing.get(&slot, encryption.reuse) {
-            return Ok(Some(key));
-        }
-        // Boxed, so that the future of every send stays small.
-        let key = Box::pin(self.generate(encryption, requester)).await?;
-        Ok(Some(self.sealing.insert(slot, key)))
+    pub fn key<'a>(
+        &'a self,
+        encryption: Option<&'a ResourceEncryption>,
+        requester: Option<&'a Requester>,
+    ) -> BoxFuture<'a, Result<Option<Arc<SealingKey>>, KeyError>> {
+        Box::pin(async move {
+            let Some(encryption) = encryption else {
+                return Ok(None);
+            };
+            let slot = self
+                .slot(requester, &[encryption.resource.as_bytes(), encryption.key_id.as_bytes()]);
+            if let Some(key) = self.sealing.get(&slot, encryption.reuse) {
+                return Ok(Some(key));
+            }
+            // Boxed, so that the future of every send stays small.
+            let key = Box::pin(self.generate(encryption, requester)).await?;
+            Ok(Some(self.sealing.insert(slot, key)))
+        })
     }
 
     /// Opens envelopes for one call or one step of a worker. `encryption` gives only the reuse

@@ -12,6 +12,7 @@ use api_wire::error::{self, ApiError};
 use api_wire::protocol::OperationInput;
 use api_wire::signature::AuthError;
 use api_wire::types::AccountId;
+use futures::future::BoxFuture;
 
 use super::management::audit_event;
 use super::{HandlerContext, ServiceRequest};
@@ -71,42 +72,50 @@ impl ServiceRequest<'_> {
     /// # Errors
     /// If the mode is enforce and the row fails.
     pub async fn check_permissions(&mut self, check: Check<'_>) -> Result<(), ApiError> {
+        if self.passes_at_once(check) {
+            return Ok(());
+        }
+        self.refresh().await?;
+        check(self)
+    }
+
+    /// Whether the call may proceed without catching up with the catalog.
+    fn passes_at_once(&mut self, check: Check<'_>) -> bool {
         if self.backend.access.mode() != AccessMode::Enforce {
             // The row runs only to record denials and to name the resource in the audit trail. The
             // handler reports any other error.
             if self.checks == PermissionChecks::Final || self.management.is_some() {
                 drop(check(self));
             }
-            return Ok(());
+            return true;
         }
         if self.target_service.data_operations().contains(&self.call.operation.0.name) {
             self.checks = PermissionChecks::Tentative;
             let is_allowed = check(self).is_ok();
             self.checks = PermissionChecks::Final;
-            if is_allowed {
-                return Ok(());
-            }
+            return is_allowed;
         }
-        Box::pin(self.refresh()).await?;
-        check(self)
+        false
     }
 
     /// Catches up with the catalog, and reads the caller's policies again.
-    async fn refresh(&mut self) -> Result<(), ApiError> {
-        self.catch_up().await?;
-        if self.requester.has_known_key {
-            let lookup = self.services.look_up(&self.call.caller, self.head).await?;
-            if lookup.credentials.is_none() {
-                return Err(self.services.reject(
-                    AuthError::UnknownKey,
-                    &self.call,
-                    &self.requester,
-                    self.request_id,
-                ));
+    fn refresh(&mut self) -> BoxFuture<'_, Result<(), ApiError>> {
+        Box::pin(async move {
+            self.catch_up().await?;
+            if self.requester.has_known_key {
+                let lookup = self.services.look_up(&self.call.caller, self.head).await?;
+                if lookup.credentials.is_none() {
+                    return Err(self.services.reject(
+                        AuthError::UnknownKey,
+                        &self.call,
+                        &self.requester,
+                        self.request_id,
+                    ));
+                }
+                self.requester.identity = lookup.identity.clone();
             }
-            self.requester.identity = lookup.identity.clone();
-        }
-        Ok(())
+            Ok(())
+        })
     }
 
     /// The IAM action that has the operation's name, such as `iam:GetUser`.

@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use api_wire::error::{self, ApiError};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use prost::Message;
 use raft::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, RECORD_BYTES_MAX, RejectionReason,
@@ -63,32 +64,34 @@ impl ServiceRequest<'_> {
 
     /// Like `catalog_answer`, but with the given idempotency key. A further command needs its own
     /// key, because the catalog remembers the answer for each key, even a rejection.
-    pub async fn catalog_answer_to(
+    pub fn catalog_answer_to(
         &self,
         invocation: Bytes,
         mut op: CatalogOp,
-    ) -> Result<CatalogAnswer, ApiError> {
-        op.set_quotas(|quota| self.backend.limits.quotas.limit(quota));
-        let key = op.resource().cloned().unwrap_or_default();
-        if let CatalogOp::CreateResource(create) = &op {
-            // A resource with a global name, such as a bucket, has its region in an attribute.
-            let of_bucket = create.complete.get("Region").filter(|_| key.region.is_empty());
-            self.check_region(of_bucket.unwrap_or(&key.region))?;
-        }
-        let room = (!self.is_exempt_from_catalog_limit())
-            .then(|| self.backend.router.accounts().catalog_room());
-        let command = CatalogCommand { room, ..CatalogCommand::new(invocation, op) };
-        let command = RoutedCommand {
-            group: GroupId::CATALOG,
-            replicas: Arc::from([] as [NodeId; 0]),
-            bytes: command.encode_to_vec().into(),
-            receive: None,
-        };
-        let reply = self.backend.router.command(command).await;
-        let reply = reply.map_err(|error| self.route_error(&error))?;
-        let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
-        let answer = answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))?;
-        self.reject_over_limit(&key, answer)
+    ) -> BoxFuture<'_, Result<CatalogAnswer, ApiError>> {
+        Box::pin(async move {
+            op.set_quotas(|quota| self.backend.limits.quotas.limit(quota));
+            let key = op.resource().cloned().unwrap_or_default();
+            if let CatalogOp::CreateResource(create) = &op {
+                // A resource with a global name, such as a bucket, has its region in an attribute.
+                let of_bucket = create.complete.get("Region").filter(|_| key.region.is_empty());
+                self.check_region(of_bucket.unwrap_or(&key.region))?;
+            }
+            let room = (!self.is_exempt_from_catalog_limit())
+                .then(|| self.backend.router.accounts().catalog_room());
+            let command = CatalogCommand { room, ..CatalogCommand::new(invocation, op) };
+            let command = RoutedCommand {
+                group: GroupId::CATALOG,
+                replicas: Arc::from([] as [NodeId; 0]),
+                bytes: command.encode_to_vec().into(),
+                receive: None,
+            };
+            let reply = self.backend.router.command(command).await;
+            let reply = reply.map_err(|error| self.route_error(&error))?;
+            let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
+            let answer = answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))?;
+            self.reject_over_limit(&key, answer)
+        })
     }
 
     /// Executes a command on a partition. Returns `None` if its resource was deleted meanwhile.

@@ -99,18 +99,23 @@ impl Destinations {
     ///
     /// # Errors
     /// See [`TransferError`]. A denial counts only after the local catalog has caught up.
-    pub async fn transfer(&self, transfer: MessageTransfer<'_>) -> Result<usize, TransferError> {
-        let services = self.services().ok_or(TransferError::Unavailable)?;
-        let (backend, mut all) = (&services.backend, services.all.iter());
-        let service = all.find(|service| service.signing_name() == transfer.to.service);
-        let service = service.ok_or(TransferError::Missing)?;
-        match service.accept(backend, transfer).await {
-            Err(TransferError::Denied) => {
-                let caught_up = backend.catalog.catch_up(backend.limits.timeout).await;
-                caught_up.map_err(|_| TransferError::Unavailable)?;
-                service.accept(backend, transfer).await
+    pub fn transfer<'a>(
+        &'a self,
+        transfer: MessageTransfer<'a>,
+    ) -> BoxFuture<'a, Result<usize, TransferError>> {
+        Box::pin(async move {
+            let services = self.services().ok_or(TransferError::Unavailable)?;
+            let (backend, mut all) = (&services.backend, services.all.iter());
+            let service = all.find(|service| service.signing_name() == transfer.to.service);
+            let service = service.ok_or(TransferError::Missing)?;
+            match service.accept(backend, transfer).await {
+                Err(TransferError::Denied) => {
+                    let caught_up = backend.catalog.catch_up(backend.limits.timeout).await;
+                    caught_up.map_err(|_| TransferError::Unavailable)?;
+                    service.accept(backend, transfer).await
+                }
+                outcome => outcome,
             }
-            outcome => outcome,
-        }
+        })
     }
 }

@@ -10,6 +10,7 @@ use api_wire::error::{self, ApiError, ErrorSpec, FaultParty};
 use api_wire::protocol::{Body, Framing};
 use api_wire::types::{AccountId, Region};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use http::header::{ACCEPT, CONTENT_TYPE};
 use http::request::Parts;
 use http::{Extensions, Response};
@@ -70,54 +71,56 @@ impl Backend {
     ///
     /// # Errors
     /// The operation's errors.
-    pub async fn call_with(
-        &self,
-        internal: InternalCall<'_>,
+    pub fn call_with<'a>(
+        &'a self,
+        internal: InternalCall<'a>,
         extensions: Extensions,
-    ) -> Result<Bytes, InternalCallError> {
-        let services = self.destinations.services();
-        let services = services.ok_or_else(error::service_unavailable)?;
-        let (mut head, body) = internal.input.encode()?;
-        head.extensions = extensions;
-        let call = services.registry.recognise(&head, &body);
-        let mut call = call.map_err(|rejected| rejected.error)?;
-        // The operation itself rejects a malformed ARN.
-        let Arn { account, region, .. } = internal.resource;
-        call.caller.account = AccountId::parse(account).unwrap_or(call.caller.account);
-        call.caller.region = Region::parse(region).unwrap_or(call.caller.region);
-        call.invocation = internal.key;
-        let addressee = services.of(call.framing.service);
-        let addressee = addressee.ok_or_else(error::internal_failure)?;
-        let request_id = random_id(&self.env).to_string();
-        let mut request = ServiceRequest {
-            backend: self,
-            call,
-            requester: Requester {
-                // The call has no access key that a check could look up again.
-                has_known_key: false,
-                ..internal.requester.clone()
-            },
-            head: &head,
-            request_id: &request_id,
-            invocation: match internal.key {
-                Some(key) => Bytes::copy_from_slice(&key),
-                None => fresh_invocation(&self.env),
-            },
-            waited: WaitTime::default(),
-            body: MemoryShare::default(),
-            target_service: addressee,
-            services: &services,
-            checks: match self.access.mode() {
-                AccessMode::Off => PermissionChecks::Skipped,
-                AccessMode::Audit | AccessMode::Enforce => PermissionChecks::Final,
-            },
-            management: None,
-        };
-        request.bind_invocation();
-        request.management = ManagementCall::begin(&request);
-        let response = addressee.dispatch(&mut request).await;
-        request.finish(&response);
-        output(&response, request.call.framing)
+    ) -> BoxFuture<'a, Result<Bytes, InternalCallError>> {
+        Box::pin(async move {
+            let services = self.destinations.services();
+            let services = services.ok_or_else(error::service_unavailable)?;
+            let (mut head, body) = internal.input.encode()?;
+            head.extensions = extensions;
+            let call = services.registry.recognise(&head, &body);
+            let mut call = call.map_err(|rejected| rejected.error)?;
+            // The operation itself rejects a malformed ARN.
+            let Arn { account, region, .. } = internal.resource;
+            call.caller.account = AccountId::parse(account).unwrap_or(call.caller.account);
+            call.caller.region = Region::parse(region).unwrap_or(call.caller.region);
+            call.invocation = internal.key;
+            let addressee = services.of(call.framing.service);
+            let addressee = addressee.ok_or_else(error::internal_failure)?;
+            let request_id = random_id(&self.env).to_string();
+            let mut request = ServiceRequest {
+                backend: self,
+                call,
+                requester: Requester {
+                    // The call has no access key that a check could look up again.
+                    has_known_key: false,
+                    ..internal.requester.clone()
+                },
+                head: &head,
+                request_id: &request_id,
+                invocation: match internal.key {
+                    Some(key) => Bytes::copy_from_slice(&key),
+                    None => fresh_invocation(&self.env),
+                },
+                waited: WaitTime::default(),
+                body: MemoryShare::default(),
+                target_service: addressee,
+                services: &services,
+                checks: match self.access.mode() {
+                    AccessMode::Off => PermissionChecks::Skipped,
+                    AccessMode::Audit | AccessMode::Enforce => PermissionChecks::Final,
+                },
+                management: None,
+            };
+            request.bind_invocation();
+            request.management = ManagementCall::begin(&request);
+            let response = addressee.dispatch(&mut request).await;
+            request.finish(&response);
+            output(&response, request.call.framing)
+        })
     }
 }
 

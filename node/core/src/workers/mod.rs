@@ -31,7 +31,7 @@ impl Workers {
 
     /// Adds a worker that is driven by wakes from groups.
     pub fn add(&mut self, worker: impl Worker) {
-        self.tasks.push(Box::pin(self.frame.clone().run(worker)));
+        self.tasks.push(self.frame.clone().run(worker));
     }
 
     /// Adds a worker that has its own schedule.

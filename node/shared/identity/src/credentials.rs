@@ -11,6 +11,7 @@ use api_wire::timestamp::Timestamp;
 use api_wire::validation::Enumeration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use futures::future::BoxFuture;
 use node_core::access::{AccessControl, AccessKeyCredentials, AccessMode, CredentialsKind};
 use node_core::service::{Backend, ServiceRequest};
 use raft::command::catalog::CatalogOp;
@@ -47,21 +48,23 @@ pub struct IssuedCredentials {
 ///
 /// # Errors
 /// If that write fails, or [`TokenSession::packed_percent`] is above 100.
-pub async fn issue(
-    request: &ServiceRequest<'_>,
+pub fn issue<'a>(
+    request: &'a ServiceRequest<'a>,
     session: TokenSession,
-) -> Result<IssuedCredentials> {
-    let catalog = &request.backend.catalog;
-    let mut root_id =
-        catalog.read(|catalog| AccountDirectory::new(catalog, &session.account).root_id());
-    if session.subject == SessionSubject::Root && session.account == CLUSTER_ACCOUNT {
-        let configured = request.backend.access.root_fingerprints();
-        let used = request.call.caller.access_key.as_ref().and_then(|id| configured.get(id));
-        root_id = used.map(|key| STANDARD.encode(key)).unwrap_or_default();
-    }
-    prepare_sessions(request).await?;
-    let key = token_key(request.backend).ok_or_else(internal_failure)?;
-    seal(request.backend, &key, session, root_id)
+) -> BoxFuture<'a, Result<IssuedCredentials>> {
+    Box::pin(async move {
+        let catalog = &request.backend.catalog;
+        let mut root_id =
+            catalog.read(|catalog| AccountDirectory::new(catalog, &session.account).root_id());
+        if session.subject == SessionSubject::Root && session.account == CLUSTER_ACCOUNT {
+            let configured = request.backend.access.root_fingerprints();
+            let used = request.call.caller.access_key.as_ref().and_then(|id| configured.get(id));
+            root_id = used.map(|key| STANDARD.encode(key)).unwrap_or_default();
+        }
+        prepare_sessions(request).await?;
+        let key = token_key(request.backend).ok_or_else(internal_failure)?;
+        seal(request.backend, &key, session, root_id)
+    })
 }
 
 /// Creates the secret for tokens if it is missing, so that workers can issue credentials.

@@ -8,6 +8,7 @@ use std::time::Duration;
 use api_lambda::errors;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use node_core::routing::catalog::ParsedResource;
 use node_core::routing::router::RouteError;
 use node_core::service::create::create_once_free;
@@ -55,47 +56,51 @@ impl<Owner: ParsedResource> ParsedResource for CodeFile<Owner> {
 }
 
 /// Creates an empty file for `bytes`. The sweeper removes it unless its owner soon refers to it.
-pub async fn create(
-    request: &ServiceRequest<'_>,
-    owner: &ResourceKey,
-    id: &str,
+pub fn create<'a>(
+    request: &'a ServiceRequest<'a>,
+    owner: &'a ResourceKey,
+    id: &'a str,
     bytes: u64,
-) -> Result<GroupId, ApiError> {
-    let backend = request.backend;
-    let secret = ring::rand::generate::<[u8; 32]>(&SystemRandom::new());
-    let secret = hex::encode(secret.map_err(|_| internal_failure())?.expose());
-    let command = CreateResource {
-        key: Some(key(owner, id)),
-        complete: AttributeStrings::from([
-            (SIZE.into(), bytes.to_string()),
-            (SECRET.into(), secret),
-        ]),
-        partitions: 1,
-        replicas: backend.partitions.replicas,
-        ..CreateResource::default()
-    };
-    let created =
-        create_once_free(request, Bytes::new(), command, internal_failure, internal_failure);
-    let group = GroupId(*created.await?.partitions.first().ok_or_else(internal_failure)?);
-    request.catch_up().await?;
-    Ok(group)
+) -> BoxFuture<'a, Result<GroupId, ApiError>> {
+    Box::pin(async move {
+        let backend = request.backend;
+        let secret = ring::rand::generate::<[u8; 32]>(&SystemRandom::new());
+        let secret = hex::encode(secret.map_err(|_| internal_failure())?.expose());
+        let command = CreateResource {
+            key: Some(key(owner, id)),
+            complete: AttributeStrings::from([
+                (SIZE.into(), bytes.to_string()),
+                (SECRET.into(), secret),
+            ]),
+            partitions: 1,
+            replicas: backend.partitions.replicas,
+            ..CreateResource::default()
+        };
+        let created =
+            create_once_free(request, Bytes::new(), command, internal_failure, internal_failure);
+        let group = GroupId(*created.await?.partitions.first().ok_or_else(internal_failure)?);
+        request.catch_up().await?;
+        Ok(group)
+    })
 }
 
 /// Stores the next piece of a file. All but the last have [`PIECE_BYTES`].
-pub async fn append(
-    request: &ServiceRequest<'_>,
+pub fn append<'a>(
+    request: &'a ServiceRequest<'a>,
     file: GroupId,
     index: u64,
     data: Bytes,
-) -> Result<(), ApiError> {
-    let backend = request.backend;
-    let entries = vec![RecordEntry { data, ..RecordEntry::default() }];
-    let put = ShardOp::Put(PutRecords { entries });
-    match backend.internal().shard_once(file, fresh_invocation(&backend.env), put).await {
-        Ok(ShardAnswer::Placed(placed)) if placed.first == index => Ok(()),
-        Err(RouteError::Busy(_)) => Err(request.call.framing.throttled()),
-        _ => Err(service_unavailable()),
-    }
+) -> BoxFuture<'a, Result<(), ApiError>> {
+    Box::pin(async move {
+        let backend = request.backend;
+        let entries = vec![RecordEntry { data, ..RecordEntry::default() }];
+        let put = ShardOp::Put(PutRecords { entries });
+        match backend.internal().shard_once(file, fresh_invocation(&backend.env), put).await {
+            Ok(ShardAnswer::Placed(placed)) if placed.first == index => Ok(()),
+            Err(RouteError::Busy(_)) => Err(request.call.framing.throttled()),
+            _ => Err(service_unavailable()),
+        }
+    })
 }
 
 /// Reads up to 1 MiB from `offset` on. The result is empty only at the end of the file.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use api_logs::{EVENT_BYTES_MAX, invalid, too_many_groups, too_many_streams};
 use api_wire::error::{ApiError, access_denied, service_unavailable};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use node_core::access::{ConditionKeys, Requester};
 use node_core::routing::catalog::ResourceView;
 use node_core::routing::router::RouteError;
@@ -57,46 +58,52 @@ pub struct StreamWrite<'a> {
 ///
 /// # Errors
 /// A sender's error for invalid input, a denial or a quota. Other errors are safe to retry.
-pub async fn append(backend: &Backend, append: LogAppend<'_>) -> Result<(), ApiError> {
-    api_logs::check_names(append.group, append.stream)?;
-    if append.events.iter().map(ServiceLogEvent::encoded_len).sum::<usize>() > APPEND_BYTES_MAX {
-        return Err(invalid(format!("The events exceed {APPEND_BYTES_MAX} bytes.")));
-    }
-    let key = super::key(append.account, append.region, append.group);
-    let check = |action, stream| {
-        let target = super::target(backend, &key, Some(stream));
-        let checked =
-            backend.access.check(append.sender, action, &target, &ConditionKeys::default());
-        checked.map_err(|_| access_denied(&target.arn))
-    };
-    check("logs:PutLogEvents", append.stream)?;
-    let group = match find(backend, &key).await? {
-        Some(group) => group,
-        None => {
-            check("logs:CreateLogGroup", "")?;
-            create(backend, &key).await?;
-            find(backend, &key).await?.ok_or_else(service_unavailable)?
+pub fn append<'a>(
+    backend: &'a Backend,
+    append: LogAppend<'a>,
+) -> BoxFuture<'a, Result<(), ApiError>> {
+    Box::pin(async move {
+        api_logs::check_names(append.group, append.stream)?;
+        if append.events.iter().map(ServiceLogEvent::encoded_len).sum::<usize>() > APPEND_BYTES_MAX
+        {
+            return Err(invalid(format!("The events exceed {APPEND_BYTES_MAX} bytes.")));
         }
-    };
-    let write = StreamWrite {
-        group: &group,
-        stream: append.stream,
-        id: append.id.clone(),
-        events: append.events,
-        time_ms_max: backend.env.clock.stamp().ok_or_else(service_unavailable)?.0,
-        throttled: service_unavailable(),
-    };
-    if store(backend, &write).await?.is_some() {
-        return Ok(());
-    }
-    check("logs:CreateLogStream", append.stream)?;
-    let create = ShardOp::CreateStream(StreamName { name: append.stream.to_owned() });
-    let created = backend.internal().shard(group.partition(0).group, create).await;
-    let full = ShardAnswer::Rejected(ShardRejection::TooManyStreams.into());
-    if created.map_err(|_| service_unavailable())? == full {
-        return Err(too_many_streams(LOG_STREAMS_MAX));
-    }
-    store(backend, &write).await?.map(drop).ok_or_else(service_unavailable)
+        let key = super::key(append.account, append.region, append.group);
+        let check = |action, stream| {
+            let target = super::target(backend, &key, Some(stream));
+            let checked =
+                backend.access.check(append.sender, action, &target, &ConditionKeys::default());
+            checked.map_err(|_| access_denied(&target.arn))
+        };
+        check("logs:PutLogEvents", append.stream)?;
+        let group = match find(backend, &key).await? {
+            Some(group) => group,
+            None => {
+                check("logs:CreateLogGroup", "")?;
+                create(backend, &key).await?;
+                find(backend, &key).await?.ok_or_else(service_unavailable)?
+            }
+        };
+        let write = StreamWrite {
+            group: &group,
+            stream: append.stream,
+            id: append.id.clone(),
+            events: append.events,
+            time_ms_max: backend.env.clock.stamp().ok_or_else(service_unavailable)?.0,
+            throttled: service_unavailable(),
+        };
+        if store(backend, &write).await?.is_some() {
+            return Ok(());
+        }
+        check("logs:CreateLogStream", append.stream)?;
+        let create = ShardOp::CreateStream(StreamName { name: append.stream.to_owned() });
+        let created = backend.internal().shard(group.partition(0).group, create).await;
+        let full = ShardAnswer::Rejected(ShardRejection::TooManyStreams.into());
+        if created.map_err(|_| service_unavailable())? == full {
+            return Err(too_many_streams(LOG_STREAMS_MAX));
+        }
+        store(backend, &write).await?.map(drop).ok_or_else(service_unavailable)
+    })
 }
 
 /// Stores events and the metrics that they embed, each once. Returns the index of their first
@@ -104,19 +111,24 @@ pub async fn append(backend: &Backend, append: LogAppend<'_>) -> Result<(), ApiE
 ///
 /// # Errors
 /// All are safe to retry with the same id.
-pub async fn store(backend: &Backend, write: &StreamWrite<'_>) -> Result<Option<u64>, ApiError> {
-    let (shard, put) = (write.group.partition(0).group, ShardOp::PutEvents(command(write)));
-    let answer = backend.internal().shard_once(shard, write.id.clone(), put).await;
-    match answer {
-        Ok(ShardAnswer::Placed(placed)) => {
-            let (key, arrived_ms) = (&write.group.key, placed.arrived_ms);
-            metrics::extract(backend, key, &write.id, arrived_ms, write.events).await?;
-            Ok(Some(placed.first))
+pub fn store<'a>(
+    backend: &'a Backend,
+    write: &'a StreamWrite<'a>,
+) -> BoxFuture<'a, Result<Option<u64>, ApiError>> {
+    Box::pin(async move {
+        let (shard, put) = (write.group.partition(0).group, ShardOp::PutEvents(command(write)));
+        let answer = backend.internal().shard_once(shard, write.id.clone(), put).await;
+        match answer {
+            Ok(ShardAnswer::Placed(placed)) => {
+                let (key, arrived_ms) = (&write.group.key, placed.arrived_ms);
+                metrics::extract(backend, key, &write.id, arrived_ms, write.events).await?;
+                Ok(Some(placed.first))
+            }
+            Ok(ShardAnswer::Rejected(_)) => Ok(None),
+            Err(RouteError::Busy(_)) => Err(write.throttled.clone()),
+            _ => Err(service_unavailable()),
         }
-        Ok(ShardAnswer::Rejected(_)) => Ok(None),
-        Err(RouteError::Busy(_)) => Err(write.throttled.clone()),
-        _ => Err(service_unavailable()),
-    }
+    })
 }
 
 async fn find(

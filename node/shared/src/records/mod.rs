@@ -9,6 +9,7 @@ use std::sync::Arc;
 use api_cloudwatch::alarm::{AlarmDefinition, HistoryEntry};
 use api_wire::error::{self, ApiError};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
 use node_core::service::{Backend, ServiceRequest, fresh_invocation};
@@ -89,23 +90,26 @@ impl RecordStore {
     ///
     /// # Errors
     /// As for [`RecordStore::of_caller`].
-    pub async fn create(
-        request: &ServiceRequest<'_>,
-        account: &str,
-        region: &str,
-    ) -> Result<RecordStore, ApiError> {
-        let (backend, key) = (request.backend, resource_key(account, region));
-        if backend.catalog.read(|catalog| catalog.resource(&key).is_none()) {
-            let create = CreateResource {
-                key: Some(key.clone()),
-                partitions: 1,
-                replicas: backend.partitions.replicas,
-                ..CreateResource::default()
-            };
-            let (invocation, failure) = (fresh_invocation(&backend.env), error::internal_failure);
-            create_once_free(request, invocation, create, failure, failure).await?;
-        }
-        RecordStore::find(request, key).await
+    pub fn create<'a>(
+        request: &'a ServiceRequest<'a>,
+        account: &'a str,
+        region: &'a str,
+    ) -> BoxFuture<'a, Result<RecordStore, ApiError>> {
+        Box::pin(async move {
+            let (backend, key) = (request.backend, resource_key(account, region));
+            if backend.catalog.read(|catalog| catalog.resource(&key).is_none()) {
+                let create = CreateResource {
+                    key: Some(key.clone()),
+                    partitions: 1,
+                    replicas: backend.partitions.replicas,
+                    ..CreateResource::default()
+                };
+                let (invocation, failure) =
+                    (fresh_invocation(&backend.env), error::internal_failure);
+                create_once_free(request, invocation, create, failure, failure).await?;
+            }
+            RecordStore::find(request, key).await
+        })
     }
 
     async fn find(request: &ServiceRequest<'_>, key: ResourceKey) -> Result<RecordStore, ApiError> {

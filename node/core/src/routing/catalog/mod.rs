@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use api_wire::arn::Arn;
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use parking_lot::RwLock;
 use prost::Message as _;
 use raft::command::catalog::{CatalogCommand, CatalogOp, NodeRecord, ResourceKey};
@@ -150,18 +151,19 @@ impl CatalogView {
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] if the catalog has no leader within `timeout`.
-    pub async fn catch_up(&self, timeout: Duration) -> Result<(), ProposeError> {
-        let caught_up = async {
-            loop {
-                if let Some(index) = self.read_index().await {
-                    return self.group.wait_applied(index).await;
+    pub fn catch_up(&self, timeout: Duration) -> BoxFuture<'_, Result<(), ProposeError>> {
+        Box::pin(async move {
+            let caught_up = async {
+                loop {
+                    if let Some(index) = self.read_index().await {
+                        return self.group.wait_applied(index).await;
+                    }
+                    tokio::time::sleep(RETRY_PAUSE).await;
                 }
-                tokio::time::sleep(RETRY_PAUSE).await;
-            }
-        };
-        // The future is boxed because few sends get here, but each would otherwise carry its 4 KiB.
-        let done = tokio::time::timeout(timeout, Box::pin(caught_up)).await;
-        done.unwrap_or(Err(ProposeError::NotLeader(None)))
+            };
+            let done = tokio::time::timeout(timeout, caught_up).await;
+            done.unwrap_or(Err(ProposeError::NotLeader(None)))
+        })
     }
 
     async fn read_index(&self) -> Option<u64> {

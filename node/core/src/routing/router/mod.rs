@@ -12,6 +12,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use raft::env::Backoff;
 use raft::group::{COMMAND_BYTES_MAX, ProposeError};
@@ -132,9 +133,14 @@ impl Router {
     ///
     /// # Errors
     /// See [`RouteError`].
-    pub async fn command(&self, command: RoutedCommand) -> Result<MachineReply, RouteError> {
-        let mut waited = Duration::ZERO;
-        self.command_waiting(command, &mut waited).await
+    pub fn command(
+        &self,
+        command: RoutedCommand,
+    ) -> BoxFuture<'_, Result<MachineReply, RouteError>> {
+        Box::pin(async move {
+            let mut waited = Duration::ZERO;
+            self.command_waiting(command, &mut waited).await
+        })
     }
 
     /// Like `command`, but adds the time that a receive waited for a message to `waited`. If the
@@ -388,39 +394,45 @@ impl Router {
 
     /// Fetches a partition's message counts from its leader, or from a majority of parked replicas.
     /// `None` if neither answers in time.
-    pub async fn counts(&self, group: GroupId, replicas: &[NodeId]) -> Option<pb::CountsReply> {
-        let begun = Instant::now();
-        let mut parked = BTreeMap::new();
-        for attempt in 0.. {
-            let known = self.groups.get(group).and_then(|g| g.leadership().leader);
-            let known = known.filter(|leader| !parked.contains_key(leader));
-            let target =
-                known.or_else(|| replicas.get(attempt % replicas.len().max(1)).copied())?;
-            let counts = if target == self.peers.node_id() {
-                Some(self.local.counts(group))
-            } else {
-                self.counts_from(target, group).await
-            };
-            if let Some(counts) = counts.filter(|c| c.leads) {
-                return Some(counts);
-            }
-            if let Some(counts) = counts.filter(|c| c.parked) {
-                let is_new = parked.insert(target, counts).is_none();
-                // While a majority is parked, nothing can commit. The newest state wins, because a
-                // replica may have been down when the group was last parked.
-                if parked.len() > replicas.len() / 2 {
-                    return parked.into_values().max_by_key(|c| c.last);
+    pub fn counts<'a>(
+        &'a self,
+        group: GroupId,
+        replicas: &'a [NodeId],
+    ) -> BoxFuture<'a, Option<pb::CountsReply>> {
+        Box::pin(async move {
+            let begun = Instant::now();
+            let mut parked = BTreeMap::new();
+            for attempt in 0.. {
+                let known = self.groups.get(group).and_then(|g| g.leadership().leader);
+                let known = known.filter(|leader| !parked.contains_key(leader));
+                let target =
+                    known.or_else(|| replicas.get(attempt % replicas.len().max(1)).copied())?;
+                let counts = if target == self.peers.node_id() {
+                    Some(self.local.counts(group))
+                } else {
+                    self.counts_from(target, group).await
+                };
+                if let Some(counts) = counts.filter(|c| c.leads) {
+                    return Some(counts);
                 }
-                if is_new {
-                    continue;
+                if let Some(counts) = counts.filter(|c| c.parked) {
+                    let is_new = parked.insert(target, counts).is_none();
+                    // While a majority is parked, nothing can commit. The newest state wins, because a
+                    // replica may have been down when the group was last parked.
+                    if parked.len() > replicas.len() / 2 {
+                        return parked.into_values().max_by_key(|c| c.last);
+                    }
+                    if is_new {
+                        continue;
+                    }
                 }
+                if begun.elapsed() > self.timeout || self.was_deleted(group) {
+                    break;
+                }
+                tokio::time::sleep(RETRY.pause(0)).await;
             }
-            if begun.elapsed() > self.timeout || self.was_deleted(group) {
-                break;
-            }
-            tokio::time::sleep(RETRY.pause(0)).await;
-        }
-        None
+            None
+        })
     }
 
     async fn counts_from(&self, node: NodeId, group: GroupId) -> Option<pb::CountsReply> {

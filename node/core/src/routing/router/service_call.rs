@@ -7,6 +7,7 @@ use std::sync::Weak;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use raft::peers::PeerCallError;
 use raft::peers::pb::frame::Body;
 use raft::peers::pb::{ServiceCall, ServiceMessage, ServiceReply};
@@ -42,69 +43,73 @@ impl Router {
     ///
     /// # Errors
     /// See [`ServiceCallError`].
-    pub async fn call_service(
-        &self,
-        partition: &Partition,
+    pub fn call_service<'a>(
+        &'a self,
+        partition: &'a Partition,
         call: ServiceCall,
         timeout: Duration,
-    ) -> Result<ServiceMessage, ServiceCallError> {
-        let group = partition.group;
-        let route = RoutedCommand {
-            group,
-            replicas: partition.replicas.clone(),
-            bytes: Bytes::new(),
-            receive: None,
-        };
-        let (begun, mut hint) = (Instant::now(), None);
-        for attempt in (0_u32..).take_while(|_| begun.elapsed() < self.timeout) {
-            if let Some(node) = self.target(&route, hint, attempt as usize) {
-                let deposed = async {
-                    self.leader_changed_from(group, node).await;
-                    tokio::time::sleep(DEPOSED_WAIT).await;
-                };
-                let reply = tokio::select! {
-                    // Prefer a reply that has arrived, even if the leader changed meanwhile.
-                    biased;
-                    reply = self.call_node(node, group, call.clone(), timeout) => reply?,
-                    () = deposed => return Err(ServiceCallError::Lost),
-                };
-                if let Some(message) = reply.message {
-                    if self.groups.get(group).is_none() {
-                        self.cache_leader(group, node);
+    ) -> BoxFuture<'a, Result<ServiceMessage, ServiceCallError>> {
+        Box::pin(async move {
+            let group = partition.group;
+            let route = RoutedCommand {
+                group,
+                replicas: partition.replicas.clone(),
+                bytes: Bytes::new(),
+                receive: None,
+            };
+            let (begun, mut hint) = (Instant::now(), None);
+            for attempt in (0_u32..).take_while(|_| begun.elapsed() < self.timeout) {
+                if let Some(node) = self.target(&route, hint, attempt as usize) {
+                    let deposed = async {
+                        self.leader_changed_from(group, node).await;
+                        tokio::time::sleep(DEPOSED_WAIT).await;
+                    };
+                    let reply = tokio::select! {
+                        // Prefer a reply that has arrived, even if the leader changed meanwhile.
+                        biased;
+                        reply = self.call_node(node, group, call.clone(), timeout) => reply?,
+                        () = deposed => return Err(ServiceCallError::Lost),
+                    };
+                    if let Some(message) = reply.message {
+                        if self.groups.get(group).is_none() {
+                            self.cache_leader(group, node);
+                        }
+                        return Ok(message);
                     }
-                    return Ok(message);
+                    // Only a node without a replica needs the hint. A local replica soon learns the
+                    // leader itself.
+                    let needs_hint = self.groups.get(group).is_none() && reply.leader != 0;
+                    hint = needs_hint.then_some(NodeId(reply.leader));
                 }
-                // Only a node without a replica needs the hint. A local replica soon learns the
-                // leader itself.
-                let needs_hint = self.groups.get(group).is_none() && reply.leader != 0;
-                hint = needs_hint.then_some(NodeId(reply.leader));
+                self.hints.lock().remove(&group);
+                self.pause(&route, RETRY.pause(attempt)).await;
             }
-            self.hints.lock().remove(&group);
-            self.pause(&route, RETRY.pause(attempt)).await;
-        }
-        Err(ServiceCallError::NotTaken)
+            Err(ServiceCallError::NotTaken)
+        })
     }
 
     /// Calls a service on one node, which may be this one. `None` if the node does not answer in
     /// time.
-    pub async fn call_service_at(
+    pub fn call_service_at(
         &self,
         node: NodeId,
         call: ServiceCall,
         timeout: Duration,
-    ) -> Option<ServiceMessage> {
-        let reply = async {
-            // A link connects at its first use. Waiting for it is useful only while another link to
-            // the node is up.
-            while node != self.peers.node_id() && !self.peers.services(node)?.is_connected() {
-                tokio::time::sleep(RETRY.pause(0)).await;
-                if !self.peers.is_connected(node) {
-                    break;
+    ) -> BoxFuture<'_, Option<ServiceMessage>> {
+        Box::pin(async move {
+            let reply = async {
+                // A link connects at its first use. Waiting for it is useful only while another link to
+                // the node is up.
+                while node != self.peers.node_id() && !self.peers.services(node)?.is_connected() {
+                    tokio::time::sleep(RETRY.pause(0)).await;
+                    if !self.peers.is_connected(node) {
+                        break;
+                    }
                 }
-            }
-            self.call_node(node, GroupId::CATALOG, call, timeout).await.ok()
-        };
-        tokio::time::timeout(timeout, reply).await.ok()??.message
+                self.call_node(node, GroupId::CATALOG, call, timeout).await.ok()
+            };
+            tokio::time::timeout(timeout, reply).await.ok()??.message
+        })
     }
 
     async fn call_node(

@@ -31,6 +31,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use futures::future::BoxFuture;
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::WorkerWake;
@@ -78,6 +79,27 @@ pub trait Worker: Send + Sync + 'static {
     /// Works until nothing is left or the turn is over. Returns the pause before the next check, or
     /// `None` to wait for a wake.
     fn work(&self, turn: &WorkerTurn) -> impl Future<Output = Option<Duration>> + Send;
+}
+
+/// A [`Worker`] as a trait object, so that the loop is compiled once for all workers.
+trait DynWorker: Send + Sync {
+    fn groups(&self) -> &Arc<Groups>;
+    fn check(&self, group: &Group) -> WorkNeed;
+    fn work<'a>(&'a self, turn: &'a WorkerTurn) -> BoxFuture<'a, Option<Duration>>;
+}
+
+impl<W: Worker> DynWorker for W {
+    fn groups(&self) -> &Arc<Groups> {
+        Worker::groups(self)
+    }
+
+    fn check(&self, group: &Group) -> WorkNeed {
+        Worker::check(self, group)
+    }
+
+    fn work<'a>(&'a self, turn: &'a WorkerTurn) -> BoxFuture<'a, Option<Duration>> {
+        Box::pin(Worker::work(self, turn))
+    }
 }
 
 /// Background work that runs on its own schedule, not in response to wakes.
@@ -163,43 +185,58 @@ pub struct WorkerFrame {
 
 impl WorkerFrame {
     /// Runs a worker until `stop`.
-    pub async fn run<W: Worker>(self, worker: W) {
-        let (worker, shared) = (Arc::new(worker), Shared::of::<W>(&self.panics));
-        let mut listener = worker.groups().listen(W::wakes_on);
-        let mut schedule = CheckSchedule::default();
-        let mut turns = JoinSet::new();
-        loop {
-            let is_full = turns.len() >= W::TURNS_MAX;
-            shared.is_full.store(is_full, Ordering::Relaxed);
-            tokio::select! {
-                // Shutdown takes priority.
-                biased;
-                () = self.stop.cancelled() => return,
-                Some(ended) = turns.join_next() => {
-                    // Turns catch their panics, so a join fails only when the runtime shuts down.
-                    let Ok((id, pause)) = ended else { return };
-                    schedule.end(id, Option::map(pause, |pause| after(Instant::now(), pause)));
-                }
-                woken = listener.next() => {
-                    let now = Instant::now();
-                    woken.into_iter().for_each(|id| schedule.check_at(id, now));
-                }
-                () = sleep_until(schedule.next().filter(|_| !is_full)) => {}
-            }
-            let now = Instant::now();
-            while turns.len() < W::TURNS_MAX
-                && let Some(id) = schedule.take(now)
-            {
-                match need(&*worker, &shared.guard, id) {
-                    WorkNeed::Turn => {
-                        schedule.begin(id);
-                        turns.spawn(take_turn(worker.clone(), WorkerTurn::new(id, shared.clone())));
+    pub fn run<W: Worker>(self, worker: W) -> BoxFuture<'static, ()> {
+        let shared = Shared::of::<W>(&self.panics);
+        self.run_dyn(Arc::new(worker), shared, W::wakes_on, W::TURNS_MAX)
+    }
+
+    fn run_dyn(
+        self,
+        worker: Arc<dyn DynWorker>,
+        shared: Arc<Shared>,
+        wakes_on: fn(WorkerWake) -> bool,
+        turns_max: usize,
+    ) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let mut listener = worker.groups().listen(wakes_on);
+            let mut schedule = CheckSchedule::default();
+            let mut turns = JoinSet::new();
+            loop {
+                let is_full = turns.len() >= turns_max;
+                shared.is_full.store(is_full, Ordering::Relaxed);
+                tokio::select! {
+                    // Shutdown takes priority.
+                    biased;
+                    () = self.stop.cancelled() => return,
+                    Some(ended) = turns.join_next() => {
+                        // Turns catch their panics, so a join fails only when the runtime shuts down.
+                        let Ok((id, pause)) = ended else { return };
+                        schedule.end(id, Option::map(pause, |pause| after(Instant::now(), pause)));
                     }
-                    WorkNeed::CheckAfter(pause) => schedule.check_at(id, after(now, pause)),
-                    WorkNeed::Nothing => {}
+                    woken = listener.next() => {
+                        let now = Instant::now();
+                        woken.into_iter().for_each(|id| schedule.check_at(id, now));
+                    }
+                    () = sleep_until(schedule.next().filter(|_| !is_full)) => {}
+                }
+                let now = Instant::now();
+                while turns.len() < turns_max
+                    && let Some(id) = schedule.take(now)
+                {
+                    match need(&*worker, &shared.guard, id) {
+                        WorkNeed::Turn => {
+                            schedule.begin(id);
+                            turns.spawn(take_turn(
+                                worker.clone(),
+                                WorkerTurn::new(id, shared.clone()),
+                            ));
+                        }
+                        WorkNeed::CheckAfter(pause) => schedule.check_at(id, after(now, pause)),
+                        WorkNeed::Nothing => {}
+                    }
                 }
             }
-        }
+        })
     }
 
     /// Runs a sweep until `stop`.
@@ -222,13 +259,13 @@ pub fn after(start: Instant, span: Duration) -> Instant {
     start.checked_add(span.min(YEAR)).unwrap_or(start)
 }
 
-async fn take_turn<W: Worker>(worker: Arc<W>, turn: WorkerTurn) -> (GroupId, Option<Duration>) {
+async fn take_turn(worker: Arc<dyn DynWorker>, turn: WorkerTurn) -> (GroupId, Option<Duration>) {
     let pause = turn.guard().catch(Some(turn.group), worker.work(&turn)).await;
     // After a panic, the next check finds the group paused.
     (turn.group, pause.unwrap_or(Some(Duration::ZERO)))
 }
 
-fn need<W: Worker>(worker: &W, guard: &PanicGuard, id: GroupId) -> WorkNeed {
+fn need(worker: &dyn DynWorker, guard: &PanicGuard, id: GroupId) -> WorkNeed {
     let Some(group) = worker.groups().get(id) else {
         return WorkNeed::Nothing;
     };
