@@ -1,20 +1,20 @@
 //! What is decoded and accepted is within the bounds that the service documents.
 
-use api::endpoint::Endpoint;
+use api::endpoint::EndpointUrl;
 use api::error::ApiError;
-use api::services::Call;
+use api::services::AnyCall;
 use api::sigv4::Caller;
-use api::sqs::attributes::{self, Map, QueueSettings};
-use api::sqs::batch::{Entry, EntryId};
+use api::sqs::attributes::{self, QueueAttributeMap, QueueSettings};
+use api::sqs::batch::{BatchRequestEntry, EntryId};
 use api::sqs::message::{OutgoingMessage, PreparedMessage, SentBy};
 use api::sqs::queue_arn::QueueArn;
 use api::sqs::queue_url::QueueRef;
 use api::sqs::tags::Tags;
-use api::sqs::{self, Change, body};
+use api::sqs::{self, VisibilityTimeoutChange, body};
 use api::types::AccountId;
 
 /// Decodes the input of a call and checks it. Fails as the call would.
-pub fn check(call: &Call, operation: sqs::Operation) -> Result<(), ApiError> {
+pub fn check(call: &AnyCall, operation: sqs::Operation) -> Result<(), ApiError> {
     use sqs::Operation::*;
     match operation {
         AddPermission => permission(&call.decode()?),
@@ -102,7 +102,7 @@ pub fn queue(queue: &QueueRef) {
         region: queue.region.clone(),
     };
     for endpoint in ["http://localhost:4566", "https://[::1]", "https://example.com/queues"] {
-        let endpoint = Endpoint::parse(endpoint).expect("it is one");
+        let endpoint = EndpointUrl::parse(endpoint).expect("it is one");
         assert_eq!(QueueRef::parse(&queue.url(&endpoint), &caller).as_ref(), Ok(queue));
     }
 }
@@ -128,8 +128,8 @@ pub fn new_attributes(new: &attributes::NewAttributes, fifo: bool) {
 
 /// Changes lead to attributes that a new queue could have been given, and making them twice changes
 /// nothing more.
-pub fn changes(changes: &attributes::Changes, fifo: bool) {
-    let mut current = attributes::complete(&Map::new(), fifo);
+pub fn changes(changes: &attributes::QueueAttributeChanges, fifo: bool) {
+    let mut current = attributes::complete(&QueueAttributeMap::new(), fifo);
     let Ok(first) = changes.clone().apply_to(&current) else {
         return;
     };
@@ -141,12 +141,12 @@ pub fn changes(changes: &attributes::Changes, fifo: bool) {
     after.extend(second);
     after.retain(|_, value| !value.is_empty());
     assert_eq!(after, current, "the second time is another");
-    let given: Map = current.clone();
+    let given: QueueAttributeMap = current.clone();
     let new = attributes::of_new_queue(given, fifo).expect("a queue has what it may have");
     assert_eq!(new.complete, current);
 }
 
-fn entries<T>(entries: &[Entry<T>]) -> impl Iterator<Item = &T> {
+fn entries<T>(entries: &[BatchRequestEntry<T>]) -> impl Iterator<Item = &T> {
     assert!((1..=10).contains(&entries.len()));
     let mut ids: Vec<&EntryId> = entries.iter().map(|entry| &entry.id).collect();
     ids.sort_by_key(|id| id.as_str());
@@ -156,7 +156,7 @@ fn entries<T>(entries: &[Entry<T>]) -> impl Iterator<Item = &T> {
     entries.iter().filter_map(|entry| entry.content.as_ref().ok())
 }
 
-fn change(change: &Change) {
+fn change(change: &VisibilityTimeoutChange) {
     assert!(change.visibility_timeout_seconds <= 43_200);
 }
 
@@ -177,8 +177,9 @@ fn receive(input: &sqs::ReceiveMessage) {
 
 /// What a message weighs.
 fn message(message: &OutgoingMessage, by: SentBy) -> usize {
-    let standard = attributes::complete(&Map::new(), false);
-    let given = Map::from([("ContentBasedDeduplication".to_owned(), "true".to_owned())]);
+    let standard = attributes::complete(&QueueAttributeMap::new(), false);
+    let given =
+        QueueAttributeMap::from([("ContentBasedDeduplication".to_owned(), "true".to_owned())]);
     let fifo = attributes::complete(&given, true);
     let ways = [standard, fifo].map(|attributes| {
         let settings = QueueSettings::of(&attributes);

@@ -2,13 +2,13 @@
 
 use std::path::PathBuf;
 
-use crate::disk::Files;
+use crate::disk::DiskFiles;
 use crate::recipe::Recipe;
 
 const TIMES_MAX: usize = 4;
 
 /// Damages a few files.
-pub fn some(files: &mut Files, recipe: &mut Recipe) {
+pub fn some(files: &mut DiskFiles, recipe: &mut Recipe) {
     for _ in 0..=recipe.below(TIMES_MAX) {
         let paths: Vec<PathBuf> = files.keys().cloned().collect();
         if paths.is_empty() {

@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use raft::env::{Disk, DiskFile, Env, Random, Waker, Workers};
+use raft::env::{Disk, DiskFile, Env, RandomSource, WorkerWaker, Workers};
 
 /// What each file holds.
-pub type Files = BTreeMap<PathBuf, Vec<u8>>;
+pub type DiskFiles = BTreeMap<PathBuf, Vec<u8>>;
 
 /// The disk; clones share it.
 #[derive(Clone, Default)]
@@ -32,14 +32,14 @@ fn not_found(path: &Path) -> io::Error {
 
 impl MemoryDisk {
     /// A disk with these files.
-    pub fn with(files: Files) -> MemoryDisk {
+    pub fn with(files: DiskFiles) -> MemoryDisk {
         let files =
             files.into_iter().map(|(path, bytes)| (path, Arc::new(MemoryFile(Mutex::new(bytes)))));
         MemoryDisk { files: Arc::new(Mutex::new(files.collect())) }
     }
 
     /// A copy of all files as they are now.
-    pub fn files(&self) -> Files {
+    pub fn files(&self) -> DiskFiles {
         let files = lock(&self.files);
         files.iter().map(|(path, file)| (path.clone(), lock(&file.0).clone())).collect()
     }
@@ -127,41 +127,41 @@ impl DiskFile for MemoryFile {
     }
 }
 
-type Step = Box<dyn FnMut() + Send>;
+type WorkerStep = Box<dyn FnMut() + Send>;
 
-/// Workers whose steps run in [`Work::run_all`] only.
+/// Workers whose steps run in [`ManualWorkers::run_all`] only.
 #[derive(Clone, Default)]
-pub struct Work {
-    steps: Arc<Mutex<Vec<Step>>>,
+pub struct ManualWorkers {
+    steps: Arc<Mutex<Vec<WorkerStep>>>,
 }
 
-impl Work {
+impl ManualWorkers {
     /// Lets every worker do what there is to do.
     pub fn run_all(&self) {
         lock(&self.steps).iter_mut().for_each(|step| step());
     }
 }
 
-impl Workers for Work {
-    fn run(&self, _name: &str, step: Step) -> Waker {
+impl Workers for ManualWorkers {
+    fn run(&self, _name: &str, step: WorkerStep) -> WorkerWaker {
         lock(&self.steps).push(step);
-        Waker(Arc::new(|| {}))
+        WorkerWaker(Arc::new(|| {}))
     }
 }
 
 /// Counts. What is random elsewhere must be the same for the same input.
 struct Counter(AtomicU64);
 
-impl Random for Counter {
+impl RandomSource for Counter {
     fn next_u64(&self) -> u64 {
         self.0.fetch_add(1, Ordering::Relaxed)
     }
 }
 
 /// A world with this disk and these workers.
-pub fn env(disk: &MemoryDisk, work: &Work) -> Env {
+pub fn env(disk: &MemoryDisk, work: &ManualWorkers) -> Env {
     Env {
-        level: raft::feature_level::Level::LATEST,
+        level: raft::feature_level::FeatureLevel::LATEST,
         disk: Arc::new(disk.clone()),
         workers: Arc::new(work.clone()),
         random: Arc::new(Counter(AtomicU64::new(FIRST_RANDOM))),

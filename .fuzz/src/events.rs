@@ -2,7 +2,9 @@
 
 use bytes::Bytes;
 use prost::Message as _;
-use raft::command::events::{Begin, Commit, Event, EventsCommand, EventsOp, Numbers};
+use raft::command::events::{
+    BeginIntents, BucketEvent, CommitEvents, EntryNumbers, EventsCommand, EventsOp,
+};
 
 use crate::recipe::Recipe;
 
@@ -11,11 +13,11 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
     let numbers = (0..recipe.below(3)).map(|_| recipe.below(16) as u64).collect();
     let events = (0..recipe.below(3)).map(|_| event(recipe)).collect();
     let op = Some(match recipe.below(5) {
-        0 => EventsOp::Begin(Begin { intents: events }),
-        1 => EventsOp::Renew(Numbers { numbers }),
-        2 => EventsOp::Remove(Numbers { numbers }),
-        3 => EventsOp::Reserve(Numbers { numbers }),
-        _ => EventsOp::Commit(Commit {
+        0 => EventsOp::Begin(BeginIntents { intents: events }),
+        1 => EventsOp::Renew(EntryNumbers { numbers }),
+        2 => EventsOp::Remove(EntryNumbers { numbers }),
+        3 => EventsOp::Reserve(EntryNumbers { numbers }),
+        _ => EventsOp::Commit(CommitEvents {
             intents: numbers,
             events,
             settles: recipe.chance(50),
@@ -27,8 +29,8 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
     EventsCommand { invocation, op }.encode_to_vec().into()
 }
 
-fn event(recipe: &mut Recipe) -> Event {
-    Event {
+fn event(recipe: &mut Recipe) -> BucketEvent {
+    BucketEvent {
         destination: recipe.below(2).to_string(),
         object: recipe.below(3).to_string(),
         state: recipe.below(3).to_string(),

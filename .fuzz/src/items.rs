@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use raft::command::items::{
-    Announce, EventCause, ItemEvent, ItemWrite, ItemsCommand, ItemsOp, ListItems, PutItem,
+    AnnounceEvent, EventCause, ItemEvent, ItemWrite, ItemsCommand, ItemsOp, ListItems, PutItem,
     ReadItems, RemoveItem, WriteItems,
 };
 
@@ -15,7 +15,7 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
     }
     ItemsCommand::encoded(match recipe.below(10) {
         8 => ItemsOp::Announced(recipe.number()),
-        9 => ItemsOp::Announce(Announce {
+        9 => ItemsOp::Announce(AnnounceEvent {
             event: ItemEvent::default(),
             cause: Some(EventCause::Outside(name(recipe))),
         }),

@@ -9,9 +9,9 @@ use std::task::{Context, Poll, Waker};
 
 use bytes::Bytes;
 use raft::types::{GroupId, LogIndex};
-use raft::wal::{Done, GroupLog, Wal, WalError, WalOptions};
+use raft::wal::{DurableCallback, GroupLog, Wal, WalError, WalOptions};
 
-use crate::disk::{Files, MemoryDisk, Work, env};
+use crate::disk::{DiskFiles, ManualWorkers, MemoryDisk, env};
 use crate::recipe::Recipe;
 
 /// Where the log is.
@@ -21,21 +21,21 @@ const GROUPS: u64 = 3;
 
 /// What a log says of one group.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Group {
+pub struct GroupContents {
     first: u64,
     entries: Vec<Bytes>,
     vote: Option<Bytes>,
     purged: Option<(LogIndex, Bytes)>,
 }
 
-impl Group {
+impl GroupContents {
     fn at(&self, index: u64) -> Option<&Bytes> {
-        let place = index.checked_sub(self.first)?;
-        self.entries.get(usize::try_from(place).ok()?)
+        let position = index.checked_sub(self.first)?;
+        self.entries.get(usize::try_from(position).ok()?)
     }
 }
 
-impl fmt::Debug for Group {
+impl fmt::Debug for GroupContents {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let entries = self.entries.iter().map(|body| (body.first(), body.len()));
         write!(f, "from {}: {:?}", self.first, entries.collect::<Vec<_>>())?;
@@ -44,18 +44,18 @@ impl fmt::Debug for Group {
 }
 
 /// What a log says. Commit hints are left out: they may be late.
-pub type State = BTreeMap<GroupId, Group>;
+pub type WalContents = BTreeMap<GroupId, GroupContents>;
 
 /// An open log.
-pub struct Log {
+pub struct OpenWal {
     wal: Wal,
-    work: Work,
+    work: ManualWorkers,
 }
 
-impl Log {
+impl OpenWal {
     /// Opens the log on this disk.
-    pub fn open(disk: &MemoryDisk) -> Result<Log, WalError> {
-        let work = Work::default();
+    pub fn open(disk: &MemoryDisk) -> Result<OpenWal, WalError> {
+        let work = ManualWorkers::default();
         let options = WalOptions {
             segment_bytes: WalOptions::SEGMENT_BYTES_MIN,
             live_segments_budget: 3,
@@ -64,7 +64,7 @@ impl Log {
             ..WalOptions::default()
         };
         let wal = Wal::open(&env(disk, &work), Path::new(DIRECTORY), options)?;
-        Ok(Log { wal, work })
+        Ok(OpenWal { wal, work })
     }
 
     /// Whether it knows of entries that it cannot read.
@@ -73,12 +73,12 @@ impl Log {
     }
 
     /// What it says.
-    pub fn state(&self) -> State {
+    pub fn state(&self) -> WalContents {
         let group = |id| {
             let log = self.wal.group(id);
             let run = log.read(0..u64::MAX, usize::MAX).expect("what was found can be read");
             assert_eq!(run.bodies.len() as u64, log.range().end - log.range().start);
-            Group {
+            GroupContents {
                 first: if run.bodies.is_empty() { 0 } else { run.first.0 },
                 entries: run.bodies,
                 vote: log.vote(),
@@ -86,7 +86,7 @@ impl Log {
             }
         };
         let groups = self.wal.groups().into_iter().map(|id| (id, group(id)));
-        groups.filter(|(_, group)| *group != Group::default()).collect()
+        groups.filter(|(_, group)| *group != GroupContents::default()).collect()
     }
 
     /// Adds an entry to a group, whatever it holds, and waits for it.
@@ -154,10 +154,10 @@ impl Log {
 }
 
 /// A log as it lies on disk, and all that it may have said, from before the first operation on.
-pub fn write(recipe: &mut Recipe) -> (Files, Vec<State>) {
+pub fn write(recipe: &mut Recipe) -> (DiskFiles, Vec<WalContents>) {
     let disk = MemoryDisk::default();
-    let log = Log::open(&disk).expect("an empty directory becomes a log");
-    let mut states = vec![State::new()];
+    let log = OpenWal::open(&disk).expect("an empty directory becomes a log");
+    let mut states = vec![WalContents::new()];
     for _ in 0..recipe.below(OPERATIONS_MAX) {
         log.operation(recipe);
         let (before, after) = (states.last().cloned().unwrap_or_default(), log.state());
@@ -172,7 +172,7 @@ pub fn write(recipe: &mut Recipe) -> (Files, Vec<State>) {
 
 /// What a log may say while entries are appended one by one: they may be on both sides of a
 /// segment's end.
-fn between(before: State, after: &State) -> Vec<State> {
+fn between(before: WalContents, after: &WalContents) -> Vec<WalContents> {
     let mut states = vec![before];
     for (id, group) in after {
         let entries = &group.entries;
@@ -188,9 +188,9 @@ fn between(before: State, after: &State) -> Vec<State> {
 
 /// Whether a log says nothing that it never said: no entry, vote or purge that is not in one of
 /// these states.
-pub fn is_made_of(found: &State, states: &[State]) -> bool {
+pub fn is_made_of(found: &WalContents, states: &[WalContents]) -> bool {
     found.iter().all(|(id, group)| {
-        let known: Vec<&Group> = states.iter().filter_map(|state| state.get(id)).collect();
+        let known: Vec<&GroupContents> = states.iter().filter_map(|state| state.get(id)).collect();
         let entries = (group.first..).zip(&group.entries);
         let mut entries =
             entries.map(|(index, body)| known.iter().any(|known| known.at(index) == Some(body)));
@@ -202,7 +202,7 @@ pub fn is_made_of(found: &State, states: &[State]) -> bool {
 
 /// How the first segment begins, with its header and that of its first batch, if it was never given
 /// back. A log that still has this much has all that came before its end.
-pub fn beginning(files: &Files) -> Option<(&PathBuf, &[u8])> {
+pub fn beginning(files: &DiskFiles) -> Option<(&PathBuf, &[u8])> {
     let first = [b"MILLRSEG".as_slice(), &1_u64.to_le_bytes()];
     let is_first =
         |bytes: &[u8]| bytes.starts_with(first[0]) && bytes.get(24..32) == Some(first[1]);
@@ -215,15 +215,15 @@ fn next_index(log: &GroupLog) -> u64 {
     log.last_index().map_or(after_purge, |last| last.0 + 1)
 }
 
-type Slot = Arc<Mutex<Option<Result<(), WalError>>>>;
+type ResultSlot = Arc<Mutex<Option<Result<(), WalError>>>>;
 
-fn done() -> (Done, Slot) {
-    let slot = Slot::default();
+fn done() -> (DurableCallback, ResultSlot) {
+    let slot = ResultSlot::default();
     let filled = slot.clone();
     let fill = move |result| *filled.lock().unwrap_or_else(PoisonError::into_inner) = Some(result);
     (Box::new(fill), slot)
 }
 
-fn taken(slot: &Slot) -> Option<Result<(), WalError>> {
+fn taken(slot: &ResultSlot) -> Option<Result<(), WalError>> {
     slot.lock().unwrap_or_else(PoisonError::into_inner).take()
 }

@@ -3,8 +3,9 @@
 use bytes::Bytes;
 use prost::Message as _;
 use raft::command::queue::{
-    Accept, Acknowledge, ChangeVisibility, Configure, Delete, Fence, Incoming, Move, Moved, Purge,
-    QueueCommand, QueueOp, Receipt, Receive, Send, SendEntry, VisibilityEntry,
+    AcceptMessages, AcknowledgeOutbox, ChangeVisibility, ConfigureQueue, DeleteMessages,
+    DeliveryReceipt, FenceSend, IncomingMessage, MessageToMove, MoveMessages, PurgeMessages,
+    QueueCommand, QueueOp, ReceiveMessages, SendEntry, SendMessages, VisibilityEntry,
 };
 
 use crate::recipe::Recipe;
@@ -27,8 +28,8 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
 
 fn op(recipe: &mut Recipe) -> QueueOp {
     match recipe.below(13) {
-        0..=2 => QueueOp::Send(Send { entries: many(recipe, entry) }),
-        3..=5 => QueueOp::Receive(Receive {
+        0..=2 => QueueOp::Send(SendMessages { entries: many(recipe, entry) }),
+        3..=5 => QueueOp::Receive(ReceiveMessages {
             max: recipe.small_number(),
             visibility_ms: span(recipe),
             receives_max: recipe.small_number(),
@@ -36,16 +37,16 @@ fn op(recipe: &mut Recipe) -> QueueOp {
             attempt: if recipe.chance(50) { String::new() } else { recipe.below(4).to_string() },
             again: recipe.chance(10),
             partitions: 1,
-            ..Receive::default()
+            ..ReceiveMessages::default()
         }),
-        6 => QueueOp::Delete(Delete { receipts: many(recipe, receipt) }),
+        6 => QueueOp::Delete(DeleteMessages { receipts: many(recipe, receipt) }),
         7 => QueueOp::ChangeVisibility(ChangeVisibility {
             entries: many(recipe, |recipe| VisibilityEntry {
                 receipt: recipe.chance(90).then(|| receipt(recipe)),
                 visibility_ms: span(recipe),
             }),
         }),
-        8 => QueueOp::Configure(Configure {
+        8 => QueueOp::Configure(ConfigureQueue {
             version: recipe.number(),
             fifo: recipe.chance(50),
             retention_ms: span(recipe),
@@ -53,21 +54,21 @@ fn op(recipe: &mut Recipe) -> QueueOp {
             delay_ms: recipe.chance(50).then(|| span(recipe)),
             partitions: recipe.small_number(),
         }),
-        9 => QueueOp::Accept(Accept {
+        9 => QueueOp::Accept(AcceptMessages {
             origin: recipe.number() | u64::from(recipe.chance(50)) << 63,
             messages: many(recipe, incoming),
             ended_before: recipe.number(),
         }),
-        10 => QueueOp::Acknowledge(Acknowledge {
+        10 => QueueOp::Acknowledge(AcknowledgeOutbox {
             target: recipe.number(),
             up_to: recipe.number(),
             returned: recipe.chance(50),
         }),
-        11 => QueueOp::Fence(Fence {}),
-        _ if recipe.chance(20) => QueueOp::Purge(Purge { forced: recipe.chance(50) }),
-        _ => QueueOp::Move(Move {
+        11 => QueueOp::Fence(FenceSend {}),
+        _ if recipe.chance(20) => QueueOp::Purge(PurgeMessages { forced: recipe.chance(50) }),
+        _ => QueueOp::Move(MoveMessages {
             task: recipe.number(),
-            messages: many(recipe, |recipe| Moved {
+            messages: many(recipe, |recipe| MessageToMove {
                 sequence: recipe.number(),
                 target: recipe.number(),
             }),
@@ -86,8 +87,8 @@ fn entry(recipe: &mut Recipe) -> SendEntry {
     }
 }
 
-fn incoming(recipe: &mut Recipe) -> Incoming {
-    Incoming {
+fn incoming(recipe: &mut Recipe) -> IncomingMessage {
+    IncomingMessage {
         number: recipe.number(),
         message_id: Bytes::copy_from_slice(&[9; 17][..16 + recipe.below(2)]),
         body: Bytes::copy_from_slice(recipe.bytes()),
@@ -102,8 +103,8 @@ fn incoming(recipe: &mut Recipe) -> Incoming {
     }
 }
 
-fn receipt(recipe: &mut Recipe) -> Receipt {
-    Receipt { sequence: recipe.number(), delivery: recipe.small_number() }
+fn receipt(recipe: &mut Recipe) -> DeliveryReceipt {
+    DeliveryReceipt { sequence: recipe.number(), delivery: recipe.small_number() }
 }
 
 /// Milliseconds, mostly those at which something happens.

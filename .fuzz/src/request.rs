@@ -1,7 +1,7 @@
 //! Requests as captures write them: the first line, headers, an empty line, the body.
 
-use api::protocol::Recognised;
-use api::services::{Call, Operation, framing_of, recognise};
+use api::protocol::RecognisedRequest;
+use api::services::{AnyCall, AnyOperation, framing_of, recognise};
 use bytes::Bytes;
 use http::Request;
 use http::header::CONTENT_TYPE;
@@ -38,7 +38,7 @@ pub fn check(text: &[u8], is_query: bool) -> bool {
     if framing_of(&head).codec.is_query() != is_query {
         return false;
     }
-    if let Ok(call) = recognise(&head, &body).and_then(Recognised::authenticate) {
+    if let Ok(call) = recognise(&head, &body).and_then(RecognisedRequest::authenticate) {
         check_call(&call);
     }
     let response = serve::serve(&head, &body).response;
@@ -50,7 +50,7 @@ pub fn check(text: &[u8], is_query: bool) -> bool {
     } else if content_type == b"text/xml" {
         let body = std::str::from_utf8(body).expect("XML is UTF-8");
         if body != NAMELESS {
-            xml::check(body).unwrap_or_else(|what| panic!("{what} in {body:?}"));
+            xml::check(body).unwrap_or_else(|error| panic!("{what} in {body:?}"));
         }
     } else if !content_type.ends_with(b"cbor-1.1") {
         let body: Result<serde_json::Value, _> = serde_json::from_slice(body);
@@ -59,9 +59,9 @@ pub fn check(text: &[u8], is_query: bool) -> bool {
     true
 }
 
-fn check_call(call: &Call) {
+fn check_call(call: &AnyCall) {
     // What is rejected is rejected for good: the answer does not depend on the try.
-    let Operation::Sqs(operation) = call.operation else {
+    let AnyOperation::Sqs(operation) = call.operation else {
         // `serve` decodes those of SNS.
         return;
     };

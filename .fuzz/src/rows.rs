@@ -3,33 +3,33 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use raft::command::Batch;
+use raft::command::CommandBatch;
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::command::shard::ReadRecords;
-use raft::machine::Reply;
+use raft::machine::MachineReply;
 use raft::machine::{Delta, FromFiles, Machine, MachineKind};
 
 use crate::recipe::Recipe;
 use crate::{catalog, events, items, queue, series, shard, topic, video};
 
 /// Rows by key, as a store holds them.
-pub type Rows = BTreeMap<Bytes, Bytes>;
+pub type StoredRows = BTreeMap<Bytes, Bytes>;
 
 /// The next commands of a history.
-pub struct History {
+pub struct BatchGenerator {
     kind: MachineKind,
     now: u64,
     first_ms: Option<u64>,
 }
 
-impl History {
+impl BatchGenerator {
     /// A history of a machine of this kind.
-    pub fn new(kind: MachineKind) -> History {
-        History { kind, now: 1_000_000, first_ms: None }
+    pub fn new(kind: MachineKind) -> BatchGenerator {
+        BatchGenerator { kind, now: 1_000_000, first_ms: None }
     }
 
     /// The next batch for this machine.
-    pub fn next(&mut self, machine: &Machine, recipe: &mut Recipe) -> Batch {
+    pub fn next(&mut self, machine: &Machine, recipe: &mut Recipe) -> CommandBatch {
         self.now = match recipe.byte() {
             250.. => recipe.number(),
             240..250 => self.now.saturating_sub(3_000),
@@ -52,19 +52,19 @@ impl History {
         if is_first && self.kind == MachineKind::Catalog {
             commands.insert(0, catalog::first_node());
         }
-        Batch { now_ms: self.now, seed: 42, commands }
+        CommandBatch { now_ms: self.now, seed: 42, commands }
     }
 }
 
 /// All rows of a machine, which are in order and each there once.
-pub fn of(machine: &Machine) -> Rows {
+pub fn of(machine: &Machine) -> StoredRows {
     let rows = machine.rows();
     assert!(rows.is_sorted_by(|left, right| left.key < right.key));
     rows.into_iter().map(|row| (row.key, row.value.encode())).collect()
 }
 
 /// Puts a delta on top of what is stored.
-pub fn store(stored: &mut Rows, delta: Delta) {
+pub fn store(stored: &mut StoredRows, delta: Delta) {
     if delta.clear {
         stored.clear();
     }
@@ -75,12 +75,12 @@ pub fn store(stored: &mut Rows, delta: Delta) {
 }
 
 /// Replies as they can be compared.
-pub fn told(replies: Vec<Reply>) -> Vec<String> {
+pub fn debug_texts(replies: Vec<MachineReply>) -> Vec<String> {
     replies.iter().map(|reply| format!("{reply:?}")).collect()
 }
 
 /// What a leader asks a machine between two batches: it must have an answer.
-pub fn look(machine: &Machine, now: u64) {
+pub fn run_queries(machine: &Machine, now: u64) {
     let now = raft::types::Millis(now);
     if let Some(queue) = machine.as_queue() {
         let counts = queue.counts(now);

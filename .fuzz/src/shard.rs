@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use prost::Message as _;
 use raft::command::shard::{
-    CloseShard, Configure, Expire, PutRecords, ReadRecords, Recall, RecordEntry, ShardCommand,
-    ShardOp,
+    CloseShard, ConfigureShard, ExpireRecords, PutRecords, ReadRecords, RecallRecords, RecordEntry,
+    ShardCommand, ShardOp,
 };
 
 use crate::queue::span;
@@ -29,9 +29,9 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
 fn op(recipe: &mut Recipe) -> ShardOp {
     match recipe.below(16) {
         0 => ShardOp::Close(CloseShard {}),
-        1 => ShardOp::Recall(Recall {}),
-        2 => ShardOp::Expire(Expire {}),
-        3 => ShardOp::Configure(Configure {
+        1 => ShardOp::Recall(RecallRecords {}),
+        2 => ShardOp::Expire(ExpireRecords {}),
+        3 => ShardOp::Configure(ConfigureShard {
             version: recipe.number(),
             retention_ms: span(recipe),
             records_per_second: recipe.small_number(),
@@ -39,7 +39,7 @@ fn op(recipe: &mut Recipe) -> ShardOp {
             kept_since_ms: recipe.number(),
             bytes_max: recipe.number(),
         }),
-        4 => ShardOp::Read(question(recipe)),
+        4 => ShardOp::Read(read_request(recipe)),
         5 => ShardOp::Put(PutRecords { entries: vec![entry(recipe); MANY] }),
         _ => ShardOp::Put(PutRecords {
             entries: (0..recipe.below(4)).map(|_| entry(recipe)).collect(),
@@ -56,7 +56,7 @@ fn entry(recipe: &mut Recipe) -> RecordEntry {
 }
 
 /// What somebody reads.
-pub fn question(recipe: &mut Recipe) -> ReadRecords {
+pub fn read_request(recipe: &mut Recipe) -> ReadRecords {
     ReadRecords {
         from: recipe.number(),
         since_ms: recipe.number(),

@@ -3,8 +3,9 @@
 use bytes::Bytes;
 use prost::Message as _;
 use raft::command::topic::{
-    Advance, Behind, Configure, Confirm, Grown, List, Publish, PublishEntry, Replay,
-    SetSubscription, Subscribe, Subscription, TopicCommand, TopicOp, Unsubscribe,
+    ArchiveReplay, ConfigureTopic, ConfirmSubscription, CreateSubscription, EndSubscription,
+    FinishRound, GrownQueue, LaggingSubscriber, ListTopicSubscriptions, PublishEntry,
+    PublishMessages, SetSubscription, TopicCommand, TopicOp, TopicSubscription,
 };
 use raft::machine::Machine;
 use raft::machine::topic::Topic;
@@ -34,57 +35,63 @@ pub fn command(recipe: &mut Recipe, ids: &[Bytes]) -> Bytes {
 
 fn op(recipe: &mut Recipe, ids: &[Bytes]) -> TopicOp {
     match recipe.below(12) {
-        0 => TopicOp::Subscribe(Subscribe {
+        0 => TopicOp::Subscribe(CreateSubscription {
             subscription: recipe.chance(95).then(|| subscription(recipe)),
             replay: recipe.chance(20).then(|| replay(recipe)),
-            ..Subscribe::default()
+            ..CreateSubscription::default()
         }),
-        1 => TopicOp::Confirm(Confirm { token: token(recipe), authenticated: recipe.chance(50) }),
+        1 => TopicOp::Confirm(ConfirmSubscription {
+            token: token(recipe),
+            authenticated: recipe.chance(50),
+        }),
         2 => TopicOp::SetSubscription(SetSubscription {
             id: id(recipe, ids),
             replay: recipe.chance(50).then(|| replay(recipe)),
             ..SetSubscription::default()
         }),
-        3 => TopicOp::Unsubscribe(Unsubscribe { id: id(recipe, ids), token: token(recipe) }),
-        4 => TopicOp::List(List { max: recipe.small_number(), ..List::default() }),
-        5 => TopicOp::Configure(Configure {
+        3 => TopicOp::Unsubscribe(EndSubscription { id: id(recipe, ids), token: token(recipe) }),
+        4 => TopicOp::List(ListTopicSubscriptions {
+            max: recipe.small_number(),
+            ..ListTopicSubscriptions::default()
+        }),
+        5 => TopicOp::Configure(ConfigureTopic {
             version: recipe.number(),
             deduplicate_by_group: recipe.chance(50),
             archive_ms: span(recipe),
         }),
-        6 => TopicOp::Advance(Advance {
+        6 => TopicOp::Advance(FinishRound {
             round: u64::from(recipe.small_number()),
             to: recipe.number(),
             subscribers: (0..recipe.below(3)).map(|_| behind(recipe)).collect(),
             grown: (0..recipe.below(3)).map(|_| grown(recipe)).collect(),
         }),
         7 => TopicOp::CatchUp(behind(recipe)),
-        _ => TopicOp::Publish(Publish {
+        _ => TopicOp::Publish(PublishMessages {
             entries: (0..recipe.below(4)).map(|_| entry(recipe)).collect(),
         }),
     }
 }
 
-fn grown(recipe: &mut Recipe) -> Grown {
-    Grown { subscription: behind(recipe).subscription, last_partition: recipe.number() }
+fn grown(recipe: &mut Recipe) -> GrownQueue {
+    GrownQueue { subscription: behind(recipe).subscription, last_partition: recipe.number() }
 }
 
-fn subscription(recipe: &mut Recipe) -> Subscription {
-    Subscription {
+fn subscription(recipe: &mut Recipe) -> TopicSubscription {
+    TopicSubscription {
         protocol: "sqs".to_owned(),
         endpoint: recipe.below(4).to_string(),
         token: token(recipe),
-        ..Subscription::default()
+        ..TopicSubscription::default()
     }
 }
 
 /// The id of a subscription, or an unknown one.
 fn id(recipe: &mut Recipe, ids: &[Bytes]) -> Bytes {
     if ids.is_empty() || recipe.chance(10) {
-Bytes::copy_from_slice(recipe.bytes())
-} else {
-recipe.pick(ids).clone()
-}
+        Bytes::copy_from_slice(recipe.bytes())
+    } else {
+        recipe.pick(ids).clone()
+    }
 }
 
 /// Nothing, or one of few.
@@ -95,12 +102,12 @@ fn token(recipe: &mut Recipe) -> String {
     }
 }
 
-fn replay(recipe: &mut Recipe) -> Replay {
-    Replay { from_ms: recipe.number(), until_ms: recipe.number() }
+fn replay(recipe: &mut Recipe) -> ArchiveReplay {
+    ArchiveReplay { from_ms: recipe.number(), until_ms: recipe.number() }
 }
 
-fn behind(recipe: &mut Recipe) -> Behind {
-    Behind { subscription: u64::from(recipe.small_number()), done: recipe.number() }
+fn behind(recipe: &mut Recipe) -> LaggingSubscriber {
+    LaggingSubscriber { subscription: u64::from(recipe.small_number()), done: recipe.number() }
 }
 
 fn entry(recipe: &mut Recipe) -> PublishEntry {

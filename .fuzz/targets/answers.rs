@@ -5,11 +5,11 @@
 
 #![no_main]
 
-use api::autoscaling::group::{Group, SIZE_MAX};
-use api::autoscaling::replicas::Replicas;
-use api::firehose::records::function::{self, Verdict};
-use api::firehose::records::{Record, bulk, endpoint};
-use api::foreign::{self, Credentials, EXCERPT_CHARS_MAX, PRICE_USD_MAX, SPAN_MAX};
+use api::autoscaling::group::{SIZE_MAX, ScalingGroup};
+use api::autoscaling::replicas::BackendReplicas;
+use api::firehose::records::function::{self, TransformResult};
+use api::firehose::records::{DeliveryRecord, bulk, endpoint};
+use api::foreign::{self, EXCERPT_CHARS_MAX, PRICE_USD_MAX, SPAN_MAX, UserPassword};
 use api::sns::push::{apns, fcm};
 use http::{HeaderMap, HeaderValue, StatusCode, Uri};
 use libfuzzer_sys::fuzz_target;
@@ -34,10 +34,10 @@ fuzz_target!(|body: &[u8]| {
         apns::outcome(status, body);
     }
     firehose(&headers, body);
-    let replicas = Replicas::of_webhook(body).unwrap_or_default();
-    assert!(replicas.observed(&Group::default()).instances.len() <= SIZE_MAX as usize);
+    let replicas = BackendReplicas::of_webhook(body).unwrap_or_default();
+    assert!(replicas.observed(&ScalingGroup::default()).instances.len() <= SIZE_MAX as usize);
     let url = Uri::from_static("https://user:password@example.com/hook");
-    let credentials = Credentials::of(&url).expect("the URL has credentials");
+    let credentials = UserPassword::of(&url).expect("the URL has credentials");
     if let Some(proof) = credentials.answer(&headers, &url, b"message", 7) {
         let proof = proof.as_bytes();
         assert!(proof.starts_with(b"Basic ") || proof.starts_with(b"Digest "));
@@ -46,7 +46,8 @@ fuzz_target!(|body: &[u8]| {
 });
 
 fn firehose(headers: &HeaderMap, body: &[u8]) {
-    let records = [0, 1].map(|subsequence| Record { subsequence, ..Record::default() });
+    let records =
+        [0, 1].map(|subsequence| DeliveryRecord { subsequence, ..DeliveryRecord::default() });
     let refusal = endpoint::acknowledged("id", StatusCode::BAD_REQUEST, body);
     let mut failures = vec![refusal.expect_err("only 200 acknowledges")];
     failures.extend(endpoint::acknowledged("id", StatusCode::OK, body).err());
@@ -61,13 +62,13 @@ fn firehose(headers: &HeaderMap, body: &[u8]) {
     }
     for headers in [headers, &HeaderMap::new()] {
         let verdicts = function::verdicts(&records, StatusCode::OK, headers, body);
-        let verdicts = verdicts.unwrap_or_else(|failure| vec![Verdict::Failed(failure); 2]);
+        let verdicts = verdicts.unwrap_or_else(|failure| vec![TransformResult::Failed(failure); 2]);
         assert_eq!(verdicts.len(), records.len());
         for verdict in verdicts {
             match verdict {
-                Verdict::Ok(data, _) => assert!(data.len() <= body.len()),
-                Verdict::Dropped => {}
-                Verdict::Failed(failure) => failures.push(failure),
+                TransformResult::Ok(data, _) => assert!(data.len() <= body.len()),
+                TransformResult::Dropped => {}
+                TransformResult::Failed(failure) => failures.push(failure),
             }
         }
     }

@@ -11,10 +11,10 @@ use bytes::Bytes;
 use fuzz::damage;
 use fuzz::disk::MemoryDisk;
 use fuzz::recipe::Recipe;
-use fuzz::rows::History;
+use fuzz::rows::BatchGenerator;
 use libfuzzer_sys::fuzz_target;
-use raft::machine::Reply;
-use raft::machine::{Delta, Machine, MachineKind, Row};
+use raft::machine::MachineReply;
+use raft::machine::{Delta, Machine, MachineKind, StateRow};
 use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
 use raft::types::GroupId;
 
@@ -28,7 +28,7 @@ const OPTIONS: BlobOptions =
 fuzz_target!(|data: &[u8]| {
     let mut recipe = Recipe(data);
     let (rows, disk) = (Arc::new(MemoryStore::default()), MemoryDisk::default());
-    let mut history = History::new(MachineKind::Queue);
+    let mut history = BatchGenerator::new(MachineKind::Queue);
     let queue = write(&open(&rows, &disk), &mut history, &mut recipe);
 
     let is_whole = recipe.chance(10);
@@ -64,7 +64,7 @@ fn open(rows: &Arc<MemoryStore>, disk: &MemoryDisk) -> BlobStore {
 }
 
 /// A queue as a checkpoint has it.
-fn write(store: &BlobStore, history: &mut History, recipe: &mut Recipe) -> Machine {
+fn write(store: &BlobStore, history: &mut BatchGenerator, recipe: &mut Recipe) -> Machine {
     let mut machine = Machine::new(MachineKind::Queue);
     for number in 0..=recipe.below(BATCHES_MAX) {
         let batch = history.next(&machine, recipe);
@@ -72,7 +72,7 @@ fn write(store: &BlobStore, history: &mut History, recipe: &mut Recipe) -> Machi
         let mut delta = machine.take_delta();
         delta.clear |= number == 0;
         let stored = store.write(GROUP, Bytes::new(), delta).expect("the store works");
-        machine.release(stored, OPTIONS.front);
+        machine.evict_payloads(stored, OPTIONS.front);
     }
     machine
 }
@@ -100,19 +100,19 @@ fn damage_rows(store: &MemoryStore, recipe: &mut Recipe) {
             rows.insert(key, value.into());
         }
     }
-    let rows = rows.into_iter().filter(|(key, _)| !key.is_empty()).map(Row::from);
+    let rows = rows.into_iter().filter(|(key, _)| !key.is_empty()).map(StateRow::from);
     let delta = Delta::whole(rows.collect());
     store.write(GROUP, Bytes::new(), delta).expect("the store works");
 }
 
-fn work(machine: &mut Machine, history: &mut History, recipe: &mut Recipe) {
+fn work(machine: &mut Machine, history: &mut BatchGenerator, recipe: &mut Recipe) {
     for _ in 0..4 {
         let batch = history.next(machine, recipe);
         for reply in machine.apply(&batch) {
-            if let Reply::Pending(pending) = reply {
+            if let MachineReply::Pending(pending) = reply {
                 let _ = pending.read();
             }
         }
-        fuzz::rows::look(machine, batch.now_ms);
+        fuzz::rows::run_queries(machine, batch.now_ms);
     }
 }

@@ -4,7 +4,7 @@
 #![no_main]
 
 use fuzz::recipe::Recipe;
-use fuzz::rows::{self, History, Rows};
+use fuzz::rows::{self, BatchGenerator, StoredRows};
 use libfuzzer_sys::fuzz_target;
 use raft::machine::{Machine, MachineKind};
 
@@ -24,19 +24,19 @@ const KINDS: [MachineKind; 8] = [
 fuzz_target!(|data: &[u8]| {
     let mut recipe = Recipe(data);
     let kind = *recipe.pick(&KINDS);
-    let mut history = History::new(kind);
+    let mut history = BatchGenerator::new(kind);
     let mut plain = Machine::new(kind);
     let mut restarted = Machine::new(kind);
-    let mut stored = Rows::new();
+    let mut stored = StoredRows::new();
     for _ in 0..BATCHES_MAX {
         if recipe.is_over() {
             break;
         }
         let batch = history.next(&plain, &mut recipe);
-        let replies = rows::told(plain.apply(&batch));
+        let replies = rows::debug_texts(plain.apply(&batch));
         assert_eq!(replies.len(), batch.commands.len());
-        assert_eq!(rows::told(restarted.apply(&batch)), replies);
-        rows::look(&plain, batch.now_ms);
+        assert_eq!(rows::debug_texts(restarted.apply(&batch)), replies);
+        rows::run_queries(&plain, batch.now_ms);
         if recipe.chance(40) {
             rows::store(&mut stored, restarted.take_delta());
             assert_eq!(stored, rows::of(&plain), "deltas give another state");

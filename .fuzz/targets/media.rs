@@ -5,8 +5,8 @@
 
 use bytes::Bytes;
 use libfuzzer_sys::fuzz_target;
-use node_media::matroska::{Event, SplitError, Splitter, Summary};
-use node_media::tracks::Tracks;
+use node_media::matroska::{FragmentFacts, MatroskaEvent, MatroskaSplitter, SplitError};
+use node_media::tracks::PlayableTracks;
 use node_media::{frames, mp4, nal};
 
 fuzz_target!(|data: &[u8]| {
@@ -14,8 +14,8 @@ fuzz_target!(|data: &[u8]| {
     let _ = (nal::is_avc_key(data), nal::is_hevc_key(data));
     let whole = split(data, usize::MAX);
     assert_eq!(split(data, 1 + data.len() % 7), whole);
-    if let Ok(tracks) = Tracks::parse(&whole.header) {
-        let mut clip = mp4::Clip::default();
+    if let Ok(tracks) = PlayableTracks::parse(&whole.header) {
+        let mut clip = mp4::ClipIndex::default();
         for track in tracks.all() {
             drop(mp4::init_segment(&track));
             for (fragment, summary) in &whole.fragments {
@@ -24,7 +24,7 @@ fuzz_target!(|data: &[u8]| {
                 frames::mark_splice(&track, &mut frames);
                 frames::repeat_parameter_sets(&track, &mut frames);
                 let placement =
-                    mp4::Placement { cluster_ms: 0, span_ms: 0..summary.duration_ms as i64 };
+                    mp4::TimelinePosition { cluster_ms: 0, span_ms: 0..summary.duration_ms as i64 };
                 drop(mp4::segment_head(&track, &frames, &placement, 1));
                 clip.add(&track, &frames, &placement);
             }
@@ -34,14 +34,14 @@ fuzz_target!(|data: &[u8]| {
 });
 
 #[derive(Debug, Default, PartialEq)]
-struct Outcome {
+struct SplitOutcome {
     header: Bytes,
-    fragments: Vec<(Bytes, Summary)>,
+    fragments: Vec<(Bytes, FragmentFacts)>,
     error: Option<SplitError>,
 }
 
-fn split(data: &[u8], piece_bytes: usize) -> Outcome {
-    let (mut splitter, mut outcome) = (Splitter::default(), Outcome::default());
+fn split(data: &[u8], piece_bytes: usize) -> SplitOutcome {
+    let (mut splitter, mut outcome) = (MatroskaSplitter::default(), SplitOutcome::default());
     let mut open = None;
     for mut piece in data.chunks(piece_bytes).map(Bytes::copy_from_slice).chain([Bytes::new()]) {
         if piece.is_empty() {
@@ -49,12 +49,12 @@ fn split(data: &[u8], piece_bytes: usize) -> Outcome {
         }
         while let Ok(Some(event)) = splitter.next(&mut piece) {
             match event {
-                Event::Header(header) => outcome.header = header,
-                Event::Begin { .. } => assert!(open.replace(Vec::new()).is_none()),
-                Event::Cluster(bytes) | Event::Trailer(bytes) => {
+                MatroskaEvent::Header(header) => outcome.header = header,
+                MatroskaEvent::Begin { .. } => assert!(open.replace(Vec::new()).is_none()),
+                MatroskaEvent::Cluster(bytes) | MatroskaEvent::Trailer(bytes) => {
                     open.as_mut().unwrap().extend_from_slice(&bytes);
                 }
-                Event::End(summary) => {
+                MatroskaEvent::End(summary) => {
                     outcome.fragments.push((open.take().unwrap().into(), summary))
                 }
             }

@@ -9,7 +9,8 @@
 use std::sync::Arc;
 
 use api_policy_engine::{
-    Decision, Identity, Keys, Policy, PolicyKind, Principal, Request, evaluate, explain,
+    AccessDecision, AccessRequest, CallerIdentity, CompiledPolicy, ConditionKeys, PolicyKind,
+    Principal, evaluate, explain,
 };
 use libfuzzer_sys::fuzz_target;
 use serde_json::json;
@@ -19,8 +20,8 @@ fuzz_target!(|bytes: &[u8]| {
     let text = String::from_utf8_lossy(bytes);
     let (value, document) = text.split_once('\n').unwrap_or(("*", &text));
     for kind in [PolicyKind::Identity, PolicyKind::Resource, PolicyKind::Trust, PolicyKind::Key] {
-        let stored = decide(Policy::stored("p", document, kind), kind, value);
-        if let Ok(policy) = Policy::parse("p", document, kind) {
+        let stored = decide(CompiledPolicy::stored("p", document, kind), kind, value);
+        if let Ok(policy) = CompiledPolicy::parse("p", document, kind) {
             assert_eq!(decide(policy, kind, value), stored);
         }
     }
@@ -29,14 +30,17 @@ fuzz_target!(|bytes: &[u8]| {
         let statement =
             json!({"Effect": "Deny", "Action": "*", "Principal": "*", "Condition": condition});
         let kind = PolicyKind::Resource;
-        let policy = Policy::parse("p", &json!({"Statement": statement}).to_string(), kind);
+        let policy = CompiledPolicy::parse("p", &json!({"Statement": statement}).to_string(), kind);
         let decision = decide(policy.expect("any pattern is valid"), kind, value);
-        assert_eq!(decision.is_explicit_deny(), value == Keys::UNKNOWN || is_like(document, value));
+        assert_eq!(
+            decision.is_explicit_deny(),
+            value == ConditionKeys::UNKNOWN || is_like(document, value)
+        );
     }
 });
 
-fn decide(policy: Policy, kind: PolicyKind, value: &str) -> Decision {
-    let mut identity = Identity::new(Principal::RoleSession {
+fn decide(policy: CompiledPolicy, kind: PolicyKind, value: &str) -> AccessDecision {
+    let mut identity = CallerIdentity::new(Principal::RoleSession {
         account: "111111111111".to_owned(),
         arn: "arn:aws:sts::111111111111:assumed-role/r/s".to_owned(),
         role_arn: "arn:aws:iam::111111111111:role/r".to_owned(),
@@ -45,7 +49,7 @@ fn decide(policy: Policy, kind: PolicyKind, value: &str) -> Decision {
     });
     let (policy, is_own) = (Arc::new(policy), kind == PolicyKind::Identity);
     identity.policies.extend(is_own.then(|| policy.clone()));
-    let request = Request {
+    let request = AccessRequest {
         action: "sts:AssumeRole",
         resource: value,
         resource_policy: (!is_own).then_some(&*policy),
@@ -54,7 +58,8 @@ fn decide(policy: Policy, kind: PolicyKind, value: &str) -> Decision {
     };
     let found = explain(&identity, &request);
     assert_eq!(found.decision, evaluate(&identity, &request));
-    let has_grounds = matches!(found.decision, Decision::Allowed | Decision::ExplicitDeny(_));
+    let has_grounds =
+        matches!(found.decision, AccessDecision::Allowed | AccessDecision::ExplicitDeny(_));
     assert_eq!(has_grounds, !found.statements.is_empty());
     found.decision
 }

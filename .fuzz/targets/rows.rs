@@ -5,7 +5,7 @@
 
 use bytes::Bytes;
 use fuzz::recipe::Recipe;
-use fuzz::rows::{self, History, Rows};
+use fuzz::rows::{self, BatchGenerator, StoredRows};
 use libfuzzer_sys::fuzz_target;
 use raft::machine::{Machine, MachineKind};
 
@@ -23,7 +23,7 @@ const KINDS: [MachineKind; 5] = [
 fuzz_target!(|data: &[u8]| {
     let mut recipe = Recipe(data);
     let kind = *recipe.pick(&KINDS);
-    let mut history = History::new(kind);
+    let mut history = BatchGenerator::new(kind);
     let mut machine = Machine::new(kind);
     for _ in 0..recipe.below(BATCHES_MAX) {
         let batch = history.next(&machine, &mut recipe);
@@ -39,8 +39,8 @@ fuzz_target!(|data: &[u8]| {
     for _ in 0..3 {
         let batch = history.next(&machine, &mut recipe);
         machine.apply(&batch);
-        rows::look(&machine, batch.now_ms);
-        let mut stored = Rows::new();
+        rows::run_queries(&machine, batch.now_ms);
+        let mut stored = StoredRows::new();
         rows::store(&mut stored, machine.take_delta());
     }
     // Rows need not be in order: a damaged one may stand under another's key.

@@ -4,7 +4,7 @@
 
 #![no_main]
 
-use api::signature::{Head, SignedRequest, SigningKey, payload_hash};
+use api::signature::{SignedHead, SignedRequest, SigningKey, payload_hash};
 use libfuzzer_sys::fuzz_target;
 
 const SECRET: &str = "no seed was signed with this";
@@ -17,7 +17,7 @@ fuzz_target!(|bytes: &[u8]| {
         return;
     };
     for normalizes_path in [true, false] {
-        let head = Head { normalizes_path, ..Head::from(&parts) };
+        let head = SignedHead { normalizes_path, ..SignedHead::from(&parts) };
         head.session_token();
         let Ok(signed) = SignedRequest::parse(head) else {
             return;

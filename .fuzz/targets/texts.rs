@@ -9,11 +9,11 @@
 use std::fmt::{Debug, Display};
 use std::sync::Arc;
 
-use api::cloudwatch::math::{LabelContext, MetricKey, Plan, Selector, Window};
+use api::cloudwatch::math::{LabelContext, MetricKey, MetricSelector, QueryPlan, QueryWindow};
 use api::cloudwatch::{Metric, MetricDataQuery, MetricStat};
-use api::services::{Call, recognise};
+use api::services::{AnyCall, recognise};
 use api::sqs::ListQueues;
-use api::sqs::attributes::{self, Map, QueueSettings, Redrive};
+use api::sqs::attributes::{self, QueueAttributeMap, QueueRedrivePolicy, QueueSettings};
 use api::sqs::move_task::TaskHandle;
 use api::sqs::queue_arn::QueueArn;
 use api::sqs::queue_name::QueueName;
@@ -33,7 +33,7 @@ fuzz_target!(|data: &[u8]| {
     let text = String::from_utf8_lossy(rest);
     match *kind {
         b'a' => of_a_queue(&text),
-        b'c' => drop(api::cloudwatch::alarm::Rule::parse(&text, "")),
+        b'c' => drop(api::cloudwatch::alarm::CompositeRule::parse(&text, "")),
         b'd' => document(&text),
         b'e' => metric_math(&text),
         b'h' => receipt_handle(&text),
@@ -70,16 +70,16 @@ fn metric_math(text: &str) {
             ..Default::default()
         }
     });
-    let Ok(plan) = Plan::new(&Vec::from_iter(queries)) else {
+    let Ok(plan) = QueryPlan::new(&Vec::from_iter(queries)) else {
         return;
     };
     let key = Arc::new(MetricKey::new("App", "Jobs", None));
     let points = [(0, 1e300), (60, 0.0), (180, -2.5)];
     let data = plan.sources().iter().enumerate().map(|(at, source)| match &source.selector {
-        Selector::Search(search) if !search.matches(&key) => Vec::new(),
+        MetricSelector::Search(search) if !search.matches(&key) => Vec::new(),
         _ => vec![(key.clone(), points[at % 4..].into())],
     });
-    let window = Window { start_seconds: 0, end_seconds: 300 };
+    let window = QueryWindow { start_seconds: 0, end_seconds: 300 };
     match plan.evaluate(window, &Vec::from_iter(data), &LabelContext::default()) {
         Ok(outputs) => outputs.iter().for_each(|output| {
             assert!(output.points.is_sorted_by(|a, b| a.0 < b.0));
@@ -92,23 +92,24 @@ fn metric_math(text: &str) {
 /// Attributes, one `Name=value` a line.
 fn of_a_queue(text: &str) {
     let pairs = text.lines().filter_map(|line| line.split_once('='));
-    let given: Map = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    let given: QueueAttributeMap =
+        pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     check_attributes(given);
 }
 
 fn document(text: &str) {
     for name in ["Policy", "RedrivePolicy", "RedriveAllowPolicy"] {
-        check_attributes(Map::from([(name.to_owned(), text.to_owned())]));
+        check_attributes(QueueAttributeMap::from([(name.to_owned(), text.to_owned())]));
     }
 }
 
-fn check_attributes(given: Map) {
+fn check_attributes(given: QueueAttributeMap) {
     // As it would be read from a catalog that holds what was never checked.
-    let _ = (QueueSettings::of(&given), Redrive::of(&given));
+    let _ = (QueueSettings::of(&given), QueueRedrivePolicy::of(&given));
     for fifo in [false, true] {
         if let Ok(new) = attributes::of_new_queue(given.clone(), fifo) {
             bounds::new_attributes(&new, fifo);
-            let _ = Redrive::of(&new.complete);
+            let _ = QueueRedrivePolicy::of(&new.complete);
         }
         if let Ok(changes) = attributes::changes(given.clone(), fifo) {
             bounds::changes(&changes, fifo);
@@ -171,7 +172,7 @@ fn list(token: &str) -> ListQueues {
     call.decode().expect("a token is looked at with its list")
 }
 
-fn call(body: &str) -> Call {
+fn call(body: &str) -> AnyCall {
     let request = http::Request::post("/").header("x-amz-target", "AmazonSQS.ListQueues");
     let (head, ()) = request.body(()).expect("a request").into_parts();
     let body = Bytes::copy_from_slice(body.as_bytes());

@@ -7,8 +7,8 @@
 
 use std::sync::LazyLock;
 
-use api::iam::token::{Contents, open};
-use api::sts::oidc::{KeySet, Token, key_set_url};
+use api::iam::token::{TokenContents, open};
+use api::sts::oidc::{KeySet, UnverifiedToken, key_set_url};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use libfuzzer_sys::fuzz_target;
@@ -32,7 +32,7 @@ fuzz_target!(|bytes: &[u8]| {
     fuzz::memory::limit_to_request(bytes.len());
     let text = String::from_utf8_lossy(bytes);
     assert!(open(b"key", "id", &text).is_none());
-    if let Some(contents) = Contents::decode(bytes)
+    if let Some(contents) = TokenContents::decode(bytes)
         && contents.session.packed_percent() <= 100
         && let Some(token) = contents.seal(b"key", "id", [0; _])
     {
@@ -49,7 +49,7 @@ fuzz_target!(|bytes: &[u8]| {
         assert!(!accepts(&given, &join(&[br#"{"alg":"ES256"}"#, CLAIMS, &[1; 64]])));
     }
     let signed = join(&[br#"{"alg":"ES256"}"#, bytes]);
-    if Token::parse(&format!("{signed}.")).is_ok() {
+    if UnverifiedToken::parse(&format!("{signed}.")).is_ok() {
         let signature = pair.sign(&SystemRandom::new(), signed.as_bytes()).expect("it can sign");
         accepts(keys, &format!("{signed}.{}", BASE64.encode(signature)));
     }
@@ -60,8 +60,8 @@ fn join(parts: &[&[u8]]) -> String {
 }
 
 fn accepts(keys: &KeySet, token: &str) -> bool {
-    let verified =
-        Token::parse(token).and_then(|token| token.verify(keys, &["a".to_owned()], 1_000_000));
+    let verified = UnverifiedToken::parse(token)
+        .and_then(|token| token.verify(keys, &["a".to_owned()], 1_000_000));
     verified
         .inspect(|holder| {
             assert!(holder.audience == "a" && (1..=255).contains(&holder.subject.len()));

@@ -5,7 +5,7 @@
 
 use fuzz::damage;
 use fuzz::disk::MemoryDisk;
-use fuzz::log::{self, Log, State};
+use fuzz::log::{self, OpenWal, WalContents};
 use fuzz::recipe::Recipe;
 use libfuzzer_sys::fuzz_target;
 use raft::types::GroupId;
@@ -22,7 +22,7 @@ fuzz_target!(|data: &[u8]| {
         files.get(path).is_some_and(|bytes| bytes.starts_with(beginning))
     });
     let disk = MemoryDisk::with(files);
-    let log = match Log::open(&disk) {
+    let log = match OpenWal::open(&disk) {
         Ok(log) => log,
         Err(error) => {
             assert!(!is_whole, "{error}");
@@ -45,11 +45,11 @@ fuzz_target!(|data: &[u8]| {
 });
 
 /// What was cut off is gone for good, and what is added now stays.
-fn goes_on(log: Log, disk: &MemoryDisk, found: State) {
+fn goes_on(log: OpenWal, disk: &MemoryDisk, found: WalContents) {
     log.append_one(GroupId(9), b"new");
     let expected = log.state();
     assert_eq!(expected.len(), found.len() + 1);
     log.close();
-    let again = Log::open(disk).expect("it was closed in good order");
+    let again = OpenWal::open(disk).expect("it was closed in good order");
     assert_eq!(again.state(), expected);
 }

@@ -5,9 +5,9 @@
 
 use std::path::PathBuf;
 
-use fuzz::disk::{FIRST_RANDOM, Files, MemoryDisk};
+use fuzz::disk::{DiskFiles, FIRST_RANDOM, MemoryDisk};
 use fuzz::forge;
-use fuzz::log::{DIRECTORY, Log};
+use fuzz::log::{DIRECTORY, OpenWal};
 use fuzz::recipe::Recipe;
 use libfuzzer_sys::fuzz_target;
 use raft::types::GroupId;
@@ -16,7 +16,7 @@ const SEGMENTS_MAX: usize = 3;
 
 fuzz_target!(|data: &[u8]| {
     let mut recipe = Recipe(data);
-    let mut files = Files::new();
+    let mut files = DiskFiles::new();
     let directory = PathBuf::from(DIRECTORY);
     files.insert(directory.join("wal.id"), forge::identity(FIRST_RANDOM));
     let mut sequence = recipe.number();
@@ -27,12 +27,12 @@ fuzz_target!(|data: &[u8]| {
         sequence = sequence.wrapping_add(if recipe.chance(90) { 1 } else { recipe.number() });
     }
     let disk = MemoryDisk::with(files);
-    if let Ok(log) = Log::open(&disk) {
+    if let Ok(log) = OpenWal::open(&disk) {
         let found = log.state();
         log.append_one(GroupId(99), b"new");
         log.close();
         // A file that waits for another life may hold what only now looks like a batch of this one.
-        if let Ok(again) = Log::open(&disk) {
+        if let Ok(again) = OpenWal::open(&disk) {
             let again = again.state();
             assert!(
                 found
