@@ -15,7 +15,7 @@ use api::sqs::queue_url::{QueueRef, queue_url};
 use api::sqs::receipt::ReceiptHandle;
 use api::sqs::sequence_number::SequenceNumber;
 use api::sqs::tags::{TAGS_MAX, Tags};
-use api::sqs::{self, ReceivedMessage, EmptyOutput, MoveTaskEntry, OnQueue, dead_letters, errors};
+use api::sqs::{self, EmptyOutput, MoveTaskEntry, OnQueue, ReceivedMessage, dead_letters, errors};
 use api::sts::{self, GetCallerIdentityInput, GetCallerIdentityOutput};
 use api::types::{AccountId, MessageId};
 use bytes::Bytes;

@@ -15,7 +15,7 @@ use node_core::metrics::MetricsPage;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
-use node_streams::{StreamReader, ParsedStream, StreamViewExt};
+use node_streams::{ParsedStream, StreamReader, StreamViewExt};
 use raft::command::catalog::{QuotaExceeded, QuotaKind, ResourceKey, StreamRecord};
 use raft::command::shard::{ShardCommand, ShardOp};
 use raft::machine::Machine;
@@ -29,8 +29,8 @@ mod streams;
 mod workers;
 
 use config::KinesisConfig;
-pub use metrics::METRICS;
 use metrics::KinesisTotals;
+pub use metrics::METRICS;
 use workers::resharding::ReshardingWorker;
 use workers::shard_scaling::ShardScaling;
 

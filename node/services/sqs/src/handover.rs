@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use api_sqs::{AttributeSelection, ReceivedMessage, ReceiveMessageOutput};
+use api_sqs::{AttributeSelection, ReceiveMessageOutput, ReceivedMessage};
 use parking_lot::Mutex;
 
 /// An extension of an internal `ReceiveMessage`. The call's own reply then has no messages.

@@ -14,5 +14,5 @@ mod view;
 pub use progress::{ReaderProgress, StreamReader, missed_records};
 pub use shard_handler::ShardHandler;
 pub use target::target;
-pub use view::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND};
 pub use view::{ParsedStream, StreamView, StreamViewExt, encryption, range_of, stream_key};
+pub use view::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND};

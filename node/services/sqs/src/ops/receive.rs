@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use api_sqs::message_attributes::MessageAttribute;
 use api_sqs::receipt::ReceiptHandle;
-use api_sqs::{ReceivedMessage, ReceiveMessage, ReceiveMessageOutput, errors};
+use api_sqs::{ReceiveMessage, ReceiveMessageOutput, ReceivedMessage, errors};
 use node_core::routing::catalog::Partition;
 use node_core::sealing::is_envelope;
 use prost::Message;

@@ -21,7 +21,7 @@ use raft::env::Backoff;
 use raft::types::GroupId;
 use tokio::time::{Instant, sleep};
 
-use super::delivery::{RecordPayloads, ShardDelivery, RunningMapping, entry};
+use super::delivery::{RecordPayloads, RunningMapping, ShardDelivery, entry};
 use super::inheritance::{self, InheritedBatches, TicketDetails};
 use super::round::{MappingPosition, ROUND_BYTES_MAX, RoundExtent, ShardRound};
 use super::source;
