@@ -91,14 +91,7 @@ impl NodeParts {
         }
         let polls = LongPolls::new(config.limits.polls);
         let admission = Admission::new();
-        let (limits, memory) = (&config.limits, config.marks.memory_limit(&env));
-        let accounts = AccountLimiter::new(
-            groups.clone(),
-            limits.accounts,
-            limits.requests,
-            limits.polls,
-            memory,
-        );
+        let accounts = account_limiter(&config, &env, &groups);
         let local = LocalExecutor::new(
             groups.clone(),
             peers.clone(),
@@ -164,6 +157,11 @@ impl NodeParts {
             admin = config.admin_listen, data = %config.data_dir.display(), "listening");
         Ok(ports)
     }
+}
+
+fn account_limiter(config: &NodeConfig, env: &Env, groups: &Arc<Groups>) -> Arc<AccountLimiter> {
+    let (limits, memory) = (&config.limits, config.marks.memory_limit(env));
+    AccountLimiter::new(groups.clone(), limits.accounts, limits.requests, limits.polls, memory)
 }
 
 fn open_groups(config: &NodeConfig, env: &Env, peers: &Arc<Peers>) -> anyhow::Result<Arc<Groups>> {

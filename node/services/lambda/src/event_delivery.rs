@@ -231,11 +231,8 @@ impl Poller<'_> {
         source: Source<'_>,
         memory: Option<BudgetReservation>,
     ) -> Next {
-        let (task, backend, mut event) =
-            (self.task, &self.task.backend, AsyncInvocation::of(message));
-        let age =
-            || Duration::from_millis(backend.env.clock.now().0.saturating_sub(message.sent_ms));
-        let postpone = || Next::Postpone(THROTTLE_DELAYS.clamp(age() / 4));
+        let (backend, mut event) = (&self.task.backend, AsyncInvocation::of(message));
+        let postpone = || Next::Postpone(THROTTLE_DELAYS.clamp(self.age(message) / 4));
         let name = FunctionName { key: self.function.clone(), qualifier: event.qualifier.clone() };
         let resolved = match function::find(backend, &name).await {
             Ok(resolved) => resolved,
@@ -259,15 +256,14 @@ impl Poller<'_> {
             (Condition::RecursiveInvocationException, None)
         } else if is_new && resolved.function.reserved_concurrency == Some(0) {
             (Condition::ZeroReservedConcurrency, None)
-        } else if is_new && age() >= age_max {
+        } else if is_new && self.age(message) >= age_max {
             (Condition::EventAgeExceeded, None)
         } else {
             let began = Instant::now();
             let outcome = match source {
-                Source::Adopted(adopted) => task.follow(adopted).await,
+                Source::Adopted(adopted) => self.task.follow(adopted).await,
                 Source::New(group, claim) => {
-                    let age_ms = age().as_millis() as u64;
-                    self.meter(LAMBDA.metric("AsyncEventAge", "Milliseconds"), age_ms);
+                    self.meter_age(message);
                     let call = InvokeCall {
                         request_id: event.request_id.clone(),
                         trace: InvokeCall::trace(backend, event.trace.as_deref()),
@@ -276,18 +272,15 @@ impl Poller<'_> {
                         claim: claim.clone(),
                         ..InvokeCall::new(backend, name, event.payload.clone())
                     };
-                    task.invoke(call).await
+                    self.task.invoke(call).await
                 }
             };
             let is_last = message.receive_count > config.retries.unwrap_or(RETRIES);
-            let seconds = task.lambda.config.retry_seconds.unwrap_or(crate::RETRY_SECONDS);
-            let delay = Duration::from_secs(u64::from(seconds) * u64::from(message.receive_count));
+            let (age, delay) = (self.age(message), self.retry_delay(message));
             match outcome {
                 InvokeOutcome::Succeeded(result) => (Condition::Success, Some(result)),
-                InvokeOutcome::Failed(result) if is_last => {
-                    (Condition::RetriesExhausted, Some(result))
-                }
-                InvokeOutcome::Failed(_) if age() + delay < age_max => return Next::Retry(delay),
+                InvokeOutcome::Failed(last) if is_last => (Condition::RetriesExhausted, Some(last)),
+                InvokeOutcome::Failed(_) if age + delay < age_max => return Next::Retry(delay),
                 InvokeOutcome::Failed(result) => (Condition::EventAgeExceeded, Some(result)),
                 InvokeOutcome::Throttled(_) if began.elapsed() >= START_WAIT => return KEEP_PLACE,
                 _ => return postpone(),
@@ -301,6 +294,20 @@ impl Poller<'_> {
         drop(memory);
         self.finish(&resolved, Ending { event, condition, attempts, result }).await;
         Next::Delete
+    }
+
+    fn age(&self, message: &DeliveredMessage) -> Duration {
+        Duration::from_millis(self.task.backend.env.clock.now().0.saturating_sub(message.sent_ms))
+    }
+
+    fn meter_age(&self, message: &DeliveredMessage) {
+        let age_ms = self.age(message).as_millis() as u64;
+        self.meter(LAMBDA.metric("AsyncEventAge", "Milliseconds"), age_ms);
+    }
+
+    fn retry_delay(&self, message: &DeliveredMessage) -> Duration {
+        let seconds = self.task.lambda.config.retry_seconds.unwrap_or(crate::RETRY_SECONDS);
+        Duration::from_secs(u64::from(seconds) * u64::from(message.receive_count))
     }
 
     fn ticket(&self, group: GroupId, message: &DeliveredMessage) -> InvocationTicket {

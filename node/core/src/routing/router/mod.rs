@@ -194,10 +194,7 @@ impl Router {
                     return Err(RouteError::Quarantined(command.group));
                 }
                 again @ (AttemptOutcome::Retry(_) | AttemptOutcome::Quarantined) => {
-                    let leader = match again {
-                        AttemptOutcome::Retry(leader) => leader,
-                        _ => None,
-                    };
+                    let leader = if let AttemptOutcome::Retry(node) = again { node } else { None };
                     if !wait.is_zero() {
                         *waited += attempted.elapsed();
                     }
