@@ -70,6 +70,9 @@ def arrows(crate):
     rooms = {module[0] for _, module in files}
     found = defaultdict(set)
     for path, module in files:
+        # A generated field may have a hand-written type, whose module also uses generated types.
+        if path.name == "generated.rs":
+            continue
         for used in uses(module, code(path.read_text())):
             if used and used[0] in rooms and used[0] != module[0]:
                 found[module[0], used[0]].add(str(path))
