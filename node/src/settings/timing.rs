@@ -12,12 +12,13 @@ pub(crate) struct TimingFlags {
     #[arg(long, env = "MILLRACE_HEARTBEAT_MS", value_name = "MS")]
     #[arg(default_value_t = RaftTiming::default().heartbeat_ms)]
     heartbeat_ms: u64,
-    /// Minimum election timeout, counted from the end of the leader's lease, in milliseconds.
+    /// Upper limit on the timeout of a heartbeat, which is otherwise two heartbeat intervals, in
+    /// milliseconds. It does not time elections.
     #[arg(long, env = "MILLRACE_ELECTION_MIN_MS", value_name = "MS")]
     #[arg(default_value_t = RaftTiming::default().election_min_ms)]
     election_min_ms: u64,
-    /// Maximum election timeout, and the length of a leader's lease, in milliseconds. Raise both
-    /// timeouts if an overloaded machine causes elections.
+    /// Election timeout, and the length of a leader's lease, in milliseconds. Raise it if an
+    /// overloaded machine causes elections.
     #[arg(long, env = "MILLRACE_ELECTION_MAX_MS", value_name = "MS")]
     #[arg(default_value_t = RaftTiming::default().election_max_ms)]
     election_max_ms: u64,

@@ -47,15 +47,16 @@ pub(super) use accept::accept_losses;
 pub(crate) use accept::assess_losses;
 use repair::RepairedReplica;
 
-/// Raft's timeouts, in milliseconds. A lost leader is replaced after `election_max`, plus a random
-/// time between `election_min` and `election_max`.
+/// Raft's timeouts, in milliseconds. The node times elections from `election_max_ms` and the
+/// heartbeat interval, without a random timeout (`groups/elections.rs`).
 #[derive(Clone, Copy, Debug)]
 pub struct RaftTiming {
     /// The interval between heartbeats.
     pub heartbeat_ms: u64,
-    /// The shortest election timeout, which starts after the leader's lease.
+    /// Caps the timeout of a heartbeat, which is otherwise two intervals (`start.rs`). It does not
+    /// time elections.
     pub election_min_ms: u64,
-    /// The longest election timeout, and the leader's lease.
+    /// The election timeout, and the leader's lease.
     pub election_max_ms: u64,
 }
 
